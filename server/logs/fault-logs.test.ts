@@ -1,21 +1,12 @@
 /** Excerpts from the logs of real clusters that went through a known fault. */
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { type LogHistory, LogReader, historyOf } from "../../src/core/logs/index.ts";
-
-const FAULTS = fileURLToPath(new URL("../testing/logs/faults/", import.meta.url));
+import { type LogHistory, historyOf } from "../../src/core/logs/index.ts";
+import { readLines, sampleLogs } from "../testing/log-samples.ts";
 
 function historyIn(folder: string): LogHistory {
-  const reader = new LogReader(2026);
-  for (const name of readdirSync(join(FAULTS, folder)).toSorted()) {
-    const open = reader.open(name);
-    open.add(readFileSync(join(FAULTS, folder, name), "utf8"));
-    open.end();
-  }
-  expect(reader.result.unread).toEqual([]);
-  return historyOf(reader.result);
+  const logs = readLines(sampleLogs(`faults/${folder}`));
+  expect(logs.unread).toEqual([]);
+  return historyOf(logs);
 }
 
 it.each<readonly [string, ...string[]]>([

@@ -1,20 +1,22 @@
 /** The history of a cluster as lines for a terminal. */
+import { displayText } from "../../src/core/base/index.ts";
 import type { LinePlace, LogHistory, MemberEvent, ReadLogs } from "../../src/core/logs/index.ts";
 
 const GROUPS_SHOWN = 5;
+const UNREAD_LISTED = 5;
 /** As wide as a time. */
 const INDENT = " ".repeat(14);
 
 const EVENTS: Readonly<Record<MemberEvent["type"], string>> = {
   started: "started",
   restarted: "started again",
-  "lost-contact": "had no contact with the others",
+  "lost-contact": "probably had no contact with a majority",
   added: "was added",
   removed: "was removed",
 };
 
 export function historyLines(history: LogHistory, logs: ReadLogs): readonly string[] {
-  const { leaders, elections, members, clocks, otherGroups, group } = history;
+  const { leaders, elections, members, otherGroups, group } = history;
   const days = new Set(history.facts.map(({ at }) => new Date(at).toISOString().slice(0, 10)));
   const time = (at: number): string => {
     const text = new Date(Math.round(at)).toISOString();
@@ -56,30 +58,54 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
     lines.push(`  ${member.name} ${EVENTS[type]}: ${time(begin)}${end}`);
   }
   if (lines.at(-1) !== "") lines.push("");
+  lines.push(...clockLines(history, time));
+  const missing = members.filter(({ files }) => files.length === 0).map(({ name }) => name);
+  if (missing.length > 0)
+    lines.push(`No log of ${missing.join(", ")}: what is known comes from the others.`);
+  if (otherGroups.length > 0) {
+    const some = otherGroups.slice(0, GROUPS_SHOWN).join(", ");
+    lines.push(`Other groups (${otherGroups.length}): ${some}. Choose one with --group.`);
+  }
+  if (logs.unreadCount > 0) {
+    lines.push(`Lines that look like Raft's and are not known (${logs.unreadCount}):`);
+    for (const line of logs.unread.slice(0, UNREAD_LISTED))
+      lines.push(`  ${placeText(history, line)}: ${displayText(line.text, 200)}`);
+  }
+  return lines;
+}
+
+function clockLines(history: LogHistory, time: (at: number) => string): readonly string[] {
+  const { members, clocks } = history;
+  const lines: string[] = [];
   const shifted = members.filter((member) => (clocks.get(member)?.offsetMs ?? 0) !== 0);
   for (const member of shifted) {
-    const { offsetMs = 0, errorMs = 0 } = clocks.get(member) ?? {};
-    const way = offsetMs > 0 ? "ahead" : "behind";
-    const by = `${(Math.abs(offsetMs) / 1_000).toFixed(3)} s (± ${(errorMs / 1_000).toFixed(3)} s)`;
-    lines.push(`The clock of ${member.name} was ${by} ${way}; its times are corrected.`);
+    const { offsetMs = 0, errorMs } = clocks.get(member) ?? {};
+    const side = offsetMs > 0 ? "ahead" : "behind";
+    const by = seconds(Math.abs(offsetMs));
+    const clock = `The clock of ${member.name}`;
+    lines.push(
+      errorMs === undefined
+        ? `${clock} was ${side}; its times are moved by ${by}, which is a guess.`
+        : `${clock} was ${by} (± ${seconds(errorMs)}) ${side}; its times are corrected.`,
+    );
   }
+  const unchecked = [...clocks].filter(
+    ([, clock]) => clock.offsetMs === 0 && clock.errorMs === undefined,
+  );
+  if (unchecked.length > 0)
+    lines.push(
+      `Clocks that could not be checked: ${unchecked.map(([{ name }]) => name).join(", ")}.`,
+    );
   for (const { member, at, byMs } of history.clockJumps) {
     const by = `${(Math.abs(byMs) / 1_000).toFixed(1)} s`;
     const how = byMs > 0 ? `back by ${by}` : `ahead by ${by}`;
     lines.push(`The clock of ${member.name} was set ${how} at ${time(at)}; this is corrected.`);
   }
-  const missing = members.filter(({ files }) => files.length === 0).map(({ name }) => name);
-  if (missing.length > 0)
-    lines.push(`No log of ${missing.join(", ")}: what is said of it comes from the others.`);
-  if (otherGroups.length > 0) {
-    const some = otherGroups.slice(0, GROUPS_SHOWN).join(", ");
-    lines.push(`There are ${otherGroups.length} more groups: ${some}. Choose one with --group.`);
-  }
-  if (logs.unreadCount > 0) {
-    const place = placeText(history, logs.unread[0] ?? { file: "", line: 0 });
-    lines.push(`${logs.unreadCount} lines look like Raft's and are not known, such as ${place}.`);
-  }
   return lines;
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1_000).toFixed(3)} s`;
 }
 
 /** As editors and terminals open it. */

@@ -25,11 +25,12 @@ it("a later election is not taken for the first one", () => {
   expect(election?.reason).toBe("The logs do not say why.");
 });
 
-it("a member that leads as it starts leads until the others replace it", () => {
+it("a member that leads as it starts leads until its connections close", () => {
   const logs = ["a", "b", "c"].map((member) => `faults/ovsdb-killed/ovn-${member}.log`);
   const [first, second] = historyIn(...logs).leaders;
-  expect((first?.until ?? 0) - (first?.from ?? 0)).toBeGreaterThan(5_000);
-  expect((second?.from ?? 0) - (first?.until ?? 0)).toBeLessThan(100);
+  expect(first?.from).toBe(Date.parse("2026-12-23T01:54:04.027Z"));
+  expect(first?.until).toBe(Date.parse("2026-12-23T01:54:07.740Z"));
+  expect(second?.from).toBe(Date.parse("2026-12-23T01:54:09.393Z"));
 });
 
 it("a leader that reaches one member less is not cut off", () => {

@@ -1,7 +1,6 @@
 /** Opened logs, for tests. */
 import { LogReader, explanationsOf, historyOf } from "../../core/logs/index.ts";
 import type { HistoryChoice, OpenedLogs } from "../logs/index.ts";
-import { logGroupsOf } from "./log-groups.ts";
 import { readerOf } from "./line-file.ts";
 
 /** `files`: their texts, by their names. */
@@ -18,11 +17,11 @@ export function openTexts(
   const logs = reader.result;
   const history = historyOf(logs, choice.group, choice.clocks);
   const blobs = Object.entries(files).map(([name, text]) => ({ name, data: new Blob([text]) }));
-  const { unreadCount } = logs;
+  const { unread, unreadCount } = logs;
   const lines = readerOf(blobs);
   const reopen = (): Promise<void> => Promise.resolve();
   const explanations = explanationsOf(history);
-  return { history, explanations, groups: logGroupsOf(logs), unreadCount, lines, choice, reopen };
+  return { history, explanations, unread, unreadCount, lines, choice, reopen };
 }
 
 /** A line of etcd 3.5; `at`: seconds after 10:00. */

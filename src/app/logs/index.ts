@@ -1,6 +1,5 @@
 export {
   type HistoryChoice,
-  type LogGroup,
   type LogLine,
   type OpenedLogs,
   type ReadHistory,

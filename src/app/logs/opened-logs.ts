@@ -1,6 +1,6 @@
 /** The logs behind an open history: what they say, and their original lines. */
 import { type Instant, instant } from "../../core/base/index.ts";
-import type { LogHistory } from "../../core/logs/index.ts";
+import type { LogHistory, ReadLogs } from "../../core/logs/index.ts";
 import type { Explanation } from "../../core/stream/protocol/index.ts";
 import type { SourceName } from "../store/index.ts";
 
@@ -20,22 +20,11 @@ export interface HistoryChoice {
   readonly clocks?: ReadonlyMap<string, number> | undefined;
 }
 
-/** A Raft group that logs tell of: a stream, a queue, a region. */
-export interface LogGroup {
-  readonly name: string;
-  /** How often a member became its leader. */
-  readonly elections: number;
-}
-
 /** What the logs say about one Raft group. */
-export interface ReadHistory {
+export interface ReadHistory extends Pick<ReadLogs, "unread" | "unreadCount"> {
   readonly history: LogHistory;
   /** In the order of time. */
   readonly explanations: readonly Explanation[];
-  /** All groups, those with most elections first. */
-  readonly groups: readonly LogGroup[];
-  /** How many lines look like Raft's and are not known. */
-  readonly unreadCount: number;
 }
 
 export interface OpenedLogs extends ReadHistory {

@@ -32,13 +32,14 @@ export async function playLogs(
     isStillWanted: () => boolean,
   ): Promise<void> => {
     const { session } = view.getState();
-    const { history, explanations, groups, unreadCount } = read;
-    const isSameGroup = openedLogsOf(session?.name)?.history.group === history.group;
+    const { history, explanations, unread, unreadCount } = read;
+    const before = openedLogsOf(session?.name);
+    const isSameGroup = before?.lines === lines && before.history.group === history.group;
     const shown = isSameGroup ? session?.unixTimeAt?.(session.playheadTime()) : undefined;
     const logs: OpenedLogs = {
       history,
       explanations,
-      groups,
+      unread,
       unreadCount,
       lines,
       choice,

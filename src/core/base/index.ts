@@ -12,3 +12,4 @@ export { copyRing, ringLength } from "./ring.ts";
 export { terminalText, displayText } from "./text.ts";
 export { median } from "./median.ts";
 export { WallClock } from "./wall-clock.ts";
+export { groupBy } from "./group-by.ts";

@@ -1,21 +1,23 @@
 /** Tells from the facts of logs who led when, and how each leader was elected. */
-import { type ClockRun, clockRunsOf, oldestFirst } from "./clock-runs.ts";
-import { JUMP_MS as OUT_OF_ORDER_MS } from "./clock-watch.ts";
-import { splitAtLeaps } from "./clock-leaps.ts";
-import { type Clocks, type RunClocks, alignClocks, clockOffsetAt } from "./clocks.ts";
-import { type LogMember, type MemberFact, type Members, findMembers } from "./members.ts";
+import { type ClockRun, clockRunsOf } from "./clocks/clock-runs.ts";
+import { JUMP_MS as OUT_OF_ORDER_MS } from "./clocks/clock-watch.ts";
+import { splitAtLeaps } from "./clocks/clock-leaps.ts";
+import { type Clocks, type RunClocks, alignClocks, clockOffsetAt } from "./clocks/clocks.ts";
+import { type LogMember, type MemberFact, type Members, findMembers } from "./members/members.ts";
 import type { ReadLogs } from "./log-reader.ts";
-import { exchangesOf } from "./exchanges.ts";
+import { exchangesOf } from "./clocks/exchanges.ts";
 import { findElections } from "./history/elections.ts";
 import { eventsOf } from "./history/events.ts";
 import { FactIndex } from "./history/fact-index.ts";
+import { inOrder } from "./history/fact-order.ts";
 import { gapsOf } from "./history/gaps.ts";
 import type { LogHistory, TimedFact } from "./log-history.ts";
+import { raftGroupsOf } from "./raft-groups.ts";
 import { withReasons } from "./history/reasons.ts";
 import { reignsOf } from "./history/reigns.ts";
 
 /**
- * `wanted`: one of many groups; without it the one with the most leaders. `clocksByHand`: how far
+ * `wanted`: one of many groups; without it the one with the most elections. `clocksByHand`: how far
  * members' clocks were ahead, by their names, where somebody knows better.
  */
 export function historyOf(
@@ -23,34 +25,48 @@ export function historyOf(
   wanted?: string,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
-  const members = findMembers({ ...logs, facts: oldestFirst(logs.facts) });
+  const groups = raftGroupsOf(logs);
+  const chosen = groups.find(({ name }) => name === wanted) ?? groups[0];
+  const members = chosen?.members ?? findMembers([]);
   const exchanges = exchangesOf(members);
   const runs = splitAtLeaps(members, exchanges, clockRunsOf(members.facts, logs));
   const runClocks = alignClocks(members, exchanges, runs, clocksByHand);
   const clocks = firstClocks(runClocks);
-  const groups = groupsOf(members.facts);
-  const group = wanted ?? groups[0];
   const all = timed(members, runs, runClocks);
   const facts = all.filter(
-    (fact) => fact.group === undefined || fact.group === group || isOfProcess(fact),
+    (fact) => fact.group === undefined || fact.group === chosen?.key || isOfProcess(fact),
   );
   const index = new FactIndex(facts, members.named);
   const leaders = reignsOf(facts, members, index);
   const writers = members.all.filter(({ files }) => files.length > 0);
   const ends = endsOf(writers, { facts: all, clocks }, logs);
   const elections = findElections(facts, leaders, members.named);
+  const clockJumps = jumpsIn(runClocks, all);
+  const events = eventsOf(facts, members, { index, leaders });
+  const named = groups.flatMap(({ name, elections: count }) =>
+    name === undefined ? [] : [{ name, elections: count }],
+  );
   return {
     members: members.all,
     clocks,
-    clockJumps: jumpsIn(runClocks, all),
+    clockJumps,
     facts,
     leaders,
-    elections: withReasons(elections, { facts, index, leaders, writers }),
+    elections: withReasons(elections, {
+      facts,
+      index,
+      leaders,
+      writers,
+      members,
+      events,
+      clockJumps,
+    }),
     ends,
     gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),
-    events: eventsOf(facts, members, { index, leaders }),
-    ...(group !== undefined && { group }),
-    otherGroups: groups.filter((other) => other !== group),
+    events,
+    ...(chosen?.name !== undefined && { group: chosen.name }),
+    groups: named,
+    otherGroups: named.map(({ name }) => name).filter((name) => name !== chosen?.name),
     objectFiles: logs.objectFiles,
   };
 }
@@ -91,16 +107,6 @@ function isOfProcess({ fact }: MemberFact): boolean {
   return fact.type === "started" || fact.type === "named" || isShutdown;
 }
 
-function groupsOf(facts: readonly MemberFact[]): readonly string[] {
-  const leaders = new Map<string, number>();
-  for (const { group, fact } of facts) {
-    if (group === undefined) continue;
-    const isLeader = fact.type === "role" && fact.role === "leader";
-    leaders.set(group, (leaders.get(group) ?? 0) + (isLeader ? 1 : 0));
-  }
-  return [...leaders].toSorted(([, a], [, b]) => b - a).map(([group]) => group);
-}
-
 /** Lines of one clock stay in their order, if they are out of it by little. */
 function timed(
   { facts }: Members,
@@ -117,5 +123,5 @@ function timed(
     latest.set(key, at);
     return { ...fact, at };
   });
-  return all.toSorted((a, b) => a.at - b.at);
+  return inOrder(all);
 }

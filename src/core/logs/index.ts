@@ -1,4 +1,4 @@
-export { clockOffsetAt } from "./clocks.ts";
+export { clockOffsetAt } from "./clocks/clocks.ts";
 export { explained, explanationsOf } from "./explanations.ts";
 export { looksLikeLog } from "./looks-like-log.ts";
 export { type LinePlace, LogReader, type ReadLogs } from "./log-reader.ts";
@@ -10,7 +10,7 @@ export type {
   MemberGap,
   TimedFact,
 } from "./log-history.ts";
-export type { LogMember } from "./members.ts";
+export type { LogMember } from "./members/members.ts";
 export { LINE_OR_OBJECT_END } from "./log-lines.ts";
 export { unwrap } from "./unwrap.ts";
 export { historyOf } from "./history.ts";

@@ -6,6 +6,8 @@ export type LogRole = "follower" | "pre-candidate" | "candidate" | "leader";
 export type Trouble =
   /** Its disk was slow. */
   | "slow-disk"
+  /** It took long to apply an entry. */
+  | "slow-apply"
   /** It sent heartbeats too late. */
   | "late-heartbeat"
   /** It lost the connection to a member. */
@@ -16,6 +18,7 @@ export type Trouble =
   | "shutdown"
   /** Its process got no processor time. */
   | "stood-still"
+  /** Its clock is ahead of a member's. */
   | "clock-drift";
 
 /** How a connection was lost: the other end closed or refused it, or answered no more. */
@@ -23,11 +26,13 @@ export type Loss = "closed" | "silent";
 
 export type LogFact =
   | { readonly type: "role"; readonly role: LogRole; readonly term?: number }
-  /** Whom it follows from now on; without a leader it knows of none, and has lost `lost`. */
+  /** Whom it follows from now on; without a leader it knows of none. It followed `lost` before. */
   | {
       readonly type: "follows";
       readonly leader?: string;
       readonly lost?: string;
+      /** Its connection to the leader has ended. */
+      readonly isDisconnected?: true;
       readonly term?: number;
     }
   /** It sent a request for a vote, or received one. */
@@ -43,19 +48,24 @@ export type LogFact =
   | {
       readonly type: "received-vote";
       readonly other: string;
-      readonly term: number;
+      readonly term?: number;
       readonly granted: boolean;
     }
   /** `isRaft`: its Raft alone, a moment after the process. */
   | { readonly type: "started"; readonly isRaft?: true }
   /** It hands the lead over, to a member that the line may name; `isLikely`: it may mean more. */
   | { readonly type: "transfer"; readonly to?: string; readonly isLikely?: true }
+  /** It has handed the lead over. */
+  | { readonly type: "transferred" }
   /** The leader told it to start an election at once. */
   | { readonly type: "was-handed"; readonly other: string }
   /** The other one has a higher term than it knew. */
   | { readonly type: "outdated"; readonly other: string }
   | { readonly type: "added" | "removed" | "reconnected"; readonly other: string }
-  | { readonly type: "named"; readonly name: string }
+  /** It answered a request for a pre-vote. */
+  | { readonly type: "pre-voted"; readonly other: string }
+  /** `isAddress`: it has one at a time, and another only after a start. */
+  | { readonly type: "named"; readonly name: string; readonly isAddress?: true }
   /** The members as it knows them; `also` are other names of the same ones, in the same order. */
   | {
       readonly type: "members";
@@ -90,6 +100,8 @@ export interface LinePattern {
 
 export interface LogSystem {
   readonly name: string;
+  /** Patterns, as short and plain as can be: only lines that have one of them are read. */
+  readonly words: readonly string[];
   readonly lines: readonly LinePattern[];
   /** Lines that look like this system's Raft; those that match no pattern are counted. */
   readonly looksLikeRaft: RegExp;

@@ -1,7 +1,7 @@
 /** What the logs of a cluster tell: who led when, and how each leader was elected. */
-import type { Clocks } from "./clocks.ts";
+import type { Clocks } from "./clocks/clocks.ts";
 import type { LinePlace } from "./log-reader.ts";
-import type { LogMember, MemberFact } from "./members.ts";
+import type { LogMember, MemberFact } from "./members/members.ts";
 
 /** `proven`: the lines say it. `probable`: they fit it, and nothing else that is known does. */
 export type Confidence = "proven" | "probable" | "unknown";
@@ -24,7 +24,12 @@ export type CauseKind =
   | "lost-majority"
   | "slow-disk"
   | "late-heartbeats"
+  /** It took long to apply entries. */
+  | "slow-apply"
+  /** Somebody set its clock. */
+  | "clock-jump"
   | "transfer"
+  | "added"
   | "removed"
   /** It came back with a higher term, before which a leader steps down. */
   | "returned";
@@ -77,6 +82,8 @@ export interface Reign {
   readonly until?: number;
   /** Its log breaks off at `until`, and nobody else says more: it may have led up to here. */
   readonly untilLatest?: number;
+  /** Its connections closed at `until`, and the others gave it up here. */
+  readonly noticedAt?: number;
 }
 
 export interface LogVote {
@@ -91,6 +98,12 @@ export interface LogElection extends Reason {
   readonly candidates: readonly LogMember[];
   readonly votes: readonly LogVote[];
   readonly winner?: LogMember;
+}
+
+/** A Raft group that logs tell of: a cluster, a stream, a queue, a region. */
+export interface LogGroup {
+  readonly name: string;
+  readonly elections: number;
 }
 
 export interface LogHistory {
@@ -115,6 +128,8 @@ export interface LogHistory {
   /** The Raft group that this is about, and the others, those with most elections first. */
   readonly group?: string;
   readonly otherGroups: readonly string[];
+  /** All of them, in that order. */
+  readonly groups: readonly LogGroup[];
   /** Files in which JSON objects follow each other without line ends, and count as lines. */
   readonly objectFiles: ReadonlySet<string>;
 }

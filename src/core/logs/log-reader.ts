@@ -1,10 +1,11 @@
 /** Reads what log files say about Raft, line by line, and remembers where each fact stands. */
-import { ClockWatch, JUMP_MS, type TimeJump, isNewestFirst } from "./clock-watch.ts";
+import { ClockWatch, type TimeJump } from "./clocks/clock-watch.ts";
+import { FileTimes } from "./file-times.ts";
 import { LineCutter } from "./log-lines.ts";
 import type { LogFact, LogSystem, OwnedFact } from "./log-fact.ts";
 import type { LogTime } from "./log-time.ts";
 import { SYSTEMS } from "./systems/index.ts";
-import { type UnwrappedLine, unwrap, yearOf } from "./unwrap.ts";
+import type { UnwrappedLine } from "./unwrap.ts";
 
 /** Where a line stands, from 1 on. */
 export interface LinePlace {
@@ -15,8 +16,11 @@ export interface LinePlace {
 export interface LoggedFact extends LinePlace {
   readonly fact: LogFact;
   readonly time: LogTime;
-  /** The file and the host that the line came from. */
+  /** The file and the host that the line came from, with a line end between them. */
   readonly source: string;
+  readonly system: string;
+  /** In a log of a whole machine. */
+  readonly program?: string;
   /** Who wrote it, where the line says so. */
   readonly member?: string;
   readonly group?: string;
@@ -25,8 +29,6 @@ export interface LoggedFact extends LinePlace {
 export interface ReadLogs {
   /** File by file, in the order of their lines. */
   readonly facts: readonly LoggedFact[];
-  /** What each source is called from outside: a pod, a machine, the file. */
-  readonly sourceNames: ReadonlyMap<string, string>;
   readonly systems: readonly string[];
   /** The time of each file's first line, as it stands there. */
   readonly begins: ReadonlyMap<string, number>;
@@ -45,26 +47,14 @@ export interface ReadLogs {
 const UNREAD_LISTED = 20;
 /** The first and the last line may have no time, as in a stack trace, but one near has. */
 const EDGE_LETTERS = 32_000;
-/**
- * Every line that a pattern reads has one of these words, or is an array of bytes. Most lines have
- * none: they are passed over before anything of them is parsed. `moved` is for "removed", with
- * which V8 takes twice as long.
- */
-const WORDS =
-  "Logs begin|Journal begins|" +
-  "leader|leading|candidate|follower|[vV]ote|newRaft|raft node|configuration|election|" +
-  "heartbeat|quorum|[sS]tarting|name\\s=|Name:|fdatasync|sync duration|inactiv|connection|" +
-  "contact|appendEntries|signal|SIGTERM|node \\S+ (?:up|down)|[sS]hutdown|[sS]hutting down|" +
-  "closing|lame duck|" +
-  "clock|RAFT|moved|added|server ID|poll interval|higher term|newer term|rejecting term|" +
-  'peer became|MESSAGE"[^\\[]{0,3}\\[';
-/** journald's first line tells the year that its lines lack. */
-const YEAR = /^-- (?:Logs begin|Journal begins) at .*?(\d{4})-\d\d-\d\d/;
+/** journald's first line, and a message that it wrote as an array of bytes. */
+const JOURNAL_WORDS = ["Logs begin", "Journal begins", String.raw`MESSAGE"[^\[]{0,3}\[`];
+/** Most lines have none of these: they are passed over before anything of them is parsed. */
+const WORDS = [...new Set([...JOURNAL_WORDS, ...SYSTEMS.flatMap(({ words }) => words)])].join("|");
 
 export class LogReader {
   readonly #year: number;
-  readonly #facts: LoggedFact[] = [];
-  readonly #sourceNames = new Map<string, string>();
+  readonly #facts: Writable<LoggedFact>[] = [];
   readonly #systems = new Set<string>();
   readonly #begins = new Map<string, number>();
   readonly #ends = new Map<string, number>();
@@ -88,23 +78,16 @@ export class LogReader {
     const words = new RegExp(WORDS, "g");
     const watch = new ClockWatch();
     this.#watches.set(file, watch);
-    let [year, line] = [this.#year, 0];
-    /** How often New Year has passed since the first line. */
-    let years = 0;
-    let lastTime: LogTime | undefined;
+    const times = new FileTimes(this.#year);
+    const firstFact = this.#facts.length;
+    let line = 0;
     let [head, tail] = ["", ""];
-    const read = (text: string, earlier: string): void => {
-      year = Number(text.startsWith("-- ") ? (YEAR.exec(text)?.[1] ?? year) : year);
-      let unwrapped = unwrap(text, year);
-      const newYear = yearOf(unwrapped, text, year, lastTime?.at ?? 0);
-      if (newYear !== year) {
-        unwrapped = unwrap(text, newYear);
-        years += newYear - year;
-        year = newYear;
-      }
-      // A line without a time belongs to the time before it.
-      lastTime = unwrapped.time ?? unwrap(lastLineOf(earlier), year).time ?? lastTime;
-      if (lastTime !== undefined) this.#take({ file, line }, text, unwrapped, lastTime);
+    const read = (text: string, earlier: string, later: string): void => {
+      const hadZone = times.zoneMs !== undefined;
+      const unwrapped = times.read(text, earlier, later);
+      if (!hadZone && times.zoneMs !== undefined)
+        for (const fact of this.#facts.slice(firstFact)) fact.time = times.inUtc(fact.time);
+      if (unwrapped.time !== undefined) this.#take({ file, line }, text, unwrapped, unwrapped.time);
     };
     const readAll = (lines: string): void => {
       const firstLine = line;
@@ -118,11 +101,11 @@ export class LogReader {
         const end = lines.indexOf("\n", found.index);
         skipTo(end);
         const earlier = begin > 0 ? lines.slice(0, begin) : tail;
-        read(copyOf(lines.slice(begin, end)), earlier);
+        read(copyOf(lines.slice(begin, end)), earlier, lines.slice(end));
         words.lastIndex = end;
       }
       skipTo(lines.length);
-      watch.add(lines, firstLine + 1, year);
+      watch.add(lines, firstLine + 1, times.year);
       this.#lines += line - firstLine;
       if (head.length < EDGE_LETTERS) head += copyOf(lines.slice(0, EDGE_LETTERS));
       tail = copyOf(lastLinesOf(lines.length < EDGE_LETTERS ? tail + lines : lines));
@@ -132,14 +115,7 @@ export class LogReader {
       add: (part) => readAll(cutter.add(part)),
       end: () => {
         readAll(cutter.end());
-        const timesIn = (text: string, inYear: number): readonly number[] =>
-          text.split("\n").flatMap((each) => unwrap(each, inYear).time?.at ?? []);
-        const first = timesIn(head, year - years);
-        const last = [lastTime?.at ?? 0, ...timesIn(tail, year)];
-        // Somebody may have set the clock: what counts is where the lines end.
-        const newest = (last.at(-1) ?? 0) + JUMP_MS;
-        const edges = [first[0], Math.max(...last.filter((time) => time <= newest))];
-        const [begin = 0, end = 0] = isNewestFirst(first) ? edges.toReversed() : edges;
+        const [begin = 0, end = 0] = times.edges(head, tail);
         if (begin > 0) this.#begins.set(file, begin);
         if (end > 0) this.#ends.set(file, end);
       },
@@ -149,7 +125,6 @@ export class LogReader {
   get result(): ReadLogs {
     return {
       facts: this.#facts,
-      sourceNames: this.#sourceNames,
       systems: [...this.#systems],
       begins: this.#begins,
       ends: this.#ends,
@@ -173,10 +148,12 @@ export class LogReader {
       return;
     }
     const source = this.#sourceOf(place.file, unwrapped.host);
-    this.#systems.add(found.system.name);
+    const system = found.system.name;
+    if (found.facts.length > 0) this.#systems.add(system);
     const { file, line } = place;
     for (const { fact, member, group } of found.facts) {
-      const logged: Writable<LoggedFact> = { fact, file, line, time, source };
+      const logged: Writable<LoggedFact> = { fact, file, line, time, source, system };
+      if (unwrapped.program !== undefined) logged.program = unwrapped.program;
       if (member !== undefined) logged.member = member;
       if (group !== undefined) logged.group = group;
       this.#facts.push(logged);
@@ -189,7 +166,6 @@ export class LogReader {
     if (last.file === file && last.host === host) return last.source;
     const source = `${file}\n${host}`;
     this.#lastSource = { file, host, source };
-    this.#sourceNames.set(source, host || baseName(file));
     return source;
   }
 }
@@ -226,18 +202,4 @@ function copyOf(part: string): string {
 function lastLinesOf(lines: string): string {
   const end = lines.slice(-EDGE_LETTERS);
   return end.length < lines.length ? end.slice(end.indexOf("\n") + 1) : end;
-}
-
-function lastLineOf(lines: string): string {
-  const text = lines.slice(-EDGE_LETTERS).trimEnd();
-  return text.slice(text.lastIndexOf("\n") + 1);
-}
-
-/** `/var/log/pods/etcd-a/0.log` is `etcd-a`: a number alone is no name, but its folder is. */
-function baseName(file: string): string {
-  const parts = file.split(/[\\/]/).filter((part) => part !== "");
-  const plain = parts.map((part) =>
-    part.replace(/(?:-json)?(?:\.(?:log|txt|json|ndjson|gz|\d+))+$/i, ""),
-  );
-  return plain.findLast((part) => part !== "" && !/^\d+$/.test(part)) ?? file;
 }

@@ -54,6 +54,15 @@ function secondsOf(parts: readonly unknown[]): number {
   return Date.UTC(year, month, day, hour, minute, second);
 }
 
+/** No two time zones are further apart. */
+export const ZONE_LIMIT_MS = 26 * 3_600_000;
+const ZONE_STEP_MS = 900_000;
+
+/** The nearest difference that two time zones can have. */
+export function nearestZone(ms: number): number {
+  return Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS || 0;
+}
+
 /** `10:00:08`, in UTC. */
 export function timeOfDay(at: number): string {
   const parts = [at / 3_600_000, (at / 60_000) % 60, (at / 1_000) % 60];

@@ -1,11 +1,11 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
 import type { EventMessage, Message, NodeChangeMessage, Origin } from "../stream/protocol/index.ts";
-import type { LogFact } from "./log-fact.ts";
+import type { LogFact, LogRole } from "./log-fact.ts";
 import { FactIndex } from "./history/fact-index.ts";
 import { isEarlier } from "./history-end.ts";
 import type { LogHistory, TimedFact } from "./log-history.ts";
 import type { LinePlace } from "./log-reader.ts";
-import type { LogMember } from "./members.ts";
+import type { LogMember } from "./members/members.ts";
 
 export interface TimedMessage {
   /** Unix time in milliseconds, by the first member's clock. */
@@ -16,6 +16,7 @@ export interface TimedMessage {
 }
 
 const BREAKS_OFF = "unreachable|its log breaks off";
+const GOES_ON_MS = 1_000;
 const ENDED = "unreachable|its log has ended";
 
 /** Names identify members here: a history has no two with the same. */
@@ -23,8 +24,9 @@ export function messagesOf(history: LogHistory, origin: Origin): readonly TimedM
   const { members, facts, leaders, ends } = history;
   const [start, last] = [facts[0]?.at ?? 0, facts.at(-1)?.at ?? 0];
   const nodes = members.map(({ name }) => ({ uuid: name, commonName: name, state: "unknown" }));
+  const roles = new Map<LogMember, LogRole>();
   const reported = facts.flatMap((fact) =>
-    messagesIn(fact, history).map((message) => ({
+    [...messagesIn(fact, history), ...impliedRole(fact, roles)].map((message) => ({
       at: fact.at,
       message,
       place: { file: fact.file, line: fact.line },
@@ -34,9 +36,13 @@ export function messagesOf(history: LogHistory, origin: Origin): readonly TimedM
   // A leader that was killed says nothing of it.
   const lost = leaders.flatMap(({ leader, until }) => {
     if (until === undefined) return [];
-    const next = index.next(leader, until);
-    if (next !== undefined && next.fact.type === "role" && next.at === until) return [];
-    return [{ at: until, message: change(leader, BREAKS_OFF, until) }];
+    const soon = index.own(leader, until, until + GOES_ON_MS);
+    if (soon.some(({ fact, at }) => at === until && fact.type === "role" && fact.role !== "leader"))
+      return [];
+    const goesOn = soon.some(
+      ({ fact, at }) => at > until || (fact.type === "follows" && fact.leader === undefined),
+    );
+    return [{ at: until, message: change(leader, goesOn ? "unknown" : BREAKS_OFF, until) }];
   });
   // Whatever became of a member after its last line, nobody may know.
   const ended = [...ends].flatMap(([member, at]) => {
@@ -50,6 +56,18 @@ export function messagesOf(history: LogHistory, origin: Origin): readonly TimedM
     { at: start, message: { type: "state", nodes, origin, ts: start } },
     ...[...reported, ...lost, ...ended].toSorted((a, b) => a.at - b.at),
   ];
+}
+
+/** A member that names another one as its leader is a follower. `roles`: as far as reported. */
+function impliedRole(
+  { fact, owner, at }: TimedFact,
+  roles: Map<LogMember, LogRole>,
+): readonly Message[] {
+  if (fact.type === "role") roles.set(owner, fact.role);
+  if (fact.type !== "follows" || fact.leader === undefined) return [];
+  if (owner.names.includes(fact.leader) || roles.get(owner) === "follower") return [];
+  roles.set(owner, "follower");
+  return [change(owner, "follower", at, fact.term)];
 }
 
 function messagesIn(timed: TimedFact, { members, ends }: LogHistory): readonly Message[] {

@@ -3,7 +3,13 @@
  * journald, syslog, and JSON around it.
  */
 import { type JsonObject, isObject } from "../base/index.ts";
-import { type LogTime, readLogTime, readShortTime } from "./log-time.ts";
+import {
+  type LogTime,
+  ZONE_LIMIT_MS,
+  nearestZone,
+  readLogTime,
+  readShortTime,
+} from "./log-time.ts";
 
 export interface UnwrappedLine {
   /** The message alone, without time, level and module. */
@@ -12,6 +18,10 @@ export interface UnwrappedLine {
   readonly time?: LogTime;
   /** The pod, container or machine, where the wrapper names it. */
   readonly host?: string;
+  /** The program that wrote it, in a log of a whole machine. */
+  readonly program?: string;
+  /** How far the wrapper's time, which has no zone, is ahead of the program's, which has one. */
+  readonly zoneMs?: number;
   /** What was structured beside the message. */
   readonly fields: JsonObject;
 }
@@ -20,7 +30,11 @@ interface Unwrapping {
   text: string;
   time: LogTime | undefined;
   host: string | undefined;
+  program: string | undefined;
+  zoneMs: number | undefined;
   fields: JsonObject;
+  /** The message itself has begun: behind a level, or in JSON. */
+  isInside: boolean;
 }
 
 // Colours, also where the escape character itself was lost.
@@ -31,7 +45,7 @@ const SOURCE = /^(?:\[pod\/([^/\]]+)\/[^\]]+\]|([\w.-]+)\s+\|) /;
 /** `stderr F ` of container runtimes, after a time. */
 const RUNTIME = /^(?:stdout|stderr) [FP] /;
 /** `HOST PROGRAM[PID]: `, after a time of journald or syslog. */
-const PROGRAM = /^(\S+) [\w./@-]+(?:\[\d+\])?: /;
+const PROGRAM = /^(\S+) ([\w./@-]+)(?:\[\d+\])?: /;
 /** `INFO`, `[INFO]`, `I |`, `[11]`: what stands between a time and its message. */
 const LEVELS = "TRACE|DEBUG|INFO|WARN|WARNING|ERROR|NOTICE|INF|DBG|WRN|ERR|FTL|TRC";
 const LEVEL = new RegExp(
@@ -47,6 +61,18 @@ const BRACKETS =
 const PREFIX = /^(?:\[raft\] |raft(?=\d{4}\/)|\[(?=\d{4}-\d\d-\d\d [\d:,]+\]))/;
 /** `|00003|raft|INFO|` of Open vSwitch after its time, `]` of Kafka. */
 const AFTER_TIME = /^(?:\|\d+\|[\w()-]+\|\w+\||\]\s+)/;
+/** `journalctl -o short-full` begins with it. */
+const WEEKDAY = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) (?=\d{4}-)/;
+/** etcd's console format: level, logger and caller; behind the message its fields in JSON. */
+const CONSOLE = /^(?:debug|info|warn|error)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
+/** Where a program's line begins: JSON, or a time with a level. */
+const INNER_LINE =
+  /\{"|\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,Z+-]+\s+(?:\[[A-Za-z]+\]|[A-Z] \||INFO|WARN|info|warn)/;
+const PREFIX_LIMIT = 300;
+/** What grep and stern put first: a file or a pod. */
+const FIRST_NAME = /^\[?([a-z][\w.@/-]*?)(?:\.log)?[\]:\s]/;
+/** Log stores export tables, with the host in the last column. */
+const LAST_COLUMN = /\t([a-z][\w.-]*)$/;
 const MESSAGE_KEYS = ["msg", "@message", "message", "log", "MESSAGE", "Message", "_raw"] as const;
 const TIME_KEYS = ["ts", "@timestamp", "time", "timestamp", "Timestamp"] as const;
 const HOST_KEYS = ["_HOSTNAME", "hostname", "host", "pod", "container_name"] as const;
@@ -60,11 +86,29 @@ function plain(text: string): string {
 
 /** `year`: for times that have none. */
 export function unwrap(line: string, year: number): UnwrappedLine {
+  const state = cutWrappers(plain(line), year);
+  if (!state.isInside) cutUnknownPrefix(state, year);
+  const column = LAST_COLUMN.exec(state.text);
+  const { time, host = column?.[1], program, zoneMs, fields } = state;
+  return {
+    message: state.text.slice(0, column?.index),
+    fields,
+    ...(time !== undefined && { time }),
+    ...(host !== undefined && { host }),
+    ...(program !== undefined && { program }),
+    ...(zoneMs !== undefined && { zoneMs }),
+  };
+}
+
+function cutWrappers(text: string, year: number): Unwrapping {
   const state: Unwrapping = {
-    text: plain(line),
+    text,
     time: undefined,
     host: undefined,
+    program: undefined,
+    zoneMs: undefined,
     fields: {},
+    isInside: false,
   };
   for (let depth = 0; depth < DEPTH_LIMIT; depth += 1) {
     const before = state.text;
@@ -72,13 +116,18 @@ export function unwrap(line: string, year: number): UnwrappedLine {
     else cutPrefixes(state, year);
     if (state.text === before) break;
   }
-  const { text: message, time, host, fields } = state;
-  return {
-    message,
-    fields,
-    ...(time !== undefined && { time }),
-    ...(host !== undefined && { host }),
-  };
+  return state;
+}
+
+function cutUnknownPrefix(state: Unwrapping, year: number): void {
+  const begin = state.text.slice(0, PREFIX_LIMIT).search(INNER_LINE);
+  if (begin <= 0) return;
+  const inner = cutWrappers(state.text.slice(begin), year);
+  if (inner.time === undefined) return;
+  state.host ??= inner.host ?? FIRST_NAME.exec(state.text.slice(0, begin))?.[1];
+  state.text = inner.text;
+  state.fields = inner.fields;
+  setTime(state, inner.time);
 }
 
 const MOST_OF_A_YEAR_MS = 300 * 86_400_000;
@@ -98,49 +147,73 @@ function cutPrefixes(state: Unwrapping, year: number): void {
     const pairs = [...rest.matchAll(/\["?([\w ]+)"?="?([^"]*?)"?\](?= \[|$)/g)];
     state.fields = Object.fromEntries(pairs.map(([, key = "", value = ""]) => [key, value]));
     state.text = message;
+    state.isInside = true;
     return;
   }
   const cut = (pattern: RegExp): RegExpExecArray | null => {
     const found = pattern.exec(state.text);
-    if (found !== null) state.text = state.text.slice(found[0].length);
+    if (found !== null) state.text = state.text.slice(found[0].length).trimStart();
     return found;
   };
   const source = cut(SOURCE);
   if (source !== null) state.host ??= source[1] ?? source[2];
   cut(PREFIX);
   cut(PROCESS);
+  cut(WEEKDAY);
   const time = readLogTime(state.text) ?? readShortTime(state.text, year);
   if (time !== undefined) {
     const { length, ...read } = time;
-    state.time = betterOf(state.time, read);
+    setTime(state, read);
     state.text = state.text.slice(length).trimStart();
     const isProgram = cut(AFTER_TIME) !== null;
     cut(RUNTIME);
     const program = PROGRAM.exec(state.text);
     if (program !== null && !isProgram && !LEVEL.test(state.text) && !MODULE.test(state.text)) {
       state.host ??= program[1];
-      state.text = state.text.slice(program[0].length);
+      state.program ??= program[2];
+      cut(PROGRAM);
     }
+    if (cut(CONSOLE) !== null) cutFields(state);
   }
-  cut(LEVEL);
+  if (cut(LEVEL) !== null) state.isInside = true;
   cut(MODULE);
 }
 
-/** The inner time is the program's own, unless it is coarse and the outer one fits it. */
-function betterOf(outer: LogTime | undefined, inner: LogTime): LogTime {
-  if (outer === undefined || inner.precisionMs < 1_000) return inner;
-  const isFiner = outer.precisionMs < 1_000 && Math.abs(outer.at - inner.at) <= 2_000;
-  return isFiner ? outer : inner;
+function cutFields(state: Unwrapping): void {
+  state.isInside = true;
+  const begin = state.text.search(/\s\{"/);
+  if (begin < 0) return;
+  state.fields = objectIn(state.text.slice(begin)) ?? {};
+  state.text = state.text.slice(0, begin).trimEnd();
+}
+
+/** The inner time is the program's own. The wrapper's may add the zone, or fractions. */
+function setTime(state: Unwrapping, inner: LogTime): void {
+  const outer = state.time;
+  state.time = inner;
+  if (outer === undefined) return;
+  const zoneMs = nearestZone(outer.at - inner.at);
+  if (inner.hasZone && !outer.hasZone) state.zoneMs = zoneMs;
+  if (outer.hasZone && !inner.hasZone && Math.abs(zoneMs) <= ZONE_LIMIT_MS)
+    state.time = { ...inner, at: inner.at + zoneMs, hasZone: true };
+  const isFiner = inner.precisionMs >= 1_000 && outer.precisionMs < 1_000;
+  if (isFiner && Math.abs(outer.at - state.time.at) <= 2_000) state.time = outer;
+}
+
+function objectIn(text: string): JsonObject | undefined {
+  try {
+    const json: unknown = JSON.parse(text);
+    return isObject(json) ? json : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 function openJson(state: Unwrapping): void {
-  let json: unknown;
-  try {
-    json = JSON.parse(state.text);
-  } catch {
-    return;
-  }
-  if (!isObject(json)) return;
+  state.isInside = true;
+  // Columns of a table may follow.
+  const json = objectIn(state.text.slice(0, state.text.lastIndexOf("}") + 1));
+  if (json === undefined) return;
   const key = MESSAGE_KEYS.find((name) => json[name] !== undefined);
   if (key === undefined) return;
   const message = messageIn(json[key]);
@@ -149,8 +222,9 @@ function openJson(state: Unwrapping): void {
   state.fields = json;
   const host = HOST_KEYS.map((name) => json[name]).find((value) => typeof value === "string");
   if (typeof host === "string") state.host ??= host;
+  if (typeof json["SYSLOG_IDENTIFIER"] === "string") state.program ??= json["SYSLOG_IDENTIFIER"];
   const time = timeIn(json);
-  if (time !== undefined) state.time = betterOf(state.time, time);
+  if (time !== undefined) setTime(state, time);
 }
 
 /** journald writes a message that is no plain text as an array of its bytes. */

@@ -6,7 +6,6 @@ import {
   historyOf,
   recordingText,
 } from "../../../core/logs/index.ts";
-import { logGroupsOf } from "../../log-lines/index.ts";
 import type { HistoryChoice, ReadHistory } from "../../logs/index.ts";
 import type { OpenedFile } from "../../store/index.ts";
 
@@ -69,7 +68,7 @@ function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHis
     history,
     explanations: explanationsOf(history),
     recording,
-    groups: logGroupsOf(logs),
+    unread: logs.unread,
     unreadCount: logs.unreadCount,
   };
 }

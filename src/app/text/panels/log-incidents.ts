@@ -23,7 +23,7 @@ export const logIncidentText = {
     }),
     "lost-contact": (name: string, span: string) => ({
       title: `${name} lost contact`,
-      text: `${name} probably had no contact with the other members${span}.`,
+      text: `${name} probably had no contact with a majority${span}.`,
     }),
     added: (name: string) => ({ title: `${name} added`, text: `${name} became a member.` }),
     removed: (name: string) => ({

@@ -35,8 +35,10 @@ export const logsText = {
   },
   members: {
     title: "Logs and clocks",
-    corrected: (count: number) =>
-      count === 0 ? "all clocks agree" : `${formatCount(count, "clock")} corrected`,
+    corrected: (count: number, unchecked: number) => {
+      if (count > 0) return `${formatCount(count, "clock")} corrected`;
+      return unchecked > 0 ? `${formatCount(unchecked, "clock")} not checked` : "all clocks agree";
+    },
     noLog: "no log",
     clock: (name: string) => `${name}: its clock was ahead by, in seconds`,
     ahead: "Clock ahead by",

@@ -2,8 +2,9 @@
 import type { FactIndex } from "./fact-index.ts";
 import type { Trouble } from "../log-fact.ts";
 import type { CauseKind, TimedFact } from "../log-history.ts";
+import type { LinePlace } from "../log-reader.ts";
 import { timeOfDay } from "../log-time.ts";
-import type { LogMember } from "../members.ts";
+import type { LogMember, Members } from "../members/members.ts";
 import { STARTING_MS } from "./reigns.ts";
 
 export interface Cause {
@@ -19,7 +20,7 @@ export interface Cause {
   readonly detail?: string;
   /** `what` says "probably" itself if it is not proven. */
   readonly isProven: boolean;
-  readonly evidence: readonly TimedFact[];
+  readonly evidence: readonly LinePlace[];
 }
 
 /** A leader that was lost, and the election that followed. */
@@ -48,15 +49,19 @@ const LATE_MS = 300;
 /** A leader that sent nothing for so long has certainly lost its followers. */
 const LONG_MS = 1_000;
 
-const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble[]): TimedFact[] =>
+export const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble[]): TimedFact[] =>
   facts.filter(({ fact }) => fact.type === "trouble" && kinds.includes(fact.trouble));
 
 export function transferred(lost: LostLeader): Cause | undefined {
   const { leader, electionAt, candidates, index } = lost;
-  const from = electionAt - TRANSFER_MS;
-  const given = index
-    .own(leader, from, electionAt + 1)
-    .filter(({ fact }) => fact.type === "transfer");
+  const from = Math.max(lost.from, electionAt - TRANSFER_MS);
+  const given = index.own(leader, from, electionAt + ANSWER_MS).filter(({ fact, at }) => {
+    if (fact.type !== "transfer") return fact.type === "transferred";
+    // A hand-over to somebody else has failed.
+    const { to } = fact;
+    const isTaken = to === undefined || candidates.some(({ names }) => names.includes(to));
+    return isTaken && at <= electionAt + 1;
+  });
   const taken = candidates.flatMap((candidate) =>
     index.own(candidate, from, electionAt + 1).filter(({ fact }) => fact.type === "was-handed"),
   );
@@ -103,7 +108,7 @@ export function stopped({ leader, from, electionAt, index }: LostLeader): Cause 
     // If only its own log names the new leader, the election may have been long before.
     const isNamedByIt = index
       .own(leader, electionAt, electionAt + 1)
-      .some(({ fact }) => fact.type === "follows");
+      .some(({ fact }) => fact.type === "follows" && fact.leader !== undefined);
     const isLate = next.at <= electionAt && isNamedByIt;
     const then = isLate ? ", and names the new leader only then" : "";
     const detail = `its log breaks off until ${timeOfDay(next.at)} UTC${then}`;
@@ -203,4 +208,24 @@ export function unheard({ leader, electionAt, index }: LostLeader): Cause | unde
   const what = `The heartbeats of ${leader.name} probably did not arrive`;
   const detail = `${leader.name} itself ran, and received the request for votes`;
   return { cause: "unreachable", culprit: leader, what, detail, isProven: false, evidence };
+}
+
+/** The leader refused a member its vote, and then heard of that member's higher term. */
+export function disturbed(
+  { leader, from, electionAt, index }: LostLeader,
+  named: Members["named"],
+): Cause | undefined {
+  const refusals = new Map<LogMember, TimedFact>();
+  for (const timed of index.own(leader, from, electionAt)) {
+    const { fact, at } = timed;
+    if (fact.type === "voted" && !fact.granted) refusals.set(named(fact.other), timed);
+    if (fact.type !== "outdated" || at === electionAt) continue;
+    const culprit = named(fact.other);
+    const refusal = refusals.get(culprit);
+    if (refusal === undefined) continue;
+    const back = `${culprit.name} probably came back with a higher term`;
+    const what = `${back}, before which ${leader.name} had to step down`;
+    return { cause: "returned", culprit, what, isProven: false, evidence: [refusal, timed] };
+  }
+  return undefined;
 }

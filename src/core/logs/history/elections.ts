@@ -1,8 +1,10 @@
 /** Gathers the elections that logs tell of: by their terms, or by the leaders that came of them. */
 import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members.ts";
+import type { LogMember, Members } from "../members/members.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
+
+const ANSWER_MS = 1_000;
 
 export function findElections(
   facts: readonly TimedFact[],
@@ -10,8 +12,16 @@ export function findElections(
   named: Members["named"],
 ): readonly PlainElection[] {
   const byTerm = new Map<number, TimedFact[]>();
+  const candidacies = new Map<LogMember, TimedFact>();
   for (const timedFact of facts) {
-    const term = electionTermOf(timedFact.fact);
+    const { fact, owner, at } = timedFact;
+    if (fact.type === "role" && fact.role === "candidate") candidacies.set(owner, timedFact);
+    // A vote without a term answers the request that the candidate has just sent.
+    const candidate =
+      fact.type === "voted" ? named(fact.other) : fact.type === "received-vote" ? owner : undefined;
+    const asked = candidate && candidacies.get(candidate);
+    const isAnswer = asked !== undefined && at - asked.at <= ANSWER_MS;
+    const term = electionTermOf(fact) ?? (isAnswer ? electionTermOf(asked.fact) : undefined);
     if (term === undefined) continue;
     const own = byTerm.get(term);
     if (own === undefined) byTerm.set(term, [timedFact]);
@@ -27,14 +37,14 @@ export function findElections(
     return [{ at, term, candidates, votes: votesIn(own, named), ...(winner && { winner }) }];
   });
   // Where no term is logged, each new leader is an election.
-  const others = leaders
-    .filter(({ term }) => term === undefined || !byTerm.has(term))
-    .map(({ leader, from, term }, index, all) => {
-      const lostAt = all[index - 1]?.until;
-      const at = lostAt === undefined ? from : Math.min(lostAt, from);
-      const inTerm = term === undefined ? {} : { term };
-      return { at, ...inTerm, candidates: [leader], votes: [], winner: leader };
-    });
+  const others = leaders.flatMap(({ leader, from, term }, index) => {
+    if (term !== undefined && byTerm.has(term)) return [];
+    const before = leaders[index - 1];
+    const lostAt = before?.untilLatest === undefined ? (before?.noticedAt ?? before?.until) : from;
+    const at = lostAt === undefined ? from : Math.min(lostAt, from);
+    const inTerm = term === undefined ? {} : { term };
+    return { at, ...inTerm, candidates: [leader], votes: [], winner: leader };
+  });
   return [...withTerms, ...others].toSorted((a, b) => a.at - b.at);
 }
 

@@ -2,7 +2,7 @@
 import { cutsIn } from "./lost-contact.ts";
 import type { FactIndex } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members.ts";
+import type { LogMember, Members } from "../members/members.ts";
 import { STARTING_MS } from "./reigns.ts";
 
 export function eventsOf(
@@ -15,7 +15,7 @@ export function eventsOf(
   return [
     ...starts,
     ...changesIn(facts, named, starts),
-    ...cutsIn(facts, { named, leaders, starts, writers }),
+    ...cutsIn(facts, { named, index, leaders, starts, writers }),
   ].toSorted((a, b) => a.at - b.at);
 }
 
@@ -34,7 +34,10 @@ function startsIn(facts: readonly TimedFact[], index: FactIndex): readonly Membe
     const before = latest.get(owner);
     const hasRaft = fact.isRaft === true;
     latest.set(owner, { at, hasRaft });
-    const isSame = hasRaft && before?.hasRaft === false;
+    const isSame =
+      hasRaft &&
+      before?.hasRaft === false &&
+      !index.own(owner, before.at, at - STARTING_MS).some((own) => own.fact.type === "role");
     if (isSame || at - (before?.at ?? -Infinity) <= STARTING_MS) return [];
     const last = index.last(owner, at - STARTING_MS);
     if (last === undefined)

@@ -1,6 +1,7 @@
 /** Finds facts by member and time, however many there are. */
+import { firstIndexWhere } from "../../base/index.ts";
 import type { TimedFact } from "../log-history.ts";
-import type { LogMember } from "../members.ts";
+import type { LogMember } from "../members/members.ts";
 
 /** More facts than these say nothing new of one election. */
 const LIMIT = 200;
@@ -56,11 +57,5 @@ function between(facts: readonly TimedFact[], from: number, to: number): readonl
 
 /** Where the first stands that is not before `time`, in what is in the order of time. */
 export function firstFrom(sorted: readonly { readonly at: number }[], time: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle]?.at ?? Infinity) < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndexWhere(0, sorted.length, (index) => (sorted[index]?.at ?? time) >= time);
 }

@@ -1,16 +1,19 @@
 /** Finds when members had no contact with the others: cut off, or standing still. */
-import { firstFrom } from "./fact-index.ts";
+import { type FactIndex, firstFrom } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members.ts";
+import type { LogMember, Members } from "../members/members.ts";
 
 /** Connections that were lost within that time belong together. */
 const TOGETHER_MS = 15_000;
 /** A leader that goes on for so long after a member gave it up was not what failed. */
 const LED_ON_MS = 2_000;
+/** Connections report a cut for a while after it is over. */
+const SAME_CUT_MS = 5_000;
 const EVIDENCE_LIMIT = 5;
 
 export interface CutSources {
   readonly named: Members["named"];
+  readonly index: FactIndex;
   readonly leaders: readonly Reign[];
   readonly starts: readonly MemberEvent[];
   /** How many members wrote logs. */
@@ -26,7 +29,7 @@ export function cutsIn(facts: readonly TimedFact[], sources: CutSources): readon
     .filter(({ member, at, until = at }) => {
       const last = latest.get(member) ?? -Infinity;
       latest.set(member, Math.max(last, until));
-      return at > last;
+      return at > last + SAME_CUT_MS;
     })
     .filter((cut) => !isRestart(cut, sources.starts));
 }
@@ -93,9 +96,15 @@ function lostConnections(
 /** A member gave up a leader that led on, or a leader reached no majority. */
 function withoutLeader(
   facts: readonly TimedFact[],
-  { leaders }: CutSources,
+  { leaders, index }: CutSources,
 ): readonly MemberEvent[] {
   const reigns = leaders.map((reign) => ({ ...reign, at: reign.from }));
+  const ledOn = (reign: Reign | undefined, lost: TimedFact, backAt: number): boolean => {
+    if (reign === undefined || reign.leader === lost.owner) return false;
+    const { leader, until = Infinity } = reign;
+    // Otherwise it was only the first to notice that the leader had failed.
+    return until > backAt || (index.next(leader, lost.at + LED_ON_MS)?.at ?? Infinity) <= until;
+  };
   const alone = new Map<LogMember, TimedFact>();
   const cuts: MemberEvent[] = [];
   for (const timed of facts) {
@@ -108,10 +117,22 @@ function withoutLeader(
     const isBack = (fact.type === "follows" && !isLost) || isLeading(fact);
     if (lost === undefined || !isBack) continue;
     alone.delete(owner);
-    const reign = reigns[firstFrom(reigns, lost.at) - 1];
-    const ledOn = reign !== undefined && (reign.until ?? Infinity) > lost.at + LED_ON_MS;
-    if (lost.fact.type === "trouble" || (ledOn && reign.leader !== owner))
-      cuts.push(cutOff(owner, { at: lost.at, until: at, lost: [lost, timed] }));
+    const place = firstFrom(reigns, lost.at);
+    // Some systems don't log whom they follow: then nothing says when it was back.
+    const previous = reigns[firstFrom(reigns, at) - 1];
+    const isUnsaid = isLeading(fact) && (previous?.leader ?? owner) !== owner;
+    const isCut =
+      lost.fact.type === "trouble" ||
+      (at - lost.at >= LED_ON_MS && ledOn(reigns[place - 1], lost, at));
+    if (isCut)
+      cuts.push(
+        cutOff(
+          owner,
+          isUnsaid
+            ? { at: lost.at, until: lost.at, lost: [lost] }
+            : { at: lost.at, until: at, lost: [lost, timed] },
+        ),
+      );
   }
   return cuts;
 }
@@ -125,5 +146,5 @@ function cutOff(
   { at, until, lost }: { at: number; until: number; lost: readonly TimedFact[] },
 ): MemberEvent {
   const evidence = lost.slice(0, EVIDENCE_LIMIT).map(({ file, line }) => ({ file, line }));
-  return { type: "lost-contact", member, at, until, evidence };
+  return { type: "lost-contact", member, at, ...(until > at && { until }), evidence };
 }

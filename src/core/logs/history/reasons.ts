@@ -2,6 +2,7 @@
 import {
   type Cause,
   type LostLeader,
+  disturbed,
   lostMajority,
   removed,
   shutDown,
@@ -11,20 +12,24 @@ import {
   unheard,
   unreachable,
 } from "./causes.ts";
+import { circumstance, disconnected } from "./circumstances.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
-import type { LogElection, Reason, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember } from "../members.ts";
+import type { LogElection, LogHistory, Reason, Reign, TimedFact } from "../log-history.ts";
+import type { LogMember, Members } from "../members/members.ts";
 import { STARTING_MS } from "./reigns.ts";
 
 /** What happened so long before an election may have caused it. */
 const BEFORE_MS = 15_000;
 /** Where nobody wins, the next election comes within that time. */
 const AGAIN_MS = 30_000;
+const TOGETHER_MS = 5_000;
 const EVIDENCE_LIMIT = 5;
 
 /** The surest kinds first. */
 const KINDS = [transferred, removed, shutDown, stopped, stalled, lostMajority];
+
+const LEADERS_ONLY = new Set(["late-heartbeat", "lost-majority"]);
 
 const FIRST: Reason = {
   reason: "The logs begin with this election.",
@@ -33,7 +38,8 @@ const FIRST: Reason = {
 };
 const UNKNOWN: Reason = { reason: "The logs do not say why.", confidence: "unknown", evidence: [] };
 
-export interface ReasonSources {
+export interface ReasonSources extends Pick<LogHistory, "events" | "clockJumps"> {
+  readonly members: Members;
   readonly facts: readonly TimedFact[];
   readonly index: FactIndex;
   readonly leaders: readonly Reign[];
@@ -46,7 +52,10 @@ export function withReasons(
   elections: readonly PlainElection[],
   sources: ReasonSources,
 ): readonly LogElection[] {
-  const reigns = sources.leaders.map((reign) => ({ ...reign, at: reign.from }));
+  const reigns = [...earlierReign(sources), ...sources.leaders].map((reign) => ({
+    ...reign,
+    at: reign.from,
+  }));
   const starts = sources.facts.filter(({ fact }) => fact.type === "started");
   let previous: Explained | undefined;
   return elections.map((election) => {
@@ -56,12 +65,29 @@ export function withReasons(
     return {
       ...election,
       ...(cause !== undefined
-        ? reasonOf(cause, election)
-        : before === undefined
+        ? reasonOf(cause, starters(election, sources.index))
+        : before === undefined && election === elections[0]
           ? unknown(election, sources)
           : UNKNOWN),
     };
   });
+}
+
+/** Logs mostly begin after the election of their first leader. Whoever loses it names it. */
+function earlierReign({ facts, leaders, members }: ReasonSources): readonly Reign[] {
+  const [first] = leaders;
+  for (const { fact, owner, at } of facts) {
+    if (first !== undefined && at > first.from + STARTING_MS) break;
+    const leads =
+      fact.type === "transfer" ||
+      fact.type === "transferred" ||
+      (fact.type === "trouble" && LEADERS_ONLY.has(fact.trouble));
+    const lost = fact.type === "follows" ? fact.lost : undefined;
+    const leader = leads ? owner : lost === undefined ? undefined : members.named(lost);
+    if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
+    return [{ leader, from: -Infinity, until: first?.from ?? at }];
+  }
+  return [];
 }
 
 interface Explained {
@@ -80,14 +106,18 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   const { election, before, previous, starts } = situation;
   const { at, candidates } = election;
   const started = allStarted(situation, starts, sources);
-  if (started !== undefined || before === undefined) return started;
+  if (started !== undefined) return started;
+  if (before === undefined)
+    return disconnected({ from: at - BEFORE_MS, electionAt: at, candidates, index });
   const { leader } = before;
   const isSame = previous?.before === before && previous.election.winner === undefined;
   const wasAlone = isSame && previous.cause?.cause === "lost-contact";
   const isSoon = previous !== undefined && at - previous.election.at < AGAIN_MS;
   if (isSame && isSoon && !wasAlone && previous.cause !== undefined)
     return { ...previous.cause, failedTerm: previous.election.term ?? 0 };
-  const from = Math.max(before.from, at - BEFORE_MS);
+  // Without a majority, the election may come long after the leader was lost.
+  const lostAt = before.untilLatest ?? before.until ?? at;
+  const from = Math.max(before.from, Math.min(at, lostAt) - BEFORE_MS);
   const lost: LostLeader = {
     leader,
     from,
@@ -103,10 +133,12 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     if (cause !== undefined && (cause.isProven || !isLed)) return cause;
   }
   if (isLed) return lonely(candidates, leader, { at, index });
-  const returned = wasAlone ? returnedOf(previous.election, { leader, at, index }) : undefined;
+  const returned = wasAlone
+    ? returnedOf(previous.election, { leader, at, index })
+    : disturbed(lost, sources.members.named);
   // A leader that starts the next election itself was not lost.
   if (returned !== undefined || candidates[0] === leader) return returned;
-  return unreachable(lost) ?? unheard(lost);
+  return unreachable(lost) ?? circumstance(lost, sources) ?? unheard(lost) ?? disconnected(lost);
 }
 
 /** Nobody won, and the leader lived on: whoever started the election had no contact with it. */
@@ -124,7 +156,7 @@ function leadsOn(
 function allStarted(
   { election, before }: Situation,
   starts: readonly TimedFact[],
-  { writers, index }: ReasonSources,
+  { writers, index, members }: ReasonSources,
 ): Cause | undefined {
   const from = Math.max(before?.from ?? -Infinity, election.at - 4 * BEFORE_MS);
   const recent = starts.slice(firstFrom(starts, from), firstFrom(starts, election.at + 1));
@@ -135,7 +167,15 @@ function allStarted(
   const owners = new Set(evidence.map(({ owner }) => owner));
   if (2 * owners.size <= writers.length) return undefined;
   const common = { cause: "cluster-started", isProven: true, evidence } as const;
-  if (before === undefined) return { ...common, what: "The cluster started" };
+  if (before === undefined) {
+    if (2 * owners.size > members.all.length) return { ...common, what: "The cluster started" };
+    // A member that starts alone hears of a leader that was elected long before.
+    const tookPart =
+      election.votes.length > 0 || election.candidates.some((one) => owners.has(one));
+    return tookPart
+      ? { ...common, isProven: false, what: "The cluster probably started" }
+      : undefined;
+  }
   if (!owners.has(before.leader) || owners.size < 2) return undefined;
   return { ...common, what: "Most members had stopped and started again" };
 }
@@ -195,7 +235,17 @@ function isCandidate({ fact }: TimedFact): boolean {
   return fact.type === "role" && fact.role === "candidate";
 }
 
-function reasonOf(found: Cause, { candidates }: PlainElection): Reason {
+/** A member that stood still may ask for votes in the same term long after the others. */
+function starters({ candidates, at }: PlainElection, index: FactIndex): readonly LogMember[] {
+  return candidates.filter(
+    (member, place) =>
+      place === 0 ||
+      member.files.length === 0 ||
+      index.own(member, at, at + TOGETHER_MS).some(isCandidate),
+  );
+}
+
+function reasonOf(found: Cause, candidates: readonly LogMember[]): Reason {
   const { cause, culprit, what, isWhole, failedTerm, detail, isProven, evidence } = found;
   const names = candidates.map(({ name }) => name);
   const stands = [names.slice(0, -1).join(", "), ...names.slice(-1)].filter(Boolean).join(" and ");

@@ -37,8 +37,9 @@ const RAFT: readonly LinePattern[] = [
     read: ([, id, leader = "", term]) => by(id, { type: "follows", leader, term: Number(term) }),
   },
   {
-    pattern: line(String.raw`raft\.node: ID changed leader from [0-9a-f]+ to ID at term TERM`),
-    read: ([, id, leader = "", term]) => by(id, { type: "follows", leader, term: Number(term) }),
+    pattern: line(String.raw`raft\.node: ID changed leader from ID to ID at term TERM`),
+    read: ([, id, lost = "", leader = "", term]) =>
+      by(id, { type: "follows", leader, lost, term: Number(term) }),
   },
   {
     pattern: line(String.raw`raft\.node: ID lost leader ID at term TERM`),
@@ -62,6 +63,11 @@ const RAFT: readonly LinePattern[] = [
     read: ([, id, from = ""]) => by(id, { type: "was-handed", other: from }),
   },
   {
+    // The term in this line is its own, not that of the request.
+    pattern: line(String.raw`ID \[.*\] ignored (?:MsgVote|vote) from ID`),
+    read: ([, id, from = ""]) => by(id, { type: "voted", other: from, granted: false }),
+  },
+  {
     pattern: line(
       String.raw`ID \[.*\] (\w+)(?: MsgVote| vote)? (?:for|from) ID \[.*\] at term TERM`,
     ),
@@ -80,7 +86,7 @@ const RAFT: readonly LinePattern[] = [
         granted: rejection === undefined,
       }),
   },
-  { pattern: line(String.raw`[0-9a-f]+ is starting a new election at term`), read: () => [] },
+  { pattern: line("ID (?:is starting a new election|no leader at|.* MsgPreVote)"), read: () => [] },
   {
     pattern: line(String.raw`ID stepped down to follower since quorum is not active`),
     read: ([, id]) => by(id, { type: "trouble", trouble: "lost-majority" }),
@@ -146,7 +152,19 @@ const SERVER: readonly LinePattern[] = [
       by(undefined, { type: "trouble", trouble: "slow-disk", ...lasting(took ?? fields["took"]) }),
   },
   {
-    pattern: line(String.raw`peer (?:ID )?became inactive`),
+    // Reads are slow whenever there is no leader: they say nothing of the member.
+    pattern: line(String.raw`(?:apply request|request .*) took too long(?: \(TIME)?`),
+    read: ([, took], fields) =>
+      text(fields["prefix"]).startsWith("read-only")
+        ? []
+        : by(undefined, {
+            type: "trouble",
+            trouble: "slow-apply",
+            ...lasting(took ?? fields["took"]),
+          }),
+  },
+  {
+    pattern: line(String.raw`(?:peer|the connection with) (?:ID )?became inactive`),
     read: ([whole, peer], fields) =>
       lostConnection(peer ?? fields["peer-id"], fields["error"] ?? whole),
   },
@@ -156,11 +174,15 @@ const SERVER: readonly LinePattern[] = [
       lostConnection(peer ?? fields["remote-peer-id"], fields["error"] ?? whole),
   },
   {
-    pattern: line(String.raw`peer (?:ID )?became active`),
+    pattern: line("failed to (?:read|dial|write) ID on "),
+    read: ([whole, peer]) => lostConnection(peer, whole),
+  },
+  {
+    pattern: line(String.raw`(?:peer|the connection with) (?:ID )?became active`),
     read: ([, peer], fields) => change("reconnected", peer ?? fields["peer-id"]),
   },
   {
-    pattern: line(String.raw`added member(?: ID)?`),
+    pattern: line(String.raw`added member(?!.* from store)(?: ID)?`),
     read: ([, peer], fields) => change("added", peer ?? fields["added-peer-id"]),
   },
   {
@@ -181,8 +203,40 @@ const SERVER: readonly LinePattern[] = [
   },
 ];
 
+/** In a file with the lines of several members, only this field says whose a line is. */
+function withLocalMember({ pattern, read }: LinePattern): LinePattern {
+  return {
+    pattern,
+    read: (found, fields) =>
+      read(found, fields).flatMap(({ fact }) =>
+        by(text(fields["local-member-id"]) || undefined, fact),
+      ),
+  };
+}
+
 export const ETCD: LogSystem = {
   name: "etcd",
-  lines: [...RAFT, ...SERVER],
+  words: [
+    "leader",
+    "term[ :]",
+    "newRaft",
+    "configuration",
+    "starting",
+    "name\\s=",
+    "heartbeat",
+    "quorum",
+    "fdatasync",
+    "sync duration",
+    "became",
+    "on stream",
+    "connect",
+    "d member",
+    "signal",
+    "closing",
+    "clock",
+    'took": ?"[\\d.]+s',
+    "long \\([\\d.]+s",
+  ],
+  lines: [...RAFT, ...SERVER.map(withLocalMember)],
   looksLikeRaft: /^(?:raft\.node: )?[0-9a-f]{6,16} .* at term \d+/,
 };

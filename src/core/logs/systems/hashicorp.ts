@@ -1,161 +1,181 @@
 /**
- * The lines of hashicorp/raft 0.1 to 1.7: Consul, Nomad, Vault, rqlite. No line names the member
- * whose log it is; some name its address or its id.
+ * The lines of hashicorp/raft 0.1 to 1.7: Consul, Nomad, Vault, rqlite. Up to 1.1.1 values are part
+ * of the sentence; later they follow as `key=value`, or are fields in JSON.
  */
-import { readDuration } from "../log-time.ts";
+import { isObject } from "../../base/index.ts";
 import {
   type LinePattern,
   type LogFact,
   type LogRole,
   type LogSystem,
-  type OwnedFact,
   lossIn,
 } from "../log-fact.ts";
 
-/** The value of `key=value` or `key="value"` after the message, or of a JSON field. */
-function valueOf(
-  found: readonly string[],
-  fields: Readonly<Record<string, unknown>>,
-  key: string,
-): string {
-  const value = fields[key];
+/** The value of the first of these keys that has one. */
+type ValueOf = (...keys: readonly string[]) => string;
+
+const PAIR = /\s([\w-]+)=(?:"([^"]*)"|(\S*))/g;
+
+/** `words`: the whole message, then the groups of the pattern. */
+function line(
+  pattern: RegExp,
+  factsOf: (words: readonly string[], valueOf: ValueOf) => readonly LogFact[],
+): LinePattern {
+  return {
+    pattern,
+    read: (words, fields) => {
+      const pairs = (words[0] ?? "").matchAll(PAIR);
+      const values = new Map(Array.from(pairs, ([, key, quoted, bare]) => [key, quoted ?? bare]));
+      const valueOf: ValueOf = (...keys) =>
+        keys.map((key) => values.get(key) ?? textOf(fields[key])).find(Boolean) ?? "";
+      return factsOf(words, valueOf).map((fact) => ({ fact }));
+    },
+  };
+}
+
+/** A value of JSON, as the text format has it. */
+function textOf(value: unknown): string {
   if (typeof value === "string" || typeof value === "number") return String(value);
-  const match = new RegExp(`(?:^| )${key}=(?:"([^"]*)"|([^ ]*))`).exec(found[0] ?? "");
-  return match?.[1] ?? match?.[2] ?? "";
+  if (!isObject(value)) return "";
+  const { ID: id, Address: address } = value;
+  return typeof id === "string" && typeof address === "string" ? `{Voter ${id} ${address}}` : "";
 }
 
-/** `{Voter server-b 10.0.0.2:8300}`, or an address. */
-function peerIn(found: readonly string[], fields: Readonly<Record<string, unknown>>): string {
-  const text = valueOf(found, fields, "target") || valueOf(found, fields, "peer");
-  return /^\{\w+ (\S+) /.exec(text)?.[1] ?? text;
+function sameMember(id: string, address: string): readonly LogFact[] {
+  return id === "" || address === "" ? [] : [{ type: "members", names: [id], also: [address] }];
 }
 
-const CHANGES: Readonly<Record<string, "added" | "removed">> = {
-  AddStaging: "added",
-  AddVoter: "added",
-  AddNonvoter: "added",
-  RemoveServer: "removed",
-};
+/** `server`: `{Voter server-b 10.0.0.2:8300}`, an id or an address. */
+function about(server: string, factOf: (other: string) => LogFact): readonly LogFact[] {
+  const [, id = server, address = ""] = /^\{\w+ (\S+) (\S+)\}/.exec(server) ?? [];
+  return id === "" ? [] : [...sameMember(id, address), factOf(id)];
+}
+
+function membersIn(text: string): readonly LogFact[] {
+  const all = [...text.matchAll(/Suffrage:\w+ ID:(\S+) Address:([^\s}]+)/g)];
+  const names = all.map(([, id = ""]) => id);
+  const also = all.map(([, , address = ""]) => address);
+  return names.length === 0 ? [] : [{ type: "members", names, also }];
+}
+
+const inTerm = (term: string): { readonly term?: number } =>
+  Number(term) > 0 ? { term: Number(term) } : {};
 
 const STATE =
-  /^(?:raft: )?(?:(?:Node at (\S+) )?\[\w+\] )?entering (follower|candidate|leader) state/i;
-const NODE = /Node at (\S+) \[/;
-const SERVER = /\{?Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}?/g;
-
-/** Lines of Consul, Nomad and Vault. */
+  /^(?:(?:Node at \S+ )?\[\w+\] )?entering (follower|candidate|leader) state(?: in term (\d+))?/i;
+const FAILED =
+  /^failed to (?:heartbeat|make requestVote RPC|appendEntries)(?: to (\{.*?\}|\S+): )?/i;
+/** Lines of Consul, Nomad and Vault. Other signals make them read their settings again. */
 const SHUTDOWN = new RegExp(
-  String.raw`^(?:[\w.]+: |==> )?(?:Caught:? (?:second )?signal|Gracefully shutting down|` +
-    "Requesting shutdown|shutting down server|Vault shutdown triggered)",
+  String.raw`^(?:[\w.]+: |==> )?(?:Caught:? signal[:= ]+(?:terminated|interrupt)|` +
+    "Gracefully shutting down|[Rr]equesting shutdown|shutting down server|" +
+    "Vault shutdown triggered)",
 );
 
-const one = (...facts: readonly LogFact[]): readonly OwnedFact[] => facts.map((fact) => ({ fact }));
-
 const LINES: readonly LinePattern[] = [
-  {
-    pattern: /^initial configuration/,
-    read: ([line = ""], { servers }) => {
-      const all = [...`${line} ${String(servers)}`.matchAll(SERVER)];
-      const names = all.map(([, , id = ""]) => id);
-      const also = all.map(([, , , address = ""]) => address);
-      const members: readonly LogFact[] =
-        names.length === 0 ? [] : [{ type: "members", names, also }];
-      return one({ type: "started" }, ...members);
-    },
-  },
-  {
-    pattern: STATE,
-    read: (found, fields) => {
-      const [line = "", oldAddress, state = ""] = found;
-      const role = state.toLowerCase() as LogRole;
-      const term = Number(valueOf(found, fields, "term") || /in term (\d+)/.exec(line)?.[1]);
-      const address = oldAddress ?? NODE.exec(line)?.[1];
-      const named: readonly LogFact[] =
-        address === undefined ? [] : [{ type: "named", name: address }];
-      return one(...named, { type: "role", role, ...(term > 0 && { term }) });
-    },
-  },
-  {
-    pattern: /^voting for self/,
-    read: (found, fields) => {
-      const name = valueOf(found, fields, "id");
-      return name === "" ? [] : one({ type: "named", name });
-    },
-  },
-  {
-    pattern: /^vote granted/,
-    read: (found, fields) => {
-      const [other, term] = ["from", "term"].map((key) => valueOf(found, fields, key));
-      if (other === undefined || other === "") return [];
-      return one({ type: "received-vote", other, term: Number(term), granted: true });
-    },
-  },
-  {
-    pattern: /^rejecting vote request/,
-    read: (found, fields) => {
-      const other = valueOf(found, fields, "from");
-      return other === "" ? [] : one({ type: "voted", other, granted: false });
-    },
-  },
-  {
-    pattern: /^heartbeat timeout reached|^heartbeat timeout from/i,
-    read: (found, fields) => {
-      const lost =
-        valueOf(found, fields, "last-leader-id") || valueOf(found, fields, "last-leader-addr");
-      return one({ type: "follows", ...(lost !== "" && { lost }) });
-    },
-  },
-  {
-    pattern: /^failed to contact quorum of nodes/,
-    read: () => one({ type: "trouble", trouble: "lost-majority" }),
-  },
-  {
-    pattern: /^failed to (?:contact|heartbeat to|make requestVote RPC|appendEntries to)/i,
-    read: (found, fields) => {
-      const other = valueOf(found, fields, "server-id") || peerIn(found, fields);
-      const forMs = readDuration(valueOf(found, fields, "time"));
-      return one({
-        type: "trouble",
-        trouble: "lost-connection",
-        ...(other !== "" && { other }),
-        ...(forMs === undefined
-          ? lossIn(valueOf(found, fields, "error"))
-          : { forMs, loss: "silent" as const }),
-      });
-    },
-  },
-  {
-    pattern: /^peer has newer term/,
-    read: (found, fields) => {
-      const other = peerIn(found, fields);
-      return other === "" ? [] : one({ type: "outdated", other });
-    },
-  },
-  {
-    pattern: /^starting leadership transfer/,
-    read: (found, fields) => {
-      const to = valueOf(found, fields, "id") || valueOf(found, fields, "address");
-      // Version 1.1 logs where the name is in its memory.
-      const isNamed = to !== "" && !to.startsWith("0x");
-      return one({ type: "transfer", ...(isNamed && { to }) });
-    },
-  },
-  {
-    pattern: /^updating configuration/,
-    read: (found, fields) => {
-      const other = valueOf(found, fields, "server-id");
-      const type = CHANGES[valueOf(found, fields, "command")];
-      return type === undefined || other === "" ? [] : one({ type, other });
-    },
-  },
-  {
-    pattern: SHUTDOWN,
-    read: () => one({ type: "trouble", trouble: "shutdown" }),
-  },
-  { pattern: /^(?:election won|pre-vote |added peer|removed peer)/i, read: () => [] },
+  line(/^initial configuration/i, ([whole = ""], valueOf) => [
+    { type: "started" },
+    ...membersIn(whole.includes("Suffrage") ? whole : valueOf("servers")),
+  ]),
+  line(/^Node name: '([^']+)'/, ([, name = ""]) => [{ type: "named", name }]),
+  line(STATE, ([whole = "", state = "", term], valueOf) => {
+    const role = state.toLowerCase() as LogRole;
+    const change: LogFact = { type: "role", role, ...inTerm(term ?? valueOf("term")) };
+    const name = /Node at (\S+) \[/.exec(`${whole} ${valueOf("node", "follower", "leader")}`)?.[1];
+    // In JSON no member says its own address, so that of a leader would be a stranger's.
+    if (name === undefined) return [change];
+    const own: readonly LogFact[] = [{ type: "named", name, isAddress: true }, change];
+    const leader = /\(Leader: "(.*)"\)/.exec(whole)?.[1] ?? valueOf("leader-address", "leader");
+    if (role !== "follower" || leader === "") return own;
+    return [...own, ...sameMember(valueOf("leader-id"), leader), { type: "follows", leader }];
+  }),
+  line(/^voting for self/, (_, valueOf) =>
+    about(valueOf("id"), (name) => ({ type: "named", name })),
+  ),
+  line(/^vote granted(?::|$| from (\S+?)\.? (?:in term (\d+))?)/i, ([, from, term], valueOf) =>
+    about(from ?? valueOf("from"), (other) => ({
+      type: "received-vote",
+      other,
+      granted: true,
+      ...inTerm(term ?? valueOf("term")),
+    })),
+  ),
+  line(/^rejecting (pre-)?vote request(?: from (\S+))?/i, ([, pre, from], valueOf) =>
+    about(from ?? valueOf("from", "candidate"), (other) =>
+      pre === undefined ? { type: "voted", other, granted: false } : { type: "pre-voted", other },
+    ),
+  ),
+  line(/^heartbeat timeout (?:from "(.*)" )?reached/i, ([, from], valueOf) => {
+    const address = from ?? valueOf("last-leader-addr", "last-leader");
+    const id = valueOf("last-leader-id");
+    const lost = id || address;
+    return [...sameMember(id, address), { type: "follows", ...(lost !== "" && { lost }) }];
+  }),
+  line(/^failed to contact quorum of nodes/i, () => [
+    { type: "trouble", trouble: "lost-majority" },
+  ]),
+  line(/^failed to contact(?::|$| (\S+) in )/i, ([, server], valueOf) =>
+    about(server ?? valueOf("server-id"), (other) => ({
+      type: "trouble",
+      trouble: "lost-connection",
+      other,
+      loss: "silent",
+    })),
+  ),
+  line(FAILED, ([whole = "", server], valueOf) =>
+    about(server ?? valueOf("target", "peer"), (other) => ({
+      type: "trouble",
+      trouble: "lost-connection",
+      other,
+      ...lossIn(valueOf("error") || whole),
+    })),
+  ),
+  line(/^peer (?:(.+) )?has newer term/, ([, server], valueOf) =>
+    about(server ?? valueOf("peer"), (other) => ({ type: "outdated", other })),
+  ),
+  line(/^pipelining replication(?: to peer (.+))?/, ([, server], valueOf) =>
+    about(server ?? valueOf("peer"), (other) => ({ type: "reconnected", other })),
+  ),
+  line(/^starting leadership transfer/, (_, valueOf) => {
+    const to = valueOf("id", "address");
+    // Version 1.1 logs where the name is in its memory.
+    return [{ type: "transfer", ...(/^(?!0x|<nil>)./.test(to) && { to }) }];
+  }),
+  line(/^(?:core: )?stepping down from active operation/, () => [{ type: "transfer" }]),
+  line(/^(?:[\w.]+: )?successfully transferred leadership/i, () => [{ type: "transferred" }]),
+  line(/^updating configuration(?: with (\w+) \(([^,]+),)?/i, ([whole = "", how, id], valueOf) => {
+    // JSON has the command's number.
+    const command = how ?? valueOf("command");
+    const members = membersIn(whole.includes("Suffrage") ? whole : valueOf("servers"));
+    if (/^(?:DemoteVoter|2|Promote|4|)$/.test(command)) return members;
+    const type = /^(?:RemoveServer|3)$/.test(command) ? "removed" : "added";
+    return [...members, ...about(id ?? valueOf("server-id"), (other) => ({ type, other }))];
+  }),
+  line(SHUTDOWN, () => [{ type: "trouble", trouble: "shutdown" }]),
+  line(/^(?:election won|election timeout reached|pre-vote )/i, () => []),
 ];
 
 export const HASHICORP: LogSystem = {
   name: "hashicorp/raft",
+  words: [
+    "entering",
+    "configuration",
+    "Node name",
+    "vote",
+    "Vote",
+    "voting",
+    "election",
+    "heartbeat",
+    "contact",
+    "ppendEntries",
+    "newer term",
+    "pipelining",
+    "leader",
+    "stepping down",
+    "signal",
+    "shutdown",
+    "shutting down",
+  ],
   lines: LINES,
-  looksLikeRaft: /^(?:raft: )?(?:entering \w+ state|election |heartbeat timeout)/i,
+  looksLikeRaft: /^(?:entering \w+ state|election [a-z]|heartbeat timeout)/i,
 };

@@ -62,6 +62,7 @@ const LINES: readonly LinePattern[] = [
 
 export const KAFKA: LogSystem = {
   name: "Kafka",
+  words: ["RaftManager"],
   lines: LINES,
   looksLikeRaft: /\[RaftManager .*(?:transition|[vV]ote|[eE]lect|candidate)/,
 };

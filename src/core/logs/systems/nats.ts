@@ -4,6 +4,19 @@ import type { LinePattern, LogFact, LogRole, LogSystem, OwnedFact } from "../log
 const META = "_meta_";
 const one = (fact: LogFact, group = META): readonly OwnedFact[] => [{ fact, group }];
 
+const peer = (id: string | undefined): string => `peer:${id}`;
+
+/** A line of debug output, which begins with the server's id in Raft, and the group. */
+function debug(rest: string, factOf: (words: readonly string[]) => LogFact): LinePattern {
+  return {
+    pattern: new RegExp(String.raw`^RAFT \[(\S+) - (\S+)\] ${rest}`),
+    read: ([, id, group, ...words]) => [
+      ...one({ type: "named", name: peer(id) }, group),
+      ...one(factOf(words), group),
+    ],
+  };
+}
+
 const LINES: readonly LinePattern[] = [
   { pattern: /^Starting nats-server/, read: () => one({ type: "started" }) },
   { pattern: /^ *(?:Server )?Name: +(\S+)/, read: ([, name = ""]) => one({ type: "named", name }) },
@@ -17,10 +30,31 @@ const LINES: readonly LinePattern[] = [
     read: ([, leader = ""]) => one({ type: "follows", leader }),
   },
   { pattern: /^JetStream cluster no metadata leader/, read: () => one({ type: "follows" }) },
-  {
-    pattern: /^RAFT \[\S+ - (\S+)\] Switching to (follower|candidate|leader)/,
-    read: ([, group, role]) => one({ type: "role", role: role as LogRole }, group),
-  },
+  { pattern: /^Node: +(\w{8})$/, read: ([, id]) => one({ type: "named", name: peer(id) }) },
+  debug("Switching to (follower|candidate|leader)", ([role]) => ({
+    type: "role",
+    role: role as LogRole,
+  })),
+  debug(String.raw`Sending out voteRequest \{term:(\d+)`, ([term]) => ({
+    type: "role",
+    role: "candidate",
+    term: Number(term),
+  })),
+  debug(String.raw`Received a voteRequest &\{term:(\d+) .*candidate:(\w+)`, ([term, id]) => ({
+    type: "was-requested",
+    other: peer(id),
+    term: Number(term),
+  })),
+  // Its term is the one that the voter had before.
+  debug(String.raw`Received a voteResponse .*peer:(\w+) granted:(\w+)`, ([id, granted]) => ({
+    type: "received-vote",
+    other: peer(id),
+    granted: granted === "true",
+  })),
+  debug(String.raw`Selected "(\w+)" for new leader`, ([id]) => ({
+    type: "transfer",
+    to: peer(id),
+  })),
   {
     // The leader itself logs this.
     pattern: /^JetStream cluster new (?:stream|consumer) leader for '([^']+)'/,
@@ -31,13 +65,26 @@ const LINES: readonly LinePattern[] = [
     read: ([, group]) => one({ type: "trouble", trouble: "lost-majority" }, group),
   },
   {
-    pattern: /^(?:Initiating Shutdown|Entering lame duck mode|Trapped "\w+" signal)/,
+    pattern:
+      /^(?:Initiating Shutdown|Entering lame duck mode|Trapped "(?:interrupt|terminated)" signal)/,
     read: () => one({ type: "trouble", trouble: "shutdown" }),
   },
 ];
 
 export const NATS: LogSystem = {
   name: "NATS",
+  words: [
+    "leader",
+    "Starting",
+    "Name:",
+    "Node:",
+    "RAFT",
+    "quorum",
+    "Shutdown",
+    "lame duck",
+    "signal",
+  ],
   lines: LINES,
-  looksLikeRaft: /^(?:RAFT \[|JetStream cluster .*(?:leader|quorum))/,
+  looksLikeRaft:
+    /^(?:RAFT \[.*\] (?:Switching|Received a vote)|JetStream cluster .*(?:leader|quorum))/,
 };

@@ -88,6 +88,18 @@ const LINES: readonly LinePattern[] = [
 
 export const OVSDB: LogSystem = {
   name: "OVSDB",
+  words: [
+    "leader",
+    "term[ :]",
+    "server ID",
+    "starting",
+    "configuration",
+    "connect",
+    "inactiv",
+    "poll interval",
+    "election",
+    "signal",
+  ],
   lines: LINES,
   looksLikeRaft: /^term \d+: /,
 };

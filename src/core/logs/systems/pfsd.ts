@@ -19,6 +19,7 @@ const LINES: readonly LinePattern[] = [
 
 export const PFSD: LogSystem = {
   name: "pfsd",
+  words: ["election", "leading", "heartbeat"],
   lines: LINES,
   looksLikeRaft: /^(?:Started leading|Node elected leader) /,
 };

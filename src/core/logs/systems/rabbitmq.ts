@@ -1,4 +1,4 @@
-/** The lines of RabbitMQ's quorum queues (Ra). The node is known from the file's name alone. */
+/** The lines of RabbitMQ's quorum queues (Ra). They don't name the node that writes them. */
 import type { LinePattern, LogFact, LogRole, LogSystem, OwnedFact } from "../log-fact.ts";
 
 const ROLES: Readonly<Record<string, LogRole>> = {
@@ -9,7 +9,9 @@ const ROLES: Readonly<Record<string, LogRole>> = {
 };
 
 /** Lines begin with the process and the queue: `<0.8.0> queue 'orders' in vhost '/': …`. */
-const QUEUE = String.raw`^(?:<[\d.]+> )?(?:queue '([^']*)' in vhost '([^']*)'|(\S+)): `;
+const QUEUE =
+  String.raw`^(?:<[\d.]+> )?(?:queue '([^']*)' in vhost '([^']*)'|` +
+  String.raw`(RabbitMQ metadata store|\S+)): `;
 
 function line(
   rest: string,
@@ -58,12 +60,13 @@ const LINES: readonly LinePattern[] = [
   line(`declining vote for ${NODE} .*term (\\d+)`, ([other = "", term]) => [
     { type: "voted", other, term: Number(term), granted: false },
   ]),
-  line("Leader monitor down with (\\w+)", () => [{ type: "follows" }]),
+  line("Leader monitor down with", () => [{ type: "follows", isDisconnected: true }]),
   line("(?:pre_vote )?election called for in term", () => []),
 ];
 
 export const RABBITMQ: LogSystem = {
   name: "RabbitMQ",
+  words: ["leader", "Leader", "term[ :]", "Starting", "SIGTERM", " down: ", "node \\S+ up"],
   lines: LINES,
-  looksLikeRaft: /^(?:<[\d.]+> )?(?:queue '[^']*' in vhost|\S+): .*(?:term|leader)/,
+  looksLikeRaft: /^<[\d.]+> .*: .* in term\b/,
 };

@@ -75,6 +75,7 @@ const LINES: readonly LinePattern[] = [
 
 export const REDPANDA: LogSystem = {
   name: "Redpanda",
+  words: ["leader", "vote", "Starting", "Shutdown"],
   lines: LINES,
   looksLikeRaft: /\] raft - \[group_id:.* the leader term/,
 };

@@ -73,6 +73,7 @@ const LINES: readonly LinePattern[] = [
 
 export const TIKV: LogSystem = {
   name: "TiKV",
+  words: ["term[ :]", "vote", "quorum", "Welcome to"],
   lines: LINES,
   looksLikeRaft: /^(?:became \w+ at term|received votes|broadcasting vote|\[logterm.* vote)/,
 };

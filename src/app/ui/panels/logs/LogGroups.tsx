@@ -16,8 +16,7 @@ const SEARCHED_FROM = 10;
 
 export function LogGroups({ logs }: { logs: OpenedLogs }) {
   const [search, setSearch] = useState("");
-  const { groups } = logs;
-  const { group: shown = "" } = logs.history;
+  const { groups, group: shown = "" } = logs.history;
   const found = groups.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
   if (groups.length < 2) return null;
   return (

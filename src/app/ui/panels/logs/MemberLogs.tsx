@@ -17,13 +17,16 @@ export function MemberLogs({ logs }: { logs: OpenedLogs }) {
   const format = useView(instantFormat);
   const { members, clocks, clockJumps } = logs.history;
   const corrected = [...clocks.values()].filter(({ offsetMs }) => offsetMs !== 0).length;
+  const unchecked = [...clocks.values()].filter(
+    ({ offsetMs, errorMs }) => offsetMs === 0 && errorMs === undefined,
+  ).length;
   const { clocks: byHand } = logs.choice;
   return (
     <details className="log-members">
       <summary>
         <Icon name="down" />
         {text.title}
-        <span className="muted small">{text.corrected(corrected)}</span>
+        <span className="muted small">{text.corrected(corrected, unchecked)}</span>
       </summary>
       <table className="figures">
         <tbody>
@@ -58,6 +61,12 @@ export function MemberLogs({ logs }: { logs: OpenedLogs }) {
       {byHand !== undefined && <Button onClick={() => reopen(undefined)}>{text.reset}</Button>}
       <GapNotes logs={logs} />
       {logs.unreadCount > 0 && <p className="hint">{text.unread(logs.unreadCount)}</p>}
+      {logs.unread.map(({ file, line, text: original }) => (
+        <p key={`${line} ${file}`} className="hint log-unread">
+          <bdi>{logsText.place(displayText(file, 200), line)}</bdi>:{" "}
+          <code>{displayText(original, 300)}</code>
+        </p>
+      ))}
     </details>
   );
 }

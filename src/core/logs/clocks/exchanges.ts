@@ -1,5 +1,5 @@
 /** Requests for votes, and votes, that both ends logged: they tell how far clocks were apart. */
-import type { MemberFact, Members } from "./members.ts";
+import type { MemberFact, Members } from "../members/members.ts";
 
 /** It can't have been received before it was sent. */
 export interface Exchange {
@@ -47,6 +47,7 @@ function receivedKeys({ fact, owner, group }: MemberFact, named: Named): readonl
   // Who votes has received the request.
   if (fact.type === "voted" && fact.term !== undefined)
     return [key("request", fact.other, fact.term)];
-  if (fact.type === "received-vote") return [key("vote", fact.other, fact.term)];
+  if (fact.type === "received-vote" && fact.term !== undefined)
+    return [key("vote", fact.other, fact.term)];
   return [];
 }

@@ -4,7 +4,7 @@
  */
 import type { ClockRun } from "./clock-runs.ts";
 import type { Exchange } from "./exchanges.ts";
-import type { MemberFact, Members } from "./members.ts";
+import type { MemberFact, Members } from "../members/members.ts";
 
 /** Clocks drift apart by less during a log. */
 const LEAP_MS = 1_000;

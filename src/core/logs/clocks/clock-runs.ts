@@ -2,9 +2,10 @@
  * Finds where a member's clock was set while it ran: its log goes back in time there. Between two
  * such jumps is a run, with an offset of its own.
  */
+import { groupBy } from "../../base/index.ts";
 import { JUMP_MS, type TimeJump, isNewestFirst } from "./clock-watch.ts";
-import type { LinePlace, LoggedFact, ReadLogs } from "./log-reader.ts";
-import type { LogMember, MemberFact } from "./members.ts";
+import type { LinePlace, LoggedFact, ReadLogs } from "../log-reader.ts";
+import type { LogMember, MemberFact } from "../members/members.ts";
 
 /** A stretch of a member's logs in which nobody set its clock. */
 export interface ClockRun {
@@ -129,13 +130,7 @@ function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
 
 /** Facts of logs that begin with their newest line are turned round. */
 export function oldestFirst<Fact extends LoggedFact>(facts: readonly Fact[]): readonly Fact[] {
-  const files = new Map<string, Fact[]>();
-  for (const fact of facts) {
-    const own = files.get(fact.file);
-    if (own === undefined) files.set(fact.file, [fact]);
-    else own.push(fact);
-  }
-  return [...files.values()].flatMap((own) =>
-    isNewestFirst(own.map(({ time }) => time.at)) ? own.toReversed() : own,
+  return [...groupBy(facts, ({ file }) => file).values()].flatMap((own) =>
+    isNewestFirst(own.map(({ time }) => time.at)) ? own.toSorted((a, b) => b.line - a.line) : own,
   );
 }

@@ -1,5 +1,5 @@
 /** Notices where the times of a log go back, by a few of its lines: most are not about Raft. */
-import { type UnwrappedLine, unwrap, yearOf } from "./unwrap.ts";
+import { type UnwrappedLine, unwrap, yearOf } from "../unwrap.ts";
 
 /** Lines that are written at the same time may be out of order, and some lack fractions. */
 export const JUMP_MS = 2_000;
@@ -18,8 +18,8 @@ export interface TimeJump {
 
 export class ClockWatch {
   #jumps: TimeJump[] = [];
-  /** By host. */
-  readonly #latest = new Map<string | undefined, number>();
+  /** By `clockOf`. */
+  readonly #latest = new Map<string, number>();
   #isOver = false;
 
   get jumps(): readonly TimeJump[] {
@@ -33,34 +33,41 @@ export class ClockWatch {
       const next = lines.indexOf("\n", Math.min(from + SAMPLE_LETTERS, lines.length - 1)) + 1;
       const end = next === 0 ? lines.length : next;
       const last = lines.slice(lines.lastIndexOf("\n", end - 2) + 1, end);
-      const { host, time } = this.#read(last, year);
-      const latest = this.#latest.get(host) ?? -Infinity;
+      const line = this.#read(last, year);
+      const { time } = line;
+      const latest = this.#latest.get(clockOf(line)) ?? -Infinity;
       if (time !== undefined && latest - time.at > JUMP_MS)
         this.#find(lines.slice(from, end), first + lineEndsIn(lines, from), year);
-      else if (time !== undefined) this.#latest.set(host, Math.max(latest, time.at));
+      else if (time !== undefined) this.#latest.set(clockOf(line), Math.max(latest, time.at));
       from = end;
     }
   }
 
   #read(text: string, year: number): UnwrappedLine {
     const line = unwrap(text, year);
-    const newYear = yearOf(line, text, year, this.#latest.get(line.host) ?? -Infinity);
+    const newYear = yearOf(line, text, year, this.#latest.get(clockOf(line)) ?? -Infinity);
     return newYear === year ? line : unwrap(text, newYear);
   }
 
   #find(lines: string, first: number, year: number): void {
     for (const [index, text] of lines.split("\n").entries()) {
-      const { host, time } = this.#read(text, year);
+      const line = this.#read(text, year);
+      const { host, time } = line;
       if (time === undefined) continue;
-      const byMs = (this.#latest.get(host) ?? -Infinity) - time.at;
+      const byMs = (this.#latest.get(clockOf(line)) ?? -Infinity) - time.at;
       const isJump = byMs > JUMP_MS + time.precisionMs;
       if (isJump) this.#jumps.push({ host, line: first + index, byMs });
-      if (isJump || byMs < 0) this.#latest.set(host, time.at);
+      if (isJump || byMs < 0) this.#latest.set(clockOf(line), time.at);
     }
     if (this.#jumps.length <= JUMPS_LIMIT) return;
     this.#jumps = [];
     this.#isOver = true;
   }
+}
+
+/** A journal has local times on some lines, and UTC on others. */
+function clockOf({ host, time }: UnwrappedLine): string {
+  return `${host} ${time?.hasZone}`;
 }
 
 function lineEndsIn(lines: string, end: number): number {

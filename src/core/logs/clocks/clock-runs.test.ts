@@ -1,6 +1,6 @@
 /** Clocks that somebody set while the cluster ran, and logs whose lines are in another order. */
 import { expect, test } from "vitest";
-import { type LogHistory, LogReader, historyOf } from "./index.ts";
+import { type LogHistory, LogReader, historyOf } from "../index.ts";
 
 const START = Date.UTC(2026, 0, 5, 10);
 const [A, B] = ["a1000000000000a1", "b2000000000000b2"] as const;

@@ -1,0 +1,116 @@
+/** Logs of real clusters that went through several faults: whole, in part, and by wrong clocks. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { type LogHistory, messagesOf } from "../../src/core/logs/index.ts";
+import {
+  changeLines,
+  historyOfLines,
+  readLines,
+  sampleLogs,
+  shifted,
+} from "../testing/log-samples.ts";
+
+const clock = (at: number | undefined) => at && new Date(at).toISOString().slice(11, 23);
+
+/** Of each change of leader: to whom what happened, and who won. */
+const changesIn = ({ elections }: LogHistory) =>
+  elections
+    .filter(({ winner }) => winner !== undefined)
+    .map(
+      ({ culprit, cause, winner }) =>
+        `${culprit?.at(-1) ?? "?"} ${cause ?? "?"}: ${winner?.name.at(-1)}`,
+    );
+
+describe.each([
+  ["consul", ["a stopped: b", "b unreachable: a", "a shutdown: b"]],
+  ["consul-json", ["c stopped: a", "a unreachable: c", "c shutdown: a"]],
+  ["nomad", ["c stopped: a", "a unreachable: c", "c shutdown: b", "b transfer: c"]],
+  ["vault", ["a stopped: c", "c unreachable: a", "a shutdown: b", "b transfer: c"]],
+  ["nats-debug", ["a stopped: b", "? ?: c", "c shutdown: a"]],
+  ["etcd-seconds", ["2 stopped: 1", "1 lost-majority: 1", "1 late-heartbeats: 3"]],
+])("%s", (name, changes) => {
+  const logs = sampleLogs(`stories/${name}`);
+  const history = historyOfLines(logs);
+
+  it("tells what happened to each leader", () => {
+    expect(readLines(logs).unread).toEqual([]);
+    expect(history.members.map(({ files }) => files.length)).toEqual([1, 1, 1]);
+    expect(changesIn(history).slice(-changes.length)).toEqual(changes);
+    expect(history.leaders.at(-1)?.until).toBeUndefined();
+    expect([...history.clocks.values()].map(({ offsetMs }) => offsetMs)).toEqual([0, 0, 0]);
+  });
+
+  it("never shows two leaders for any time", () => {
+    const leading = new Set<string>();
+    let latest = 0;
+    for (const { at, message } of messagesOf(history, { kind: "logs" })) {
+      if (message.type !== "nodechange") continue;
+      if (at > latest) expect(leading.size, `at ${latest}`).toBeLessThan(2);
+      latest = at;
+      if (message.node.state?.startsWith("leader")) leading.add(message.node.uuid);
+      else leading.delete(message.node.uuid);
+    }
+  });
+
+  it.each([-3_600, -37, 37, 3_600])("tells the same if a clock is off by %i s", (seconds) => {
+    const [, second] = Object.keys(logs);
+    const off = historyOfLines(
+      changeLines(logs, (line, file) => (file === second ? shifted(line, seconds) : line)),
+    );
+    const { offsetMs = 0, errorMs = 0 } = off.clocks.get(off.members[1]!) ?? {};
+    expect(Math.abs(offsetMs - 1_000 * seconds)).toBeLessThanOrEqual(errorMs);
+    expect(changesIn(off).slice(-changes.length)).toEqual(changes);
+  });
+});
+
+it.each([
+  ["consul", "01:20:00", "a shutdown: b"],
+  ["nomad", "01:21:00", "b transfer: c"],
+  ["etcd-seconds", "01:22:15", "1 late-heartbeats: 3"],
+])("%s: logs that begin after a leader's election tell why it went", (name, begin, change) => {
+  const late = changeLines(sampleLogs(`stories/${name}`), (line) =>
+    (/\d\d:\d\d:\d\d/.exec(line)?.[0] ?? "") >= begin ? line : [],
+  );
+  expect(changesIn(historyOfLines(late))).toEqual([change]);
+});
+
+it("a killed leader leads until its connections close", () => {
+  const [first] = historyOfLines(sampleLogs("stories/etcd-seconds")).leaders;
+  expect(clock(first?.from)).toBe("01:21:23.000");
+  expect(clock(first?.until)).toMatch(/^01:21:41\.7/);
+});
+
+it.each(["consul", "vault", "nats-debug"])(
+  "%s: nobody is without contact for longer than it was",
+  (name) => {
+    const { events } = historyOfLines(sampleLogs(`stories/${name}`));
+    const cuts = events.filter(({ type }) => type === "lost-contact");
+    expect(cuts.filter(({ at, until = at }) => until - at > 17_000)).toEqual([]);
+  },
+);
+
+it("any parts of the logs name only true leaders, and move no clock that was right", () => {
+  const stories = ["consul", "consul-json", "nomad", "vault", "nats-debug", "etcd-seconds"].map(
+    (name) => sampleLogs(`stories/${name}`),
+  );
+  const wholes = stories.map((logs) => historyOfLines(logs));
+  const part = fc.tuple(fc.nat(100), fc.nat(100));
+  const property = fc.property(fc.nat(5), fc.tuple(part, part, part), (story, parts) => {
+    const files = Object.entries(stories[story]!).map(([file, lines], index) => {
+      const ends = parts[index]!.map((share) => (lines.length * share) / 100);
+      return [file, lines.slice(Math.min(...ends), Math.max(...ends))] as const;
+    });
+    const { members, leaders, clocks } = historyOfLines(Object.fromEntries(files));
+    expect(new Set(members.map(({ name }) => name)).size).toBe(members.length);
+    expect(members.filter((member) => member.files.length > 1)).toEqual([]);
+    expect([...clocks.values()].filter(({ offsetMs }) => offsetMs !== 0)).toEqual([]);
+    for (const { leader, term, from, until = Infinity } of leaders) {
+      expect(until).toBeGreaterThanOrEqual(from);
+      if (term === undefined || leader.files.length === 0) continue;
+      expect(leader.files).toEqual(
+        wholes[story]!.leaders.find((reign) => reign.term === term)?.leader.files,
+      );
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: 150 });
+});

@@ -1,0 +1,67 @@
+/** Estimates a clock that no votes align: by events, time zones, logged drift and order. */
+import { ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
+import type { ClockSign } from "./clock-signs.ts";
+
+export interface MemberClock {
+  /** How far it was ahead of the first member's clock, in milliseconds. */
+  readonly offsetMs: number;
+  /** The offset may be wrong by so much; undefined if the logs don't tell. */
+  readonly errorMs?: number;
+}
+
+/** A sign, for a clock beside one that is known. */
+export interface OffsetSign extends Pick<ClockSign, "at" | "precisionMs" | "mayBeLocal"> {
+  readonly type: "together" | "drift" | "at-least" | "at-most";
+  readonly offsets: readonly number[];
+}
+
+/** Members log the same event within that time, unless one was away. */
+const TOGETHER_MS = 250;
+/** Systems log no smaller drift. */
+const DRIFT_MS = 1_000;
+/** A member that stood still logs all that it missed at once, equally late. */
+const APART_MS = 5_000;
+const SIGNS_COMPARED = 50;
+const HOUR_MS = 3_600_000;
+
+/** Undefined if the signs tell nothing. */
+export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
+  const errorMs = TOGETHER_MS + (signs.some(({ precisionMs }) => precisionMs >= 1_000) ? 1_000 : 0);
+  const offsetsOf = (type: OffsetSign["type"]): readonly number[] =>
+    signs.flatMap((sign) => (sign.type === type ? sign.offsets : [])).toSorted((a, b) => a - b);
+  const low = offsetsOf("at-least").at(-1) ?? -Infinity;
+  const high = offsetsOf("at-most")[0] ?? Infinity;
+  const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
+  const together = signs.filter(({ type }) => type === "together");
+  const agreed = agreedOffsets(together, errorMs).find(isPossible);
+  if (agreed !== undefined) return { offsetMs: agreed, errorMs };
+  const drifts = offsetsOf("drift").filter(isPossible);
+  const drift = drifts[drifts.length >> 1];
+  if (drift !== undefined) return { offsetMs: drift, errorMs: DRIFT_MS };
+  if (isPossible(0) || low > high) return undefined;
+  // No more is known than the least that puts events into a possible order.
+  const least = low > 0 ? low + errorMs : high - errorMs;
+  if (Math.abs(least) > ZONE_LIMIT_MS) return undefined;
+  const hours = Math.sign(least) * Math.ceil(Math.abs(least) / HOUR_MS) * HOUR_MS;
+  const isZone = signs.some(({ mayBeLocal }) => mayBeLocal) && Math.abs(least) > HOUR_MS / 2;
+  return { offsetMs: isZone && isPossible(hours) ? hours : least };
+}
+
+/** The likeliest first. One event shows a right clock or a time zone; other offsets need two. */
+function agreedOffsets(signs: readonly OffsetSign[], errorMs: number): readonly number[] {
+  const fitting = (among: readonly OffsetSign[], ms: number): readonly OffsetSign[] =>
+    among.filter(({ offsets }) => offsets.some((each) => Math.abs(each - ms) <= errorMs));
+  const some = signs.slice(0, SIGNS_COMPARED);
+  const others = some.flatMap(({ offsets, mayBeLocal }) =>
+    offsets.flatMap((ms) => {
+      const isZone = mayBeLocal && Math.abs(nearestZone(ms) - ms) <= errorMs;
+      const times = fitting(some, ms).map(({ at }) => at);
+      const count = times.length;
+      const isRepeated = Math.max(...times) - Math.min(...times) > APART_MS;
+      const isAgreed = (isZone || isRepeated) && 2 * count >= some.length;
+      return isAgreed ? [{ ms: isZone ? nearestZone(ms) : ms, count }] : [];
+    }),
+  );
+  const best = others.toSorted((a, b) => b.count - a.count).map(({ ms }) => ms);
+  return fitting(signs, 0).length > 0 ? [0, ...best] : best;
+}

@@ -1,0 +1,114 @@
+/** Finds out which names mean the same member: ids, addresses, names, and the files themselves. */
+import type { LoggedFact } from "../log-reader.ts";
+import { groupBy } from "../../base/index.ts";
+import { joinByElimination, joinByHost, joinByTerm } from "./unnamed-writers.ts";
+import { ownersOf } from "./owners.ts";
+import { SameNames } from "./same-names.ts";
+import { type LogSource, namesOfSources } from "./source-names.ts";
+
+export interface LogMember {
+  readonly name: string;
+  /** Everything that lines call it. */
+  readonly names: readonly string[];
+  /** Its own logs; none if only others speak of it. */
+  readonly files: readonly string[];
+}
+
+/** A fact, and the member that logged it. */
+export interface MemberFact extends LoggedFact {
+  readonly owner: LogMember;
+}
+
+export interface Members {
+  /** In the order of their names. */
+  readonly all: readonly LogMember[];
+  readonly facts: readonly MemberFact[];
+  /** The member that a line calls so. */
+  readonly named: (name: string) => LogMember;
+}
+
+const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
+const ADDRESS = /^(?:\w+:)?[\w.-]+:\d+$/;
+
+type NamedFact = LoggedFact & { readonly owner: string };
+
+export function findMembers(logged: readonly LoggedFact[]): Members {
+  const groups = new SameNames();
+  const owners = ownersOf(logged);
+  const facts = logged.flatMap((fact, index): readonly NamedFact[] => {
+    const owner = owners[index];
+    return owner === undefined ? [] : [{ ...fact, owner }];
+  });
+  const ownNames = new Map<string, Set<string>>();
+  const files = new Map<string, Set<string>>();
+  for (const { fact, file, owner } of facts) {
+    files.set(owner, (files.get(owner) ?? new Set()).add(file));
+    groups.add(owner);
+    if (fact.type === "named") {
+      groups.join(owner, fact.name);
+      ownNames.set(owner, (ownNames.get(owner) ?? new Set()).add(fact.name));
+    } else if (fact.type === "members") {
+      fact.names.forEach((name, at) => groups.join(name, fact.also?.[at] ?? name));
+    } else for (const name of othersIn(fact)) groups.add(name);
+  }
+  const outside = outsideNames(facts, groups);
+  for (const [owner, name] of outside) groups.join(owner, name);
+  joinByHost(outside, groups);
+  joinByTerm(facts, groups);
+  joinByElimination(facts, groups);
+  const byRoot = new Map<string, LogMember>();
+  for (const names of groups.all()) {
+    const given = names.flatMap((name) => [...(ownNames.get(name) ?? [])]);
+    const fromSource = names.flatMap((name) => outside.get(name) ?? []);
+    const inLines = names.filter((name) => !name.includes("\n") && !fromSource.includes(name));
+    const own = new Set(names.flatMap((each) => [...(files.get(each) ?? [])]));
+    const name = bestName(given, fromSource, inLines) ?? [...own][0] ?? "?";
+    const member: LogMember = { name, names, files: [...own] };
+    for (const each of names) byRoot.set(each, member);
+  }
+  const named = (name: string): LogMember => byRoot.get(name) ?? { name, names: [name], files: [] };
+  return {
+    all: [...new Set(byRoot.values())].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+    facts: facts.map((fact) => Object.assign(fact, { owner: named(fact.owner) })),
+    named,
+  };
+}
+
+/** A name that somebody chose, before the file's; an address or a number only if need be. */
+function bestName(
+  given: readonly string[],
+  fromSource: readonly string[],
+  inLines: readonly string[],
+): string | undefined {
+  const isChosen = (name: string): boolean => ![ID, ADDRESS].some((kind) => kind.test(name));
+  return given.find(isChosen) ?? inLines.find(isChosen) ?? fromSource[0] ?? given[0] ?? inLines[0];
+}
+
+/** By owner. A file or host with one member alone may lend it its name. */
+function outsideNames(facts: readonly NamedFact[], groups: SameNames): ReadonlyMap<string, string> {
+  const owners = new Map<LogSource, string>();
+  for (const [source, own] of groupBy(facts, (fact) => fact.source)) {
+    const [{ owner, file, time }] = own;
+    const names = groups.of(owner);
+    if (own.some((fact) => !names.has(fact.owner))) continue;
+    const identity = owner === source && names.size === 1 ? undefined : names;
+    const span = { from: time.at, to: own.at(-1)?.time.at ?? time.at };
+    owners.set({ file, host: source.slice(file.length + 1), identity, ...span }, owner);
+  }
+  const names = [...namesOfSources([...owners.keys()])];
+  return new Map(names.map(([source, name]) => [owners.get(source) ?? "", name]));
+}
+
+/** The members that a fact names. */
+export function othersIn(fact: LoggedFact["fact"]): readonly string[] {
+  if (fact.type === "follows") return [fact.leader, fact.lost].filter((name) => name !== undefined);
+  if (fact.type === "members") return fact.names;
+  if (fact.type === "transfer") return fact.to === undefined ? [] : [fact.to];
+  // Connections may have addresses that nobody else has.
+  const isNamed =
+    "other" in fact &&
+    fact.other !== undefined &&
+    fact.type !== "trouble" &&
+    fact.type !== "reconnected";
+  return isNamed ? [fact.other] : [];
+}

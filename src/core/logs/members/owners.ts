@@ -1,0 +1,85 @@
+/** Finds out who wrote each line: most lines don't say, and a file may have those of several. */
+import { JUMP_MS } from "../clocks/clock-watch.ts";
+import type { LoggedFact } from "../log-reader.ts";
+
+/** Lines about one thing follow each other so fast. */
+const TOGETHER_MS = 10;
+
+/**
+ * For each fact a name of its writer, or its source. A line without a name belongs to the member
+ * that wrote the lines around it; undefined if members take turns there.
+ */
+export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undefined)[] {
+  const merged = sourcesOfSeveralAddresses(facts);
+  const said = facts.map(({ member, source, line }, index) => {
+    if (member !== undefined || !merged.has(source)) return member;
+    let first = index;
+    while (facts[first - 1]?.line === line && facts[first - 1]?.source === source) first -= 1;
+    return addressIn(facts[first]);
+  });
+  const mixed = mixedSources(facts, said);
+  const last = new Map<string, string | undefined>();
+  const owners = facts.map(({ source }, index) => {
+    if (said[index] !== undefined) last.set(source, said[index]);
+    return last.get(source);
+  });
+  const nextOwners = new Map<string, { readonly name: string; readonly at: number }>();
+  for (let index = facts.length - 1; index >= 0; index -= 1) {
+    const [logged, name] = [facts[index], said[index]];
+    if (logged === undefined) continue;
+    const { source, fact, time } = logged;
+    const next = nextOwners.get(source);
+    if (name !== undefined) nextOwners.set(source, { name, at: time.at });
+    else if (mixed.has(source) && fact.type === "named") owners[index] = undefined;
+    else if (mixed.has(source) && isAboutWriter(logged))
+      owners[index] =
+        next !== undefined && next.at - time.at <= TOGETHER_MS ? next.name : undefined;
+    // A program says its name before Raft begins.
+    else if (fact.type === "started" || fact.type === "named" || owners[index] === undefined)
+      owners[index] = next?.name ?? owners[index] ?? source;
+  }
+  return owners;
+}
+
+/** Given to the wrong member, it would blame that one. */
+function isAboutWriter({ fact }: LoggedFact): boolean {
+  if (fact.type === "trouble") return fact.other === undefined;
+  return ["started", "follows", "transfer", "voted", "received-vote"].includes(fact.type);
+}
+
+function addressIn(logged: LoggedFact | undefined): string | undefined {
+  return logged?.fact.type === "named" && logged.fact.isAddress ? logged.fact.name : undefined;
+}
+
+/** One member gets another address only when it starts. */
+function sourcesOfSeveralAddresses(facts: readonly LoggedFact[]): ReadonlySet<string> {
+  const latest = new Map<string, LoggedFact>();
+  const [starting, several] = [new Set<string>(), new Set<string>()];
+  for (const logged of facts) {
+    const { source, fact, time } = logged;
+    if (fact.type === "started") starting.add(source);
+    if (addressIn(logged) === undefined) continue;
+    const before = latest.get(source) ?? logged;
+    const mayChange = starting.delete(source) && time.at > before.time.at - JUMP_MS;
+    if (!mayChange && addressIn(before) !== addressIn(logged)) several.add(source);
+    latest.set(source, logged);
+  }
+  return several;
+}
+
+/** Those in which members take turns, unlike logs that follow each other. */
+function mixedSources(
+  facts: readonly LoggedFact[],
+  said: readonly (string | undefined)[],
+): ReadonlySet<string> {
+  const last = new Map<string, string>();
+  const [seen, mixed] = [new Set<string>(), new Set<string>()];
+  facts.forEach(({ source }, index) => {
+    const name = said[index];
+    if (name === undefined || last.get(source) === name) return;
+    if (seen.has(`${source}\n${name}`)) mixed.add(source);
+    seen.add(`${source}\n${name}`);
+    last.set(source, name);
+  });
+  return mixed;
+}

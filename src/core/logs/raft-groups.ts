@@ -1,0 +1,79 @@
+/** Tells apart the Raft groups in logs: of several systems, clusters, streams or queues. */
+import { groupBy } from "../base/index.ts";
+import { oldestFirst } from "./clocks/clock-runs.ts";
+import type { LoggedFact, ReadLogs } from "./log-reader.ts";
+import { type MemberFact, type Members, findMembers, othersIn } from "./members/members.ts";
+import { SameNames } from "./members/same-names.ts";
+
+export interface RaftGroup {
+  /** Absent for the only one, if lines don't name it. */
+  readonly name: string | undefined;
+  /** As its facts have it. */
+  readonly key: string | undefined;
+  readonly elections: number;
+  /** With the facts of all their groups. */
+  readonly members: Members;
+}
+
+/** Those with most elections first. */
+export function raftGroupsOf({ facts }: ReadLogs): readonly RaftGroup[] {
+  const systems = groupBy(oldestFirst(ofRaftPrograms(facts)), ({ system }) => system);
+  const clusters = [...systems].flatMap(([system, own]) =>
+    clustersOf(findMembers(own)).map((members) => ({ system, members })),
+  );
+  return clusters
+    .flatMap(({ system, members }) => {
+      const groups = groupBy(members.facts, ({ group }) => group);
+      if (groups.size > 1) groups.delete(undefined);
+      const cluster = clusters.length > 1 ? `${system} of ${members.all[0]?.name}` : undefined;
+      return Array.from(groups, ([key, own]) => ({
+        name: key ?? cluster,
+        key,
+        elections: electionsIn(own),
+        members,
+      }));
+    })
+    .toSorted((a, b) => b.elections - a.elections);
+}
+
+/** Any program may log that it shuts down. It counts only if it tells of roles or votes, too. */
+function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
+  const programs = new Map<string, Set<string | undefined>>();
+  for (const { fact, system, program } of facts)
+    if (fact.type === "role" || fact.type === "follows" || fact.type === "voted")
+      programs.set(system, (programs.get(system) ?? new Set([undefined])).add(program));
+  if (programs.size === 0) return facts;
+  return facts.filter(({ system, program }) => programs.get(system)?.has(program));
+}
+
+/** Members that speak of each other, and never of the rest, are a cluster of their own. */
+function clustersOf(members: Members): readonly Members[] {
+  const { all, facts, named } = members;
+  if (facts.some(({ group }) => group !== undefined)) return [members];
+  const linked = new SameNames();
+  for (const { owner, fact } of facts)
+    for (const name of othersIn(fact)) linked.join(owner.name, named(name).name);
+  const parts = [...groupBy(all, ({ name }) => linked.of(name)).values()];
+  const [, ...others] = parts.filter(
+    (part) => part.filter(({ files }) => files.length > 0).length > 1,
+  );
+  if (others.length === 0) return [members];
+  const first = all.filter((member) => !others.some((part) => part.includes(member)));
+  return [first, ...others].map((part) => ({
+    all: part,
+    facts: facts.filter(({ owner }) => part.includes(owner)),
+    named,
+  }));
+}
+
+/** Terms with a candidate or a leader; where lines have no terms, leaders. */
+function electionsIn(facts: readonly MemberFact[]): number {
+  const terms = new Set<number>();
+  let leaders = 0;
+  for (const { fact } of facts) {
+    if (fact.type !== "role" || (fact.role !== "leader" && fact.role !== "candidate")) continue;
+    if (fact.term !== undefined) terms.add(fact.term);
+    if (fact.role === "leader") leaders += 1;
+  }
+  return terms.size || leaders;
+}
