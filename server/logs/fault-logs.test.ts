@@ -51,5 +51,6 @@ it("say who was removed, and who had no contact", () => {
       .map(({ type, member }) => `${member.name} ${type}`);
   expect(eventsIn("etcd-leader-removed")).toEqual(["etcd-e removed"]);
   expect(eventsIn("etcd-follower-cut-off")).toEqual(["etcd-a lost-contact"]);
+  expect(eventsIn("etcd-slow-disk")).toEqual([]);
   expect(eventsIn("rabbitmq-shut-down")).toEqual(["r3@localhost restarted"]);
 });

@@ -272,3 +272,13 @@ it.each([
   expect(members).toHaveLength(2);
   expect(elections).toMatchObject([{ candidates: [{ name: "rabbit@b" }], confidence: "probable" }]);
 });
+
+it("a candidacy in vain is not the election that is won much later in the same term", () => {
+  const later = changeLines(CONSUL, (line) =>
+    timeIn(line) > "2026-01-05T10:00:02" ? shifted(line, 600) : line,
+  );
+  const alone = "2026-01-05T10:01:00.000Z [INFO]  raft: entering candidate state: term=3";
+  const [, vain, won] = historyOfLines(withLine(later, "server-c.log", alone)).elections;
+  expect(vain).toMatchObject({ term: 3, candidates: [{ name: "id-c" }], confidence: "unknown" });
+  expect(won).toMatchObject({ term: 3, candidates: [{ name: "id-b" }], culprit: "id-a" });
+});

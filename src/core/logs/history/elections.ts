@@ -4,6 +4,8 @@ import type { LogMember, Members } from "../members/members.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
+/** Longer than election timeouts are. */
+const PAUSE_MS = 10_000;
 const ANSWER_MS = 1_000;
 
 export function findElections(
@@ -27,14 +29,16 @@ export function findElections(
     if (own === undefined) byTerm.set(term, [timedFact]);
     else own.push(timedFact);
   }
-  const winners = new Map<number, LogMember>();
-  for (const { term, leader } of leaders) if (term !== undefined) winners.set(term, leader);
-  const withTerms = [...byTerm].flatMap(([term, own]) => {
-    const candidates = candidatesIn(own, named);
-    const at = own[0]?.at ?? 0;
-    if (candidates.length === 0) return [];
-    const winner = winners.get(term);
-    return [{ at, term, candidates, votes: votesIn(own, named), ...(winner && { winner }) }];
+  const reigns = new Map(leaders.map((reign) => [reign.term, reign]));
+  const withTerms = [...byTerm].flatMap(([term, all]) => {
+    const reign = reigns.get(term);
+    return attemptsIn(all, reign).flatMap((own, index, attempts) => {
+      const candidates = candidatesIn(own, named);
+      const at = own[0]?.at ?? 0;
+      if (candidates.length === 0) return [];
+      const winner = index === attempts.length - 1 ? reign?.leader : undefined;
+      return [{ at, term, candidates, votes: votesIn(own, named), ...(winner && { winner }) }];
+    });
   });
   // Where no term is logged, each new leader is an election.
   const others = leaders.flatMap(({ leader, from, term }, index) => {
@@ -46,6 +50,20 @@ export function findElections(
     return { at, ...inTerm, candidates: [leader], votes: [], winner: leader };
   });
   return [...withTerms, ...others].toSorted((a, b) => a.at - b.at);
+}
+
+/** A member may ask in vain for a term that another one wins days later, for another reason. */
+function attemptsIn(
+  facts: readonly TimedFact[],
+  won: Reign | undefined,
+): readonly (readonly TimedFact[])[] {
+  const begin = facts.findLastIndex(
+    ({ fact, at }, index) =>
+      fact.type === "role" &&
+      at <= (won?.from ?? 0) &&
+      at - (facts[index - 1]?.at ?? at) > PAUSE_MS,
+  );
+  return begin < 0 ? [facts] : [facts.slice(0, begin), facts.slice(begin)];
 }
 
 function electionTermOf(fact: TimedFact["fact"]): number | undefined {

@@ -1,4 +1,5 @@
 /** Finds when members had no contact with the others: cut off, or standing still. */
+import { troubles } from "./causes.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
@@ -28,8 +29,9 @@ export function cutsIn(facts: readonly TimedFact[], sources: CutSources): readon
     .toSorted((a, b) => a.at - b.at)
     .filter(({ member, at, until = at }) => {
       const last = latest.get(member) ?? -Infinity;
-      latest.set(member, Math.max(last, until));
-      return at > last + SAME_CUT_MS;
+      if (until <= last + SAME_CUT_MS) return false;
+      latest.set(member, until);
+      return true;
     })
     .filter((cut) => !isRestart(cut, sources.starts));
 }
@@ -47,9 +49,10 @@ function isRestart(
   return false;
 }
 
-interface Cut {
-  readonly lost: TimedFact[];
-  readonly by: Set<LogMember>;
+/** A connection to a member that was lost, and who is at its other end. */
+interface LostConnection {
+  readonly line: TimedFact;
+  readonly by: LogMember;
 }
 
 /** A single log shows no majority, however few there are. */
@@ -61,31 +64,42 @@ function lostConnections(
   { named, writers }: CutSources,
 ): readonly MemberEvent[] {
   const members = Math.max(writers, LEAST_MEMBERS);
-  const open = new Map<LogMember, Cut>();
+  const open = new Map<LogMember, LostConnection[]>();
   const cuts: MemberEvent[] = [];
+  const ends = new Map<LogMember, number>();
   const close = (member: LogMember): void => {
-    const { lost, by } = open.get(member) ?? { lost: [], by: new Set() };
+    const connections = open.get(member) ?? [];
+    const lost = connections.map(({ line }) => line);
+    const by = new Set(connections.map((connection) => connection.by));
     open.delete(member);
     const [first, last] = [lost[0], lost.at(-1)];
     if (first === undefined || last === undefined || 2 * by.size < members) return;
     cuts.push(cutOff(member, { at: first.at, until: last.at, lost }));
+    ends.set(member, last.at);
+    // That explains why the others have lost it.
+    for (const [other, own] of open)
+      open.set(
+        other,
+        own.filter((each) => each.by !== member),
+      );
   };
   const lose = (member: LogMember, by: LogMember, fact: TimedFact): void => {
-    const last = open.get(member)?.lost.at(-1)?.at ?? fact.at;
+    const last = open.get(member)?.at(-1)?.line.at ?? fact.at;
     if (fact.at - last > TOGETHER_MS) close(member);
-    const cut = open.get(member) ?? { lost: [], by: new Set() };
+    const cut = open.get(member) ?? [];
     open.set(member, cut);
-    cut.lost.push(fact);
-    cut.by.add(by);
+    cut.push({ line: fact, by });
   };
   for (const timed of facts) {
     const { fact, owner } = timed;
     if (fact.type === "reconnected") {
-      close(owner);
       close(named(fact.other));
+      close(owner);
     }
     if (fact.type !== "trouble" || fact.other === undefined || fact.loss !== "silent") continue;
     const other = named(fact.other);
+    const end = Math.max(ends.get(owner) ?? 0, ends.get(other) ?? 0);
+    if (timed.at - end <= SAME_CUT_MS) continue;
     lose(other, owner, timed);
     lose(owner, other, timed);
   }
@@ -102,6 +116,8 @@ function withoutLeader(
   const ledOn = (reign: Reign | undefined, lost: TimedFact, backAt: number): boolean => {
     if (reign === undefined || reign.leader === lost.owner) return false;
     const { leader, until = Infinity } = reign;
+    const own = index.own(leader, lost.at, backAt);
+    if (until <= backAt && troubles(own, "slow-disk", "stood-still").length > 0) return false;
     // Otherwise it was only the first to notice that the leader had failed.
     return until > backAt || (index.next(leader, lost.at + LED_ON_MS)?.at ?? Infinity) <= until;
   };

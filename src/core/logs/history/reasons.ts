@@ -143,13 +143,13 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
 
 /** Nobody won, and the leader lived on: whoever started the election had no contact with it. */
 function leadsOn(
-  { leader, until = Infinity }: Reign,
+  { leader, until = Infinity, untilLatest = until }: Reign,
   { at, winner }: PlainElection,
   index: FactIndex,
 ): boolean {
   if (winner !== undefined || until <= at) return false;
   const sign = index.next(leader, at);
-  return sign === undefined ? until === Infinity : sign.at < until;
+  return sign === undefined ? until === Infinity : sign.at <= until && sign.at < untilLatest;
 }
 
 /** The cluster began, or a majority with its leader started anew. */
