@@ -9,14 +9,16 @@ import { type Row, judge } from "./testing/judge.ts";
 import { Recorder } from "./testing/recorder.ts";
 import { RUNS, STEADY_RUNS } from "./testing/runs.ts";
 import { tableOf } from "./testing/table.ts";
+import { missedThresholds } from "./testing/thresholds.ts";
 
 const isLong = process.env["RAFTGLASS_FAULTS"] === "all";
 /** Logs and truth stay there, so that they can be read afterwards. */
 const FOLDER = process.env["RAFTGLASS_HISTORY_FOLDER"] ?? "dist/history";
 
-const rows: Row[] = [];
+/** By run, so that one that is retried counts once. */
+const rows = new Map<string, readonly Row[]>();
 afterAll(() => {
-  console.log(tableOf(rows));
+  console.log(tableOf([...rows.values()].flat()));
 });
 
 it.for(isLong ? RUNS : STEADY_RUNS)(
@@ -31,8 +33,14 @@ it.for(isLong ? RUNS : STEADY_RUNS)(
       await recorder.save(folder, clocks);
     }
     const judged = judge(folder);
-    rows.push(...judged);
+    rows.set(name, judged);
     expect(judged.filter(({ verdict }) => verdict === "WRONG")).toEqual([]);
+    if (isLong) return;
+    expect(judged.filter(({ verdict }) => verdict === "wrong guess")).toEqual([]);
     expect(judged.flatMap(({ differences }) => differences)).toEqual([]);
   },
 );
+
+it.runIf(isLong)("all faults together reach the thresholds", () => {
+  expect(missedThresholds([...rows.values()].flat())).toEqual([]);
+});

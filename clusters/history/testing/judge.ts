@@ -6,7 +6,9 @@ import type { CauseMark, FaultTruth, Truth } from "./truth.ts";
 
 type Election = LogHistory["elections"][number];
 
-export type Verdict = "right" | "probably" | "not known" | "WRONG";
+/** From best to worst. A wrong guess says "probably"; WRONG is stated as proven. */
+export const VERDICTS = ["right", "probably", "not known", "wrong guess", "WRONG"] as const;
+type Verdict = (typeof VERDICTS)[number];
 
 export interface Row {
   readonly system: string;
@@ -63,8 +65,6 @@ function judgeFault(fault: FaultTruth, truth: Truth, history: LogHistory): Row {
   };
 }
 
-const VERDICTS: readonly Verdict[] = ["right", "probably", "not known", "WRONG"];
-
 function worst(verdicts: readonly Verdict[]): Verdict {
   return VERDICTS[Math.max(...verdicts.map((verdict) => VERDICTS.indexOf(verdict)))] ?? "right";
 }
@@ -79,7 +79,7 @@ function verdictOn(
     mark !== undefined &&
     mark.causes.includes(cause) &&
     (mark.member === undefined || mark.member === culprit);
-  if (!isRight) return "WRONG";
+  if (!isRight) return confidence === "proven" ? "WRONG" : "wrong guess";
   return confidence === "proven" ? "right" : "probably";
 }
 

@@ -65,6 +65,13 @@ export const RUNS: readonly Run[] = [
   },
   { name: "raft-ends", start: raft(3), faults: ENDS },
   { name: "raft-cuts", start: raft(3), faults: CUTS.slice(0, 4) },
+  { name: "raft-members", start: raft(4), faults: MEMBERS },
+  {
+    name: "raft-clocks",
+    start: raft(3),
+    faults: [faults.KILL_LEADER, faults.TRANSFER, faults.CUT_LEADER, faults.PAUSE_LEADER],
+    clocks: [0, -3_600_000, 37_500],
+  },
   ...(NEWER_RAFT === undefined
     ? []
     : [{ name: "raft-newer-members", start: raft(4, NEWER_RAFT), faults: MEMBERS }]),
@@ -72,6 +79,12 @@ export const RUNS: readonly Run[] = [
     name: "ovsdb",
     start: (folder) => OvsdbTestCluster.start(folder, 3),
     faults: [...ENDS, faults.CUT_LEADER, faults.RESTART_FOLLOWER],
+  },
+  {
+    name: "ovsdb-clocks",
+    start: (folder) => OvsdbTestCluster.start(folder, 3),
+    faults: [faults.KILL_LEADER, faults.TRANSFER, faults.PAUSE_LEADER, faults.STOP_LEADER],
+    clocks: [0, 754_000, -4_200],
   },
   {
     name: "rabbitmq",

@@ -1,7 +1,5 @@
 /** What came of all faults, as a table with the reasons that the history gives. */
-import type { Row, Verdict } from "./judge.ts";
-
-const VERDICTS: readonly Verdict[] = ["right", "probably", "not known", "WRONG"];
+import { type Row, VERDICTS } from "./judge.ts";
 
 export function tableOf(rows: readonly Row[]): string {
   const lines = rows.map(({ system, fault, elections, differences, verdict, reasons }) => {
