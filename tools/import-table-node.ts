@@ -46,6 +46,15 @@ export const AROUND_THE_PAGE: Table = {
     ),
     packages: ["ws", "node:"],
   },
+  "server/history": {
+    folders: rooms(
+      "core base logs inputs",
+      "stream protocol cluster observer recording timeline",
+      "history incidents",
+      "server http shared exporter logs recording",
+    ),
+    packages: ["node:"],
+  },
   "server/check": {
     folders: rooms("core base", "stream protocol cluster analysis", "history rules"),
   },
@@ -56,7 +65,7 @@ export const AROUND_THE_PAGE: Table = {
   "server/commands": {
     folders: [
       ...CORE,
-      ...rooms("server http shared exporter recording simulation check doctor logs live"),
+      ...rooms("server http shared exporter recording simulation check doctor logs live history"),
     ],
     packages: ["node:"],
   },

@@ -39,7 +39,7 @@ export function addRecordingOptions(command: Command): void {
     .option("--json", "print a report at the end, as one JSON object");
 }
 
-const CHECK_S = 10;
+const LISTEN_S = 10;
 
 export function addCheck(
   program: Command,
@@ -49,7 +49,7 @@ export function addCheck(
     .command("check")
     .description("report what is wrong in a recording, or in an exporter's stream")
     .argument("<FILE|URL...>", "a recording (- reads it from stdin), or ws://…; several files")
-    .option("--for <seconds>", "how long to listen to an exporter", read.span, CHECK_S)
+    .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
     .option("--json", "print one JSON object")
     .addHelpText("after", CHECK_EXAMPLES)
     .action(action);
@@ -61,11 +61,12 @@ export function addHistory(
 ): void {
   program
     .command("history")
-    .description("say who led when, and why that changed, by the logs of a cluster's members")
-    .argument("<FILE...>", "logs, folders of them, packed with gzip or not; - reads stdin")
+    .description("say who led when, and why that changed, by logs, a recording or an exporter")
+    .argument("<WHAT...>", "logs, folders, archives, a recording, - for stdin, or an exporter")
+    .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
     .option("--json", "print one JSON object")
     .option("--group <name>", "one Raft group of many: a stream, a queue")
-    .option("-o, --output <file>", "write it as a recording, too, which the page opens")
+    .option("-o, --output <file>", "write it as a recording, too; a name with .gz packs it")
     .option("--force", "overwrite the file")
     .addHelpText("after", HISTORY_EXAMPLES)
     .action(action);

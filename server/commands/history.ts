@@ -1,18 +1,24 @@
-/** `raftglass history`: who led when and why that changed, by the logs of a cluster's members. */
-import { stat, writeFile } from "node:fs/promises";
-import {
-  recordingText,
-  LogReader,
-  type LogHistory,
-  type ReadLogs,
-  historyOf,
-} from "../../src/core/logs/index.ts";
-import { findLogFiles, reasonOf, textsOf } from "../logs/log-files.ts";
+/** `raftglass history`: who led when and why that changed, by logs, a recording or an exporter. */
+import { createWriteStream, existsSync } from "node:fs";
+import { pipeline } from "node:stream/promises";
+import { createGzip } from "node:zlib";
+import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
+import { type ReadLogs, historyOf, recordingText } from "../../src/core/logs/index.ts";
+import { exporterAmong, listen } from "../history/listen.ts";
+import { openFiles } from "../history/open-files.ts";
+import { streamElections } from "../history/stream-elections.ts";
+import { streamJson, streamLines } from "../history/stream-output.ts";
+import { StreamReader } from "../history/stream-reader.ts";
 import { historyJson } from "../logs/history-json.ts";
 import { historyLines } from "../logs/history-text.ts";
+import { reasonOf } from "../logs/log-files.ts";
+import { readEntries } from "../recording/recording-reader.ts";
+import type { StoredBytes } from "../recording/stored-bytes.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 
 export interface HistoryFlags {
+  /** How many seconds to listen to an exporter. */
+  readonly for: number;
   readonly json?: boolean;
   /** Where to write it as a recording. */
   readonly output?: string;
@@ -21,67 +27,103 @@ export interface HistoryFlags {
   readonly group?: string;
 }
 
+/** A history in each form that can be asked for. */
+interface HistoryForms {
+  readonly lines: () => readonly string[];
+  readonly json: () => object;
+  readonly recording: () => Iterable<Buffer | string>;
+}
+
+const GROUPS_LISTED = 20;
+const ONLY_LOGS = "Only logs have groups. Leave out --group.";
+
 export async function history(
-  paths: readonly string[],
+  targets: readonly string[],
   flags: HistoryFlags,
   io: Io,
 ): Promise<ExitCode> {
-  const files = await findLogFiles(paths);
-  if (!files.ok) return exitWith(io, files.error);
-  const reader = new LogReader(new Date().getFullYear());
-  for (const file of files.value) {
-    try {
-      // An archive holds several.
-      for await (const { name, parts } of textsOf(file, io.input ?? process.stdin)) {
-        const open = reader.open(name);
-        for await (const part of parts) {
-          if (io.stop.aborted) return exitWith(io, `It was stopped while it read ${name}.`);
-          open.add(part);
-        }
-        open.end();
-      }
-    } catch (error) {
-      return exitWith(io, `${file} can't be read: ${reasonOf(error)}`);
-    }
+  const { output, force = false, group } = flags;
+  if (output !== undefined && !force && existsSync(output))
+    return exitWith(io, `${output} is there already. Add --force to replace it.`);
+  const url = exporterAmong(targets);
+  if (url?.ok === false) return exitWith(io, url.error, EXIT.usage);
+  if (url !== undefined && group !== undefined) return exitWith(io, ONLY_LOGS);
+  const opened = await (url === undefined
+    ? openFiles(targets, io)
+    : listen(url.value, flags.for, io));
+  if (!opened.ok) return exitWith(io, opened.error);
+  if ("logs" in opened.value) return print(ofLogs(opened.value.logs, group), flags, io);
+  const { recording } = opened.value;
+  try {
+    if (group !== undefined) return exitWith(io, ONLY_LOGS);
+    // Ctrl-C ends the listening, and the history is still printed.
+    const stop = url === undefined ? io.stop : undefined;
+    return await print(await ofRecording(targets[0] ?? "", recording, stop, io), flags, io);
+  } finally {
+    recording.close();
   }
-  const logs = reader.result;
-  if (logs.facts.length === 0) return exitWith(io, nothingFound(logs, files.value.length));
-  const found = historyOf(logs, flags.group);
-  const written = flags.output === undefined ? EXIT.done : await write(found, logs, flags, io);
-  if (written !== EXIT.done) return written;
-  if (flags.json === true) io.out(JSON.stringify(historyJson(found, logs)));
-  else for (const line of historyLines(found, logs)) io.out(line);
-  return EXIT.done;
 }
 
-async function write(
-  found: LogHistory,
-  logs: ReadLogs,
-  { output = "", force = false }: HistoryFlags,
+function ofLogs(logs: ReadLogs, group: string | undefined): Result<HistoryForms, string> {
+  const first = historyOf(logs);
+  const groups = first.group === undefined ? [] : [first.group, ...first.otherGroups];
+  if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
+  const found = group === undefined || group === first.group ? first : historyOf(logs, group);
+  return ok({
+    lines: () => historyLines(found, logs),
+    json: () => historyJson(found, logs),
+    recording: () => [recordingText(found, logs)],
+  });
+}
+
+function noSuchGroup(wanted: string, groups: readonly string[]): string {
+  if (groups.length === 0) return "These logs name no groups. Leave out --group.";
+  const quoted = (group: string): string => `"${displayText(group, 200)}"`;
+  const listed = groups.slice(0, GROUPS_LISTED).map(quoted).join(", ");
+  const more = groups.length - GROUPS_LISTED;
+  const rest = more > 0 ? ` and ${more} more, which --json lists` : "";
+  return `These logs have no group ${quoted(wanted)}. They have ${listed}${rest}.`;
+}
+
+async function ofRecording(
+  name: string,
+  stored: StoredBytes,
+  stop: AbortSignal | undefined,
+  io: Io,
+): Promise<Result<HistoryForms, string>> {
+  const stream = new StreamReader();
+  const bytes = { notes: [], blocks: () => stored.blocks(), close: () => stored.close() };
+  const read = await readEntries(name, bytes, stop, (entry) => stream.add(entry));
+  if (!read.ok) return read;
+  if (stream.messages === 0) return fail("No message can be read. raftglass check says why.");
+  const { incidents, isComplete } = stream.finish();
+  if (!isComplete)
+    io.err("There is too much for one history: some elections or reasons are left out.");
+  const elections = streamElections(stream, incidents);
+  return ok({
+    lines: () => streamLines(stream, elections),
+    json: () => streamJson(stream, elections),
+    recording: bytes.blocks,
+  });
+}
+
+async function print(
+  found: Result<HistoryForms, string>,
+  { output, force = false, json = false }: HistoryFlags,
   io: Io,
 ): Promise<ExitCode> {
-  const exists = await stat(output).then(
-    () => true,
-    () => false,
-  );
-  if (exists && !force)
-    return exitWith(io, `${output} is there already. Add --force to replace it.`);
-  try {
-    await writeFile(output, recordingText(found, logs));
-  } catch (error) {
-    return exitWith(io, `${output} can't be written: ${reasonOf(error)}`);
+  if (!found.ok) return exitWith(io, found.error);
+  if (output !== undefined) {
+    try {
+      const blocks = found.value.recording();
+      const file = createWriteStream(output, { flags: force ? "w" : "wx" });
+      await (/\.gz$/i.test(output) ? pipeline(blocks, createGzip(), file) : pipeline(blocks, file));
+    } catch (error) {
+      return exitWith(io, `${output} can't be written: ${reasonOf(error)}`);
+    }
+    io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);
   }
-  io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);
+  if (json) io.out(JSON.stringify(found.value.json()));
+  else for (const line of found.value.lines()) io.out(line);
   return EXIT.done;
-}
-
-function nothingFound({ lines, unreadCount }: ReadLogs, files: number): string {
-  const where = files === 1 ? "the file" : `${files} files`;
-  if (lines === 0) return `There is no text in ${where}.`;
-  const some =
-    unreadCount > 0 ? ` ${unreadCount} of them look like Raft's, in a form not known.` : "";
-  return (
-    `None of the ${lines} lines in ${where} tells of Raft.${some} Read are logs of etcd, Consul, ` +
-    "Nomad, Vault, rqlite, NATS, RabbitMQ, TiKV, Kafka, Redpanda and OVSDB."
-  );
 }

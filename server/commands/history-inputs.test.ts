@@ -1,0 +1,231 @@
+import { once } from "node:events";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { fileURLToPath } from "node:url";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { type WebSocket, WebSocketServer } from "ws";
+import { startRefusingServer } from "../testing/refusing-server.ts";
+import { runCommand, startCommand } from "../testing/run-command.ts";
+import { folderOf } from "../testing/temporary.ts";
+
+const ETCD = fileURLToPath(new URL("../testing/logs/etcd-3.5-json", import.meta.url));
+const HEADER = `{"format":"raftglass-recording","version":1,"start":${Date.UTC(2026, 0, 5, 10)}}\n`;
+
+type History = Record<"leaders" | "elections", readonly Record<string, unknown>[]>;
+
+const node = (uuid: string, state: string, term: number) => ({ uuid, state, raft: { term } });
+const state = (...nodes: readonly object[]) => ({ type: "state", data: { nodes } });
+const change = (...report: Parameters<typeof node>) => ({
+  type: "nodechange",
+  data: { action: "update", node: node(...report) },
+});
+const event = (source: string, target: string, details: string, payload = {}) => ({
+  type: "event",
+  data: { source, target, details, payload },
+});
+const LED = state(node("a", "leader", 1), node("b", "follower", 1), node("c", "follower", 1));
+const CRASH = [
+  LED,
+  change("a", "inactive", 1),
+  change("b", "candidate", 2),
+  event("c", "b", "request-vote-reply", { term: 2, granted: true }),
+  change("b", "leader", 2),
+];
+const REASON = "a went down while it was leader. b asked for votes and was elected.";
+
+/** One a second. A text is a change of the connection. */
+function linesOf(messages: readonly (object | string)[]): string {
+  const lines = messages.map((each, index) => [
+    index === 0 ? 0 : 1_000,
+    ...(typeof each === "string" ? ["g", each] : ["f", JSON.stringify(each)]),
+  ]);
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
+}
+
+const piped = (input: string | Buffer, ...words: readonly string[]) =>
+  runCommand(["history", "-", ...words], { input: Readable.from([input]) });
+
+async function jsonOf(input: string | Buffer): Promise<History> {
+  return JSON.parse((await piped(input, "--json")).out) as History;
+}
+
+describe("a recording", () => {
+  const text = HEADER + linesOf(CRASH);
+
+  it.each([
+    ["plain", text],
+    ["gzip", gzipSync(text)],
+    ["UTF-16", Buffer.from(`\u{feff}${text}`, "utf16le")],
+  ])("gives leaders and elections: %s", async (_form, input) => {
+    const at = (second: number): string => `2026-01-05T10:00:0${second}.000Z`;
+    expect(await jsonOf(input)).toEqual({
+      members: [{ name: "a" }, { name: "b" }, { name: "c" }],
+      leaders: [
+        { name: "a", term: 1, from: at(0), until: at(1), firstSeen: true },
+        { name: "b", term: 2, from: at(4) },
+      ],
+      elections: [
+        {
+          at: at(2),
+          term: 2,
+          candidates: ["b"],
+          votes: [{ from: "c", for: "b", granted: true }],
+          winner: "b",
+          reason: REASON,
+          confidence: "proven",
+        },
+      ],
+      unread: 0,
+    });
+  });
+
+  it("gets no time of day that it does not have", async () => {
+    const { out, err } = await piped(JSON.stringify(CRASH, undefined, 2));
+    expect(err).toContain("100 ms apart");
+    expect(out.split("\n")).toEqual([
+      "The recording has no time of day.",
+      "",
+      `0.200 s  ${REASON}`,
+      "         b won in term 2, with the votes of c.",
+      "",
+      "Leaders:",
+      "  a, term 1: 0.000 s or earlier to 0.100 s",
+      "  b, term 2: 0.400 s to the last message",
+    ]);
+  });
+
+  it("claims nothing about the time without a connection", async () => {
+    const { leaders, elections } = await jsonOf(
+      linesOf([LED, "lost", "open", change("b", "leader", 5)]),
+    );
+    expect(leaders).toEqual([
+      { name: "a", term: 1, fromMs: 0, untilMs: 1_000, firstSeen: true, lastSeen: true },
+      { name: "b", term: 5, fromMs: 3_000, firstSeen: true },
+    ]);
+    expect(elections).toEqual([]);
+  });
+
+  const [down, next, third] = [
+    node("a", "inactive", 1),
+    node("b", "leader", 2),
+    node("c", "follower", 2),
+  ];
+  const BETWEEN_POLLS = "proven: a went down while it was leader. b was elected.";
+  it.each([
+    ["a leader that comes back", [change("a", "inactive", 1), change("a", "leader", 1)], []],
+    ["a crash between two polls", [state(down, next, third)], [BETWEEN_POLLS]],
+    ["the same with the winner listed first", [state(next, down, third)], [BETWEEN_POLLS]],
+    [
+      "a new term of the same leader",
+      [change("a", "leader", 2)],
+      ["unknown: a became leader. Why is not known."],
+    ],
+    [
+      "a transfer",
+      [event("a", "b", "timeout-now"), change("b", "leader", 2), change("a", "follower", 2)],
+      ["proven: a handed the lead to b."],
+    ],
+    [
+      "an election without a winner",
+      CRASH.slice(1, 3),
+      ["proven: a went down while it was leader. Whether there is a new one is not known."],
+    ],
+  ])("explains %s", async (_what, messages, expected) => {
+    const { elections } = await jsonOf(linesOf([LED, ...messages]));
+    expect(elections.map(({ confidence, reason }) => [confidence, reason].join(": "))).toEqual(
+      expected,
+    );
+  });
+
+  it("is read up to 10,000 leaders, with a note", async () => {
+    const terms = Array.from({ length: 10_050 }, (_, index) => change("a", "leader", index + 1));
+    const { out, err } = await piped(linesOf(terms), "--json");
+    expect(err).toContain("left out");
+    expect((JSON.parse(out) as History).leaders.at(-1)).toMatchObject({
+      term: 10_000,
+      lastSeen: true,
+    });
+  });
+
+  it("that -o packs has the elections of its logs", async () => {
+    const file = join(await folderOf({}), "run.ndjson.gz");
+    const logs = JSON.parse(
+      (await runCommand(["history", ETCD, "--json", "-o", file])).out,
+    ) as History;
+    const { elections } = await jsonOf(gunzipSync(readFileSync(file)));
+    expect(elections.map(({ winner }) => winner)).toEqual(["etcd-a", "etcd-b"]);
+    expect(elections[1]).toHaveProperty("evidence.0.file", join(ETCD, "etcd-a.log"));
+    expect(logs.elections).toMatchObject(elections);
+  });
+});
+
+describe("an exporter", () => {
+  async function exporter(then: (viewer: WebSocket) => void, messages = CRASH): Promise<string> {
+    const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
+    onTestFinished(() => server.close());
+    server.on("connection", (viewer) => {
+      for (const message of messages) viewer.send(JSON.stringify(message));
+      then(viewer);
+    });
+    await once(server, "listening");
+    return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  }
+
+  it("gives the same history as the recording that -o makes of it", async () => {
+    const file = join(await folderOf({}), "run.ndjson");
+    const { out } = await runCommand([
+      "history",
+      await exporter((viewer) => viewer.close(1000)),
+      "-o",
+      file,
+    ]);
+    expect(out).toContain("b won in term 2, with the votes of c.");
+    expect((await runCommand(["history", file])).out).toBe(out);
+  });
+
+  it("gives its history after Ctrl-C", async () => {
+    const address = await exporter((viewer) => viewer.once("pong", () => running.stop()).ping());
+    const running = startCommand(["history", `ws://${address}`, "--for", "600"]);
+    expect(await running.code).toBe(0);
+    expect(running.out.at(-1)).toMatch(/b, term 2: .* to the last message/);
+  });
+
+  it("is an error if it refuses, or is silent until --for is over", async () => {
+    const refused = await runCommand(["history", (await startRefusingServer(403)).url]);
+    expect([refused.code, refused.err]).toEqual([1, expect.stringContaining("HTTP 403")]);
+    const silent = await runCommand(["history", await exporter(() => {}, []), "--for", "0.2"]);
+    expect([silent.code, silent.err]).toEqual([1, expect.stringContaining("No message came")]);
+  });
+});
+
+describe("logs", () => {
+  it.each([
+    ["a.log.xz", Buffer.from("fd377a585a000004e6d6b446", "hex")],
+    ["a.log.gz", Buffer.from("1f8b0800000000000003ffffffffffff", "hex")],
+  ])("are read without %s, which is named", async (name, bytes) => {
+    const folder = await folderOf({});
+    cpSync(ETCD, folder, { recursive: true });
+    const clean = await runCommand(["history", folder]);
+    writeFileSync(join(folder, name), bytes);
+    const { code, out, err } = await runCommand(["history", folder]);
+    expect([code, out]).toEqual([0, clean.out]);
+    expect(err).toContain(`${name} is passed over.`);
+    expect((await runCommand(["history", join(folder, name)])).code).toBe(1);
+  });
+
+  it("list their groups if --group names none of them", async () => {
+    const line = (term: number, region: number): string =>
+      `[2026/01/05 10:00:0${term}.000 +00:00] [INFO] [raft.rs:1177] ` +
+      `["became leader at term ${term}"] [raft_id=5] [region_id=${region}]\n`;
+    const text = line(1, 2) + line(2, 4) + line(3, 4);
+    const { code, out, err } = await piped(text, "--group", "nope");
+    expect([code, out]).toEqual([1, ""]);
+    expect(err).toContain('no group "nope". They have "region 4", "region 2".');
+    expect((await piped(text, "--group", "region 2")).out).toContain("term 1: 10:00:01.000");
+    expect((await runCommand(["history", ETCD, "--group", "nope"])).err).toContain("no groups");
+    expect((await piped(linesOf(CRASH), "--group", "nope")).err).toContain("Only logs");
+  });
+});
