@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { displayText } from "../../src/core/base/index.ts";
 import { exporterUrl } from "../http/address.ts";
-import { STDIN } from "../logs/log-files.ts";
+import { STDIN, isFileName } from "../logs/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { serve } from "./serve.ts";
 import { serveFiles } from "./serve-files.ts";
@@ -28,12 +28,4 @@ export async function show(
     return exitWith(io, `${displayText(missing, 200)}: there is no such file.${reason}`);
   }
   return serve({ ...flags, exporter: exporter.value }, folder, io);
-}
-
-/** `etcd-a.log` could also be a host, but nobody calls one so. */
-function isFileName(target: string): boolean {
-  return (
-    /\.(?:log|txt|json|ndjson|jsonl|gz|tgz|tar|zip|har|out)$/i.test(target) ||
-    (/[\\/]/.test(target) && !target.includes("://"))
-  );
 }

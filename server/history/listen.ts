@@ -10,14 +10,11 @@ import {
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { baseUrlOf, connectToExporter } from "../exporter/exporter-client.ts";
 import { exporterUrl } from "../http/address.ts";
-import { STDIN, reasonOf } from "../logs/log-files.ts";
+import { STDIN, isFileName, reasonOf } from "../logs/log-files.ts";
 import { createTemporary } from "../recording/stored-bytes.ts";
 import { systemClock } from "../shared/clock.ts";
 import { type Io, untilStopped } from "../shared/io.ts";
 import type { HistoryInput } from "./open-files.ts";
-
-/** `etcd-a.log` could also be a host, but nobody calls one so. */
-const FILE_NAME = /[\\/]|\.(?:log|txt|json|ndjson|jsonl|gz|tgz|tar|zip|har|out)$/i;
 
 /** Undefined if the words name files. */
 export function exporterAmong([only = STDIN, ...more]: readonly string[]):
@@ -25,7 +22,7 @@ export function exporterAmong([only = STDIN, ...more]: readonly string[]):
   | undefined {
   if (more.length > 0 || only === STDIN || existsSync(only)) return undefined;
   const url = exporterUrl(only);
-  return only.includes("://") || (url.ok && !FILE_NAME.test(only)) ? url : undefined;
+  return only.includes("://") || (url.ok && !isFileName(only)) ? url : undefined;
 }
 
 export async function listen(

@@ -1,15 +1,11 @@
-/** Finds the files that a user names, and reads their texts, however they are packed. */
-import { createReadStream } from "node:fs";
+/** Finds the files that a user names. */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { Readable } from "node:stream";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
-import { type InputText, readTexts } from "../../src/core/inputs/index.ts";
 
 /** Stands for stdin in place of a file. */
 export const STDIN = "-";
 const FILES_LIMIT = 10_000;
-const PIECE_BYTES = 1_048_576;
 
 /** The files that are meant: a folder stands for all files in it, and in its folders. */
 export async function findLogFiles(
@@ -43,12 +39,10 @@ export function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : "the reason is unknown.";
 }
 
-/** The texts in a file or an archive, each by its name. An error's message says why it fails. */
-export function textsOf(path: string, input: Readable): AsyncGenerator<InputText> {
-  const stream = path === STDIN ? input : createReadStream(path, { highWaterMark: PIECE_BYTES });
-  return readTexts({ name: path, bytes: blocksOf(stream) });
-}
-
-async function* blocksOf(stream: Readable): AsyncGenerator<Buffer> {
-  for await (const block of stream) yield Buffer.from(block as Buffer | string);
+/** `etcd-a.log` could also be a host, but nobody calls one so. */
+export function isFileName(target: string): boolean {
+  return (
+    /\.(?:log|txt|json|ndjson|jsonl|gz|tgz|tar|zip|har|out)$/i.test(target) ||
+    (/[\\/]/.test(target) && !target.includes("://"))
+  );
 }

@@ -126,6 +126,7 @@ Examples:
   raftglass history etcd-a.log etcd-b.log etcd-c.log
   raftglass history /var/log/pods                         every file in the folder
   kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftglass history -
+  raftglass history run.ndjson                            a recording; an exporter works too
   raftglass history *.log --json | jq .leaders            for a script
   raftglass history *.log -o run.ndjson                   and look at it in the page
 
