@@ -1,7 +1,7 @@
 /** Logs of real clusters that went through several faults: whole, in part, and by wrong clocks. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type LogHistory, messagesOf } from "../../src/core/logs/index.ts";
+import { type LogHistory, explanationsOf, messagesOf } from "../../src/core/logs/index.ts";
 import {
   changeLines,
   historyOfLines,
@@ -113,4 +113,19 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
     }
   });
   fc.assert(property, { seed: 1, numRuns: 150 });
+});
+
+it("a follower that stands still does not count as up, and its outage has two cards", () => {
+  const history = historyOfLines(sampleLogs("stories/etcd-seconds"));
+  const states = messagesOf(history, { kind: "logs" }).flatMap(({ at, message }) =>
+    message.type === "nodechange" && message.node.uuid === "m3" ? [{ at, ...message.node }] : [],
+  );
+  const stateAt = (time: string) =>
+    states.findLast(({ at }) => at <= Date.parse(`2026-12-25T${time}Z`))?.state?.split("|")[0];
+  expect(["01:21:45", "01:21:58", "01:22:10"].map(stateAt)).toEqual([
+    "follower",
+    "unreachable",
+    "follower",
+  ]);
+  expect(explanationsOf(history).flatMap(({ term }) => term ?? [])).toEqual([2, 3, 4, 12, 13]);
 });

@@ -1,5 +1,6 @@
 /** What a history says about elections and members, as messages carry it to other pages. */
 import type { Explanation } from "../stream/protocol/index.ts";
+import { withoutRepeats } from "./history/elections.ts";
 import { firstFrom } from "./history/fact-index.ts";
 import type { LogElection, LogHistory, MemberEvent, Reign } from "./log-history.ts";
 import type { LinePlace } from "./log-reader.ts";
@@ -21,7 +22,7 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
   };
   const reigns = history.leaders.map((reign) => ({ ...reign, at: reign.from }));
   return [
-    ...history.elections.map((election) => ofElection(election, reigns, history)),
+    ...withoutRepeats(history.elections).map((election) => ofElection(election, reigns, history)),
     ...events.map((event) => ofEvent(event, history)),
   ]
     .toSorted((a, b) => a.at - b.at)

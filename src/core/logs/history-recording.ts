@@ -3,6 +3,7 @@ import { instant } from "../base/index.ts";
 import { encode } from "../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../stream/recording/index.ts";
 import { explained, explanationsOf } from "./explanations.ts";
+import { withoutRepeats } from "./history/elections.ts";
 import { historyEnd } from "./history-end.ts";
 import type { LogHistory } from "./log-history.ts";
 import type { ReadLogs } from "./log-reader.ts";
@@ -18,7 +19,7 @@ export function recordingText(history: LogHistory, logs: ReadLogs): string {
     text: encode(message),
   }));
   // Why each election began stands at its time.
-  const reasons = history.elections
+  const reasons = withoutRepeats(history.elections)
     .filter(({ confidence }) => confidence !== "unknown")
     .map(({ at, reason }) => ({ at, kind: LINE.marker, text: reason }));
   const start = frames[0]?.at ?? 0;

@@ -1,7 +1,8 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
 import type { EventMessage, Message, NodeChangeMessage, Origin } from "../stream/protocol/index.ts";
-import type { LogFact, LogRole } from "./log-fact.ts";
+import type { LogFact } from "./log-fact.ts";
 import { FactIndex } from "./history/fact-index.ts";
+import { ImpliedRoles } from "./history/implied-roles.ts";
 import { isEarlier } from "./history-end.ts";
 import type { LogHistory, TimedFact } from "./log-history.ts";
 import type { LinePlace } from "./log-reader.ts";
@@ -16,17 +17,26 @@ export interface TimedMessage {
 }
 
 const BREAKS_OFF = "unreachable|its log breaks off";
-const GOES_ON_MS = 1_000;
+const REPLACED = "unreachable|it no longer leads";
+const AWAY = "unreachable|its connections have ended";
 const ENDED = "unreachable|its log has ended";
+/** A log with a line within that time has not broken off. */
+const GOES_ON_MS = 1_000;
 
 /** Names identify members here: a history has no two with the same. */
 export function messagesOf(history: LogHistory, origin: Origin): readonly TimedMessage[] {
   const { members, facts, leaders, ends } = history;
   const [start, last] = [facts[0]?.at ?? 0, facts.at(-1)?.at ?? 0];
   const nodes = members.map(({ name }) => ({ uuid: name, commonName: name, state: "unknown" }));
-  const roles = new Map<LogMember, LogRole>();
+  const roles = new ImpliedRoles(members);
+  const implied = (fact: TimedFact): readonly Message[] =>
+    roles
+      .after(fact)
+      .map(({ member, role, term }) =>
+        change(member, role === "away" ? AWAY : role, fact.at, term),
+      );
   const reported = facts.flatMap((fact) =>
-    [...messagesIn(fact, history), ...impliedRole(fact, roles)].map((message) => ({
+    [...messagesIn(fact, history), ...implied(fact)].map((message) => ({
       at: fact.at,
       message,
       place: { file: fact.file, line: fact.line },
@@ -42,7 +52,7 @@ export function messagesOf(history: LogHistory, origin: Origin): readonly TimedM
     const goesOn = soon.some(
       ({ fact, at }) => at > until || (fact.type === "follows" && fact.leader === undefined),
     );
-    return [{ at: until, message: change(leader, goesOn ? "unknown" : BREAKS_OFF, until) }];
+    return [{ at: until, message: change(leader, goesOn ? REPLACED : BREAKS_OFF, until) }];
   });
   // Whatever became of a member after its last line, nobody may know.
   const ended = [...ends].flatMap(([member, at]) => {
@@ -56,18 +66,6 @@ export function messagesOf(history: LogHistory, origin: Origin): readonly TimedM
     { at: start, message: { type: "state", nodes, origin, ts: start } },
     ...[...reported, ...lost, ...ended].toSorted((a, b) => a.at - b.at),
   ];
-}
-
-/** A member that names another one as its leader is a follower. `roles`: as far as reported. */
-function impliedRole(
-  { fact, owner, at }: TimedFact,
-  roles: Map<LogMember, LogRole>,
-): readonly Message[] {
-  if (fact.type === "role") roles.set(owner, fact.role);
-  if (fact.type !== "follows" || fact.leader === undefined) return [];
-  if (owner.names.includes(fact.leader) || roles.get(owner) === "follower") return [];
-  roles.set(owner, "follower");
-  return [change(owner, "follower", at, fact.term)];
 }
 
 function messagesIn(timed: TimedFact, { members, ends }: LogHistory): readonly Message[] {

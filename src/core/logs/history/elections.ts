@@ -96,3 +96,18 @@ function votesIn(facts: readonly TimedFact[], named: Members["named"]): readonly
   }
   return [...votes.values()];
 }
+
+/** Of many rounds in a row that have one cause, the first and the last say it all. */
+export function withoutRepeats(elections: readonly LogElection[]): readonly LogElection[] {
+  const repeats = (before: LogElection | undefined, next: LogElection | undefined): boolean =>
+    before !== undefined &&
+    next !== undefined &&
+    before.winner === undefined &&
+    before.cause === next.cause &&
+    before.culprit === next.culprit &&
+    next.at - before.at <= PAUSE_MS;
+  return elections.filter(
+    (election, index) =>
+      !repeats(elections[index - 1], election) || !repeats(election, elections[index + 1]),
+  );
+}
