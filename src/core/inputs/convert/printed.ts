@@ -1,6 +1,6 @@
 /** Finds the messages among what a Raft program printed. */
 import { instant } from "../../base/index.ts";
-import { decode, frameInLine } from "../../stream/protocol/index.ts";
+import { PrintedLineReader, decode } from "../../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
 import { NO_TIMES, STEP_MS } from "./without-times.ts";
 
@@ -31,12 +31,7 @@ export async function* messagesInOutput(
     });
     return headerLine(isDate ? { start: time } : {}) + frames.join("");
   };
-  const take = (line: string): string => {
-    const frame = frameInLine(line);
-    if (frame === undefined) {
-      if (line.trim() !== "") others += 1;
-      return "";
-    }
+  const place = (frame: string): string => {
     const [read] = decode(frame);
     const time = read?.ok === true ? read.value.ts : undefined;
     if (start === undefined) {
@@ -47,12 +42,18 @@ export async function* messagesInOutput(
     at = start === "none" ? at + STEP_MS : Math.max(at, (time ?? 0) - start);
     return write(instant(at), LINE.frame, frame);
   };
+  const reader = new PrintedLineReader();
+  const take = (line: string): string => {
+    const frames = reader.read(line);
+    if (frames === undefined && line.trim() !== "") others += 1;
+    return frames?.map(place).join("") ?? "";
+  };
   for await (const text of texts) {
     const lines = (rest + text).split("\n");
     rest = lines.pop() ?? "";
     yield lines.map(take).join("");
   }
-  yield take(rest);
+  yield take(rest) + reader.flush().map(place).join("");
   if (start === undefined && early.length > 0) yield begin(undefined);
   if (others > 0) note(`${others} other lines were passed over.`);
 }

@@ -21,3 +21,4 @@ export { KNOWN_KINDS, type KnownKind, isReply, requestKindOf } from "./kinds.ts"
 export { FrameDecoder } from "./frame-decoder.ts";
 export { RecentTexts } from "./recent-texts.ts";
 export { frameInLine } from "./printed-line.ts";
+export { PrintedLineReader } from "./printed-line-reader.ts";

@@ -14,8 +14,18 @@ import { finite, own, textOf } from "./read-field.ts";
 const LOOKS_RIGHT = /\{.*"(?:node|from|members|type)"\s*:.*\}\s*$/;
 const TYPES = new Set<unknown>(["state", "nodechange", "event"]);
 
+interface PrintedLine {
+  readonly frame: string;
+  /** The names in a `members` line. */
+  readonly members?: readonly string[];
+}
+
 /** The frame that an exporter would send; undefined if the line says nothing of Raft. */
 export function frameInLine(line: string): string | undefined {
+  return readLine(line)?.frame;
+}
+
+export function readLine(line: string): PrintedLine | undefined {
   if (!LOOKS_RIGHT.test(line)) return undefined;
   // Loggers put a time before it.
   const text = line.slice(line.indexOf("{"));
@@ -27,18 +37,19 @@ export function frameInLine(line: string): string | undefined {
   }
   if (!isObject(json)) return undefined;
   const isMessage = TYPES.has(own(json, "type")) && isObject(own(json, "data"));
-  return isMessage ? text.trimEnd() : (nodeFrame(json) ?? eventFrame(json) ?? membersFrame(json));
+  const frame = isMessage ? text.trimEnd() : (nodeFrame(json) ?? eventFrame(json));
+  return frame === undefined ? membersLine(json) : { frame };
 }
 
 /** Each node begins as a follower in term 0. */
-function membersFrame(json: JsonObject): string | undefined {
+function membersLine(json: JsonObject): PrintedLine | undefined {
   const { members, ts: _ts, time: _time, ...others } = json;
   const names = Array.isArray(members) ? members.flatMap((name) => nameOf(name) ?? []) : [];
   // Logs of other systems have members, too.
   if (names.length === 0 || Object.keys(others).length > 0) return undefined;
   const raft = { term: 0 };
   const nodes = names.map((name) => ({ uuid: name, commonName: name, state: "follower", raft }));
-  return encode({ type: "state", nodes, ...timeOf(json) });
+  return { frame: encode({ type: "state", nodes, ...timeOf(json) }), members: names };
 }
 
 function nodeFrame(json: JsonObject): string | undefined {
