@@ -37,17 +37,19 @@ export async function serveFiles(
       all[index] ?? "",
     ]),
   );
+  const recordings = new URLSearchParams([...files.keys()].map((path) => ["recording", path]));
+  const query = `?${recordings}`;
   const page = await openPageServer({
     listenOn: { host, port: flags.port, portOption: "--port" },
     guard,
     folder,
     files,
+    query,
     ...(flags.embedFrom && { embedFrom: flags.embedFrom }),
     exporterFor: (name) => flags.publicExporter ?? `ws://${hostInUrl(name)}:${flags.exportPort}`,
   });
   if (!page.ok) return exitWith(io, page.error);
-  const url = new URL(`http://${reachableHost(host)}:${page.value.port}/`);
-  for (const path of files.keys()) url.searchParams.append("recording", path);
+  const url = new URL(`http://${reachableHost(host)}:${page.value.port}/${query}`);
   // Slashes may stand in a query, and are easier to read.
   const address = guard.linkTo(url.href).replaceAll("%2F", "/");
   reportAccess(host, guard, url.href, io);

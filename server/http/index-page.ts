@@ -7,6 +7,8 @@ export interface IndexPageFacts {
   readonly fetchSite: string | undefined;
   /** Where the log is that comes in live. */
   readonly log?: string | undefined;
+  /** The query to use if the page's address asks for nothing. */
+  readonly query?: string | undefined;
   /** Origins that may embed the page and receive its messages. */
   readonly embedFrom?: readonly string[];
 }
@@ -15,12 +17,13 @@ const SITES: ReadonlySet<string> = new Set(["none", "same-origin", "same-site", 
 
 export function indexPage(
   html: string,
-  { exporter, fetchSite, log, embedFrom = [] }: IndexPageFacts,
+  { exporter, fetchSite, log, query, embedFrom = [] }: IndexPageFacts,
 ): string {
   const metas = [meta("raftglass-exporter", exporter)];
   if (fetchSite !== undefined && SITES.has(fetchSite))
     metas.push(meta("raftglass-opened", fetchSite));
   if (log !== undefined) metas.push(meta("raftglass-log", log));
+  if (query !== undefined) metas.push(meta("raftglass-query", query));
   if (embedFrom.length > 0) metas.push(meta("raftglass-embed-from", embedFrom.join(" ")));
   const end = html.indexOf("</head>");
   // A page without a head is not ours and stays unchanged.

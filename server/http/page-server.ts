@@ -34,6 +34,8 @@ export interface PageServerOptions {
   readonly files?: ReadonlyMap<string, string>;
   /** The path of the one that holds the log behind the live view. */
   readonly log?: string | undefined;
+  /** The query that opens `files`. */
+  readonly query?: string;
   readonly limits?: ServerLimits;
 }
 
@@ -75,7 +77,8 @@ export async function openPageServer(
         moveTokenToCookie(request, response, guard.token);
       } else {
         const exporter = options.exporterFor(access.value.host);
-        void sendIndex(request, response, folder, { exporter, embedFrom, log: options.log });
+        const { log, query } = options;
+        void sendIndex(request, response, folder, { exporter, embedFrom, log, query });
       }
     } else if (options.files?.has(path) === true) {
       void sendFile(response, options.files.get(path) ?? "");

@@ -24,6 +24,11 @@ function showInAddress(url: string | undefined): void {
   showAddress(withSource(window.location.href, url, metaOf("raftglass-exporter")));
 }
 
+// The server can't redirect to its files: it does not see a lesson or a run after `#`.
+const servedQuery = metaOf("raftglass-query");
+if (servedQuery !== undefined && window.location.search + window.location.hash === "")
+  showAddress(servedQuery);
+
 const address = readAddress();
 const app = createApp({
   environment: browserEnvironment(() => !announcesAlarms()),
