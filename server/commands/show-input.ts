@@ -1,5 +1,4 @@
 /** Shows what is piped into the program, or what programs write to its port. */
-import { createReadStream } from "node:fs";
 import { Socket } from "node:net";
 import { ok } from "../../src/core/base/index.ts";
 import { encodingOf, isArchive } from "../../src/core/inputs/index.ts";
@@ -7,7 +6,7 @@ import { PAST_PARAMETER } from "../../src/core/stream/relay/index.ts";
 import { AnyLines } from "../live/any-lines.ts";
 import { openLineServer } from "../live/line-server.ts";
 import { openLiveExporter } from "../live/live-exporter.ts";
-import { type PipedInput, storeInput } from "../live/piped-input.ts";
+import { type PipedInput, storeInput, storedBlocks } from "../live/piped-input.ts";
 import { reasonOf } from "../logs/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
@@ -27,8 +26,10 @@ export async function showInput(flags: ShowFlags, folder: string, io: Io): Promi
     if (io.stop.aborted) return EXIT.done;
     if (input.isWhole && flags.listen === undefined)
       return await serveFiles([input.file], flags, folder, io);
-    const lines = new AnyLines(Date.now);
-    for await (const part of textOf(createReadStream(input.file))) lines.add(part);
+    let arrival: number | undefined;
+    const lines = new AnyLines(() => arrival ?? Date.now());
+    for await (const part of textOf(storedBlocks(input, (at) => (arrival = at)))) lines.add(part);
+    arrival = undefined;
     return await showLines(flags, folder, io, lines, { file: input.file, rest: input.rest });
   } catch (error) {
     return exitWith(io, `What comes on stdin can't be stored: ${reasonOf(error)}`);
@@ -69,10 +70,9 @@ export async function showLines(
   return code;
 }
 
-async function* textOf(blocks: AsyncIterable<unknown>): AsyncGenerator<string> {
+async function* textOf(blocks: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncGenerator<string> {
   let decoder: TextDecoder | undefined;
-  for await (const block of blocks) {
-    const bytes = block as Buffer;
+  for await (const bytes of blocks) {
     decoder ??= new TextDecoder(encodingOf(bytes));
     yield decoder.decode(bytes, { stream: true });
   }

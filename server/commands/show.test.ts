@@ -31,6 +31,9 @@ describe("raftglass WHAT…", () => {
     const texts = paths.map(async (path) => (await fetch(new URL(path, page))).text());
     expect(await Promise.all(texts)).toEqual(["one", "two"]);
     expect(paths[1]).toBe("/opened/2/b%20%C3%A4.log");
+    // The address without its query opens them, too.
+    const bare = await (await fetch(page.origin)).text();
+    expect(bare).toContain('name="raftglass-query" content="?recording=%2Fopened%2F1%2Fa.log&');
     // Nothing else of the folder is served.
     expect((await fetch(new URL("/opened/3/index.html", page))).status).toBe(404);
   });
@@ -87,7 +90,7 @@ describe("raftglass WHAT…", () => {
     const program = connect(port, "127.0.0.1");
     program.write(line.replace("S1", "S2"));
     await viewer.received(3);
-    expect(viewer.texts[2]).toContain('"uuid":"S2"');
+    expect(readPast(viewer.texts[2] ?? "")?.frames[0]?.wire).toContain('"uuid":"S2"');
     program.destroy();
     await viewer.received(4);
     expect(viewer.texts[3]).toContain("unreachable");

@@ -1,7 +1,7 @@
 /** Lines of which it is not known yet whether a Raft program prints them or a log. */
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { LiveLogs } from "./live-logs.ts";
-import type { LiveLines } from "./live-lines.ts";
+import type { LiveLines, TimedLines } from "./live-lines.ts";
 import { PrintedLines } from "./printed-lines.ts";
 
 export class AnyLines implements LiveLines {
@@ -20,6 +20,10 @@ export class AnyLines implements LiveLines {
 
   get lineCount(): number {
     return this.printed.lineCount;
+  }
+
+  get timed(): TimedLines | undefined {
+    return this.#isPrinted ? this.printed : undefined;
   }
 
   newFrames(): readonly string[] {

@@ -1,9 +1,8 @@
 /** Serves lines that are still written as an exporter. */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
-import { type Result, START } from "../../src/core/base/index.ts";
-import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
-import { createHub } from "../exporter/broadcast.ts";
+import type { Result } from "../../src/core/base/index.ts";
+import { PAST_PARAMETER } from "../../src/core/stream/relay/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import {
   type ExporterOptions,
@@ -11,6 +10,7 @@ import {
   openExporter,
 } from "../exporter/exporter-server.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
+import { LineHub } from "./line-hub.ts";
 import type { LiveLines } from "./live-lines.ts";
 
 export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
@@ -24,8 +24,6 @@ export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | 
 /** New lines are read so often, but never for more than a tenth of the time. */
 const UPDATE_MS = 20;
 const IDLE_SHARE = 10;
-/** Any line shows that its writer is alive: then the page hears at least so often. */
-const SIGN_OF_LIFE_MS = 1_000;
 
 export async function openLiveExporter({
   lines,
@@ -34,15 +32,12 @@ export async function openLiveExporter({
   clock = systemClock,
   ...options
 }: LiveExporterOptions): Promise<Result<RunningExporter, string>> {
-  const hub = createHub(undefined, () => lines.state());
+  const hub = new LineHub(lines, clock);
   const viewers = new Set<WebSocket>();
   let isOver = false;
   const join = (viewer: WebSocket, { url = "" }: IncomingMessage): (() => void) => {
     const { searchParams } = new URL(url, "ws://here");
-    // The others get first what is in its past.
-    send();
-    if (searchParams.has(PAST_PARAMETER)) viewer.send(writePast(lines.past(Date.now())));
-    const leave = hub.join(viewer);
+    const leave = hub.join(viewer, searchParams.has(PAST_PARAMETER));
     viewers.add(viewer);
     if (isOver) viewer.close(NORMAL_CLOSURE, ENDED);
     return () => {
@@ -50,12 +45,6 @@ export async function openLiveExporter({
       leave();
     };
   };
-  let lastSent = clock.now();
-  const broadcast = (wire: string): void => {
-    lastSent = clock.now();
-    hub.broadcast({ at: START, wire });
-  };
-  const send = (): void => lines.newFrames().forEach(broadcast);
   const stopping = new AbortController();
   const opened = await openExporter({
     ...options,
@@ -63,16 +52,11 @@ export async function openLiveExporter({
     onClose: () => stopping.abort(),
   });
   if (!opened.ok) return opened;
-  let lastLine = lines.lineCount;
   let cancel: (() => void) | undefined;
   const update = (): void => {
     const began = clock.now();
-    send();
-    const hasLines = lines.lineCount > lastLine;
-    if (hasLines && clock.now() - lastSent >= SIGN_OF_LIFE_MS) {
-      lastLine = lines.lineCount;
-      broadcast(lines.state());
-    }
+    hub.sendNewFrames();
+    hub.sendSignOfLife();
     const took = clock.now() - began;
     cancel = clock.after(Math.max(UPDATE_MS, IDLE_SHARE * took), update);
   };
@@ -84,7 +68,7 @@ export async function openLiveExporter({
       if (stopping.signal.aborted) return;
       lines.add(part);
     }
-    send();
+    hub.sendNewFrames();
     isOver = true;
     onEnd?.();
     for (const viewer of viewers) viewer.close(NORMAL_CLOSURE, ENDED);

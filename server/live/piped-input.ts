@@ -1,9 +1,22 @@
 /** Stores what is piped into the program, and tells a file from lines that are still written. */
-import { appendFileSync, closeSync, mkdtempSync, openSync, rmSync, writeSync } from "node:fs";
+import {
+  appendFileSync,
+  closeSync,
+  mkdtempSync,
+  openSync,
+  readSync,
+  rmSync,
+  writeSync,
+} from "node:fs";
 import { once } from "node:events";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
+
+interface Arrival {
+  readonly bytes: number;
+  readonly at: number;
+}
 
 export interface PipedInput {
   /** Holds everything so far. */
@@ -11,6 +24,8 @@ export interface PipedInput {
   /** It ended: the file is whole. Otherwise `rest` goes on where the file ends, and adds to it. */
   readonly isWhole: boolean;
   readonly rest: AsyncIterable<Buffer>;
+  /** The blocks in the file: the length of each, and the Unix time at which it came. */
+  readonly arrivals: readonly Arrival[];
   readonly remove: () => void;
 }
 
@@ -37,6 +52,7 @@ export async function storeInput(
   const blocks = input.iterator({ destroyOnReturn: false }) as AsyncIterator<Buffer>;
   const stopped = once(stop, "abort").then(() => "quiet" as const);
   let next: Promise<IteratorResult<Buffer>> = blocks.next();
+  const arrivals: Arrival[] = [];
   let isFile = false;
   let bytes = 0;
   let began: number | undefined;
@@ -51,17 +67,35 @@ export async function storeInput(
       ]);
       const isWhole = got !== "quiet" && got.done === true;
       if (got === "quiet" || isWhole)
-        return { file, isWhole, rest: stored(restOf(next, blocks), file, bytes), remove };
+        return { file, isWhole, rest: stored(restOf(next, blocks), file, bytes), arrivals, remove };
       const block: Buffer = Buffer.from(got.value);
       isFile ||= began === undefined && mustEnd(block);
       began ??= performance.now();
       bytes += block.length;
+      arrivals.push({ bytes: block.length, at: Date.now() });
       for (let at = 0; at < block.length;) at += writeSync(descriptor, block, at);
       next = blocks.next();
     }
   } catch (error) {
     remove();
     throw error;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** The stored blocks once more. `onArrival` gets the time of each before it is read. */
+export function* storedBlocks(
+  { file, arrivals }: PipedInput,
+  onArrival: (at: number) => void,
+): Generator<Buffer> {
+  const descriptor = openSync(file, "r");
+  try {
+    for (const { bytes, at } of arrivals) {
+      const block = Buffer.alloc(bytes);
+      onArrival(at);
+      yield block.subarray(0, readSync(descriptor, block));
+    }
   } finally {
     closeSync(descriptor);
   }

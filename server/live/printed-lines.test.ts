@@ -4,6 +4,12 @@ import { PrintedLines } from "./printed-lines.ts";
 const LEADER = '{"node":"S1","role":"leader","term":3}\n';
 const VOTE = '{"from":"S1","to":"S2","kind":"request-vote","term":3}\n';
 
+const MEMBERS = '{"members":["S1","S2"]}\n';
+const NOW = 1_800_000_000_000;
+
+const votesAt = (...times: number[]): string =>
+  times.map((ts) => VOTE.replace("}", `,"ts":${ts}}`)).join("");
+
 const statesOf = (lines: PrintedLines): unknown => {
   const { data } = JSON.parse(lines.state()) as { data: { nodes: Record<string, unknown>[] } };
   return Object.fromEntries(data.nodes.map(({ uuid, state }) => [uuid, state]));
@@ -30,6 +36,37 @@ describe("what Raft programs print", () => {
     one.end();
     // Whether it still runs is unknown, and so is who leads.
     expect(statesOf(lines)).toEqual({ S2: "follower", S1: "unreachable" });
+  });
+
+  it("is one cluster, though each process names the members and one restarts", () => {
+    const lines = new PrintedLines(() => NOW);
+    const [one, other, again] = [lines.open(), lines.open(), lines.open()];
+    one.add(MEMBERS + LEADER);
+    other.add(`${MEMBERS}{"node":"S2","role":"follower","term":3}\n`);
+    again.add(`${MEMBERS}{"node":"S2","role":"candidate","term":1}\n`);
+    other.end();
+    expect(statesOf(lines)).toEqual({ S1: "leader", S2: "candidate" });
+  });
+
+  it.each([
+    ["Unix time", [NOW - 5_000, NOW - 4_500, NOW - 1_000], 5_000],
+    ["seconds", [NOW / 1e3 - 5, NOW / 1e3 - 4.5, NOW / 1e3 - 1], 5_000],
+    ["time since its start", [20, 520, 4_020], 4_000],
+    ["a clock that is ahead", [NOW + 9_000, NOW + 9_500, NOW + 13_000], 4_000],
+  ])("keeps its durations if it comes at once, with %s", (_what, times, present) => {
+    const lines = new PrintedLines(() => NOW);
+    lines.add(MEMBERS + votesAt(...times));
+    for (const { frames, now } of [lines.past(NOW), lines.newPast()])
+      expect([frames.map(({ at }) => at), now]).toEqual([[0, 0, 500, 4_000], present]);
+  });
+
+  it("is merged in the order of its times, after the members", () => {
+    const lines = new PrintedLines(() => NOW);
+    lines.open().add(MEMBERS + votesAt(NOW - 200, NOW));
+    lines.open().add(MEMBERS + votesAt(NOW - 300, NOW - 100));
+    const { frames } = lines.past(NOW);
+    expect(frames.map(({ at }) => at)).toEqual([0, 0, 100, 200, 300]);
+    expect(frames[0]?.wire).toContain('"type":"state"');
   });
 
   it("is the past of whoever looks later, with the times at which it came", () => {

@@ -6,9 +6,10 @@ import {
   openDraft,
   snapshotFrame,
 } from "../../src/core/stream/cluster/index.ts";
-import { type Message, decode, encode, frameInLine } from "../../src/core/stream/protocol/index.ts";
+import { PrintedLineReader, decode, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
-import type { LiveLines } from "./live-lines.ts";
+import type { LiveLines, TimedLines } from "./live-lines.ts";
+import { ProgramClock } from "./program-clock.ts";
 
 const ORIGIN = { kind: "Raft program" };
 /** The rest of a longer line is passed over. */
@@ -23,14 +24,32 @@ export interface PrintedSource {
   readonly end: () => void;
 }
 
-export class PrintedLines implements LiveLines {
+interface TimedFrame {
+  /** Unix time. */
+  at: number;
+  readonly wire: string;
+}
+
+export class PrintedLines implements LiveLines, TimedLines {
   readonly #unixTime: () => number;
   readonly #cluster = openDraft(EMPTY_CLUSTER);
   readonly #stdin: PrintedSource;
+  readonly #reader = new PrintedLineReader();
+  /** The clocks of the open sources that have written a message. */
+  readonly #writers = new Set<ProgramClock>();
+  /** By node: the source that reported its role last. */
+  readonly #reporters = new Map<string, ProgramClock>();
+  /** How far the times in the lines have run ahead of our clock. */
+  #ahead = 0;
+  #newestAt: number | undefined;
+  /** When the last cluster replaced another. No later line is sorted before that. */
+  #replacedAt = 0;
+  /** It names the members, and stays before all lines, however early they are. */
+  #firstState: TimedFrame | undefined;
   #lineCount = 0;
   #messageCount = 0;
-  #new: string[] = [];
-  #past: { readonly at: number; readonly wire: string }[] = [];
+  #new: TimedFrame[] = [];
+  #past: TimedFrame[] = [];
   /** The cluster before the first frame of the past. */
   #before: string | undefined;
 
@@ -49,20 +68,22 @@ export class PrintedLines implements LiveLines {
 
   open(): PrintedSource {
     let rest = "";
-    /** The nodes of which it reported the role. */
-    const nodes = new Set<string>();
+    const clock = new ProgramClock();
     return {
       add: (part) => {
         const lines = (rest + part).split("\n");
         rest = (lines.pop() ?? "").slice(0, LINE_LIMIT);
-        for (const line of lines) this.#take(line, nodes);
+        for (const line of lines) this.#take(line, clock);
       },
       end: () => {
-        if (rest !== "") this.#take(rest, nodes);
+        if (rest !== "") this.#take(rest, clock);
+        for (const frame of this.#reader.flush()) this.#frame(frame, clock);
         rest = "";
-        for (const uuid of nodes) {
+        this.#writers.delete(clock);
+        for (const [uuid, reporter] of this.#reporters) {
+          if (reporter !== clock) continue;
           const node = { uuid, state: "unreachable" };
-          this.#frame(encode({ type: "nodechange", action: "update", node }));
+          this.#frame(encode({ type: "nodechange", action: "update", node }), new ProgramClock());
         }
       },
     };
@@ -73,9 +94,19 @@ export class PrintedLines implements LiveLines {
   }
 
   newFrames(): readonly string[] {
+    return this.newPast().frames.map(({ wire }) => wire);
+  }
+
+  newPast(): Past {
     const frames = this.#new;
     this.#new = [];
-    return frames;
+    return { ...this.#pastOf(frames, this.#unixTime()), continues: true };
+  }
+
+  stateAsPast(): Past {
+    const now = this.#unixTime();
+    const frame = { at: this.#newestAt ?? now, wire: this.state() };
+    return { ...this.#pastOf([frame], now), continues: true };
   }
 
   state(): string {
@@ -83,38 +114,52 @@ export class PrintedLines implements LiveLines {
   }
 
   past(unixTime: number): Past {
-    const start = this.#past[0]?.at ?? unixTime;
-    const frames = this.#past.map(({ at, wire }) => ({ at: instant(at - start), wire }));
+    const past = this.#pastOf(this.#past, unixTime);
     const first = this.#before === undefined ? [] : [{ at: instant(0), wire: this.#before }];
-    return { start, now: instant(Math.max(0, unixTime - start)), frames: [...first, ...frames] };
+    return { ...past, frames: [...first, ...past.frames] };
   }
 
-  #take(line: string, nodes: Set<string>): void {
+  /** Sorted, because each process has a buffer of its own. */
+  #pastOf(timed: readonly TimedFrame[], unixTime: number): Past {
+    const sorted = timed.toSorted((a, b) => a.at - b.at);
+    const present = Math.max(unixTime + this.#ahead, this.#newestAt ?? 0);
+    const start = sorted[0]?.at ?? present;
+    const frames = sorted.map(({ at, wire }) => ({ at: instant(at - start), wire }));
+    return { start, now: instant(present - start), frames };
+  }
+
+  #take(line: string, clock: ProgramClock): void {
     this.#lineCount += 1;
-    const frame = frameInLine(line);
-    if (frame === undefined) return;
-    for (const uuid of rolesIn(frame)) nodes.add(uuid);
-    this.#frame(frame);
+    const isJoining = this.#writers.size > 0 && !this.#writers.has(clock);
+    const frames = this.#reader.read(line, isJoining);
+    if (frames === undefined) return;
+    this.#messageCount += 1;
+    this.#writers.add(clock);
+    for (const frame of frames) this.#frame(frame, clock);
   }
 
-  #frame(wire: string): void {
-    this.#messageCount += 1;
+  #frame(wire: string, clock: ProgramClock): void {
     if (this.#past.length >= PAST_LIMIT) {
       // What is left out is in the state that stands for it.
       this.#before = this.state();
       this.#past = [];
     }
-    for (const read of decode(wire)) if (read.ok) apply(this.#cluster, read.value, instant(0));
-    this.#past.push({ at: this.#unixTime(), wire });
-    this.#new.push(wire);
+    const [read] = decode(wire);
+    const message = read?.ok === true ? read.value : undefined;
+    if (message !== undefined) apply(this.#cluster, message, instant(0));
+    if (message?.type === "nodechange" && message.node.state !== undefined)
+      this.#reporters.set(message.node.uuid, clock);
+    const arrival = this.#unixTime();
+    const time = clock.timeOf(message?.ts, arrival, arrival + this.#ahead);
+    if (message?.type === "state" && this.#newestAt !== undefined)
+      this.#replacedAt = Math.max(this.#newestAt, time);
+    const frame = { at: Math.max(time, this.#replacedAt), wire };
+    if (message?.type === "state" && this.#newestAt === undefined) this.#firstState = frame;
+    if (this.#firstState !== undefined)
+      this.#firstState.at = Math.min(this.#firstState.at, frame.at);
+    this.#newestAt = Math.max(this.#newestAt ?? 0, frame.at);
+    this.#ahead = Math.max(this.#ahead, frame.at - arrival);
+    this.#past.push(frame);
+    this.#new.push(frame);
   }
-}
-
-function rolesIn(frame: string): readonly string[] {
-  const messages: readonly Message[] = decode(frame).flatMap((read) =>
-    read.ok ? [read.value] : [],
-  );
-  return messages.flatMap((message) =>
-    message.type === "nodechange" && message.node.state !== undefined ? [message.node.uuid] : [],
-  );
 }

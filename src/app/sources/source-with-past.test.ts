@@ -37,9 +37,9 @@ test("the history begins with the past, and the present follows it", () => {
   status(3);
   send(5, PAST);
   send(105, "new");
-  expect(sink.statuses).toEqual([{ type: "open", at: 3 }]);
+  expect(sink.statuses).toEqual([{ type: "open", at: 0 }]);
   expect(sink.frames).toEqual([
-    { at: 5, wire: "0" },
+    { at: 0, wire: "0" },
     { at: 20_000, wire: "20000" },
     { at: 60_105, wire: "new" },
   ]);
@@ -67,4 +67,21 @@ test("without a past it is a live source like any other", () => {
     true,
     false,
   ]);
+});
+
+test("frames that come late and at once keep their times", () => {
+  const { sink, source, send } = open();
+  send(5, PAST);
+  send(10, writePast({ start: START + 30_000, now: instant(30_010), frames, continues: true }));
+  // One is older than the newest frame, and one comes from a clock that runs ahead.
+  send(20, writePast({ start: START + 45_000, now: instant(20_000), frames, continues: true }));
+  expect(sink.frames.slice(2).map(({ at }) => at)).toEqual([30_000, 50_000, 50_000, 65_000]);
+  expect(source.now()).toBe(65_000);
+});
+
+test("the first frames may be older than a past that was empty", () => {
+  const { sink, send } = open();
+  send(5, writePast({ start: START + 60_005, now: instant(0), frames: [] }));
+  send(10, writePast({ start: START, now: instant(60_010), frames, continues: true }));
+  expect(sink.frames).toEqual(frames);
 });

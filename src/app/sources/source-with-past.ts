@@ -16,24 +16,34 @@ export function sourceWithPast(live: Source, unixTime: () => number): Source {
       /** How much earlier than the connection the history begins. */
       let before = 0;
       const moved = (at: Instant): Instant => instant(at + before);
+      /** The newest instant that the sink has got: none may be earlier. */
+      let last = 0;
+      const inOrder = (at: number): Instant => instant((last = Math.max(last, at)));
       const opened = live.open({
         onFrame({ at, wire }) {
           const found = readPast(wire);
           if (found === undefined) {
-            sink.onFrame({ at: moved(at), wire });
+            sink.onFrame({ at: inOrder(moved(at)), wire });
             return;
           }
           // After a reconnection the present is enough: the page was there before.
-          if (past !== undefined) return;
-          past = found;
-          before = Math.max(0, found.now - at);
-          for (const frame of found.frames) {
-            // The connection's own first moments lie at the beginning.
-            sink.onFrame({ at: instant(Math.max(at, frame.at)), wire: frame.wire });
-          }
+          if (past !== undefined && found.continues !== true) return;
+          // The first lines of all may have waited in a buffer since before the page opened.
+          if (past?.frames.length === 0)
+            past = { ...found, start: Math.min(past.start, found.start - last) };
+          past ??= found;
+          const start = found.start - past.start;
+          before = Math.max(before, start + found.now - at);
+          for (const frame of found.frames)
+            sink.onFrame({ at: inOrder(start + frame.at), wire: frame.wire });
         },
-        onRefusal: (at, ...refused) => sink.onRefusal(moved(at), ...refused),
-        onStatus: (status) => sink.onStatus(movedStatus(status, moved)),
+        onRefusal: (at, ...refused) => sink.onRefusal(inOrder(moved(at)), ...refused),
+        onStatus(status) {
+          // The time that it takes to connect must not shorten the beginning of the past.
+          const isFirst = last === 0 && status.type !== "offline";
+          const at = inOrder(isFirst ? 0 : moved(status.at));
+          sink.onStatus({ ...movedStatus(status, moved), at });
+        },
         onCut: (at) => sink.onCut(moved(at)),
       });
       return {

@@ -14,12 +14,14 @@ export interface Past {
   readonly now: Instant;
   /** In the order of time. */
   readonly frames: readonly Frame[];
+  /** A later message: frames that came since, with the times at which they happened. */
+  readonly continues?: true;
 }
 
 const BEGINNING = '{"past":';
 
-export function writePast({ start, now, frames }: Past): string {
-  return JSON.stringify({ past: frames.map(({ at, wire }) => [at, wire]), start, now });
+export function writePast({ start, now, frames, continues }: Past): string {
+  return JSON.stringify({ past: frames.map(({ at, wire }) => [at, wire]), start, now, continues });
 }
 
 /** Undefined for any other message. Frames that can't be before the present are left out. */
@@ -42,7 +44,12 @@ export function readPast(wire: string): Past | undefined {
     last = at;
     frames.push({ at: instant(at), wire: text });
   }
-  return { start, now: instant(now), frames };
+  return {
+    start,
+    now: instant(now),
+    frames,
+    ...(json["continues"] === true && { continues: true }),
+  };
 }
 
 function isTime(value: unknown): value is number {
