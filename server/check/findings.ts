@@ -6,6 +6,7 @@ export type FindingKind =
   | RuleKind
   | "role-out-of-turn"
   | "raft-rule"
+  | "no-leader"
   | "gap"
   | "refusal"
   | "unreadable";

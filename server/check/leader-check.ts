@@ -12,9 +12,13 @@ export interface LeaderCheck {
   /** A node reported that it does not lead. */
   readonly onOtherRole: (uuid: string) => void;
   readonly onConnectionLost: (at: Instant) => void;
+  /** A node sent a message that only leaders send. */
+  readonly onLeaderMessage: (uuid: string, term: number | undefined) => void;
+  /** Another cluster begins, whose terms count from 0. */
+  readonly onNewCluster: () => void;
   /** The stream ended. */
   readonly end: (at: Instant) => void;
-  /** How often a node became leader, the first included. */
+  /** How often a node became leader, the first included; by messages if no role says it. */
   readonly leaderCount: number;
 }
 
@@ -27,6 +31,10 @@ export function createLeaderCheck(findings: Findings): LeaderCheck {
   /** Led when the connection was lost. Nothing says that they stopped since. */
   let before: ReadonlySet<string> = new Set();
   let elected = 0;
+  /** By uuid: the term in which it was counted last, by its role and by its messages. */
+  const counted = new Map<string, number | undefined>();
+  const sentIn = new Map<string, number>();
+  let senders = 0;
   let both: { readonly at: Instant; readonly nodes: readonly ClusterNode[] } | undefined;
 
   const close = (at: Instant): void => {
@@ -52,9 +60,12 @@ export function createLeaderCheck(findings: Findings): LeaderCheck {
   };
   return {
     update(at, leading) {
-      for (const uuid of leading.keys()) {
+      for (const [uuid, { raft }] of leading) {
         if (known.has(uuid)) continue;
-        if (!before.has(uuid)) elected += 1;
+        // A leader that was paused or out of reach comes back without an election.
+        const isBack = raft?.term !== undefined && counted.get(uuid) === raft.term;
+        if (!before.has(uuid) && !isBack) elected += 1;
+        counted.set(uuid, raft?.term);
         before = new Set();
       }
       known = new Set(leading.keys());
@@ -72,9 +83,18 @@ export function createLeaderCheck(findings: Findings): LeaderCheck {
       if (known.size > 0) before = known;
       known = new Set();
     },
+    onLeaderMessage(uuid, term = 0) {
+      if (term <= (sentIn.get(uuid) ?? -1)) return;
+      sentIn.set(uuid, term);
+      senders += 1;
+    },
+    onNewCluster() {
+      counted.clear();
+      sentIn.clear();
+    },
     end: close,
     get leaderCount() {
-      return elected;
+      return elected > 0 ? elected : senders;
     },
   };
 }

@@ -15,7 +15,13 @@ import {
   openDraft,
   markStale,
 } from "../../src/core/stream/cluster/index.ts";
-import { type Violation, RaftRules, evidenceText } from "../../src/core/history/rules/index.ts";
+import {
+  type Violation,
+  LEADER_KINDS,
+  RaftFields,
+  RaftRules,
+  evidenceText,
+} from "../../src/core/history/rules/index.ts";
 import { type Frame, type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { type Finding, type Findings, createFindings } from "./findings.ts";
 import { createLeaderCheck } from "./leader-check.ts";
@@ -53,6 +59,8 @@ export class StreamCheck {
   readonly #leading = new Map<string, ClusterNode>();
   readonly #pace = createMessagePace();
   #cluster = openDraft(EMPTY_CLUSTER);
+  /** A cluster was seen from its first terms on. */
+  #hasBeginning = false;
   #frames = 0;
   #messages = 0;
   #refusals = 0;
@@ -133,6 +141,7 @@ export class StreamCheck {
     const { origin, nodes } = this.#cluster;
     const isPolled = origin !== undefined && !COMPLETE_ORIGINS.has(origin.kind);
     this.#roles.finish(isPolled, this.#doubleVoters);
+    if (origin === undefined || origin.kind === "Raft program") this.#checkAnyLeader(at);
     const { list, wrong, noted } = this.#findings;
     return {
       frames: this.#frames,
@@ -152,6 +161,9 @@ export class StreamCheck {
     this.#checkSequence(message, at);
     this.#rules.add(message, at);
     if (beginsCluster(message)) this.#forgetCluster(at);
+    if (message.type === "nodechange" && message.node.raft?.term === 1) this.#hasBeginning = true;
+    if (message.type === "event" && this.#hasBeginning && LEADER_KINDS.has(message.details))
+      this.#leaders.onLeaderMessage(message.source, new RaftFields(message).term);
     let changed = false;
     apply(this.#cluster, message, at, (change) => {
       changed = true;
@@ -162,9 +174,18 @@ export class StreamCheck {
 
   /** Another cluster may have nodes of the same names: one after the other in a test's output. */
   #forgetCluster(at: Instant): void {
+    this.#hasBeginning = true;
+    this.#leaders.onNewCluster();
     this.#leading.clear();
     this.#leaders.onConnectionLost(at);
     this.#cluster = openDraft(EMPTY_CLUSTER);
+  }
+
+  /** A program that does nothing breaks no rule, and must not pass for a sound one. */
+  #checkAnyLeader(at: Instant): void {
+    if (!this.#hasBeginning || this.#leaders.leaderCount > 0 || this.#findings.wrong > 0) return;
+    const sentence = "No leader was elected, or none was reported.";
+    this.#findings.add({ level: "noted", kind: "no-leader", at, sentence, nodes: [] });
   }
 
   #checkChange(change: ClusterChange): void {
@@ -228,8 +249,14 @@ function beginsCluster(message: Message): boolean {
   return message.nodes.length > 0 && message.nodes.every(({ raft }) => raft?.term === 0);
 }
 
-/** Some are only bad habits: the cluster is safe, but may be without a leader for longer. */
-const NOTED: ReadonlySet<string> = new Set(["restarted-timer", "silent-leader", "ignored-term"]);
+/** These cost no safety, and messages that are not reported may explain them. */
+const NOTED: ReadonlySet<string> = new Set([
+  "unused-majority",
+  "needless-elections",
+  "restarted-timer",
+  "silent-leader",
+  "ignored-term",
+]);
 
 function findingOf({ proof, ...violation }: Violation): Finding {
   return {

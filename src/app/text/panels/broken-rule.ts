@@ -11,6 +11,8 @@ export const brokenRuleText = {
     "replaced-entry": "Committed entry replaced",
     "old-term-commit": "Entry of an old term committed",
     "endless-elections": "Elections without end",
+    "unused-majority": "Elected, but not seen to lead",
+    "needless-elections": "Elections despite heartbeats",
     "restarted-timer": "Refused vote restarted a timer",
     "silent-leader": "Leader sends no heartbeats",
     "ignored-term": "Leader ignored a newer term",

@@ -8,6 +8,8 @@ const PAUSES = 4;
 const MESSAGES = 10;
 /** No reply is on its way for so long. */
 const IGNORED_MS = 1_000;
+/** Where lost messages are not reported, so many replies are unlikely to be all lost. */
+const IGNORED_REPLIES = 5;
 
 /** The messages of a leader to one follower, within a term. */
 interface Contact {
@@ -19,17 +21,19 @@ interface Contact {
   lastReport?: Evidence;
   /** The follower answered that there is a newer term. */
   newerTerm?: Evidence;
+  newerTermReplies: number;
 }
 
 export class ContactRules {
   readonly #report: Report;
   /** By leader, then by follower. */
   readonly #contacts = new Map<string, Map<string, Contact>>();
-  /** Programs that report only what arrives say nothing of a leader that is cut off. */
+  /** Until one is reported, a cut in the network may explain what a leader does. */
   #hasLostMessages = false;
 
-  constructor(report: Report) {
-    this.#report = report;
+  /** `reportUnsure` takes what lost messages may explain. */
+  constructor(report: Report, reportUnsure: Report) {
+    this.#report = (...found) => (this.#hasLostMessages ? report : reportUnsure)(...found);
   }
 
   onReport({ uuid, raft }: NodeReport, isLeader: boolean, proof: Evidence): void {
@@ -45,7 +49,9 @@ export class ContactRules {
     if (details === "request-vote") this.#checkSilence(source, target, proof);
     else if (details === "append-entries-reply" || details === "heartbeat-reply") {
       const contact = this.#contacts.get(target)?.get(source);
-      if (contact !== undefined && !isLost && term > contact.term) contact.newerTerm ??= proof;
+      if (contact === undefined || isLost || term <= contact.term) return;
+      contact.newerTerm ??= proof;
+      contact.newerTermReplies += 1;
     }
   }
 
@@ -55,7 +61,7 @@ export class ContactRules {
     this.#contacts.set(source, contacts);
     const known = contacts.get(target);
     if (known?.term !== term) {
-      contacts.set(target, { term, last: proof, count: 1, longestPause: 0 });
+      contacts.set(target, { term, last: proof, count: 1, longestPause: 0, newerTermReplies: 0 });
       return;
     }
     known.longestPause = Math.max(known.longestPause, since(known.last.at, proof.at));
@@ -63,11 +69,13 @@ export class ContactRules {
     known.last = proof;
     delete known.lastReport;
     const { newerTerm } = known;
-    if (newerTerm === undefined || !this.#hasLostMessages) return;
+    if (newerTerm === undefined) return;
+    if (!this.#hasLostMessages && known.newerTermReplies < IGNORED_REPLIES) return;
     if (since(newerTerm.at, proof.at) < IGNORED_MS) return;
     this.#report("ignored-term", [source, target], [newerTerm, proof], (name) => {
       const answer = `${name(target)} answered that there is a newer one`;
-      return `${name(source)} goes on as leader of term ${term}, long after ${answer}.`;
+      const doubt = this.#hasLostMessages ? "" : " It ignores the replies, or none has arrived.";
+      return `${name(source)} goes on as leader of term ${term}, long after ${answer}.${doubt}`;
     });
   }
 
@@ -77,11 +85,15 @@ export class ContactRules {
     if (contact?.lastReport === undefined || contact.count < MESSAGES) return;
     const { last, lastReport, longestPause, term } = contact;
     const isSurelyAlive = since(lastReport.at, proof.at) > longestPause;
-    if (!this.#hasLostMessages || !isLate(contact, proof.at) || !isSurelyAlive) return;
+    if (!isLate(contact, proof.at) || !isSurelyAlive) return;
+    const all = [...(this.#contacts.get(leader)?.values() ?? [])];
+    if (!this.#hasLostMessages && !all.every((each) => isLate(each, proof.at))) return;
     this.#report("silent-leader", [leader, node], [last, lastReport, proof], (name) => {
       const silence = `nothing for ${Math.round(since(last.at, proof.at))} ms`;
       const before = `before, never for more than ${Math.round(longestPause)} ms`;
-      return `${name(leader)} led term ${term}, but sent ${name(node)} ${silence}; ${before}.`;
+      const doubt = this.#hasLostMessages ? "" : " Or its messages were not reported.";
+      const led = `${name(leader)} led term ${term}`;
+      return `${led}, but sent ${name(node)} ${silence}; ${before}.${doubt}`;
     });
   }
 }

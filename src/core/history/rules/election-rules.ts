@@ -8,16 +8,13 @@ const FAILED_ELECTIONS = 10;
 export class ElectionRules {
   readonly #report: Report;
   readonly #terms: TermRecords;
-  readonly #nodes = new Set<string>();
+  readonly #nodes: ReadonlySet<string>;
   readonly #failed = new WeakMap<TermRecord, Evidence>();
 
-  constructor(report: Report, terms: TermRecords) {
+  constructor(report: Report, terms: TermRecords, nodes: ReadonlySet<string>) {
     this.#report = report;
     this.#terms = terms;
-  }
-
-  onNode(uuid: string): void {
-    this.#nodes.add(uuid);
+    this.#nodes = nodes;
   }
 
   /** There is a new vote or refusal in that term. */

@@ -1,7 +1,7 @@
 /**
- * Finds the broken rules of Raft that a stream proves. Nothing follows from what is absent:
- * messages may be missing, late, or out of order, and nodes may restart. What one message says of a
- * node was true at one instant, so it is never mixed with what another said.
+ * Finds the broken rules of Raft that a stream shows. No breach of safety follows from what is
+ * absent: messages may be missing, late, or out of order, and nodes may restart. What one message
+ * says of a node was true at one instant, so it is never mixed with what another said.
  */
 import { type Instant, displayText, instant } from "../../base/index.ts";
 import {
@@ -14,13 +14,14 @@ import { CommitRules } from "./commit-rules.ts";
 import { ContactRules } from "./contact-rules.ts";
 import { ElectionRules } from "./election-rules.ts";
 import { LogRules } from "./log-rules.ts";
+import { ProgressRules } from "./progress-rules.ts";
 import { type LogPosition, RaftFields, positionOf } from "./raft-fields.ts";
 import { type TermRecord, TermRecords } from "./term-record.ts";
 import { TimerRules } from "./timer-rules.ts";
 import { type Evidence, type Report, SECTIONS, type Violation } from "./violation.ts";
 import { VoteRules } from "./vote-rules.ts";
 
-const LEADER_KINDS: ReadonlySet<string> = new Set([
+export const LEADER_KINDS: ReadonlySet<string> = new Set([
   "heartbeat",
   "append-entries",
   "install-snapshot",
@@ -28,14 +29,11 @@ const LEADER_KINDS: ReadonlySet<string> = new Set([
 /** Each kind is reported once for the same nodes. */
 const REPORTED_LIMIT = 10_000;
 /** Programs that report directly. Bridges and logs work out messages from what they see later. */
-const DIRECT_ORIGINS: ReadonlySet<string> = new Set([
-  "pfsd",
-  "simulation",
-  "recording",
-  "Raft program",
-]);
+const DIRECT_ORIGINS: ReadonlySet<string> = new Set(["pfsd", "simulation", "recording"]);
 
 interface Rules {
+  readonly nodes: Set<string>;
+  readonly progress: ProgressRules;
   readonly terms: TermRecords;
   readonly votes: VoteRules;
   readonly logs: LogRules;
@@ -51,6 +49,8 @@ export class RaftRules {
   readonly #reported = new Set<string>();
   /** The messages come from the program that runs Raft, and not from an observer. */
   isDirect = true;
+  /** There the user starts elections and delays messages at will. */
+  #isSimulated = false;
   #rules = this.#createRules();
 
   constructor(onViolation: (violation: Violation) => void) {
@@ -59,12 +59,22 @@ export class RaftRules {
 
   add(message: Message, at: Instant): void {
     if (message.type === "event") {
-      if (this.isDirect) this.#onEvent(message, { at, message });
+      if (!this.isDirect || message.source === "" || message.target === "") return;
+      const proof = { at, message };
+      this.#onEvent(message, proof);
+      this.#rules.progress.onEvent(message, proof);
     } else if (message.type === "nodechange") this.#onNode(message.node, at);
-    else {
+    else if (message.origin?.kind === "Raft program") {
+      // It only repeats what the program's lines have said: no node says it now.
+      this.isDirect = true;
+      for (const { uuid } of message.nodes) this.#rules.nodes.add(uuid);
+    } else {
       // Another cluster may begin here, with the same names.
       if (message.partial !== true) this.reset();
-      if (message.origin !== undefined) this.isDirect = DIRECT_ORIGINS.has(message.origin.kind);
+      if (message.origin !== undefined) {
+        this.isDirect = DIRECT_ORIGINS.has(message.origin.kind);
+        this.#isSimulated = message.origin.kind === "simulation";
+      }
       for (const node of message.nodes) this.#onNode(node, at);
     }
   }
@@ -78,22 +88,28 @@ export class RaftRules {
   #createRules(): Rules {
     const terms = new TermRecords();
     const report: Report = (...violation) => this.#report(...violation);
+    const reportUnsure: Report = (...violation) => {
+      if (!this.#isSimulated) report(...violation);
+    };
+    const nodes = new Set<string>();
     return {
+      nodes,
+      progress: new ProgressRules(reportUnsure, terms, nodes),
       terms,
       votes: new VoteRules(report),
       logs: new LogRules(report, terms),
       commits: new CommitRules(report),
-      elections: new ElectionRules(report, terms),
+      elections: new ElectionRules(report, terms, nodes),
       timers: new TimerRules(report),
-      contacts: new ContactRules(report),
+      contacts: new ContactRules(report, reportUnsure),
     };
   }
 
   #onNode(node: NodeReport, at: Instant): void {
     const { uuid, commonName, state, raft = {} } = node;
     if (commonName !== undefined && commonName.trim() !== "") this.#names.set(uuid, commonName);
-    const { terms, logs, votes, commits, elections, timers, contacts } = this.#rules;
-    elections.onNode(uuid);
+    const { terms, logs, votes, commits, nodes, timers, contacts } = this.#rules;
+    nodes.add(uuid);
     const { term = 0, commitIndex = 0 } = raft;
     if (term < 1) return;
     const record = terms.of(term);
@@ -120,11 +136,10 @@ export class RaftRules {
 
   #onEvent(message: EventMessage, proof: Evidence): void {
     const { source, target, details } = message;
-    if (source === "" || target === "") return;
-    const { terms, logs, votes, elections, timers, contacts } = this.#rules;
+    const { terms, logs, votes, nodes, elections, timers, contacts } = this.#rules;
     const fields = new RaftFields(message);
     const { term } = fields;
-    for (const node of [source, target]) elections.onNode(node);
+    nodes.add(source).add(target);
     timers.onEvent(message, proof);
     if (term === undefined) return;
     contacts.onEvent(message, term, proof);

@@ -11,6 +11,8 @@ export type RuleKind =
   | "replaced-entry"
   | "old-term-commit"
   | "endless-elections"
+  | "unused-majority"
+  | "needless-elections"
   | "restarted-timer"
   | "silent-leader"
   | "ignored-term";
@@ -45,6 +47,8 @@ export const SECTIONS: Readonly<Record<RuleKind, string>> = {
   "replaced-entry": "§5.4.3",
   "old-term-commit": "§5.4.2",
   "endless-elections": "§5.2",
+  "unused-majority": "§5.2",
+  "needless-elections": "§5.2",
   "restarted-timer": "§5.2",
   "silent-leader": "§5.2",
   "ignored-term": "§5.1",
