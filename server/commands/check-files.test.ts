@@ -44,14 +44,40 @@ describe("raftglass check", () => {
     expect(out).toBe("run.ndjson: 7 frames, 5.0 s, 3 nodes, 2 leaders\nNothing is wrong.");
   });
 
+  it("has a row for a program that elects nobody, prints nothing, or panics", async () => {
+    const texts = { a: textOf(VOTES.slice(0, 1)), b: "", c: "panic: oops\n" };
+    const folder = await folderOf(texts);
+    const files = Object.keys(texts).map((name) => join(folder, name));
+    const { out } = await runCommand(["check", ...files]);
+    expect(out.split("\n").map((row) => row.slice(folder.length + 1))).toEqual([
+      "a  no leader was elected",
+      "b  not checked: This file is empty.",
+      "c  not checked: It is no recording, and no line of it tells of Raft.",
+    ]);
+    const rows = (await runCommand(["check", ...files, "--json"])).out.split("\n");
+    expect(rows[1]).toMatch(/^\{"source":".*b","error":".*empty/);
+  });
+
+  it("remembers votes when another process names the members", async () => {
+    const folder = await folderOf({ run: textOf(VOTES.toSpliced(-1, 0, ...VOTES.slice(0, 1))) });
+    expect((await runCommand(["check", join(folder, "run")])).out).toContain("for S1 and for S3");
+  });
+
   it("prints a line for each of several files, and goes on after one that is missing", async () => {
     const folder = await folderOf({
       "a.ndjson": textOf(VOTES),
-      "b.ndjson": textOf(VOTES.slice(0, -1)),
+      "b.ndjson": textOf([
+        ...VOTES.slice(0, -1),
+        { from: "S1", to: "S2", kind: "heartbeat", term: 2 },
+      ]),
     });
     const [a, b] = [join(folder, "a.ndjson"), join(folder, "b.ndjson")];
     const { code, out, err } = await runCommand(["check", a, join(folder, "c.ndjson"), b]);
-    expect(out.split("\n")).toEqual([`${a}  1 wrong: two-votes`, `${b}  nothing wrong`]);
+    expect(out.split("\n")).toEqual([
+      `${a}  1 wrong: two-votes`,
+      expect.stringMatching(/c.ndjson {2}not checked: .*no such file/),
+      `${b}  nothing wrong`,
+    ]);
     expect([code, err]).toEqual([1, expect.stringContaining("c.ndjson")]);
     const json = await runCommand(["check", a, b, "--json"]);
     expect(json.code).toBe(4);

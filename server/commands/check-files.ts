@@ -18,19 +18,30 @@ export async function checkAll(
   // Notes on how a file was read would stand between the lines.
   const quiet = { ...io, err: (): void => {} };
   let code: ExitCode = EXIT.done;
+  const errors: string[] = [];
   for (const target of targets) {
     if (io.stop.aborted) return EXIT.failed;
     const checked = await checkFile(target, quiet);
+    const name = displayText(target, 200).padEnd(width);
     if (!checked.ok) {
-      io.err(checked.error);
+      const { error } = checked;
+      if (flags.json === true) io.out(JSON.stringify({ source: target, error }));
+      else io.out(`${name}  not checked: ${reasonIn(error)}`);
+      errors.push(error);
       code = EXIT.failed;
       continue;
     }
     if (checked.value.wrong > 0 && code === EXIT.done) code = EXIT.wrong;
     if (flags.json === true) io.out(jsonOf(target, checked.value));
-    else io.out(`${displayText(target, 200).padEnd(width)}  ${summaryOf(checked.value)}`);
+    else io.out(`${name}  ${summaryOf(checked.value)}`);
   }
+  for (const error of errors) io.err(error);
   return code;
+}
+
+/** The sentence that says why, without the advice that follows it. */
+function reasonIn(error: string): string {
+  return /can't be opened\. (.*?\.)(?: |$)/.exec(error)?.[1] ?? error;
 }
 
 /** The kinds of what is wrong, and the rules of Raft that are only noted. */
@@ -41,6 +52,8 @@ function summaryOf({ findings, wrong }: CheckReport): string {
     return [...new Set(named.map(({ kind }) => kind))].join(", ");
   };
   const noted = kindsOf("noted", true);
-  const first = wrong === 0 ? "nothing wrong" : `${wrong} wrong: ${kindsOf("wrong", false)}`;
+  const isLeaderless = findings.some(({ kind }) => kind === "no-leader");
+  const verdict = isLeaderless ? "no leader was elected" : "nothing wrong";
+  const first = wrong === 0 ? verdict : `${wrong} wrong: ${kindsOf("wrong", false)}`;
   return noted === "" ? first : `${first}; noted: ${noted}`;
 }
