@@ -77,6 +77,10 @@ for (const { name, program, build, command } of LANGUAGES) {
       expect(await findingsIn(recording)).toContain("S2 voted for S1 and for S3 in term 2.");
       const dropped = await start(await startDeafListener(), 250_000);
       expect(Number(dropped.stderr)).toBeGreaterThan(0);
+      // It goes on, and ends well, when the reader of its stdout has left.
+      const piped = ["-c", 'set -o pipefail; "$@" - 5000 | head -1', "bash", ...command];
+      const env = { ...process.env, PYTHONUNBUFFERED: "" };
+      expect(Number((await run("bash", piped, { cwd, env })).stderr)).toBeGreaterThan(0);
     });
   });
 }

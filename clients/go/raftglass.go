@@ -1,5 +1,4 @@
 // Package raftglass reports what a Raft program does to Raftglass. Copy this file into yours.
-//
 // No call waits, fails or panics: if lines come faster than they are written, or nobody listens,
 // they are dropped and counted. A nil *Reporter reports nothing.
 package raftglass
@@ -9,21 +8,22 @@ import (
 	"io"
 	"net"
 	"os"
+	"os/signal"
 	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
 // Reporter writes one JSON object a line.
 type Reporter struct {
-	Now     func() time.Time // of a simulated clock, if there is one
-	lines   chan []byte
-	closing chan struct{}
-	written chan struct{}
-	once    sync.Once
-	dropped int64
+	Now              func() time.Time // of a simulated clock, if there is one
+	lines            chan []byte
+	closing, written chan struct{}
+	once             sync.Once
+	dropped          int64
 }
 
 // State is what a node says of itself. Report all of it at each change, under the node's lock.
@@ -54,7 +54,7 @@ func Name(node int) string {
 	return "S" + strconv.Itoa(node)
 }
 
-// Members names all nodes. A new cluster begins here, even if its nodes have the same names.
+// Members names all nodes. Call it whenever a process or a new cluster starts.
 func (r *Reporter) Members(names ...string) { r.add(nil, map[string]any{"members": names}) }
 
 // Node reports the state of a node.
@@ -136,6 +136,7 @@ func wrote(out io.Writer, line []byte) bool { _, err := out.Write(line); return 
 
 func open(target string) io.Writer {
 	if target == "-" {
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // Or a closed pipe ends the program.
 		return os.Stdout
 	} else if address := strings.TrimPrefix(target, "tcp:"); address != target {
 		if connection, err := net.DialTimeout("tcp", address, time.Second); err == nil {

@@ -32,7 +32,7 @@ public final class Raftglass implements AutoCloseable {
     writer.start();
   }
 
-  /** Names all nodes. A new cluster begins here, even if its nodes have the same names. */
+  /** Names all nodes. Call it whenever a process or a new cluster starts. */
   public void members(String... names) {
     add(null, "members", Arrays.asList(names));
   }
@@ -92,6 +92,7 @@ public final class Raftglass implements AutoCloseable {
             if (out == null) out = open();
             out.write(line.getBytes(StandardCharsets.UTF_8));
             out.flush();
+            if (out == System.out && System.out.checkError()) dropped.incrementAndGet();
             line = null;
           } catch (IOException failure) {
             if (!target.startsWith("tcp:")) {

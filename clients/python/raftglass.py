@@ -12,6 +12,7 @@ they are dropped and counted.
 
 import atexit
 import json
+import os
 import queue
 import socket
 import sys
@@ -36,7 +37,7 @@ class Reporter:
         atexit.register(self.close)
 
     def members(self, *names):
-        """Names all nodes. A new cluster begins here, even if its nodes have the same names."""
+        """Names all nodes. Call it whenever a process or a new cluster starts."""
         self._add({"members": names})
 
     def node(self, name, **state):
@@ -74,7 +75,11 @@ class Reporter:
                     out.write(line)
                     out.flush()
                     break
-                except (OSError, ValueError):
+                except (OSError, ValueError) as error:
+                    if self._target == "-" and isinstance(error, BrokenPipeError):
+                        # Or Python fails at its exit, when it flushes stdout once more.
+                        os.dup2(os.open(os.devnull, os.O_WRONLY), out.fileno())
+                        out = open(os.devnull, encoding="utf-8")  # Refuses each further line.
                     if not self._target.startswith("tcp:"):
                         self.dropped += 1
                         break

@@ -66,7 +66,7 @@ impl Reporter {
         Reporter { lines: Mutex::new(Some(lines)), written: Mutex::new(written), dropped }
     }
 
-    /// Names all nodes. A new cluster begins here, even if its nodes have the same names.
+    /// Names all nodes. Call it whenever a process or a new cluster starts.
     pub fn members(&self, names: &[&str]) {
         let names: Vec<_> = names.iter().map(|name| quoted(name)).collect();
         self.add(format!("\"members\":[{}]", names.join(",")));

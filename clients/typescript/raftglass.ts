@@ -42,7 +42,7 @@ export class Reporter {
     else this.#use(createWriteStream(target));
   }
 
-  /** Names all nodes. A new cluster begins here, even if its nodes have the same names. */
+  /** Names all nodes. Call it whenever a process or a new cluster starts. */
   members(...names: readonly string[]): void {
     this.#add({ members: names });
   }
