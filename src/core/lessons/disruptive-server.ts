@@ -34,7 +34,7 @@ export const DISRUPTIVE_SERVER: Lesson = {
       id: "leader",
       title: "S1 leads five servers",
       text: [
-        "S1 asks the others for their votes.",
+        "The servers started without a leader.",
         once(
           committed(1, 1, 2, 3, 4, 5),
           "S1 leads term 1. Two additions to Raft, **PreVote** and **CheckQuorum**, are " +
@@ -49,7 +49,7 @@ export const DISRUPTIVE_SERVER: Lesson = {
       id: "alone",
       title: "S5 is cut off",
       text: [
-        "S1 leads, and all is well.",
+        "So far, S1 reached all its followers.",
         once(after(0.1), "S5 is cut off: no message reaches it, and none gets out."),
         once(after(3), "The other four go on. S5 hears no leader."),
       ],
@@ -58,8 +58,8 @@ export const DISRUPTIVE_SERVER: Lesson = {
       until: { type: "term", node: 5, least: 4 },
       prediction: {
         question: "What will S5 do on its own?",
-        choices: ["Wait for a leader", "Start one election after another", "Become its own leader"],
-        answer: 1,
+        choices: ["Wait for a leader", "Become its own leader", "Start one election after another"],
+        answer: 2,
         because:
           "Its election timer runs out again and again. Each time, S5 starts a new term, " +
           "but no vote can reach it.",
@@ -111,7 +111,7 @@ export const DISRUPTIVE_SERVER: Lesson = {
       id: "returns-quietly",
       title: "S5 is back, with PreVote",
       text: [
-        "S5 is still in term 1. It asks if it could win.",
+        "S5 has stayed in term 1. It only asked if it could win.",
         once(
           role(5, "follower", 1),
           "The network is repaired. The others hear their leader and refuse. A heartbeat " +
@@ -138,10 +138,10 @@ export const DISRUPTIVE_SERVER: Lesson = {
         question: "How long will S1 believe that it leads?",
         choices: [
           "For one election timeout",
-          "Until it hears of a later term",
           "Until three heartbeats fail",
+          "Until it hears of a later term",
         ],
-        answer: 1,
+        answer: 2,
         because: "Nothing in plain Raft makes S1 doubt. Its clients wait for answers in vain.",
       },
     },
@@ -163,8 +163,8 @@ export const DISRUPTIVE_SERVER: Lesson = {
       continuesFrom: "leader",
       prediction: {
         question: "What will S1 do?",
-        choices: ["Go on leading", "Stop leading", "Ask for votes"],
-        answer: 1,
+        choices: ["Stop leading", "Go on leading", "Ask for votes"],
+        answer: 0,
         because:
           "S1 hears from no majority, so it steps down. Its clients can go to the new leader.",
       },

@@ -28,8 +28,8 @@ export const ELECTION: Lesson = {
       prediction: {
         question: "Which server will start an election first?",
         asked: after(4),
-        choices: ["S1", "The one whose timer runs out first", "All five at the same time"],
-        answer: 1,
+        choices: ["S1", "All five at the same time", "The one whose timer runs out first"],
+        answer: 2,
         because:
           "It is pure chance: the server with the shortest timeout goes first. Its number " +
           "does not matter.",
@@ -80,7 +80,7 @@ export const ELECTION: Lesson = {
       id: "crash",
       title: "The leader crashes",
       text: [
-        "S2 leads, and its heartbeats arrive in time.",
+        "So far, S2’s heartbeats arrived in time.",
         once({ type: "status", node: 2, status: "stopped" }, "S2 has crashed without warning."),
         once(
           after(1),
@@ -94,11 +94,11 @@ export const ELECTION: Lesson = {
         question: "What happens next?",
         asked: after(2),
         choices: [
-          "The others elect a leader at once",
           "Nothing, until a timer runs out",
+          "The others elect a leader at once",
           "The server with most votes leads",
         ],
-        answer: 1,
+        answer: 0,
         because:
           "To the others, a slow leader and a crashed one look the same. All they can do is " +
           "wait for their timeout.",
@@ -122,7 +122,7 @@ export const ELECTION: Lesson = {
       id: "return",
       title: "The old leader is back",
       text: [
-        "S3 leads term 2. S2 is still down.",
+        "S3 won term 2 while S2 was down.",
         once(
           role(2, "follower"),
           "S2 has restarted as a follower, like every server. Its disk still holds its log, " +
@@ -135,11 +135,11 @@ export const ELECTION: Lesson = {
       prediction: {
         question: "What will S2 be when it hears of term 2?",
         asked: after(0.3),
-        choices: ["The leader again", "A follower of S3", "A second leader"],
-        answer: 1,
+        choices: ["The leader again", "A second leader", "A follower of S3"],
+        answer: 2,
         because:
-          "A higher term always wins: any server that sees one moves to that term and " +
-          "becomes a follower. Servers have only three states: **follower**, " +
+          "A server that sees a higher term moves to it as a follower. It rejects any message " +
+          "of an older term. There are only three states: **follower**, " +
           "**candidate** and **leader**.",
       },
     },

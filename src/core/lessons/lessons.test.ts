@@ -155,3 +155,19 @@ test("a step that never ends is reported as an error in the lesson", () => {
   };
   expect(() => planLesson({ ...lesson, steps: [never] })).toThrow("election/waiting");
 });
+
+test("no letter is the right answer much more often than another", () => {
+  const answers = LESSONS.flatMap(({ steps }) =>
+    steps.flatMap((step) => step.prediction?.answer ?? []),
+  );
+  for (const letter of [0, 1, 2]) {
+    expect(answers.filter((answer) => answer === letter).length / answers.length).toBeLessThan(0.4);
+  }
+});
+
+test("Figure 7: no follower's log is repaired before the question about it", () => {
+  const { run, pausesAt } = stepOf(LOG_REPAIR.id, "repair");
+  const { hosts } = replay({ ...run, until: pausesAt }).world;
+  const logs = hosts.map(({ raft }) => raft.log.entries.map(({ term }) => term));
+  expect(logs.slice(1)).toEqual(FIGURE_7.slice(1));
+});

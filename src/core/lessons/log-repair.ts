@@ -64,7 +64,7 @@ export const LOG_REPAIR: Lesson = {
       id: "terms-2-and-3",
       title: "f writes alone",
       text: [
-        "All seven logs are the same.",
+        "So far, all seven logs were the same.",
         once(
           leads(F, 2),
           "**top** crashed. **f** was elected leader of term 2 and lost its connection at once.",
@@ -96,10 +96,10 @@ export const LOG_REPAIR: Lesson = {
       prediction: {
         question: "Which of f’s entries from terms 2 and 3 are committed?",
         about: F_ALONE,
-        choices: ["All eight", "None", "Only those from term 3"],
-        answer: 1,
+        choices: ["All eight", "Only those from term 3", "None"],
+        answer: 2,
         because:
-          "An entry is committed when a majority has it. One server out of seven is not a " +
+          "No entry is committed before a majority has it. One server out of seven is not a " +
           "majority.",
       },
     },
@@ -136,7 +136,7 @@ export const LOG_REPAIR: Lesson = {
       id: "terms-5-and-6",
       title: "a leads, then c",
       text: [
-        "**b**, **e** and **f** are down. Four of seven servers are left: just a majority.",
+        "**b**, **e** and **f** have crashed. That left four of seven servers: just a majority.",
         once(leads(A, 5), "**a** was elected leader of term 5."),
         once(leads(C, 6), "Then **c** was elected leader of term 6."),
         once(
@@ -164,7 +164,7 @@ export const LOG_REPAIR: Lesson = {
       id: "term-7",
       title: "d writes alone",
       text: [
-        "**b** and **e** are to restart.",
+        "Only **top** and **d** were left, so we restart **b** and **e**.",
         once(leads(D, 7), "With their votes, **d** was elected leader of term 7."),
         once(logEnd(12, D), "It added two entries that nobody else got, and crashed."),
         once(after(0.1), "All servers have restarted. These are the logs of Figure 7."),
@@ -214,8 +214,8 @@ export const LOG_REPAIR: Lesson = {
         "**top** leads term 8. It added an entry and sends it to all, with the index and " +
           "term of the entry before.",
         once(
-          after(1.5),
-          "A follower without that entry refuses. Then **top** tries one entry earlier, " +
+          after(0.4),
+          "A follower without that entry will refuse. Then **top** tries one entry earlier, " +
             "until the logs agree.",
         ),
       ],
@@ -224,8 +224,8 @@ export const LOG_REPAIR: Lesson = {
       until: all(...[TOP, A, B, C, D, E, F].map((node) => logTerms(node, ...REPAIRED))),
       prediction: {
         question: "What will happen to the entries from terms 2, 3 and 7?",
-        choices: ["top copies them", "They are replaced", "They stay at the end"],
-        answer: 1,
+        choices: ["They are replaced", "top copies them", "They stay at the end"],
+        answer: 0,
         because:
           "Followers change their logs, a leader never does. Those entries were not committed, " +
           "so nobody relies on them.",

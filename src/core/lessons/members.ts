@@ -75,8 +75,8 @@ export const MEMBERS: Lesson = {
       prediction: {
         question: "Which list of members do the servers use now?",
         asked: after(0.5),
-        choices: ["All use the new one", "S1, S4 and S5 the new one", "All use the old one"],
-        answer: 1,
+        choices: ["All use the new one", "All use the old one", "S1, S4 and S5 the new one"],
+        answer: 2,
         because:
           "A server uses the newest list in its own log, committed or not. S2 and S3 still " +
           "have the old one.",
@@ -129,8 +129,8 @@ export const MEMBERS: Lesson = {
       prediction: {
         question: "Who will win now?",
         asked: after(0.4),
-        choices: ["Both again", "Only S2", "Only S4"],
-        answer: 1,
+        choices: ["Only S2", "Only S4", "Both again"],
+        answer: 0,
         because:
           "S4 gets three of the five new members, but only one of the three old ones. It " +
           "needs a majority of both.",
@@ -212,7 +212,7 @@ export const MEMBERS: Lesson = {
       hasMembers: true,
       title: "S2 leaves",
       text: [
-        "The change is committed. Both lists still count.",
+        "The change is committed. So far, both lists counted.",
         once(after(0.5), "S1 has added a second entry: from now on, only the new list counts."),
         once(
           { type: "status", node: 2, status: "removed" },
@@ -242,11 +242,11 @@ export const MEMBERS: Lesson = {
       prediction: {
         question: "What happens then?",
         choices: [
-          "There is no leader any more",
           "The others elect a leader",
+          "There is no leader any more",
           "S1 names the next leader",
         ],
-        answer: 1,
+        answer: 0,
         because: "For the other three it is like a crash: no heartbeats, a timeout, an election.",
       },
     },

@@ -32,7 +32,7 @@ export const PARTITION: Lesson = {
       id: "leader",
       title: "S1 leads five servers",
       text: [
-        "S1 asks the others for their votes.",
+        "The servers started without a leader.",
         once(leads(1), "S1 became the leader. A client asked it to set x to red."),
         once(committed(2, ...ALL), "All five servers have x = red."),
       ],
@@ -79,8 +79,8 @@ export const PARTITION: Lesson = {
       prediction: {
         question: "S1 still leads. Can S3 become a leader, too?",
         asked: after(0),
-        choices: ["No, never two at once", "Yes, in a later term", "Only if S1 agrees"],
-        answer: 1,
+        choices: ["Yes, in a later term", "No, never two at once", "Only if S1 agrees"],
+        answer: 0,
         because:
           "Raft promises at most one leader per term. S1 is still the leader of term 1, but " +
           "term 1 is over.",

@@ -35,7 +35,7 @@ export const READS: Lesson = {
       id: "leader",
       title: "S1 leads five servers",
       text: [
-        "S1 asks the others for their votes.",
+        "The servers started without a leader.",
         once(
           committed(2, 1, 2, 3, 4, 5),
           "S1 leads. A client has set x to red, and all five servers have it.",
@@ -82,7 +82,7 @@ export const READS: Lesson = {
       id: "new-value",
       title: "The network breaks",
       text: [
-        "S1 leads, and x is red.",
+        "So far, S1 led all servers, and x was red.",
         once(after(0.3), "The network is cut: S1 and S2 are on their own."),
         once(leads(3), "The other three have elected S3."),
         once(
@@ -120,7 +120,7 @@ export const READS: Lesson = {
       id: "healed",
       title: "The network is repaired",
       text: [
-        "The client at S1 is still waiting.",
+        "During the cut, the client at S1 got no answer.",
         once(
           role(1, "follower"),
           "The network is repaired. S1 learned of term 2 and became a follower of S3.",

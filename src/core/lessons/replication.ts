@@ -28,7 +28,7 @@ export const REPLICATION: Lesson = {
       id: "leader",
       title: "S1 becomes the leader",
       text: [
-        "S1 asks the others for their votes.",
+        "The servers started without a leader.",
         once(
           leads(1),
           "S1 became the leader of term 1. It opened the term with an empty entry, the " +
@@ -48,7 +48,7 @@ export const REPLICATION: Lesson = {
       id: "write",
       title: "A client writes",
       text: [
-        "S1 leads, and all logs are the same.",
+        "So far, all logs were the same.",
         once(
           logEnd(2, 1),
           "A client asked S1 to set x to red. S1 has written **x = red** into its own log.",
@@ -69,7 +69,6 @@ export const REPLICATION: Lesson = {
         "The entry **x = red** is on its way to the four followers.",
         once(after(0.5), "Each of them saves it to disk before it answers."),
       ],
-      isAboutLogs: true,
       until: all(committed(2, 1), { type: "all-answered" }),
       prediction: {
         question: "When may S1 tell the client that x is saved?",
@@ -77,18 +76,22 @@ export const REPLICATION: Lesson = {
         choices: ["At once", "When two followers have stored it", "When all four have stored it"],
         answer: 1,
         because:
-          "With two followers, a majority has the entry. No server votes for a candidate whose " +
-          "log is less up to date than its own. So any later leader has the entry, too.",
+          "Then a majority has it, and so will any later leader. Nobody votes for a log less " +
+          "**up to date** than its own: with an older last term, or the same but shorter.",
       },
     },
     {
       id: "learn",
       title: "The followers learn of it",
       text: [
-        "S1 knows that **x = red** is committed. The followers do not know it yet: the " +
-          "green bar ends before it.",
+        "S1 was the first to know that **x = red** is committed. The green bars show how far " +
+          "each server knows it.",
         once(after(0.3), "The next message from S1 carries its **commit index**."),
-        once(committed(2, 1, 2, 3, 4, 5), "Now all five know it, and each has set x to red."),
+        once(
+          committed(2, 1, 2, 3, 4, 5),
+          "Now all five know it. Each has applied the entry to its data, the **state machine**: " +
+            "x is red.",
+        ),
       ],
       isAboutLogs: true,
       marks: "commit-index",
@@ -103,7 +106,6 @@ export const REPLICATION: Lesson = {
         once({ type: "status", node: 5, status: "stopped" }, "S4 and S5 have crashed."),
         once(logEnd(3, 1), "A client asked S1 to set x to green."),
       ],
-      isAboutLogs: true,
       actions: [host("crash", 4), host("crash", 5), write(1, "x", "green")],
       until: all(committed(3, 1), { type: "all-answered" }),
       prediction: {
@@ -112,14 +114,16 @@ export const REPLICATION: Lesson = {
         about: [{ index: 3, term: 1 }],
         choices: ["It is committed", "It is refused", "It waits for S4 or S5"],
         answer: 0,
-        because: "Three of five servers are a majority. Five servers can survive two failures.",
+        because:
+          "Three of five servers are a majority. Five can survive two failures, and six no " +
+          "more than that. So clusters have an **odd number** of servers.",
       },
     },
     {
       id: "three-down",
       title: "A third server crashes",
       text: [
-        "S1, S2 and S3 are running.",
+        "Three servers were enough to commit x = green.",
         once({ type: "status", node: 3, status: "stopped" }, "S3 has crashed, too."),
         once(logEnd(4, 1), "A client asked S1 to set x to blue."),
       ],
@@ -142,8 +146,8 @@ export const REPLICATION: Lesson = {
       id: "one-back",
       title: "S3 is back",
       text: [
-        "The write of blue is still waiting.",
-        once(role(3, "follower"), "S3 has restarted. It lacks what was written in the meantime."),
+        "The write of blue had to wait for a third server.",
+        once(role(3, "follower"), "S3 has restarted. It missed what was written in the meantime."),
         once(after(2), "S1 finds out where S3’s log ends, and sends the rest."),
         once(
           committed(4, 1),

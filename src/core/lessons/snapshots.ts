@@ -28,7 +28,7 @@ export const SNAPSHOTS: Lesson = {
       id: "leader",
       title: "S1 leads five servers",
       text: [
-        "S1 asks the others for their votes.",
+        "The servers started without a leader.",
         once(
           committed(2, 1, 2, 3, 4, 5),
           "S1 leads. A client has set x to 1, and all five servers have the entry.",
@@ -42,7 +42,7 @@ export const SNAPSHOTS: Lesson = {
       id: "behind",
       title: "S5 misses four writes",
       text: [
-        "All five logs are the same.",
+        "So far, all five logs were the same.",
         once({ type: "status", node: 5, status: "stopped" }, "S5 has crashed."),
         once(committed(6, 1), "In the meantime, clients have written four more values."),
       ],
@@ -83,7 +83,7 @@ export const SNAPSHOTS: Lesson = {
       id: "returns",
       title: "S5 is back",
       text: [
-        "S5 is still down. Its log ends with entry 2.",
+        "When S5 crashed, its log ended with entry 2.",
         once(
           role(5, "follower"),
           "S5 has restarted. It needs entry 3, but S1 has deleted that entry.",
@@ -94,8 +94,8 @@ export const SNAPSHOTS: Lesson = {
       prediction: {
         question: "What will S1 send?",
         asked: after(0.5),
-        choices: ["Entries 3 to 6, from S2", "Its snapshot", "Nothing"],
-        answer: 1,
+        choices: ["Entries 3 to 6, from S2", "Nothing", "Its snapshot"],
+        answer: 2,
         because: "The entries are gone, but the snapshot holds their result.",
       },
     },
@@ -103,7 +103,7 @@ export const SNAPSHOTS: Lesson = {
       id: "installed",
       title: "The snapshot reaches S5",
       text: [
-        "S1 has sent its snapshot. It is on its way to S5.",
+        "S1 has sent its snapshot to S5.",
         once(committed(6, 5), "S5 has saved the snapshot in place of its log."),
       ],
       until: all({ type: "snapshot", node: 5, index: 6 }, committed(6, 5)),

@@ -61,8 +61,8 @@ export const SPLIT_VOTE: Lesson = {
         "Nobody won term 1. Each candidate has picked a new random election timeout.",
         once(
           role(3, "candidate", 2),
-          "S3’s timer ran out first. It started term 2 and asks for votes while the others " +
-            "still wait.",
+          "S3’s timer ran out first. It started term 2 and asked for votes while the others " +
+            "still waited.",
         ),
         once(leads(3, 2), "S3 has three votes. It is the leader of term 2."),
       ],
@@ -73,7 +73,7 @@ export const SPLIT_VOTE: Lesson = {
       id: "two-and-two",
       title: "S1 and S5 ask for votes",
       text: [
-        "S3 leads term 2.",
+        "S3 won term 2.",
         once(
           all(role(1, "candidate", 3), role(5, "candidate", 3)),
           "S3 has crashed. S1 and S5 started term 3 at the same moment.",
@@ -93,8 +93,8 @@ export const SPLIT_VOTE: Lesson = {
       until: after(5),
       prediction: {
         question: "Each will get two of the four votes left. Is that enough?",
-        choices: ["Yes, for both", "No, for neither", "Yes, for one of them"],
-        answer: 1,
+        choices: ["No, for neither", "Yes, for both", "Yes, for one of them"],
+        answer: 0,
         because:
           "A majority counts all five servers, even crashed ones. If half were enough, two " +
           "leaders could win the same term.",
@@ -104,10 +104,10 @@ export const SPLIT_VOTE: Lesson = {
       id: "solved",
       title: "S2 asks for votes",
       text: [
-        "Nobody won term 3. Again, the servers wait for different times.",
+        "Nobody won term 3. Again, the servers picked different timeouts.",
         once(
           role(2, "candidate", 4),
-          "S2’s timer ran out first. It collects votes before anyone else starts.",
+          "S2’s timer ran out first. It asked for votes before anyone else started.",
         ),
         once(
           leads(2, 4),

@@ -21,7 +21,7 @@ export const lessonProgress = createStore<LessonProgress>()(() =>
   parseProgress(readStoredJson("lessons")),
 );
 
-lessonProgress.subscribe((state) => writeStored("lessons", JSON.stringify(state)));
+lessonProgress.subscribe((state) => writeStored("lessons", JSON.stringify(storedProgress(state))));
 
 export function useLessonProgress<T>(selector: (state: LessonProgress) => T): T {
   return useStore(lessonProgress, selector);
@@ -69,6 +69,14 @@ export function placeToGoOn(progress: LessonProgress): LessonPlace {
     : { id: lesson.id, step: stepToGoOn(lesson, progress) };
 }
 
+/** Choices are stored by their text, so that a lesson may change their order. */
+export function storedProgress({ finished, predicted }: LessonProgress): unknown {
+  const texts = Object.entries(predicted).map(
+    ([key, choice]) => [key, choicesOf(key)[choice]] as const,
+  );
+  return { finished, predicted: Object.fromEntries(texts) };
+}
+
 /** Drops whatever is no step and no choice: anybody can write into the storage. */
 export function parseProgress(json: unknown): LessonProgress {
   if (typeof json !== "object" || json === null) return NONE;
@@ -80,12 +88,13 @@ export function parseProgress(json: unknown): LessonProgress {
       (key): key is string => typeof key === "string" && STEPS.has(key),
     ),
     predicted: Object.fromEntries(
-      Object.entries(made).filter(([key, choice]) => isChoice(key, choice)),
+      Object.entries(made)
+        .map(([key, text]) => [key, choicesOf(key).findIndex((choice) => choice === text)] as const)
+        .filter(([, choice]) => choice !== -1),
     ),
   };
 }
 
-function isChoice(key: string, choice: unknown): choice is number {
-  const choices = STEPS.get(key)?.prediction?.choices ?? [];
-  return typeof choice === "number" && choices[choice] !== undefined;
+function choicesOf(key: string): readonly string[] {
+  return STEPS.get(key)?.prediction?.choices ?? [];
 }

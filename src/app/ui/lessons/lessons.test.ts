@@ -10,7 +10,13 @@ import {
   placeBefore,
   sheetPlaceOf,
 } from "./lesson-plans.ts";
-import { countFinished, countRight, parseProgress, placeToGoOn } from "./lesson-progress.ts";
+import {
+  countFinished,
+  countRight,
+  parseProgress,
+  placeToGoOn,
+  storedProgress,
+} from "./lesson-progress.ts";
 import { stepStateOf } from "./step-state.ts";
 
 function stepOf(id: string, step: string) {
@@ -75,7 +81,8 @@ describe("the stored progress", () => {
     const json = {
       finished: ["election/votes", "election/votes", "nowhere/x", 7],
       predicted: {
-        "election/votes": 1,
+        "election/votes": "3",
+        "election/return": 1,
         "election/waiting": 9,
         "nowhere/x": 0,
         "election/crash": "1",
@@ -83,6 +90,7 @@ describe("the stored progress", () => {
     };
     const read = parseProgress(json);
     expect(read).toEqual({ finished: ["election/votes"], predicted: { "election/votes": 1 } });
+    expect(parseProgress(storedProgress(read))).toEqual(read);
     expect(countFinished(read, "election")).toBe(1);
     expect(countFinished(read, "elect")).toBe(0);
   });
@@ -109,7 +117,7 @@ describe("the list of lessons", () => {
   });
 
   test("counts the right predictions of a lesson", () => {
-    const predicted = { "election/waiting": 1, "election/votes": 0, "split-vote/together": 2 };
+    const predicted = { "election/waiting": 2, "election/votes": 0, "split-vote/together": 2 };
     const election = requireValue(LESSONS[0], "the first lesson");
     expect(countRight({ finished: [], predicted }, election)).toBe(1);
   });
