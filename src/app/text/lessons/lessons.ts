@@ -34,11 +34,13 @@ export const lessonText = {
     candidate: "candidate",
     "pre-candidate": "asks first",
     follower: "follower",
+    learner: "learner",
     inactive: "crashed",
   } as Readonly<Record<string, string>>,
-  votes: (granted: number, voters: number) =>
-    `${granted} ${granted === 1 ? "vote" : "votes"} of ${voters}`,
-  votesShort: (granted: number, voters: number) => `${granted}/${voters}`,
+  votes: (granted: number, voters: number | undefined) =>
+    `${granted} ${granted === 1 ? "vote" : "votes"}${voters === undefined ? "" : ` of ${voters}`}`,
+  votesShort: (granted: number, voters: number | undefined) =>
+    voters === undefined ? `${granted}` : `${granted}/${voters}`,
   members: {
     all: "members",
     old: "old members",
@@ -48,6 +50,8 @@ export const lessonText = {
     votes: "votes",
   },
   client: "client",
+  clientAt: (server: string) => `client at ${server}:`,
+  noAnswer: "no answer yet",
   networkCut: NETWORK_CUT,
   index: "index",
   vote: "vote",

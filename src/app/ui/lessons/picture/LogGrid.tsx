@@ -5,7 +5,7 @@ import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import { type LogCell, type LogRow, askedFrames, logRows } from "./log-cells.ts";
 import { ServerIcon } from "./ServerShape.tsx";
-import { groupsOf, roleText, statusOfServer, termClass } from "./server-status.ts";
+import { groupsOf, roleText, statusOfServer, termClass, withNewLearners } from "./server-status.ts";
 
 /** The most columns for each size of the cells; with more there is only room for terms. */
 const SIZES = [
@@ -24,7 +24,7 @@ export function LogGrid(props: {
   const { state, planned, columns } = props;
   const { marks, prediction } = planned.step;
   const about = props.isAsked ? (prediction?.about ?? []) : [];
-  const rows = logRows(state, planned.before, about).filter(
+  const rows = logRows(withNewLearners(state), planned.before, about).filter(
     ({ node }) => node.status !== "removed",
   );
   const [size] = SIZES.find(([, most]) => columns <= most) ?? ["many"];

@@ -10,7 +10,7 @@ import { ElectionTimers, Messages } from "./MovingParts.tsx";
 import { type RingLayout, ringLayout } from "./ring-layout.ts";
 import { ServerLabel } from "./ServerLabel.tsx";
 import { ServerShape } from "./ServerShape.tsx";
-import { groupsOf, roleText, statusOfServer } from "./server-status.ts";
+import { groupsOf, roleText, statusOfServer, withNewLearners } from "./server-status.ts";
 import { useSize } from "./use-size.ts";
 
 /** How far a cut reaches out of the ring. */
@@ -27,11 +27,10 @@ export function RingPicture(props: {
 }) {
   const host = useRef<HTMLDivElement>(null);
   const size = useSize(host);
-  const state = withoutRemoved(props.state);
+  const state = withoutRemoved(withNewLearners(props.state));
   const { hasTimers } = props;
   const layout = ringLayout(state.nodes.length, size?.width ?? 0, size?.height ?? 0);
   const hasTopClient = props.requests.some(({ node }) => node === state.nodes[0]?.id);
-  const voters = state.nodes.filter(({ isVoter }) => isVoter).length;
   return (
     <div ref={host} className="ring-picture">
       {size !== undefined && size.width > 0 && (
@@ -58,7 +57,7 @@ export function RingPicture(props: {
                     node={node}
                     at={at}
                     layout={layout}
-                    voters={voters}
+
                     hasTopClient={hasTopClient}
                   />
                   <ClientBox

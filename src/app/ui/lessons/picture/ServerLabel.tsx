@@ -3,13 +3,12 @@ import type { Point } from "../../../../core/base/index.ts";
 import type { SimulatedNode } from "../../../store/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import type { RingLayout } from "./ring-layout.ts";
-import { roleText, statusOfServer, termClass } from "./server-status.ts";
+import { roleText, statusOfServer, termClass, voterCount } from "./server-status.ts";
 
 interface ServerLabelProps {
   readonly node: SimulatedNode;
   readonly at: Point;
   readonly layout: RingLayout;
-  readonly voters: number;
   /** A client to the left of the server at the top needs the room above the next one. */
   readonly hasTopClient: boolean;
 }
@@ -18,7 +17,7 @@ export function ServerLabel(props: ServerLabelProps) {
   return props.layout.isCompact ? <CompactLabel {...props} /> : <WideLabel {...props} />;
 }
 
-function WideLabel({ node, at, layout, voters }: ServerLabelProps) {
+function WideLabel({ node, at, layout }: ServerLabelProps) {
   const isLeft = at.x < layout.center.x - 1;
   const x = at.x + (isLeft ? -64 : 64);
   const anchor = isLeft ? "end" : "start";
@@ -40,7 +39,7 @@ function WideLabel({ node, at, layout, voters }: ServerLabelProps) {
           fontSize={16}
           textAnchor={isTop ? "end" : undefined}
         >
-          {lessonText.votes(node.ballot.granted.length, voters)}
+          {lessonText.votes(node.ballot.granted.length, voterCount(node))}
         </text>
       )}
     </g>
@@ -48,7 +47,7 @@ function WideLabel({ node, at, layout, voters }: ServerLabelProps) {
 }
 
 /** Where the server has no lines: above, below, or beside the one at the top. */
-function CompactLabel({ node, at, layout, voters, hasTopClient }: ServerLabelProps) {
+function CompactLabel({ node, at, layout, hasTopClient }: ServerLabelProps) {
   const { radius, textSize: size } = layout;
   const isTop = isAtTop(at, layout);
   const nameWidth = node.name.length * size * 0.75 + 6;
@@ -59,21 +58,25 @@ function CompactLabel({ node, at, layout, voters, hasTopClient }: ServerLabelPro
   const below = at.y + radius * 1.45 + size * 1.2;
   const above = Math.min(at.y - radius * 1.45, lineAt(layout, at, width / 2)) - size * 0.5;
   const y = isTop ? at.y - 2 : isAbove ? above : below;
-  const role = statusOfServer(node);
+  const roleY = isTop ? y - size * 1.5 : isAbove ? below - size * 0.2 : y + size * 1.35;
   return (
     <g className="server-label">
       <text x={x} y={y} fontSize={size * 1.2} fontWeight={700}>
         {node.name}
       </text>
       <TermChip term={node.term} x={x + nameWidth} y={y - size * 1.15} size={size} />
-      {isTop && (
-        <text x={x} y={y - size * 1.5} fontSize={size} className={`role-${role}`}>
-          {roleText(node)}
-        </text>
-      )}
+      <text
+        x={isTop ? x : at.x}
+        y={roleY}
+        fontSize={size}
+        textAnchor={isTop ? "start" : "middle"}
+        className={`role-${statusOfServer(node)}`}
+      >
+        {roleText(node)}
+      </text>
       {node.ballot !== undefined && (
         <text x={at.x} y={at.y + size * 0.35} fontSize={size} fontWeight={700} textAnchor="middle">
-          {lessonText.votesShort(node.ballot.granted.length, voters)}
+          {lessonText.votesShort(node.ballot.granted.length, voterCount(node))}
         </text>
       )}
     </g>

@@ -4,6 +4,7 @@ import { setupOf } from "../../../../core/simulation/index.ts";
 import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
 import { findStep } from "../lesson-plans.ts";
 import { askedFrames, columnCount, logRows } from "./log-cells.ts";
+import { roleText, voterCount, withNewLearners } from "./server-status.ts";
 
 const { plan, planned } = requireValue(findStep({ id: "old-terms", step: "c" }), "a step");
 
@@ -85,4 +86,27 @@ test("a replaced entry tells its term at the beginning of the step", () => {
 
 test("a lesson has as many columns as its longest log", () => {
   expect(columnCount(plan.steps)).toBe(3);
+});
+
+test("a candidate counts the voters of its own list, and no total in a joint change", () => {
+  const countOf = (voters: number[], outgoing: number[]) =>
+    voterCount({ ...server(2, [1]), members: { voters, outgoing } });
+  expect(countOf([1, 2, 3], [])).toBe(3);
+  expect(countOf([1, 2, 3, 4, 5], [1, 2, 3])).toBeUndefined();
+});
+
+test("a server that joins without a vote is a learner, even before its first entry", () => {
+  const leader: SimulatedNode = {
+    ...server(1, [1]),
+    role: "leader",
+    members: { voters: [1, 2], outgoing: [] },
+    followers: [2, 3].map((id) => ({
+      uuid: `node-${id}`,
+      matchIndex: 0,
+      nextIndex: 1,
+      state: "probe",
+    })),
+  };
+  const { nodes } = withNewLearners(stateOf(leader, server(2, []), server(3, [])));
+  expect(nodes.map(roleText)).toEqual(["leader", "follower", "learner"]);
 });

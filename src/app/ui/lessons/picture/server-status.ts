@@ -8,7 +8,28 @@ export function statusOfServer({ status, role }: SimulatedNode): NodeStatus {
 }
 
 export function roleText(node: SimulatedNode): string {
-  return lessonText.roles[statusOfServer(node)] ?? statusOfServer(node);
+  const role = node.status === "running" && node.isLearner ? "learner" : statusOfServer(node);
+  return lessonText.roles[role] ?? role;
+}
+
+/** A new server has no entry yet that makes it a learner: until then, its leader's list counts. */
+export function withNewLearners(state: SimulationState): SimulationState {
+  const isNewLearner = ({ id, uuid, log }: SimulatedNode): boolean =>
+    log.length === 0 &&
+    state.nodes.some(
+      ({ followers, members }) =>
+        followers.some((follower) => follower.uuid === uuid) &&
+        members?.voters.includes(id) === false,
+    );
+  const nodes = state.nodes.map((node) =>
+    isNewLearner(node) ? { ...node, isLearner: true } : node,
+  );
+  return { ...state, nodes };
+}
+
+/** The voters that this server knows. Undefined in a joint change: each list has its own count. */
+export function voterCount({ members }: SimulatedNode): number | undefined {
+  return members?.outgoing.length === 0 ? members.voters.length : undefined;
 }
 
 /** Servers with the same number can reach each other. */
