@@ -12,7 +12,6 @@ export function useLessonKeys(actions: LessonKeys): void {
     const name = actionOf(LESSON_KEYS, event);
     const act = name === undefined ? undefined : actions[name];
     if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.target instanceof HTMLElement && event.target.matches("select")) return;
     if (document.querySelector("dialog[open]") !== null) return;
     act(event.key);
     event.preventDefault();
