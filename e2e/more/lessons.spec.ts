@@ -207,6 +207,12 @@ test("newcomers begin with what Raft is for", async ({ plain }) => {
   await page.getByRole("button", { name: lessonListText.newcomer }).click();
   await expect(page.getByRole("heading", { name: lessonText.introduction.title })).toBeVisible();
   await expect(page.getByRole("img", { name: /café/i })).toHaveCount(2);
+  await page.keyboard.press("p");
+  for (const { title } of lessonText.introduction.parts) {
+    await expect(page.getByRole("heading", { level: 3 })).toContainText(title);
+    await page.keyboard.press("PageDown");
+  }
+  await page.keyboard.press("Escape");
   await page.keyboard.press("PageDown");
   await expect(page.getByRole("heading", { name: "Lesson 1 Election" })).toBeVisible();
 });

@@ -140,3 +140,8 @@ export function instantOf(
   const at = part === undefined ? startsAt : part === "question" ? pausesAt : endsAt;
   return instant(inMilliseconds(at));
 }
+
+/** "(c)" of "(c) S1 is back". */
+export function partOf({ step }: PlannedStep): string | undefined {
+  return /^\(\w\)/.exec(step.title)?.[0];
+}

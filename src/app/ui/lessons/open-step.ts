@@ -7,7 +7,8 @@ import { LECTURE_RUN, readAddress } from "../../browser/index.ts";
 import type { LessonPlace, Session, SimulationState, View } from "../../store/index.ts";
 import { lessonText } from "../../text/lessons/lessons.ts";
 import type { PageContextValue } from "../shared/page/index.ts";
-import { type StepInLesson, findStep, instantOf, missingStepText } from "./lesson-plans.ts";
+import { type StepInLesson, findStep, missingStepText } from "./lesson-plans.ts";
+import { instantOfPlace } from "./step-stops.ts";
 
 interface OpenStepState {
   /** The simulation that was opened for lessons. */
@@ -69,7 +70,7 @@ export async function openStep(requested: LessonPlace, page: PageContextValue): 
   const { run, step } = found.planned;
   const controls = view.getState().session?.controls;
   controls?.setSpeed(step.speed ?? 1);
-  controls?.openRun(encodeRun(run), instantOf(found.planned, requested.part));
+  controls?.openRun(encodeRun(run), instantOfPlace(found.planned, requested));
   // The lesson's page plays it.
   controls?.pause();
   return true;

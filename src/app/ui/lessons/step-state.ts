@@ -3,16 +3,21 @@ import type { Instant } from "../../../core/base/index.ts";
 import type { PlannedStep } from "../../../core/lessons/index.ts";
 import { instantOf } from "./lesson-plans.ts";
 
-export type StepState = "playing" | "asking" | "answered" | "finished";
+/** "reading": in projector view, it waits at a paragraph. */
+export type StepState = "playing" | "reading" | "asking" | "answered" | "finished";
 
 /** Instants have fractions of a millisecond. */
 const CLOSE_MS = 0.5;
 
+export function hasReached(at: Instant, goal: Instant): boolean {
+  return at >= goal - CLOSE_MS;
+}
+
 export function stepStateOf(planned: PlannedStep, at: Instant, isAnswered: boolean): StepState {
   const hasQuestion = planned.step.prediction !== undefined;
   if (hasQuestion && !isAnswered) {
-    return at >= instantOf(planned, "question") - CLOSE_MS ? "asking" : "playing";
+    return hasReached(at, instantOf(planned, "question")) ? "asking" : "playing";
   }
-  if (at >= instantOf(planned, "end") - CLOSE_MS) return "finished";
+  if (hasReached(at, instantOf(planned, "end"))) return "finished";
   return hasQuestion ? "answered" : "playing";
 }

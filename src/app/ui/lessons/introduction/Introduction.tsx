@@ -1,4 +1,5 @@
 /** What Raft is for, in one minute: for newcomers, before the first lesson. */
+import { useState } from "react";
 import { LESSONS } from "../../../../core/lessons/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import { useActions } from "../../shared/page/index.ts";
@@ -7,31 +8,37 @@ import { firstPlaceOf } from "../lesson-plans.ts";
 import { LessonBar } from "../page/LessonBar.tsx";
 import { RichText } from "../page/RichText.tsx";
 import { useLessonKeys } from "../page/use-lesson-keys.ts";
+import type { ProjectorView } from "../page/use-projector.ts";
 import { CopiesPicture, FailurePicture, LeaderPicture, TermPicture } from "./pictures.tsx";
 
 const text = lessonText.introduction;
 const PICTURES = [FailurePicture, CopiesPicture, LeaderPicture, TermPicture];
 
-export function Introduction() {
+export function Introduction({ projector }: { projector: ProjectorView }) {
   const actions = useActions();
-  const goOn = (): void => actions.setLesson(firstPlaceOf(LESSONS[0]?.id ?? ""));
+  /** A projector shows one part at a time, and then the summary. */
+  const [stop, setStop] = useState(0);
+  const hasMore = projector.isOn && stop < text.parts.length;
+  const goOn = (): void =>
+    hasMore ? setStop(stop + 1) : actions.setLesson(firstPlaceOf(LESSONS[0]?.id ?? ""));
   useLessonKeys({
     goOn,
-    goBack: undefined,
+    goBack: projector.isOn ? () => setStop(Math.max(0, stop - 1)) : undefined,
     replay: undefined,
     swap: undefined,
     choose: undefined,
-    toggleProjector: undefined,
-    leaveProjector: undefined,
-    blank: undefined,
+    toggleProjector: projector.toggle,
+    leaveProjector: projector.isOn ? projector.toggle : undefined,
+    blank: projector.isOn ? projector.blank : undefined,
   });
   return (
-    <section className="lesson introduction" aria-label={lessonText.label}>
-      <LessonBar found={undefined} />
+    <section className={`lesson introduction ${projector.className}`} aria-label={lessonText.label}>
+      <LessonBar found={undefined} onProject={projector.toggle} />
       <div className="introduction-body">
         <h2>{text.title}</h2>
         <ol>
           {text.parts.map(({ title, text: words, picture }, index) => {
+            if (projector.isOn && index !== stop) return null;
             const Picture = PICTURES[index];
             return (
               <li key={title}>
@@ -50,11 +57,13 @@ export function Introduction() {
           })}
         </ol>
         <footer>
-          <p>
-            <RichText text={text.summary} />
-          </p>
+          {!hasMore && (
+            <p>
+              <RichText text={text.summary} />
+            </p>
+          )}
           <Button className="button primary lesson-onward" onClick={goOn}>
-            {text.start} <kbd aria-hidden="true">→</kbd>
+            {hasMore ? lessonText.onward.next : text.start} <kbd aria-hidden="true">→</kbd>
           </Button>
         </footer>
       </div>

@@ -14,7 +14,7 @@ import { type StepInLesson, lessonNumber, sheetPlaceOf, stepList } from "../less
 import { useLessonProgress } from "../lesson-progress.ts";
 import { LessonList } from "../list/LessonList.tsx";
 
-export function LessonBar(props: { found: StepInLesson | undefined; onProject?: () => void }) {
+export function LessonBar(props: { found: StepInLesson | undefined; onProject: () => void }) {
   const { found, onProject } = props;
   const { view } = usePage();
   const actions = useActions();
@@ -52,11 +52,9 @@ export function LessonBar(props: { found: StepInLesson | undefined; onProject?: 
       </h1>
       {found !== undefined && <StepChoice found={found} />}
       <span className="lesson-space" />
-      {onProject !== undefined && (
-        <Button className="button quiet lesson-project" onClick={onProject}>
-          {lessonText.projector} <kbd>{shortcutOf(LESSON_KEYS, "toggleProjector")}</kbd>
-        </Button>
-      )}
+      <Button className="button quiet lesson-project" onClick={onProject}>
+        {lessonText.projector} <kbd>{shortcutOf(LESSON_KEYS, "toggleProjector")}</kbd>
+      </Button>
       {lesson !== undefined && (
         <Button
           className="button quiet lesson-all"

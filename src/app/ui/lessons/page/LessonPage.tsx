@@ -30,7 +30,7 @@ export function LessonPage() {
   if (place?.id === INTRODUCTION.id) {
     return (
       <main>
-        <Introduction />
+        <Introduction projector={projector} />
       </main>
     );
   }
@@ -46,14 +46,19 @@ export function LessonPage() {
 
 function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: ProjectorView }) {
   const { place, found, projector } = props;
-  const open = useStep(place, found);
+  const open = useStep(place, found, projector.isOn);
+  const toggleProjector = (): void => {
+    open.keepPlace();
+    projector.toggle();
+  };
   const { view } = found.plan.lesson;
   const { step } = found.planned;
   /** The step in which the viewer has changed between picture and logs. */
   const [swappedIn, setSwappedIn] = useState<string | undefined>(undefined);
   const isSwapped = swappedIn === step.id;
-  const isPhone = useIsPhone();
-  const firstView = isPhone && view === "both" ? (step.isAboutLogs ? "logs" : "picture") : view;
+  const isOneAtATime = useIsPhone() || projector.isOn;
+  const firstView =
+    isOneAtATime && view === "both" ? (step.isAboutLogs ? "logs" : "picture") : view;
   const swap = (): void => setSwappedIn(isSwapped ? undefined : step.id);
   const swipe = useSwipe(swap);
   const shownView = !isSwapped ? firstView : firstView === "logs" ? "picture" : "logs";
@@ -62,8 +67,8 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
     goBack: open.goBack,
     replay: open.replay,
     swap,
-    toggleProjector: projector.toggle,
-    leaveProjector: projector.isOn ? projector.toggle : undefined,
+    toggleProjector,
+    leaveProjector: projector.isOn ? toggleProjector : undefined,
     blank: projector.isOn ? projector.blank : undefined,
     choose(key) {
       const choice = Number(key) - 1;
@@ -71,14 +76,14 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
       savePrediction(`${place.id}/${step.id}`, choice);
     },
   });
-  const isModified = (open.simulation?.brokenRules.length ?? 0) > 0;
+  const isModified = found.planned.world.setup.broken.length > 0;
   return (
     <section
-      className={`lesson${projector.isOn ? " projected" : ""}${projector.isBlank ? " blank" : ""}`}
+      className={`lesson ${projector.className}`}
       data-view={shownView}
       aria-label={lessonText.label}
     >
-      <LessonBar found={found} onProject={projector.toggle} />
+      <LessonBar found={found} onProject={toggleProjector} />
       <div className="lesson-stage" {...swipe}>
         {isModified && <strong className="modified-raft">{brokenRulesText.mark}</strong>}
         <StepPicture found={found} open={open} view={shownView} />

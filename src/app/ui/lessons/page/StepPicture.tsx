@@ -3,6 +3,7 @@ import type { LessonView } from "../../../../core/lessons/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import { Button } from "../../shared/parts/index.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
+import { ClientLine } from "../picture/ClientLine.tsx";
 import { FigureParts } from "../picture/FigureParts.tsx";
 import { LogGrid } from "../picture/LogGrid.tsx";
 import { columnCount } from "../picture/log-cells.ts";
@@ -20,16 +21,11 @@ export function StepPicture(props: { found: StepInLesson; open: OpenStep; view: 
   const hasPicture = view !== "logs";
   const hasLogs = view !== "picture";
   const { view: lessonView, hasCommands = false } = plan.lesson;
+  const requests = requestsAt(planned, open.at);
   const hasTimers = lessonView === "picture";
   return (
     <>
-      {hasPicture && (
-        <RingPicture
-          state={simulation}
-          requests={requestsAt(planned, open.at)}
-          hasTimers={hasTimers}
-        />
-      )}
+      {hasPicture && <RingPicture state={simulation} requests={requests} hasTimers={hasTimers} />}
       {hasPicture && planned.step.hasMembers === true && <MemberLists state={simulation} />}
       {hasLogs && (
         <LogGrid
@@ -37,8 +33,11 @@ export function StepPicture(props: { found: StepInLesson; open: OpenStep; view: 
           planned={planned}
           columns={columnCount(plan.steps)}
           hasCommands={hasCommands}
-          isAsked={open.state === "playing" || open.state === "asking"}
+          isAsked={open.state !== "answered" && open.state !== "finished"}
         />
+      )}
+      {view === "logs" && lessonView === "both" && (
+        <ClientLine state={simulation} request={requests.at(-1)} />
       )}
       <div className="lesson-under">
         <PictureKey

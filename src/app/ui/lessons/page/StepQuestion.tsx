@@ -9,6 +9,8 @@ const SHORT = 4;
 
 export function StepQuestion(props: {
   prediction: Prediction;
+  /** Of the paper's figure, such as "(c)". */
+  part: string | undefined;
   chosen: number | undefined;
   isAnswered: boolean;
   onChoose: (choice: number) => void;
@@ -18,7 +20,7 @@ export function StepQuestion(props: {
   const isShort = prediction.choices.every((choice) => choice.length <= SHORT);
   return (
     <fieldset className="step-question" disabled={isAnswered}>
-      <legend>
+      <legend data-part={props.part}>
         <RichText text={prediction.question} />
       </legend>
       <div className={`step-answers${isShort ? " short" : ""}`}>

@@ -1,9 +1,8 @@
 /** The words of a step: what the picture has shown so far, the question, and the way on. */
-import { inMilliseconds } from "../../../../core/simulation/index.ts";
 import { readAddress } from "../../../browser/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import { Button } from "../../shared/parts/index.ts";
-import { type StepInLesson, placeAfter, stepList } from "../lesson-plans.ts";
+import { type StepInLesson, partOf, placeAfter, stepList } from "../lesson-plans.ts";
 import { savePrediction, useLessonProgress } from "../lesson-progress.ts";
 import { RichText } from "./RichText.tsx";
 import { StepQuestion } from "./StepQuestion.tsx";
@@ -12,8 +11,8 @@ import type { OpenStep } from "./use-step.ts";
 export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep }) {
   const { plan, planned } = found;
   const list = stepList(found, readAddress().lecture);
-  const { step, paragraphs } = planned;
-  const { state, at } = open;
+  const { step } = planned;
+  const { state, paragraphs } = open;
   const key = `${plan.lesson.id}/${step.id}`;
   const chosen = useLessonProgress(({ predicted }) => predicted[key]);
   const isAnswered =
@@ -26,18 +25,17 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
         {/* The reason takes the place of the text. */}
         {!isAnswered && (
           <div className="lesson-text" role="status">
-            {paragraphs
-              .filter((paragraph) => inMilliseconds(paragraph.at) <= at)
-              .map(({ text }) => (
-                <p key={text}>
-                  <RichText text={text} />
-                </p>
-              ))}
+            {paragraphs.map((text) => (
+              <p key={text} data-part={partOf(planned)}>
+                <RichText text={text} />
+              </p>
+            ))}
           </div>
         )}
         {isAsked && step.prediction !== undefined && (
           <StepQuestion
             prediction={step.prediction}
+            part={partOf(planned)}
             chosen={chosen}
             isAnswered={isAnswered}
             onChoose={(choice) => savePrediction(key, choice)}
@@ -48,6 +46,13 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
         <span className="lesson-count">{lessonText.stepOf(list.index + 1, list.steps.length)}</span>
         <Button className="button lesson-back" aria-label={lessonText.back} onClick={open.goBack}>
           ← <span>{lessonText.back}</span>
+        </Button>
+        <Button
+          className="button lesson-again"
+          aria-label={lessonText.replay}
+          onClick={open.replay}
+        >
+          ↺
         </Button>
         <Button
           className={`button lesson-onward${isMain(open, chosen) ? " primary" : ""}`}
@@ -68,6 +73,7 @@ function isMain({ state }: OpenStep, chosen: number | undefined): boolean {
 function onwardText(found: StepInLesson, { state }: OpenStep, chosen: number | undefined): string {
   const { onward } = lessonText;
   if (state === "playing") return onward.playing;
+  if (state === "reading") return onward.next;
   if (state === "asking") return chosen === undefined ? onward.asking : onward.chosen;
   const { lecture } = readAddress();
   const next = placeAfter(found, lecture);

@@ -6,7 +6,7 @@ const POINTER_MS = 2_000;
 
 export interface ProjectorView {
   readonly isOn: boolean;
-  readonly isBlank: boolean;
+  readonly className: string;
   readonly toggle: () => void;
   readonly blank: () => void;
 }
@@ -17,7 +17,7 @@ export function useProjector(): ProjectorView {
   useEffect(() => (isOn ? hideIdlePointer() : undefined), [isOn]);
   return {
     isOn,
-    isBlank: isOn && isBlank,
+    className: isOn ? `projected${isBlank ? " blank" : ""}` : "",
     toggle() {
       updateAddress({ projector: isOn ? undefined : "" });
       setOn(!isOn);

@@ -4,12 +4,8 @@ import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import { useActions } from "../../shared/page/index.ts";
 import { Button } from "../../shared/parts/index.ts";
+import { partOf } from "../lesson-plans.ts";
 import { termClass } from "./server-status.ts";
-
-/** "(c)" of "(c) S1 is back". */
-function partOf({ step }: PlannedStep): string | undefined {
-  return /^\(\w\)/.exec(step.title)?.[0];
-}
 
 export function FigureParts(props: { plan: LessonPlan; index: number; state: SimulationState }) {
   const { plan, index, state } = props;
