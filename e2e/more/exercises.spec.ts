@@ -51,3 +51,14 @@ test("five servers run without a leader once the network is cut into three group
   await expect(handedIn).toHaveCount(0);
   await expect(another.page).toHaveURL(/#run=/);
 });
+
+test("on a phone the header, the task and the picture are on the first screen", async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${server.page}#exercise=another-leader`);
+  await expect(page.getByText("Make S3 the leader.").last()).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("banner")).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("main")).toBeInViewport({ ratio: 1 });
+});

@@ -1,5 +1,5 @@
 /** The task of the open exercise, whether the run has solved it, and the link to hand in. */
-import { useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { instant } from "../../../core/base/index.ts";
 import {
   EXERCISES,
@@ -31,11 +31,6 @@ function OpenExercise({ exercise }: { exercise: Exercise }) {
   const actions = useActions();
   const runText = useView((view) => view.simulation?.runText);
   const judgement = useJudgement(exercise, runText);
-  const box = useRef<HTMLElement>(null);
-  // On a phone the panel is below the picture, and nobody would see the task.
-  useEffect(() => {
-    box.current?.scrollIntoView({ block: "nearest" });
-  }, []);
   const isDone = judgement?.type === "done";
   /** A solved run ends where it was solved, so that whoever opens the link sees that moment. */
   const link = (): string => {
@@ -44,7 +39,7 @@ function OpenExercise({ exercise }: { exercise: Exercise }) {
     return withRun(window.location.href, solved, id);
   };
   return (
-    <section ref={box} className="exercise" aria-label={exerciseText.label}>
+    <section className="exercise" aria-label={exerciseText.label}>
       <div className="exercise-head">
         <h2>{title}</h2>
         <span className="muted small">{exerciseText.kind(level, section)}</span>
@@ -55,6 +50,9 @@ function OpenExercise({ exercise }: { exercise: Exercise }) {
         />
       </div>
       <p className="exercise-task">{task}</p>
+      <p className="exercise-banner" aria-hidden="true">
+        {task}
+      </p>
       <Status judgement={judgement} />
       {shownHints > 0 && (
         <ol className="exercise-hints" aria-label={exerciseText.hints}>
