@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { EXERCISES, solve, startTextOf } from "../../src/core/exercises/index.ts";
+import { EXERCISES, Judge, solve, startTextOf } from "../../src/core/exercises/index.ts";
 import { encodeRun } from "../../src/core/simulation/index.ts";
 import { runCommand } from "../testing/run-command.ts";
 import { folderOf } from "../testing/temporary.ts";
@@ -43,6 +43,16 @@ test("links can come on stdin, and all done is code 0", async () => {
   );
   const { code, err } = await runCommand(["sim", "--judge", "-"], { input: Readable.from(lines) });
   expect([code, err]).toEqual([0, "3 of 3 done."]);
+});
+
+test("the time is rounded down, as in the page", async () => {
+  for (const exercise of EXERCISES.slice(0, 4)) {
+    const run = solve(exercise);
+    const judgement = new Judge(exercise).follow(run, Infinity);
+    const tenths = judgement?.type === "done" ? Math.floor(judgement.at / 100_000) : NaN;
+    const { out } = await judged(`${PAGE}${exercise.id}/${encodeRun(run)}`);
+    expect(out).toContain(`done at ${(tenths / 10).toFixed(1)} s`);
+  }
 });
 
 test("a file without links, or that is not there, is an error", async () => {

@@ -61,5 +61,6 @@ async function judgeRun(
 function textOf(judgement: Judgement): string {
   if (judgement.type === "open") return `not done. ${judgement.missing}`;
   if (judgement.type === "refused") return `does not count. ${judgement.reason}`;
-  return `done at ${(inMilliseconds(judgement.at) / 1_000).toFixed(1)} s`;
+  // Rounded down, as the page's clock is.
+  return `done at ${(Math.floor(inMilliseconds(judgement.at) / 100) / 10).toFixed(1)} s`;
 }
