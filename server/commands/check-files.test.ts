@@ -54,6 +54,7 @@ describe("raftglass check", () => {
       "b  not checked: This file is empty.",
       "c  not checked: It is no recording, and no line of it tells of Raft.",
     ]);
+    expect((await runCommand(["check", files[0]!])).out).toMatch(/but see the notes\.$/);
     const rows = (await runCommand(["check", ...files, "--json"])).out.split("\n");
     expect(rows[1]).toMatch(/^\{"source":".*b","error":".*empty/);
   });

@@ -125,14 +125,14 @@ function linesOf(source: string, checked: CheckReport): readonly string[] {
   ];
   const unlisted = wrong + noted - findings.length;
   const hasSections = findings.some(({ section }) => section !== undefined);
+  const isDoubtful = hasSections || findings.some(({ kind }) => kind === "no-leader");
+  const calm = isDoubtful ? "Nothing is proved wrong, but see the notes." : "Nothing is wrong.";
   return [
     `${source}: ${parts.join(", ")}`,
     ...findings.flatMap(findingLines),
     ...(unlisted > 0 ? [`… and ${unlisted} more like these.`] : []),
     ...(hasSections ? [`The Raft paper: ${RAFT_PAPER}`] : []),
-    wrong === 0
-      ? "Nothing is wrong."
-      : `${wrong === 1 ? "1 thing is" : `${wrong} things are`} wrong.`,
+    wrong === 0 ? calm : `${wrong === 1 ? "1 thing is" : `${wrong} things are`} wrong.`,
   ];
 }
 
