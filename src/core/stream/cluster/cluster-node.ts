@@ -17,6 +17,12 @@ export interface ClusterNode {
   readonly hasSeveralRoles: boolean;
   /** False for a ghost: only events have named it. */
   readonly isDescribed: boolean;
+  /** When an event first named a ghost. */
+  readonly namedAt?: Instant;
+  /** A ghost that takes part in replication: it counts as a voter of which nothing is known. */
+  readonly isPeer?: true;
+  /** A leader that was reported `unknown` since: it keeps its role until another seems to lead. */
+  readonly isDoubted?: true;
   /** A `state` named it on the connection that described it last. */
   readonly isListed: boolean;
   /** Reported before the connection was lost, and not again since. */

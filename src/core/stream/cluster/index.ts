@@ -16,8 +16,6 @@ export {
   markStale,
   lastKnownCluster,
   reduce,
-  hasSameStatus,
-  isConfirmation,
 } from "./reduce.ts";
 export {
   type NodeStatus,
@@ -46,3 +44,4 @@ export { type ShortNames, cutMiddle, shortNames } from "./short-names.ts";
 export { snapshotFrame } from "./snapshot-frame.ts";
 export { saysNothingNew } from "./unreported-leader.ts";
 export { type Assessment, assess } from "./assessment.ts";
+export { hasSameStatus, isConfirmation } from "./compare-nodes.ts";

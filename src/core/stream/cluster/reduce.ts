@@ -19,9 +19,10 @@ import {
   GHOST_LIMIT,
 } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
-import { isCandidate } from "./cluster-status.ts";
+import { isLeading } from "./cluster-status.ts";
+import { hasSameStatus, sameNode } from "./compare-nodes.ts";
 import { raftAfter } from "./raft-after.ts";
-import { saysNothingNew, unreportedLeader } from "./unreported-leader.ts";
+import { deposedLeaders, revisedBy, saysNothingNew, withoutDoubt } from "./unreported-leader.ts";
 import {
   type VoterCounts,
   countNode,
@@ -29,7 +30,6 @@ import {
   hasMajority,
   isIsolated,
   isLeaderless,
-  isUnreachable,
 } from "./voter-counts.ts";
 
 export interface ClusterDraft {
@@ -80,7 +80,8 @@ export function reduce(cluster: Cluster, message: Message, at: Instant): Cluster
 export function markStale(cluster: Cluster): Cluster {
   if (cluster === EMPTY_CLUSTER) return cluster;
   const nodes = new Map<string, ClusterNode>();
-  for (const [uuid, node] of cluster.nodes) nodes.set(uuid, { ...node, isStale: true });
+  for (const [uuid, node] of cluster.nodes)
+    nodes.set(uuid, { ...withoutDoubt(node), isStale: true });
   const counts = countVoters(nodes.values());
   return { nodes, isDescribed: false, nextOrder: cluster.nextOrder, counts };
 }
@@ -114,19 +115,17 @@ export function apply(
   };
   if (describesNodes(message)) draft.isDescribed = true;
   if (message.type === "event") {
-    const leader = unreportedLeader(draft, message, at);
-    if (leader !== undefined) {
-      const after: ClusterNode = { ...leader, role: "unknown", changedAt: at };
-      draft.nodes.set(leader.uuid, after);
-      onChange(leader, after);
-    }
-    addGhost(draft, message.source, onChange);
-    addGhost(draft, message.target, onChange);
+    revise(draft, revisedBy(draft, message, at), onChange);
+    addGhost(draft, message.source, at, onChange);
+    addGhost(draft, message.target, at, onChange);
   } else if (message.type === "state") {
     if (message.origin !== undefined) draft.origin = message.origin;
     if (describesNodes(message)) replaceNodes(draft, message, at, onChange);
   } else if (message.action === "delete") remove(draft, message.node.uuid, onChange);
   else upsert(draft, message.node, at, onChange);
+  if (draft.counts.leaders > draft.counts.doubted) {
+    revise(draft, deposedLeaders(draft, at), onChange);
+  }
   // Only now: a `state` lists its nodes one after the other, and nothing in between was ever true.
   if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
   else draft.leaderlessSince ??= at;
@@ -150,10 +149,18 @@ function replaceNodes(
 
 type OnNodeChange = (before: ClusterNode | undefined, after: ClusterNode | undefined) => void;
 
-function addGhost(draft: ClusterDraft, uuid: string, onChange: OnNodeChange): void {
+function revise(draft: ClusterDraft, nodes: readonly ClusterNode[], onChange: OnNodeChange): void {
+  for (const after of nodes) {
+    const before = draft.nodes.get(after.uuid);
+    draft.nodes.set(after.uuid, after);
+    onChange(before, after);
+  }
+}
+
+function addGhost(draft: ClusterDraft, uuid: string, at: Instant, onChange: OnNodeChange): void {
   if (uuid === "" || draft.nodes.has(uuid)) return;
   if (draft.counts.ghosts >= GHOST_LIMIT || draft.nodes.size >= CLUSTER_LIMIT) return;
-  const ghost: ClusterNode = { ...BLANK, uuid, order: draft.nextOrder };
+  const ghost: ClusterNode = { ...BLANK, uuid, namedAt: at, order: draft.nextOrder };
   draft.nextOrder += 1;
   draft.nodes.set(uuid, ghost);
   onChange(undefined, ghost);
@@ -188,12 +195,20 @@ function upsert(
 ): void {
   const before = draft.nodes.get(report.uuid);
   if (before === undefined && draft.nodes.size >= CLUSTER_LIMIT) return;
-  const base: ClusterNode = before ?? { ...BLANK, uuid: report.uuid, order: draft.nextOrder };
+  const base: ClusterNode =
+    before?.isDescribed === true
+      ? before
+      : {
+          ...BLANK,
+          uuid: report.uuid,
+          order: before?.order ?? draft.nextOrder,
+          isStale: before?.isStale ?? false,
+        };
   const state = report.state === undefined ? undefined : parseNodeState(report.state);
   const fields = state && stateFields(base, state);
   const raft = raftAfter(base, fields?.role ?? base.role, report.raft);
   let after: ClusterNode = {
-    ...base,
+    ...(fields && base.isDoubted === true ? withoutDoubt(base) : base),
     ...fields,
     commonName: cut(report.commonName, NAME_LIMIT) ?? base.commonName,
     addr: cut(report.addr, NAME_LIMIT) ?? base.addr,
@@ -228,7 +243,7 @@ function cut<T extends string | undefined>(text: T, most: number): T | string {
   return text === undefined || text.length <= most ? text : copyString(text.slice(0, most));
 }
 
-/** `unknown` is no information: the last role reported on this connection stays. */
+/** `unknown` is no information: the last role reported on this connection stays for now. */
 function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> {
   const { role, isUnknown, isInactive, isExporter, hasSeveralRoles } = state;
   // A copy, because a slice would hold on to the whole text.
@@ -238,6 +253,7 @@ function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> 
       isInactive: isInactive || base.isInactive,
       isExporter: isExporter || base.isExporter,
       otherWords: otherWords.length > 0 ? otherWords : base.otherWords,
+      ...(isLeading(base) && !isInactive && { isDoubted: true }),
     };
   }
   return {
@@ -248,43 +264,4 @@ function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> 
     hasSeveralRoles,
     isStale: false,
   };
-}
-
-/** Compares what the picture and the sentences show: the role, and whether the node takes part. */
-export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
-  return (
-    a.role === b.role &&
-    a.isInactive === b.isInactive &&
-    isIsolated(a) === isIsolated(b) &&
-    isUnreachable(a) === isUnreachable(b)
-  );
-}
-
-/**
- * Nobody would notice the change, but what is known of the cluster follows from it: a node is as it
- * was before the connection was lost, a `state` names it, or a candidate begins another term.
- */
-export function isConfirmation({ before, after }: ClusterChange): boolean {
-  if (before === undefined || after === undefined || !hasSameStatus(before, after)) return false;
-  return (
-    before.isStale !== after.isStale ||
-    before.isListed !== after.isListed ||
-    (isCandidate(after) && before.raft?.term !== after.raft?.term)
-  );
-}
-
-function sameNode(a: ClusterNode, b: ClusterNode): boolean {
-  return (
-    hasSameStatus(a, b) &&
-    a.commonName === b.commonName &&
-    a.addr === b.addr &&
-    a.isExporter === b.isExporter &&
-    a.isDescribed === b.isDescribed &&
-    a.isListed === b.isListed &&
-    a.isStale === b.isStale &&
-    a.hasSeveralRoles === b.hasSeveralRoles &&
-    a.raft === b.raft &&
-    a.otherWords.length === b.otherWords.length &&
-    a.otherWords.every((word, index) => word === b.otherWords[index])
-  );
 }

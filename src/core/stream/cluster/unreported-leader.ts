@@ -1,11 +1,14 @@
-/** Finds a leader that no message reported: its own messages give it away. */
+/** Finds leaders and members that nobody reported: their own messages give them away. */
 import { type Instant, since } from "../../base/index.ts";
-import type { EventMessage } from "../protocol/index.ts";
+import { type EventMessage, requestKindOf } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** What an event says about the cluster depends on it. */
-type EventContext = Pick<Cluster, "nodes"> & { readonly leaderlessSince?: Instant | undefined };
+type EventContext = Pick<Cluster, "nodes" | "counts"> & {
+  readonly origin?: Cluster["origin"] | undefined;
+  readonly leaderlessSince?: Instant | undefined;
+};
 
 /** Only a leader sends these. */
 const LEADER_KINDS: ReadonlySet<string> = new Set([
@@ -14,33 +17,80 @@ const LEADER_KINDS: ReadonlySet<string> = new Set([
   "install-snapshot",
   "timeout-now",
 ]);
-/** Messages of an old leader arrive sooner. */
+/** Messages of an old leader, or of a node that was removed, arrive sooner. */
 const UNREPORTED_MS = 2_000;
+/** Other sources, such as bridges and simulations, name all their members. */
+const MAY_OMIT_MEMBERS: ReadonlySet<string | undefined> = new Set([undefined, "pfsd", "recording"]);
+const NONE: readonly ClusterNode[] = [];
 
-/** True if the event names no new node, and no leader that nobody reported. */
+/** True if the event names no new node, and changes none. */
 export function saysNothingNew(cluster: EventContext, event: EventMessage, at: Instant): boolean {
   const { nodes } = cluster;
   return (
     (event.source === "" || nodes.has(event.source)) &&
     (event.target === "" || nodes.has(event.target)) &&
-    unreportedLeader(cluster, event, at) === undefined
+    revisedBy(cluster, event, at).length === 0
   );
+}
+
+/** The nodes that the event changes, as they are after it. */
+export function revisedBy(
+  cluster: EventContext,
+  event: EventMessage,
+  at: Instant,
+): readonly ClusterNode[] {
+  const node = cluster.nodes.get(event.source);
+  if (node === undefined) return NONE;
+  if (isNewPeer(cluster, node, event, at)) return [{ ...node, isPeer: true }];
+  if (node.isInactive || !LEADER_KINDS.has(event.details)) return NONE;
+  if (node.isDoubted === true) return [withoutDoubt(node)];
+  const deposed = deposedLeaders(cluster, at);
+  const isHidden =
+    node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));
+  return isHidden ? [...deposed, withoutRole(node, at)] : deposed;
+}
+
+/** The doubted leaders as they are once another node seems to lead. */
+export function deposedLeaders(
+  { nodes, counts }: EventContext,
+  at: Instant,
+): readonly ClusterNode[] {
+  if (counts.doubted === 0) return NONE;
+  const doubted = [...nodes.values()].filter((node) => node.isDoubted === true);
+  return doubted.map((node) => withoutRole(node, at));
+}
+
+export function withoutDoubt(node: ClusterNode): ClusterNode {
+  const { isDoubted: _, ...others } = node;
+  return others;
+}
+
+function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
+  return { ...withoutDoubt(node), role: "unknown", changedAt: at };
+}
+
+/** Clients only write and removed nodes only ask for votes: neither goes on with heartbeats. */
+function isNewPeer(
+  { counts, origin }: EventContext,
+  { namedAt, isPeer }: ClusterNode,
+  { details, outcome = "delivered" }: EventMessage,
+  at: Instant,
+): boolean {
+  if (namedAt === undefined || isPeer === true || counts.listed === 0) return false;
+  const replicates = outcome === "delivered" && LEADER_KINDS.has(requestKindOf(details));
+  return replicates && since(namedAt, at) >= UNREPORTED_MS && MAY_OMIT_MEMBERS.has(origin?.kind);
 }
 
 /**
  * A follower that sends what only leaders send, long after the last leader was lost: some exporters
  * don't report each change of leader. A candidate that does so has won, and is reported soon.
  */
-export function unreportedLeader(
-  { nodes, leaderlessSince }: EventContext,
-  { source, details }: EventMessage,
+function isUnreportedLeader(
+  { leaderlessSince }: EventContext,
+  node: ClusterNode,
   at: Instant,
-): ClusterNode | undefined {
-  const node = nodes.get(source);
-  const isHidden = node?.role === "follower" && !node.isInactive && LEADER_KINDS.has(details);
-  if (!isHidden) return undefined;
+): boolean {
   // It never said more than that it exists: all begin as followers in term 0.
-  if (node.raft?.term === 0) return node;
-  const isLong = leaderlessSince !== undefined && since(leaderlessSince, at) >= UNREPORTED_MS;
-  return isLong ? node : undefined;
+  if (node.raft?.term === 0) return true;
+  return leaderlessSince !== undefined && since(leaderlessSince, at) >= UNREPORTED_MS;
 }

@@ -7,7 +7,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 export type Answer = "yes" | "no" | "unknown";
 
 export interface VoterCounts {
-  /** Described nodes; learners too. */
+  /** Described nodes, learners too, and ghosts that take part in replication. */
   readonly members: number;
   /** Members that are known to take part, and those known to be down or cut off. */
   readonly membersUp: number;
@@ -18,6 +18,8 @@ export interface VoterCounts {
   readonly down: number;
   /** Reported as leaders, and not cut off. */
   readonly leaders: number;
+  /** Leaders that were reported `unknown` since. */
+  readonly doubted: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
   /** Only events named them. */
@@ -42,6 +44,7 @@ export const NO_VOTERS: VoterCounts = {
   up: 0,
   down: 0,
   leaders: 0,
+  doubted: 0,
   mayLead: 0,
   ghosts: 0,
   listed: 0,
@@ -55,8 +58,9 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (node.isListed && !node.isStale) counts.listed += by;
   if (!node.isDescribed) {
     counts.ghosts += by;
-    return;
+    if (node.isPeer !== true) return;
   }
+  if (node.isDoubted === true) counts.doubted += by;
   const takesPart = isTakingPart(node);
   counts.members += by;
   if (takesPart === "yes") counts.membersUp += by;

@@ -4,6 +4,7 @@ import {
   type EventMessage,
   KNOWN_KINDS,
   type NodeReport,
+  requestKindOf,
 } from "../protocol/index.ts";
 import { NumberLog } from "./number-log.ts";
 import type { Template, Templates } from "./templates.ts";
@@ -144,9 +145,10 @@ export class LastNumbers {
   }
 }
 
-/** What an event says about the cluster: the nodes that it names, and what only leaders send. */
-function summaryOf({ type, source, target, details }: EventMessage): EventMessage {
-  return { type, source, target, details: KINDS.has(details) ? details : "" };
+/** What an event says about the cluster: the nodes that it names, its kind and its outcome. */
+function summaryOf({ type, source, target, details, outcome }: EventMessage): EventMessage {
+  const kind = KINDS.has(requestKindOf(details)) ? details : "";
+  return { type, source, target, details: kind, ...(outcome && { outcome }) };
 }
 
 function isSame(a: StoredReport, b: StoredReport | undefined): boolean {

@@ -1,0 +1,47 @@
+/** Compares two states of a node. */
+import type { ClusterChange } from "./cluster.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import { isCandidate } from "./cluster-status.ts";
+import { isIsolated, isUnreachable } from "./voter-counts.ts";
+
+/** Compares what the picture and the sentences show: the role, and whether the node takes part. */
+export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
+  return (
+    a.role === b.role &&
+    a.isInactive === b.isInactive &&
+    isIsolated(a) === isIsolated(b) &&
+    isUnreachable(a) === isUnreachable(b)
+  );
+}
+
+/**
+ * Nobody would notice the change, but what is known of the cluster follows from it: a node is as it
+ * was before the connection was lost, a `state` names it, a candidate begins another term, or a
+ * ghost begins or ceases to count.
+ */
+export function isConfirmation({ before, after }: ClusterChange): boolean {
+  if (before?.isPeer !== after?.isPeer) return true;
+  if (before === undefined || after === undefined || !hasSameStatus(before, after)) return false;
+  return (
+    before.isStale !== after.isStale ||
+    before.isListed !== after.isListed ||
+    (isCandidate(after) && before.raft?.term !== after.raft?.term)
+  );
+}
+
+export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
+  return (
+    hasSameStatus(a, b) &&
+    a.commonName === b.commonName &&
+    a.addr === b.addr &&
+    a.isExporter === b.isExporter &&
+    a.isDescribed === b.isDescribed &&
+    a.isListed === b.isListed &&
+    a.isDoubted === b.isDoubted &&
+    a.isStale === b.isStale &&
+    a.hasSeveralRoles === b.hasSeveralRoles &&
+    a.raft === b.raft &&
+    a.otherWords.length === b.otherWords.length &&
+    a.otherWords.every((word, index) => word === b.otherWords[index])
+  );
+}
