@@ -6,6 +6,7 @@ export const alarmsText = {
   lost: {
     "went inactive": (node: string) => `${node} went down.`,
     "was cut off": (node: string) => `${node} was cut off.`,
+    "stopped answering": (node: string) => `${node} stopped answering.`,
     "stepped down": (node: string) => `${node} stepped down.`,
     left: (node: string) => `${node} left the cluster.`,
   },

@@ -163,6 +163,7 @@ export class AlarmFold {
       ...alarm,
       uuids: [...new Set([...alarm.uuids, ...uuids])],
       ...(active !== undefined && { active: Math.min(active, alarm.active ?? active) }),
+      ...(condition.activeAs !== undefined && { activeAs: condition.activeAs }),
       ...(voters !== undefined && { voters }),
       ...(times !== undefined && { times }),
     });

@@ -16,8 +16,8 @@ export interface AlarmText {
 export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): AlarmText {
   const lasted = formatWholeSeconds(alarmDuration(alarm, now));
   const span = lasted === "" ? "" : ` for ${lasted}`;
-  const { uuids, exporter, active = 0, voters = 0, spare } = alarm;
-  const up = `${active} of ${voters} voters are up`;
+  const { uuids, exporter, spare } = alarm;
+  const up = activeText(alarm);
   const view = exporter === undefined ? "" : `, as ${nameOf(exporter)} sees it`;
   switch (alarm.type) {
     case "no-leader":
@@ -44,7 +44,8 @@ export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): Alarm
           (spare === 0
             ? `Only ${up}. If another one fails, nothing can be committed.`
             : `${up}. The cluster survives one more failure, not two.`) +
-          " Check the nodes that are down: their processes, their hosts, the network to them.",
+          ` Check the ${alarm.activeAs === undefined ? "nodes that are down" : "other nodes"}: ` +
+          "their processes, their hosts, the network to them.",
       };
     case "quorum-lost":
       return quorumLostText(alarm, span, nameOf);
@@ -59,13 +60,19 @@ export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): Alarm
   };
 }
 
+function activeText({ active = 0, voters = 0, activeAs = "up" }: Alarm): string {
+  return `${active} of ${voters} voters are ${activeAs}`;
+}
+
 function quorumLostText(alarm: Alarm, span: string, nameOf: NameOfUuid): AlarmText {
   const { exporter, active = 0, voters = 0 } = alarm;
   const check = "Bring nodes back until a majority is up. Check hosts and network between them.";
   if (exporter === undefined) {
     return {
       title: `No majority${span}`,
-      advice: `Only ${active} of ${voters} voters are up: nothing can be committed. ${check}`,
+      advice:
+        `${active === 0 ? "" : "Only "}${activeText(alarm)}: ` +
+        `nothing can be committed. ${check}`,
     };
   }
   const name = nameOf(exporter);

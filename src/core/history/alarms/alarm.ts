@@ -27,6 +27,8 @@ export interface Alarm {
   /** For a quorum: the active voters, all voters, and how many more may fail. */
   readonly active?: number;
   readonly voters?: number;
+  /** What the active voters are, if not simply “up”: “connected”. */
+  readonly activeAs?: string | undefined;
   readonly spare?: number;
   /** The node that reports it, if it is just one: it may itself be cut off. */
   readonly exporter?: string;

@@ -3,7 +3,7 @@
  * an alarm is raised, change the constants here; for “no leader”, `leaderless-threshold.ts`.
  */
 import { type Duration, type Instant, duration, since } from "../../base/index.ts";
-import type { Incident } from "../incidents/index.ts";
+import { type Incident, activeAs } from "../incidents/index.ts";
 import type { Alarm } from "./alarm.ts";
 
 export interface AlarmCondition extends Omit<Alarm, "raisedAt" | "isUnconfirmed"> {
@@ -38,7 +38,7 @@ function conditionOf(
   incident: Incident,
   leaderlessThreshold: Duration,
 ): AlarmCondition | undefined {
-  if (incident.type === "gap") return undefined;
+  if (incident.type === "gap" || incident.type === "leader-change") return undefined;
   const { begin, end, cutOff } = incident;
   const range = { begin, ...(end !== undefined && { end }), ...(cutOff && { cutOff }) };
   const alarm = (
@@ -54,7 +54,14 @@ function conditionOf(
     case "quorum-at-risk":
     case "quorum-lost": {
       const { type, spare, active, voters } = incident;
-      const about = { uuids: [], spare, active, voters, ...exporterOf(incident) };
+      const about = {
+        uuids: [],
+        spare,
+        active,
+        voters,
+        activeAs: activeAs(incident),
+        ...exporterOf(incident),
+      };
       return alarm(type, QUORUM, { key: `${type} ${spare}`, ...about });
     }
     case "flapping":
@@ -72,7 +79,7 @@ function exporterOf({ exporter }: { readonly exporter?: string }): Pick<Alarm, "
 function churnOf(incidents: readonly Incident[], last: Instant): readonly AlarmCondition[] {
   const wins: Instant[] = [];
   for (const incident of incidents) {
-    if (incident.type !== "leaderless" || incident.winner === undefined) continue;
+    if (!("winner" in incident)) continue;
     if (incident.end === undefined || incident.end <= last - 2 * CHURN_MS) continue;
     const before = wins.at(-1);
     if (before !== undefined && since(before, incident.end) > CHURN_MS) wins.length = 0;

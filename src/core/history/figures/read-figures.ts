@@ -85,6 +85,12 @@ export class FiguresReader {
     }
   }
 
+  onSilence(begin: Instant, end: Instant): void {
+    this.#settle();
+    this.#tenures.cutOff(begin);
+    this.#changedAt = end;
+  }
+
   #settleBefore(now: Instant): void {
     if (this.#changedAt !== undefined && now > this.#changedAt) this.#settle();
   }

@@ -1,5 +1,5 @@
 /** Records who led from when to when, and sums it up. */
-import { type Duration, type Instant, duration, median, since } from "../../base/index.ts";
+import { type Duration, type Instant, duration, instant, median, since } from "../../base/index.ts";
 
 export interface Tenure {
   readonly uuid: string;
@@ -43,9 +43,10 @@ export class Tenures {
     }
   }
 
-  /** Ends all tenures because the connection was lost. */
+  /** Ends all tenures because the connection was lost, or silent. */
   cutOff(at: Instant): void {
-    for (const tenure of this.#open.values()) this.#add({ ...tenure, end: at, cutOff: true });
+    for (const tenure of this.#open.values())
+      this.#add({ ...tenure, end: instant(Math.max(at, tenure.begin)), cutOff: true });
     this.#open.clear();
   }
 

@@ -89,7 +89,7 @@ describe("the capture", () => {
     expect(
       incidents.map((incident) => incidentTitle(incident, instant(74_000), cluster.nameOf)),
     ).toEqual([
-      "node-1 won after 6.9 s",
+      "node-1 won after 6.9 s or longer",
       "node-3 won after 8.2 s",
       "node-4 won after 6.4 s",
       "node-3 won after 9.6 s",

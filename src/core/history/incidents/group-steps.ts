@@ -10,7 +10,7 @@ import type {
   TwoLeadersIncident,
 } from "./incident.ts";
 import type { IncidentGroup } from "./incident-group.ts";
-import { howLost, listOf } from "./group-text.ts";
+import { listOf, lostText, votersLeft } from "./quorum-text.ts";
 import type { NameOfUuid } from "./incident-text.ts";
 
 export interface IncidentStep {
@@ -34,7 +34,9 @@ export function groupSteps(group: IncidentGroup, nameOf: NameOfUuid): readonly I
   const steps = incidents
     .filter(({ type }) => !isOutage || type !== "quorum-at-risk")
     .flatMap((incident, index) => stepsOf(incident, index === 0, nameOf))
-    .toSorted((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity));
+    .toSorted((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity))
+    // A later step is what came next.
+    .filter(({ text, at }, _, all) => text !== NOT_SEEN || at === all.at(-1)?.at);
   const distinct = steps.filter(
     ({ text }, index) => steps.findIndex((other) => other.text === text) === index,
   );
@@ -52,6 +54,20 @@ function stepsOf(incident: Incident, isFirst: boolean, nameOf: NameOfUuid): read
   switch (incident.type) {
     case "leaderless":
       return leaderlessSteps(incident, nameOf);
+    case "leader-change": {
+      const { lost, begin: at, winner: node } = incident;
+      const won: RankedStep = {
+        at,
+        status: "leader",
+        text: `${nameOf(node)} becomes leader`,
+        rank: 3,
+        node,
+      };
+      // The source notices late that a node does not answer: when that began is not known.
+      return lost.how === "stopped answering"
+        ? [won]
+        : [...lossSteps(lost, lost.at ?? at, nameOf), won];
+    }
     case "two-leaders":
       return twoLeadersSteps(incident, nameOf);
     case "quorum-lost":
@@ -66,7 +82,7 @@ function stepsOf(incident: Incident, isFirst: boolean, nameOf: NameOfUuid): read
 
 function leaderlessSteps(incident: LeaderlessIncident, nameOf: NameOfUuid): readonly RankedStep[] {
   const { begin, end, lost, winner, cutOff } = incident;
-  const steps: RankedStep[] = lossSteps(lost, begin, nameOf);
+  const steps: RankedStep[] = lossSteps(lost, lost?.at ?? begin, nameOf);
   steps.push(...candidacySteps(incident, nameOf));
   if (end === undefined) steps.push({ status: "candidate", text: nowText(incident), rank: 3 });
   else if (winner !== undefined) {
@@ -87,6 +103,9 @@ function lossSteps(lost: LeaderLoss | undefined, at: Instant, nameOf: NameOfUuid
   }
   if (how === "was cut off") {
     return [{ at, status: "leader", text: `${name}, the leader, is cut off`, rank: 3, node }];
+  }
+  if (how === "stopped answering") {
+    return [{ at, status: "unknown", text: `${name}, the leader, does not answer`, rank: 3, node }];
   }
   if (how === "left") {
     const text = `${name}, the leader, leaves the cluster`;
@@ -166,16 +185,15 @@ function twoLeadersSteps(
 
 /** `isWorse`: more are down than before, not fewer. */
 function quorumSteps(
-  { begin, end, lost, active, voters, cutOff, activeAfter = 0 }: QuorumIncident,
+  incident: QuorumIncident,
   isWorse: boolean,
   nameOf: NameOfUuid,
 ): readonly RankedStep[] {
+  const { begin, end, lost, active, voters, cutOff, activeAfter = 0 } = incident;
   const steps: RankedStep[] = [];
   if (isWorse) {
-    const names = listOf(lost.map(({ uuid }) => nameOf(uuid)));
-    const are = lost.length === 1 ? "is" : "are";
-    const who = lost.length === 0 ? "" : `${names} ${are} ${howLost(lost)}: `;
-    const text = `${who}${active} of ${voters} voters left`;
+    const who = lost.length === 0 ? "" : `${lostText(incident, nameOf)}: `;
+    const text = `${who}${votersLeft(incident)} left`;
     steps.push({ at: begin, status: "inactive", text, rank: 3 });
   }
   if (end !== undefined && cutOff === true) {

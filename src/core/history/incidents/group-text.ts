@@ -8,13 +8,13 @@ import type {
   Incident,
   LeaderLoss,
   LeaderlessIncident,
-  NodeLoss,
   QuorumIncident,
   TwoLeadersIncident,
 } from "./incident.ts";
 import { type IncidentGroup, mainIncident, totalDuration } from "./incident-group.ts";
-import type { NameOfUuid } from "./incident-text.ts";
+import { type NameOfUuid, incidentSentence, unseenCause } from "./incident-text.ts";
 import type { MessageLosses } from "./message-losses.ts";
+import { howLost, listOf, quorumSentence } from "./quorum-text.ts";
 
 export interface GroupContext {
   /** The newest instant that messages confirm. */
@@ -37,7 +37,7 @@ function isHandoverIncident(incident: Incident): boolean {
   if (incident.type === "two-leaders") {
     return incident.transferredTo !== undefined && incident.transferredTo === incident.remaining;
   }
-  if (incident.type !== "leaderless" || incident.winner === undefined) return false;
+  if (!("winner" in incident)) return false;
   return incident.lost?.transferredTo === incident.winner;
 }
 
@@ -52,12 +52,14 @@ export function groupTitle(
   switch (main.type) {
     case "leaderless":
       return `No leader${span}`;
+    case "leader-change":
+      return "Leader changed";
     case "two-leaders":
       return `${main.leaders.length === 2 ? "Two" : "Several"} leaders${span}`;
     case "quorum-lost":
       return `No majority${span}`;
     case "quorum-at-risk":
-      return `${main.voters - main.active} of ${main.voters} voters down${span}`;
+      return `${main.voters - main.active} of ${main.voters} voters ${howLost(main.lost)}${span}`;
     case "flapping":
       return `${nameOf(main.uuid)} keeps going down`;
     case "gap":
@@ -79,7 +81,7 @@ function spanText({ incidents }: IncidentGroup, main: Incident, now: Instant): s
   if (same.some(({ end }) => end === undefined)) {
     return lasted < 1_000 ? "" : ` for ${formatSeconds(lasted)}`;
   }
-  const isCutOff = same.some(({ cutOff }) => cutOff === true);
+  const isCutOff = same.some(({ cutOff, beganUnseen }) => cutOff === true || beganUnseen === true);
   if (isCutOff && lasted === 0) return "";
   return ` for ${formatDuration(duration(lasted))}${isCutOff ? " or longer" : ""}`;
 }
@@ -93,11 +95,13 @@ export function groupSentence(group: IncidentGroup, context: GroupContext): stri
   switch (main?.type) {
     case "leaderless":
       return leaderlessSentence(main, group, context);
+    case "leader-change":
+      return incidentSentence(main, context.nameOf);
     case "two-leaders":
       return twoLeadersSentence(main, group, context);
     case "quorum-lost":
     case "quorum-at-risk":
-      return quorumSentence(main, group, context);
+      return quorumSentence(main, group, context.nameOf);
     case "flapping":
       return (
         `It went down ${main.times} times, each within a minute of the last. ` +
@@ -123,12 +127,11 @@ function leaderlessSentence(
     const span = formatDuration(duration(end - (lost.askedAt ?? begin)));
     return `${nameOf(lost.uuid)} handed the lead to ${nameOf(winner)} in ${span}.`;
   }
-  const cause = lost === undefined ? FIRST_SEEN : causeText(lost, group, context);
+  const cause = lost === undefined ? unseenCause(incident) : causeText(lost, group, context);
   const election = electionText(incident, group, context);
   return election === "" ? cause : `${cause} ${election}`;
 }
 
-const FIRST_SEEN = "There was no leader when Raftglass started watching.";
 const UNKNOWN = "Why is not known.";
 const ONLY_NEWEST = "Only a leader of the newest term can commit.";
 
@@ -138,6 +141,8 @@ function causeText(lost: LeaderLoss, group: IncidentGroup, context: GroupContext
   switch (lost.how) {
     case "went inactive":
       return `${name} went down while it was leader.`;
+    case "stopped answering":
+      return `${name}, the leader, stopped answering.`;
     case "left":
       return `${name} left the cluster while it was leader.`;
     case "was cut off":
@@ -195,7 +200,7 @@ function electionText(
 const PROBABLE = { messages: 5, part: 0.8 };
 
 function twoLeadersSentence(
-  { leaders, hasReturned, transferredTo, remaining, end }: TwoLeadersIncident,
+  { leaders, hasReturned, transferredTo, remaining, end, sameTerm }: TwoLeadersIncident,
   group: IncidentGroup,
   context: GroupContext,
 ): string {
@@ -203,6 +208,10 @@ function twoLeadersSentence(
   const [old = "", ...others] = leaders;
   const next = listOf(others.map(nameOf));
   const claims = end === undefined ? "still claims" : "still claimed";
+  if (sameTerm !== undefined) {
+    const all = `${listOf(leaders.map(nameOf))} ${end === undefined ? "claim" : "claimed"}`;
+    return `${all} to lead the same term, ${sameTerm}. Raft allows one leader a term.`;
+  }
   if (hasReturned === true) {
     const leads = end === undefined ? "leads" : "led";
     return `${nameOf(old)} came back and ${claims} to lead, though ${next} ${leads} by then.`;
@@ -225,61 +234,4 @@ function twoLeadersSentence(
   }
   const outlook = end === undefined ? ` ${ONLY_NEWEST}` : "";
   return `${next} became leader while ${nameOf(old)} ${claims} to lead. ${UNKNOWN}${outlook}`;
-}
-
-function quorumSentence(
-  incident: QuorumIncident,
-  group: IncidentGroup,
-  { nameOf }: GroupContext,
-): string {
-  const { type, active, voters, spare, end, exporter, lost } = incident;
-  const isCutOff = lost.some(({ how }) => how === "was cut off");
-  const isOver = end !== undefined;
-  const [were, could] = isOver ? ["were", "could"] : ["are", "can"];
-  if (type === "quorum-lost" && exporter !== undefined && !isCutOff) {
-    const reached = isOver ? "reached" : "reaches";
-    return (
-      `With itself, ${nameOf(exporter)} ${reached} only ${active} of ${voters} voters: ` +
-      `either the others ${were} down, or it ${isOver ? "was" : "is"} cut off from them.`
-    );
-  }
-  const up = `${active} of ${voters} voters ${were} ${isCutOff ? "left" : "up"}`;
-  const who = lostText(incident, group, nameOf);
-  const first = who === "" ? `Only ${up}.` : `${who}: ${up}.`;
-  if (type === "quorum-lost") return `${first} Nothing ${could} be committed.`;
-  const failures = spare === 0 ? "no more failures" : "1 more failure";
-  return `${first} The cluster ${isOver ? "tolerated" : "tolerates"} ${failures}.`;
-}
-
-/** “node-2 and node-3 (the leader) were down”. */
-function lostText(
-  { lost, begin, end }: QuorumIncident,
-  { incidents }: IncidentGroup,
-  nameOf: NameOfUuid,
-): string {
-  if (lost.length === 0) return "";
-  const last = incidents.findLast(
-    (incident): incident is LeaderlessIncident =>
-      incident.type === "leaderless" && incident.begin <= begin,
-  );
-  const names = lost.map(({ uuid }) =>
-    uuid === last?.lost?.uuid ? `${nameOf(uuid)} (the leader)` : nameOf(uuid),
-  );
-  const verb = end === undefined ? ["is", "are"] : ["was", "were"];
-  return `${listOf(names)} ${verb[lost.length === 1 ? 0 : 1]} ${howLost(lost)}`;
-}
-
-export function howLost(lost: readonly NodeLoss[]): string {
-  const causes = new Set(lost.map(({ how }) => (how === "was cut off" ? "cut off" : "down")));
-  return [...causes].toSorted().toReversed().join(" or ");
-}
-
-const NAMES = 4;
-
-/** “a, b and c”; “a, b, c and 9 more”. */
-export function listOf(names: readonly string[]): string {
-  const more = names.length - NAMES;
-  const listed = more > 1 ? [...names.slice(0, NAMES), `${more} more`] : names;
-  const last = listed.at(-1) ?? "";
-  return listed.length < 2 ? last : `${listed.slice(0, -1).join(", ")} and ${last}`;
 }

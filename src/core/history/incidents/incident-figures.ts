@@ -8,7 +8,7 @@ export interface IncidentFigures {
   readonly leaderless: {
     readonly total: Duration;
     readonly longest: Duration;
-    /** Absent if there was no such time. */
+    /** Counts only times whose end was seen; absent if there is none. */
     readonly median?: Duration;
     readonly times: number;
   };
@@ -31,8 +31,9 @@ export function incidentFigures(
   const watched = duration(Math.max(0, since(from, now) - without));
   const leaderless = incidents.filter(({ type }) => type === "leaderless");
   const spans = leaderless.map(lengthOf);
-  const elections = leaderless.filter((e) => e.type === "leaderless" && e.winner !== undefined);
-  const usual = median(spans);
+  const elections = incidents.filter((incident) => "winner" in incident);
+  const complete = leaderless.filter(({ end, cutOff }) => end !== undefined && !cutOff);
+  const usual = median(complete.map(lengthOf));
   return {
     watched,
     leaderless: {

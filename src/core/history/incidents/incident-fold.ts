@@ -2,7 +2,7 @@
  * Turns changes of a cluster into incidents. Changes of one instant count together: a `state` lists
  * its nodes one after the other, and nothing in between was ever true.
  */
-import { type Instant, START } from "../../base/index.ts";
+import { type Instant, START, instant } from "../../base/index.ts";
 import type { ClusterChange } from "../../stream/cluster/index.ts";
 import type { Incident } from "./incident.ts";
 import { createFlappingDetector } from "./flapping.ts";
@@ -73,7 +73,16 @@ export class IncidentFold {
     this.#twoLeaders.transfer(transfer);
   }
 
+  /** Nothing came in this time: what lasted is cut off, and begins anew if it still holds. */
+  silence(seq: number, begin: Instant, end: Instant): void {
+    this.#settle();
+    this.#cutOff(begin);
+    this.#pending = { seq, at: end, confirmedAt: end, changes: [] };
+  }
+
   connection(seq: number, at: Instant, state: "open" | "lost" | "ended"): void {
+    // A silence that ends with the connection confirms nothing.
+    if (this.#pending?.at === at && this.#pending.changes.length === 0) this.#pending = undefined;
     this.#settle();
     if (state === "open") {
       if (this.#gap !== undefined) this.#keep({ type: "gap", ...this.#gap, end: at });
@@ -82,10 +91,7 @@ export class IncidentFold {
       return;
     }
     if (this.#gap !== undefined) return;
-    for (const detector of this.#detectors) {
-      for (const incident of detector.ongoing) this.#keep({ ...incident, end: at, cutOff: true });
-      detector.reset();
-    }
+    this.#cutOff(at);
     // After the stream has ended, nothing is missed.
     if (state === "lost") this.#gap = { seq, begin: at };
   }
@@ -94,6 +100,15 @@ export class IncidentFold {
   advance(now: Instant): void {
     if (this.#pending !== undefined && now > this.#pending.at) this.#settle();
     for (const detector of this.#detectors) detector.advance?.(now);
+  }
+
+  #cutOff(at: Instant): void {
+    for (const detector of this.#detectors) {
+      for (const incident of detector.ongoing) {
+        this.#keep({ ...incident, end: instant(Math.max(at, incident.begin)), cutOff: true });
+      }
+      detector.reset();
+    }
   }
 
   #settle(): void {

@@ -120,7 +120,8 @@ export function mainIncident({ incidents }: IncidentGroup, now: Instant): Incide
   });
   const longest = Math.max(...lengths.map(({ lasted }) => lasted));
   const main = lengths.find(({ first, lasted }) => first !== undefined && 2 * lasted >= longest);
-  return main?.first ?? incidents.toSorted((a, b) => votersUp(a) - votersUp(b))[0];
+  const change = incidents.find(({ type }) => type === "leader-change");
+  return main?.first ?? change ?? incidents.toSorted((a, b) => votersUp(a) - votersUp(b))[0];
 }
 
 function votersUp(incident: Incident): number {

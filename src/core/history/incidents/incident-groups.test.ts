@@ -77,7 +77,7 @@ describe("the cards of known streams", () => {
   it("tell of the capture's first election and its three failovers", () => {
     const cards = framesCards(captureFrames());
     expect(cards.map(({ title }) => title)).toEqual([
-      "No leader for 6.9 s",
+      "No leader for 6.9 s or longer",
       "No leader for 8.2 s",
       "No leader for 6.4 s",
       "No leader for 9.6 s",

@@ -7,13 +7,16 @@ import {
   type NodeLoss,
   incidentDuration,
 } from "./incident.ts";
+import { activeAs } from "./quorum-text.ts";
 
 /** Returns the name of a node, safe to display. */
 export type NameOfUuid = (uuid: string) => string;
 
 /** “node-3 won after 8.2 s”: for lists. */
 export function incidentTitle(incident: Incident, now: Instant, nameOf: NameOfUuid): string {
-  const span = formatDuration(incidentDuration(incident, now));
+  if (incident.type === "leader-change") return incidentKindText(incident);
+  const isPart = incident.cutOff === true || incident.beganUnseen === true;
+  const span = `${formatDuration(incidentDuration(incident, now))}${isPart ? " or longer" : ""}`;
   if (incident.type === "flapping") return `${nameOf(incident.uuid)} keeps going down`;
   if (incident.type === "leaderless" && incident.winner !== undefined) {
     return `${nameOf(incident.winner)} won after ${span}`;
@@ -31,6 +34,7 @@ export function incidentKindText(incident: Exclude<Incident, { type: "flapping" 
 
 const TITLES = {
   leaderless: "No leader",
+  "leader-change": "Leader changed",
   "two-leaders": "Two leaders",
   "quorum-lost": "No majority",
   gap: "No connection",
@@ -40,11 +44,19 @@ export function incidentSentence(incident: Incident, nameOf: NameOfUuid): string
   if (incident.type === "leaderless") {
     return `${causeOf(incident, nameOf)} ${electionOf(incident, nameOf)}`;
   }
+  if (incident.type === "leader-change") {
+    return (
+      `${causeOf(incident, nameOf)} ${nameOf(incident.winner)} became leader. ` +
+      "How long there was none is not known."
+    );
+  }
   if (incident.type === "two-leaders") {
     const names = listOf(incident.leaders.slice(0, NAMES).map(nameOf));
     return (
       `${names} claimed to lead at the same time. ` +
-      "A leader of an older term can't commit, and may return stale data."
+      (incident.sameTerm === undefined
+        ? "A leader of an older term can't commit, and may return stale data."
+        : "Their term was the same: Raft allows one leader a term.")
     );
   }
   if (incident.type === "flapping") {
@@ -56,7 +68,8 @@ export function incidentSentence(incident: Incident, nameOf: NameOfUuid): string
   if (incident.type === "gap") {
     return "The connection to the exporter was lost: what happened meanwhile is not known.";
   }
-  const active = `${incident.active} of ${incident.voters} voters were up`;
+  const up = activeAs(incident) ?? "up";
+  const active = `${incident.active} of ${incident.voters} voters were ${up}`;
   if (incident.type === "quorum-lost") {
     const { exporter } = incident;
     if (exporter !== undefined) {
@@ -80,12 +93,21 @@ export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
   "went inactive": "went down",
   "was cut off": "was cut off",
   "stepped down": "stepped down",
+  "stopped answering": "stopped answering",
   left: "left the cluster",
 };
 
-function causeOf({ lost }: LeaderlessIncident, nameOf: NameOfUuid): string {
-  if (lost === undefined) return "There was no leader when Raftglass started watching.";
-  const { uuid, how, transferredTo } = lost;
+type Cause = Pick<LeaderlessIncident, "lost" | "isMidStream">;
+
+export function unseenCause({ isMidStream }: Cause): string {
+  return isMidStream === true
+    ? "How it began was not seen."
+    : "There was no leader when Raftglass started watching.";
+}
+
+function causeOf(incident: Cause, nameOf: NameOfUuid): string {
+  if (incident.lost === undefined) return unseenCause(incident);
+  const { uuid, how, transferredTo } = incident.lost;
   return transferredTo === undefined
     ? `${nameOf(uuid)}, the leader, ${LOSS_TEXTS[how]}.`
     : `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}.`;

@@ -7,8 +7,10 @@ interface IncidentBase {
   readonly begin: Instant;
   /** Absent while it is ongoing. */
   readonly end?: Instant;
-  /** Its real end is unknown: the connection was lost, or the stream ended. */
+  /** Its real end is unknown: the connection was lost or silent, or the stream ended. */
   readonly cutOff?: true;
+  /** It may have begun earlier. */
+  readonly beganUnseen?: true;
 }
 
 export interface Candidacy {
@@ -21,10 +23,12 @@ export interface Candidacy {
 /** How a node stopped taking part, or leading. */
 export interface NodeLoss {
   readonly uuid: string;
-  readonly how: "went inactive" | "was cut off" | "stepped down" | "left";
+  readonly how: "went inactive" | "was cut off" | "stepped down" | "left" | "stopped answering";
 }
 
 export interface LeaderLoss extends NodeLoss {
+  /** Present if that was before the incident began. */
+  readonly at?: Instant;
   /** The leader asked this node to take over, and when. */
   readonly transferredTo?: string;
   readonly askedAt?: Instant;
@@ -37,6 +41,8 @@ export interface LeaderlessIncident extends IncidentBase {
   readonly type: "leaderless";
   /** Absent if no leader was seen before. */
   readonly lost?: LeaderLoss;
+  /** No loss was seen, though Raftglass was watching before. */
+  readonly isMidStream?: true;
   /** In order; a node may be a candidate several times. */
   readonly candidacies: readonly Candidacy[];
   /**
@@ -52,6 +58,13 @@ export interface LeaderlessIncident extends IncidentBase {
   readonly votesAnswered: number;
 }
 
+/** Another node leads; for how long none did is not known. It ends when it begins. */
+export interface LeaderChangeIncident extends IncidentBase {
+  readonly type: "leader-change";
+  readonly lost: LeaderLoss;
+  readonly winner: string;
+}
+
 /** Several nodes claim to lead. In different terms Raft allows that for a moment. */
 export interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";
@@ -61,6 +74,8 @@ export interface TwoLeadersIncident extends IncidentBase {
   readonly hasReturned?: true;
   /** The first leader asked this node to take over. */
   readonly transferredTo?: string;
+  /** The term, if all of them claim the same one. */
+  readonly sameTerm?: number;
   /** The one that still leads after it. */
   readonly remaining?: string;
 }
@@ -77,6 +92,8 @@ export interface QuorumIncident extends IncidentBase {
   readonly activeAfter?: number;
   /** The voters that were down or cut off then; at most `LOST_LIMIT`. */
   readonly lost: readonly NodeLoss[];
+  /** The voters of which that was not known; at most `LOST_LIMIT`, absent if none. */
+  readonly unknown?: readonly string[];
   /** The node that reports this, if it is just one: it may itself be cut off. */
   readonly exporter?: string;
 }
@@ -91,6 +108,7 @@ export interface FlappingIncident extends IncidentBase {
 
 export type Incident =
   | LeaderlessIncident
+  | LeaderChangeIncident
   | TwoLeadersIncident
   | QuorumIncident
   | FlappingIncident

@@ -16,3 +16,4 @@ export {
   incidentSentence,
   incidentTitle,
 } from "./incident-text.ts";
+export { activeAs } from "./quorum-text.ts";

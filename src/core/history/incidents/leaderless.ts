@@ -1,27 +1,21 @@
-/** Detects times without a leader, with all elections in them. */
-import { type Instant, instant, since } from "../../base/index.ts";
-import {
-  type ClusterChange,
-  isCandidate,
-  isIsolated,
-  isLeaderless,
-} from "../../stream/cluster/index.ts";
-import type { Candidacy, LeaderLoss, LeaderlessIncident } from "./incident.ts";
+/** Detects times without a leader, with all elections in them, and other changes of leader. */
+import { type Instant, instant } from "../../base/index.ts";
+import { type ClusterChange, isCandidate, isLeaderless } from "../../stream/cluster/index.ts";
+import type { Candidacy, LeaderlessIncident } from "./incident.ts";
 import {
   type IncidentDetector,
   type OnIncident,
   type ClusterUpdate,
-  TRANSFER_MS,
   type Transfer,
   type Vote,
   uuidOfChange,
 } from "./incident-detector.ts";
 import { ElectionRounds } from "./election-rounds.ts";
+import { type Beginning, LastLoss } from "./leader-loss.ts";
 
-interface OngoingElection {
+interface OngoingElection extends Beginning {
   readonly seq: number;
   readonly begin: Instant;
-  readonly lost: LeaderLoss | undefined;
   readonly exporter: string | undefined;
   readonly rounds: ElectionRounds;
   votesAsked: number;
@@ -34,22 +28,9 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
 } {
   let open: OngoingElection | undefined;
   let leaders: readonly string[] = [];
-  let transfer: Transfer | undefined;
+  const loss = new LastLoss();
   const candidates: Candidates = new Map();
 
-  const incidentOf = ({
-    rounds,
-    lost,
-    exporter,
-    ...rest
-  }: OngoingElection): LeaderlessIncident => ({
-    type: "leaderless",
-    ...rest,
-    ...(lost && { lost }),
-    ...(exporter !== undefined && { exporter }),
-    candidacies: rounds.candidacies,
-    rounds: rounds.count,
-  });
   const close = (end: Pick<LeaderlessIncident, "end" | "winner" | "cutOff">): void => {
     if (open !== undefined) onIncident({ ...incidentOf(open), ...end });
     open = undefined;
@@ -60,17 +41,24 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
       const { seq, at, confirmedAt, members } = clusterUpdate;
       const now = [...members.leaders];
       const winner = now.find((uuid) => !leaders.includes(uuid));
+      loss.update(leaders[0], clusterUpdate);
       if (open !== undefined && winner !== undefined) {
         // A leader of an older term than a candidate's has not won that election.
         const term = members.get(winner)?.raft?.term ?? Infinity;
         close({ end: at, ...(term >= open.rounds.lastTerm && { winner }) });
+      } else if (winner !== undefined) {
+        const lost = loss.take(at);
+        const wasUnknown = lost?.at !== undefined || lost?.how === "stopped answering";
+        if (wasUnknown && lost.uuid !== winner && members.counts.listed > 0) {
+          onIncident({ type: "leader-change", seq, begin: at, end: at, lost, winner });
+        }
       }
       const isKnown = isLeaderless(members.counts);
       if (isKnown === "yes" && open === undefined) {
-        const lost = lossOf(leaders[0], clusterUpdate, transfer);
+        const began = loss.takeBeginning(clusterUpdate);
         const rounds = new ElectionRounds();
         const { exporter } = members;
-        open = { seq, begin: at, lost, exporter, rounds, votesAsked: 0, votesAnswered: 0 };
+        open = { seq, begin: at, ...began, exporter, rounds, votesAsked: 0, votesAnswered: 0 };
       } else if (isKnown === "unknown" && open !== undefined) {
         close({ end: instant(Math.max(open.begin, confirmedAt)), cutOff: true });
       }
@@ -88,7 +76,7 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
       }
     },
     transfer(next) {
-      transfer = next;
+      loss.transfer = next;
     },
     get ongoing() {
       return open === undefined ? [] : [incidentOf(open)];
@@ -96,9 +84,19 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
     reset() {
       open = undefined;
       leaders = [];
-      transfer = undefined;
+      loss.reset();
       candidates.clear();
     },
+  };
+}
+
+function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessIncident {
+  return {
+    type: "leaderless",
+    ...rest,
+    ...(exporter !== undefined && { exporter }),
+    candidacies: rounds.candidacies,
+    rounds: rounds.count,
   };
 }
 
@@ -131,25 +129,4 @@ function followCandidates(
 function newTermOf({ before, after }: ClusterChange): number | undefined {
   const term = after?.raft?.term;
   return term === before?.raft?.term ? undefined : term;
-}
-
-function lossOf(
-  uuid: string | undefined,
-  { at, members, changes }: ClusterUpdate,
-  transfer: Transfer | undefined,
-): LeaderLoss | undefined {
-  if (uuid === undefined) return undefined;
-  const node = members.get(uuid);
-  if (node === undefined) return { uuid, how: "left" };
-  if (node.isInactive) return { uuid, how: "went inactive" };
-  if (isIsolated(node)) return { uuid, how: "was cut off" };
-  const isTransfer = transfer?.source === uuid && since(transfer.at, at) <= TRANSFER_MS;
-  const change = changes.find(({ before, after }) => before !== undefined && after?.uuid === uuid);
-  const higherTerm = change && newTermOf(change);
-  return {
-    uuid,
-    how: "stepped down",
-    ...(isTransfer && { transferredTo: transfer.target, askedAt: transfer.at }),
-    ...(higherTerm !== undefined && { higherTerm }),
-  };
 }

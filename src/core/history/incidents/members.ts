@@ -48,6 +48,16 @@ export class Members {
     return lost;
   }
 
+  /** The first voters of which it is not known whether they take part. */
+  unknownVoters(limit: number): readonly string[] {
+    if (this.active !== undefined) return [];
+    return [...this.#nodes.values()]
+      .filter((node) => (node.isDescribed || node.isPeer === true) && !isLearner(node))
+      .filter((node) => isTakingPart(node) === "unknown")
+      .slice(0, limit)
+      .map(({ uuid }) => uuid);
+  }
+
   get(uuid: string): ClusterNode | undefined {
     return this.#nodes.get(uuid);
   }

@@ -1,5 +1,10 @@
 /** Detects a quorum that is lost, or in which only one more node may fail, or none. */
-import { hasMajority, tolerableFailures } from "../../stream/cluster/index.ts";
+import {
+  NO_VOTERS,
+  type VoterCounts,
+  hasMajority,
+  tolerableFailures,
+} from "../../stream/cluster/index.ts";
 import type { QuorumIncident } from "./incident.ts";
 import type { IncidentDetector, OnIncident } from "./incident-detector.ts";
 import type { Members } from "./members.ts";
@@ -11,31 +16,34 @@ type QuorumProblem = Pick<QuorumIncident, "type" | "spare">;
 
 export function createQuorumDetector(onIncident: OnIncident): IncidentDetector {
   let open: QuorumIncident | undefined;
+  let last = NO_VOTERS;
   return {
     update({ seq, at, members }) {
+      const before = last;
+      last = { ...members.counts };
       const problem = problemOf(members);
       if (open !== undefined && !(open.type === problem?.type && open.spare === problem.spare)) {
         const { up } = members.counts;
         onIncident({
           ...open,
           end: at,
-          ...(isKnown(members) ? { activeAfter: up } : { cutOff: true }),
+          ...(isKnown(open, last) ? { activeAfter: up } : { cutOff: true }),
         });
         open = undefined;
       }
       if (problem === undefined) return;
       const { voters, up } = members.counts;
       const { exporter } = members;
-      const active = Math.min(open?.active ?? up, up);
-      const lost = open?.active === active ? open.lost : members.lostVoters(LOST_LIMIT);
+      // The incident keeps its worst moment.
+      const worst = open !== undefined && open.active <= up ? open : votersOf(members);
+      const beganUnseen = open === undefined ? !isKnown(problem, before) : open.beganUnseen;
       open = {
-        seq,
-        begin: at,
-        ...open,
+        ...worst,
         ...problem,
-        active,
+        seq: open?.seq ?? seq,
+        begin: open?.begin ?? at,
         voters,
-        lost,
+        ...(beganUnseen === true && { beganUnseen }),
         ...(exporter && { exporter }),
       };
     },
@@ -43,6 +51,7 @@ export function createQuorumDetector(onIncident: OnIncident): IncidentDetector {
       return open === undefined ? [] : [open];
     },
     reset() {
+      last = NO_VOTERS;
       open = undefined;
     },
   };
@@ -58,6 +67,14 @@ function problemOf({ counts }: Members): QuorumProblem | undefined {
   return isLess ? { type: "quorum-at-risk", spare } : undefined;
 }
 
-function isKnown({ counts }: Members): boolean {
-  return tolerableFailures(counts) !== undefined;
+function votersOf(members: Members): Pick<QuorumIncident, "active" | "lost" | "unknown"> {
+  const [lost, unknown] = [members.lostVoters(LOST_LIMIT), members.unknownVoters(LOST_LIMIT)];
+  return { active: members.counts.up, lost, ...(unknown.length > 0 && { unknown }) };
+}
+
+/** These counts say whether there is such a problem. */
+function isKnown({ type }: QuorumProblem, counts: VoterCounts): boolean {
+  return type === "quorum-lost"
+    ? hasMajority(counts) !== "unknown"
+    : tolerableFailures(counts) !== undefined;
 }

@@ -1,5 +1,6 @@
 /** Finds the incidents in a timeline as it grows. */
 import { type Instant, instant } from "../../base/index.ts";
+import { isFromLogs } from "../../stream/analysis/index.ts";
 import {
   type ClusterSnapshot,
   type InitialMembers,
@@ -38,8 +39,12 @@ export class IncidentReader {
     this.#transfer = kinds.find("timeout-now");
     this.#cursor.catchUp(snapshot, Math.min(snapshot.until, next));
     this.#fold.advance(now);
+    // Logs explain each of their elections themselves.
+    const skipped = isFromLogs(snapshot.cluster) ? "leader-change" : undefined;
     // An incident without its messages would lead to another instant.
-    this.list = this.#fold.incidents.filter(({ end = now }) => end >= this.from);
+    this.list = this.#fold.incidents.filter(
+      ({ type, end = now }) => end >= this.from && type !== skipped,
+    );
   }
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
@@ -50,6 +55,10 @@ export class IncidentReader {
   onNote(note: Note, seq: number): void {
     if (note.type === "change") this.#fold.change(seq, note.change);
     else this.#fold.connection(seq, note.at, note.state);
+  }
+
+  onSilence(begin: Instant, end: Instant, seq: number): void {
+    this.#fold.silence(seq, begin, end);
   }
 
   onEvent(index: number, seq: number): void {

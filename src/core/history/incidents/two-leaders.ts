@@ -30,12 +30,14 @@ export function createTwoLeadersDetector(onIncident: OnIncident): IncidentDetect
           all.has(transfer.source) &&
           all.has(transfer.target);
         const transferredTo = open?.transferredTo ?? (isTransfer ? transfer?.target : undefined);
+        const [term = 0, other] = new Set([...leaders].map((uuid) => terms.get(uuid) ?? 0));
         open = {
           type: "two-leaders",
           seq,
           begin: at,
           ...open,
           leaders: [...all],
+          ...(term > 0 && other === undefined && { sameTerm: term }),
           ...(returned !== undefined && { hasReturned: true }),
           ...(transferredTo !== undefined && { transferredTo }),
         };

@@ -23,7 +23,7 @@ export interface Health {
   readonly trouble?: Trouble;
   /** “node-3 leads”, “No leader for 4.2 s”, “No majority for 12 s”. */
   readonly headline: string;
-  /** The same of a state that nothing confirms any more: “node-3 led”, “no leader for 4.2 s”. */
+  /** The same of a state that nothing confirms any more: “node-3 led”; empty if not known. */
   readonly lastKnown: string;
   /** Since when that node leads; absent if nobody saw it begin. */
   readonly ledSince?: Instant;
@@ -89,7 +89,7 @@ export function healthOf(
   }
   const [leader] = claimants;
   if (leadership !== "one" || leader === undefined) {
-    return { ...about, ...bothOf(unknownLeaderText(cluster)) };
+    return { ...about, ...unknownLeaderText(cluster) };
   }
   const { changedAt: ledSince } = leader;
   const name = nameOf(leader);
@@ -138,25 +138,30 @@ function levelOf(
   return spare === 0 && counts.voters > 2 ? "warning" : "good";
 }
 
-function unknownLeaderText({ counts }: Cluster): string {
+function unknownLeaderText({ counts }: Cluster): Pick<Health, "headline" | "lastKnown"> {
   // Without a `state` there may be members that nobody named.
   const isOfKnown = counts.listed === 0 && counts.voters > 0 && counts.mayLead === 0;
-  return isOfKnown ? `None of ${counts.voters} known nodes leads` : "Leader not known";
+  return isOfKnown
+    ? bothOf(`None of ${counts.voters} known nodes leads`)
+    : { headline: "Leader not known", lastKnown: "" };
 }
 
 function votersText({ counts, nodes }: Cluster, isView: boolean): string {
   const { voters, up, down, listed } = counts;
   if (voters === 0) return "";
   const unknown = voters - up - down;
+  const cutOff = down === 0 ? 0 : countCutOff(nodes);
   if (listed === 0 || unknown > 0) {
-    const parts = [`${up} of ${voters} ${listed === 0 ? "known nodes " : ""}reachable`];
-    if (down > 0) parts.push(`${down} down`);
+    const word = cutOff > 0 ? "connected" : "reachable";
+    const parts = [`${up} of ${voters} ${listed === 0 ? "known nodes " : ""}${word}`];
+    if (down > cutOff) parts.push(`${down - cutOff} down`);
+    if (cutOff > 0) parts.push(`${cutOff} cut off`);
     if (unknown > 0) parts.push(`${unknown} not known`);
     return parts.join(", ");
   }
   // What a single node can't reach may be up.
   const isInReach = isView && 2 * up <= voters;
-  if (!isInReach && down > 0 && isCut(nodes)) {
+  if (!isInReach && cutOff > 0) {
     const majority = majorityOf(counts);
     return up === 0 ? `No group has ${majority} voters` : `${up} of ${voters} voters connected`;
   }
@@ -164,11 +169,11 @@ function votersText({ counts, nodes }: Cluster, isView: boolean): string {
   return `${up} of ${voters} ${voters === 1 ? "voter" : "voters"} ${where}`;
 }
 
-/** Some voters run, but reach no majority. */
-function isCut(nodes: Cluster["nodes"]): boolean {
-  return [...nodes.values()].some(
-    (node) => isIsolated(node) && !node.isInactive && !isLearner(node),
-  );
+/** The voters that run, but reach no majority. */
+function countCutOff(nodes: Cluster["nodes"]): number {
+  return [...nodes.values()].filter(
+    (node) => isIsolated(node) && !node.isInactive && !node.isStale && !isLearner(node),
+  ).length;
 }
 
 /** “44 of 45 learners up”; empty unless one is down. */

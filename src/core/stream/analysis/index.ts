@@ -9,3 +9,4 @@ export {
   silenceLimits,
 } from "./freshness.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";
+export { isBlindPause, isFromLogs } from "./silence.ts";

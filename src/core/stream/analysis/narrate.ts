@@ -23,6 +23,8 @@ export interface Narrator {
   describe(change: ClusterChange): Sentence | undefined;
   /** Forgets the last leader: after a new connection its loss explains nothing. */
   reset(): void;
+  /** After a silence nobody knows how long an election took. */
+  forgetLoss(): void;
 }
 
 interface Loss {
@@ -42,13 +44,16 @@ export function createNarrator(): Narrator {
     if (loss === undefined) return "";
     const { uuid, name, how } = loss;
     const loser = uuid === node.uuid ? "it" : name;
+    // The source notices that late: when the leader was lost is not known.
+    if (how === NO_ANSWER) return ` after ${loser} ${how}`;
     return `, ${formatDuration(since(loss.at, at))} after ${loser} ${how}`;
   };
 
   /** Losing one of two leaders is no loss: demotion and promotion arrive in either order. */
   const follow = ({ at, before, after }: ClusterChange): void => {
     if (before !== undefined && leading.delete(before.uuid) && leading.size === 0) {
-      loss = { uuid: before.uuid, name: nameOf(before), how: lossOf(after), at };
+      const how = lossOf(after);
+      loss = how === undefined ? undefined : { uuid: before.uuid, name: nameOf(before), how, at };
     }
     if (after !== undefined && isLeading(after)) {
       leading.add(after.uuid);
@@ -83,6 +88,9 @@ export function createNarrator(): Narrator {
       loss = undefined;
       leading.clear();
     },
+    forgetLoss() {
+      loss = undefined;
+    },
     describe(change) {
       const sentence = sentenceOf(change);
       follow(change);
@@ -103,12 +111,15 @@ function contactText(before: ClusterNode, after: ClusterNode, name: string): str
     : `${name} answers again, as ${wordOf(after)}`;
 }
 
-function lossOf(after: ClusterNode | undefined): string {
+const NO_ANSWER = "stopped answering";
+
+function lossOf(after: ClusterNode | undefined): string | undefined {
   if (after === undefined) return "left";
   if (after.isInactive) return "went down";
   if (isIsolated(after)) return "was cut off";
   // Whether it stepped down is not known.
-  return isUnreachable(after) ? "lost contact" : "stepped down";
+  if (isUnreachable(after)) return NO_ANSWER;
+  return after.role === "unknown" ? undefined : "stepped down";
 }
 
 /** A ghost was never a member. */

@@ -2,8 +2,8 @@
  * Everything that an observer knows at an instant: the cluster, the connection, counts and pace. A
  * copy goes on from there by itself; that is how an earlier state is rebuilt.
  */
-import { createMessagePace } from "../analysis/index.ts";
-import { type Instant, displayText } from "../../base/index.ts";
+import { createMessagePace, isBlindPause } from "../analysis/index.ts";
+import { type Instant, displayText, since } from "../../base/index.ts";
 import {
   type ClusterChange,
   type Cluster,
@@ -49,7 +49,21 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.tally.frame(bytes);
   }
 
+  /** The last message, if nothing is known of the time from then to `at`. */
+  silentSince(at: Instant): Instant | undefined {
+    const { lastMessageAt: last, pace, tally } = this;
+    // An exporter without events speaks only when something changes.
+    if (last === undefined || !tally.hasEvents) return undefined;
+    return isBlindPause(since(last, at), pace.usualPause, this) ? last : undefined;
+  }
+
   onMessage(at: Instant): void {
+    if (this.silentSince(at) !== undefined) {
+      // Whether these lasted through the silence is not known.
+      const draft = (this.#draft ??= openDraft(this.#cluster));
+      if (draft.leaderlessSince !== undefined) draft.leaderlessSince = at;
+      if (draft.noMajoritySince !== undefined) draft.noMajoritySince = at;
+    }
     this.lastMessageAt = at;
     this.pace.record(at);
   }

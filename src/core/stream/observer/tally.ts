@@ -12,6 +12,7 @@ export interface Tally {
   connected(): void;
   /** All messages that were understood. */
   readonly total: number;
+  readonly hasEvents: boolean;
   /** The rate is measured from call to call. */
   counts(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts;
   copy(): Tally;
@@ -50,6 +51,9 @@ export function createTally(counted: TallyState = NOTHING()): Tally {
   return {
     get total() {
       return total();
+    },
+    get hasEvents() {
+      return messages.event > 0;
     },
     frame(length) {
       counted.frames += 1;

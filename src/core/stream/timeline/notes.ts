@@ -15,6 +15,8 @@ export type Note =
       readonly type: "connection";
       readonly at: Instant;
       readonly state: "open" | "lost" | "ended";
+      /** It was open before, too, but nothing came since then. */
+      readonly silentSince?: Instant;
       readonly sentence: string;
     };
 

@@ -10,6 +10,8 @@ export interface TimelineListener {
   /** Forget everything: reading starts with these members, at the oldest record in memory. */
   onRestart(members: InitialMembers): void;
   onNote(note: Note, seq: number): void;
+  /** Nothing is known of this time, though the connection was open. */
+  onSilence?(begin: Instant, end: Instant, seq: number): void;
   /** `index`: the event's place in the timeline's columns. */
   onEvent?(index: number, seq: number): void;
 }
@@ -64,7 +66,9 @@ export class TimelineCursor {
       }
       const note = timeline.noteAt(seq);
       if (note === undefined) isComplete = false;
-      else this.#listener.onNote(note, seq);
+      else if (note.type === "connection" && note.silentSince !== undefined) {
+        this.#listener.onSilence?.(note.silentSince, note.at, seq);
+      } else this.#listener.onNote(note, seq);
     }
     return isComplete;
   }

@@ -70,7 +70,7 @@ describe("the cards of a session", () => {
     for (const { at, wire } of captureFrames()) session.receive(at, wire);
     const cards = incidentCards(session.live, nameOf);
     expect(cards.map(({ title }) => title)).toEqual([
-      "No leader for 6.9 s",
+      "No leader for 6.9 s or longer",
       "No leader for 8.2 s",
       "No leader for 6.4 s",
       "No leader for 9.6 s",
