@@ -51,6 +51,8 @@ export class EmbedReporter {
   #time: Extract<EmbedUpdate, { type: "time" }> | undefined;
   #timeline: Timeline | undefined;
   #reportedUntil = 0;
+  /** Level and confirmation as last reported: time alone changes them. */
+  #health = "";
 
   constructor(view: ViewStore, send: (update: EmbedUpdate) => void) {
     this.#view = view;
@@ -97,8 +99,11 @@ export class EmbedReporter {
     const { session, cluster } = view;
     const last = this.#last;
     if (session === undefined) return;
-    if (last?.cluster === cluster && last.session?.name === session.name) return;
     const health = viewHealth(view, at);
+    const key = `${health.level} ${health.age === ""}`;
+    const isSame = last?.cluster === cluster && last.session?.name === session.name;
+    if (isSame && key === this.#health) return;
+    this.#health = key;
     const leadership = leadershipSentence(health);
     this.#send({
       type: "state",

@@ -236,9 +236,10 @@ describe("no connection", () => {
 });
 
 describe("a recording", () => {
-  test("plays, is never called live, and is never greyed, however long it says nothing", () => {
+  test("plays, is never called live, and is greyed in a long silence", () => {
+    expect(at(5_000, RECEIVED, RECORDING).isStale).toBe(false);
     const connection = at(1_000_000, RECEIVED, RECORDING);
-    expect(connection).toMatchObject({ state: "playing", badge: "playing", isStale: false });
+    expect(connection).toMatchObject({ state: "playing", badge: "playing", isStale: true });
   });
 
   test("that is over can be played again", () => {

@@ -1,7 +1,8 @@
 /** Describes the connection in the page's words, from the facts in the store. */
-import { freshnessOf, formatDuration } from "../../core/stream/analysis/index.ts";
+import { freshnessOf, isBlindPause } from "../../core/stream/analysis/index.ts";
 import { type Duration, type Instant, duration, since } from "../../core/base/index.ts";
 import { type SourceStatus, hostOf } from "../sources/index.ts";
+import { connectionText as text } from "../text/connection.ts";
 import type { Connection } from "./connection-state.ts";
 import { blockedText, endedText, offlineText } from "./connection-text.ts";
 import type { Session, View } from "./view-state.ts";
@@ -14,13 +15,14 @@ export function connectionOf(view: View, now: Instant): Connection {
 export type ConnectionFacts = Pick<
   View,
   "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause" | "counts"
-> & { readonly session: Pick<Session, "name"> | undefined };
+> &
+  Partial<Pick<View, "cluster">> & { readonly session: Pick<Session, "name"> | undefined };
 
 /** Describes these facts as if `now` were live. */
 export function describeConnection(view: ConnectionFacts, now: Instant): Connection {
   const { session, status } = view;
   if (session === undefined) return NOTHING_OPEN;
-  if (session.name.type === "recording") return ofRecording(status?.type);
+  if (session.name.type === "recording") return ofRecording(view, now);
   if (session.name.type === "simulation") return SIMULATED;
   const { url } = session.name;
   const host = hostOf(url);
@@ -47,15 +49,20 @@ export function describeConnection(view: ConnectionFacts, now: Instant): Connect
   return { ...CLOSED, state: "ended", badge: "ended", ...endedText(status.closeText, host) };
 }
 
-const CONNECTED = { advice: "", canRetry: true, retryLabel: "Reconnect", isStale: false } as const;
-const CLOSED = { canRetry: true, retryLabel: "Reconnect", isStale: true } as const;
+const CONNECTED = {
+  advice: "",
+  canRetry: true,
+  retryLabel: text.reconnect,
+  isStale: false,
+} as const;
+const CLOSED = { canRetry: true, retryLabel: text.reconnect, isStale: true } as const;
 
 const NOTHING_OPEN: Connection = {
   ...CLOSED,
   state: "ended",
   badge: "not connected",
-  sentence: "Nothing is open.",
-  advice: "Connect to an exporter, or open a recording.",
+  sentence: text.nothingOpen,
+  advice: text.openSomething,
   canRetry: false,
   isStale: false,
 };
@@ -65,21 +72,23 @@ const SIMULATED: Connection = {
   ...CONNECTED,
   state: "playing",
   badge: "simulation",
-  sentence: "This is a simulation.",
+  sentence: text.simulation,
   canRetry: false,
   retryLabel: "",
 };
 
-/** Greyed only where the recorded connection was lost: the badge says that it is not live. */
-function ofRecording(type: SourceStatus["type"] | undefined): Connection {
-  const recording = { ...CONNECTED, retryLabel: "Play again" };
+/** Greyed only where the recorded connection was lost or silent: the badge says the rest. */
+function ofRecording(facts: ConnectionFacts, now: Instant): Connection {
+  const { status, cluster, usualPause, lastMessageAt = now } = facts;
+  const type = status?.type;
+  const recording = { ...CONNECTED, retryLabel: text.playAgain };
   if (type === "ended") {
-    const advice = "The picture shows how it ended.";
+    const advice = text.showsEnd;
     return {
       ...recording,
       state: "ended",
       badge: "over",
-      sentence: "The recording is over.",
+      sentence: text.recordingOver,
       advice,
     };
   }
@@ -87,9 +96,11 @@ function ofRecording(type: SourceStatus["type"] | undefined): Connection {
     ...recording,
     state: "playing",
     badge: "playing",
-    sentence: "A recording is playing.",
+    sentence: text.recordingPlays,
     canRetry: false,
-    isStale: type === "offline",
+    isStale:
+      type === "offline" ||
+      (cluster !== undefined && isBlindPause(since(lastMessageAt, now), usualPause, { cluster })),
   };
 }
 
@@ -98,17 +109,15 @@ function connecting(host: string, asking: true | undefined): Connection {
     ...CLOSED,
     state: "connecting",
     badge: "connecting",
-    sentence: `Connecting to ${host}.`,
-    advice:
-      asking === undefined
-        ? ""
-        : "No answer yet: the exporter may hang. If the browser asks whether this page may reach " +
-          "your network, allow it.",
+    sentence: text.connecting(host),
+    advice: asking === undefined ? "" : text.noAnswer,
     canRetry: false,
   };
 }
 
 function connected(facts: ConnectionFacts, openedAt: Instant, host: string, now: Instant) {
+  if (isOnlyGreeted(facts, openedAt))
+    return waiting(facts, facts.lastMessageAt ?? openedAt, host, now);
   if (facts.lastMessageAt !== undefined) return receiving(facts, facts.lastMessageAt, host, now);
   const refusedAt = facts.counts.refusals[0]?.at;
   if (refusedAt === undefined || refusedAt < openedAt) return waiting(facts, openedAt, host, now);
@@ -116,8 +125,8 @@ function connected(facts: ConnectionFacts, openedAt: Instant, host: string, now:
     ...CONNECTED,
     state: "not-an-exporter",
     badge: "not an exporter",
-    sentence: `Connected to ${host}, but nothing that it sends can be understood.`,
-    advice: "Check the port. The Protocol panel shows what came, and why it was refused.",
+    sentence: text.neverUnderstood(host),
+    advice: text.checkPort,
     isStale: true,
   } as const;
 }
@@ -136,21 +145,21 @@ function receiving(
   const age = since(lastMessageAt, now);
   const state = freshnessOf(age, usualPause);
   const common = { ...CONNECTED, state, badge: state };
-  if (state === "live") return { ...common, sentence: `Connected to ${host}.`, canRetry: false };
+  if (state === "live") return { ...common, sentence: text.connected(host), canRetry: false };
   const frameAge = since(lastFrameAt ?? lastMessageAt, now);
   if (freshnessOf(frameAge, usualPause) === "live") return notUnderstood(state, age, host);
   if (state === "silent") {
     if (isRelayed(status)) {
-      const sentence = exporterSilentText(host, age);
-      return { ...common, sentence, advice: EXPORTER_SILENT, canRetry: false, isStale: true };
+      const sentence = text.exporterSilent(host, age);
+      return { ...common, sentence, advice: text.checkExporter, canRetry: false, isStale: true };
     }
-    const advice = `${STREAM_TAKEN} Reconnecting takes it back.`;
-    return { ...common, sentence: `${host} has stopped sending.`, advice, isStale: true };
+    const advice = text.takeBack;
+    return { ...common, sentence: text.stopped(host), advice, isStale: true };
   }
   return {
     ...common,
-    sentence: `Nothing for ${inSeconds(age)}, longer than usual.`,
-    advice: "The connection stands. A cluster that is electing a leader may send nothing.",
+    sentence: text.quiet(age),
+    advice: text.mayElect,
   };
 }
 
@@ -161,25 +170,19 @@ function notUnderstood(state: "quiet" | "silent", age: Duration, host: string): 
     ...CONNECTED,
     state: isStale ? "not-an-exporter" : state,
     badge: isStale ? "not understood" : state,
-    sentence: `${host} still sends, but for ${inSeconds(age)} nothing could be understood.`,
-    advice: "The Protocol panel shows what came, and why it was refused.",
+    sentence: text.notUnderstood(host, age),
+    advice: text.seeProtocol,
     isStale,
   };
 }
 
-const STREAM_TAKEN =
-  "The exporter may have nothing to say or be dead, or another viewer took the stream: pfsd " +
-  "serves one client.";
-
-const MAY_SAY_NOTHING = "Some exporters say nothing until something changes in the cluster.";
-
-/** Behind a relay, which connects to its exporter again by itself. */
-const EXPORTER_SILENT =
-  "The exporter may have nothing to say or be dead: check its process and its host. The page " +
-  "goes on by itself once it sends again.";
-
-function exporterSilentText(host: string, age: Duration): string {
-  return `The relay at ${host} answers, but its exporter has sent nothing for ${inSeconds(age)}.`;
+/** Only the relay itself has spoken on this connection, and it knows the state of no node. */
+function isOnlyGreeted(
+  { status, lastMessageAt, cluster }: ConnectionFacts,
+  openedAt: Instant,
+): boolean {
+  const isEarlier = isRelayed(status) && lastMessageAt !== undefined && lastMessageAt < openedAt;
+  return isEarlier && cluster?.counts.membersUp === 0 && cluster.counts.membersDown === 0;
 }
 
 function isRelayed(status: SourceStatus | undefined): boolean {
@@ -196,7 +199,7 @@ function waiting(
   const age = since(openedAt, now);
   const state = freshnessOf(age, usualPause);
   if (state === "live") {
-    const sentence = `Connected to ${host}; waiting for the first message.`;
+    const sentence = text.waiting(host);
     return { ...connecting(host, undefined), badge: "waiting", sentence };
   }
   const isSilent = state === "silent";
@@ -204,24 +207,18 @@ function waiting(
   if (isRelayed(status)) {
     return {
       ...common,
-      sentence: exporterSilentText(host, age),
-      advice: isSilent ? EXPORTER_SILENT : MAY_SAY_NOTHING,
+      sentence: text.exporterSilent(host, age),
+      advice: isSilent ? text.checkExporter : text.maySayNothing,
       canRetry: false,
     };
   }
   return {
     ...common,
-    sentence: `Connected to ${host}, but nothing has come for ${inSeconds(age)}.`,
-    advice: isSilent ? `${STREAM_TAKEN} Is this the port of its exporter?` : MAY_SAY_NOTHING,
+    sentence: text.nothingYet(host, age),
+    advice: isSilent ? text.wrongPort : text.maySayNothing,
   };
 }
 
 function remaining(now: Instant, retryAt: Instant): Duration {
   return duration(Math.max(0, retryAt - now));
-}
-
-/** In whole seconds, so that the sentence changes seldom. */
-function inSeconds(age: Duration): string {
-  const seconds = Math.floor(age / 1_000);
-  return seconds < 60 ? `${seconds} s` : formatDuration(duration(seconds * 1_000));
 }

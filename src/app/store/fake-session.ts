@@ -1,8 +1,9 @@
 /** For tests: a session whose clock the test controls. */
-import type { Instant } from "../../core/base/index.ts";
+import { type Instant, instant } from "../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
 import { type Timeline, createTimeline } from "../../core/stream/timeline/index.ts";
-import type { Session, SourceName } from "./view-state.ts";
+import { Inbox } from "./inbox.ts";
+import { type Session, type SourceName, createViewStore } from "./view-state.ts";
 
 export const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 
@@ -22,4 +23,23 @@ export function fakeSession(
     setTap: () => undefined,
     retry: () => undefined,
   };
+}
+
+/** A store with an open session, into which the test feeds frames. */
+export function fakePage(name: SourceName = LIVE) {
+  const [view, timeline] = [createViewStore(), createTimeline(1_024)];
+  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+  let at = instant(0);
+  const live: Session = { ...fakeSession(() => at, name, timeline), journal: inbox.journal };
+  view.setState({ session: live });
+  inbox.onStatus({ type: "open", at });
+  /** `wire`: the frame that comes then, or "lost" for the connection. */
+  const advance = (to: number, wire?: string): void => {
+    at = instant(to);
+    if (wire === "lost") inbox.onStatus({ type: "offline", at, reason: "lost", attempt: 1 });
+    else if (wire !== undefined) inbox.onFrame({ at, wire });
+    inbox.forceFullUpdate();
+    inbox.publish(at);
+  };
+  return { view, timeline, live, advance };
 }

@@ -4,7 +4,7 @@
  * back-pressure slows the exporter down, so that a flood can't fill the memory.
  */
 import { createNarrator } from "../../core/stream/analysis/index.ts";
-import { type Instant, fail } from "../../core/base/index.ts";
+import { type Instant, fail, since } from "../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
 import { type ClusterChange, isConfirmation } from "../../core/stream/cluster/index.ts";
 import {
@@ -18,6 +18,7 @@ import {
 } from "../../core/stream/protocol/index.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
+import { connectionText } from "../text/connection.ts";
 import { createAnnouncer } from "./announcer.ts";
 import type { ReceivedExplanation, View, ViewStore } from "./view-state.ts";
 
@@ -102,6 +103,7 @@ export class Inbox implements Sink {
         take(decoded);
         continue;
       }
+      if (!understood) this.#noteSilence(at);
       understood = true;
       const message = decoded.value;
       this.#listener?.onMessage(message, at);
@@ -134,6 +136,7 @@ export class Inbox implements Sink {
 
   onStatus(next: SourceStatus): void {
     const sentence = connectionSentence(next, this.#observer.status);
+    if (sentence !== undefined && next.type !== "open") this.#noteSilence(next.at);
     if (this.#observer.setStatus(next)) {
       this.#narrator.reset();
       this.#listener?.onGap();
@@ -204,6 +207,14 @@ export class Inbox implements Sink {
 
   #isCounting(): boolean {
     return this.#view.getState().counts.rate > 0;
+  }
+
+  #noteSilence(at: Instant): void {
+    const silentSince = this.#observer.silentSince(at);
+    if (silentSince === undefined) return;
+    this.#narrator.forgetLoss();
+    const sentence = connectionText.nothingCame(since(silentSince, at));
+    this.#timeline.appendNote(at, { type: "connection", at, state: "open", silentSince, sentence });
   }
 
   #markDirty(): void {

@@ -72,3 +72,16 @@ test("a relay without its exporter is no live connection, until the exporter is 
   socket.send(STATE);
   expect(connection()).toMatchObject({ state: "live", isStale: false });
 });
+
+test("the relay's own state is no message of an exporter that is back and silent", () => {
+  const { environment, socket, connection } = openAtRelay();
+  socket.reportLink({ connected: false, quietMs: 0 });
+  environment.pass(9_000);
+  socket.reportLink({ connected: true, quietMs: 9_000 });
+  socket.send(STATE.replace("leader", "unknown"));
+  socket.reportLink({ connected: true, quietMs: 9_000 });
+  expect(connection()).toMatchObject({
+    sentence: "The relay at host:10100 answers, but its exporter has sent nothing for 9 s.",
+    isStale: true,
+  });
+});

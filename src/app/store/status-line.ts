@@ -4,12 +4,14 @@ import {
   type Trouble,
   formatDuration,
   formatWholeSeconds,
+  freshnessOf,
 } from "../../core/stream/analysis/index.ts";
+import { connectionText } from "../text/connection.ts";
 import { formatColumnAge } from "../text/format.ts";
 import { headerText } from "../text/header.ts";
 import type { Connection, ConnectionState } from "./connection-state.ts";
 import { instantFormat } from "./instant-format.ts";
-import { type ViewHealth, viewHealth } from "./view-health.ts";
+import { type ViewHealth, lastConfirmation, viewHealth } from "./view-health.ts";
 import type { View } from "./view-state.ts";
 
 export interface StatusLine {
@@ -42,10 +44,14 @@ const { health: text, pill } = headerText;
 /** `connection`: as the page shows it; the last failure, while it tries again. */
 export function statusLineOf(view: View, now: Instant, connection: Connection): StatusLine {
   const health = viewHealth(view, now, isStill(view) ? formatDuration : formatWholeSeconds);
-  const isBroken = isNow(view) && connection.isStale;
+  const isBroken = isNow(view) && connection.isStale && connection.state !== "playing";
   const isUnconfirmed = health.age !== "";
   const isBad = !isUnconfirmed && health.level !== "good" && isTrouble(health.trouble);
-  const why = isBroken ? connection.sentence : isUnconfirmed ? unconfirmedText(view) : undefined;
+  const why = isBroken
+    ? connection.sentence
+    : isUnconfirmed
+      ? unconfirmedText(view, now)
+      : undefined;
   const isTight = health.trouble === "at-risk" && why === undefined;
   return {
     ...pillOf(view, now, connection),
@@ -84,13 +90,22 @@ function headlineOf(view: View, health: ViewHealth, isBroken: boolean): string {
       ? text.notConnected
       : health.headline;
   }
-  return health.age === "" ? health.headline : text.lastKnown(health.lastKnown);
+  return health.age === "" || health.lastKnown === ""
+    ? health.headline
+    : text.lastKnown(health.lastKnown);
 }
 
 /** No message confirms the state in view, though the page is, or was, connected. */
-function unconfirmedText({ session, status, usualPause }: View): string {
+function unconfirmedText(view: View, now: Instant): string {
+  const { session, status, usualPause } = view;
   const isLost = status !== undefined && status.type !== "open";
   if (isLost && session?.name.type !== "simulation") return text.notConnectedThen;
+  if (!isNow(view) || session?.name.type === "recording") {
+    // Here the pill does not say that nothing came.
+    const age = since(lastConfirmation(view, now) ?? now, now);
+    const nothing = `${connectionText.nothingCame(age)}.`;
+    return freshnessOf(age, usualPause) === "quiet" ? `${nothing} ${text.mayElect}` : nothing;
+  }
   return usualPause === undefined ? text.quietSince : text.quiet;
 }
 

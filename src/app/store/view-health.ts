@@ -5,6 +5,7 @@ import {
   formatDuration,
   freshnessOf,
   healthOf,
+  isFromLogs,
   silenceLimits,
 } from "../../core/stream/analysis/index.ts";
 import { type Cluster, lastKnownCluster } from "../../core/stream/cluster/index.ts";
@@ -19,11 +20,12 @@ export interface ViewHealth extends Health {
 
 /** “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
 export function leadershipSentence({ age, headline, lastKnown, viewer }: ViewHealth): string {
-  const state = age === "" ? headline : headerText.health.lastKnownAgo(age, lastKnown);
+  const state =
+    age === "" || lastKnown === "" ? headline : headerText.health.lastKnownAgo(age, lastKnown);
   return viewer === undefined ? state : `${state}, ${headerText.health.asSeenBy(viewer)}`;
 }
 
-/** When nothing came for longer than usual, the health is that of the last message. */
+/** When nothing came for longer than usual, only the last known leader is still said. */
 export function viewHealth(
   view: View,
   now: Instant,
@@ -35,16 +37,15 @@ export function viewHealth(
   if (confirmedAt === undefined) return { ...healthOf(cluster, now, grace, write), age: "" };
   const known = connectionOf(view, now).isStale ? lastKnownCluster(cluster) : cluster;
   const age = formatDuration(since(confirmedAt, now));
-  return { ...healthOf(known, confirmedAt, grace, write), age };
+  return { ...healthOf(known, confirmedAt, grace, write), ...UNCONFIRMED, age };
 }
 
-/** Whoever makes a recording of logs names them as its origin: “etcd logs”. */
-const LOGS = / logs$/;
+const UNCONFIRMED = { level: "unknown", voters: "", tolerance: "", quorum: "" } as const;
 
 /** While it says nothing, nothing has changed. */
-function needsNoConfirmation(name: SourceName | undefined, { origin }: Cluster): boolean {
+function needsNoConfirmation(name: SourceName | undefined, cluster: Cluster): boolean {
   if (name?.type !== "recording") return name?.type === "simulation";
-  return name.isLogged === true || LOGS.test(origin?.kind ?? "");
+  return name.isLogged === true || isFromLogs(cluster);
 }
 
 /** Up to when messages confirm the newest state: the live time while they come as usual. */

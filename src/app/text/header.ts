@@ -17,6 +17,7 @@ export const headerText = {
     quiet: "Longer than usual. An election may be under way.",
     /** Too little has come to know what is usual. */
     quietSince: "Nothing since. An election may be under way.",
+    mayElect: "An election may be under way.",
     notConnected: "Not connected",
     notConnectedThen: "There was no connection at this moment.",
     observed: "Inferred by Raftglass from what the exporter reports.",

@@ -5,7 +5,13 @@ import { useShallow } from "zustand/react/shallow";
 import { displayText } from "../../../core/base/index.ts";
 import type { Health } from "../../../core/stream/analysis/index.ts";
 import type { RecordingPair } from "../../side-by-side/index.ts";
-import { type PaneApp, type View, instantFormat, viewHealth } from "../../store/index.ts";
+import {
+  type PaneApp,
+  type View,
+  instantFormat,
+  leadershipSentence,
+  viewHealth,
+} from "../../store/index.ts";
 import { outOfRangeText, sideBySideText } from "../../text/side-by-side.ts";
 import { LoadingBar } from "../open-file/drop/index.ts";
 import { formatInstant, useView } from "../shared/page/index.ts";
@@ -94,21 +100,25 @@ function OwnClock({ letter, pair }: { letter: "A" | "B"; pair: RecordingPair }) 
 
 function PaneHealth({ pane, isOutOfRange }: { pane: PaneApp; isOutOfRange: boolean }) {
   const greyed = useStore(pane.view, (view) => view.greyed);
-  const { level, text } = useStore(pane.view, useShallow(healthIn));
+  const { level, text, lastKnown } = useStore(pane.view, useShallow(healthIn));
   return (
     <p className={`health line side-leads health-${greyed ? "past" : level}`}>
       <Icon name={greyed ? "clock" : level} />
-      <bdi dir="ltr">
-        {greyed && !isOutOfRange && sideBySideText.notConnected}
-        {text}
-      </bdi>
+      <bdi dir="ltr">{isOutOfRange ? text : (lastKnown ?? text)}</bdi>
     </p>
   );
 }
 
-function healthIn(view: View): { readonly level: Health["level"]; readonly text: string } {
+function healthIn(view: View): {
+  readonly level: Health["level"];
+  readonly text: string;
+  readonly lastKnown?: string;
+} {
   if (view.session === undefined) return { level: "unknown", text: "" };
   const health = viewHealth(view, view.session.playheadTime());
   const parts = [health.headline, health.quorum].filter((part) => part !== "");
-  return { level: health.level, text: parts.join(", ") };
+  const line = { level: health.level, text: parts.join(", ") };
+  if (view.status?.type === "offline")
+    return { ...line, lastKnown: sideBySideText.notConnected + line.text };
+  return health.age === "" ? line : { ...line, lastKnown: leadershipSentence(health) };
 }

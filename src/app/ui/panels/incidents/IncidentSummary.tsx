@@ -19,17 +19,18 @@ export function IncidentSummary(props: {
   isSettled: boolean;
 }) {
   const { timeline, cluster, isSettled } = props;
-  const { incidents, tenure } = props.figures;
+  const { incidents, tenure, ledPart, isUnknown } = props.figures;
   const { leaderless, elections, watched } = incidents;
-  const isHourly = watched >= HOURLY_AFTER_MS;
-  const longest = leaderless.times === 0 ? undefined : leaderless.longest;
+  const isHourly = !isUnknown && watched >= HOURLY_AFTER_MS;
+  const longest = leaderless.total === 0 ? undefined : leaderless.longest;
+  const hasTotal = leaderless.total > 0 || ledPart !== undefined;
   return (
     <section className="section" aria-label={text.name} aria-busy={!isSettled}>
       <h2>
         {text.leaderless} <Observed />
       </h2>
       <dl className="tiles">
-        <Tile title={text.total}>{durationText(leaderless.total)}</Tile>
+        <Tile title={text.total}>{hasTotal ? durationText(leaderless.total) : text.notKnown}</Tile>
         <Tile title={text.longest}>{durationText(longest)}</Tile>
         <Tile title={text.median}>{durationText(leaderless.median)}</Tile>
       </dl>
@@ -44,8 +45,9 @@ export function IncidentSummary(props: {
         </Tile>
       </dl>
       <p className="hint">
-        {text.counts(elections, tenure.changes, watched)}
-        {!isHourly && text.hourlyLater}
+        {!isUnknown && ledPart === undefined && text.onlySeen}
+        {isUnknown ? text.nothingKnown : text.counts(elections, tenure.changes, watched)}
+        {!isUnknown && !isHourly && text.hourlyLater}
       </p>
       <TrafficShares timeline={timeline} cluster={cluster} />
     </section>

@@ -1,7 +1,7 @@
 /** Folded at the foot: how long there was a leader, who led, and what the messages were. */
 import { useState } from "react";
 import type { Instant } from "../../../../core/base/index.ts";
-import { type Session, type View, confirmedTime } from "../../../store/index.ts";
+import { type Session, type View, lastConfirmation } from "../../../store/index.ts";
 import { incidentsText } from "../../../text/panels/incidents.ts";
 import { useSampled, useView } from "../../shared/page/index.ts";
 import { Icon } from "../../shared/parts/index.ts";
@@ -18,11 +18,11 @@ export function LeaderFigures({ session }: { session: Session }) {
   const cluster = useView((view) => view.tableCluster);
   const until = useView((view) => view.version);
   const watched = useSampled(lastWatched, Object.is, EVERY_MS);
-  const confirmed = confirmedTime(session);
-  // Of the time in which a live source is silent nobody knows who led.
-  const now = confirmed < watched ? confirmed : watched;
+  // Of the time in which a source is silent nobody knows who led.
+  const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
+  const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
-  const figures = summaryFigures(session.timeline, { cluster, until }, now, isSettled);
+  const figures = summaryFigures(session.timeline, { cluster, until }, now, isSettled, watched);
   const { ledPart } = figures;
   return (
     <details className="leader-figures" onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -19,6 +19,8 @@ export interface SummaryFigures {
   readonly tenure: TenureFigures;
   /** The part of the time with a leader, 0 to 1; undefined if it is not known of all of it. */
   readonly ledPart: number | undefined;
+  /** Whether somebody led is known of none of the time. */
+  readonly isUnknown: boolean;
 }
 
 /** Whether somebody led must be known of so much of the time. */
@@ -42,12 +44,16 @@ export function sessionIncidents(session: Session): IncidentReader {
   return incidentsOf(fullTimeline, snapshot, session.liveTime());
 }
 
-/** Up to `now`; the last figures again while `mayRead` is false, for reading can take long. */
+/**
+ * Up to `now`, from which the source is silent until `silentUntil`. The last figures again while
+ * `mayRead` is false, for reading can take long.
+ */
 export function summaryFigures(
   timeline: Timeline,
   cluster: ClusterSnapshot,
   now: Instant,
   mayRead: boolean,
+  silentUntil = now,
 ): SummaryFigures {
   const last = lastFigures.get(timeline);
   if (last !== undefined && !mayRead) return last;
@@ -58,11 +64,16 @@ export function summaryFigures(
   const known = led + incidents.leaderless.total;
   // Nothing is said of the time before the first report.
   const firstAt = Math.min(...[...tenures, ...list].map(({ begin }) => Math.max(begin, from)));
-  const watched = incidents.watched - (firstAt - from);
+  const watched = incidents.watched - (firstAt - from) + (silentUntil - now);
+  const tenure = tenureFigures(tenures, now, incidents.watched);
+  // A leader was lost, and nothing says for how long.
+  const isUntimed =
+    incidents.leaderless.total === 0 && incidents.leaderless.times + tenure.changes > 0;
   const figures = {
     incidents,
-    tenure: tenureFigures(tenures, now, incidents.watched),
-    ledPart: known > 0 && known >= KNOWN_PART * watched ? led / known : undefined,
+    tenure,
+    isUnknown: known === 0,
+    ledPart: known > 0 && !isUntimed && known >= KNOWN_PART * watched ? led / known : undefined,
   };
   lastFigures.set(timeline, figures);
   return figures;

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { fakePage } from "../store/fake-session.ts";
+import { EmbedReporter } from "./embed-reporter.ts";
+
+const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
+const EVENT = '{"type":"event","data":{"source":"a","target":"a","details":"write"}}';
+
+test("the level is unknown while the exporter is silent or lost, and that is sent once", () => {
+  const page = fakePage();
+  const sent: string[] = [];
+  const reporter = new EmbedReporter(page.view, (update) => {
+    if (update.type === "state") sent.push(`${update.level}: ${update.sentence}`);
+  });
+  const steps = [[0, STATE], [20_000], [21_000], [22_000, EVENT], [23_000, "lost"]] as const;
+  for (const [at, wire] of steps) {
+    page.advance(at, wire);
+    reporter.reportChanges();
+  }
+  const good = "good: a leads, 1 of 1 voter up · tolerates no failures";
+  expect(sent).toEqual([
+    good,
+    "unknown: Last known, 20.0 s ago: a led",
+    good,
+    "unknown: Last known, 1.0 s ago: a led",
+  ]);
+});
