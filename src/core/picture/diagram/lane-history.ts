@@ -124,8 +124,16 @@ class NodeHistoryReader implements NodeHistories, TimelineListener {
     }
   }
 
+  onSilence(begin: Instant, end: Instant): void {
+    const last = [...this.#nodes.values()].map((node) => [node, node.statuses.at(-1)] as const);
+    this.#version += 1;
+    // Just after the last message, whose changes stay.
+    this.#markUnknown(Math.min(end, Math.max(begin + 1, this.from)));
+    for (const [node, status] of last) if (status !== undefined) addStatus(node, end, status);
+  }
+
   /** On a new connection nothing is known until it is reported again. */
-  #markUnknown(at: Instant): void {
+  #markUnknown(at: number): void {
     for (const history of this.#nodes.values()) {
       const last = history.statuses.at(-1);
       if (last !== "absent" && last !== "ghost") addStatus(history, at, "unknown");

@@ -126,6 +126,21 @@ class TimelineTape implements Tape, TimelineListener {
     else if (note.state === "open") this.#markUnknown(at);
   }
 
+  onSilence(begin: Instant, end: Instant, seq: number): void {
+    const last = [...this.#lanes.values()].map(({ uuid, track }) => {
+      const index = track.length - 1;
+      return { uuid, track, code: track.codeOf(index), term: track.factOf(index) };
+    });
+    this.#notes.push(seq);
+    this.version += 1;
+    // Just after the last message, whose changes stay.
+    this.#markUnknown(Math.min(end, Math.max(begin + 1, this.from)));
+    for (const { uuid, track, code, term } of last) {
+      track.add(end, code, term);
+      this.#setLeading(uuid, end, code);
+    }
+  }
+
   /** On a new connection nothing is known until it is reported again. */
   #markUnknown(at: number): void {
     for (const { uuid, track } of this.#lanes.values()) {

@@ -12,8 +12,9 @@ export const STATUS_BY_PRIORITY: readonly NodeStatus[] = NODE_STATUSES.filter(
 /** The node is not in the cluster. */
 export const ABSENT: number = STATUS_BY_PRIORITY.length;
 
-/** A node that only events have named was never in the cluster: it has no lane. */
+/** A node that only events have named has no lane, unless it takes part in Raft. */
 export function statusCodeOf(node: ClusterNode | undefined): number {
+  if (node?.isPeer === true && !node.isDescribed) return STATUS_BY_PRIORITY.indexOf("unknown");
   if (node === undefined || !node.isDescribed) return ABSENT;
   return STATUS_BY_PRIORITY.indexOf(statusOf(node));
 }

@@ -2,6 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
 import { PastObserver } from "../../../../core/history/playhead/index.ts";
+import { createNodeHistories } from "../../../../core/picture/diagram/index.ts";
+import { createTape } from "../../../../core/picture/tape/index.ts";
 import { type Message, encode } from "../../../../core/stream/protocol/index.ts";
 import { type SourceName, connectionOf, statusLineOf } from "../../../store/index.ts";
 import { fakePage } from "../../../store/fake-session.ts";
@@ -45,7 +47,12 @@ function shown(steps: readonly Step[], name?: SourceName) {
   const connection = connectionOf(view, at);
   const { headline, sentence } = statusLineOf(view, at, connection);
   const cards = incidentCards(live, String);
+  const [tape, diagram] = [createTape(timeline), createNodeHistories(timeline)];
+  for (const lanes of [tape, diagram])
+    lanes.catchUp({ cluster: view.cluster, until: timeline.next });
   return {
+    tape,
+    diagram,
     header: `${headline}; ${sentence}`,
     isGrey: connection.isStale,
     lastNote: timeline.noteAt(timeline.next - 1)?.sentence,
@@ -71,6 +78,13 @@ describe("a long silence", () => {
       /^No leader for 1 s;/,
     );
     expect(shown([...CALM, 600_000, ...sends("a")]).tenure.longest).toBe(5_000);
+  });
+
+  it("has no leader on the tape and in the diagram", () => {
+    const { tape, diagram } = shown([...CALM, 600_000, ...sends("a")]);
+    const leaderAt = (at: number) => tape.leadership.factOf(tape.leadership.indexAt(at));
+    expect([4_000, 300_000, 607_000].map(leaderAt)).toEqual(["a", undefined, "a"]);
+    expect(diagram.nodes.get("a")?.statuses).toEqual(["leader", "unknown", "leader"]);
   });
 
   it("greys a recording, which says that nothing came", () => {
@@ -105,6 +119,7 @@ describe("a node that no state names", () => {
       header: "Leader not known; 3 of 4 reachable, 1 not known",
       cards: [],
     });
+    expect(shown(steps).tape.laneOf("x")).toBeDefined();
     expect(shown([...steps, 10, state("", "", "")]).cards).toHaveLength(1);
   });
 
