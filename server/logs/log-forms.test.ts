@@ -208,6 +208,9 @@ describe("a clock that no vote aligns", () => {
     );
     expect(historyOfLines(logs).leaders.map(({ term }) => term)).toEqual([2, 3]);
     expect(clocksOf(logs)[1]).toEqual({ offsetMs: -23_056 });
+    const stop = "2026-01-05T10:00:01.300Z [INFO]  agent: Requesting shutdown";
+    const [, election] = historyOfLines(withLine(logs, "server-a.log", stop)).elections;
+    expect(election).toMatchObject({ cause: "shutdown", confidence: "probable" });
   });
 });
 

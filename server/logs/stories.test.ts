@@ -129,3 +129,13 @@ it("a follower that stands still does not count as up, and its outage has two ca
   ]);
   expect(explanationsOf(history).flatMap(({ term }) => term ?? [])).toEqual([2, 3, 4, 12, 13]);
 });
+
+it.each([
+  ["raft-clocks", [0, -3_600_000, 37_500]],
+  ["ovsdb-clocks", [0, 754_000, -4_200]],
+])("%s: two clocks are corrected, though no vote is logged at both ends", (name, offsets) => {
+  const { members, clocks } = historyOfLines(sampleLogs(`stories/${name}`));
+  expect(members).toHaveLength(3);
+  for (const [index, member] of members.entries())
+    expect(Math.abs(clocks.get(member)!.offsetMs - offsets[index]!)).toBeLessThan(250);
+});

@@ -43,6 +43,10 @@ export function historyOf(
   const elections = findElections(facts, leaders, members.named);
   const clockJumps = jumpsIn(runClocks, all);
   const events = eventsOf(facts, members, { index, leaders });
+  const isTimeGuessed = [...clocks].some(
+    ([{ name }, { offsetMs, errorMs }]) =>
+      offsetMs !== 0 && errorMs === undefined && clocksByHand?.has(name) !== true,
+  );
   const named = groups.flatMap(({ name, elections: count }) =>
     name === undefined ? [] : [{ name, elections: count }],
   );
@@ -60,6 +64,7 @@ export function historyOf(
       members,
       events,
       clockJumps,
+      isTimeGuessed,
     }),
     ends,
     gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),

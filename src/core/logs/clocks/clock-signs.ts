@@ -122,7 +122,6 @@ function successions(facts: readonly RunFact[]): readonly ClockSign[] {
   return [...groupBy(facts, ({ logged }) => logged.group).values()].flatMap((own) => {
     const all = candidaciesIn(own).toSorted((a, b) => a.term - b.term);
     const winners = all.filter(({ won }) => won !== undefined);
-    const wins = new Map(winners.map(({ term, won }) => [term, won]));
     const after = winners.flatMap(({ term, asked }, index) => {
       const before = winners[index - 1];
       return before?.won === undefined || before.term === term
@@ -130,7 +129,9 @@ function successions(facts: readonly RunFact[]): readonly ClockSign[] {
         : signOf("after", [before.won], asked);
     });
     const together = all.flatMap(({ term, won, ended }) => {
-      const win = wins.get(won === undefined ? term : term + 1);
+      const least = won === undefined ? term : term + 1;
+      const win =
+        winners[firstIndexWhere(0, winners.length, (at) => (winners[at]?.term ?? 0) >= least)]?.won;
       return win === undefined || ended === undefined ? [] : signOf("together", [win], ended);
     });
     return [...after, ...together];

@@ -4,8 +4,9 @@
  */
 import type { ClockRun } from "./clock-runs.ts";
 import { JUMP_MS } from "./clock-watch.ts";
-import { type ClockSign, clockSignsOf } from "./clock-signs.ts";
-import { type MemberClock, type OffsetSign, estimateClock } from "./estimate-clock.ts";
+import { clockSignsOf } from "./clock-signs.ts";
+import type { MemberClock } from "./estimate-clock.ts";
+import { type ClockSet, joinClocks } from "./join-clocks.ts";
 import type { Exchange } from "./exchanges.ts";
 import type { LogMember, MemberFact, Members } from "../members/members.ts";
 
@@ -39,22 +40,18 @@ export function alignClocks(
   byHand?: ReadonlyMap<string, number>,
 ): RunClocks {
   const bounds = boundsOf(exchanges, runs);
-  const clocks = new Map<ClockRun, MemberClock>();
   // In the order of the members' names, and of each member's time.
   const all = [...new Set(runs)].toSorted(
     (a, b) => members.all.indexOf(a.member) - members.all.indexOf(b.member),
   );
-  let signs: readonly ClockSign[] | undefined;
-  for (;;) {
-    const open = all.filter((run) => run.jump === undefined && !clocks.has(run));
-    const [first] = open;
-    if (first === undefined) break;
-    if (clocks.size > 0) signs ??= clockSignsOf(members, runs);
-    const unknown = clocks.size === 0 ? { offsetMs: 0, errorMs: 0 } : RIGHT;
-    const [run, clock] = bestEstimate(open, signs ?? [], clocks) ?? [first, unknown];
-    clocks.set(run, clock);
-    follow(run, bounds, clocks);
+  const sets: ClockSet[] = [];
+  for (const run of all) {
+    if (run.jump !== undefined || sets.some((set) => set.has(run))) continue;
+    const set: ClockSet = new Map([[run, { offsetMs: 0, errorMs: 0 }]]);
+    follow(run, bounds, set);
+    sets.push(set);
   }
+  const clocks = joinClocks(sets, sets.length > 1 ? clockSignsOf(members, runs) : []);
   const shifts = new Map<LogMember, number>();
   for (const run of all) {
     const { member, jump } = run;
@@ -71,31 +68,6 @@ export function alignClocks(
     } else clocks.set(run, { ...known, offsetMs: known.offsetMs + (shifts.get(member) ?? 0) });
   }
   return clocks;
-}
-
-/** Of the clocks that are `open`, the one that signs tell best beside those that are `known`. */
-function bestEstimate(
-  open: readonly ClockRun[],
-  signs: readonly ClockSign[],
-  known: RunClocks,
-): readonly [ClockRun, MemberClock] | undefined {
-  let vague: readonly [ClockRun, MemberClock] | undefined;
-  for (const run of open) {
-    let isSure = false;
-    const own = signs.flatMap(({ type, first, second, differences, ...rest }): OffsetSign[] => {
-      const other =
-        second === run ? known.get(first) : first === run ? known.get(second) : undefined;
-      if (other === undefined) return [];
-      isSure ||= type !== "after" && other.errorMs !== undefined;
-      const offsets = differences.map((ms) => other.offsetMs + (second === run ? ms : -ms));
-      const bound = second === run ? "at-most" : "at-least";
-      return [{ ...rest, type: type === "after" ? bound : type, offsets }];
-    });
-    const clock = estimateClock(own);
-    if (clock?.errorMs !== undefined && isSure) return [run, clock];
-    if (clock !== undefined) vague ??= [run, { offsetMs: clock.offsetMs }];
-  }
-  return vague;
 }
 
 /** Goes on from member to member, over the narrowest bounds first. */
@@ -118,7 +90,7 @@ function follow(
     const high = before.offsetMs + best.between.to;
     const offsetMs = low <= 0 && high >= 0 ? 0 : (low + high) / 2;
     const errorMs = Math.max(high - offsetMs, offsetMs - low) + (before.errorMs ?? 0);
-    clocks.set(best.to, before.errorMs === undefined ? { offsetMs } : { offsetMs, errorMs });
+    clocks.set(best.to, { offsetMs, errorMs });
     reached.add(best.to);
   }
 }

@@ -33,7 +33,10 @@ export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undef
   const high = offsetsOf("at-most")[0] ?? Infinity;
   const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
   const together = signs.filter(({ type }) => type === "together");
-  const agreed = agreedOffsets(together, errorMs).find(isPossible);
+  if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs)
+    return { offsetMs: (low + high) / 2, errorMs };
+  // If the clock can't be right, fewer signs must agree.
+  const agreed = agreedOffsets(together, errorMs, isPossible(0) ? 1 / 2 : 1 / 5).find(isPossible);
   if (agreed !== undefined) return { offsetMs: agreed, errorMs };
   const drifts = offsetsOf("drift").filter(isPossible);
   const drift = drifts[drifts.length >> 1];
@@ -48,7 +51,11 @@ export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undef
 }
 
 /** The likeliest first. One event shows a right clock or a time zone; other offsets need two. */
-function agreedOffsets(signs: readonly OffsetSign[], errorMs: number): readonly number[] {
+function agreedOffsets(
+  signs: readonly OffsetSign[],
+  errorMs: number,
+  share: number,
+): readonly number[] {
   const fitting = (among: readonly OffsetSign[], ms: number): readonly OffsetSign[] =>
     among.filter(({ offsets }) => offsets.some((each) => Math.abs(each - ms) <= errorMs));
   const some = signs.slice(0, SIGNS_COMPARED);
@@ -58,7 +65,7 @@ function agreedOffsets(signs: readonly OffsetSign[], errorMs: number): readonly 
       const times = fitting(some, ms).map(({ at }) => at);
       const count = times.length;
       const isRepeated = Math.max(...times) - Math.min(...times) > APART_MS;
-      const isAgreed = (isZone || isRepeated) && 2 * count >= some.length;
+      const isAgreed = (isZone || isRepeated) && count >= share * some.length;
       return isAgreed ? [{ ms: isZone ? nearestZone(ms) : ms, count }] : [];
     }),
   );

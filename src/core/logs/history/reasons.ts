@@ -40,6 +40,8 @@ const UNKNOWN: Reason = { reason: "The logs do not say why.", confidence: "unkno
 
 export interface ReasonSources extends Pick<LogHistory, "events" | "clockJumps"> {
   readonly members: Members;
+  /** The order of events is not certain, so it proves nothing. */
+  readonly isTimeGuessed: boolean;
   readonly facts: readonly TimedFact[];
   readonly index: FactIndex;
   readonly leaders: readonly Reign[];
@@ -65,7 +67,10 @@ export function withReasons(
     return {
       ...election,
       ...(cause !== undefined
-        ? reasonOf(cause, starters(election, sources.index))
+        ? reasonOf(
+            sources.isTimeGuessed ? doubted(cause) : cause,
+            starters(election, sources.index),
+          )
         : before === undefined && election === elections[0]
           ? unknown(election, sources)
           : UNKNOWN),
@@ -88,6 +93,12 @@ function earlierReign({ facts, leaders, members }: ReasonSources): readonly Reig
     return [{ leader, from: -Infinity, until: first?.from ?? at }];
   }
   return [];
+}
+
+function doubted(cause: Cause): Cause {
+  return cause.isProven
+    ? { ...cause, what: `${cause.what} (probably: a clock is guessed)`, isProven: false }
+    : cause;
 }
 
 interface Explained {

@@ -1,0 +1,72 @@
+/** Joins sets of clocks that are aligned among themselves, and not with each other. */
+import { groupBy } from "../../base/index.ts";
+import type { ClockRun } from "./clock-runs.ts";
+import type { ClockSign } from "./clock-signs.ts";
+import { type MemberClock, type OffsetSign, estimateClock } from "./estimate-clock.ts";
+
+/** Offsets and errors count from its first clock. */
+export type ClockSet = Map<ClockRun, MemberClock>;
+
+interface Join {
+  readonly known: ClockSet;
+  readonly other: ClockSet;
+  readonly shift: MemberClock;
+}
+
+/** All clocks, by the first one of the first set. Changes the sets. */
+export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[]): ClockSet {
+  let open = sets;
+  for (;;) {
+    const [first = new Map<ClockRun, MemberClock>(), second] = open;
+    if (second === undefined) return first;
+    // A clock that may be right counts as right.
+    const { known, other, shift } = bestJoin(open, signs) ?? {
+      known: first,
+      other: second,
+      shift: { offsetMs: 0 },
+    };
+    for (const [run, clock] of other) known.set(run, sumOf(clock, shift));
+    open = open.filter((set) => set !== other);
+  }
+}
+
+function sumOf(a: MemberClock, b: MemberClock): MemberClock {
+  const offsetMs = a.offsetMs + b.offsetMs;
+  if (a.errorMs === undefined || b.errorMs === undefined) return { offsetMs };
+  return { offsetMs, errorMs: a.errorMs + b.errorMs };
+}
+
+/** Clocks that agree come first, and a guess last. */
+function bestJoin(sets: readonly ClockSet[], signs: readonly ClockSign[]): Join | undefined {
+  const places = new Map(sets.flatMap((set, place) => [...set.keys()].map((run) => [run, place])));
+  const placesOf = ({ first, second }: ClockSign): readonly number[] =>
+    [first, second].map((run) => places.get(run) ?? -1).toSorted((a, b) => a - b);
+  let moved: Join | undefined;
+  let guess: Join | undefined;
+  for (const between of groupBy(signs, (sign) => placesOf(sign).join()).values()) {
+    const [known, other] = placesOf(between[0]).map((place) => sets[place]);
+    if (known === undefined || other === undefined || known === other) continue;
+    const shift = estimateClock(between.map((sign) => offsetSignOf(sign, known, other)));
+    if (shift === undefined) continue;
+    const isSure = [shift, ...known.values()].every(({ errorMs }) => errorMs !== undefined);
+    if (isSure && shift.offsetMs === 0) return { known, other, shift };
+    if (isSure) moved ??= { known, other, shift };
+    guess ??= { known, other, shift: { offsetMs: shift.offsetMs } };
+  }
+  return moved ?? guess;
+}
+
+function offsetSignOf(sign: ClockSign, known: ClockSet, other: ClockSet): OffsetSign {
+  const { type, first, second, differences, at, precisionMs, mayBeLocal } = sign;
+  const isSecond = other.has(second);
+  const offsetOf = (run: ClockRun): number => (known.get(run) ?? other.get(run))?.offsetMs ?? 0;
+  const corrected = differences.map((ms) => ms - offsetOf(second) + offsetOf(first));
+  const bound = isSecond ? "at-most" : "at-least";
+  return {
+    type: type === "after" ? bound : type,
+    offsets: isSecond ? corrected : corrected.map((ms) => -ms),
+    at: at - offsetOf(second),
+    precisionMs,
+    mayBeLocal,
+  };
+}
