@@ -23,7 +23,11 @@ test("the table is equal to the picture, and sorts as a person counts", async ({
   exporter.send(event(FIRST, SECOND, "heartbeat"), event(FIRST, THIRD, "heartbeat"));
   const first = raftglass.row("node-1");
   await expect(first.getByRole("cell").nth(0)).toHaveText("leader");
-  await expect(first.getByRole("cell").nth(1)).toHaveText("10.0.0.1:67890");
+  await expect(first.getByRole("cell").nth(1)).toHaveAccessibleName("10.0.0.1:67890");
+  const isCutOff = (cells: Element[]) => cells.some((cell) => cell.scrollWidth > cell.clientWidth);
+  await expect
+    .poll(() => page.locator(".node-select, td.cell-address").evaluateAll(isCutOff))
+    .toBe(false);
   await expect(raftglass.row("node-3")).toContainText(/down/);
   await expect(first.getByRole("img", { name: nodesText.isExporter })).toBeVisible();
   await expect(raftglass.table.getByRole("caption")).toHaveText("11 nodes");

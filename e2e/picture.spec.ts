@@ -71,7 +71,7 @@ test("nothing jumps: not when roles change, not when `state` comes again", async
     state(...FIVE.toReversed().map((one) => ({ ...one, state: "unknown" }))),
     nodechange("update", { uuid: SECOND, commonName: "another name" }),
   );
-  await expect(raftglass.names.filter({ hasText: "another name" })).toHaveCount(1);
+  await expect(raftglass.row("another name")).toHaveCount(1);
   // Unknown is no information: the roles reported before stay.
   await expect(raftglass.health).toContainText("node-3 leads");
   await raftglass.idle();

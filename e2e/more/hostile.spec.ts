@@ -26,7 +26,7 @@ test("names are text: markup, bidi controls, zero width, a megabyte", async ({
   ];
   await raftglass.show(exporter.address);
   await raftglass.idle();
-  await expect(raftglass.names.filter({ hasText: "<img src=x" })).toHaveCount(1);
+  await expect(raftglass.table.getByRole("button", { name: "<img src=x" })).toHaveCount(1);
   await expect(page.locator("img, script:not([src])")).toHaveCount(0);
   const names = await raftglass.names.allTextContents();
   for (const name of names) {

@@ -1,7 +1,9 @@
 /** Paints the diagram without its arrows: time labels, lanes and names. */
 import {
+  type CutName,
   type DiagramLane,
   type DiagramScene,
+  lettersThatFit,
   lineStyleOf,
 } from "../../../core/picture/diagram/index.ts";
 import { type Palette, STATUS_STYLES } from "../../../core/picture/theme/index.ts";
@@ -109,15 +111,15 @@ function paintName(
   const size = isAcross ? Math.min(12, spacing - 2) : 12;
   context.font = `${lane.selected ? 700 : 600} ${size}px ${FONT}`;
   const room = isAcross ? plot.x - 34 : spacing - 8;
-  const name = fitted(context, lane.shortName, room);
+  const name = fitted(context, lane.shortName, scene.cutName, room);
   context.fillStyle = palette.ink;
   context.textBaseline = "middle";
   if (isAcross) {
     context.textAlign = "right";
-    context.fillText(name, plot.x - 28, lane.position);
+    context.fillText(name, plot.x - 28, lane.position, room);
   } else {
     context.textAlign = "center";
-    context.fillText(name, lane.position, plot.y - 36);
+    context.fillText(name, lane.position, plot.y - 36, room);
   }
   if (lane.status === "absent") return;
   const [x, y] = isAcross ? [plot.x - 15, lane.position] : [lane.position, plot.y - 18];
@@ -150,21 +152,16 @@ function paintIcon(context: Context, status: ShownStatus, palette: Palette): voi
   }
 }
 
-/** Shortened names: measuring them in every frame would be slow. */
-const fits = new Map<string, string>();
+/** How many letters of a name fit: measuring in every frame would be slow. */
+const fits = new Map<string, number>();
 const FITS = 2_000;
 
-/** Cuts the beginning of a name: names in a cluster differ at their ends. */
-function fitted(context: Context, name: string, room: number): string {
+function fitted(context: Context, name: string, cut: CutName, room: number): string {
   const key = `${context.font} ${room} ${name}`;
   const known = fits.get(key);
-  if (known !== undefined) return known;
+  if (known !== undefined) return cut(name, known);
   if (fits.size >= FITS) fits.clear();
-  const letters = Array.from(name);
-  let text = name;
-  for (let from = 1; context.measureText(text).width > room && from <= letters.length; from++) {
-    text = `…${letters.slice(from).join("")}`;
-  }
-  fits.set(key, text);
-  return text;
+  const letters = lettersThatFit(name, cut, (text) => context.measureText(text).width <= room);
+  fits.set(key, letters);
+  return cut(name, letters);
 }

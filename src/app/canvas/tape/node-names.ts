@@ -1,13 +1,13 @@
 /** Short names of a cluster's nodes, computed again when the cluster changes. */
-import { type Cluster, shortNames } from "../../../core/stream/cluster/index.ts";
+import { type Cluster, type CutName, shortNames } from "../../../core/stream/cluster/index.ts";
 
 export class NodeNames {
   #cluster: Cluster | undefined;
-  #names: ReadonlyMap<string, string> = new Map();
+  #names = shortNames([]);
 
-  of(cluster: Cluster): ReadonlyMap<string, string> {
-    if (cluster !== this.#cluster) this.#names = shortNames(cluster.nodes.values()).names;
+  of(cluster: Cluster): { shortNames: ReadonlyMap<string, string>; cutName: CutName } {
+    if (cluster !== this.#cluster) this.#names = shortNames(cluster.nodes.values());
     this.#cluster = cluster;
-    return this.#names;
+    return { shortNames: this.#names.names, cutName: this.#names.cut };
   }
 }

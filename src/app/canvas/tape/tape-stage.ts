@@ -256,7 +256,7 @@ class MountedTape implements TapeStage {
       gaps,
       hover: this.#hoverX === undefined ? undefined : this.#atOf(this.#hoverX),
       dayShift,
-      shortNames: this.#names.of(source.cluster()),
+      ...this.#names.of(source.cluster()),
     });
     const theme = this.#props.theme === "system" ? systemTheme : this.#props.theme;
     this.#painter.resize(size.width, size.height, pixelRatio);

@@ -1,4 +1,5 @@
 /** Paints the texts and thin lines of the tape. */
+import { lettersThatFit } from "../../../core/stream/cluster/index.ts";
 import type { Palette } from "../../../core/picture/theme/index.ts";
 import type { TapeScene, TapeStrip } from "../../../core/picture/tape/index.ts";
 import type { TapeColors } from "./tape-colors.ts";
@@ -35,13 +36,12 @@ function font(context: Context, weight = 400): void {
   context.font = `${weight} ${SIZE}px ${FONT}`;
 }
 
-/** Leaves out the middle of a text that is too long: names often differ at their end. */
-function shortened(context: Context, text: string, most: number): string {
+/** A marker may be a sentence: its beginning says most. */
+function cutAtEnd(context: Context, text: string, most: number): string {
   if (context.measureText(text).width <= most) return text;
   const letters = Array.from(text);
   for (let length = Math.min(letters.length - 1, Math.ceil(most / 3)); length > 1; length -= 1) {
-    const end = Math.floor(length / 2);
-    const short = `${letters.slice(0, length - end).join("")}…${letters.slice(-end).join("")}`;
+    const short = `${letters.slice(0, length).join("").trimEnd()}…`;
     if (context.measureText(short).width <= most) return short;
   }
   return "…";
@@ -53,9 +53,11 @@ function writeNames(context: Context, scene: TapeScene, palette: Palette): void 
   font(context);
   context.fillStyle = palette.muted;
   context.fillText("leader", right, middle(scene.band));
+  const fits = (text: string): boolean => context.measureText(text).width <= right;
   for (const row of scene.rows) {
     context.fillStyle = row.type === "node" ? palette.ink : palette.muted;
-    context.fillText(shortened(context, row.label, right), right, middle(row));
+    const letters = row.type === "node" ? lettersThatFit(row.label, scene.cutName, fits) : Infinity;
+    context.fillText(scene.cutName(row.label, letters), right, middle(row), right);
   }
 }
 
@@ -143,7 +145,7 @@ class AxisWriter {
     if (playhead !== undefined) this.#text(playhead.x, playhead.text, this.#colors.onAlarm, ink);
     if (hasNow) this.#text(liveX, "now", this.#colors.now);
     for (const { x, text } of markers) {
-      this.#text(x, shortened(this.#context, text, 120), ink, surface, ink);
+      this.#text(x, cutAtEnd(this.#context, text, 120), ink, surface, ink);
     }
     font(this.#context);
     for (const { x, text } of [memory, ...ticks]) this.#text(x, text, muted);

@@ -182,7 +182,8 @@ export class MountedDiagram {
       liveTime: session.liveTime(),
       playheadTime,
       dayShift: instantFormat(state).dayShiftAt(playheadTime),
-      shortNames,
+      shortNames: shortNames.names,
+      cutName: shortNames.cut,
     };
   }
 

@@ -27,7 +27,7 @@ export class DiagramLines {
   readonly terms: NodeTerms<SourceStatus>;
   order: readonly string[] = [];
   /** By uuid: names without what all of them have in common. */
-  shortNames: ReadonlyMap<string, string> = new Map();
+  shortNames = shortNames([]);
   #byName: readonly string[] = [];
   #names = "";
   #version = -1;
@@ -77,7 +77,7 @@ export class DiagramLines {
     if (names === this.#names) return;
     this.#names = names;
     this.#byName = byName;
-    this.shortNames = shortNames(nodes).names;
+    this.shortNames = shortNames(nodes);
     this.#matcher = undefined;
   }
 

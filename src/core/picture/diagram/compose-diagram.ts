@@ -1,4 +1,5 @@
 /** Composes the diagram from timeline, window, nodes and search. It keeps only caches. */
+import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockOf, ticksOf } from "../axis/index.ts";
 import { type Instant, type Size, instant } from "../../base/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
@@ -38,6 +39,7 @@ export interface DiagramInput {
   readonly dayShift?: DayShift;
   /** By uuid: names without what all of them have in common. */
   readonly shortNames?: ReadonlyMap<string, string>;
+  readonly cutName?: CutName;
 }
 
 /** Space for names and time labels beside the plot. */
@@ -188,6 +190,7 @@ function groundOf(input: DiagramInput, arrows: Arrows): DiagramScene {
     livePosition: positionAt(laneInput, Math.min(liveTime, window.to)),
     liveTime: instant(liveTime),
     dayShift,
+    cutName: input.cutName ?? nameCutter(() => lanes.map((lane) => lane.shortName)),
     kindName: (kind) => timeline.kinds.textOf(kind),
     nameOf: (lane) => histories.nodes.get(order[lane] ?? "")?.name ?? "",
   };

@@ -2,6 +2,7 @@
  * The diagram as data, in CSS pixels: a lane for each node, an arrow for each event. The composer
  * decides what is drawn; canvas, SVG and hit test only read it.
  */
+import type { CutName } from "../../stream/cluster/index.ts";
 import type { Instant, Size } from "../../base/index.ts";
 import type { DayShift, Tick } from "../axis/index.ts";
 import type { LaneStatus } from "./lane-history.ts";
@@ -123,6 +124,8 @@ export interface DiagramScene {
   readonly plot: Rect;
   readonly window: TimeWindow;
   readonly lanes: readonly DiagramLane[];
+  /** For a short name that is too wide. */
+  readonly cutName: CutName;
   readonly spacing: number;
   readonly ticks: readonly (Tick & { readonly position: number })[];
   readonly arrows: Arrows;

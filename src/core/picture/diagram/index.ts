@@ -50,3 +50,4 @@ export {
   zoomWindow,
 } from "./diagram-window.ts";
 export { element, linePath, textElement } from "./svg/xml.ts";
+export { type CutName, lettersThatFit } from "../../stream/cluster/index.ts";

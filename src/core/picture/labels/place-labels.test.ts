@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { nameCutter } from "../../stream/cluster/index.ts";
 import { placeLabels } from "./place-labels.ts";
 
 /** A small node at that distance from the left edge, west of the rings' middle. */
@@ -15,6 +16,7 @@ function labelOf(name: string, x: number) {
       count: 1,
       middle: { x: 400, y: 200 },
       hasNamesBeside: true,
+      cutName: nameCutter(() => [name]),
     },
   );
   return label;
@@ -26,5 +28,5 @@ it("puts a name above its node rather than cut it at the edge", () => {
 });
 
 it("cuts a name rather than put it among the wires", () => {
-  expect(labelOf("storage-and-ledger-cluster-23", 48)?.name).toBe("storage-a…uster-23");
+  expect(labelOf("storage-and-ledger-cluster-23", 48)?.name).toBe("storage-…luster-23");
 });

@@ -4,7 +4,7 @@
  * others are left out if there is no room.
  */
 import { type Point, type Size, clamp } from "../../base/index.ts";
-import { cutMiddle } from "../../stream/cluster/index.ts";
+import type { CutName } from "../../stream/cluster/index.ts";
 import type { Box, Room } from "../layout/index.ts";
 import { textWidth } from "./text-width.ts";
 
@@ -40,6 +40,8 @@ export interface LabelRequest {
   readonly isPicked: boolean;
   /** It has its name even if that is cut short, or covers nodes whose name is not required. */
   readonly isRequired: boolean;
+  /** It may stand a little aside: a voter, between its neighbours and the learners. */
+  readonly mayStepAside?: boolean;
 }
 
 export interface LabelRoom {
@@ -53,6 +55,7 @@ export interface LabelRoom {
   /** The middle of the rings. */
   readonly middle: Point;
   readonly hasNamesBeside: boolean;
+  readonly cutName: CutName;
 }
 
 export const DETAIL_SIZE = 12;
@@ -85,6 +88,8 @@ interface Variant {
   readonly covers?: "small" | "all";
   /** How much higher or lower it is than usual, in lines of text. */
   readonly lines?: number;
+  /** How far it moves along the side of its node, from -1 to 1. */
+  readonly aside?: number;
 }
 
 /** Beside each other, nodes have their names below each other: so many lines away. */
@@ -98,6 +103,7 @@ const VARIANTS: readonly Variant[] = [
   { width: Infinity, isWhole: true },
   { width: Infinity },
   { width: 110 },
+  ...[-0.6, 0.6, -1, 1].map((aside) => ({ width: 72, aside })),
   { width: 72, isRequired: true },
   ...LINES.map((lines) => ({ width: 72, isRequired: true, covers: "small", lines }) as const),
   ...LINES.map(
@@ -126,7 +132,10 @@ function placeLabel(
   placed: readonly SceneLabel[],
 ): SceneLabel | undefined {
   const sides = sidesFor(request.node, room);
-  for (const { width, hasDetail, isWhole, isRequired, covers, lines = 0 } of VARIANTS) {
+  const staysWhole = !request.isRequired && request.name.length <= LEAST_LETTERS;
+  for (const { width, hasDetail, isWhole, isRequired, covers, lines = 0, aside } of VARIANTS) {
+    if (aside !== undefined && request.mayStepAside !== true) continue;
+    if (staysWhole && isWhole !== true && aside === undefined) continue;
     if (hasDetail === true && request.detail === "") continue;
     if (isRequired === true && !request.isRequired) continue;
     const detail = hasDetail === true ? request.detail : "";
@@ -137,7 +146,7 @@ function placeLabel(
     for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
       const name = cutToFit(request, room, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
-      const label = labelAt({ ...request, name, detail }, room, side, lines);
+      const label = labelAt({ ...request, name, detail }, room, side, lines, aside);
       if (isFree(label, request.node, room, obstacles, placed)) return label;
     }
   }
@@ -158,10 +167,10 @@ function sidesFor(node: number, { x, y, middle, hasNamesBeside }: LabelRoom): re
   return [first[0], second[0], first[1], second[1]].filter((side) => side !== undefined);
 }
 
-/** The name, cut in the middle if it is wider than `most` or reaches past the edge. */
+/** The name, cut if it is wider than `most` or reaches past the edge. */
 function cutToFit(
   { node, name, size, isBold }: LabelRequest,
-  { size: { width }, x, reach }: LabelRoom,
+  { size: { width }, x, reach, cutName }: LabelRoom,
   side: Side,
   most: number,
 ): string | undefined {
@@ -175,7 +184,7 @@ function cutToFit(
   }[side];
   const least = Math.min(name.length, most === NARROWEST ? FEWEST_LETTERS : LEAST_LETTERS);
   for (let letters = name.length; letters >= least; letters--) {
-    const cut = cutMiddle(name, letters);
+    const cut = cutName(name, letters);
     if (textWidth(cut, size, isBold) <= Math.min(free, most)) return cut;
   }
   return undefined;
@@ -193,6 +202,7 @@ function labelAt(
   { x: xs, y: ys, reach, size: picture }: LabelRoom,
   side: Side,
   lines = 0,
+  aside = 0,
 ): SceneLabel {
   const { node, name, detail, size, isBold } = request;
   const width = Math.max(textWidth(name, size, isBold), textWidth(detail, DETAIL_SIZE));
@@ -202,12 +212,12 @@ function labelAt(
   const at = xs[node] ?? 0;
   // With a pixel more, as it is rounded.
   const half = width / 2 + PAD + 1;
-  const inside = clamp(at, half, Math.max(half, picture.width - half));
+  const inside = clamp(at + aside * MOST_SHIFT, half, Math.max(half, picture.width - half));
   const upright = clamp(inside, at - MOST_SHIFT, at + MOST_SHIFT);
   const x = Math.round({ left: at - away, right: at + away, above: upright, below: upright }[side]);
   const middle = ys[node] ?? 0;
   const shift = lines * LINE_HEIGHT[12];
-  const beside = middle - height / 2 + shift;
+  const beside = middle - height / 2 + shift + aside * LINE_HEIGHT[12];
   const y = Math.round(
     {
       above: middle - away - height + 3 - Math.abs(shift),

@@ -11,7 +11,7 @@ import {
 import { type LabelRequest, detailOf, nextDetailIn, placeLabels } from "../labels/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { NODE_STATUSES } from "../theme/index.ts";
-import { setFlag } from "./compose-nodes.ts";
+import { hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
 /** From this distance on every node has a second line. */
@@ -68,6 +68,7 @@ export function composeLabels(
       isBold: true,
       isPicked,
       isRequired: isSingled || isCircle,
+      mayStepAside: hasLearnerRing(cluster) && !isLearner(node),
       rank: isLeader ? 0 : isPicked ? 1 : isSingled ? 2 : isLearner(node) ? 4 : 3,
     });
   }
@@ -81,6 +82,7 @@ export function composeLabels(
     count: nodes.count,
     middle,
     hasNamesBeside: layout.hasNamesBeside,
+    cutName: shortNamesOf(cluster).cut,
   });
   for (const { node, isAbove } of scene.labels) {
     if (isAbove) setFlag(nodes, node, NODE_FLAG.labelAbove);

@@ -19,10 +19,18 @@ const COUNTS = [1, 2, 3, 4, 5, 7, 9, 12, 15, 16, 25, 60, 200];
 const downIn = (count: number): readonly number[] =>
   count < 16 ? [0] : [0, count - 3, count - 2, count - 1];
 
-function composed(count: number, learners: number, size: (typeof ROOMS)[number]) {
+const longName = (n: number): string =>
+  n % 5 === 2 ? `东京-数据中心-${n}` : `raft-eu-central-${n}-${"long".repeat(n % 4)}`;
+
+function composed(
+  count: number,
+  learners: number,
+  size: (typeof ROOMS)[number],
+  nameOf = longName,
+) {
   const nodes = Array.from({ length: count }, (_, n) => ({
     uuid: `n${n}`,
-    commonName: n % 5 === 2 ? `东京-数据中心-${n}` : `raft-eu-central-${n}-${"long".repeat(n % 4)}`,
+    commonName: nameOf(n),
     state:
       n === 1
         ? "leader"
@@ -99,7 +107,15 @@ for (const size of ROOMS) {
         const expected = count <= 15 ? discs.keys() : mattering;
         for (const i of expected) expect([i, named.has(i)]).toEqual([i, true]);
         expect(labels.every(({ name }) => name.length >= 3)).toBe(true);
+        // From 9 nodes on, only the number tells a name from the others.
+        for (const { node, name } of count < 9 ? [] : labels) expect(name).toContain(`${node}`);
       });
     }
   }
 }
+
+test.each(ROOMS)("of 25 nodes each voter has its name at $width x $height", (size) => {
+  const { labels } = composed(25, 10, size, (n) => `node-${n + 1}`).scene;
+  const names = labels.map(({ name }) => name);
+  for (let n = 1; n <= 15; n++) expect(names).toContain(`node-${n}`);
+});

@@ -1,4 +1,5 @@
 /** Composes the tape. The cost depends on columns and nodes, not on how much happened. */
+import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockOf, ticksOf } from "../axis/index.ts";
 import type { Size } from "../../base/index.ts";
 import { composeBand } from "./compose-band.ts";
@@ -47,6 +48,7 @@ export interface TapeInput {
   readonly gaps?: readonly NodeGap[] | undefined;
   /** By uuid, where names are shortened. */
   readonly shortNames?: ReadonlyMap<string, string> | undefined;
+  readonly cutName?: CutName;
 }
 
 const NOT_KNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
@@ -84,6 +86,7 @@ export function composeTape(scene: TapeScene, view: TapeInput): void {
   for (const row of confirmedTime < liveTime ? rows.keys() : [])
     addRun(scene.runs, left + known.last, left + columns.last, row, NOT_KNOWN);
   const nameOf = ({ uuid, name }: { uuid: string; name: string }) => shortNames?.get(uuid) ?? name;
+  scene.cutName = view.cutName ?? nameCutter(() => tape.lanes.map(nameOf));
   scene.gaps = (view.gaps ?? []).flatMap((gap) => {
     const row = rows.findIndex(({ lanes }) => lanes.length === 1 && lanes[0]?.uuid === gap.uuid);
     const known = { begin: gap.begin, end: Math.min(gap.end, liveTime) };

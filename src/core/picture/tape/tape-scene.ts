@@ -1,4 +1,5 @@
 /** The tape as data, in CSS pixels and whole columns. */
+import type { CutName } from "../../stream/cluster/index.ts";
 import type { Size } from "../../base/index.ts";
 import type { TapeIncidentType } from "./tape-incidents.ts";
 
@@ -57,6 +58,8 @@ export interface TapeScene {
   lanes: TapeStrip;
   axis: TapeStrip;
   rows: readonly TapeRow[];
+  /** For a label that is too wide. */
+  cutName: CutName;
   runs: LaneRuns;
   gaps: readonly LaneGap[];
   /** From left to right for each type; none covers another. */
@@ -86,6 +89,7 @@ export function createTapeScene(): TapeScene {
     lanes: NOWHERE,
     axis: NOWHERE,
     rows: [],
+    cutName: (name) => name,
     runs: {
       count: 0,
       x0: new Int32Array(256),

@@ -40,7 +40,8 @@ export {
   majorityOf,
   tolerableFailures,
 } from "./voter-counts.ts";
-export { type ShortNames, cutMiddle, shortNames } from "./short-names.ts";
+export { type CutName, lettersThatFit, nameCutter } from "./cut-names.ts";
+export { type ShortNames, shortNames } from "./short-names.ts";
 export { snapshotFrame } from "./snapshot-frame.ts";
 export { saysNothingNew } from "./unreported-leader.ts";
 export { type Assessment, assess } from "./assessment.ts";

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { cutMiddle, shortNames } from "./short-names.ts";
+import { nameCutter } from "./cut-names.ts";
+import { shortNames } from "./short-names.ts";
 
 function shortened(...names: readonly string[]) {
   const nodes = names.map((commonName, index) => ({ uuid: `uuid-${index}`, commonName }));
@@ -66,6 +67,7 @@ describe("the part that all names share", () => {
 
 describe("a long name", () => {
   it("is cut in the middle", () => {
+    const cutMiddle = nameCutter(() => []);
     expect(cutMiddle("abcdefghij", 5)).toBe("ab…ij");
     expect(cutMiddle("abcde", 5)).toBe("abcde");
     expect(cutMiddle("e\u0301e\u0301e\u0301e\u0301", 3)).toBe("e\u0301…e\u0301");
@@ -77,7 +79,7 @@ describe("a long name", () => {
       `${"a".repeat(30)}2${"b".repeat(30)}`,
       `${"a".repeat(30)}2${"b".repeat(28)}x${"b".repeat(30)}`,
     ).names;
-    expect(a).toBe(`aaaa…1${"b".repeat(17)}…`);
+    expect(a).toBe(`aaaa…${"a".repeat(17)}1…`);
     expect(new Set([a, b, c]).size).toBe(3);
   });
 

@@ -1,7 +1,8 @@
-/** Short names for many nodes: without the part that all names share, and cut in the middle. */
+/** Short names for many nodes: without the part that all names share, and cut if still long. */
 import { displayText } from "../../base/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { nameOf } from "./cluster-status.ts";
+import { type CutName, nameCutter } from "./cut-names.ts";
 
 export interface ShortNames {
   /** By uuid; safe to display. */
@@ -9,6 +10,8 @@ export interface ShortNames {
   /** What every name begins and ends with, if the short names leave it out. */
   readonly prefix: string;
   readonly suffix: string;
+  /** Cuts one of the short names further. */
+  readonly cut: CutName;
 }
 
 /** A name can be a megabyte long: only its beginning is read. */
@@ -17,8 +20,6 @@ const LENGTH_READ = 200;
 const SHORT_ENOUGH = 12;
 /** The longest short name, in characters. */
 const LONGEST = 24;
-/** How much of its beginning a name keeps before the part that differs. */
-const HEAD = 4;
 const SEPARATOR = /[\p{Punctuation}\p{Separator}\p{Symbol}]/u;
 
 /** Nodes without a name show the beginning of their uuid, and do not count for the shared part. */
@@ -28,10 +29,12 @@ export function shortNames(
 ): ShortNames {
   const names = new Map<string, string>();
   const named: [uuid: string, name: string][] = [];
+  const unnamed: string[] = [];
   for (const node of nodes) {
     const name = displayText(node.commonName.trim(), LENGTH_READ);
     names.set(node.uuid, nameOf(node));
     if (name !== "") named.push([node.uuid, name]);
+    else unnamed.push(nameOf(node));
   }
   const all = [...new Set(named.map(([, name]) => name))];
   const isLong = all.some((name) => name.length > SHORT_ENOUGH);
@@ -41,23 +44,18 @@ export function shortNames(
     ? sharedPrefix(all.map((name) => name.slice(0, name.length - suffix.length)))
     : "";
   const rests = all.map((name) => name.slice(prefix.length, name.length - suffix.length));
-  const cut = new Map<string, string>();
-  cutApart(rests, longest, 0, cut);
+  const cut = nameCutter(() => [...rests, ...unnamed]);
+  const uncut = new Map<string, string>();
   for (const [uuid, name] of named) {
     const rest = name.slice(prefix.length, name.length - suffix.length);
-    names.set(uuid, cut.get(rest) ?? rest);
+    const short = cut(rest, longest);
+    names.set(uuid, short);
+    if (short !== rest) uncut.set(short, rest);
   }
-  return { names, prefix, suffix };
-}
-
-/** The text with its middle left out, if it has more characters than `longest`. */
-export function cutMiddle(text: string, longest: number): string {
-  if (text.length <= longest) return text;
-  const letters = lettersOf(text);
-  if (letters.length <= longest) return text;
-  const tail = Math.floor((longest - 1) / 2);
-  const head = Math.max(0, longest - 1 - tail);
-  return `${letters.slice(0, head).join("")}…${letters.slice(letters.length - tail).join("")}`;
+  // From the whole name: two cut names may first differ in where they were cut.
+  const cutFurther: CutName = (name, letters) =>
+    name.length <= letters ? name : cut(uncut.get(name) ?? name, letters);
+  return { names, prefix, suffix, cut: cutFurther };
 }
 
 /** Up to a separator, and leaving a letter of each name: a mere number is no name. */
@@ -99,42 +97,4 @@ function commonStart([first = "", ...others]: readonly string[]): string {
 /** By UTF-16 units: only separators and whole names are told apart in it. */
 function reversed(text: string): string {
   return text.split("").toReversed().join("");
-}
-
-/**
- * Cuts each text in the middle. Texts that would look the same keep the part where they begin to
- * differ instead, which lies after `from`.
- */
-function cutApart(
-  texts: readonly string[],
-  longest: number,
-  from: number,
-  cut: Map<string, string>,
-): void {
-  const groups = new Map<string, string[]>();
-  for (const text of texts) {
-    const short = from === 0 ? cutMiddle(text, longest) : cutBefore(text, longest, from);
-    const group = groups.get(short);
-    if (group === undefined) groups.set(short, [text]);
-    else group.push(text);
-  }
-  for (const [short, group] of groups) {
-    const differs = group.length < 2 ? 0 : commonStart(group).length;
-    if (differs > from) cutApart(group, longest, differs, cut);
-    else for (const text of group) cut.set(text, short);
-  }
-}
-
-/** The beginning of the text, and what follows after `from`. */
-function cutBefore(text: string, longest: number, from: number): string {
-  const head = lettersOf(text).slice(0, HEAD).join("");
-  const rest = lettersOf(text.slice(from));
-  const room = Math.max(1, longest - HEAD - 1);
-  const isWhole = rest.length <= room;
-  return `${head}…${rest.slice(0, isWhole ? room : room - 1).join("")}${isWhole ? "" : "…"}`;
-}
-
-/** Letters with the marks on them. */
-function lettersOf(text: string): readonly string[] {
-  return text.match(/\P{Mark}\p{Mark}*|\p{Mark}+/gu) ?? [];
 }

@@ -12,6 +12,7 @@ import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, gridOf } from "./node-colu
 import { type NodeOrder, nextOrder, sortedLines } from "./node-order.ts";
 import { nodeRates } from "./node-rates.ts";
 import { type NodeRow, foundRows, nodeRows, nodesByName } from "./node-rows.ts";
+import { useFittedTexts } from "./use-fitted-texts.ts";
 
 /** From this many nodes on there is a search. */
 const SEARCHED = 10;
@@ -103,9 +104,9 @@ function NodeTable(props: {
   const greyed = useView((view) => view.greyed);
   const scroller = useRef<HTMLDivElement>(null);
   const part = useRowWindow(scroller, lines.length, "--node-row");
+  const fittedTexts = useFittedTexts(scroller, columns);
   const all = lines.length <= WHOLE_LIMIT;
-  const from = all ? 0 : part.from;
-  const to = all ? lines.length : part.to;
+  const { from, to } = all ? { from: 0, to: lines.length } : part;
   const inView = lines.slice(from, to);
   const uuids = inView.flatMap((line) => ("node" in line ? [line.node.uuid] : []));
   const reachable = uuids.find((uuid) => uuid === selected) ?? uuids[0];
@@ -133,6 +134,7 @@ function NodeTable(props: {
               <NodeRowView
                 key={line.node.uuid}
                 row={line}
+                {...fittedTexts(line)}
                 rowIndex={from + index + 2}
                 columns={columns}
                 age={ageOf(line, now)}

@@ -1,7 +1,7 @@
 /** The columns of the node table. A new column is one entry here; its order is the table's. */
 import type { ReactNode } from "react";
 import { compareNames, displayText } from "../../../../core/base/index.ts";
-import { isIsolated } from "../../../../core/stream/cluster/index.ts";
+import { type ClusterNode, isIsolated } from "../../../../core/stream/cluster/index.ts";
 import { NODE_STATUSES, statusText } from "../../../../core/picture/theme/index.ts";
 import type { FormatInstant } from "../../../store/index.ts";
 import { nodesText } from "../../../text/panels/nodes.ts";
@@ -13,6 +13,9 @@ const ADDRESS_LENGTH = 120;
 
 /** The state of a row beside the node itself. */
 export interface NodeRowState {
+  /** Cut to the width of their columns. */
+  readonly fittedName: string;
+  readonly fittedAddress: string;
   /** How long ago the node's status changed. */
   readonly age: string;
   readonly isSelected: boolean;
@@ -40,8 +43,8 @@ interface NodeTableColumn {
 const COLUMNS = {
   name: {
     title: "Node",
-    width: "minmax(4rem, 0.9fr)",
-    content: ({ node, name, fullName, status }, { isSelected, isReachable }) => (
+    width: "minmax(5.25rem, 0.9fr)",
+    content: ({ node, name, fullName, status }, { isSelected, isReachable, fittedName }) => (
       <>
         <StatusGlyph status={status} />
         <button
@@ -50,8 +53,9 @@ const COLUMNS = {
           aria-pressed={isSelected}
           tabIndex={isReachable ? 0 : -1}
           title={fullName}
+          aria-label={name}
         >
-          <bdi className="name">{name}</bdi>
+          <bdi className="name">{fittedName}</bdi>
         </button>
         {node.isExporter && <DataSourceMark label={nodesText.isExporter} />}
       </>
@@ -75,13 +79,18 @@ const COLUMNS = {
     title: "Address",
     width: "minmax(0, 1.1fr)",
     compare: (a, b) => compareNames(a.node.addr.slice(0, 200), b.node.addr.slice(0, 200)),
-    content: ({ node }) =>
+    content: ({ node }, { fittedAddress }) =>
       node.addr === "" ? (
         <span className="hidden">{nodesText.noAddress}</span>
+      ) : fittedAddress === addressOf(node) ? (
+        <bdi>{fittedAddress}</bdi>
       ) : (
-        <bdi>{displayText(node.addr, ADDRESS_LENGTH)}</bdi>
+        <>
+          <bdi aria-hidden="true">{fittedAddress}</bdi>
+          <span className="hidden">{addressOf(node)}</span>
+        </>
       ),
-    tooltip: ({ node }) => displayText(node.addr, ADDRESS_LENGTH),
+    tooltip: ({ node }) => addressOf(node),
   },
   receivedRate: {
     title: "In/s",
@@ -140,6 +149,10 @@ export const COLUMN_NAMES = Object.keys(COLUMNS) as readonly NodeColumn[];
 /** The columns of a row's grid, for the style sheet. */
 export function gridOf(columns: readonly NodeColumn[]): string {
   return columns.map((name) => NODE_COLUMNS[name].width).join(" ");
+}
+
+export function addressOf({ addr }: ClusterNode): string {
+  return displayText(addr, ADDRESS_LENGTH);
 }
 
 function rateText(rate: number): string {
