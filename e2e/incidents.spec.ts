@@ -43,6 +43,7 @@ test("a failover is shown while it lasts, replayed, and read message by message"
   await page.getByRole("button", { name: incidentsText.showMessages }).click();
   await expect(page.getByRole("tabpanel", { name: pageText.panels.titles.events })).toBeVisible();
   await expect(page.getByText(/^Messages from \d\d:\d\d:\d\d to \d\d:\d\d:\d\d$/)).toBeVisible();
+  await expect(raftglass.sentences.filter({ hasText: /^node-1 went down/ })).toBeInViewport();
   await page
     .getByRole("combobox", { name: eventsText.filters.kind })
     .selectOption({ label: eventsText.filters.changesOnly });

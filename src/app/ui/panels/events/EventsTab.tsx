@@ -63,7 +63,7 @@ function Messages(props: MessagesProps) {
       {choice.node === SELECTED_NODE && selected === undefined && (
         <p className="hint feed-hint">{eventsText.noSelection}</p>
       )}
-      <FeedList index={index} timeline={timeline} />
+      <FeedList index={index} timeline={timeline} opensAt={stretch?.opensAt} />
       {timeline.first > 0 && (
         <p className="hint feed-memory">{eventsText.historyLimit(timeline.capacity)}</p>
       )}

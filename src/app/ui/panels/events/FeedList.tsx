@@ -1,5 +1,6 @@
 /** The list of messages. New ones do not move it while the viewer reads further down. */
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
+import type { Instant } from "../../../../core/base/index.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { instantFormat } from "../../../store/index.ts";
 import { eventsText } from "../../../text/panels/events.ts";
@@ -10,13 +11,25 @@ import { FeedRow } from "./FeedRow.tsx";
 
 const { list } = eventsText;
 
-export function FeedList({ index, timeline }: { index: FeedIndex; timeline: Timeline }) {
+export function FeedList(props: {
+  index: FeedIndex;
+  timeline: Timeline;
+  opensAt: Instant | undefined;
+}) {
+  const { index, timeline, opensAt } = props;
   const cluster = useView((view) => view.cluster);
   const format = useView(instantFormat);
   const scroller = useRef<HTMLDivElement>(null);
   const [isScrolled, setScrolled] = useState(false);
-  const part = useRowWindow(scroller, index.rows, "--feed-row");
+  const part = useRowWindow(scroller, index.records, "--feed-row");
   useScrollAnchor(scroller, index, part.rowPx, part.measure);
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (element === null || opensAt === undefined || index.records === 0) return;
+    // Near the lower edge: what followed is above it.
+    const bottom = (element.scrollHeight * (index.rowsSince(opensAt) + 1)) / index.records;
+    element.scrollTo({ top: bottom - element.clientHeight });
+  }, [index, opensAt]);
   const onScroll = (): void => {
     setScrolled((scroller.current?.scrollTop ?? 0) > part.rowPx);
     part.measure();
@@ -25,16 +38,14 @@ export function FeedList({ index, timeline }: { index: FeedIndex; timeline: Time
   // Reuses the element of a row that left the window for one that enters it: during a flood of
   // messages that is cheaper than a new element for each.
   const elements = part.to - part.from + 2;
-  // A note is two rows high: begin at its first row, though only the second is in view.
-  const from = index.seqAt(part.from) === index.seqAt(part.from - 1) ? part.from - 1 : part.from;
-  for (let row = Math.max(0, from); row < part.to; row += 1) {
+  for (let row = part.from; row < part.to; row += 1) {
     const seq = index.seqAt(row);
-    if (seq === undefined || seq === index.seqAt(row - 1)) continue;
+    if (seq === undefined) continue;
     const key = (index.added - row) % elements;
     rows.push(<FeedRow key={key} {...{ seq, row, timeline, cluster, format }} />);
   }
   return (
-    <div className="feed-frame">
+    <div className="feed-frame message-list">
       <div
         ref={scroller}
         className="feed-scroller"
@@ -43,19 +54,19 @@ export function FeedList({ index, timeline }: { index: FeedIndex; timeline: Time
         aria-label={list.region}
         onScroll={onScroll}
       >
-        {index.rows === 0 ? (
+        {index.records === 0 ? (
           <p className="blank muted">{list.none}</p>
         ) : (
           <ol
             className="feed-rows"
             aria-label={list.name}
-            style={{ height: `calc(var(--feed-row) * ${index.rows})` }}
+            style={{ height: `calc(var(--feed-row) * ${index.records})` }}
           >
             {rows}
           </ol>
         )}
       </div>
-      {isScrolled && (
+      {isScrolled && opensAt === undefined && (
         <Button
           className="button small feed-newest"
           onClick={() => scroller.current?.scrollTo({ top: 0 })}

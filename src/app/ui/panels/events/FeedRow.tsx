@@ -1,15 +1,18 @@
 /** One record of the list: a message between nodes, or a sentence about a change. */
 import { memo } from "react";
 import { displayText } from "../../../../core/base/index.ts";
+import { shortNamesOf } from "../../../../core/picture/scene/index.ts";
 import { type Cluster, statusOf } from "../../../../core/stream/cluster/index.ts";
 import type { Note, TimelineEvent, Timeline } from "../../../../core/stream/timeline/index.ts";
 import { eventsText } from "../../../text/panels/events.ts";
 import type { FormatInstant } from "../../../store/index.ts";
 import { LogTime } from "../../shared/log-time/index.ts";
 import { KindName, KindSwatch } from "../../shared/kinds/index.ts";
-import { Icon, NodeName, StatusGlyph } from "../../shared/parts/index.ts";
+import { Icon, StatusGlyph, nodeLabel, shortLabel } from "../../shared/parts/index.ts";
 
 const SENTENCE_LENGTH = 240;
+/** A row has room for two such names. */
+const NAME_LENGTH = 13;
 
 export const FeedRow = memo(function FeedRow(props: {
   seq: number;
@@ -47,21 +50,29 @@ function EventLine(props: { event: TimelineEvent; cluster: Cluster; format: Form
       </LogTime>
       <KindSwatch kind={details} />
       <span className="feed-route">
-        <NodeName cluster={cluster} uuid={source} />
+        <RouteName cluster={cluster} uuid={source} />
         <span className="muted" aria-hidden="true">
           →
         </span>
         <span className="hidden">{eventsText.list.to}</span>
-        <NodeName cluster={cluster} uuid={target} />
+        <RouteName cluster={cluster} uuid={target} />
       </span>
       <span className="feed-kind muted">
         <KindName kind={details} />
         {outcome !== "delivered" && <span className="tag">{outcome}</span>}
-        {latencyMs !== undefined && (
-          <span className="muted">{eventsText.list.latency(latencyMs)}</span>
-        )}
       </span>
+      {latencyMs !== undefined && (
+        <span className="feed-latency muted">{eventsText.list.latency(latencyMs)}</span>
+      )}
     </>
+  );
+}
+
+function RouteName({ cluster, uuid }: { cluster: Cluster; uuid: string }) {
+  return (
+    <bdi className="name" title={nodeLabel(cluster, uuid)}>
+      {shortNamesOf(cluster).cut(shortLabel(cluster, uuid), NAME_LENGTH)}
+    </bdi>
   );
 }
 

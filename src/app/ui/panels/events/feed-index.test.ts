@@ -26,18 +26,19 @@ function change(timeline: Timeline, uuid: string): void {
 
 function seqs(index: FeedIndex): number[] {
   const all: number[] = [];
-  for (let row = 0; row < index.rows; row += 1) all.push(index.seqAt(row) ?? -1);
+  for (let row = 0; row < index.records; row += 1) all.push(index.seqAt(row) ?? -1);
   return all;
 }
 
-test("the newest record is first, and a note takes two rows", () => {
+test("the newest record is first, and an instant has its row", () => {
   const timeline = createTimeline();
   event(timeline, "a", "b", "x");
   change(timeline, "a");
   event(timeline, "b", "a", "x");
   const index = createFeedIndex(timeline, ALL);
   index.catchUp();
-  expect(seqs(index)).toEqual([2, 1, 1, 0]);
+  expect(seqs(index)).toEqual([2, 1, 0]);
+  expect([0, 1, 2, 3].map((at) => index.rowsSince(instant(at)))).toEqual([3, 2, 1, 0]);
   expect(index.records).toBe(3);
 });
 
@@ -46,7 +47,7 @@ test("a kind that appears only after the filter was set is found", () => {
   event(timeline, "a", "b", "x");
   const index = createFeedIndex(timeline, { show: { kind: "late" }, node: undefined });
   index.catchUp();
-  expect(index.rows).toBe(0);
+  expect(index.records).toBe(0);
   event(timeline, "a", "b", "late");
   index.catchUp();
   expect(seqs(index)).toEqual([1]);
@@ -63,7 +64,7 @@ test("a filter by node lists its messages and changes, and nothing else", () => 
   timeline.appendNote(at, { type: "connection", at, state: "lost", sentence: "Lost" });
   const index = createFeedIndex(timeline, { show: "all", node: "a" });
   index.catchUp();
-  expect(seqs(index)).toEqual([3, 3, 2, 0]);
+  expect(seqs(index)).toEqual([3, 2, 0]);
 });
 
 test("the filter for notes leaves out all messages", () => {
@@ -72,7 +73,7 @@ test("the filter for notes leaves out all messages", () => {
   change(timeline, "a");
   const index = createFeedIndex(timeline, { show: "notes", node: undefined });
   index.catchUp();
-  expect(seqs(index)).toEqual([1, 1]);
+  expect(seqs(index)).toEqual([1]);
 });
 
 test("a paused list stays the same while the timeline grows", () => {

@@ -1,11 +1,8 @@
 /**
  * The records that the events panel lists, as sequence numbers in a flat array. Each record is
  * read once, when it arrives; only another filter reads them again.
- *
- * All rows have one height, and a note takes two: its number is in the array twice, so that row
- * `n` begins at `n` times the height.
  */
-import { instant } from "../../../../core/base/index.ts";
+import { type Instant, instant } from "../../../../core/base/index.ts";
 import type { Loop } from "../../../../core/history/playhead/index.ts";
 import { type Note, RECORD, type Timeline } from "../../../../core/stream/timeline/index.ts";
 
@@ -21,13 +18,13 @@ export interface FeedFilter {
 export interface FeedIndex {
   /** Reads new records, up to `until` while the list is paused. */
   catchUp(until?: number): void;
-  /** The height of the list in rows. */
-  readonly rows: number;
   readonly records: number;
   /** All rows ever added: the difference says how far the list moved down. */
   readonly added: number;
   /** The sequence number at a row, the newest at row 0. */
   seqAt(row: number): number | undefined;
+  /** How many rows are at that instant or later. */
+  rowsSince(at: Instant): number;
 }
 
 const FIRST_CAPACITY = 1_024;
@@ -37,7 +34,6 @@ export function createFeedIndex(timeline: Timeline, filter: FeedFilter): FeedInd
   let slots = new Float64Array(FIRST_CAPACITY);
   let head = 0;
   let tail = 0;
-  let records = 0;
   let added = 0;
   let read = 0;
   let cuts = timeline.cuts;
@@ -58,23 +54,21 @@ export function createFeedIndex(timeline: Timeline, filter: FeedFilter): FeedInd
   };
 
   const forget = (first: number): void => {
-    while (head < tail && (slots[head] ?? 0) < first) {
-      if (slots[head] !== slots[head - 1] || head === 0) records -= 1;
-      head += 1;
-    }
+    while (head < tail && (slots[head] ?? 0) < first) head += 1;
   };
 
   return {
-    get rows() {
-      return tail - head;
-    },
     get records() {
-      return records;
+      return tail - head;
     },
     get added() {
       return added;
     },
     seqAt: (row) => (row < 0 || row >= tail - head ? undefined : slots[tail - 1 - row]),
+    rowsSince(at) {
+      const first = timeline.seqAt(at);
+      return tail - head - 1 - slots.subarray(head, tail).findLastIndex((seq) => seq < first);
+    },
     catchUp(until = timeline.next) {
       const { stretch } = filter;
       const last = stretch && timeline.seqAt(instant(stretch.to + 0.001));
@@ -84,18 +78,13 @@ export function createFeedIndex(timeline: Timeline, filter: FeedFilter): FeedInd
       if (isCut) {
         // A simulation went back in time, and gives the numbers after the cut again.
         cuts = timeline.cuts;
-        head = tail = records = read = 0;
+        head = tail = read = 0;
       }
-      const { record } = timeline.columns;
       const isListed = recordFilter(timeline, filter);
       forget(timeline.first);
       const first = stretch ? timeline.seqAt(stretch.from) : timeline.first;
       for (read = Math.max(read, first); read < end; read += 1) {
-        const index = timeline.indexOf(read);
-        if (!isListed(read, index)) continue;
-        records += 1;
-        push(read);
-        if (record[index] === NOTE) push(read);
+        if (isListed(read, timeline.indexOf(read))) push(read);
       }
       if (isCut) added = addedBefore;
     },

@@ -26,7 +26,10 @@ export async function replay(session: Session, actions: Actions, card: IncidentC
 export async function showMessages(session: Session, actions: Actions, card: IncidentCard) {
   // The panel of messages is loaded when it is first shown.
   const { feedViewOf } = await import("../events/index.ts");
-  feedViewOf(session.fullTimeline).showStretch(stretchOf(session, card));
+  feedViewOf(session.fullTimeline).showStretch({
+    ...stretchOf(session, card),
+    opensAt: card.begin,
+  });
   // The card goes, and its button with it.
   document.querySelector<HTMLElement>('[data-tab="events"]')?.focus();
   actions.setTab("events");

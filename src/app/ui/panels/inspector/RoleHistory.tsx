@@ -22,7 +22,7 @@ export function RoleHistory({ timeline, uuid }: { timeline: Timeline; uuid: stri
   );
   index.catchUp();
   const notes: { readonly seq: number; readonly note: Note }[] = [];
-  for (let row = 0; row < Math.min(index.rows, 2 * LISTED); row += 2) {
+  for (let row = 0; row < Math.min(index.records, LISTED); row += 1) {
     const seq = index.seqAt(row);
     const note = seq === undefined ? undefined : timeline.noteAt(seq);
     if (seq !== undefined && note !== undefined) notes.push({ seq, note });
