@@ -6,12 +6,13 @@ import { type Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
 import { NAMES, STATES, nodesOf } from "./page-states.ts";
 import type { Probe } from "./raftglass.ts";
-import type { WireNode } from "./wire.ts";
+import { type WireNode, event } from "./wire.ts";
 import { pictureText } from "../src/app/text/picture.ts";
 import { tapeText } from "../src/app/text/time.ts";
 
 declare const window: { readonly raftglass: Probe; scrollTo(x: number, y: number): void };
 
+const CONTROLS = "button, input, select, summary, a[href]";
 const SIZES = [
   [1_280, 720],
   [1_920, 1_080],
@@ -28,10 +29,40 @@ const CASES: readonly (readonly [keyof typeof STATES, number, names?: keyof type
   ["two leaders", 5, "different"],
 ];
 
+/** Controls that intersect, each with its text, which may reach beyond it. */
+function intersectionsIn(page: Page): Promise<readonly string[]> {
+  return page.evaluate((selector) => {
+    const boxes = [...document.querySelectorAll(selector)]
+      .filter((control) =>
+        control.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
+      )
+      .filter((control) => control.closest(".skip, .hidden") === null)
+      .map((control) => {
+        let { left, top, right, bottom } = control.getBoundingClientRect();
+        right = Math.max(right, left + control.scrollWidth);
+        // What is scrolled out of a panel is not there.
+        for (let outer: Element | null = control; outer !== null; outer = outer.parentElement) {
+          if (getComputedStyle(outer).overflow === "visible") continue;
+          const clip = outer.getBoundingClientRect();
+          [left, right] = [Math.max(left, clip.left), Math.min(right, clip.right)];
+          [top, bottom] = [Math.max(top, clip.top), Math.min(bottom, clip.bottom)];
+        }
+        return { name: control.ariaLabel ?? control.textContent, left, top, right, bottom };
+      });
+    return boxes.flatMap((a, index) =>
+      boxes
+        .slice(0, index)
+        .filter((b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1)
+        .filter((b) => Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1)
+        .map((b) => `“${a.name}” intersects “${b.name}”`),
+    );
+  }, CONTROLS);
+}
+
 /** Says what is wrong, in words: an empty list is what we want. */
 function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readonly string[]> {
   return page.evaluate(
-    ({ graphName, tapeName, uuids }) => {
+    ({ graphName, tapeName, controls, uuids }) => {
       const wrongs: string[] = [];
       const nameOf = (element: Element | null): string =>
         element === null
@@ -91,9 +122,7 @@ function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readonly stri
         }
       }
 
-      for (const control of document.querySelectorAll<HTMLElement>(
-        "button, input, select, summary, a[href]",
-      )) {
+      for (const control of document.querySelectorAll<HTMLElement>(controls)) {
         const isShown = control.checkVisibility({
           opacityProperty: true,
           visibilityProperty: true,
@@ -112,7 +141,12 @@ function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readonly stri
       }
       return [...new Set(wrongs)];
     },
-    { graphName: pictureText.name, tapeName: tapeText.label, uuids: nodes.map(({ uuid }) => uuid) },
+    {
+      graphName: pictureText.name,
+      tapeName: tapeText.label,
+      controls: CONTROLS,
+      uuids: nodes.map(({ uuid }) => uuid),
+    },
   );
 }
 
@@ -130,8 +164,29 @@ for (const [name, count, names] of CASES) {
       await page.setViewportSize({ width, height });
       // The picture finds its new place first.
       await expect
-        .poll(() => wrongsIn(page, nodes), { message: `${width}x${height}`, timeout: 15_000 })
+        .poll(async () => [...(await intersectionsIn(page)), ...(await wrongsIn(page, nodes))], {
+          message: `${width}x${height}`,
+          timeout: 15_000,
+        })
         .toEqual([]);
     }
   });
 }
+
+test.describe("on a touch screen", () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  test("a full row of the legend leaves room for the buttons", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const nodes = nodesOf(5);
+    await STATES.calm({ page, raftglass, exporter, nodes });
+    const kinds = ["append-entries", "read-index", "install-snapshot"];
+    exporter.beat(500, () => kinds.map((kind) => event("node-1", "node-2", kind)));
+    await expect(page.locator(".legend-row")).toContainText("install-snapshot");
+    expect(await intersectionsIn(page)).toEqual([]);
+    await expect.poll(() => wrongsIn(page, nodes)).toEqual([]);
+  });
+});
