@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { encode } from "../core/stream/protocol/index.ts";
 import { createLayout } from "../core/picture/layout/index.ts";
-import { kindsIn } from "../core/picture/svg/index.ts";
 import { startLiveApp } from "./app-fixture.ts";
 import { captionOf, createImageComposer, graphSvg } from "./export/index.ts";
 
@@ -58,13 +57,13 @@ it("shows nodes where the viewer has put them on the page", () => {
 it("its caption says when and where it was, what it shows, and the kinds in view", () => {
   const view = liveView();
   const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
-  const kinds = scene === undefined ? [] : kindsIn(scene);
-  expect(captionOf(view, "A title", kinds)).toEqual({
+  expect(captionOf(view, "A title", scene)).toEqual({
+    roles: ["leader", "unknown"],
     title: "A title",
     state: "node-a leads",
     details: expect.stringMatching(/^\d\d:\d\d:\d\d UTC · 127\.0\.0\.1:10100$/) as string,
     kinds: ["request-vote"],
   });
   // Not twice.
-  expect(captionOf(view, "At last node-a leads", kinds).state).toBeUndefined();
+  expect(captionOf(view, "At last node-a leads", scene).state).toBeUndefined();
 });

@@ -1,10 +1,13 @@
 /** What the caption of an image says, and how it is drawn on a canvas. */
 import { displayText } from "../../core/base/index.ts";
+import type { Scene } from "../../core/picture/scene/index.ts";
 import {
   CAPTION_SIZE,
   CAPTION_WIDTH,
   type Caption,
   type CaptionLayout,
+  kindsIn,
+  rolesIn,
 } from "../../core/picture/svg/index.ts";
 import { PALETTES, type ThemeName } from "../../core/picture/theme/index.ts";
 import { type View, instantFormat, leadershipSentence, viewHealth } from "../store/index.ts";
@@ -13,19 +16,23 @@ import { sessionTitle } from "./session-title.ts";
 const RECORDS_SEARCHED = 2_000;
 
 /** Says who leads, or what is wrong, unless the title does: that may be of another moment. */
-export function captionOf(view: View, title: string, kinds: readonly string[]): Caption {
+export function captionOf(view: View, title: string, scene?: Scene): Caption {
   const state = stateText(view);
   const [what = ""] = state.split(/ for |:/);
   const isInTitle = title.toLowerCase().includes(what.toLowerCase());
   const details = joined([timeText(view, 0), sourceText(view)]);
-  return { title, details, ...(!isInTitle && { state }), kinds };
+  return { title, details, ...(!isInTitle && { state }), ...legendOf(scene) };
 }
 
 /** All frames have the same lines. */
-export function filmCaptionOf(view: View, title: string, kinds: readonly string[]): Caption {
+export function filmCaptionOf(view: View, title: string, scene: Scene): Caption {
   const details = joined([timeText(view, 1), sourceText(view)]);
   const state = joined([stateText(view), lastChangeText(view)]);
-  return { title, details, state, kinds, isFilm: true };
+  return { title, details, state, ...legendOf(scene), isFilm: true };
+}
+
+function legendOf(scene: Scene | undefined): Pick<Caption, "kinds" | "roles"> {
+  return scene === undefined ? { kinds: [] } : { kinds: kindsIn(scene), roles: rolesIn(scene) };
 }
 
 function joined(parts: readonly string[]): string {
@@ -86,14 +93,26 @@ export function drawCaption(
     context.fillStyle = color;
     context.fillText(text, x, y, CAPTION_WIDTH - x);
   }
-  for (const { x, y, d, fill, stroke } of layout.symbols) {
+  for (const {
+    x,
+    y,
+    d,
+    fill,
+    stroke,
+    strokeWidth = 1,
+    dash = [],
+    scale: size = 1,
+  } of layout.symbols) {
     context.save();
     context.translate(x, y);
+    context.scale(size, size);
+    context.lineWidth = strokeWidth;
+    context.setLineDash([...dash]);
     const outline = new Path2D(d);
     context.fillStyle = fill;
     context.strokeStyle = stroke;
     // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- a canvas is no array
-    context.fill(outline);
+    if (fill !== "none") context.fill(outline);
     context.stroke(outline);
     context.restore();
   }

@@ -1,6 +1,6 @@
 /** Records a video of the graph with its caption: in real time, while the page is visible. */
 import { instant } from "../../core/base/index.ts";
-import { CAPTION_WIDTH, captionLayout, kindsIn } from "../../core/picture/svg/index.ts";
+import { CAPTION_WIDTH, captionLayout } from "../../core/picture/svg/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { createScenePainter } from "../canvas/paint/index.ts";
 import type { Actions, ViewStore } from "../store/index.ts";
@@ -157,7 +157,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
     const { width, height } = scene.size;
     painter.resize(width, height, Math.max(1, WIDTH / width));
     painter.paint(scene, backdropChanged);
-    const layout = captionLayout(filmCaptionOf(state, title, kindsIn(scene)), theme);
+    const layout = captionLayout(filmCaptionOf(state, title, scene), theme);
     if (graphHeight === 0) {
       // One size for the whole film, whoever joins; encoders want it even.
       canvas.width = 2 * Math.ceil(graph.width / 2);

@@ -3,7 +3,6 @@ import {
   CAPTION_WIDTH,
   type Caption,
   captionLayout,
-  kindsIn,
   pictureSvg,
   withCaption,
 } from "../../core/picture/svg/index.ts";
@@ -59,5 +58,5 @@ export function graphSvg(scene: Scene, view: View, title: string): string {
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
   const svg = pictureSvg(scene, name, description);
-  return withCaption({ svg, ...scene.size }, captionOf(view, title, kindsIn(scene)), scene.theme);
+  return withCaption({ svg, ...scene.size }, captionOf(view, title, scene), scene.theme);
 }

@@ -25,8 +25,11 @@ export const shareText = {
       }. Mark a shorter one, or share the replay file.`,
     impossible: "This page is a file on your disk. Share the file itself.",
     runTooLong: "This run is too long for a link. Share the replay file.",
-    holds: "Anyone with the link can see names, addresses and messages. No server needed.",
-    holdsRun: "Anyone with the link can replay this run. No server needed.",
+    isLocal: "This link points to your own computer. For others, save the replay file.",
+    needsPage: (host: string) =>
+      `The link opens for anyone who can reach ${host}. For others, save the replay file.`,
+    holds: "Link and replay file contain names, addresses and messages.",
+    holdsRun: "The link replays this run from its beginning.",
   },
   image: {
     title: "Image",

@@ -47,6 +47,8 @@ export const headerText = {
     change: "Change source…",
     disconnect: "Disconnect",
     recording: "recording",
+    /** Below the address of a server. */
+    replayed: "plays a recording",
     recordingState: (state: string) => `recording ${state}`,
   },
   more: {

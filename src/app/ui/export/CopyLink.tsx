@@ -1,5 +1,6 @@
 /** The main button: copies the link, or saves the replay file where a link has no room. */
 import { useCallback, useEffect, useRef, useState } from "react";
+import { isLoopback } from "../../sources/index.ts";
 import { shareText } from "../../text/export.ts";
 import { copyText } from "../shared/copy/index.ts";
 import { usePage } from "../shared/page/index.ts";
@@ -57,6 +58,9 @@ export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: ()
         <ShareIcon name="link" />
         {text.copy}
       </Button>
+      <p className="small muted">
+        {isLoopback(window.location.href) ? text.isLocal : text.needsPage(window.location.host)}
+      </p>
       {refused !== undefined && (
         <label className="share-refused small" role="alert">
           {text.refused}

@@ -1,5 +1,5 @@
 /** Draws and saves images of the graph and of the sequence diagram, each with its caption. */
-import { kindsIn, withCaption } from "../../../core/picture/svg/index.ts";
+import { withCaption } from "../../../core/picture/svg/index.ts";
 import {
   PNG_RATIO,
   canvasAsPng,
@@ -37,12 +37,12 @@ export async function drawImage(
   const state = pictured();
   if (kind === "diagram") {
     const image = await createImageBitmap(await diagramFile("png"));
-    drawCaptioned(canvas, image, captionOf(state, title, []), theme);
+    drawCaptioned(canvas, image, captionOf(state, title), theme);
     return;
   }
   const scene = composer.compose(state, theme)?.scene;
   if (scene === undefined) throw new Error(shareText.nothing);
-  drawGraphImage(canvas, scene, captionOf(state, title, kindsIn(scene)), ratio);
+  drawGraphImage(canvas, scene, captionOf(state, title, scene), ratio);
 }
 
 async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
@@ -56,7 +56,7 @@ async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
   const svg = await (await diagramFile("svg")).text();
   const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
   const size = { width: Number(width), height: Number(height) };
-  return withCaption({ svg, ...size }, captionOf(state, title, []), theme);
+  return withCaption({ svg, ...size }, captionOf(state, title), theme);
 }
 
 async function diagramFile(format: DiagramFormat): Promise<Blob> {

@@ -25,9 +25,10 @@ export function SourceMenu({ onSource }: { onSource: () => void }) {
 export function SourceName() {
   const title = useView(sourceTitle);
   const kind = useView(originKind);
+  const isAddress = useView((view) => view.session?.name.type === "live");
   return (
     <>
-      <bdi className="mono ellipsis">{title}</bdi>
+      <bdi className={isAddress ? "mono ellipsis" : "header-title"}>{title}</bdi>
       {kind !== "" && <bdi className="muted small ellipsis">{kind}</bdi>}
     </>
   );

@@ -20,6 +20,7 @@ export function sourceTitle({ session }: View): string {
 /** What the stream says of its own origin: a live one may be a simulation. */
 export function originKind({ session, cluster }: View): string {
   const kind = session?.name.type === "simulation" ? undefined : cluster.origin?.kind;
+  if (kind === "recording" && session?.name.type === "live") return text.replayed;
   return kind === undefined ? "" : displayText(kind, ORIGIN_LENGTH);
 }
 
@@ -27,7 +28,7 @@ export function originTitle(view: View): string {
   const { name, version } = view.cluster.origin ?? {};
   return [sourceTitle(view), originKind(view), name, version]
     .filter((part) => part !== undefined && part !== "")
-    .map((part) => displayText(part ?? "", ORIGIN_LENGTH))
+    .map((part) => displayText(part ?? "", TITLE_LENGTH))
     .join(" · ");
 }
 

@@ -22,8 +22,16 @@ export function withCaption(image: CaptionedImage, caption: Caption, theme: Them
   const texts = layout.texts.map(({ x, y, text, isBold, color }) =>
     textElement("text", text, { x, y, fill: color, "font-weight": isBold ? 600 : undefined }),
   );
-  const symbols = layout.symbols.map(({ x, y, d, fill, stroke }) =>
-    element("path", { d, fill, stroke, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` }),
+  const symbols = layout.symbols.map(
+    ({ x, y, d, fill, stroke, strokeWidth, dash, scale: size = 1 }) =>
+      element("path", {
+        d,
+        fill,
+        stroke,
+        "stroke-width": strokeWidth,
+        "stroke-dasharray": dash?.join(" "),
+        transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size.toFixed(2)})`,
+      }),
   );
   const line = element("path", { d: `M0 0H${CAPTION_WIDTH}`, stroke: edge, "stroke-opacity": 0.3 });
   const place = `translate(0 ${height.toFixed(1)}) scale(${scale.toFixed(4)})`;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { NODE_STATUSES, STATUS_STYLES } from "../theme/index.ts";
 import { CAPTION_WIDTH, type Caption, captionLayout } from "./caption.ts";
 import { withCaption } from "./caption-svg.ts";
 
@@ -20,6 +21,14 @@ describe("the caption of an image", () => {
   test("says title, time of day, cluster, and what the symbols mean", () => {
     expect(textsOf(CAPTION)).toEqual([CAPTION.title, CAPTION.details, "request-vote"]);
     expect(captionLayout(CAPTION, "light").symbols).toHaveLength(1);
+  });
+
+  test("explains each role, but a film keeps its height", () => {
+    const all = { ...CAPTION, roles: NODE_STATUSES };
+    expect(textsOf(all).slice(3)).toEqual(NODE_STATUSES.map((role) => STATUS_STYLES[role].text));
+    const film = { ...all, isFilm: true } as const;
+    const { height } = captionLayout({ ...film, roles: ["leader"] }, "light");
+    expect(captionLayout(film, "light").height).toBe(height);
   });
 
   test("breaks a long title into two lines, and cuts a longer one", () => {

@@ -1,14 +1,17 @@
 /**
- * The caption below a shared image: title, time of day, cluster, and the kinds of message in it.
+ * The caption below a shared image: title, time of day, cluster, and a legend of roles and kinds.
  * As data, in units of which the image is `CAPTION_WIDTH` wide, for canvas and SVG alike.
  */
 import { displayText } from "../../base/index.ts";
+import type { NodeStatus } from "../../stream/cluster/index.ts";
 import { isReply, requestKindOf } from "../../stream/protocol/index.ts";
 import type { Scene } from "../scene/index.ts";
 import {
   ITS_REPLY,
   type KindStyle,
+  NODE_STATUSES,
   PALETTES,
+  STATUS_STYLES,
   type ThemeName,
   kindStyle,
   packetPath,
@@ -21,7 +24,8 @@ export interface Caption {
   /** “node-4 leads”, and in a video what happens. */
   readonly state?: string;
   readonly kinds: readonly string[];
-  /** The kinds have a line in every frame, so that all have the same height. */
+  readonly roles?: readonly NodeStatus[];
+  /** Kinds and roles have a line each in every frame, so that all have the same height. */
   readonly isFilm?: true;
 }
 
@@ -40,6 +44,9 @@ export interface CaptionSymbol {
   readonly d: string;
   readonly fill: string;
   readonly stroke: string;
+  readonly strokeWidth?: number;
+  readonly dash?: readonly number[] | undefined;
+  readonly scale?: number;
 }
 
 export interface CaptionLayout {
@@ -53,6 +60,8 @@ export const CAPTION_SIZE = 12;
 const MARGIN = 12;
 const LINE = 16;
 const SYMBOL = 4;
+/** The icons of roles are made for a box of 20. */
+const ICON_SCALE = 0.55;
 const SYMBOL_GAP = 12;
 const KIND_GAP = 8;
 /** Of a letter, as wide as most are in any system's font: nothing may run into each other. */
@@ -61,7 +70,7 @@ const TITLE_LENGTH = 200;
 const KIND_LENGTH = 40;
 
 export function captionLayout(
-  { title, details, state, kinds, isFilm }: Caption,
+  { title, details, state, kinds, roles = [], isFilm }: Caption,
   theme: ThemeName,
 ): CaptionLayout {
   const palette = PALETTES[theme];
@@ -93,6 +102,19 @@ export function captionLayout(
     write(part.name, x + SYMBOL_GAP, y);
     x += part.width;
   }
+  x = MARGIN;
+  if (roles.length > 0) y += LINE;
+  for (const role of roles) {
+    const { text } = STATUS_STYLES[role];
+    const needed = SYMBOL_GAP + text.length * LETTER.usual;
+    if (x + needed > CAPTION_WIDTH - MARGIN) {
+      if (isFilm === true) break;
+      [x, y] = [MARGIN, y + LINE];
+    }
+    symbols.push(...iconOf(role, x + SYMBOL, y - SYMBOL, theme));
+    write(text, x + SYMBOL_GAP, y);
+    x += needed + 1.5 * KIND_GAP;
+  }
   return { height: y + 8, texts, symbols };
 }
 
@@ -101,6 +123,25 @@ export function kindsIn({ packets, kindName }: Pick<Scene, "packets" | "kindName
   const numbers = new Set(packets.kind.subarray(0, packets.count));
   const names = new Set([...numbers].map((kind) => kindName(kind)));
   return [...names].toSorted();
+}
+
+export function rolesIn({ nodes }: Pick<Scene, "nodes">): readonly NodeStatus[] {
+  const shown = nodes.status.subarray(0, nodes.count);
+  return NODE_STATUSES.filter((_, status) => shown.includes(status));
+}
+
+function iconOf(role: NodeStatus, x: number, y: number, theme: ThemeName): CaptionSymbol[] {
+  const color = PALETTES[theme].status[role];
+  return STATUS_STYLES[role].icon.map(({ d = "", fill, stroke = 1, dash }) => ({
+    x,
+    y,
+    d,
+    fill: fill === undefined ? "none" : color,
+    stroke: color,
+    strokeWidth: stroke,
+    dash,
+    scale: ICON_SCALE,
+  }));
 }
 
 function symbolOf({ shape, hollow, color }: KindStyle, x: number, y: number, theme: ThemeName) {

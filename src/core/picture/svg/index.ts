@@ -5,6 +5,7 @@ export {
   type CaptionLayout,
   captionLayout,
   kindsIn,
+  rolesIn,
 } from "./caption.ts";
 export { withCaption } from "./caption-svg.ts";
 export { pictureSvg } from "./picture-svg.ts";
