@@ -12,7 +12,6 @@ import { Legend } from "./Legend.tsx";
 import { type RecentKinds, isSameRecent, recentKinds } from "./recent-kinds.ts";
 
 const text = pictureText.legend;
-const LISTED = 6;
 const NOTHING: RecentKinds = { kinds: [], hasLost: false };
 
 export function LegendRow({ stage }: { stage: StageControls }) {
@@ -53,13 +52,12 @@ function Kinds() {
     1_000,
   );
   const hidden = useView((view) => view.hiddenKinds);
-  const listed = kinds.slice(0, LISTED);
   return (
     <span className="legend-recent">
-      {listed.map((kind, index) => (
+      {kinds.map((kind, index) => (
         <span key={kind} className={hidden.has(kind) ? "legend-kind kind-off" : "legend-kind"}>
           <KindSwatch kind={kind} />
-          {isReply(kind) && listed[index - 1] === requestKindOf(kind) ? (
+          {isReply(kind) && kinds[index - 1] === requestKindOf(kind) ? (
             <span className="kind">{text.itsReply}</span>
           ) : (
             <KindName kind={kind} />

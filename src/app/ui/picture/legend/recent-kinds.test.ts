@@ -11,3 +11,11 @@ it("lists elections first, and each reply after its request, whichever came firs
   const { kinds } = recentKinds(timeline, instant(2));
   expect(kinds).toEqual(["request-vote", "heartbeat", "heartbeat-reply"]);
 });
+
+it("lists the kinds seen last, if there are too many", () => {
+  const timeline = createTimeline();
+  for (const details of "abcdefgha") {
+    timeline.appendEvent(instant(1), { type: "event", source: "a", target: "b", details });
+  }
+  expect(recentKinds(timeline, instant(2)).kinds.join("")).toBe("adefgh");
+});

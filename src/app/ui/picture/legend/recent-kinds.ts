@@ -12,6 +12,8 @@ export interface RecentKinds {
 /** Long enough that a kind which comes again and again stays. */
 const RECENT_MS = 10_000;
 const RECORDS_READ = 5_000;
+/** Of more kinds, those seen last are listed: they are in the picture. */
+const LISTED = 6;
 /** They explain the picture when it matters, and a phone has room for one kind. */
 const OF_ELECTIONS: ReadonlySet<string> = new Set(["request-vote", "timeout-now"]);
 
@@ -21,10 +23,10 @@ export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
   const begin = Math.max(timeline.seqAt(instant(now - RECENT_MS)), end - RECORDS_READ);
   const seen = new Set<number>();
   let hasLost = false;
-  for (let seq = begin; seq < end; seq++) {
+  for (let seq = end - 1; seq >= begin; seq--) {
     const index = timeline.indexOf(seq);
     if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
-    seen.add(columns.kind[index] ?? 0);
+    if (seen.size < LISTED) seen.add(columns.kind[index] ?? 0);
     hasLost ||= columns.outcome[index] === OUTCOME.dropped;
   }
   const names = [...seen]

@@ -14,6 +14,29 @@ function playheadTime(view: View): Instant {
   return view.session?.playheadTime() ?? START;
 }
 
+/** By interval. All components tick together, so that their changes are drawn in one frame. */
+const waiting = new Map<number, Set<() => void>>();
+
+function requestTick(tick: () => void, view: View, everyMs: number): void {
+  const ticks = waiting.get(everyMs) ?? new Set();
+  ticks.add(tick);
+  if (waiting.has(everyMs)) return;
+  waiting.set(everyMs, ticks);
+  const tickAll = (): void => {
+    waiting.delete(everyMs);
+    for (const due of ticks) due();
+  };
+  window.setTimeout(tickAll, nextTickIn(view, everyMs));
+}
+
+/** During a live outage, ticks follow its seconds: the picture counts the same ones. */
+function nextTickIn(view: View, everyMs: number): number {
+  const since = view.cluster.leaderlessSince;
+  const isLive = view.session?.name.type === "live" && view.time === undefined;
+  const elapsed = isLive && since !== undefined ? playheadTime(view) - since : performance.now();
+  return Math.ceil(everyMs - (elapsed % everyMs)) + 1;
+}
+
 /** `dependsOn`: a part of the view, if other changes of the view do not matter. */
 export function useSampled<T>(
   read: (view: View, now: Instant) => T,
@@ -25,20 +48,16 @@ export function useSampled<T>(
   const last = useRef<Sample<T> | undefined>(undefined);
   const subscribe = useCallback(
     (onChange: () => void) => {
-      let timer: number | undefined;
       let now: Instant | undefined;
       const tick = (): void => {
-        timer = undefined;
         const before = now;
         now = playheadTime(view.getState());
         if (now !== before) start();
         if (last.current !== undefined) last.current.read = undefined;
         onChange();
       };
-      // All components tick together, so that their changes are drawn in one frame.
       const start = (): void => {
-        if (timer === undefined && !document.hidden)
-          timer = window.setTimeout(tick, everyMs - (performance.now() % everyMs));
+        if (!document.hidden) requestTick(tick, view.getState(), everyMs);
       };
       const unsubscribe = view.subscribe(() => {
         onChange();
@@ -47,7 +66,7 @@ export function useSampled<T>(
       document.addEventListener("visibilitychange", start);
       start();
       return () => {
-        window.clearTimeout(timer);
+        waiting.get(everyMs)?.delete(tick);
         unsubscribe();
         document.removeEventListener("visibilitychange", start);
       };
