@@ -1,5 +1,5 @@
 /**
- * Takes the README's picture: the real page, the real server, the capture at work. Run it after the
+ * Takes the README's picture: the real page, the real server, a simulated cluster. Run it after the
  * build: `node tools/with-chromium.mjs node tools/screenshot.mjs`.
  */
 import { spawn } from "node:child_process";
@@ -7,7 +7,16 @@ import { createInterface } from "node:readline";
 import { chromium } from "@playwright/test";
 
 const SIZE = { width: 1280, height: 800 };
-const server = spawn("node", ["dist/server/cli.js", "serve", "--port", "0", "--export-port", "0"]);
+const server = spawn("node", [
+  "dist/server/cli.js",
+  "demo",
+  "--speed",
+  "0.5",
+  "--port",
+  "0",
+  "--export-port",
+  "0",
+]);
 const [line] = await Promise.race([
   new Promise((resolve) => createInterface(server.stdout).once("line", (text) => resolve([text]))),
   new Promise((_, reject) => server.once("exit", () => reject(new Error("The server ended.")))),
@@ -22,11 +31,14 @@ try {
   const page = await context.newPage();
   await page.goto(address);
   // The next election, when a candidate asks for votes.
-  await page
-    .getByText(/starts an election/)
-    .first()
-    .waitFor({ timeout: 60_000 });
-  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 150)));
+  await page.waitForFunction(
+    () =>
+      [/No leader for/, /starts an election/, /request-vote/].every((text) =>
+        text.test(document.body.textContent),
+      ),
+    undefined,
+    { timeout: 60_000 },
+  );
   await page.screenshot({ path: "docs/raftglass.png" });
 } finally {
   await browser.close();
