@@ -1,4 +1,4 @@
-/** What Raft programs print about themselves: messages among other output, which is passed over. */
+/** Reads the messages that Raft programs print, and passes over their other output. */
 import { instant } from "../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,

@@ -1,4 +1,4 @@
-/** What one member of an etcd cluster reported, before it is compared with the others' reports. */
+/** The report of one etcd member, before it is compared with the others' reports. */
 import type { EtcdMetrics } from "./etcd-metrics.ts";
 import type { ListedMember } from "./etcd-responses.ts";
 import type { LastReplies } from "./last-replies.ts";

@@ -1,4 +1,4 @@
-/** What the page stores in the browser, under keys that only this file knows. It never throws. */
+/** Stores values in the browser, under keys that only this file knows. It never throws. */
 
 /** Each key without its `raftglass.`: `sessionStorage` lasts as long as the tab is open. */
 const STORAGE = {

@@ -1,4 +1,4 @@
-/** What the caption of an image says, and how it is drawn on a canvas. */
+/** Words the caption of an image, and draws it on a canvas. */
 import { displayText } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import {

@@ -1,4 +1,4 @@
-/** What logs tell as incidents: each election and why it began, restarts, new members. */
+/** The incidents of logs: each election and why it began, restarts, new members. */
 import { type Instant, duration, instant } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
 import { type Explanation, readExplanation } from "../../core/stream/protocol/index.ts";

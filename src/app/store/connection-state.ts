@@ -1,4 +1,4 @@
-/** What the page says about its connection. */
+/** The states of the connection, as the page shows them. */
 import type { Duration } from "../../core/base/index.ts";
 
 export type ConnectionState =

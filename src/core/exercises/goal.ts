@@ -1,4 +1,4 @@
-/** What has to happen in the run of an exercise. */
+/** The goal that the run of an exercise must reach. */
 
 import {
   type Microseconds,

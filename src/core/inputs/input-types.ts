@@ -1,4 +1,4 @@
-/** What goes into this module, and what comes out. */
+/** The types of files before and after they are opened. */
 
 /** A file, or whatever else gives bytes. Each iteration begins again at the first byte. */
 export interface NamedBytes {

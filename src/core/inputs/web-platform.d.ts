@@ -1,4 +1,4 @@
-/** What browsers and Node share, and pure code may use: it has no clock and reaches nothing. */
+/** The APIs of browsers and Node that pure code may use: none has a clock or does I/O. */
 
 declare class TextDecoder {
   constructor(label?: string, options?: { readonly ignoreBOM?: boolean });

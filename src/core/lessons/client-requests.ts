@@ -1,4 +1,4 @@
-/** What clients have asked the servers of a lesson, and if they got an answer. */
+/** The clients' requests in a lesson, and if they got an answer. */
 
 import type { NodeId } from "../raft/index.ts";
 import type { Fact, Microseconds } from "../simulation/index.ts";

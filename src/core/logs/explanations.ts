@@ -1,4 +1,6 @@
-/** What a history says about elections and members, as messages carry it to other pages. */
+/**
+ * Explains the elections and members of a history, in a form that messages carry to other pages.
+ */
 import type { Explanation } from "../stream/protocol/index.ts";
 import { withoutRepeats } from "./history/elections.ts";
 import { firstFrom } from "./history/fact-index.ts";

@@ -1,4 +1,4 @@
-/** What one line of a log says about Raft. Members are named as the line names them. */
+/** The facts about Raft in one line of a log. Members are named as the line names them. */
 
 export type LogRole = "follower" | "pre-candidate" | "candidate" | "leader";
 

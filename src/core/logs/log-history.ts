@@ -1,4 +1,4 @@
-/** What the logs of a cluster tell: who led when, and how each leader was elected. */
+/** The history in a cluster's logs: who led when, and how each leader was elected. */
 import type { Clocks } from "./clocks/clocks.ts";
 import type { LinePlace } from "./log-reader.ts";
 import type { LogMember, MemberFact } from "./members/members.ts";

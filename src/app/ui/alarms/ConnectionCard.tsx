@@ -1,4 +1,4 @@
-/** What is wrong with the connection, why, and what to do: on top of the incidents. */
+/** The connection's problem, its cause, and what to do: on top of the incidents. */
 import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
 import { alarmsText } from "../../text/alarms.ts";
 import { useActions, useConnection, useSampled, useView } from "../shared/page/index.ts";

@@ -1,4 +1,4 @@
-/** What is wrong now, in two words: for the time in which the past is in view. */
+/** Names the current problem in two words: for the time in which the past is in view. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Alarm } from "../../../core/history/alarms/index.ts";
 import { healthOf, silenceLimits } from "../../../core/stream/analysis/index.ts";

@@ -1,4 +1,4 @@
-/** What an image of a stretch shows: the instant in view, if it is in the stretch, else its end. */
+/** The instant that an image shows: the one in view, if it is in the stretch, else its end. */
 import { useMemo } from "react";
 import type { View } from "../../store/index.ts";
 import { viewAt } from "../../time/index.ts";

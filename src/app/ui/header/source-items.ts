@@ -1,4 +1,4 @@
-/** What can be done about the source: choose another one, or leave it. */
+/** The menu items of the source: choose another one, or leave it. */
 import { displayText } from "../../../core/base/index.ts";
 import { hostOf } from "../../sources/index.ts";
 import type { Actions, View } from "../../store/index.ts";

@@ -1,4 +1,4 @@
-/** What a stream has shown of one term. */
+/** The facts that a stream has shown of one term. */
 import { LogTerms } from "./log-terms.ts";
 import type { LogPosition } from "./raft-fields.ts";
 import type { Evidence } from "./violation.ts";

@@ -1,4 +1,4 @@
-/** What stands beside a node: its name, and in a second line what it is. */
+/** The label of a node: its name, and in a second line what it is. */
 import { type Instant, displayText } from "../../base/index.ts";
 import { type ClusterNode, isCandidate, statusOf } from "../../stream/cluster/index.ts";
 import { statusText } from "../theme/index.ts";

@@ -1,4 +1,4 @@
-/** What an arrangement of nodes consists of, in pixels of the stage. */
+/** The parts of an arrangement of nodes, in pixels of the stage. */
 import type { Point } from "../../base/index.ts";
 
 export interface Place extends Point {

@@ -1,4 +1,4 @@
-/** What is known of a node's own Raft after a report that may not say it all. */
+/** Updates a node's Raft facts by a report that may have only some of them. */
 import { copyString } from "../../base/index.ts";
 import type { RaftFacts } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";

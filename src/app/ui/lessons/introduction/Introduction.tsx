@@ -1,4 +1,4 @@
-/** What Raft is for, in one minute: for newcomers, before the first lesson. */
+/** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
 import { LESSONS } from "../../../../core/lessons/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";

@@ -1,4 +1,4 @@
-/** What a step shows: the servers in a ring, their logs, or both, with a key. */
+/** The picture of a step: the servers in a ring, their logs, or both, with a key. */
 import type { LessonView } from "../../../../core/lessons/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";
 import { Button } from "../../shared/parts/index.ts";

@@ -1,4 +1,4 @@
-/** What moves in the picture of a lesson: messages, and the time left on the election timers. */
+/** The moving parts of a lesson's picture: messages, and the time left on the election timers. */
 import { type Instant, clamp } from "../../../../core/base/index.ts";
 import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
 import type { SimulatedMessage, SimulationState } from "../../../store/index.ts";

@@ -1,4 +1,4 @@
-/** What clients are waiting for at an instant, and the answers that they got in this step. */
+/** The clients' open requests at an instant, and the answers that they got in this step. */
 import type { Instant } from "../../../../core/base/index.ts";
 import type { ClientRequest, PlannedStep } from "../../../../core/lessons/index.ts";
 import { inMilliseconds } from "../../../../core/simulation/index.ts";

@@ -1,4 +1,4 @@
-/** What the pictures of a lesson say about a server. */
+/** A server's status in the pictures of a lesson. */
 import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
 import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
 import { lessonText } from "../../../text/lessons/lessons.ts";

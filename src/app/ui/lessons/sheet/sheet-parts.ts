@@ -1,4 +1,4 @@
-/** What a lesson's sheet asks: each step with a question, as it stands when that is asked. */
+/** The parts of a lesson's sheet: each step with a question, as it stands when that is asked. */
 import {
   type LessonPlan,
   type LessonView,

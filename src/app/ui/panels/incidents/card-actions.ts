@@ -1,4 +1,4 @@
-/** What the buttons of a card do: play the incident in a loop, or list its messages. */
+/** The actions of a card: play the incident in a loop, or list its messages. */
 import { instant } from "../../../../core/base/index.ts";
 import type { Loop } from "../../../../core/history/playhead/index.ts";
 import type { Actions, Session } from "../../../store/index.ts";

@@ -1,4 +1,4 @@
-/** What a card shows. */
+/** The content of an incident's card. */
 import type { Instant } from "../../../../core/base/index.ts";
 import type { IncidentGroup } from "../../../../core/history/incidents/index.ts";
 import type { Violation } from "../../../../core/history/rules/index.ts";

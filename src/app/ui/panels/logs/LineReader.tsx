@@ -74,13 +74,13 @@ function scrollTo(row: HTMLLIElement | null): void {
   if (row && scroller) scroller.scrollTop = row.offsetTop - scroller.clientHeight / 3;
 }
 
-interface Shown {
+interface LoadedLines {
   readonly from: number;
   readonly to: number;
 }
 
 function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
-  const [shown, setShown] = useState<Shown>({ from: line - AROUND, to: line + AROUND });
+  const [shown, setShown] = useState<LoadedLines>({ from: line - AROUND, to: line + AROUND });
   const [lines, setLines] = useState<readonly LogLine[]>([]);
   // A line further away has other lines around it.
   if (line < shown.from || line > shown.to) setShown({ from: line - AROUND, to: line + AROUND });

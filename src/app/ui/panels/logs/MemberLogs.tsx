@@ -1,4 +1,4 @@
-/** Of which members there are logs, what they lack, and how far their clocks were apart. */
+/** Lists the members' logs, their gaps, and how far their clocks were apart. */
 import { useState } from "react";
 import { displayText } from "../../../../core/base/index.ts";
 import type { LogMember } from "../../../../core/logs/index.ts";

@@ -1,4 +1,4 @@
-/** What the header says of the instant in view. Renders only when that changes. */
+/** The header's sentence about the instant in view. Renders only when that changes. */
 import { useCallback } from "react";
 import { type StatusLine, type View, connectionOf, statusLineOf } from "../../../store/index.ts";
 import type { Instant } from "../../../../core/base/index.ts";

@@ -1,4 +1,4 @@
-/** What can be done with the marked stretch, and with the chosen marker. */
+/** The buttons for the marked stretch and for the chosen marker. */
 import { useEffect, useRef } from "react";
 import type { TapeStage } from "../../../canvas/tape/index.ts";
 import { shortcutOf } from "../../../keys/key-table.ts";

@@ -1,4 +1,4 @@
-/** What the tape shows of the open source, and what it marks there. */
+/** Gives the tape the data and the marks of the open source. */
 import { type Instant, START, instant } from "../../../../core/base/index.ts";
 import type { TimeRange } from "../../../../core/picture/tape/index.ts";
 import { nameOf } from "../../../../core/stream/cluster/index.ts";
