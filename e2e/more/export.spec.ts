@@ -35,6 +35,9 @@ test("an image shows the cluster with title, time of day and source below", asyn
   context,
 }) => {
   await sample(page, plain);
+  // Otherwise a slow machine takes its picture in an outage.
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await page.getByRole("button", { name: "Play", exact: true }).press("0");
   const panel = await share(page);
   await panel.getByRole("textbox", { name: shareText.name }).fill('A title with <b> & "signs"');
   const png = (await saved(page, "image", image.graphPng)).bytes;

@@ -1,4 +1,4 @@
-/** What the page needs of the browser (clock, network, sockets), so that a test can replace it. */
+/** The parts of the browser that the page uses (clock, network, sockets), which a test can replace. */
 import type { Refusal } from "../../core/stream/protocol/index.ts";
 import type { ExporterLink, StreamPosition } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
