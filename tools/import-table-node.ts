@@ -3,7 +3,7 @@ import { type Table, rooms } from "./import-row.ts";
 
 export const CORE = rooms(
   "core base raft invariants simulation lessons exercises logs inputs",
-  "stream protocol relay cluster timeline recording analysis observer journal-reader",
+  "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
   "history playhead incidents rules figures alarms compare report",
   "picture axis theme layout labels scene tape diagram svg",
 );
@@ -41,7 +41,7 @@ export const AROUND_THE_PAGE: Table = {
   "server/live": {
     folders: rooms(
       "core base logs",
-      "stream protocol cluster relay",
+      "stream protocol printed cluster relay",
       "server http shared exporter",
     ),
     packages: ["ws", "node:"],

@@ -12,6 +12,7 @@ export const TABLE: Table = {
   "src/core/base": { folders: [] },
 
   "src/core/stream/protocol": { folders: rooms("core base") },
+  "src/core/stream/printed": { folders: rooms("core base", "stream protocol") },
   // What a relay and a viewer say to each other: the server writes it, the page reads it.
   "src/core/stream/relay": { folders: rooms("core base", "stream protocol") },
   "src/core/stream/cluster": { folders: rooms("core base", "stream protocol") },
@@ -25,7 +26,7 @@ export const TABLE: Table = {
   "src/core/logs": { folders: rooms("core base", "stream protocol recording") },
   // What files hold, however they are packed, encoded and written.
   "src/core/inputs": {
-    folders: rooms("core base logs", "stream protocol recording"),
+    folders: rooms("core base logs", "stream protocol printed recording"),
     packages: ["pako", "modern-tar"],
   },
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
-import { frameInLine } from "../../src/core/stream/protocol/index.ts";
+import { frameInLine } from "../../src/core/stream/printed/index.ts";
 import { type CheckReport, StreamCheck } from "./stream-check.ts";
 
 /** A line, or a pause in milliseconds. */

@@ -6,7 +6,8 @@ import {
   openDraft,
   snapshotFrame,
 } from "../../src/core/stream/cluster/index.ts";
-import { PrintedLineReader, decode, encode } from "../../src/core/stream/protocol/index.ts";
+import { PrintedLineReader } from "../../src/core/stream/printed/index.ts";
+import { decode, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import type { LiveLines, TimedLines } from "./live-lines.ts";
 import { ProgramClock } from "./program-clock.ts";

@@ -1,4 +1,4 @@
-/** The parts of the browser that the page uses (clock, network, sockets), which a test can replace. */
+/** The parts of the browser that the page uses (clock, network, sockets); tests replace them. */
 import type { Refusal } from "../../core/stream/protocol/index.ts";
 import type { ExporterLink, StreamPosition } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";

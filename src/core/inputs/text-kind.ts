@@ -1,7 +1,7 @@
 /** Recognises by its beginning what a text is. */
 import { isObject } from "../base/index.ts";
 import { looksLikeLog } from "../logs/index.ts";
-import { frameInLine } from "../stream/protocol/index.ts";
+import { frameInLine } from "../stream/printed/index.ts";
 import { LINE, type RecordingHeader, readRecordingLine } from "../stream/recording/index.ts";
 import { JsonCutter } from "./convert/json-cutter.ts";
 import { textRefusal } from "./refusals.ts";

@@ -9,7 +9,8 @@ import {
   seconds,
   setupOf,
 } from "../../simulation/index.ts";
-import { decode, frameInLine } from "../../stream/protocol/index.ts";
+import { frameInLine } from "../../stream/printed/index.ts";
+import { decode } from "../../stream/protocol/index.ts";
 import { RaftRules, type Violation, evidenceText } from "./index.ts";
 
 type Line = Readonly<Record<string, unknown>>;

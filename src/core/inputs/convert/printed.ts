@@ -1,6 +1,7 @@
 /** Finds the messages among what a Raft program printed. */
 import { instant } from "../../base/index.ts";
-import { PrintedLineReader, decode } from "../../stream/protocol/index.ts";
+import { PrintedLineReader } from "../../stream/printed/index.ts";
+import { decode } from "../../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
 import { NO_TIMES, STEP_MS } from "./without-times.ts";
 

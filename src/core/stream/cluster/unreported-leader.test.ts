@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
-import { decode, frameInLine } from "../protocol/index.ts";
+import { frameInLine } from "../printed/index.ts";
+import { decode } from "../protocol/index.ts";
 import { EMPTY_CLUSTER, assess, reduce } from "./index.ts";
 
 /** What is known after a program has printed these lines. */

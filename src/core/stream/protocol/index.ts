@@ -15,10 +15,9 @@ export type {
 export { type DecodeResult, FRAME_LIMIT, NODES_LIMIT, decode } from "./decode.ts";
 export { EXCERPT_LENGTH } from "./refusal.ts";
 export { type Dialect, encode } from "./encode.ts";
-export { RAFT_NUMBERS, type RaftFacts } from "./raft-facts.ts";
+export { RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
+export { finite, own, textOf } from "./read-field.ts";
 export { type NodeState, type NodeRole, parseNodeState, roleText } from "./node-state.ts";
 export { KNOWN_KINDS, type KnownKind, isReply, requestKindOf } from "./kinds.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { RecentTexts } from "./recent-texts.ts";
-export { frameInLine } from "./printed-line.ts";
-export { PrintedLineReader } from "./printed-line-reader.ts";

@@ -6,9 +6,7 @@
  * `{"members":["S1","S2","S3"]}`.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
-import { encode } from "./encode.ts";
-import { raftFacts } from "./raft-facts.ts";
-import { finite, own, textOf } from "./read-field.ts";
+import { encode, finite, own, raftFacts, textOf } from "../protocol/index.ts";
 
 /** Most other output has none of these, and is not parsed. */
 const LOOKS_RIGHT = /\{.*"(?:node|from|members|type)"\s*:.*\}\s*$/;

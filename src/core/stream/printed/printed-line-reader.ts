@@ -3,10 +3,8 @@
  * process of a cluster writes it when it starts, and so does each test of a suite: a new cluster
  * begins only if the names differ, or if the terms begin again.
  */
-import { decode } from "./decode.ts";
-import type { Message } from "./message.ts";
+import { type Message, decode, finite } from "../protocol/index.ts";
 import { readLine } from "./printed-line.ts";
-import { finite } from "./read-field.ts";
 
 /** A cluster that was stopped sends fewer late messages. */
 const GOES_ON_LINES = 10;

@@ -1,0 +1,2 @@
+export { frameInLine } from "./printed-line.ts";
+export { PrintedLineReader } from "./printed-line-reader.ts";
