@@ -263,5 +263,6 @@ function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> 
     otherWords,
     hasSeveralRoles,
     isStale: false,
+    ...(isUnknown && role === "leader" && !isInactive && { isDoubted: true }),
   };
 }

@@ -37,6 +37,7 @@ function stateText(node: Omit<ClusterNode, "uuid" | "commonName" | "addr" | "raf
   if (node.role !== "unknown") words.push(roleText(node.role));
   // Only the strongest of several claimed roles is known. Any weaker one repeats the contradiction.
   if (node.hasSeveralRoles) words.push("follower");
+  if (node.isDoubted === true) words.push("unknown");
   words.push(...node.otherWords);
   // An empty text would mean follower.
   if (node.role === "unknown" && !node.isInactive && node.otherWords.length === 0)

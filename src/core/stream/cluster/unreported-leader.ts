@@ -66,7 +66,7 @@ export function withoutDoubt(node: ClusterNode): ClusterNode {
 }
 
 function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
-  return { ...withoutDoubt(node), role: "unknown", changedAt: at };
+  return { ...withoutDoubt(node), role: "unknown", hasSeveralRoles: false, changedAt: at };
 }
 
 /** Clients only write and removed nodes only ask for votes: neither goes on with heartbeats. */
