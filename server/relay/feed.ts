@@ -45,7 +45,12 @@ export class RelayFeed {
     this.epoch = `${name}.1`;
   }
 
-  /** The cluster's state is known. */
+  /** The exporter has described a node on this connection. */
+  get isDescribed(): boolean {
+    return this.#cluster.isDescribed;
+  }
+
+  /** There is a state for viewers, if only the members of an earlier connection. */
   get isKnown(): boolean {
     return this.#cluster.isDescribed || this.#cluster.nodes.size > this.#cluster.counts.ghosts;
   }

@@ -41,7 +41,7 @@ export function createEndpoints(state: RelayState, viewersLimit: number) {
 function sayReady({ upstream, feed }: RelayState, response: ServerResponse): void {
   const problem = upstream.problem();
   if (problem !== undefined) say(response, 503, problem);
-  else if (!feed.isKnown)
+  else if (!feed.isDescribed)
     say(response, 503, "The exporter has sent nothing about its cluster yet.");
   else say(response, 200, "The exporter is connected, and its cluster is known.");
 }

@@ -206,6 +206,16 @@ describe("over plain HTTP a relay", () => {
     expect(await unready.text()).toContain("keeps trying");
   });
 
+  it("is not ready with the nodes of an earlier connection", async () => {
+    const { exporter, relay } = await relayed();
+    await (await watch(relay.address)).received(1);
+    exporter.greeting = ['{"type":"state","data":{"nodes":[]}}'];
+    exporter.close(1000, "");
+    const reason = async (): Promise<string> => (await ask(relay, "/readyz")).text();
+    await expect.poll(reason, { timeout: 10_000 }).toContain("nothing about its cluster");
+    expect((await ask(relay, "/readyz")).status).toBe(503);
+  });
+
   it("gives its figures to Prometheus", async () => {
     const { exporter, relay } = await relayed();
     const viewers = [await watch(relay.address), await watch(relay.address, { protocol })];
