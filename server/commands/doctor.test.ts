@@ -173,6 +173,18 @@ describe("raftglass doctor", () => {
     expect(out).toMatch(/\nNothing is wrong, but it has sent nothing that Raftglass could show\.$/);
   });
 
+  it.each([
+    ["nothing", [], "0.3", "it has sent nothing that Raftglass could show."],
+    ["an event", [NESTED], "5", "Raftglass can show it."],
+  ])("judges an empty state by what follows: %s", async (_what, more, wait, conclusion) => {
+    const texts = ['{"type":"state","data":{"nodes":[]}}', ...more];
+    const url = await exporter({ serve: (viewer) => texts.forEach((text) => viewer.send(text)) });
+    const { code, out } = await runCommand(["doctor", url, "--wait", wait]);
+    expect(code).toBe(0);
+    expect(out).toMatch(/noted +first frame +A state without nodes/);
+    expect(out).toContain(conclusion);
+  });
+
   it("tells a port that is closed from one that speaks something else", async () => {
     const web = createServer((_request, response) => response.writeHead(404).end());
     const mute = createTcpServer((socket) => {

@@ -43,7 +43,7 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
 
 /** Raftglass can show an exporter whose messages were understood; of a silent one nobody knows. */
 function conclusion(steps: readonly DoctorStep[]): string {
-  return steps.some(({ step }) => step === "dialect")
+  return steps.some(({ step, verdict }) => step === "dialect" && verdict === "good")
     ? "Raftglass can show it."
     : "Nothing is wrong, but it has sent nothing that Raftglass could show.";
 }

@@ -21,6 +21,14 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
     return bad(sentence, "docs/wire-format.md tells what a message looks like.");
   }
   const { value } = decoded;
+  if (isEmptyState(value)) {
+    return {
+      step: "first frame",
+      verdict: "noted",
+      found: `A state without nodes, after ${after}.`,
+      advice: "It says nothing of the cluster. The picture grows from what comes later.",
+    };
+  }
   if (value.type === "state") {
     const nodes = value.nodes.length === 1 ? "1 node" : `${value.nodes.length} nodes`;
     const found = `A state with ${nodes}, after ${after}.`;
@@ -33,6 +41,10 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
     found: `The first message is ${what}, no state.`,
     advice: "The picture grows from what comes. A raftglass relay between gives viewers a state.",
   };
+}
+
+function isEmptyState(message: Message): boolean {
+  return message.type === "state" && message.nodes.length === 0;
 }
 
 function nothingCame({ closedWith }: ExporterProbe, waitMs: number): DoctorStep {
@@ -67,6 +79,10 @@ export async function checkDialect(probe: ExporterProbe, waitMs: number): Promis
     const found = `${words}; ${refused} of ${decoded.length} messages can't be understood.`;
     const advice = "raftglass check tells which, and why.";
     return { step: "dialect", verdict: "bad", found, advice };
+  }
+  if (messages.every(isEmptyState)) {
+    const advice = "It may have nothing to say: try a longer --wait.";
+    return { step: "dialect", verdict: "noted", found: `No node is named in ${count}.`, advice };
   }
   return { step: "dialect", verdict: "good", found: `${words}, in ${count}.` };
 }
