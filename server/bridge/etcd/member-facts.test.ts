@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { ok } from "../../../src/core/base/index.ts";
 import { definedFields } from "../client/json.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
 import { type LastReplies, lastRepliesIn } from "./last-replies.ts";
 import type { MemberReport, MetricsReading } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
+import { createMetricsReader } from "./metrics-reader.ts";
 
 const NOW = 10_000;
 
@@ -138,6 +140,27 @@ describe("a member that gives no answer", () => {
     });
   });
 
+  it("is down if the last other member that runs lost contact with it", () => {
+    const frozen = refuses("c", { silent: "no answer in time" });
+    expect(statesOf(stands("a", 9, { contacts: "" }), refuses("b"), frozen)).toEqual({
+      a: "candidate",
+      b: "inactive|connection refused",
+      c: "inactive|no answer in time",
+    });
+  });
+
+  it("is not judged by contacts that could not be read again", async () => {
+    const b = leads("b", 4);
+    const reader = createMetricsReader({ now: () => NOW, after: () => () => {} }, () => 0);
+    const stateAfter = async (status: number): Promise<unknown> => {
+      await reader.read({ request: () => Promise.resolve(ok({ status, text: "" })) }, b.status!);
+      return statesOf(refuses("a"), { ...b, metrics: reader.latest() })["a"];
+    };
+    expect(await stateAfter(200)).toBe("inactive|connection refused");
+    expect(await stateAfter(503)).toBe("unreachable|connection refused");
+    expect(await stateAfter(200)).toBe("inactive|connection refused");
+  });
+
   it("is judged by contacts that were read since, and by no older ones", () => {
     const since = NOW + 1;
     expect(statesOf(refuses("a", { since }), leads("b", 4, { contacts: "" }))).toMatchObject({
@@ -180,6 +203,18 @@ describe("a member that answers without a leader", () => {
 
   it("has no role that it did not report", () => {
     expect(statesOf(member("a", { term: 4, leader: "" }))).toEqual({ a: "it knows no leader" });
+  });
+});
+
+it("two lead only if the older one says so after the newer one was seen", () => {
+  const newer = { ...leads("b", 5), leaderSince: 9_800 };
+  expect(statesOf({ ...leads("a", 4), askedAt: 9_400 }, newer)).toEqual({
+    a: "its last answer is older than the new leader",
+    b: "leader",
+  });
+  expect(statesOf({ ...leads("a", 4), askedAt: 9_900 }, newer)).toEqual({
+    a: "leader",
+    b: "leader",
   });
 });
 

@@ -7,6 +7,7 @@ import { type MemberReport, isAnswering, nameOf } from "./member-report.ts";
 /** A leader sends ten heartbeats a second: a member without one for so long is cut off from it. */
 const ISOLATED_AFTER_MS = 3_000;
 const MAY_BE_DIVIDED = "no member knows a leader: they may not reach each other";
+const REPLACED = "its last answer is older than the new leader";
 /** A leader has lost a member that has not replied for so long. */
 const REPLY_LOST_MS = 3_000;
 
@@ -22,22 +23,31 @@ export function memberFactsOf(
   const traffic = trafficOf(report);
   // The status of a member that answers says more of its log.
   const matchIndex = learner || silent !== undefined ? matchIndexOf(id, reports) : undefined;
-  const { role, term, votedFor, commitIndex, lastApplied, progress } = status ?? {};
+  const { term, votedFor, commitIndex, lastApplied, progress } = status ?? {};
+  const isReplaced = silent === undefined && isReplacedLeader(report, reports);
+  const role = isReplaced ? undefined : status?.role;
   const own = definedFields({ role, term, votedFor, commitIndex, lastApplied, progress });
-  const common = { id, name, addr, learner, ...own };
   const counted = definedFields({ matchIndex, slowness: metrics?.slowness, traffic });
+  const facts = Object.assign({ id, name, addr, learner }, own, counted);
   if (silent !== undefined) {
-    return { ...common, ...counted, silent, ...factsFromOthers(report, silent, reports) };
+    return Object.assign(facts, { silent }, factsFromOthers(report, silent, reports));
   }
+  if (isReplaced) return Object.assign(facts, { remark: REPLACED });
   const condition = leaderlessCondition(report, reports, now);
   const remark = condition === "unclear" ? MAY_BE_DIVIDED : "it knows no leader";
   const isRemarked = condition === "unclear" || (role === undefined && status !== undefined);
-  return {
-    ...common,
-    ...counted,
-    ...definedFields({ condition }),
-    ...(isRemarked && { remark }),
-  };
+  return Object.assign(facts, condition && { condition }, isRemarked ? { remark } : {});
+}
+
+/** It led when it was last asked, and a newer leader was seen since: that makes no two at once. */
+function isReplacedLeader(
+  { status, askedAt = Infinity }: MemberReport,
+  reports: readonly MemberReport[],
+): boolean {
+  if (status?.role !== "leader") return false;
+  const newest = leadershipOf(reports);
+  if (newest === undefined || newest.id === status.id || newest.term <= status.term) return false;
+  return askedAt < (newest.witness.leaderSince ?? -Infinity);
 }
 
 /** The counters of a leader. Those of its time as follower would look like a leader's. */
@@ -107,27 +117,30 @@ function witnessesOf(
   { troubledSince = Infinity }: MemberReport,
   reports: readonly MemberReport[],
 ): readonly MemberReport[] {
-  return reports.filter(
-    (report) => isAnswering(report) && (report.metrics?.at ?? -Infinity) >= troubledSince,
-  );
+  return reports.filter((report) => isAnswering(report) && hasContactsSince(report, troubledSince));
+}
+
+function hasContactsSince({ metrics }: MemberReport, since: number): boolean {
+  return metrics !== undefined && metrics.isOutdated !== true && metrics.at >= since;
 }
 
 /**
  * All that were asked have lost contact with it. They may be cut off themselves, but not if one of
- * them leads a majority, or if they are one. Or nobody listens at its address, though its machine
- * answers.
+ * them leads a majority, or if no majority is left to be cut off from. Or nobody listens at its
+ * address, though its machine answers.
  */
 function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean {
   const witnesses = witnessesOf(report, reports);
   const { silent } = report;
   if (silent === undefined || witnesses.length === 0) return false;
   if (witnesses.some((witness) => hasContact(witness, report) !== "no")) return false;
+  if (silent === CONNECTION_REFUSED) return true;
   const leader = witnesses.find(({ status }) => status?.role === "leader");
-  return (
-    (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) ||
-    isMajority(witnesses, reports) ||
-    silent === CONNECTION_REFUSED
-  );
+  if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
+  const hasEnded = (other: MemberReport): boolean =>
+    other.silent === CONNECTION_REFUSED && isDown(other, reports);
+  const rest = reports.filter((other) => !witnesses.includes(other) && !hasEnded(other));
+  return !isMajority(rest, reports);
 }
 
 /** A connection alone proves nothing: that of a frozen process stays open. */
@@ -170,10 +183,10 @@ function leaderlessCondition(
   reports: readonly MemberReport[],
   now: number,
 ): "isolated" | "unclear" | undefined {
-  const { status, metrics, troubledSince = now } = report;
+  const { status, troubledSince = now } = report;
   if (status?.leader !== "" || now - troubledSince < ISOLATED_AFTER_MS) return undefined;
   if (leadershipOf(reports) !== undefined) return "isolated";
-  if (metrics === undefined || metrics.at < troubledSince) return "unclear";
+  if (!hasContactsSince(report, troubledSince)) return "unclear";
   const reached = reachedBy(report, reports);
   if (isMajority(reached, reports)) return "unclear";
   const lost = reports.filter((other) => !reached.includes(other));

@@ -8,6 +8,10 @@ export interface MemberReport {
   readonly listed: ListedMember;
   /** Its last status, also while it is silent. */
   readonly status?: MemberStatus | undefined;
+  /** When that status was requested, by the clock. */
+  readonly askedAt?: number | undefined;
+  /** When its first answer with this leader and term came. */
+  readonly leaderSince?: number | undefined;
   /** Why it does not answer, in a few words; absent while it does. */
   readonly silent?: string | undefined;
   /** Since when it has been silent, or has answered without a leader, by the clock. */
@@ -24,6 +28,8 @@ export interface MetricsReading extends EtcdMetrics {
   /** The member's status at that time. */
   readonly status: MemberStatus;
   readonly lastReplies: LastReplies;
+  /** A later reading failed: the contacts may have changed. */
+  readonly isOutdated?: true;
 }
 
 export function isAnswering({ silent, status }: MemberReport): boolean {

@@ -45,6 +45,8 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
   const metrics = createMetricsReader(clock, wallClock);
   let { listed } = options;
   let status: MemberStatus | undefined;
+  let askedAt: number | undefined;
+  let leaderSince: number | undefined;
   /** Where this member has proved its id. Other clients first get a request without a token. */
   let proven: EtcdClient | undefined;
   let trouble: "silent" | "leaderless" | undefined;
@@ -54,7 +56,8 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     client: EtcdClient,
     onAnswer: OnMemberAnswer,
   ): Promise<Result<void, string>> => {
-    const isLong = budget.isLeft(clock.now(), address.bytes()) || client !== proven;
+    const began = clock.now();
+    const isLong = budget.isLeft(began, address.bytes()) || client !== proven;
     const requestStatus = isLong ? requestFullStatus : requestShortStatus;
     const answer = await requestStatus({ client, session, before: status });
     const isOther = answer.ok && answer.value.id !== id;
@@ -64,7 +67,10 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     }
     proven = client;
     address.succeed();
+    const { leader, term } = answer.value;
+    if (leader !== status?.leader || term !== status.term) leaderSince = clock.now();
     status = answer.value;
+    askedAt = began;
     await onAnswer(member, client);
     return ok(undefined);
   };
@@ -86,7 +92,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
       if (now !== trouble) troubledSince = now === undefined ? undefined : clock.now();
       trouble = now;
       const read = { metrics: metrics.latest(), metricsAskedAt: metrics.askedAt() };
-      return { listed, status, silent, troubledSince, ...read };
+      return { listed, status, askedAt, leaderSince, silent, troubledSince, ...read };
     },
     close: address.close,
   };

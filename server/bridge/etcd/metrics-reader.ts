@@ -7,7 +7,7 @@ import type { MemberReport, MetricsReading } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
 
 export interface MetricsReader {
-  readonly read: (client: HttpClient, status: MemberStatus) => Promise<void>;
+  readonly read: (client: Pick<HttpClient, "request">, status: MemberStatus) => Promise<void>;
   /** When they were last requested; undefined if they never were. */
   readonly askedAt: () => number | undefined;
   readonly latest: () => MetricsReading | undefined;
@@ -21,7 +21,10 @@ export function createMetricsReader(clock: Clock, wallClock: () => number): Metr
       const at = clock.now();
       askedAt = at;
       const answer = await client.request({ path: "/metrics", isLong: true });
-      if (!answer.ok || answer.value.status !== 200) return;
+      if (!answer.ok || answer.value.status !== 200) {
+        latest &&= { ...latest, isOutdated: true };
+        return;
+      }
       const readAt = Math.round(wallClock());
       const reading = { at, readAt, status, ...readEtcdMetrics(answer.value.text) };
       latest = { ...reading, lastReplies: lastRepliesIn(reading, latest) };
