@@ -147,7 +147,7 @@ describe("a quorum queue", () => {
     api.answers.set(QUEUE, () => ({ json: alone }));
     // The others run, as their figures say: so r1 is the one that is cut off.
     const isIsolated = ({ members }: ClusterFacts): boolean =>
-      members[0]?.condition === "isolated" && members[0].role === undefined;
+      members[0]?.condition === "isolated" && members.every(({ role, silent }) => !role && !silent);
     const { members } = await seen(isIsolated);
     expect(members.map((each) => nodeOf(each).state)).toEqual([
       "isolated|it runs, but is cut off from the others",
