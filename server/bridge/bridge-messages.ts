@@ -29,8 +29,7 @@ const SIGN_OF_LIFE_MS = 1_000;
 const LOG_EVERY_MS = 250;
 
 interface SentNode {
-  readonly urgent: string;
-  readonly all: string;
+  readonly node: NodeReport;
   readonly at: number;
 }
 
@@ -38,14 +37,17 @@ interface SentNode {
 export function createFactsReporter(first: ClusterFacts): FactsReporter {
   let before = first;
   let sentAt = first.at;
-  const sent = new Map(first.members.map((member) => [member.id, sentNodeOf(member, first.at)]));
+  const sent = new Map<string, SentNode>(
+    first.members.map((member) => [member.id, { node: nodeOf(member), at: first.at }]),
+  );
 
   const changeOf = (member: MemberFacts, at: number): readonly NodeChangeMessage[] => {
     const lastSent = sent.get(member.id);
-    const now = sentNodeOf(member, at);
-    if (lastSent?.all === now.all) return [];
-    if (lastSent?.urgent === now.urgent && at < lastSent.at + LOG_EVERY_MS) return [];
-    sent.set(member.id, now);
+    const node = nodeOf(member);
+    if (lastSent !== undefined && !isUrgent(lastSent.node, node)) {
+      if (at < lastSent.at + LOG_EVERY_MS || hasSameFacts(lastSent.node.raft, node.raft)) return [];
+    }
+    sent.set(member.id, { node, at });
     return [change(lastSent === undefined ? "add" : "update", member, at)];
   };
   return {
@@ -87,11 +89,20 @@ function ledIn(earlier: ReadonlyMap<string, MemberFacts>, { id }: MemberFacts): 
   return earlier.get(id)?.role === "leader" ? 1 : 0;
 }
 
-function sentNodeOf(member: MemberFacts, at: number): SentNode {
-  const node = nodeOf(member);
-  const { raft, ...rest } = node;
-  const urgent = JSON.stringify([rest, raft?.term, raft?.votedFor]);
-  return { urgent, all: JSON.stringify(node), at };
+/** More has changed than its log and its counters. */
+function isUrgent(a: NodeReport, b: NodeReport): boolean {
+  return (
+    a.state !== b.state ||
+    a.commonName !== b.commonName ||
+    a.addr !== b.addr ||
+    a.raft?.term !== b.raft?.term ||
+    a.raft?.votedFor !== b.raft?.votedFor
+  );
+}
+
+function hasSameFacts(a: RaftFacts = {}, b: RaftFacts = {}): boolean {
+  const names = Object.keys(a) as (keyof RaftFacts)[];
+  return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name]);
 }
 
 function change(action: NodeChangeAction, member: MemberFacts, ts: number): NodeChangeMessage {
@@ -101,7 +112,8 @@ function change(action: NodeChangeAction, member: MemberFacts, ts: number): Node
 export function nodeOf(member: MemberFacts): NodeReport {
   const { id: uuid, name: commonName, addr } = member;
   const raft = raftOf(member);
-  return { uuid, commonName, addr, state: stateText(member), ...(raft && { raft }) };
+  const state = stateText(member);
+  return raft ? { uuid, commonName, addr, state, raft } : { uuid, commonName, addr, state };
 }
 
 /** A `|` would begin the next word. */
@@ -145,6 +157,6 @@ function plain(words: string): string {
 function raftOf(member: MemberFacts): RaftFacts | undefined {
   const { term, votedFor, commitIndex, lastApplied, lastLogIndex, matchIndex, slowness } = member;
   const own = { term, votedFor, commitIndex, lastApplied, lastLogIndex, matchIndex };
-  const facts = definedFields({ ...own, ...slowness });
+  const facts = definedFields(Object.assign(own, slowness));
   return Object.keys(facts).length > 0 ? facts : undefined;
 }

@@ -11,8 +11,9 @@ export function parseJson(text: string): unknown {
 
 /** The same object without its undefined fields. */
 export function definedFields<Fields extends object>(fields: Fields): DefinedFields<Fields> {
-  const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(defined) as DefinedFields<Fields>;
+  const defined: Partial<Fields> = {};
+  for (const name in fields) if (fields[name] !== undefined) defined[name] = fields[name];
+  return defined as DefinedFields<Fields>;
 }
 
 type DefinedFields<Fields> = { [Name in keyof Fields]?: Exclude<Fields[Name], undefined> };

@@ -8,14 +8,15 @@ import type { ClusterFacts } from "../cluster-facts.ts";
 
 /** In the order in which they must have happened. A vote request's sender may be unknown: empty. */
 export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
-  const known = new Set(["", ...now.members.map(({ id }) => id)]);
   const events = [
     ...deriveVotes(before, now),
     ...deriveReplication(before, now),
     ...deriveContact(before, now),
     ...deriveTraffic(before, now),
   ];
+  if (events.length === 0) return events;
   // Counters still name members that have left.
+  const known = new Set(["", ...now.members.map(({ id }) => id)]);
   return events.filter(
     ({ source, target }) => known.has(source) && known.has(target) && source !== target,
   );

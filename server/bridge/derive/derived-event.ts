@@ -26,8 +26,15 @@ export function derivedEvent(derivation: Derivation): EventMessage {
   };
 }
 
+const indexes = new WeakMap<readonly MemberFacts[], ReadonlyMap<string, MemberFacts>>();
+
+/** Built once for each poll, though every derivation asks. */
 export function membersById(members: readonly MemberFacts[]): ReadonlyMap<string, MemberFacts> {
-  return new Map(members.map((member) => [member.id, member]));
+  const known = indexes.get(members);
+  if (known !== undefined) return known;
+  const index = new Map(members.map((member) => [member.id, member]));
+  indexes.set(members, index);
+  return index;
 }
 
 /** How much a counter rose. A lower value means that the process was restarted: 0. */

@@ -17,6 +17,7 @@ interface FactsChange {
 export function deriveVotes(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
   const change = { before: membersById(before.members), now: membersById(now.members), ts: now.at };
   const changed = now.members.filter((member) => hasNewTermOrVote(member, change));
+  if (changed.length === 0) return [];
   return [
     ...changed.flatMap((member) => requestsOf(member, change)),
     ...changed.flatMap((member) => requestTo(member, change)),

@@ -24,9 +24,13 @@ export function memberFacts(member: NatsMember): MemberFacts {
   // Where two URLs belong to one server, the one that answers.
   const own = known.filter(({ status }) => status.id === id);
   const first = own.find(isAnswering) ?? own[0];
-  if (first === undefined) return { ...common, ...factsFromOthers(member) };
+  if (first === undefined) return Object.assign(common, factsFromOthers(member));
   const addr = addressOf(first.server.url, first.status);
-  return { ...common, addr, ...(isAnswering(first) ? ownFacts : silentFacts)(first, member) };
+  return Object.assign(
+    common,
+    { addr },
+    (isAnswering(first) ? ownFacts : silentFacts)(first, member),
+  );
 }
 
 function ownFacts(
