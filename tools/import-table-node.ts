@@ -129,7 +129,7 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["vite", "node:"],
   },
   "verification/truth": {
-    folders: [...CORE, ...rooms("app store", "server bridge")],
+    folders: [...CORE, ...rooms("app store sources", "server bridge relay")],
     packages: ["vite", "node:"],
   },
   tools: { folders: [], packages: ["oxc-parser", "vite", "node:"], filesOnly: true },

@@ -1,10 +1,11 @@
-/** Shows the page what the etcd bridge makes of its members' answers; some are slow or closed. */
-import { NOBODY, type NodeId } from "../../src/core/raft/index.ts";
-import { type World, hostOf } from "../../src/core/simulation/index.ts";
+/** Shows the page what the etcd bridge makes of its members' answers, also slow or stale ones. */
+import { type NodeId } from "../../src/core/raft/index.ts";
+import { type Host, type World, hostOf } from "../../src/core/simulation/index.ts";
 import { type MemberReport, lastRepliesIn, memberFactsOf } from "../../server/bridge/etcd/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
+import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
 
 export interface EtcdPorts {
@@ -12,6 +13,11 @@ export interface EtcdPorts {
   readonly closed: ReadonlySet<NodeId>;
   /** Members that answer, but with what was true so long ago. */
   readonly slow: ReadonlySet<NodeId>;
+  /**
+   * From that time on these give only their short status, with an old term and no vote, and their
+   * metrics can't be read again.
+   */
+  readonly stale?: { readonly members: ReadonlySet<NodeId>; readonly fromMs: number };
   /** As etcd 3.5 does, whose connections to a peer end only with its process. */
   readonly keepsConnections: boolean;
 }
@@ -29,8 +35,6 @@ export class EtcdView implements ClusterObserver {
   readonly #reports = new Map<NodeId, MemberReport>();
   readonly #answeredAt = new Map<NodeId, number>();
   readonly #contacts = new Contacts();
-  /** How often each member has heard each other. */
-  readonly #received = new Map<string, number>();
   readonly #reporter: BridgeReporter;
   #past: { readonly ms: number; readonly world: World }[] = [];
 
@@ -67,55 +71,71 @@ export class EtcdView implements ClusterObserver {
       const troubledSince = before?.silent === undefined ? ms : before.troubledSince;
       return { ...before, listed, silent, troubledSince };
     }
-    const { raft } = host;
-    const leader = raft.leader === NOBODY ? "" : `node-${raft.leader}`;
-    const status = {
-      id: `node-${id}`,
-      role: raft.role,
-      term: raft.term,
-      leader,
-      commitIndex: raft.commitIndex,
-      lastApplied: raft.applied,
-      votedFor: raft.vote === NOBODY ? "" : `node-${raft.vote}`,
-    };
-    const isTroubled = leader === "";
+    const { stale, slow } = this.#ports;
+    const isStale = stale !== undefined && stale.members.has(id) && ms >= stale.fromMs;
+    const status = isStale ? shortStatusOf(host, before?.status) : statusOf(host);
+    const isSame = status.leader === before?.status?.leader && status.term === before.status.term;
     const wasTroubled = before?.silent === undefined && before?.status?.leader === "";
-    const timeoutMs = this.#ports.keepsConnections ? Infinity : PEER_TIMEOUT_MS;
-    const connected = world.hosts.filter(
-      (other) => this.#contacts.age(id, other.id, ms) < timeoutMs,
-    );
-    const reading = {
-      at: ms,
-      readAt: ms,
-      status,
-      sentBytes: NO_COUNTERS,
-      receivedBytes: this.#receivedBy(id, world, ms),
-      snapshotsSent: NO_COUNTERS,
-      slowness: {},
-      contacts: new Set(connected.map((other) => `node-${other.id}`)),
-    };
+    const since = wasTroubled ? before?.troubledSince : ms;
+    const last = before?.metrics;
     return {
       listed,
       status,
-      ...(isTroubled && { troubledSince: wasTroubled ? before?.troubledSince : ms }),
-      metrics: { ...reading, lastReplies: lastRepliesIn(reading, before?.metrics) },
+      askedAt: slow.has(id) ? ms - SLOW_MS : ms,
+      leaderSince: isSame ? before.leaderSince : ms,
+      troubledSince: status.leader === "" ? since : undefined,
+      metrics: isStale
+        ? last && { ...last, isOutdated: true }
+        : this.#metricsOf(id, status, world, ms),
     };
   }
 
-  #receivedBy(id: NodeId, world: World, ms: number): ReadonlyMap<string, number> {
-    return new Map(
-      world.hosts.map((other) => {
-        const pair = `${id} ${other.id}`;
-        const isHeard = this.#contacts.age(id, other.id, ms) === 0;
-        const count = (this.#received.get(pair) ?? 0) + (isHeard ? 1 : 0);
-        this.#received.set(pair, count);
-        return [`node-${other.id}`, count];
-      }),
-    );
+  #metricsOf(id: NodeId, status: Status, world: World, at: number): MemberReport["metrics"] {
+    const timeoutMs = this.#ports.keepsConnections ? Infinity : PEER_TIMEOUT_MS;
+    const contacts = new Set<string>();
+    const receivedBytes = new Map<string, number>();
+    for (const { id: other } of world.hosts) {
+      if (this.#contacts.age(id, other, at) < timeoutMs) contacts.add(nameOf(other));
+      receivedBytes.set(nameOf(other), this.#contacts.count(id, other));
+    }
+    const before = this.#reports.get(id)?.metrics;
+    return {
+      at,
+      readAt: at,
+      status,
+      sentBytes: NO_COUNTERS,
+      receivedBytes,
+      snapshotsSent: NO_COUNTERS,
+      slowness: {},
+      contacts,
+      lastReplies: lastRepliesIn({ at, status, receivedBytes, contacts }, before),
+    };
   }
 }
 
+type Status = NonNullable<MemberReport["status"]>;
+
+function statusOf({ id, raft }: Host): Status {
+  return {
+    id: nameOf(id),
+    role: raft.role,
+    term: raft.term,
+    leader: nameOf(raft.leader),
+    commitIndex: raft.commitIndex,
+    lastApplied: raft.applied,
+    votedFor: nameOf(raft.vote),
+  };
+}
+
+/** Its term is that of the last applied entry. Without a leader it has no role. */
+function shortStatusOf(host: Host, before: Status | undefined): Status {
+  const { id, leader, commitIndex, lastApplied, term: newest } = statusOf(host);
+  const term = before === undefined || lastApplied !== before.lastApplied ? newest : before.term;
+  const status = { id, leader, commitIndex, lastApplied, term };
+  return leader === "" ? status : { role: leader === id ? "leader" : "follower", ...status };
+}
+
 function memberOf(id: NodeId): MemberReport["listed"] {
-  const name = `node-${id}`;
+  const name = nameOf(id);
   return { id: name, name, clientUrls: [`http://${name}:2379`], peerUrls: [], learner: false };
 }

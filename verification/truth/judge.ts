@@ -13,26 +13,32 @@ export const STATEMENTS = [
   "tolerates N failures",
   "node is up",
   "node is down",
+  "no leader for T",
+  "won the election",
 ] as const;
 
 export type Statement = (typeof STATEMENTS)[number];
 
 /** Finds the node that a uuid stands for. */
-export const idOf = (uuid: string): NodeId => Number(uuid.replace("node-", ""));
+export const idOf = (uuid: string): NodeId => Number(uuid.slice("node-".length));
+
+export type OnClaim = (statement: Statement, isTrue: boolean, detail?: string | number) => void;
+
+/** A single node says only that it sees no leader. */
+export function isLeaderless(truth: Truth, viewer: NodeId | undefined): boolean {
+  return !truth.leaders.some((id) => viewer === undefined || truth.groupOf(viewer).has(id));
+}
 
 /**
  * The claims at one instant, each with its truth. `viewer`: the one node whose view is shown; then
  * "up" means that this node reaches the other.
  */
-export function judged(
+export function judge(
   claims: Claims,
   truth: Truth,
   viewer: NodeId | undefined,
-): ReadonlyMap<string, readonly [Statement, isTrue: boolean]> {
-  const found = new Map<string, readonly [Statement, boolean]>();
-  const add = (statement: Statement, isTrue: boolean, detail: string | number = ""): void => {
-    found.set(`${statement} ${detail}`, [statement, isTrue]);
-  };
+  add: OnClaim,
+): void {
   const sides = viewer === undefined ? truth.active : [truth.groupOf(viewer)];
   const needed = Math.floor(truth.voters / 2) + 1;
   const spares = sides.map(({ size }) => size - needed);
@@ -42,11 +48,7 @@ export function judged(
     const [leader = ""] = leaders;
     add("one leads", truth.leaders.includes(idOf(leader)), leader);
   } else if (leadership === "several") add("several lead", truth.claimants.length > 1);
-  else if (leadership === "none") {
-    // A single node says that it sees no leader.
-    const isSeen = (id: NodeId): boolean => viewer === undefined || truth.groupOf(viewer).has(id);
-    add("nobody leads", !truth.leaders.some(isSeen));
-  }
+  else if (leadership === "none") add("nobody leads", isLeaderless(truth, viewer));
   if (majority === "yes") add("majority", most >= 0);
   else if (majority === "no") add("no majority", fewest < 0);
   if (claims.spare !== undefined) {
@@ -61,5 +63,4 @@ export function judged(
   for (const uuid of claims.up) add("node is up", isUp(idOf(uuid)), uuid);
   for (const uuid of claims.down)
     add("node is down", !sides.every((side) => side.has(idOf(uuid))), uuid);
-  return found;
 }

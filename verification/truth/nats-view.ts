@@ -5,6 +5,7 @@ import { type NatsServer, createNatsCluster, peerOf } from "../../server/bridge/
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
+import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
 
 const TIMEOUT_MS = 1_000;
@@ -123,14 +124,6 @@ export class NatsView implements ClusterObserver {
   }
 }
 
-function nameOf(id: NodeId): string {
-  return `node-${id}`;
-}
-
-const peerIds = new Map<NodeId, string>();
-
 function peerIdOf(id: NodeId): string {
-  const peer = peerIds.get(id) ?? peerOf(nameOf(id));
-  peerIds.set(id, peer);
-  return peer;
+  return peerOf(nameOf(id));
 }

@@ -7,10 +7,10 @@ import { NatsView } from "./nats-view.ts";
 import type { Page } from "./page.ts";
 import { type PfsdHabits, PfsdView } from "./pfsd-view.ts";
 import { RabbitmqView, TICK_MS } from "./rabbitmq-view.ts";
-import { SimulatedExporter } from "./simulated-exporter.ts";
+import { RelayView } from "./relay-view.ts";
 
-export interface ObserverKind<Name extends string = string> {
-  readonly name: Name;
+export interface ObserverKind {
+  readonly name: string;
   /** A claim may stay false for so long, because nobody can notice sooner. */
   readonly noticesWithinMs: number;
   /** Its system's leaders go on leading when they are cut off from the majority. */
@@ -18,10 +18,7 @@ export interface ObserverKind<Name extends string = string> {
   create(pick: Pick, nodes: number, page: Page): ClusterObserver;
 }
 
-const pfsd = <Name extends string>(
-  name: Name,
-  habits: PfsdHabits | ((pick: Pick) => PfsdHabits),
-): ObserverKind<Name> => ({
+const pfsd = (name: string, habits: PfsdHabits | ((pick: Pick) => PfsdHabits)): ObserverKind => ({
   name,
   // A node misses another one after 3 s. A page misses its exporter after 2.5 pauses of 1 s, or
   // after 6 s before it knows the pace.
@@ -30,10 +27,10 @@ const pfsd = <Name extends string>(
     new PfsdView(pick(1, nodes), typeof habits === "function" ? habits(pick) : habits, page),
 });
 
-const etcd = <Name extends string>(
-  name: Name,
+const etcd = (
+  name: string,
   ports: (pick: Pick, nodes: number) => Omit<EtcdPorts, "keepsConnections">,
-): ObserverKind<Name> => ({
+): ObserverKind => ({
   name,
   // etcd notices after 5 s that a peer is cut off, and the bridge looks 3 s for a leader.
   noticesWithinMs: 9_000,
@@ -41,10 +38,10 @@ const etcd = <Name extends string>(
     new EtcdView({ ...ports(pick, nodes), keepsConnections: pick(0, 1) === 1 }, page),
 });
 
-const nats = <Name extends string>(
-  name: Name,
+const nats = (
+  name: string,
   closed: (pick: Pick, nodes: number) => ReadonlySet<NodeId>,
-): ObserverKind<Name> => ({
+): ObserverKind => ({
   name,
   // A leader misses a member after 5 s. Without one, members say nothing of each other: only after
   // 10 s in which none has a leader they may be cut off, and they lose the last one some time after
@@ -53,15 +50,27 @@ const nats = <Name extends string>(
   create: (pick, nodes, page) => new NatsView(nodes, closed(pick, nodes), page),
 });
 
-const rabbitmq = <Name extends string>(
-  name: Name,
+const rabbitmq = (
+  name: string,
   apis: (pick: Pick, nodes: number) => readonly NodeId[],
-): ObserverKind<Name> => ({
+): ObserverKind => ({
   name,
   noticesWithinMs: TICK_MS + 3_000,
   hasStubbornLeaders: true,
   create: (pick, nodes, page) => new RabbitmqView(apis(pick, nodes), page),
 });
+
+function relayView(pick: Pick, page: Page, isPageLate: boolean): RelayView {
+  const endsAtMs = pick(5_000, 100_000);
+  const faults = {
+    endsAtMs,
+    restartsAtMs: pick(0, 1) === 1 ? endsAtMs + pick(1_000, 30_000) : undefined,
+    restartsEmpty: pick(0, 1) === 1,
+    pageOpensAtMs: isPageLate ? endsAtMs + pick(-5_000, 20_000) : 0,
+    pageBreaksAtMs: pick(5_000, 120_000),
+  };
+  return new RelayView(faults, page);
+}
 
 const NONE: ReadonlySet<NodeId> = new Set();
 
@@ -84,6 +93,11 @@ export const OBSERVERS = [
   etcd("etcd bridge", () => ({ closed: NONE, slow: NONE })),
   etcd("etcd bridge, closed ports", (pick, nodes) => ({ closed: some(pick, nodes), slow: NONE })),
   etcd("etcd bridge, slow members", (pick, nodes) => ({ closed: NONE, slow: some(pick, nodes) })),
+  etcd("etcd bridge, stale members", (pick, nodes) => ({
+    closed: NONE,
+    slow: NONE,
+    stale: { members: some(pick, nodes), fromMs: pick(0, 100_000) },
+  })),
   nats("NATS bridge", () => NONE),
   nats("NATS bridge, closed ports", some),
   rabbitmq("RabbitMQ bridge, all nodes asked", (_pick, nodes) => [1, 2, 3, 4, 5].slice(0, nodes)),
@@ -91,8 +105,12 @@ export const OBSERVERS = [
   {
     name: "relay that lost its exporter",
     noticesWithinMs: 3_000,
-    create: (pick, _nodes, page) => new SimulatedExporter(page, pick(5_000, 100_000)),
+    create: (pick, _nodes, page) => relayView(pick, page, false),
+  },
+  {
+    name: "relay that greets a late page",
+    // The page does not know the stream's pace yet.
+    noticesWithinMs: 6_000,
+    create: (pick, _nodes, page) => relayView(pick, page, true),
   },
 ] as const satisfies readonly ObserverKind[];
-
-export type ObserverName = (typeof OBSERVERS)[number]["name"];

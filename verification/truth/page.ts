@@ -1,11 +1,28 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
 import { type Instant, instant, ok } from "../../src/core/base/index.ts";
-import { type Assessment, assess, isTakingPart } from "../../src/core/stream/cluster/index.ts";
+import {
+  type Incident,
+  IncidentReader,
+  groupIncidents,
+  groupSentence,
+  incidentSentence,
+  incidentTitle,
+} from "../../src/core/history/incidents/index.ts";
+import { silenceLimits } from "../../src/core/stream/analysis/index.ts";
+import type { Source } from "../../src/app/sources/index.ts";
+import {
+  type Assessment,
+  type ClusterNode,
+  assess,
+  isTakingPart,
+} from "../../src/core/stream/cluster/index.ts";
 import type { Message } from "../../src/core/stream/protocol/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
 import {
   Inbox,
   type Session,
+  type ViewStore,
+  confirmedTime,
   createViewStore,
   lastConfirmation,
 } from "../../src/app/store/index.ts";
@@ -18,8 +35,49 @@ export interface Claims extends Pick<Assessment, "leadership" | "majority" | "sp
   readonly down: readonly string[];
 }
 
+/** A time without a leader in the list of incidents, by the world's clock. */
+export interface LeaderlessClaim {
+  readonly beginMs: number;
+  readonly endMs: number;
+  /** The page says that it began then, and not only that it was first seen. */
+  readonly hasSeenLoss: boolean;
+  /** Since when the page has shown its last leader: of the time before, this says nothing. */
+  readonly ledSinceMs: number;
+  readonly winner: string | undefined;
+}
+
+/** Its card or its export says that an election was won, and not only that a node leads. */
+function saysWon(incident: Incident, now: Instant): boolean {
+  if (!("winner" in incident)) return false;
+  const context = { now, nameOf: String, lossesOf: () => ({ lost: 0, total: 0 }) };
+  return [
+    incidentTitle(incident, now, String),
+    incidentSentence(incident, String),
+    ...groupIncidents([incident]).map((group) => groupSentence(group, context)),
+  ].some((text) => / won |was elected|became leader/.test(text));
+}
+
+/** Nobody subscribes here, so the view changes in place: copying it took a sixth of the time. */
+function unwatchedStore(): ViewStore {
+  const store = createViewStore();
+  const view = store.getState();
+  return {
+    ...store,
+    setState: (change) =>
+      void Object.assign(view, typeof change === "function" ? change(view) : change),
+  };
+}
+
 export class Page {
-  readonly #view = createViewStore();
+  readonly #session: Session;
+  readonly #incidents: IncidentReader;
+  readonly #ended = new Set<Incident>();
+  #openedAtMs = 0;
+  #leader: string | undefined;
+  #ledSinceMs = 0;
+  /** The nodes at the last reading of the incidents, if no time without a leader went on then. */
+  #calm: ReadonlyMap<string, ClusterNode> | undefined;
+  readonly #view = unwatchedStore();
   readonly #inbox: Inbox;
   #now: Instant = instant(0);
 
@@ -28,7 +86,8 @@ export class Page {
     this.#inbox = new Inbox({ timeline, view: this.#view, onArrival: () => undefined });
     const now = (): Instant => this.#now;
     const session: Session = {
-      name: { type: "live", url: "ws://cluster:10100/" },
+      // An address would be parsed at every instant, only for a sentence.
+      name: { type: "live", url: "" },
       timeline,
       fullTimeline: timeline,
       journal: this.#inbox.journal,
@@ -39,6 +98,15 @@ export class Page {
       retry: () => undefined,
     };
     this.#view.setState({ session });
+    this.#session = session;
+    this.#incidents = new IncidentReader(timeline);
+  }
+
+  /** The source's clock begins at `ms`. */
+  connect(source: Source, ms: number): void {
+    this.#openedAtMs = ms;
+    this.#now = instant(this.#now - ms);
+    source.open(this.#inbox);
   }
 
   open(): void {
@@ -54,13 +122,41 @@ export class Page {
   }
 
   setTime(ms: number): void {
-    this.#now = instant(ms);
+    this.#now = instant(ms - this.#openedAtMs);
+  }
+
+  /** The ongoing one, as long as its card says, and those that ended since the last call. */
+  newLeaderlessClaims(): readonly LeaderlessClaim[] {
+    const { cluster, pace } = this.#inbox.journal.observer;
+    if (this.#isStillCalm(cluster.nodes)) return [];
+    this.#calm = cluster.leaderlessSince === undefined ? cluster.nodes : undefined;
+    const until = this.#session.timeline.next;
+    this.#incidents.catchUp(instant(this.#now + 0.001), { cluster, until });
+    const claims: LeaderlessClaim[] = [];
+    for (const incident of this.#incidents.list) {
+      if (incident.type !== "leaderless" || this.#ended.has(incident)) continue;
+      if (incident.end !== undefined) this.#ended.add(incident);
+      else this.#calm = undefined;
+      const countsTo = confirmedTime(this.#session) + silenceLimits(pace.usualPause).quiet;
+      const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
+      const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
+      const hasSeenLoss = lost !== undefined && !("beganUnseen" in incident);
+      const [beginMs, endMs] = [begin + this.#openedAtMs, end + this.#openedAtMs];
+      claims.push({ beginMs, endMs, hasSeenLoss, ledSinceMs: this.#ledSinceMs, winner });
+    }
+    return claims;
+  }
+
+  #isStillCalm(nodes: ReadonlyMap<string, ClusterNode>): boolean {
+    for (const node of nodes.values()) if (this.#calm?.get(node.uuid) !== node) return false;
+    return nodes.size === this.#calm?.size;
   }
 
   claims(): Claims | undefined {
     this.#inbox.publish(this.#now);
     const view = this.#view.getState();
     if (view.lastFrameAt === undefined || lastConfirmation(view, this.#now) !== undefined) {
+      this.#leader = undefined;
       return undefined;
     }
     const { leadership, claimants, majority, spare } = assess(view.cluster);
@@ -71,6 +167,10 @@ export class Page {
       if (answer !== "unknown") (answer === "yes" ? up : down).push(node.uuid);
     }
     const leaders = claimants.map(({ uuid }) => uuid);
+    const leader = leadership === "one" ? leaders[0] : undefined;
+    if (leader !== undefined && leader !== this.#leader)
+      this.#ledSinceMs = this.#now + this.#openedAtMs;
+    this.#leader = leader;
     return { leadership, leaders, majority, spare, up, down };
   }
 }

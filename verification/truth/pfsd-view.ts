@@ -2,6 +2,7 @@
 import { NOBODY, type NodeId } from "../../src/core/raft/index.ts";
 import { type Host, type World, hostOf } from "../../src/core/simulation/index.ts";
 import type { Message, NodeReport } from "../../src/core/stream/protocol/index.ts";
+import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
 import { canTalk } from "./truth.ts";
 
@@ -99,9 +100,9 @@ export class PfsdView {
 }
 
 function report(id: NodeId, state: string): NodeReport {
-  return { uuid: `node-${id}`, commonName: `node-${id}`, state };
+  return { uuid: nameOf(id), commonName: nameOf(id), state };
 }
 
 function heartbeat(from: NodeId, to: NodeId, details: string): Message {
-  return { type: "event", source: `node-${from}`, target: `node-${to}`, details };
+  return { type: "event", source: nameOf(from), target: nameOf(to), details };
 }

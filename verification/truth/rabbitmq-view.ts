@@ -9,6 +9,7 @@ import {
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
+import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
 import { canTalk } from "./truth.ts";
 
@@ -92,7 +93,3 @@ export class RabbitmqView implements ClusterObserver {
 }
 
 const nothing = (): undefined => undefined;
-
-function nameOf(id: NodeId): string {
-  return `node-${id}`;
-}

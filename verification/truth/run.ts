@@ -2,13 +2,16 @@
 import { parseArgs } from "node:util";
 import { Worker, isMainThread, parentPort } from "node:worker_threads";
 import { OBSERVERS } from "./observers.ts";
-import { QUESTIONS, type Tally, type WatchedWorld, watchWorld } from "./watch-world.ts";
+import { QUESTIONS, type Tally } from "./scorecard.ts";
+import { type Score, watchWorld } from "./watch-world.ts";
 import { STATEMENTS } from "./judge.ts";
 
 const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2]
        npm run truth:check -- --seed N     one world, with every claim as it is made`;
 /** A definite claim was false for longer than anybody needs to notice. */
 const FALSE_CLAIM = 4;
+/** Nearly all objects die with their world: with this room few are ever copied. */
+const WORKER_MEMORY = { maxYoungGenerationSizeMb: 192 };
 
 /** Returns the exit code. `bundle` is the address of this script, for the workers. */
 export async function main(args: readonly string[], bundle: string): Promise<number> {
@@ -28,7 +31,9 @@ export async function main(args: readonly string[], bundle: string): Promise<num
     return 2;
   }
   if (values.seed !== undefined) {
-    const { falseClaims } = watchWorld(seed, console.log);
+    const falseClaims = watchWorld(seed, console.log).flatMap((score) =>
+      [...score.falseClaims.values()].map((claim) => [score.observer, claim]),
+    );
     for (const claim of falseClaims) console.log(JSON.stringify(claim));
     return falseClaims.length === 0 ? 0 : FALSE_CLAIM;
   }
@@ -41,18 +46,18 @@ export async function main(args: readonly string[], bundle: string): Promise<num
 async function watchWorlds(
   { worlds, from, workers }: { worlds: number; from: number; workers: number },
   bundle: string,
-  onWorld: (world: WatchedWorld) => void,
+  onWorld: (world: readonly Score[]) => void,
 ): Promise<void> {
   let next = from;
   const work = async (): Promise<void> => {
-    const worker = new Worker(new URL(bundle));
+    const worker = new Worker(new URL(bundle), { resourceLimits: WORKER_MEMORY });
     await new Promise<void>((resolve, reject) => {
       const give = (): void => {
         if (next < from + worlds) worker.postMessage(next++, []);
         else resolve();
       };
       worker.on("error", reject);
-      worker.on("message", (world: WatchedWorld) => {
+      worker.on("message", (world: readonly Score[]) => {
         onWorld(world);
         give();
       });
@@ -67,7 +72,7 @@ const SHOWN_SEEDS = 3;
 
 class Summary {
   readonly #tallies = new Map<string, Tally>();
-  /** By observer, the worlds with a false claim. */
+  /** By observer and statement, the worlds with a false claim. */
   readonly #wrong = new Map<string, string[]>();
   #worlds = 0;
 
@@ -75,55 +80,66 @@ class Summary {
     return this.#wrong.size === 0;
   }
 
-  add({ seed, tallies, falseClaims }: WatchedWorld): void {
+  add(world: readonly Score[]): void {
     this.#worlds += 1;
-    for (const [key, { claimed, unknown, longestMs }] of tallies) {
+    for (const score of world) this.#addScore(score);
+  }
+
+  #addScore({ seed, observer, tallies, falseClaims }: Score): void {
+    for (const [name, { claimed, unknown, longestMs }] of tallies) {
+      const key = `${observer}\t${name}`;
       const all = this.#tallies.get(key) ?? { claimed: 0, unknown: 0, longestMs: 0 };
       all.claimed += claimed;
       all.unknown += unknown;
       all.longestMs = Math.max(all.longestMs, longestMs);
       this.#tallies.set(key, all);
     }
-    for (const { observer, claim, atMs, forMs } of falseClaims) {
-      const found = this.#wrong.get(observer) ?? [];
-      found.push(`“${claim.trim()}” from ${atMs} ms on, for ${forMs} ms: --seed ${seed}`);
-      this.#wrong.set(observer, found);
+    for (const { statement, detail, atMs, forMs } of falseClaims.values()) {
+      const key = `${observer}\t${statement}`;
+      const found = this.#wrong.get(key) ?? [];
+      found.push(`${detail} from ${atMs} ms on, for ${forMs} ms: --seed ${seed}`.trim());
+      this.#wrong.set(key, found);
     }
   }
 
   print(): void {
-    console.log(`${this.#worlds} worlds. Share of time answered "not known":\n`);
-    const questions = Object.keys(QUESTIONS);
-    row("observer", questions);
-    for (const { name } of OBSERVERS) {
-      row(
-        name,
-        questions.map((question) => this.#unknownShare(name, question)),
-      );
-    }
-    console.log(
-      "\nThe longest time that a claim stayed false after a fault or repair, in seconds:\n",
+    console.log(`${this.#worlds} worlds.`);
+    this.#table(
+      'Share of time answered "not known"',
+      Object.keys(QUESTIONS),
+      ({ claimed, unknown }) => `${((100 * unknown) / (claimed + unknown)).toFixed(0)} %`,
     );
-    row("observer", STATEMENTS);
-    for (const { name } of OBSERVERS) {
-      const longest = STATEMENTS.map((statement) => {
-        const ms = this.#tallies.get(`${name}\t${statement}`)?.longestMs;
-        return ms === undefined ? "–" : (ms / 1_000).toFixed(1);
-      });
-      row(name, longest);
-    }
-    for (const { name, noticesWithinMs } of OBSERVERS) {
-      const found = this.#wrong.get(name);
-      if (found === undefined) continue;
-      console.log(`\n${name}: ${found.length} claims false for over ${noticesWithinMs} ms.`);
+    this.#table(
+      "The longest time that a claim stayed false after a fault or repair, in seconds",
+      STATEMENTS,
+      ({ longestMs }) => (longestMs / 1_000).toFixed(1),
+    );
+    this.#table(
+      "Claims that were false for longer than their observer may need, of all judged",
+      STATEMENTS,
+      ({ claimed }, key) => `${this.#wrong.get(key)?.length ?? 0} of ${claimed}`,
+    );
+    for (const [key, found] of this.#wrong) {
+      console.log(`\n${key.replace("\t", ": “")}”, ${found.length} false:`);
       for (const line of found.slice(0, SHOWN_SEEDS)) console.log(`  ${line}`);
     }
   }
 
-  #unknownShare(observer: string, question: string): string {
-    const tally = this.#tallies.get(`${observer}\t${question}`);
-    if (tally === undefined) return "–";
-    return `${((100 * tally.unknown) / (tally.claimed + tally.unknown)).toFixed(0)} %`;
+  #table(
+    title: string,
+    columns: readonly string[],
+    cell: (tally: Tally, key: string) => string,
+  ): void {
+    console.log(`\n${title}:\n`);
+    row("observer", columns);
+    for (const { name } of OBSERVERS) {
+      const cells = columns.map((column) => {
+        const key = `${name}\t${column}`;
+        const tally = this.#tallies.get(key);
+        return tally === undefined ? "–" : cell(tally, key);
+      });
+      row(name, cells);
+    }
   }
 }
 

@@ -10,9 +10,17 @@ const built = await build({
   configFile: false,
   logLevel: "error",
   ssr: { noExternal: true },
-  build: { ssr: "verification/truth/run.ts", write: false, target: "node20" },
+  build: {
+    ssr: "verification/truth/run.ts",
+    write: false,
+    target: "node20",
+    rolldownOptions: { output: { codeSplitting: false } },
+  },
 });
 const [chunk] = [built].flat().flatMap(({ output }) => output);
-const url = `data:text/javascript;base64,${Buffer.from(chunk.code).toString("base64")}`;
+// Some packages ask where they are, and an address of data is no answer.
+const code = chunk.code.replaceAll("import.meta.url", JSON.stringify(import.meta.url));
+const named = `${code}\n//# sourceURL=truth-check`;
+const url = `data:text/javascript;base64,${Buffer.from(named).toString("base64")}`;
 const { main } = await import(url);
 process.exitCode = await main(process.argv.slice(2), url);

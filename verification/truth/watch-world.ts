@@ -1,6 +1,8 @@
 /** Runs one random world under the eyes of every kind of observer. */
 import {
+  type FactListener,
   type World,
+  inMilliseconds,
   PACES,
   act,
   advance,
@@ -10,31 +12,17 @@ import {
   setupOf,
 } from "../../src/core/simulation/index.ts";
 import { picker, randomFaults } from "./faults.ts";
-import { type Statement, judged } from "./judge.ts";
-import { OBSERVERS, type ObserverKind, type ObserverName } from "./observers.ts";
+import { judge } from "./judge.ts";
+import { type Past, judgedIncident } from "./judge-incidents.ts";
+import { OBSERVERS, type ObserverKind } from "./observers.ts";
 import { Page } from "./page.ts";
+import { Scorecard } from "./scorecard.ts";
 import { truthOf } from "./truth.ts";
 
-/** One kind of statement of one kind of observer. */
-export interface Tally {
-  /** Instants at which it was claimed, and at which nothing was claimed. */
-  claimed: number;
-  unknown: number;
-  /** The longest time for which a claim stayed false after the last fault or repair. */
-  longestMs: number;
-}
-
-export interface FalseClaim {
-  readonly observer: ObserverName;
-  readonly claim: string;
-  readonly atMs: number;
-  readonly forMs: number;
-}
-
-export interface WatchedWorld {
+/** What one kind of observer made the page say in one world. */
+export interface Score extends Pick<Scorecard, "tallies" | "falseClaims"> {
   readonly seed: number;
-  readonly tallies: ReadonlyMap<string, Tally>;
-  readonly falseClaims: readonly FalseClaim[];
+  readonly observer: string;
 }
 
 const LENGTH_MS = 120_000;
@@ -46,102 +34,70 @@ const PACE = { ...PACES.paper, heartbeat: milliseconds(200), election: seconds(1
  * Two worlds, one of them for RabbitMQ: its leaders don't step down, and where one connection is
  * cut, Erlang cuts others until there are clean sides.
  */
-export function watchWorld(seed: number, onClaims?: (line: string) => void): WatchedWorld {
-  const [a, b] = [false, true].map((isStubborn) => watchWorldWith(seed, isStubborn, onClaims));
-  return {
-    seed,
-    tallies: new Map([...(a?.tallies ?? []), ...(b?.tallies ?? [])]),
-    falseClaims: [...(a?.falseClaims ?? []), ...(b?.falseClaims ?? [])],
-  };
+export function watchWorld(seed: number, onClaims?: (line: string) => void): readonly Score[] {
+  return [false, true].flatMap((isStubborn) => watchWorldWith(seed, isStubborn, onClaims));
 }
 
 function watchWorldWith(
   seed: number,
   isStubborn: boolean,
   onClaims: ((line: string) => void) | undefined,
-): Omit<WatchedWorld, "seed"> {
+): readonly Score[] {
   const between = picker(seed);
   const voters = between(0, 3) === 0 ? 3 : 5;
   const faults = [...randomFaults(seed + 1, voters, LENGTH_MS, !isStubborn)];
   const preVote = between(0, 1) === 1;
   const setup = setupOf({ seed, voters, pace: PACE, preVote, checkQuorum: !isStubborn });
   let world: World = createWorld(setup);
-  const kinds: readonly ObserverKind<ObserverName>[] = OBSERVERS;
+  const kinds: readonly ObserverKind[] = OBSERVERS;
   const watched = kinds
     .filter(({ hasStubbornLeaders = false }) => hasStubbornLeaders === isStubborn)
     .map((kind) => {
       const page = new Page();
       const observer = kind.create(picker(seed + 2), voters, page);
-      return { kind, page, observer, falseSince: new Map<string, number>() };
+      return { kind, page, observer, card: new Scorecard(kind.noticesWithinMs) };
     });
-  const tallies = new Map<string, Tally>();
-  const falseClaims = new Map<string, FalseClaim>();
+  const past: Past = { moments: [], elections: [] };
+  const onFact = electionListener(past, onClaims);
+  let faultAtMs = 0;
   for (let ms = LOOK_EVERY_MS; ms <= LENGTH_MS; ms += LOOK_EVERY_MS) {
     while ((faults[0]?.atMs ?? Infinity) <= ms) {
-      // There is something new to notice, which takes its time from now on.
-      for (const { falseSince } of watched)
-        for (const claim of falseSince.keys()) falseSince.set(claim, ms);
-      for (const action of faults.shift()?.actions ?? []) ({ world } = act(world, action));
+      faultAtMs = ms;
+      for (const action of faults.shift()?.actions ?? []) {
+        onClaims?.(`${ms} truth ${JSON.stringify(action)}`);
+        ({ world } = act(world, action, onFact));
+      }
     }
-    ({ world } = advance(world, milliseconds(ms)));
+    ({ world } = advance(world, milliseconds(ms), { onFact }));
     const truth = truthOf(world);
-    for (const { kind, page, observer, falseSince } of watched) {
+    past.moments.push({ ms, truth, faultAtMs });
+    for (const { kind, page, observer, card } of watched) {
       page.setTime(ms);
       observer.look(world, ms);
       const claims = page.claims();
-      const found = claims === undefined ? NOTHING : judged(claims, truth, observer.viewer);
       onClaims?.(`${ms} ${kind.name} ${JSON.stringify(claims)}`);
-      for (const key of falseSince.keys())
-        if (found.get(key)?.[1] !== false) falseSince.delete(key);
-      const said = new Set<Statement>();
-      for (const [claim, [statement, isTrue]] of found) {
-        said.add(statement);
-        const tally = tallyOf(tallies, kind.name, statement);
-        if (isTrue) continue;
-        if (!falseSince.has(claim)) falseSince.set(claim, ms);
-        const atMs = falseSince.get(claim) ?? ms;
-        const forMs = ms - atMs;
-        tally.longestMs = Math.max(tally.longestMs, forMs);
-        if (forMs <= kind.noticesWithinMs) continue;
-        falseClaims.set(`${kind.name} ${claim} ${atMs}`, {
-          observer: kind.name,
-          claim,
-          atMs,
-          forMs,
-        });
+      card.addInstant(ms, faultAtMs, (add) => claims && judge(claims, truth, observer.viewer, add));
+      for (const incident of page.newLeaderlessClaims()) {
+        onClaims?.(`${ms} ${kind.name} ${JSON.stringify(incident)}`);
+        for (const [statement, offMs] of judgedIncident(incident, past, observer.viewer))
+          card.add(statement, "", incident.beginMs, offMs);
       }
-      countSaid(tallies, kind.name, said);
     }
   }
-  return { tallies, falseClaims: [...falseClaims.values()] };
+  return watched.map(({ kind, card: { tallies, falseClaims } }) => ({
+    seed,
+    observer: kind.name,
+    tallies,
+    falseClaims,
+  }));
 }
 
-const NOTHING: ReturnType<typeof judged> = new Map();
-
-function countSaid(
-  tallies: Map<string, Tally>,
-  observer: ObserverName,
-  said: ReadonlySet<Statement>,
-): void {
-  for (const [group, statements] of Object.entries(QUESTIONS)) {
-    const isAnswered = statements.some((statement) => said.has(statement));
-    const tally = tallyOf(tallies, observer, group);
-    if (isAnswered) tally.claimed += 1;
-    else tally.unknown += 1;
-  }
-}
-
-/** The statements that answer one question. */
-export const QUESTIONS = {
-  "who leads": ["one leads", "several lead", "nobody leads"],
-  "is there a majority": ["majority", "no majority"],
-  "how many may fail": ["tolerates N failures"],
-  "which nodes are up": ["node is up", "node is down"],
-} as const satisfies Readonly<Record<string, readonly Statement[]>>;
-
-function tallyOf(tallies: Map<string, Tally>, observer: string, statement: string): Tally {
-  const key = `${observer}\t${statement}`;
-  const tally = tallies.get(key) ?? { claimed: 0, unknown: 0, longestMs: 0 };
-  tallies.set(key, tally);
-  return tally;
+function electionListener({ elections }: Past, onLine?: (line: string) => void): FactListener {
+  return (fact) => {
+    if (fact.type !== "stepped") return;
+    if (fact.before.role === "leader" || fact.output.node.role !== "leader") return;
+    const ms = Math.floor(inMilliseconds(fact.at));
+    elections.push({ ms, winner: fact.host });
+    onLine?.(`${ms} truth node-${fact.host} is elected in term ${fact.output.node.term}`);
+  };
 }

@@ -26,3 +26,6 @@ export type {
   SourceStatus,
   Tap,
 } from "./source.ts";
+
+/** For checks outside the browser. A plain export would move it into the page's first script. */
+export const loadRelayedSocket = () => import("./relayed-socket.ts");

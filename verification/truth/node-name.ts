@@ -1,0 +1,9 @@
+/** Names the simulated nodes. Each name is one string, which maps find faster than a new one. */
+import { NOBODY, type NodeId } from "../../src/core/raft/index.ts";
+
+const names: string[] = [];
+
+/** Empty for nobody. */
+export function nameOf(id: NodeId): string {
+  return id === NOBODY ? "" : (names[id] ??= `node-${id}`);
+}
