@@ -3,8 +3,8 @@
  * most once an animation frame. There is no queue: while the page is busy, the socket's own
  * back-pressure slows the exporter down, so that a flood can't fill the memory.
  */
-import { createNarrator } from "../../core/stream/analysis/index.ts";
-import { type Instant, fail, since } from "../../core/base/index.ts";
+import { createNarrator, silenceLimits } from "../../core/stream/analysis/index.ts";
+import { type Instant, fail, instant, since } from "../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
 import { type ClusterChange, isConfirmation } from "../../core/stream/cluster/index.ts";
 import {
@@ -147,7 +147,10 @@ export class Inbox implements Sink {
     if (sentence !== undefined) {
       const { at, type } = next;
       const state = type === "open" || type === "ended" ? type : "lost";
-      this.#timeline.appendNote(at, { type: "connection", at, state, sentence });
+      const { lastFrameAt = at, pace } = this.#observer;
+      const knownUntil = instant(lastFrameAt + silenceLimits(pace.usualPause).quiet);
+      const quiet = state === "lost" && knownUntil < at && { knownUntil };
+      this.#timeline.appendNote(at, { type: "connection", at, state, sentence, ...quiet });
     }
     this.#markDirty();
   }

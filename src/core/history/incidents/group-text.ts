@@ -4,12 +4,13 @@
  */
 import { type Instant, duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
-import type {
-  Incident,
-  LeaderLoss,
-  LeaderlessIncident,
-  QuorumIncident,
-  TwoLeadersIncident,
+import {
+  type Incident,
+  type LeaderLoss,
+  type LeaderlessIncident,
+  type QuorumIncident,
+  type TwoLeadersIncident,
+  wasElected,
 } from "./incident.ts";
 import { type IncidentGroup, mainIncident, totalDuration } from "./incident-group.ts";
 import { type NameOfUuid, incidentSentence, unseenCause } from "./incident-text.ts";
@@ -168,13 +169,15 @@ function lossesIn(uuid: string, group: IncidentGroup, context: GroupContext): Me
 }
 
 function electionText(
-  { winner, lost, rounds, end, cutOff, candidacies, exporter }: LeaderlessIncident,
+  incident: LeaderlessIncident,
   group: IncidentGroup,
   { nameOf, isSilent = false }: GroupContext,
 ): string {
+  const { winner, lost, rounds, end, cutOff, candidacies, exporter } = incident;
   if (winner !== undefined) {
     // Whether it was elected again, or only seen again, is not known.
     if (winner === lost?.uuid) return "Then it led again.";
+    if (!wasElected(incident)) return `Then ${nameOf(winner)} led.`;
     if (rounds > 1) return `${nameOf(winner)} was elected in round ${rounds} or later.`;
     const hasAsked = candidacies.some(({ uuid }) => uuid === winner);
     return `${nameOf(winner)} ${hasAsked ? "asked for votes and " : ""}was elected.`;

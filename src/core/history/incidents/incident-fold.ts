@@ -80,7 +80,7 @@ export class IncidentFold {
     this.#pending = { seq, at: end, confirmedAt: end, changes: [] };
   }
 
-  connection(seq: number, at: Instant, state: "open" | "lost" | "ended"): void {
+  connection(seq: number, at: Instant, state: "open" | "lost" | "ended", knownUntil = at): void {
     // A silence that ends with the connection confirms nothing.
     if (this.#pending?.at === at && this.#pending.changes.length === 0) this.#pending = undefined;
     this.#settle();
@@ -91,7 +91,7 @@ export class IncidentFold {
       return;
     }
     if (this.#gap !== undefined) return;
-    this.#cutOff(at);
+    this.#cutOff(knownUntil);
     // After the stream has ended, nothing is missed.
     if (state === "lost") this.#gap = { seq, begin: at };
   }

@@ -6,6 +6,7 @@ import {
   type LeaderlessIncident,
   type NodeLoss,
   incidentDuration,
+  wasElected,
 } from "./incident.ts";
 import { activeAs } from "./quorum-text.ts";
 
@@ -19,7 +20,7 @@ export function incidentTitle(incident: Incident, now: Instant, nameOf: NameOfUu
   const span = `${formatDuration(incidentDuration(incident, now))}${isPart ? " or longer" : ""}`;
   if (incident.type === "flapping") return `${nameOf(incident.uuid)} keeps going down`;
   if (incident.type === "leaderless" && incident.winner !== undefined) {
-    return `${nameOf(incident.winner)} won after ${span}`;
+    return `${nameOf(incident.winner)} ${wasElected(incident) ? "won" : "led"} after ${span}`;
   }
   const { exporter } = incident.type === "leaderless" ? incident : {};
   const view = exporter === undefined ? "" : `, as ${nameOf(exporter)} sees it`;
@@ -117,6 +118,7 @@ const NAMES = 5;
 
 function electionOf(incident: LeaderlessIncident, nameOf: NameOfUuid): string {
   const { begin, candidacies, winner, cutOff, end } = incident;
+  if (winner !== undefined && !wasElected(incident)) return `Then ${nameOf(winner)} led.`;
   const [first] = candidacies;
   if (first === undefined) {
     if (cutOff) return "How it ended was not seen.";

@@ -51,6 +51,8 @@ export interface LeaderlessIncident extends IncidentBase {
    */
   readonly rounds: number;
   readonly winner?: string;
+  /** The winner was down or cut off until it was seen to lead. */
+  readonly hasReturned?: true;
   /** The node that reports this, if it is just one: others may have a leader. */
   readonly exporter?: string;
   /** Vote requests, and replies that arrived, as seen. */
@@ -117,4 +119,15 @@ export type Incident =
 
 export function incidentDuration({ begin, end }: Incident, now: Instant): Duration {
   return Math.max(0, (end ?? now) - begin) as Duration;
+}
+
+/** A source may need so long to learn that a leader which stopped answering is down. */
+const JUST_LOST_MS = 6_000;
+
+/** Otherwise the winner may have led all the time, and is only seen again. */
+export function wasElected(incident: LeaderlessIncident): boolean {
+  const { begin, winner, lost, beganUnseen, hasReturned, candidacies } = incident;
+  if (winner === undefined || winner === lost?.uuid) return false;
+  const wasWatched = beganUnseen !== true || begin - (lost?.at ?? -Infinity) <= JUST_LOST_MS;
+  return (wasWatched && hasReturned !== true) || candidacies.some(({ uuid }) => uuid === winner);
 }

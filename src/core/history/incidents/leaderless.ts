@@ -1,6 +1,11 @@
 /** Detects times without a leader, with all elections in them, and other changes of leader. */
 import { type Instant, instant } from "../../base/index.ts";
-import { type ClusterChange, isCandidate, isLeaderless } from "../../stream/cluster/index.ts";
+import {
+  type ClusterChange,
+  isCandidate,
+  isLeaderless,
+  isTakingPart,
+} from "../../stream/cluster/index.ts";
 import type { Candidacy, LeaderlessIncident } from "./incident.ts";
 import {
   type IncidentDetector,
@@ -28,10 +33,11 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
 } {
   let open: OngoingElection | undefined;
   let leaders: readonly string[] = [];
+  let ledTerm = 0;
   const loss = new LastLoss();
   const candidates: Candidates = new Map();
 
-  const close = (end: Pick<LeaderlessIncident, "end" | "winner" | "cutOff">): void => {
+  const close = (end: Ending): void => {
     if (open !== undefined) onIncident({ ...incidentOf(open), ...end });
     open = undefined;
   };
@@ -43,9 +49,7 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
       const winner = now.find((uuid) => !leaders.includes(uuid));
       loss.update(leaders[0], clusterUpdate);
       if (open !== undefined && winner !== undefined) {
-        // A leader of an older term than a candidate's has not won that election.
-        const term = members.get(winner)?.raft?.term ?? Infinity;
-        close({ end: at, ...(term >= open.rounds.lastTerm && { winner }) });
+        close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
       } else if (winner !== undefined) {
         const lost = loss.take(at);
         const wasUnknown = lost?.at !== undefined || lost?.how === "stopped answering";
@@ -63,6 +67,7 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
         close({ end: instant(Math.max(open.begin, confirmedAt)), cutOff: true });
       }
       leaders = now;
+      for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
       followCandidates(clusterUpdate, candidates, open?.rounds);
     },
     vote({ at, source, target, isAnswer, arrivesAt }) {
@@ -84,6 +89,7 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
     reset() {
       open = undefined;
       leaders = [];
+      ledTerm = 0;
       loss.reset();
       candidates.clear();
     },
@@ -98,6 +104,18 @@ function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessI
     candidacies: rounds.candidacies,
     rounds: rounds.count,
   };
+}
+
+type Ending = Pick<LeaderlessIncident, "end" | "winner" | "hasReturned" | "cutOff">;
+
+/** A leader of an older term than a candidate's or an earlier leader's has not won. */
+function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): Ending {
+  const { at: end, members, changes } = update;
+  if ((members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
+  const wasAway = changes.some(
+    ({ before }) => before?.uuid === winner && isTakingPart(before) === "no",
+  );
+  return { end, winner, ...(wasAway && { hasReturned: true }) };
 }
 
 /** Since when each candidate is one: it may have begun before the leader was lost. */

@@ -54,7 +54,7 @@ export class IncidentReader {
 
   onNote(note: Note, seq: number): void {
     if (note.type === "change") this.#fold.change(seq, note.change);
-    else this.#fold.connection(seq, note.at, note.state);
+    else this.#fold.connection(seq, note.at, note.state, note.knownUntil);
   }
 
   onSilence(begin: Instant, end: Instant, seq: number): void {

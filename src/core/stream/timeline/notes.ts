@@ -17,6 +17,8 @@ export type Note =
       readonly state: "open" | "lost" | "ended";
       /** It was open before, too, but nothing came since then. */
       readonly silentSince?: Instant;
+      /** The source had fallen quiet at this instant, before its connection was lost. */
+      readonly knownUntil?: Instant;
       readonly sentence: string;
     };
 

@@ -62,6 +62,31 @@ function shown(steps: readonly Step[], name?: SourceName) {
   };
 }
 
+it("a time without a leader ends with the usual pause if the connection is lost later", () => {
+  const { incidents } = shown([...CALM, become("a", "inactive"), 12_000, "lost"]);
+  expect(incidents.leaderless.total).toBe(2_500);
+});
+
+it.each<[string, Step[]]>([
+  ["no loss was seen", [state("follower", "follower", "follower")]],
+  ["it was cut off", [state("leader", "isolated", "follower"), 500, become("a", "follower")]],
+  [
+    "its term is old",
+    [
+      THREE,
+      become("a", "inactive", 1),
+      100,
+      become("c", "leader", 2),
+      90_000,
+      become("c", "follower"),
+    ],
+  ],
+])("a node that is seen to lead was not elected if %s", (_why, steps) => {
+  const { cards } = shown([...steps, 500, become("b", "leader", 1), 500]);
+  expect(cards.join()).toContain("No leader");
+  expect(cards.join()).not.toContain("b was elected");
+});
+
 describe("a long silence", () => {
   const SILENT = [become("a", "inactive"), 600_000];
   const AFTER = state("follower", "leader", "follower");
