@@ -59,7 +59,8 @@ export class NaiveReader {
   }
 
   private depose(at: number): void {
-    for (const node of this.doubted) Object.assign(node, { role: "unknown", changedAt: at });
+    for (const node of this.doubted)
+      Object.assign(node, { role: "unknown", torn: false, changedAt: at });
     this.doubted.clear();
   }
 
@@ -116,7 +117,7 @@ export class NaiveReader {
     const { role } = node;
     if (report.state !== undefined) {
       readState(node, report.state);
-      if (leads(node) && !/(^|\|)\s*leader\s*($|\|)/i.test(report.state)) this.doubted.add(node);
+      if (leads(node) && /(^|\|)\s*unknown\s*($|\|)/i.test(report.state)) this.doubted.add(node);
       else this.doubted.delete(node);
     }
     if (report.raft !== undefined) node.raft = report.raft;
