@@ -53,9 +53,11 @@ const COLUMNS = {
           aria-pressed={isSelected}
           tabIndex={isReachable ? 0 : -1}
           title={fullName}
-          aria-label={name}
         >
-          <bdi className="name">{fittedName}</bdi>
+          <bdi className="name" aria-hidden={fittedName !== name}>
+            {fittedName}
+          </bdi>
+          {fittedName !== name && <bdi className="hidden">{name}</bdi>}
         </button>
         {node.isExporter && <DataSourceMark label={nodesText.isExporter} />}
       </>
