@@ -78,7 +78,7 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["ws", "node:"],
   },
   "server/bridge": {
-    folders: rooms("core base", "stream protocol", "server http shared exporter commands"),
+    folders: rooms("core base logs", "stream protocol", "server http shared exporter commands"),
     packages: ["commander", "@grpc/grpc-js", "protobufjs", "node:"],
   },
   "server/cli": {

@@ -23,7 +23,10 @@ export const TABLE: Table = {
   "src/core/stream/journal-reader": { folders: rooms("core base", "stream protocol observer") },
 
   // Log files of other systems, and the history that they tell.
-  "src/core/logs": { folders: rooms("core base", "stream protocol recording") },
+  "src/core/logs": {
+    folders: rooms("core base", "stream protocol recording"),
+    packages: ["@noble/hashes"],
+  },
   // What files hold, however they are packed, encoded and written.
   "src/core/inputs": {
     folders: rooms("core base logs", "stream protocol printed recording"),

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type LogHistory, explanationsOf, messagesOf } from "../../src/core/logs/index.ts";
 import {
+  type LogLines,
   changeLines,
   historyOfLines,
   readLines,
@@ -139,3 +140,73 @@ it.each([
   for (const [index, member] of members.entries())
     expect(Math.abs(clocks.get(member)!.offsetMs - offsets[index]!)).toBeLessThan(250);
 });
+
+describe("collected otherwise", () => {
+  const leadersIn = (logs: LogLines) => {
+    const { members, leaders, clockJumps } = historyOfLines(logs);
+    const order = leaders.map(({ leader }) => leader);
+    return [
+      members.length,
+      clockJumps,
+      leaders.map(({ leader, from }) => [order.indexOf(leader), from]),
+    ];
+  };
+  const half = (lines: readonly string[]) => lines.length >> 1;
+  const PATHS: readonly ((place: number) => string)[] = [
+    (n) => `logs/${n}.log`,
+    (n) => `srv-20261225-node${n}.log`,
+    (n) => `raft.log.node${n}`,
+  ];
+
+  it.each(["consul", "consul-json", "nats-debug", "etcd-seconds"])(
+    "%s has the same leaders",
+    (name) => {
+      const logs = sampleLogs(`stories/${name}`);
+      const all = Object.values(logs);
+      const forms = [
+        ...PATHS.map((path) => all.map((lines, n) => [path(n), lines] as const)),
+        ...["-previous.log", "-2026-12-24.log", ".log.1"].map((ending) =>
+          all.flatMap(
+            (lines, n) =>
+              [
+                [`pod-${n}${ending}`, lines.slice(0, half(lines))],
+                [`pod-${n}.log`, lines.slice(half(lines))],
+              ] as const,
+          ),
+        ),
+        all.map((lines, n) => [`twice-${n}.log`, [...lines, ...lines.slice(half(lines))]] as const),
+      ];
+      for (const files of forms)
+        expect(leadersIn(Object.fromEntries(files)), files[0]?.[0]).toEqual(leadersIn(logs));
+    },
+  );
+
+  it.each(["consul", "nats-debug"])("%s has them in one file, too", (name) => {
+    const logs = sampleLogs(`stories/${name}`);
+    const prefixed = Object.values(logs).flatMap((lines, n) =>
+      lines.map((line) => `10.0.0.${n}: ${line}`),
+    );
+    for (const lines of [Object.values(logs).flat(), prefixed])
+      expect(leadersIn({ "all.log": lines })).toEqual(leadersIn(logs));
+  });
+});
+
+it.each(["consul", "consul-json", "nomad", "vault", "nats-debug"])(
+  "%s: without one log, no other member is blamed for certain",
+  (name) => {
+    const logs = sampleLogs(`stories/${name}`);
+    const whole = historyOfLines(logs);
+    const filesOf = ({ members }: LogHistory, culprit?: string) =>
+      members.find((member) => member.name === culprit)?.files[0];
+    for (const missing of Object.keys(logs)) {
+      const part = historyOfLines({ ...logs, [missing]: [] });
+      expect(part.members).toHaveLength(3);
+      for (const { term, culprit, confidence } of part.elections) {
+        const truth = whole.elections.find((election) => election.term === term);
+        expect(truth).toBeDefined();
+        if (confidence === "proven" && culprit !== undefined)
+          expect(filesOf(part, culprit) ?? missing).toBe(filesOf(whole, truth?.culprit));
+      }
+    }
+  },
+);

@@ -1,9 +1,7 @@
 /** Derives the id of a NATS server in its Raft groups: eight letters from a hash of its name. */
-import { createHash } from "node:crypto";
 import { copyString } from "../../../src/core/base/index.ts";
+import { natsPeerId } from "../../../src/core/logs/index.ts";
 
-const LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
-const LENGTH = 8;
 const PEER = /^[0-9A-Za-z]{8}$/;
 /** The names of routes come again with every poll. */
 const known = new Map<string, string>();
@@ -14,8 +12,7 @@ const NAME_LIMIT = 256;
 export function peerOf(name: string): string {
   const before = known.get(name);
   if (before !== undefined) return before;
-  const sum = createHash("sha256").update(name).digest();
-  const id = [...sum.subarray(0, LENGTH)].map((byte) => LETTERS[byte % LETTERS.length]).join("");
+  const id = natsPeerId(name);
   if (known.size < KNOWN_LIMIT && name.length <= NAME_LIMIT) known.set(copyString(name), id);
   return id;
 }

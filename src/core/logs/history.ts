@@ -6,6 +6,7 @@ import { type Clocks, type RunClocks, alignClocks, clockOffsetAt } from "./clock
 import { type LogMember, type MemberFact, type Members, findMembers } from "./members/members.ts";
 import type { ReadLogs } from "./log-reader.ts";
 import { exchangesOf } from "./clocks/exchanges.ts";
+import { withoutRepeatedLines } from "./clocks/repeated-lines.ts";
 import { findElections } from "./history/elections.ts";
 import { eventsOf } from "./history/events.ts";
 import { FactIndex } from "./history/fact-index.ts";
@@ -21,10 +22,11 @@ import { reignsOf } from "./history/reigns.ts";
  * members' clocks were ahead, by their names, where somebody knows better.
  */
 export function historyOf(
-  logs: ReadLogs,
+  read: ReadLogs,
   wanted?: string,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
+  const logs = withoutRepeatedLines(read);
   const groups = raftGroupsOf(logs);
   const chosen = groups.find(({ name }) => name === wanted) ?? groups[0];
   const members = chosen?.members ?? findMembers([]);

@@ -64,8 +64,8 @@ export type LogFact =
   | { readonly type: "added" | "removed" | "reconnected"; readonly other: string }
   /** It answered a request for a pre-vote. */
   | { readonly type: "pre-voted"; readonly other: string }
-  /** `isAddress`: it has one at a time, and another only after a start. */
-  | { readonly type: "named"; readonly name: string; readonly isAddress?: true }
+  /** `isSole`: it has one such name at a time, and another only after a start. */
+  | { readonly type: "named"; readonly name: string; readonly isSole?: true }
   /** The members as it knows them; `also` are other names of the same ones, in the same order. */
   | {
       readonly type: "members";

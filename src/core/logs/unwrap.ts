@@ -67,10 +67,11 @@ const WEEKDAY = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) (?=\d{4}-)/;
 const CONSOLE = /^(?:debug|info|warn|error)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
 /** Where a program's line begins: JSON, or a time with a level. */
 const INNER_LINE =
-  /\{"|\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,Z+-]+\s+(?:\[[A-Za-z]+\]|[A-Z] \||INFO|WARN|info|warn)/;
+  /\{"|\d{4}(?:[-/]\d\d){2}[T ][\d:.,Z+-]+\s*(?:\[[a-z]+\]|(?:[A-Z] )?\||info|warn)/i;
 const PREFIX_LIMIT = 300;
-/** What grep and stern put first: a file or a pod. */
-const FIRST_NAME = /^\[?([a-z][\w.@/-]*?)(?:\.log)?[\]:\s]/;
+/** grep, pdsh and stern put a file, a host or a pod first. */
+const FIRST_NAME =
+  /^\[?(?:\.\/)?(?=[a-z]|\S*[a-z]\S*:|\d+\.\d+\.\d+\.)([\w.@/-]+?)(?:\.log)?[\]:\s]/;
 /** Log stores export tables, with the host in the last column. */
 const LAST_COLUMN = /\t([a-z][\w.-]*)$/;
 const MESSAGE_KEYS = ["msg", "@message", "message", "log", "MESSAGE", "Message", "_raw"] as const;

@@ -82,6 +82,8 @@ function jumpBefore(
     (jump) =>
       jump.line > before.line && jump.line <= line && source === `${file}\n${jump.host ?? ""}`,
   );
+  // A banner has the time of the line after it, and has made this jump already.
+  if (before.first === before.last && Math.abs(time.at - before.last) <= JUMP_MS) return undefined;
   const byMs = found?.byMs ?? before.last - time.at;
   if (found === undefined && byMs <= JUMP_MS + time.precisionMs) return undefined;
   return { before, byMs, place: { file, line: found?.line ?? line }, first: timed };

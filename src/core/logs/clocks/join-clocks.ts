@@ -19,12 +19,14 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
   for (;;) {
     const [first = new Map<ClockRun, MemberClock>(), second] = open;
     if (second === undefined) return first;
-    // A clock that may be right counts as right.
-    const { known, other, shift } = bestJoin(open, signs) ?? {
-      known: first,
-      other: second,
-      shift: { offsetMs: 0 },
-    };
+    const join = bestJoin(open, signs);
+    if (join === undefined) {
+      // A clock that may be right counts as right.
+      for (const set of open.slice(1))
+        for (const [run, { offsetMs }] of set) first.set(run, { offsetMs });
+      return first;
+    }
+    const { known, other, shift } = join;
     for (const [run, clock] of other) known.set(run, sumOf(clock, shift));
     open = open.filter((set) => set !== other);
   }

@@ -80,10 +80,14 @@ export function transferred(lost: LostLeader): Cause | undefined {
   return { ...common, cause: "shutdown", what, evidence: [...stops, ...evidence] };
 }
 
+/** Those after which it was not added again. */
+export function removalsIn(facts: readonly TimedFact[]): readonly TimedFact[] {
+  const added = facts.findLastIndex(({ fact }) => fact.type === "added");
+  return facts.slice(added + 1).filter(({ fact }) => fact.type === "removed");
+}
+
 export function removed({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = index
-    .about(leader, from, electionAt)
-    .filter(({ fact }) => fact.type === "removed");
+  const evidence = removalsIn(index.about(leader, from, electionAt));
   if (evidence.length === 0) return undefined;
   const what = `${leader.name} was removed from the cluster`;
   return { cause: "removed", culprit: leader, what, isProven: true, evidence };

@@ -1,4 +1,5 @@
 /** Gathers the elections that logs tell of: by their terms, or by the leaders that came of them. */
+import { firstIndexWhere } from "../../base/index.ts";
 import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 
@@ -30,8 +31,10 @@ export function findElections(
     else own.push(timedFact);
   }
   const reigns = new Map(leaders.map((reign) => [reign.term, reign]));
+  const explained = new Set<Reign | undefined>();
   const withTerms = [...byTerm].flatMap(([term, all]) => {
-    const reign = reigns.get(term);
+    const reign = reigns.get(term) ?? reignWithoutTerm(all, leaders, named);
+    explained.add(reign);
     return attemptsIn(all, reign).flatMap((own, index, attempts) => {
       const candidates = candidatesIn(own, named);
       const at = own[0]?.at ?? 0;
@@ -42,7 +45,7 @@ export function findElections(
   });
   // Where no term is logged, each new leader is an election.
   const others = leaders.flatMap(({ leader, from, term }, index) => {
-    if (term !== undefined && byTerm.has(term)) return [];
+    if (explained.has(leaders[index])) return [];
     const before = leaders[index - 1];
     const lostAt = before?.untilLatest === undefined ? (before?.noticedAt ?? before?.until) : from;
     const at = lostAt === undefined ? from : Math.min(lostAt, from);
@@ -50,6 +53,19 @@ export function findElections(
     return { at, ...inTerm, candidates: [leader], votes: [], winner: leader };
   });
   return [...withTerms, ...others].toSorted((a, b) => a.at - b.at);
+}
+
+/** Followers may log the term of a request, and not that of the leader that comes of it. */
+function reignWithoutTerm(
+  facts: readonly TimedFact[],
+  leaders: readonly Reign[],
+  named: Members["named"],
+): Reign | undefined {
+  const at = facts[0]?.at ?? 0;
+  const next =
+    leaders[firstIndexWhere(0, leaders.length, (index) => (leaders[index]?.from ?? at) >= at)];
+  const isAtOnce = next !== undefined && next.term === undefined && next.from - at <= ANSWER_MS;
+  return isAtOnce && candidatesIn(facts, named).includes(next.leader) ? next : undefined;
 }
 
 /** A member may ask in vain for a term that another one wins days later, for another reason. */

@@ -4,6 +4,7 @@ import {
   type LostLeader,
   disturbed,
   lostMajority,
+  removalsIn,
   removed,
   shutDown,
   stalled,
@@ -16,20 +17,17 @@ import { circumstance, disconnected } from "./circumstances.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
 import type { LogElection, LogHistory, Reason, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import type { LogMember } from "../members/members.ts";
+import { AGAIN_MS, type LeaderSources, leadersBefore } from "./lost-leaders.ts";
 import { STARTING_MS } from "./reigns.ts";
 
 /** What happened so long before an election may have caused it. */
 const BEFORE_MS = 15_000;
-/** Where nobody wins, the next election comes within that time. */
-const AGAIN_MS = 30_000;
 const TOGETHER_MS = 5_000;
 const EVIDENCE_LIMIT = 5;
 
 /** The surest kinds first. */
 const KINDS = [transferred, removed, shutDown, stopped, stalled, lostMajority];
-
-const LEADERS_ONLY = new Set(["late-heartbeat", "lost-majority"]);
 
 const FIRST: Reason = {
   reason: "The logs begin with this election.",
@@ -38,13 +36,9 @@ const FIRST: Reason = {
 };
 const UNKNOWN: Reason = { reason: "The logs do not say why.", confidence: "unknown", evidence: [] };
 
-export interface ReasonSources extends Pick<LogHistory, "events" | "clockJumps"> {
-  readonly members: Members;
+export interface ReasonSources extends LeaderSources, Pick<LogHistory, "events" | "clockJumps"> {
   /** The order of events is not certain, so it proves nothing. */
   readonly isTimeGuessed: boolean;
-  readonly facts: readonly TimedFact[];
-  readonly index: FactIndex;
-  readonly leaders: readonly Reign[];
   /** Those that wrote logs. */
   readonly writers: readonly LogMember[];
 }
@@ -54,14 +48,11 @@ export function withReasons(
   elections: readonly PlainElection[],
   sources: ReasonSources,
 ): readonly LogElection[] {
-  const reigns = [...earlierReign(sources), ...sources.leaders].map((reign) => ({
-    ...reign,
-    at: reign.from,
-  }));
+  const lostLeaders = leadersBefore(elections, sources);
   const starts = sources.facts.filter(({ fact }) => fact.type === "started");
   let previous: Explained | undefined;
-  return elections.map((election) => {
-    const before = reigns[firstFrom(reigns, election.at) - 1];
+  return elections.map((election, place) => {
+    const before = lostLeaders[place];
     const cause = causeOf({ election, before, previous, starts }, sources);
     previous = { election, before, cause };
     return {
@@ -71,28 +62,11 @@ export function withReasons(
             sources.isTimeGuessed ? doubted(cause) : cause,
             starters(election, sources.index),
           )
-        : before === undefined && election === elections[0]
+        : before === undefined && place === 0
           ? unknown(election, sources)
           : UNKNOWN),
     };
   });
-}
-
-/** Logs mostly begin after the election of their first leader. Whoever loses it names it. */
-function earlierReign({ facts, leaders, members }: ReasonSources): readonly Reign[] {
-  const [first] = leaders;
-  for (const { fact, owner, at } of facts) {
-    if (first !== undefined && at > first.from + STARTING_MS) break;
-    const leads =
-      fact.type === "transfer" ||
-      fact.type === "transferred" ||
-      (fact.type === "trouble" && LEADERS_ONLY.has(fact.trouble));
-    const lost = fact.type === "follows" ? fact.lost : undefined;
-    const leader = leads ? owner : lost === undefined ? undefined : members.named(lost);
-    if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
-    return [{ leader, from: -Infinity, until: first?.from ?? at }];
-  }
-  return [];
 }
 
 function doubted(cause: Cause): Cause {
@@ -116,7 +90,9 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   const { index, writers } = sources;
   const { election, before, previous, starts } = situation;
   const { at, candidates } = election;
-  const started = allStarted(situation, starts, sources);
+  const hasLed = (sources.leaders[0]?.from ?? at) < at;
+  const started =
+    hasLed && before === undefined ? undefined : allStarted(situation, starts, sources);
   if (started !== undefined) return started;
   if (before === undefined)
     return disconnected({ from: at - BEFORE_MS, electionAt: at, candidates, index });
@@ -204,7 +180,7 @@ function lonely(
   const [candidate] = candidates;
   if (candidate === undefined) return undefined;
   const near = [at - BEFORE_MS, at + BEFORE_MS] as const;
-  const removals = index.about(candidate, 0, at).filter(({ fact }) => fact.type === "removed");
+  const removals = removalsIn(index.about(candidate, 0, at));
   if (removals.length > 0) {
     const what = `${candidate.name} had been removed from the cluster and did not know it`;
     return { cause: "removed", culprit: candidate, what, isProven: true, evidence: removals };

@@ -10,12 +10,13 @@ const TOGETHER_MS = 10;
  * that wrote the lines around it; undefined if members take turns there.
  */
 export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undefined)[] {
-  const merged = sourcesOfSeveralAddresses(facts);
+  const merged = sourcesOfSeveral(facts);
   const said = facts.map(({ member, source, line }, index) => {
     if (member !== undefined || !merged.has(source)) return member;
     let first = index;
     while (facts[first - 1]?.line === line && facts[first - 1]?.source === source) first -= 1;
-    return addressIn(facts[first]);
+    const next = facts[first + 1];
+    return soleNameIn(facts[first]) ?? (next?.line === line ? soleNameIn(next) : undefined);
   });
   const mixed = mixedSources(facts, said);
   const last = new Map<string, string | undefined>();
@@ -29,13 +30,15 @@ export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undef
     if (logged === undefined) continue;
     const { source, fact, time } = logged;
     const next = nextOwners.get(source);
+    const isFar = merged.has(source) && Math.abs((next?.at ?? 0) - time.at) > JUMP_MS;
+    const isStart = (fact.type === "started" || fact.type === "named") && !isFar;
     if (name !== undefined) nextOwners.set(source, { name, at: time.at });
     else if (mixed.has(source) && fact.type === "named") owners[index] = undefined;
     else if (mixed.has(source) && isAboutWriter(logged))
       owners[index] =
         next !== undefined && next.at - time.at <= TOGETHER_MS ? next.name : undefined;
     // A program says its name before Raft begins.
-    else if (fact.type === "started" || fact.type === "named" || owners[index] === undefined)
+    else if (isStart || owners[index] === undefined)
       owners[index] = next?.name ?? owners[index] ?? source;
   }
   return owners;
@@ -44,24 +47,25 @@ export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undef
 /** Given to the wrong member, it would blame that one. */
 function isAboutWriter({ fact }: LoggedFact): boolean {
   if (fact.type === "trouble") return fact.other === undefined;
-  return ["started", "follows", "transfer", "voted", "received-vote"].includes(fact.type);
+  if (fact.type === "follows") return fact.leader === undefined;
+  return ["started", "role", "transfer", "voted", "received-vote"].includes(fact.type);
 }
 
-function addressIn(logged: LoggedFact | undefined): string | undefined {
-  return logged?.fact.type === "named" && logged.fact.isAddress ? logged.fact.name : undefined;
+function soleNameIn(logged: LoggedFact | undefined): string | undefined {
+  return logged?.fact.type === "named" && logged.fact.isSole ? logged.fact.name : undefined;
 }
 
-/** One member gets another address only when it starts. */
-function sourcesOfSeveralAddresses(facts: readonly LoggedFact[]): ReadonlySet<string> {
+/** One member gets another name or address only when it starts. */
+function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
   const latest = new Map<string, LoggedFact>();
   const [starting, several] = [new Set<string>(), new Set<string>()];
   for (const logged of facts) {
     const { source, fact, time } = logged;
     if (fact.type === "started") starting.add(source);
-    if (addressIn(logged) === undefined) continue;
+    if (soleNameIn(logged) === undefined) continue;
     const before = latest.get(source) ?? logged;
-    const mayChange = starting.delete(source) && time.at > before.time.at - JUMP_MS;
-    if (!mayChange && addressIn(before) !== addressIn(logged)) several.add(source);
+    const mayChange = starting.delete(source) && time.at > before.time.at + JUMP_MS;
+    if (!mayChange && soleNameIn(before) !== soleNameIn(logged)) several.add(source);
     latest.set(source, logged);
   }
   return several;

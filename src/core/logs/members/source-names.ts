@@ -12,10 +12,15 @@ export interface LogSource {
   readonly to: number;
 }
 
-/** Endings of files, and what rotation adds: `.1`, `-20260105`, `.20260105-100000`. */
-const ENDING = /(?:-json(?=\.)|\.(?:log|txt|json|ndjson|gz)\b|-\d{8}).*$|(?<=\D)\.\d+$/i;
+const ENDING = /(?:-json)?\.(?:log|txt|json|ndjson|gz)(?:[.-]\d[\d.:T_Z-]*)?$/i;
+/** Rotation adds a date or a word. */
+const ROTATED = /[-_.](?:previous|\d{8}|\d{4}-\d\d-\d\d)(?:\d*|[T_-][\d.:Z-]{6,})$/;
 /** The logs of any member may be called so. */
-const GENERIC = /^(?:\d*|\.+|current|previous|rotated|logs?|var|messages|syslog|std(?:out|err))$/i;
+const GENERIC = new RegExp(
+  String.raw`^(?:\d*|\.+|localhost|current|previous|rotated|logs?|var|messages|syslog|` +
+    String.raw`stdout|stderr)(?:\.\d+)?$`,
+  "i",
+);
 /** A folder of `/var/log/pods`: the namespace, the pod and its id. */
 const POD = /^[\w-]+_([\w.-]+)_[0-9a-f-]+$/;
 
@@ -40,20 +45,27 @@ export function namesOfSources(sources: readonly LogSource[]): ReadonlyMap<LogSo
 
 /** The host, the file, and then its folders. */
 function choicesOf({ file, host }: LogSource): readonly string[] {
-  const parts = file.split(/[\\/]/).map((part) => POD.exec(part)?.[1] ?? part.replace(ENDING, ""));
+  const parts = file.split(/[\\/]/).map((part) => POD.exec(part)?.[1] ?? stemOf(part));
   return [host, ...parts.toReversed()].filter((part) => !GENERIC.test(part));
+}
+
+function stemOf(name: string): string {
+  const shorter = name.replace(ENDING, "").replace(ROTATED, "");
+  return shorter === name ? name : stemOf(shorter);
 }
 
 function areOfSeveral(sources: readonly LogSource[]): boolean {
   const identities = new Set(sources.map(({ identity }) => identity));
   if (identities.size === 1 && !identities.has(undefined)) return false;
   identities.delete(undefined);
-  const isOneHost = sources.every(({ host }) => host !== "" && host === sources[0]?.host);
-  if (isOneHost && identities.size < 2) return false;
-  const folders = new Set(sources.map(({ file }) => file.replace(/[^\\/]*$/, "")));
-  if (identities.size > 1 && folders.size > 1) return true;
+  if (identities.size > 1) return true;
+  const isOneHost = sources.every(({ host }) => !GENERIC.test(host) && host === sources[0]?.host);
+  if (isOneHost) return false;
   // The rotated logs of a member follow each other.
   const byTime = sources.toSorted((a, b) => a.from - b.from);
-  const overlap = byTime.some(({ from }, index) => from < (byTime[index - 1]?.to ?? from));
-  return overlap && (identities.size > 1 || folders.size > 1);
+  return byTime.some(({ from, to }, index) => {
+    const before = byTime[index - 1];
+    const isCopy = from === before?.from && to === before.to;
+    return before !== undefined && from < before.to && !isCopy;
+  });
 }

@@ -8,6 +8,7 @@ interface WrittenFact {
   readonly owner: string;
   readonly source: string;
   readonly group?: string;
+  readonly time: { readonly at: number };
 }
 
 /** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
@@ -23,16 +24,22 @@ export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames)
 export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
   const followed = new Map<string, string>();
   const writers = new Set(facts.map(({ owner }) => owner));
+  // Without terms, the same second stands for the same election.
+  const keyOf = (term: number | undefined, { group, time }: WrittenFact): string =>
+    `${term ?? Math.round(time.at / 1_000)} ${group}`;
   // At first, followers may still name the leader of the term before.
-  for (const { fact, group } of facts)
-    if (fact.type === "follows" && fact.leader !== undefined && fact.term !== undefined)
-      followed.set(`${fact.term} ${group}`, fact.leader);
+  for (const written of facts) {
+    const { fact } = written;
+    if (fact.type === "follows" && fact.leader !== undefined)
+      followed.set(keyOf(fact.term, written), fact.leader);
+  }
   const leaders = new Set(followed.values());
   const isAmong = (name: string, among: ReadonlySet<string>): boolean =>
     [...names.of(name)].some((each) => among.has(each));
-  for (const { fact, owner, source, group } of facts) {
+  for (const written of facts) {
+    const { fact, owner, source } = written;
     if (fact.type !== "role" || fact.role !== "leader" || owner !== source) continue;
-    const leader = followed.get(`${fact.term} ${group}`);
+    const leader = followed.get(keyOf(fact.term, written));
     if (leader !== undefined && !isAmong(leader, writers) && !isAmong(owner, leaders))
       names.join(owner, leader);
   }
@@ -55,7 +62,7 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
   // These have said who they are.
   for (const writer of peers.keys()) if (listed.delete(writer)) peers.delete(writer);
   if (peers.size > listed.size) return;
-  if (!hasWholeList && (peers.size < 3 || peers.size < listed.size)) return;
+  if (!hasWholeList && (peers.size < 2 || listed.size < 3)) return;
   for (let before = Infinity; peers.size < before;) {
     before = peers.size;
     for (const [writer, named] of peers) {

@@ -84,7 +84,7 @@ const LINES: readonly LinePattern[] = [
     const name = /Node at (\S+) \[/.exec(`${whole} ${valueOf("node", "follower", "leader")}`)?.[1];
     // In JSON no member says its own address, so that of a leader would be a stranger's.
     if (name === undefined) return [change];
-    const own: readonly LogFact[] = [{ type: "named", name, isAddress: true }, change];
+    const own: readonly LogFact[] = [{ type: "named", name, isSole: true }, change];
     const leader = /\(Leader: "(.*)"\)/.exec(whole)?.[1] ?? valueOf("leader-address", "leader");
     if (role !== "follower" || leader === "") return own;
     return [...own, ...sameMember(valueOf("leader-id"), leader), { type: "follows", leader }];

@@ -1,8 +1,18 @@
 /** The lines of nats-server 2.2 and newer. Without debug output they tell leaders alone. */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { utf8ToBytes } from "@noble/hashes/utils.js";
 import type { LinePattern, LogFact, LogRole, LogSystem, OwnedFact } from "../log-fact.ts";
 
 const META = "_meta_";
 const one = (fact: LogFact, group = META): readonly OwnedFact[] => [{ fact, group }];
+
+const DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+
+/** A server's id in Raft follows from its name. */
+export function natsPeerId(name: string): string {
+  const bytes = sha256(utf8ToBytes(name)).subarray(0, 8);
+  return Array.from(bytes, (byte) => DIGITS.charAt(byte % DIGITS.length)).join("");
+}
 
 const peer = (id: string | undefined): string => `peer:${id}`;
 
@@ -11,7 +21,7 @@ function debug(rest: string, factOf: (words: readonly string[]) => LogFact): Lin
   return {
     pattern: new RegExp(String.raw`^RAFT \[(\S+) - (\S+)\] ${rest}`),
     read: ([, id, group, ...words]) => [
-      ...one({ type: "named", name: peer(id) }, group),
+      ...one({ type: "named", name: peer(id), isSole: true }, group),
       ...one(factOf(words), group),
     ],
   };
@@ -19,7 +29,13 @@ function debug(rest: string, factOf: (words: readonly string[]) => LogFact): Lin
 
 const LINES: readonly LinePattern[] = [
   { pattern: /^Starting nats-server/, read: () => one({ type: "started" }) },
-  { pattern: /^ *(?:Server )?Name: +(\S+)/, read: ([, name = ""]) => one({ type: "named", name }) },
+  {
+    pattern: /^ *(?:Server )?Name: +(\S+)/,
+    read: ([, name = ""]) => [
+      ...one({ type: "named", name: peer(natsPeerId(name)), isSole: true }),
+      ...one({ type: "named", name }),
+    ],
+  },
   {
     pattern: /^Self is new JetStream cluster metadata leader/,
     read: () => one({ type: "role", role: "leader" }),
@@ -27,10 +43,12 @@ const LINES: readonly LinePattern[] = [
   {
     // `name/cluster`
     pattern: /^JetStream cluster new metadata leader: ([^/\s]+)/,
-    read: ([, leader = ""]) => one({ type: "follows", leader }),
+    read: ([, leader = ""]) => [
+      ...one({ type: "members", names: [leader], also: [peer(natsPeerId(leader))] }),
+      ...one({ type: "follows", leader }),
+    ],
   },
   { pattern: /^JetStream cluster no metadata leader/, read: () => one({ type: "follows" }) },
-  { pattern: /^Node: +(\w{8})$/, read: ([, id]) => one({ type: "named", name: peer(id) }) },
   debug("Switching to (follower|candidate|leader)", ([role]) => ({
     type: "role",
     role: role as LogRole,

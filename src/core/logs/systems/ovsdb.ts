@@ -16,7 +16,7 @@ const ADDRESS = String.raw`((?:tcp|ssl):\S+)`;
 const LINES: readonly LinePattern[] = [
   {
     pattern: /^local server ID is (\w+)/,
-    read: ([, name = ""]) => one({ type: "started" }, { type: "named", name }),
+    read: ([, name = ""]) => one({ type: "started" }, { type: "named", name, isSole: true }),
   },
   {
     pattern: /^term (\d+): (?:\d+ ms timeout expired, )?starting election(?! \(pre-vote\))/,

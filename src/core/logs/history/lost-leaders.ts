@@ -1,0 +1,71 @@
+/** Finds the leader that each election replaced, also if no log tells of its own election. */
+import type { Reign, TimedFact } from "../log-history.ts";
+import type { Members } from "../members/members.ts";
+import type { PlainElection } from "./elections.ts";
+import { type FactIndex, firstFrom } from "./fact-index.ts";
+import { STARTING_MS } from "./reigns.ts";
+
+export interface LeaderSources {
+  readonly facts: readonly TimedFact[];
+  readonly index: FactIndex;
+  readonly leaders: readonly Reign[];
+  readonly members: Members;
+}
+
+/** Where nobody wins, the next election comes within that time. */
+export const AGAIN_MS = 30_000;
+/** A member logs whom it has lost as it starts an election. */
+const AT_ONCE_MS = 100;
+const LEADERS_ONLY = new Set(["late-heartbeat", "lost-majority"]);
+
+/** For each election; undefined if there was none, or if somebody may have led unseen. */
+export function leadersBefore(
+  elections: readonly PlainElection[],
+  sources: LeaderSources,
+): readonly (Reign | undefined)[] {
+  const { index, members } = sources;
+  const reigns = [...earlierReign(sources), ...sources.leaders].map((reign) => ({
+    ...reign,
+    at: reign.from,
+  }));
+  let seen: Reign | undefined;
+  let before: Reign | undefined;
+  return elections.map(({ at, term = 0, candidates: [candidate] }, place) => {
+    const latest = reigns[firstFrom(reigns, at) - 1];
+    const failed = latest === seen ? elections[place - 1] : undefined;
+    if (latest !== seen) before = seen = latest;
+    const { until = Infinity, untilLatest = until } = before ?? { until: -Infinity };
+    const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
+    const isLate = at - Math.max(untilLatest, failed?.at ?? 0) > AGAIN_MS;
+    const own =
+      candidate === undefined ? [] : index.own(candidate, at - AT_ONCE_MS, at + AT_ONCE_MS);
+    const [lost] = own.flatMap(({ fact }) =>
+      fact.type === "follows" && fact.leader === undefined && fact.lost !== undefined
+        ? members.named(fact.lost)
+        : [],
+    );
+    const isOver = until < at && (failed === undefined ? isSkipped && isLate : isSkipped || isLate);
+    // A member that was cut off may name a leader of the past.
+    if (lost !== undefined && (isOver || (lost !== before?.leader && until < at)))
+      before = { leader: lost, from: failed?.at ?? until, until: at };
+    else if (isOver) before = undefined;
+    return before;
+  });
+}
+
+/** Logs mostly begin after the election of their first leader. Whoever loses it names it. */
+function earlierReign({ facts, leaders, members }: LeaderSources): readonly Reign[] {
+  const [first] = leaders;
+  for (const { fact, owner, at } of facts) {
+    if (first !== undefined && at > first.from + STARTING_MS) break;
+    const leads =
+      fact.type === "transfer" ||
+      fact.type === "transferred" ||
+      (fact.type === "trouble" && LEADERS_ONLY.has(fact.trouble));
+    const lost = fact.type === "follows" ? fact.lost : undefined;
+    const leader = leads ? owner : lost === undefined ? undefined : members.named(lost);
+    if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
+    return [{ leader, from: -Infinity, until: first?.from ?? at }];
+  }
+  return [];
+}
