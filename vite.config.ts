@@ -50,8 +50,12 @@ export default defineConfig({
             codeSplitting: {
               groups: [
                 { name: "index", tags: ["$initial"], test: /^(?!.*service-worker)/ },
-                // React, and what all parts of the page use.
-                { name: "page", test: /node_modules|src\/app\/ui\/shared\//, minShareCount: 8 },
+                // React, and what all parts of the page use. Only logs and simulations need hashes.
+                {
+                  name: "page",
+                  test: /node_modules\/(?!@noble)|src\/app\/ui\/shared\//,
+                  minShareCount: 8,
+                },
               ],
             },
           },
