@@ -17,4 +17,4 @@ export { historyOf } from "./history.ts";
 export { historyEnd } from "./history-end.ts";
 export { recordingText } from "./history-recording.ts";
 export { type TimedMessage, messagesOf } from "./to-recording.ts";
-export { natsPeerId } from "./systems/nats.ts";
+export { natsPeerId } from "./systems/index.ts";

@@ -10,6 +10,8 @@ import { RABBITMQ } from "./rabbitmq.ts";
 import { REDPANDA } from "./redpanda.ts";
 import { TIKV } from "./tikv.ts";
 
+export { natsPeerId } from "./nats.ts";
+
 export const SYSTEMS: readonly LogSystem[] = [
   ETCD,
   HASHICORP,
