@@ -24,6 +24,7 @@ export function assess(cluster: Cluster): Assessment {
   const about = { claimants, majority, spare: tolerableFailures(counts) };
   if (claimants.length > 1) return { leadership: "several", ...about };
   if (leaderlessSince !== undefined) return { leadership: "none", ...about };
-  // Without a majority a leader only claims to lead, or is one of the past.
-  return { leadership: counts.leaders > 0 && majority !== "no" ? "one" : "unknown", ...about };
+  // A node that reaches no majority may take an old leader for the present one.
+  const isMinority = counts.exporters > 0 && majority === "no";
+  return { leadership: counts.leaders > 0 && !isMinority ? "one" : "unknown", ...about };
 }
