@@ -58,6 +58,8 @@ test("quiet, then silent: the picture is greyed when it may be dead", async ({
   await expect(raftglass.pill).toContainText(/No data \d+ s/);
   await expect(raftglass.health).toContainText("Last known: node-1 led");
   expect(await raftglass.chromaAt(leader)).toBe(colourful);
+  await raftglass.tab(pageText.panels.titles.nodes);
+  await expect(page.getByRole("cell", { name: "leader, last known" })).toBeVisible();
 
   await page.clock.fastForward(25_000);
   await expect(raftglass.badge).toHaveText("silent");

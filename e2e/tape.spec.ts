@@ -114,7 +114,7 @@ test("a click shows that instant, and one behind the present is live again", asy
   await page.mouse.click(early.x, early.y);
   // No message had come for a while by then.
   await whileClockRuns(page, (soon) => expect(raftglass.health).toContainText("node-1 led", soon));
-  await expect(tape).toHaveAttribute("aria-valuetext", / · node-1 leads · all 5 up$/);
+  await expect(tape).toHaveAttribute("aria-valuetext", / · node-1 leads · 5 nodes up$/);
   // A column is a few dozen milliseconds.
   expect(Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
@@ -145,7 +145,7 @@ test("under the pointer stands what was then, and nothing of what is to come", a
   const early = await at(failed - 2_000);
   await page.mouse.move(early.x, early.y);
   await page.clock.runFor(SOON);
-  await expect(page.getByText(/ · node-1 leads · all 5 up$/)).toBeVisible();
+  await expect(page.getByText(/ · node-1 leads · 5 nodes up$/)).toBeVisible();
   const late = await at(present + 900);
   await page.mouse.move(late.x, late.y);
   await page.clock.runFor(SOON);
@@ -286,7 +286,7 @@ test("plots stand under the same time: a click on them shows that instant", asyn
   await expect(raftglass.health).toContainText("node-1 led");
   await page.mouse.click(early.x, early.y);
   await expect.poll(async () => Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);
-  await expect(tape).toHaveAttribute("aria-valuetext", / · node-1 leads · all 5 up$/);
+  await expect(tape).toHaveAttribute("aria-valuetext", / · node-1 leads · 5 nodes up$/);
 
   await page.reload();
   await page.clock.resume();

@@ -9,7 +9,7 @@ import {
   type SimulationControls,
   type SourceName,
   type ViewStore,
-  connectionOf,
+  outdatedAt,
   Inbox,
 } from "./store/index.ts";
 
@@ -154,8 +154,9 @@ export class SessionController {
   #updateGreyed(): void {
     const view = this.#view.getState();
     if (view.session === undefined) return;
-    const { isStale } = connectionOf(view, view.session.playheadTime());
-    if (isStale !== view.greyed) this.#view.setState({ greyed: isStale });
+    const outdated = outdatedAt(view, view.session.playheadTime());
+    if (outdated.greyed !== view.greyed || outdated.isLastKnown !== view.isLastKnown)
+      this.#view.setState(outdated);
   }
 
   #checkFreshness(): void {

@@ -24,3 +24,23 @@ test("the level is unknown while the exporter is silent or lost, and that is sen
     "unknown: Last known, 1.0 s ago: a led",
   ]);
 });
+
+test("a node has a remark where its role is not the whole truth", () => {
+  const page = fakePage();
+  const sent: unknown[] = [];
+  const reporter = new EmbedReporter(page.view, (update) => {
+    if (update.type === "state") sent.push(update.nodes.map(({ remark }) => remark));
+  });
+  const nodes = ["leader", "follower|isolated", "inactive"].map((state) => ({
+    uuid: state,
+    state,
+  }));
+  page.advance(0, JSON.stringify({ type: "state", data: { nodes } }));
+  reporter.reportChanges();
+  page.advance(20_000);
+  reporter.reportChanges();
+  expect(sent).toEqual([
+    ["no majority", "cut off", undefined],
+    ["last known", "last known", "last known"],
+  ]);
+});

@@ -3,7 +3,9 @@ import { type Instant, displayText } from "../../core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
+  type Obstacle,
   nameOf,
+  obstacleOf,
   statusOf,
 } from "../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
@@ -35,6 +37,8 @@ export type EmbedUpdate =
         readonly uuid: string;
         readonly name: string;
         readonly standing: string;
+        /** Why `standing` is not the whole truth. */
+        readonly remark?: Obstacle | "last known";
       }[];
     }
   | { readonly type: "ended"; readonly at: number };
@@ -111,7 +115,7 @@ export class EmbedReporter {
       source: session.name.type,
       level: health.level,
       sentence: health.quorum === "" ? leadership : `${leadership}, ${health.quorum}`,
-      nodes: nodesOf(cluster),
+      nodes: nodesOf(cluster, health.age !== ""),
     });
   }
 
@@ -131,12 +135,19 @@ export class EmbedReporter {
   }
 }
 
-function nodesOf(cluster: Cluster): Extract<EmbedUpdate, { type: "state" }>["nodes"] {
-  return [...cluster.nodes.values()].slice(0, NODES_MOST).map((node) => ({
-    uuid: displayText(node.uuid, TEXT),
-    name: nameOf(node),
-    standing: reportedStatus(node),
-  }));
+function nodesOf(
+  cluster: Cluster,
+  isLastKnown: boolean,
+): Extract<EmbedUpdate, { type: "state" }>["nodes"] {
+  return [...cluster.nodes.values()].slice(0, NODES_MOST).map((node) => {
+    const remark = isLastKnown || node.isStale ? "last known" : obstacleOf(node, cluster);
+    const [uuid, name, standing] = [
+      displayText(node.uuid, TEXT),
+      nameOf(node),
+      reportedStatus(node),
+    ];
+    return remark === undefined ? { uuid, name, standing } : { uuid, name, standing, remark };
+  });
 }
 
 /** Pages that embed this one know no pre-candidates. */

@@ -10,7 +10,13 @@ import {
 import { type StepUnit, stepFrom } from "../../core/history/playhead/index.ts";
 import { storedRecordingOf } from "../recording/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
-import type { Playhead, Session, View, ViewStore } from "../store/index.ts";
+import {
+  type Playhead,
+  type Session,
+  type View,
+  type ViewStore,
+  outdatedAt,
+} from "../store/index.ts";
 import { PlayheadState } from "../time/index.ts";
 
 /** Half of a recording's resolution: makes up for rounding when an instant is shifted. */
@@ -93,9 +99,8 @@ export class Pane {
     this.#past.moveTo(spot.at);
     const then = this.#past.connection(this.#view.getState());
     const isStale = then.isStale || spot.where !== "within";
-    this.#view.setState({
+    const update = {
       ...this.#past.observed,
-      greyed: isStale,
       time: {
         playing: isPlaying,
         speed,
@@ -104,7 +109,9 @@ export class Pane {
         from: this.from,
         connection: { ...then, isStale },
       },
-    });
+    };
+    const outdated = outdatedAt({ ...this.#view.getState(), ...update }, instant(spot.at));
+    this.#view.setState({ ...update, ...outdated });
     return spot;
   }
 

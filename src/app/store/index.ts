@@ -5,6 +5,7 @@ export type { Connection, ConnectionState } from "./connection-state.ts";
 export {
   type ViewHealth,
   confirmedTime,
+  outdatedAt,
   lastConfirmation,
   leadershipSentence,
   viewHealth,

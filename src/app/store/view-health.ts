@@ -58,6 +58,12 @@ export function confirmedTime(session: Session): Instant {
   return freshnessOf(since(arrivedAt, now), pace.usualPause) === "live" ? now : arrivedAt;
 }
 
+/** How much of the state in view is out of date at that instant. */
+export function outdatedAt(view: View, now: Instant): Pick<View, "greyed" | "isLastKnown"> {
+  const greyed = connectionOf(view, now).isStale;
+  return { greyed, isLastKnown: greyed || lastConfirmation(view, now) !== undefined };
+}
+
 /** When the last message confirmed the state in view; undefined while messages still do. */
 export function lastConfirmation(view: View, now: Instant): Instant | undefined {
   const { session, usualPause, lastFrameAt, lastMessageAt } = view;

@@ -93,6 +93,8 @@ export interface View {
   readonly usualPause: Duration | undefined;
   /** The picture is out of date: the connection is gone or silent. */
   readonly greyed: boolean;
+  /** No message confirms the state any more: the header says “Last known”, and so do the nodes. */
+  readonly isLastKnown: boolean;
   /** The text of the live region for screen readers. */
   readonly announcement: string;
 
@@ -165,6 +167,7 @@ export const INITIAL_VIEW: View = {
   lastMessageAt: undefined,
   usualPause: undefined,
   greyed: false,
+  isLastKnown: false,
   announcement: "",
   selected: undefined,
   hiddenKinds: new Set(),

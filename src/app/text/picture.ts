@@ -27,6 +27,7 @@ export const pictureText = {
     close: "Close the legend",
     itsReply: ITS_REPLY,
     lost: "lost",
+    hindered: "cut off, or no majority",
     innerRing: "inner ring: voters",
     outerRing: "outer ring: learners",
     /** Undefined if the names in the graph are whole. */

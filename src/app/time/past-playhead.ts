@@ -16,6 +16,7 @@ import {
   type View,
   type ViewStore,
   createAnnouncer,
+  outdatedAt,
 } from "../store/index.ts";
 import { pastConnection } from "./past-text.ts";
 import { PlayheadState } from "./playhead-state.ts";
@@ -222,10 +223,12 @@ class PastPlayhead implements Playhead {
     if (at !== this.#at) this.#announceLeaders();
     this.#at = at;
     const time = this.#timeNow(view, isDue);
+    const outdated = outdatedAt({ ...view, ...observed, time }, at);
     const update: Partial<View> = {
       ...(hasChanged && observed),
       ...(isDue && this.#isDirty && past.tables),
-      ...(hasDifference(time, view.time) && { time, greyed: time.connection.isStale }),
+      ...(hasDifference(time, view.time) && { time }),
+      ...(hasDifference(outdated, view) && outdated),
     };
     if (isDue) {
       this.#tablesUpdatedAt = wall;

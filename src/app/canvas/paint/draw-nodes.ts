@@ -52,8 +52,10 @@ function drawLabel(
   { node, name, detail, size, isBold, anchor, x, y, box }: SceneLabel,
 ): void {
   const palette = PALETTES[theme];
-  const isOld = greyed || ((nodes.flags[node] ?? 0) & NODE_FLAG.stale) !== 0;
+  const flags = nodes.flags[node] ?? 0;
+  const isOld = greyed || (flags & NODE_FLAG.stale) !== 0;
   const status = NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown";
+  const color = (flags & NODE_FLAG.hindered) === 0 ? palette.text[status] : palette.alarm;
   const sprite = cache.label({
     name,
     detail,
@@ -61,7 +63,7 @@ function drawLabel(
     isBold,
     anchor,
     color: isOld ? palette.muted : palette.ink,
-    detailColor: isOld ? palette.muted : palette.text[status],
+    detailColor: isOld ? palette.muted : color,
     plate: palette.background,
     width: Math.ceil(box.right - box.left),
   });

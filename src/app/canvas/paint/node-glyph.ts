@@ -4,6 +4,7 @@ import {
   type Palette,
   STATUS_STYLES,
   type ShapePart,
+  hinderedRing,
   shapeStroke,
 } from "../../../core/picture/theme/index.ts";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
@@ -39,6 +40,14 @@ export function drawGlyph({ status, flags, radius, palette, greyed }: NodeGlyph)
     context.lineJoin = "round";
     const { reach, shape } = STATUS_STYLES[status];
     if (ringWidth > 0) drawRing(context, radius * reach, ringWidth, palette);
+    if ((flags & NODE_FLAG.hindered) !== 0)
+      drawPart(
+        context,
+        hinderedRing(radius * reach),
+        radius,
+        isGrey ? color : palette.alarm,
+        palette,
+      );
     const stroke = shapeStroke(radius);
     for (const part of shape(radius, stroke)) {
       drawPart(context, part, radius, color, palette);

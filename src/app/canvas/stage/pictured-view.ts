@@ -7,6 +7,7 @@ const PICTURED = [
   "cluster",
   "simulation",
   "greyed",
+  "isLastKnown",
   "selected",
   "hiddenKinds",
   "theme",

@@ -59,6 +59,7 @@ export function stageSession(
         at: instant(session.playheadTime()),
         camera: viewport.camera,
         greyed: view.greyed,
+        isLastKnown: view.isLastKnown,
         selected: view.selected,
         hiddenKinds: view.hiddenKinds,
         isPaused: session.isPaused?.() ?? false,

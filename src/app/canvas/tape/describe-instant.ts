@@ -10,7 +10,14 @@ export function describeInstant(
   at: number,
   liveTime: number,
 ): string {
-  return instantText(tape, incidents, at, liveTime, source.dayShiftAt?.(instant(at)));
+  const confirmedTime = source.confirmedTime?.() ?? liveTime;
+  return instantText(
+    tape,
+    incidents,
+    at,
+    { liveTime, confirmedTime },
+    source.dayShiftAt?.(instant(at)),
+  );
 }
 
 /** The tape is a slider whose value is the instant in view. Answers the description. */

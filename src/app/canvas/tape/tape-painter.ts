@@ -9,7 +9,9 @@ import {
 import {
   type TapeStrip,
   type TapeScene,
+  CUT_OFF,
   STATUS_BY_PRIORITY,
+  withoutCutOff,
 } from "../../../core/picture/tape/index.ts";
 import { mixPixels, pixelOf } from "../paint/index.ts";
 import { type Area, type Pixels, fillArea } from "./pixels.ts";
@@ -109,10 +111,13 @@ function drawLanes(fill: FillStrip, { runs, rows }: TapeScene, palette: Palette)
     color: pixelOf(palette.status[status]),
     pattern: STATUS_STYLES[status].tape?.pattern ?? "line",
   }));
+  const alarm = mixPixels(pixelOf(palette.alarm), pixelOf(palette.surface), 0.6);
   for (let n = 0; n < runs.count; n += 1) {
     const row = rows[runs.row[n] ?? 0];
-    const style = styles[runs.code[n] ?? 0];
+    const code = runs.code[n] ?? 0;
+    const style = styles[withoutCutOff(code)];
     if (row === undefined || style === undefined) continue;
+    if (code >= CUT_OFF) fill(runs.x0[n] ?? 0, runs.x1[n] ?? 0, row, alarm, "close-hatch");
     const strip = { y: row.y + Math.floor((row.height - LANE_PX) / 2), height: LANE_PX };
     fill(runs.x0[n] ?? 0, runs.x1[n] ?? 0, strip, style.color, style.pattern);
   }

@@ -20,7 +20,6 @@ export const nodesText = {
   caption: (count: number) => formatCount(count, "node"),
   sortBy: (column: string) => `Sort by ${column.toLowerCase()}`,
   isExporter: "data source",
-  cutOff: "cut off",
   noAddress: "none",
   noChange: "Not since Raftglass started watching",
   changedAt: (time: string) => `At ${time}, observed`,

@@ -2,14 +2,9 @@
 import { compareNames } from "../../../core/base/index.ts";
 import { useMemo } from "react";
 import { useStore } from "zustand";
-import {
-  type Cluster,
-  type ClusterNode,
-  nameOf,
-  statusOf,
-} from "../../../core/stream/cluster/index.ts";
+import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
 import type { PaneApp, View } from "../../store/index.ts";
-import { statusText } from "../../../core/picture/theme/index.ts";
+import { nodeStatusText } from "../../../core/picture/scene/index.ts";
 import { sideBySideText } from "../../text/side-by-side.ts";
 
 /** As many nodes as are compared. */
@@ -17,7 +12,7 @@ const NODE_LIMIT = 200;
 
 export function PaneNodes({ letter, pane: { view } }: { letter: "A" | "B"; pane: PaneApp }) {
   const cluster = useStore(view, (state) => state.cluster);
-  const greyed = useStore(view, (state) => state.greyed);
+  const isLastKnown = useStore(view, (state) => state.isLastKnown);
   const uuid = useStore(view, ({ selected }) => selected);
   // Announced once for each selection: later changes are in the list.
   const selected = useMemo(() => selectionText(view.getState(), uuid), [view, uuid]);
@@ -28,7 +23,7 @@ export function PaneNodes({ letter, pane: { view } }: { letter: "A" | "B"; pane:
       <ul aria-label={sideBySideText.nodes(letter)}>
         {nodes.map((node) => (
           <li key={node.uuid}>
-            <bdi>{nameOf(node)}</bdi>, {paneStatusText(node, greyed)}
+            <bdi>{nameOf(node)}</bdi>, {nodeStatusText(node, cluster, isLastKnown)}
           </li>
         ))}
         {more > 0 && <li>{sideBySideText.moreNodes(more)}</li>}
@@ -38,15 +33,11 @@ export function PaneNodes({ letter, pane: { view } }: { letter: "A" | "B"; pane:
   );
 }
 
-function paneStatusText(node: ClusterNode, greyed: boolean): string {
-  return statusText(statusOf(node), greyed || node.isStale);
-}
-
-function selectionText({ cluster, greyed }: View, uuid: string | undefined): string {
+function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined): string {
   const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
   return node === undefined
     ? ""
-    : sideBySideText.selectedNode(nameOf(node), paneStatusText(node, greyed));
+    : sideBySideText.selectedNode(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
 }
 
 /** The nodes that came first, sorted by name. */

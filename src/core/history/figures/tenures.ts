@@ -56,15 +56,19 @@ export class Tenures {
   }
 }
 
-/** How long somebody led; a time with two leaders counts once. */
-export function ledDuration(tenures: readonly Tenure[], from: Instant, now: Instant): Duration {
-  let led = 0;
+/** The time that the spans cover; where two overlap, it counts once. */
+export function coveredDuration(
+  spans: readonly Pick<Tenure, "begin" | "end">[],
+  from: Instant,
+  now: Instant,
+): Duration {
+  let covered = 0;
   let until: number = from;
-  for (const { begin, end = now } of tenures.toSorted((a, b) => a.begin - b.begin)) {
-    led += Math.max(0, end - Math.max(begin, until));
+  for (const { begin, end = now } of spans.toSorted((a, b) => a.begin - b.begin)) {
+    covered += Math.max(0, end - Math.max(begin, until));
     until = Math.max(until, end);
   }
-  return duration(led);
+  return duration(covered);
 }
 
 /** `watched`: the time with a connection. */

@@ -1,4 +1,4 @@
-export { detailOf, fullName, nextDetailIn } from "./label-text.ts";
+export { detailOf, fullName, nextDetailIn, nodeStatusText } from "./label-text.ts";
 export {
   DETAIL_SIZE,
   LINE_HEIGHT,

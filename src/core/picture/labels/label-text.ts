@@ -1,15 +1,22 @@
 /** The label of a node: its name, and in a second line what it is. */
 import { type Instant, displayText } from "../../base/index.ts";
-import { type ClusterNode, isCandidate, statusOf } from "../../stream/cluster/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  isCandidate,
+  obstacleOf,
+  statusOf,
+} from "../../stream/cluster/index.ts";
 import { statusText } from "../theme/index.ts";
 
 const SECOND = 1_000;
 
-/** “leader · term 26”, “down for 3 s”, “follower, last known”. */
-export function detailOf(node: ClusterNode, at: Instant, isOld: boolean): string {
+/** “leader · term 26”, “down for 3 s”, “cut off”, “follower, last known”. */
+export function detailOf(node: ClusterNode, cluster: Cluster, at: Instant, isOld: boolean): string {
   const status = statusOf(node);
-  const text = statusText(status, isOld);
-  if (isOld) return text;
+  if (isOld) return statusText(status, true);
+  // The shape shows the role.
+  const text = obstacleOf(node, cluster) ?? statusText(status);
   if (status === "inactive") {
     const { changedAt } = node;
     return changedAt === undefined || changedAt > at ? text : `${text} for ${ageOf(changedAt, at)}`;
@@ -17,6 +24,14 @@ export function detailOf(node: ClusterNode, at: Instant, isOld: boolean): string
   const term = node.raft?.term;
   const isNamed = status === "leader" || isCandidate({ role: node.role });
   return isNamed && term !== undefined ? `${text} · term ${term}` : text;
+}
+
+/** “follower”, “leader, cut off”, “leader, last known”: where no shape shows the role. */
+export function nodeStatusText(node: ClusterNode, cluster: Cluster, isLastKnown: boolean): string {
+  const isOld = isLastKnown || node.isStale;
+  const text = statusText(statusOf(node), isOld);
+  const obstacle = isOld ? undefined : obstacleOf(node, cluster);
+  return obstacle === undefined ? text : `${text}, ${obstacle}`;
 }
 
 /** The time until that line says something else. */

@@ -36,13 +36,15 @@ export function composeLabels(
     readonly cluster: Cluster;
     readonly layout: Layout;
     readonly at: Instant;
+    readonly isLastKnown?: boolean;
     readonly hasNamesOnly?: boolean;
   },
   scale: number,
   middle: Point,
 ): Instant {
   const { cluster, layout, at } = input;
-  const { nodes, size, greyed } = scene;
+  const { nodes, size } = scene;
+  const isLastKnown = scene.greyed || input.isLastKnown === true;
   const requests: (LabelRequest & { readonly rank: number })[] = [];
   // In a circle each name has room outside, if it is short enough.
   const isCircle = nodes.count <= CIRCLE_LIMIT;
@@ -58,12 +60,13 @@ export function composeLabels(
     if (!isSingled && spacing < LEAST_SPACING) continue;
     const isLarge = (nodes.radii[i] ?? 0) >= LARGE_RADIUS;
     const hasDetail =
-      input.hasNamesOnly !== true && (isSingled || (isLarge && spacing >= DETAIL_SPACING));
+      (flags & NODE_FLAG.hindered) !== 0 ||
+      (input.hasNamesOnly !== true && (isSingled || (isLarge && spacing >= DETAIL_SPACING)));
     if (hasDetail) next = Math.min(next, at + nextDetailIn(node, at));
     requests.push({
       node: i,
       name: nodes.name[i] ?? "",
-      detail: hasDetail ? detailOf(node, at, greyed || node.isStale) : "",
+      detail: hasDetail ? detailOf(node, cluster, at, isLastKnown || node.isStale) : "",
       size: isLarge ? 14 : 12,
       isBold: true,
       isPicked,

@@ -1,6 +1,12 @@
 /** Composes the nodes: position on the screen, size, status, short name and flags. */
 import { clamp } from "../../base/index.ts";
-import { type Cluster, type ShortNames, shortNames, statusOf } from "../../stream/cluster/index.ts";
+import {
+  type Cluster,
+  type ShortNames,
+  obstacleOf,
+  shortNames,
+  statusOf,
+} from "../../stream/cluster/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import type { Camera } from "./camera.ts";
 import { NODE_STATUSES, STATUS_STYLES } from "../theme/index.ts";
@@ -47,7 +53,7 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
 
 /** How far the shape of each status reaches, in radii. */
 const REACH = NODE_STATUSES.map((status) => STATUS_STYLES[status].reach);
-const FLAGS_OF_CLUSTER = NODE_FLAG.current | NODE_FLAG.stale;
+const FLAGS_OF_CLUSTER = NODE_FLAG.current | NODE_FLAG.stale | NODE_FLAG.hindered;
 
 export function setFlag(nodes: SceneNodes, index: number | undefined, bit: number): void {
   if (index !== undefined) nodes.flags[index] = (nodes.flags[index] ?? 0) | bit;
@@ -87,7 +93,9 @@ function setStatuses(nodes: SceneNodes, cluster: Cluster, layout: Layout): void 
     nodes.status[i] = NODE_STATUSES.indexOf(statusOf(node));
     nodes.name[i] = short.get(uuid) ?? "";
     nodes.flags[i] =
-      (node.isExporter ? NODE_FLAG.current : 0) | (node.isStale ? NODE_FLAG.stale : 0);
+      (node.isExporter ? NODE_FLAG.current : 0) |
+      (node.isStale ? NODE_FLAG.stale : 0) |
+      (obstacleOf(node, cluster) === undefined ? 0 : NODE_FLAG.hindered);
   }
 }
 

@@ -18,6 +18,37 @@ const all = (scene: Scene) => ({
 
 type Fixture = ReturnType<typeof createPictureFixture>;
 
+describe("a node that can't do the work of its role", () => {
+  const shown = (states: Readonly<Record<string, string>>, isLastKnown = false) => {
+    const fixture = createPictureFixture(["a", "b", "c"]);
+    for (const [uuid, state] of Object.entries(states)) fixture.become(0, uuid, state);
+    const { scene } = createSceneComposer(fixture.timeline)(fixture.at(0, { isLastKnown }));
+    const { labels, nodes } = scene;
+    const ring = (node: number) => ((nodes.flags[node] ?? 0) & NODE_FLAG.hindered ? "(ring) " : "");
+    return labels
+      .toSorted((a, b) => a.node - b.node)
+      .map(({ node, detail }) => ring(node) + detail.replace(/ for .*/, ""));
+  };
+
+  it.each([
+    [{ a: "leader", c: "follower|isolated" }, ["leader", "follower", "(ring) cut off"]],
+    [{ a: "leader|isolated", b: "leader" }, ["(ring) cut off", "leader", "follower"]],
+    [{ a: "leader", b: "inactive", c: "inactive" }, ["(ring) no majority", "down", "down"]],
+    [{ a: "leader", b: "unreachable", c: "inactive" }, ["leader", "unknown", "down"]],
+    [{ a: "leader", c: "inactive|isolated" }, ["leader", "follower", "down"]],
+  ])("is marked: %j", (states, labels) => {
+    expect(shown(states)).toEqual(labels);
+  });
+
+  it("has its last known role, as all have, once no message confirms it", () => {
+    expect(shown({ a: "leader" }, true)).toEqual([
+      "leader, last known",
+      "follower, last known",
+      "follower, last known",
+    ]);
+  });
+});
+
 describe("the picture", () => {
   it("of a small cluster, as text", () => {
     const fixture = createPictureFixture(FIVE);
@@ -39,7 +70,7 @@ describe("the picture", () => {
         ],
         "moments": [],
         "nodes": [
-          "a leader at 400.0 89.5 marks 32",
+          "a leader at 400.0 89.5 marks 64",
           "b follower at 626.4 254.0 marks 5",
           "c inactive at 539.9 520.0 marks 0",
           "d candidate at 260.1 520.0 marks 0",

@@ -29,12 +29,14 @@ export interface PictureInput {
   readonly theme: ThemeName;
   /** The data is out of date and must not look live. */
   readonly greyed: boolean;
+  /** No message confirms the roles any more: their labels say so before the picture is greyed. */
+  readonly isLastKnown?: boolean;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
   readonly hiddenKinds: ReadonlySet<string>;
   /** Packets stand in the middle of their way. */
   readonly reducedMotion: boolean;
-  /** Nothing stands below the names. */
+  /** Only what hinders a node stands below its name. */
   readonly hasNamesOnly?: boolean;
   /** The clock is paused: every change must be drawn at once. */
   readonly isPaused?: boolean;
@@ -174,6 +176,7 @@ class SceneComposer {
       picture.size === last.size &&
       picture.theme === last.theme &&
       picture.greyed === last.greyed &&
+      picture.isLastKnown === last.isLastKnown &&
       picture.selected === last.selected &&
       picture.hovered === last.hovered &&
       picture.reducedMotion === last.reducedMotion &&

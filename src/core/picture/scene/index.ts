@@ -1,4 +1,10 @@
-export { DETAIL_SIZE, LINE_HEIGHT, type SceneLabel, fullName } from "../labels/index.ts";
+export {
+  DETAIL_SIZE,
+  LINE_HEIGHT,
+  type SceneLabel,
+  fullName,
+  nodeStatusText,
+} from "../labels/index.ts";
 export {
   type Camera,
   INITIAL_CAMERA,

@@ -15,8 +15,10 @@ export const NODE_FLAG = {
   selected: 4,
   hovered: 8,
   pinned: 16,
+  /** It runs, but is cut off, or leads without a majority. */
+  hindered: 32,
   /** The label is above the node. */
-  labelAbove: 32,
+  labelAbove: 64,
 } as const;
 
 export interface SceneNodes {

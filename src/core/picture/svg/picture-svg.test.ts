@@ -9,11 +9,11 @@ import { pictureSvg } from "./picture-svg.ts";
 const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;
 
 /** The picture of three nodes: the first leads, the second has a hostile name, one failed. */
-function picture() {
+function picture(first = "leader") {
   const timeline = createTimeline();
   const layout = createLayout();
   const nodes = [
-    { uuid: "a", state: "leader" },
+    { uuid: "a", state: first },
     { uuid: "b", commonName: HOSTILE, state: "candidate" },
     { uuid: "c", state: "inactive" },
   ];
@@ -68,4 +68,12 @@ describe("the picture as SVG", () => {
     expect(open).toEqual([]);
     expect(svg).not.toContain("NaN");
   });
+});
+
+test("a leader that is cut off has a dashed ring, and its label says so", () => {
+  const ring = /stroke="#f4803f"[^>]*stroke-dasharray/;
+  expect(picture().svg).not.toMatch(ring);
+  const { svg } = picture("leader|isolated");
+  expect(svg).toMatch(ring);
+  expect(svg).toContain(">cut off</tspan>");
 });

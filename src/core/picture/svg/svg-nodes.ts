@@ -7,6 +7,7 @@ import {
   type Palette,
   STATUS_STYLES,
   type ShapePart,
+  hinderedRing,
   shapeStroke,
   statusText,
 } from "../theme/index.ts";
@@ -39,6 +40,9 @@ function nodeIn(scene: Scene, i: number): string {
     textElement("title", `${name}, ${statusText(status, isOld)}`),
     shapeOf(status, radius, color, palette),
     (flags & NODE_FLAG.selected) === 0 ? "" : selection(nodes.reach[i] ?? 0, palette),
+    (flags & NODE_FLAG.hindered) === 0
+      ? ""
+      : partOf(hinderedRing(nodes.reach[i] ?? 0), radius, isOld ? color : palette.alarm, palette),
   ];
   return element("g", { class: "node", transform: `translate(${at})` }, inner.join(""));
 }
@@ -83,7 +87,9 @@ function labelIn({ nodes, theme, greyed }: Scene, label: SceneLabel): string {
   const { x, y, anchor, name, detail, size, isBold, box } = label;
   const palette = PALETTES[theme];
   const status = NODE_STATUSES[nodes.status[label.node] ?? 0] ?? "unknown";
-  const isOld = greyed || ((nodes.flags[label.node] ?? 0) & NODE_FLAG.stale) !== 0;
+  const flags = nodes.flags[label.node] ?? 0;
+  const isOld = greyed || (flags & NODE_FLAG.stale) !== 0;
+  const color = (flags & NODE_FLAG.hindered) === 0 ? palette.text[status] : palette.alarm;
   const plate = element("rect", {
     x: box.left,
     y: box.top,
@@ -104,7 +110,7 @@ function labelIn({ nodes, theme, greyed }: Scene, label: SceneLabel): string {
       : textElement("tspan", detail, {
           x,
           y: y + LINE_HEIGHT[size] + DETAIL_SIZE,
-          fill: isOld ? palette.muted : palette.text[status],
+          fill: isOld ? palette.muted : color,
           "font-size": DETAIL_SIZE,
         }),
   ];

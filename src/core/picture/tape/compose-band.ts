@@ -12,11 +12,11 @@ export type NameOfLane = (lane: TapeLane) => string;
 /** The least width, so that no incident is overlooked. */
 const MIN_INCIDENT_PX = 2;
 
-/** All x are columns: the tape's left margin is not in them. */
+/** All x are columns: the tape's left margin is not in them. `known`: those that messages confirm. */
 export function composeBand(
   tape: Tape,
   incidents: TapeIncidents,
-  columns: TapeColumns,
+  { columns, known }: { readonly columns: TapeColumns; readonly known: TapeColumns },
   liveTime: number,
   nameOf: NameOfLane,
 ): readonly BandBar[] {
@@ -24,7 +24,7 @@ export function composeBand(
   for (const type of TAPE_INCIDENT_TYPES) {
     bars.push(...withoutOverlap(incidentBars(incidents, type, columns, liveTime), bars));
   }
-  return [...withoutOverlap(tenureBars(tape, columns, nameOf), bars), ...bars];
+  return [...withoutOverlap(tenureBars(tape, known, nameOf), bars), ...bars];
 }
 
 function incidentBars(

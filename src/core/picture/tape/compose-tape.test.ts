@@ -7,7 +7,7 @@ import { type TapeFixture, createTapeFixture } from "./tape-fixture.ts";
 import { adjacentIncident, tapeIncidentsOf } from "./tape-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./tape-rows.ts";
-import { STATUS_BY_PRIORITY } from "./status-codes.ts";
+import { CUT_OFF, STATUS_BY_PRIORITY, firstCodeIn } from "./status-codes.ts";
 
 function states(fixture: TapeFixture, at: number, all: Readonly<Record<string, string>>): void {
   const nodes = Object.entries(all).map(([uuid, state]) => ({ uuid, commonName: uuid, state }));
@@ -64,11 +64,13 @@ describe("the capture", () => {
 
   it("tells what was at an instant", () => {
     const { tape, marks } = read(fixture, 74_000);
-    const words = [10_000, 21_000, 30_000].map((at) => instantText(tape, marks, at, 74_000));
+    const words = [10_000, 21_000, 30_000].map((at) =>
+      instantText(tape, marks, at, { liveTime: 74_000 }),
+    );
     expect(words).toEqual([
-      "00:10.000 · node-1 leads · all 5 up",
+      "00:10.000 · node-1 leads · 5 nodes up",
       "00:21.000 · no leader for 2.1 s · node-1 is down",
-      "00:30.000 · node-3 leads · all 5 up",
+      "00:30.000 · node-3 leads · 5 nodes up",
     ]);
   });
 
@@ -179,12 +181,26 @@ describe("the band", () => {
       ["gap", "no connection · 10.0 s"],
     ]);
     const { tape, marks: found } = read(fixture, 60_000);
-    const textAt = (at: number): string => instantText(tape, found, at, 60_000);
-    expect(textAt(15_000)).toBe("00:15.000 · 2 leaders: a, b (term 2) · all 3 up");
-    expect(textAt(28_000)).toBe("00:28.000 · b leads, term 2 · no majority · a and c are down");
+    const textAt = (at: number): string => instantText(tape, found, at, { liveTime: 60_000 });
+    expect(textAt(15_000)).toBe("00:15.000 · 2 leaders: a, b (term 2) · 3 nodes up");
+    expect(textAt(28_000)).toBe(
+      "00:28.000 · b claims to lead, term 2 · no majority · a and c are down",
+    );
     expect(textAt(45_000)).toMatch(/no connection/);
     expect(textAt(55_000)).toBe("00:55.000 · leader not known · 3 of 3 not known");
     expect(textAt(60_001)).toBe("01:00.001 · not yet");
+  });
+
+  it("names no leader for the time in which the source is silent", () => {
+    const window = { begin: 0, span: 60_000 };
+    const { bars, left, columns } = composed(many(3), 60_000, { window, confirmedTime: 30_000 });
+    expect(bars.map(({ type, x1 }) => [type, x1])).toEqual([["leader", left + columns / 2]]);
+  });
+
+  it("names no leader that is cut off, also where the others' roles are not known", () => {
+    const fixture = createTapeFixture();
+    states(fixture, 0, { a: "leader|isolated", b: "unreachable", c: "unreachable" });
+    expect(composed(fixture, 5_000).bars).toEqual([]);
   });
 
   it("says no length of what still lasts, which the header counts", () => {
@@ -194,6 +210,16 @@ describe("the band", () => {
     const lasting = bars.find(({ type }) => type === "leaderless");
     expect(lasting?.texts).toEqual(["no leader"]);
   });
+});
+
+it("marks the lane of a node that is cut off, also in a pixel that it shares", () => {
+  const leader = STATUS_BY_PRIORITY.indexOf("leader");
+  const follower = STATUS_BY_PRIORITY.indexOf("follower");
+  const fixture = many(3);
+  becomes(fixture, 10_000, "node-3", "follower|isolated");
+  const { runs } = composed(fixture, 20_000);
+  expect([runs.row[runs.count - 1], runs.code[runs.count - 1]]).toEqual([2, follower + CUT_OFF]);
+  expect(firstCodeIn((1 << leader) | (1 << (follower + CUT_OFF)))).toBe(leader + CUT_OFF);
 });
 
 it("writes the time of day where it is known", () => {
@@ -220,7 +246,7 @@ describe("where memory begins", () => {
     expect(runs.count).toBe(3);
     for (const x of [...runs.x0.subarray(0, 3), bars[0]?.x0]) expect(x).toBe(first);
     const { tape } = read(fixture, 50_100);
-    expect(instantText(tape, tapeIncidentsOf([]), 1_000, 50_100)).toBe(
+    expect(instantText(tape, tapeIncidentsOf([]), 1_000, { liveTime: 50_100 })).toBe(
       "00:01.000 · no longer in the history",
     );
   });

@@ -93,11 +93,13 @@ export function composeTape(scene: TapeScene, view: TapeInput): void {
     const range = row < 0 ? undefined : pixelRangeOf(known, x, left, count);
     return range === undefined ? [] : [{ ...range, row }];
   });
-  scene.bars = composeBand(tape, view.incidents, columns, liveTime, nameOf).map((bar) => ({
-    ...bar,
-    x0: left + bar.x0,
-    x1: left + bar.x1,
-  }));
+  scene.bars = composeBand(tape, view.incidents, { columns, known }, liveTime, nameOf).map(
+    (bar) => ({
+      ...bar,
+      x0: left + bar.x0,
+      x1: left + bar.x1,
+    }),
+  );
   const apart = (window.span / Math.max(1, count)) * TICKS_APART;
   scene.ticks = ticksOf(window.begin, window.begin + window.span, apart, dayShift).map(
     ({ at, label }) => ({ x: x(at), text: label }),

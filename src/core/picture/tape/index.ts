@@ -16,7 +16,7 @@ export { chooseLanes, statusCode } from "./lane-choice.ts";
 export { instantText } from "./instant-text.ts";
 export { type Tape, createTape } from "./read-tape.ts";
 export { type BandBar, type TapeStrip, type TapeScene, createTapeScene } from "./tape-scene.ts";
-export { STATUS_BY_PRIORITY } from "./status-codes.ts";
+export { CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "./status-codes.ts";
 export {
   type TapeBounds,
   type TapeWindow,

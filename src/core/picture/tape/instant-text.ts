@@ -4,7 +4,8 @@ import { duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import { type TapeIncidents, beginOfRangeAt } from "./tape-incidents.ts";
 import type { Tape } from "./read-tape.ts";
-import { ABSENT, STATUS_BY_PRIORITY } from "./status-codes.ts";
+import type { TapeInput } from "./compose-tape.ts";
+import { ABSENT, CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "./status-codes.ts";
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 const CANDIDATE = STATUS_BY_PRIORITY.indexOf("candidate");
@@ -18,71 +19,98 @@ export function instantText(
   tape: Tape,
   incidents: TapeIncidents,
   at: number,
-  liveTime: number,
+  { liveTime, confirmedTime = liveTime }: Pick<TapeInput, "liveTime" | "confirmedTime">,
   dayShift?: DayShift,
 ): string {
-  const facts = at > liveTime ? ["not yet"] : factsAt(tape, incidents, at);
+  const blind = at > liveTime ? "not yet" : blindText(tape, incidents, at, confirmedTime);
+  const facts = blind === undefined ? factsAt(tape, incidents, at) : [blind];
   return [clockOf(at, dayShift), ...facts].join(" · ");
 }
 
-function factsAt(tape: Tape, incidents: TapeIncidents, at: number): readonly string[] {
-  if (at < tape.from) {
-    return [tape.isForgotten ? "no longer in the history" : "before the beginning"];
-  }
-  if (beginOfRangeAt(incidents.gap, at) !== undefined) {
-    return ["no connection: what happened is not known"];
-  }
-  const leading: LeaderAt[] = [];
-  const down: string[] = [];
-  const candidates: string[] = [];
-  let members = 0;
-  let unknown = 0;
-  for (const { name, track } of tape.lanes) {
-    const index = track.indexAt(at);
-    const code = track.codeOf(index);
-    if (code < 0 || code === ABSENT) continue;
-    members += 1;
-    if (code === UNKNOWN) unknown += 1;
-    if (code === INACTIVE) down.push(name);
-    if (code === CANDIDATE) candidates.push(name);
-    if (code === LEADER) leading.push({ name, term: track.factOf(index) });
-  }
-  if (members === 0) return ["no node is known"];
-  const leaderlessSince = beginOfRangeAt(incidents.leaderless, at);
-  const isLeaderKnown = leading.length > 0 || leaderlessSince !== undefined || unknown === 0;
-  const facts = [isLeaderKnown ? leaderText(leading, leaderlessSince, at) : "leader not known"];
-  if (beginOfRangeAt(incidents["quorum-lost"], at) !== undefined) facts.push("no majority");
-  if (down.length > 0 || unknown === 0) facts.push(downText(down, members));
-  if (unknown > 0) facts.push(`${unknown} of ${members} not known`);
-  if (candidates.length > NAMES) facts.push(`${candidates.length} candidates`);
-  else facts.push(...candidates.map((name) => `${name} is a candidate`));
-  return facts;
+/** Why nothing is known of the instant; undefined if something is. */
+function blindText(
+  tape: Tape,
+  { gap }: TapeIncidents,
+  at: number,
+  confirmedTime: number,
+): string | undefined {
+  if (at < tape.from) return tape.isForgotten ? "no longer in the history" : "before the beginning";
+  if (beginOfRangeAt(gap, at) !== undefined) return "no connection: what happened is not known";
+  return at > confirmedTime ? "no data: what happened is not known" : undefined;
 }
 
-interface LeaderAt {
+interface NodeAt {
   readonly name: string;
+  /** A code without `CUT_OFF`. */
+  readonly status: number;
+  readonly isCutOff: boolean;
   readonly term: number | undefined;
 }
 
-function leaderText(leading: readonly LeaderAt[], since: number | undefined, at: number): string {
-  const [only] = leading;
-  if (only === undefined) {
-    return since === undefined
-      ? "no leader"
-      : `no leader for ${formatDuration(duration(at - since))}`;
-  }
-  if (leading.length === 1) {
-    return `${only.name} leads${only.term === undefined ? "" : `, term ${only.term}`}`;
-  }
-  const names = leading
-    .slice(0, NAMES)
-    .map(({ name, term }) => (term === undefined ? name : `${name} (term ${term})`));
-  const more = leading.length - NAMES;
-  return `${leading.length} leaders: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+function factsAt(tape: Tape, incidents: TapeIncidents, at: number): readonly string[] {
+  const nodes = tape.lanes.flatMap(({ name, track }): readonly NodeAt[] => {
+    const index = track.indexAt(at);
+    const code = track.codeOf(index);
+    if (code < 0 || code === ABSENT) return [];
+    return [
+      { name, status: withoutCutOff(code), isCutOff: code >= CUT_OFF, term: track.factOf(index) },
+    ];
+  });
+  if (nodes.length === 0) return ["no node is known"];
+  const withStatus = (code: number): readonly NodeAt[] =>
+    nodes.filter(({ status }) => status === code);
+  const isMinority = beginOfRangeAt(incidents["quorum-lost"], at) !== undefined;
+  const since = beginOfRangeAt(incidents.leaderless, at);
+  const leaderless = since === undefined ? undefined : formatDuration(duration(at - since));
+  const unknown = withStatus(UNKNOWN).filter(({ isCutOff }) => !isCutOff).length;
+  const troubles = [
+    ...troubleText(withStatus(INACTIVE), "down", nodes.length),
+    ...troubleText(
+      nodes.filter(({ isCutOff }) => isCutOff),
+      "cut off",
+      nodes.length,
+    ),
+    ...(unknown > 0 ? [`${unknown} of ${nodes.length} not known`] : []),
+  ];
+  const candidates = withStatus(CANDIDATE).map(({ name }) => `${name} is a candidate`);
+  return [
+    leaderText(withStatus(LEADER), leaderless, isMinority),
+    ...(isMinority ? ["no majority"] : []),
+    // There may be members that nobody has named.
+    ...(troubles.length > 0
+      ? troubles
+      : [`${nodes.length} ${nodes.length === 1 ? "node" : "nodes"} up`]),
+    ...(candidates.length > NAMES ? [`${candidates.length} candidates`] : candidates),
+  ];
 }
 
-function downText(down: readonly string[], members: number): string {
-  if (down.length === 0) return `all ${members} up`;
-  if (down.length > NAMES) return `${down.length} of ${members} down`;
-  return `${down.join(" and ")} ${down.length === 1 ? "is" : "are"} down`;
+/** Only the incidents know that nobody led: lanes without a leader don't prove it. */
+function leaderText(
+  claimants: readonly NodeAt[],
+  leaderless: string | undefined,
+  isMinority: boolean,
+): string {
+  if (claimants.length > 1) {
+    const names = claimants
+      .slice(0, NAMES)
+      .map(({ name, term }) => (term === undefined ? name : `${name} (term ${term})`));
+    const more = claimants.length - NAMES;
+    return `${claimants.length} leaders: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  }
+  if (leaderless !== undefined) return `no leader for ${leaderless}`;
+  const [only] = claimants;
+  if (only === undefined) return "leader not known";
+  const verb = only.isCutOff || isMinority ? "claims to lead" : "leads";
+  return `${only.name} ${verb}${only.term === undefined ? "" : `, term ${only.term}`}`;
+}
+
+function troubleText(
+  nodes: readonly NodeAt[],
+  trouble: string,
+  members: number,
+): readonly string[] {
+  if (nodes.length === 0) return [];
+  if (nodes.length > NAMES) return [`${nodes.length} of ${members} ${trouble}`];
+  const names = nodes.map(({ name }) => name).join(" and ");
+  return [`${names} ${nodes.length === 1 ? "is" : "are"} ${trouble}`];
 }

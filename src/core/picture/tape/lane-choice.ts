@@ -1,5 +1,5 @@
 /** Chooses the nodes that get a place of their own where there is no room for all. */
-import { ABSENT, STATUS_BY_PRIORITY } from "./status-codes.ts";
+import { ABSENT, CUT_OFF, STATUS_BY_PRIORITY } from "./status-codes.ts";
 
 /** A node in the time in view. */
 export interface LaneActivity {
@@ -10,7 +10,7 @@ export interface LaneActivity {
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 
-/** Leaders, then the nodes with the most changes; of those without any, one that is down. */
+/** Leaders, then the nodes with the most changes; of those without any, one that is cut off or down. */
 export function chooseLanes<Lane extends LaneActivity>(
   lanes: readonly Lane[],
   count: number,
@@ -20,7 +20,8 @@ export function chooseLanes<Lane extends LaneActivity>(
 
 function byInterest(a: LaneActivity, b: LaneActivity): number {
   const leads = Number(b.lastStatus === LEADER) - Number(a.lastStatus === LEADER);
-  return leads || b.changes - a.changes || a.lastStatus - b.lastStatus;
+  const cutOff = Number(b.lastStatus >= CUT_OFF) - Number(a.lastStatus >= CUT_OFF);
+  return leads || b.changes - a.changes || cutOff || a.lastStatus - b.lastStatus;
 }
 
 /** The code of a status by its name; of one without a lane that of `ABSENT`. */

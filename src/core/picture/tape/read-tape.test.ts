@@ -1,7 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, leadersOf, reduce } from "../../stream/cluster/index.ts";
+import {
+  type Cluster,
+  EMPTY_CLUSTER,
+  isCutOff,
+  leadersOf,
+  reduce,
+} from "../../stream/cluster/index.ts";
 import { type Message, decode } from "../../stream/protocol/index.ts";
 import { anyMessage, captureFrames } from "../../testing/index.ts";
 import { type TapeFixture, type TapeEvent, createTapeFixture } from "./tape-fixture.ts";
@@ -58,7 +64,7 @@ function expectSame(tape: Tape, cluster: Cluster, at: number): void {
   }
   const { leadership } = tape;
   const index = leadership.indexAt(at);
-  const leading = leadersOf(cluster).filter((node) => node.isDescribed);
+  const leading = leadersOf(cluster).filter((node) => node.isDescribed && !isCutOff(node));
   const code = [LEADERS.none, LEADERS.one, LEADERS.several][Math.min(2, leading.length)];
   expect([at, index < 0 ? LEADERS.none : leadership.codeOf(index)]).toEqual([at, code]);
   if (leading.length === 1) expect(leadership.factOf(index)).toBe(leading[0]?.uuid);

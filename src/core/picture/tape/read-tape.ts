@@ -18,7 +18,7 @@ import {
 } from "../../stream/timeline/index.ts";
 import { type TapeLane, LEADERS, type LeadershipTrack } from "./tape-lane.ts";
 import { Track } from "./track.ts";
-import { ABSENT, STATUS_BY_PRIORITY, statusCodeOf } from "./status-codes.ts";
+import { ABSENT, STATUS_BY_PRIORITY, statusCodeOf, withoutCutOff } from "./status-codes.ts";
 
 export interface Tape {
   /**
@@ -167,7 +167,12 @@ class TimelineTape implements Tape, TimelineListener {
     if (track === undefined || node.isStale) return;
     const last = track.length - 1;
     const term = termOf(node);
-    if (term === undefined || track.codeOf(last) !== LEADER || track.factOf(last) === term) return;
+    if (
+      term === undefined ||
+      withoutCutOff(track.codeOf(last)) !== LEADER ||
+      track.factOf(last) === term
+    )
+      return;
     track.replaceLastFact(term);
   }
 
@@ -185,6 +190,7 @@ class TimelineTape implements Tape, TimelineListener {
     this.#setLeading(uuid, at, code);
   }
 
+  /** A leader that is cut off leads nobody. */
   #setLeading(uuid: string, at: number, code: number): void {
     if (code === LEADER) this.#leading.add(uuid);
     else if (!this.#leading.delete(uuid)) return;
@@ -247,7 +253,7 @@ class TimelineTape implements Tape, TimelineListener {
 }
 
 function termOf(node: ClusterNode): number | undefined {
-  return statusCodeOf(node) === LEADER ? node.raft?.term : undefined;
+  return withoutCutOff(statusCodeOf(node)) === LEADER ? node.raft?.term : undefined;
 }
 
 function byName(a: TapeLane, b: TapeLane): number {

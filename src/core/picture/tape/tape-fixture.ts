@@ -7,6 +7,7 @@ import {
   EMPTY_CLUSTER,
   apply,
   closeDraft,
+  isConfirmation,
   openDraft,
   markStale,
 } from "../../stream/cluster/index.ts";
@@ -37,8 +38,8 @@ export function createTapeFixture(capacity?: number): TapeFixture {
   let past: { readonly at: number; readonly cluster: Cluster }[] = [];
   const note = (change: ClusterChange): void => {
     const sentence = narrator.describe(change);
-    if (sentence === undefined) return;
-    timeline.appendNote(change.at, { type: "change", change, sentence: sentence.text });
+    if (sentence === undefined && !isConfirmation(change)) return;
+    timeline.appendNote(change.at, { type: "change", change, sentence: sentence?.text ?? "" });
   };
   const receive = (happening: TapeEvent): void => {
     const at = instant(happening.at);

@@ -10,6 +10,7 @@ export {
   type LineStyle,
   NODE_STATUSES,
   STATUS_STYLES,
+  hinderedRing,
   type ShapePart,
   type ThemeName,
   shapeStroke,

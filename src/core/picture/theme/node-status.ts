@@ -177,6 +177,11 @@ function detail(radius: number, part: ShapePart): readonly ShapePart[] {
   return radius < SMALL_RADIUS ? [] : [part];
 }
 
+/** Around a node that is hindered, in the colour of alarms. `reach`: that of the node's shape. */
+export function hinderedRing(reach: number): ShapePart {
+  return { d: circlePath(reach + 4), stroke: 2, dash: [5, 4] };
+}
+
 /** A status that may no longer hold is called the last known one. */
 export function statusText(status: NodeStatus, isOld = false): string {
   const { text } = STATUS_STYLES[status];

@@ -8,7 +8,7 @@ import {
   type Cluster,
   type ClusterNode,
   assess,
-  isIsolated,
+  isCutOff,
   isLearner,
   isSingleExporter,
   majorityOf,
@@ -171,9 +171,7 @@ function votersText({ counts, nodes }: Cluster, isView: boolean): string {
 
 /** The voters that run, but reach no majority. */
 function countCutOff(nodes: Cluster["nodes"]): number {
-  return [...nodes.values()].filter(
-    (node) => isIsolated(node) && !node.isInactive && !node.isStale && !isLearner(node),
-  ).length;
+  return [...nodes.values()].filter((node) => isCutOff(node) && !isLearner(node)).length;
 }
 
 /** “44 of 45 learners up”; empty unless one is down. */

@@ -1,11 +1,11 @@
 /**
- * Says what is known of a cluster: who leads, is there a majority, how many more may fail. Health
- * line, exports and the checks of their truth all ask here.
+ * Says what is known of a cluster: who leads, is there a majority, how many more may fail. Header,
+ * graph, tables, exports and the checks of their truth all ask here.
  */
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
-import { leadersOf } from "./cluster-status.ts";
-import { type Answer, hasMajority, tolerableFailures } from "./voter-counts.ts";
+import { isLeading, leadersOf } from "./cluster-status.ts";
+import { type Answer, hasMajority, isCutOff, tolerableFailures } from "./voter-counts.ts";
 
 export interface Assessment {
   /** `none`: it is known that nobody leads. */
@@ -24,7 +24,16 @@ export function assess(cluster: Cluster): Assessment {
   const about = { claimants, majority, spare: tolerableFailures(counts) };
   if (claimants.length > 1) return { leadership: "several", ...about };
   if (leaderlessSince !== undefined) return { leadership: "none", ...about };
-  // A node that reaches no majority may take an old leader for the present one.
-  const isMinority = counts.exporters > 0 && majority === "no";
-  return { leadership: counts.leaders > 0 && !isMinority ? "one" : "unknown", ...about };
+  // Without a majority a leader only claims to lead, or is one of the past.
+  return { leadership: counts.leaders > 0 && majority !== "no" ? "one" : "unknown", ...about };
+}
+
+/** The reason why a node that runs can't do the work of its role. */
+export type Obstacle = "cut off" | "no majority";
+
+export function obstacleOf(node: ClusterNode, { counts }: Cluster): Obstacle | undefined {
+  if (isCutOff(node)) return "cut off";
+  // A single exporter knows only whether it reaches a majority itself.
+  const isAboutIt = counts.exporters === 0 || node.isExporter;
+  return isAboutIt && isLeading(node) && hasMajority(counts) === "no" ? "no majority" : undefined;
 }

@@ -2,7 +2,13 @@
 import type { ClusterChange } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { isCandidate } from "./cluster-status.ts";
-import { isIsolated, isUnreachable } from "./voter-counts.ts";
+import {
+  isIsolated,
+  isLearner,
+  isSingleExporter,
+  isTakingPart,
+  isUnreachable,
+} from "./voter-counts.ts";
 
 /** Compares what the picture and the sentences show: the role, and whether the node takes part. */
 export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
@@ -17,7 +23,7 @@ export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
 /**
  * Nobody would notice the change, but what is known of the cluster follows from it: a node is as it
  * was before the connection was lost, a `state` names it, a candidate begins another term, or a
- * ghost begins or ceases to count.
+ * node counts otherwise, as a ghost that replicates or a learner that gets a vote does.
  */
 export function isConfirmation({ before, after }: ClusterChange): boolean {
   if (before?.isPeer !== after?.isPeer) return true;
@@ -25,6 +31,9 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
   return (
     before.isStale !== after.isStale ||
     before.isListed !== after.isListed ||
+    isLearner(before) !== isLearner(after) ||
+    isSingleExporter(before) !== isSingleExporter(after) ||
+    isTakingPart(before) !== isTakingPart(after) ||
     (isCandidate(after) && before.raft?.term !== after.raft?.term)
   );
 }

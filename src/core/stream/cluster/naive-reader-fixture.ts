@@ -45,7 +45,7 @@ export class NaiveReader {
     } else this.change(step, at);
     for (const node of this.doubted) if (!this.nodes.includes(node)) this.doubted.delete(node);
     const leaders = this.nodes.filter(
-      (node) => leads(node) && !node.words.some((word) => /^(learner|isolated)$/i.test(word)),
+      (node) => leads(node) && !node.words.some((word) => /^isolated$/i.test(word)),
     );
     if (leaders.length > this.doubted.size) this.depose(at);
     if (!this.nobodyLeads()) this.since = undefined;
@@ -93,6 +93,7 @@ export class NaiveReader {
     const isDown = (node: Believed): boolean =>
       !node.fromBefore && (node.inactive || says(node, "isolated"));
     const others = voters.filter((node) => !isDown(node));
+    if (members.some((node) => leads(node) && !isDown(node))) return false;
     if (!members.some((node) => node.listed && !node.fromBefore) || voters.length === 0)
       return false;
     if (others.some((node) => node.fromBefore || ["leader", "unknown"].includes(node.role))) {

@@ -66,10 +66,11 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (takesPart === "yes") counts.membersUp += by;
   if (takesPart === "no") counts.membersDown += by;
   if (isSingleExporter(node)) counts.exporters += by;
+  // A leader that removes itself has no vote, and leads until that is committed.
+  if (takesPart === "yes" && node.role === "leader") counts.leaders += by;
   if (isLearner(node)) return;
   counts.voters += by;
   if (takesPart === "yes") counts.up += by;
-  if (takesPart === "yes" && node.role === "leader") counts.leaders += by;
   if (takesPart === "no") counts.down += by;
   else if (node.role === "unknown" || node.isStale) counts.mayLead += by;
 }
@@ -90,16 +91,23 @@ export function isTakingPart(node: ClusterNode): Answer {
   if (node.isInactive || isIsolated(node)) return "no";
   // Others follow a leader, so it is up even if the source can't reach it.
   if (isUnreachable(node)) return node.role === "leader" ? "yes" : "unknown";
-  return node.role === "unknown" && node.otherWords.length === 0 ? "unknown" : "yes";
+  // Of a node without a role, "learner" alone does not say that it runs.
+  const isSaid = node.role !== "unknown" || node.otherWords.length > Number(isLearner(node));
+  return isSaid ? "yes" : "unknown";
 }
 
 export function isLearner(node: Pick<ClusterNode, "otherWords">): boolean {
   return hasWord(node, "learner");
 }
 
-/** The node runs, but is cut off from the others. */
+/** The node was last reported as cut off from the others. */
 export function isIsolated(node: Pick<ClusterNode, "otherWords">): boolean {
   return hasWord(node, "isolated");
+}
+
+/** The node is known to run, and to be cut off from the others. */
+export function isCutOff(node: ClusterNode): boolean {
+  return !node.isInactive && !node.isStale && isIsolated(node);
 }
 
 /** The source can't reach the node: whether it is up is not known. */

@@ -188,6 +188,29 @@ it("a leader that stops answering is missed for a time that is not known", () =>
   ]);
 });
 
+it("a leader without a majority does not count as time with a leader", () => {
+  const steps = [...CALM, become("b", "inactive"), become("c", "inactive"), ...sends("a")];
+  expect(shown(steps).ledPart).toBe(0.5);
+});
+
+it("a leader that removes itself leads until it steps down", () => {
+  const { header, cards } = shown([...CALM, become("a", "leader|learner"), 1_000]);
+  expect(header).toMatch(/^a leads; 2 of 2 voters up/);
+  expect(cards).toEqual([]);
+});
+
+it("a learner that gets a vote counts in the cards as in the header", () => {
+  const steps = [
+    state("leader", "follower", "follower|learner"),
+    ...sends("a"),
+    become("c", "follower"),
+    1_000,
+  ];
+  const { header, cards } = shown([...steps, become("b", "inactive"), 1_000]);
+  expect(header).toMatch(/^a leads; 2 of 3 voters up/);
+  expect(cards).toEqual([expect.stringContaining("2 of 3")]);
+});
+
 it("without roles there are no figures, and no beginning", () => {
   expect(shown([UNKNOWN, 9_000]).isUnknown).toBe(true);
   expect(shown([UNKNOWN, 9_000]).header).toMatch(/^Leader not known/);

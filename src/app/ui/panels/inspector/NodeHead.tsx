@@ -10,13 +10,14 @@ import {
 import type { MountedStage } from "../../../store/index.ts";
 import { inspectorText } from "../../../text/panels/inspector.ts";
 import { useView } from "../../shared/page/index.ts";
-import { statusText } from "../../../../core/picture/theme/index.ts";
+import { nodeStatusText } from "../../../../core/picture/scene/index.ts";
 import { Button, Icon, StatusGlyph } from "../../shared/parts/index.ts";
 
 export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undefined }) {
   const { node, stage } = props;
   const status = statusOf(node);
-  const isOld = useView((view) => view.greyed) || node.isStale;
+  const isOld = useView((view) => view.isLastKnown) || node.isStale;
+  const text = useView(({ cluster }) => nodeStatusText(node, cluster, isOld));
   return (
     <header className={isOld ? "node-head row stale" : "node-head row"}>
       <StatusGlyph status={status} />
@@ -25,7 +26,7 @@ export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undef
           <bdi className="name">{nameOf(node)}</bdi>
         </h2>
         <p className="muted">
-          {statusText(status, isOld)}
+          {text}
           {node.isInactive && node.role !== "unknown" && inspectorText.roleBefore(node.role)}
         </p>
       </div>

@@ -1,7 +1,6 @@
 /** The picture as a table: everything that it shows, readable without seeing it. */
 import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../../core/base/index.ts";
-import { shortNamesOf } from "../../../../core/picture/scene/index.ts";
 import { nodesText } from "../../../text/panels/nodes.ts";
 import { MenuButton } from "../../shared/menu/index.ts";
 import { formatColumnAge, useRowWindow, useSampled, useView } from "../../shared/page/index.ts";
@@ -57,7 +56,7 @@ function useNodeRows(now: Instant): readonly NodeRow[] {
   const seen = useMemo(() => ({ timeline, version }), [timeline, version]);
   return useMemo(() => {
     const rates = seen.timeline && nodeRates(seen.timeline, now);
-    return nodeRows(nodes, shortNamesOf(cluster).names, seen.timeline, rates);
+    return nodeRows(cluster, nodes, seen.timeline, rates);
   }, [nodes, cluster, seen, now]);
 }
 
@@ -101,7 +100,7 @@ function NodeTable(props: {
 }) {
   const { lines, columns, order, now, count, onOrder } = props;
   const selected = useView((view) => view.selected);
-  const greyed = useView((view) => view.greyed);
+  const isLastKnown = useView((view) => view.isLastKnown);
   const scroller = useRef<HTMLDivElement>(null);
   const part = useRowWindow(scroller, lines.length, "--node-row");
   const fittedTexts = useFittedTexts(scroller, columns);
@@ -138,7 +137,7 @@ function NodeTable(props: {
                 rowIndex={from + index + 2}
                 columns={columns}
                 age={ageOf(line, now)}
-                isOld={greyed || line.node.isStale}
+                isOld={isLastKnown || line.node.isStale}
                 isSelected={line.node.uuid === selected}
                 isReachable={line.node.uuid === reachable}
               />

@@ -1,7 +1,7 @@
 /** The columns of the node table. A new column is one entry here; its order is the table's. */
 import type { ReactNode } from "react";
 import { compareNames, displayText } from "../../../../core/base/index.ts";
-import { type ClusterNode, isIsolated } from "../../../../core/stream/cluster/index.ts";
+import type { ClusterNode } from "../../../../core/stream/cluster/index.ts";
 import { NODE_STATUSES, statusText } from "../../../../core/picture/theme/index.ts";
 import type { FormatInstant } from "../../../store/index.ts";
 import { nodesText } from "../../../text/panels/nodes.ts";
@@ -65,17 +65,17 @@ const COLUMNS = {
   },
   role: {
     title: "Role",
-    width: "4.25rem",
+    width: "4.75rem",
     compare: (a, b) => NODE_STATUSES.indexOf(a.status) - NODE_STATUSES.indexOf(b.status),
-    content({ node, status, changedAt }, { isOld, age }) {
+    content({ status, obstacle, changedAt }, { isOld, age }) {
       if (isOld) return statusText(status, true);
-      if (isIsolated(node)) return <span className="cell-bad">{nodesText.cutOff}</span>;
+      if (obstacle !== undefined) return <span className="cell-bad">{obstacle}</span>;
       if (status !== "inactive") return statusText(status);
       const since = changedAt === undefined ? "" : ` ${age}`;
       return <span className="cell-bad">{`${statusText(status)}${since}`}</span>;
     },
-    tooltip: ({ node, status }) =>
-      isIsolated(node) ? nodesText.cutOff : statusText(status, node.isStale),
+    tooltip: ({ node, status, obstacle }) =>
+      [statusText(status, node.isStale), ...(obstacle === undefined ? [] : [obstacle])].join(", "),
   },
   address: {
     title: "Address",

@@ -1,6 +1,6 @@
 /** Groups of the node table: first who needs attention, then the leader, voters, learners. */
 import {
-  isIsolated,
+  isCutOff,
   isLeading,
   isLearner,
   isTakingPart,
@@ -39,6 +39,6 @@ function isLed({ node }: NodeRow): boolean {
 }
 
 function groupOf({ node }: NodeRow): NodeGroup {
-  if (isTakingPart(node) === "no") return isIsolated(node) ? "cutOff" : "down";
+  if (isTakingPart(node) === "no") return isCutOff(node) ? "cutOff" : "down";
   return isLearner(node) ? "learners" : "voters";
 }

@@ -19,11 +19,9 @@ const cluster = reduce(
   instant(0),
 );
 
-const NO_NAMES = new Map<string, string>();
-
 /** The names in the table, and the titles of its groups. */
 function names(order?: NodeOrder, timeline = createTimeline()): string[] {
-  const rows = nodeRows(nodesByName(cluster), NO_NAMES, timeline);
+  const rows = nodeRows(cluster, nodesByName(cluster), timeline);
   return sortedLines(rows, order).map((line) => ("node" in line ? line.name : line.title));
 }
 
@@ -32,7 +30,7 @@ test("who is down comes first, then the leader, then the others by name", () => 
 });
 
 test("a search finds names, addresses and uuids", () => {
-  const rows = nodeRows(nodesByName(cluster), NO_NAMES, undefined);
+  const rows = nodeRows(cluster, nodesByName(cluster), undefined);
   const found = (text: string) => foundRows(rows, text).map((row) => row.name);
   expect([found(" NODE-1 "), found("h:20"), found(""), found("z")]).toEqual([
     ["node-1", "node-10"],
@@ -78,7 +76,7 @@ test("messages are counted by node, and rows with the same count sort by name", 
 
 test("reading a node's traffic does not add it to the timeline", () => {
   const timeline = createTimeline();
-  nodeRows(nodesByName(cluster), NO_NAMES, timeline);
+  nodeRows(cluster, nodesByName(cluster), timeline);
   expect(timeline.uuids.size).toBe(0);
 });
 

@@ -1,11 +1,13 @@
 /** The rows of the node table, by name. */
 import { type Instant, compareNames } from "../../../../core/base/index.ts";
-import { fullName } from "../../../../core/picture/scene/index.ts";
+import { fullName, shortNamesOf } from "../../../../core/picture/scene/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   type NodeStatus,
+  type Obstacle,
   nameOf,
+  obstacleOf,
   statusOf,
 } from "../../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
@@ -17,6 +19,7 @@ export interface NodeRow {
   readonly name: string;
   readonly fullName: string;
   readonly status: NodeStatus;
+  readonly obstacle: Obstacle | undefined;
   /** Messages in all, and per second. */
   readonly received: number;
   readonly sent: number;
@@ -34,11 +37,12 @@ export function nodesByName(cluster: Cluster): readonly ClusterNode[] {
 }
 
 export function nodeRows(
+  cluster: Cluster,
   nodes: readonly ClusterNode[],
-  names: ReadonlyMap<string, string>,
   timeline: Timeline | undefined,
   rates?: NodeRates,
 ): readonly NodeRow[] {
+  const { names } = shortNamesOf(cluster);
   const figureOf = (figures: ArrayLike<number> | undefined, number: number | undefined): number =>
     (number === undefined ? 0 : figures?.[number]) ?? 0;
   return nodes.map((node) => {
@@ -48,6 +52,7 @@ export function nodeRows(
       name: names.get(node.uuid) ?? nameOf(node),
       fullName: fullName(node),
       status: statusOf(node),
+      obstacle: obstacleOf(node, cluster),
       received: figureOf(timeline?.traffic.received, number),
       sent: figureOf(timeline?.traffic.sent, number),
       receivedRate: Math.round(figureOf(rates?.received, number)),

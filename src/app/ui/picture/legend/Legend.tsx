@@ -8,6 +8,7 @@ import { Button, DataSourceMark, IconButton, StatusGlyph } from "../../shared/pa
 import { type LegendRow, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
+const HINDERED = { stroke: "var(--alarm)" };
 
 export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
   const section = useRef<HTMLElement>(null);
@@ -93,6 +94,12 @@ function Statuses() {
           {statusText(status)}
         </li>
       ))}
+      <li>
+        <svg className="glyph" viewBox="-10 -10 20 20" aria-hidden="true">
+          <circle r="8" fill="none" style={HINDERED} strokeWidth="2" strokeDasharray="4 3.2" />
+        </svg>
+        {text.hindered}
+      </li>
       <li>
         <DataSourceMark />
         {text.exporter}

@@ -1,9 +1,8 @@
 /** The picture of the cluster, with its legend and zoom buttons. */
 import { useEffect, useMemo, useSyncExternalStore } from "react";
 import { displayText } from "../../../../core/base/index.ts";
-import { fullName } from "../../../../core/picture/scene/index.ts";
-import { statusText } from "../../../../core/picture/theme/index.ts";
-import { nameOf, statusOf } from "../../../../core/stream/cluster/index.ts";
+import { fullName, nodeStatusText } from "../../../../core/picture/scene/index.ts";
+import { nameOf } from "../../../../core/stream/cluster/index.ts";
 import type { MountedStage, View, StageControls } from "../../../store/index.ts";
 import { pictureText } from "../../../text/picture.ts";
 import { setPointed } from "../../shared/reading/index.ts";
@@ -62,10 +61,10 @@ function PointedNode({ stage }: { stage: StageControls }) {
     (listener) => stage.subscribe(listener),
     () => stage.hovered,
   );
-  const text = useView(({ cluster, greyed }) => {
+  const text = useView(({ cluster, isLastKnown }) => {
     const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
     if (node === undefined) return undefined;
-    const status = statusText(statusOf(node), greyed || node.isStale);
+    const status = nodeStatusText(node, cluster, isLastKnown);
     return [fullName(node), status, displayText(node.addr)].filter(Boolean).join(" · ");
   });
   useEffect(() => {
@@ -75,10 +74,10 @@ function PointedNode({ stage }: { stage: StageControls }) {
   return null;
 }
 
-function selectionText({ cluster, greyed }: View, uuid: string | undefined): string {
+function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined): string {
   const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
   if (node === undefined) return "";
-  return pictureText.selected(nameOf(node), statusText(statusOf(node), greyed || node.isStale));
+  return pictureText.selected(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
 }
 
 const { zoom } = pictureText;

@@ -2,7 +2,7 @@
 import { type Instant, instant } from "../../../../core/base/index.ts";
 import {
   type TenureFigures,
-  ledDuration,
+  coveredDuration,
   readFigures,
   tenureFigures,
 } from "../../../../core/history/figures/index.ts";
@@ -60,8 +60,14 @@ export function summaryFigures(
   const { list, from } = incidentsOf(timeline, cluster, now);
   const incidents = incidentFigures(list, from, now);
   const { tenures } = readFigures(timeline, cluster, now);
-  const led = ledDuration(tenures, from, now);
-  const known = led + incidents.leaderless.total;
+  // Without a majority nobody leads. A single node that reaches none can't tell.
+  const lost = list.filter(({ type }) => type === "quorum-lost");
+  const unled = list.filter(
+    (one) =>
+      one.type === "leaderless" || (one.type === "quorum-lost" && one.exporter === undefined),
+  );
+  const led = coveredDuration([...tenures, ...lost], from, now) - coveredDuration(lost, from, now);
+  const known = led + coveredDuration(unled, from, now);
   // Nothing is said of the time before the first report.
   const firstAt = Math.min(...[...tenures, ...list].map(({ begin }) => Math.max(begin, from)));
   const watched = incidents.watched - (firstAt - from) + (silentUntil - now);

@@ -1,0 +1,88 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { assess, isTakingPart } from "../../stream/cluster/index.ts";
+import type { Message } from "../../stream/protocol/index.ts";
+import { SEED } from "../../testing/index.ts";
+import { read } from "./composed-fixture.ts";
+import { instantText } from "./instant-text.ts";
+import { createTapeFixture } from "./tape-fixture.ts";
+
+const stateOf = (all: Readonly<Record<string, string>>): Message => ({
+  type: "state",
+  nodes: Object.entries(all).map(([uuid, state]) => ({ uuid, state })),
+});
+const update = (uuid: string, state: string): Message => ({
+  type: "nodechange",
+  action: "update",
+  node: { uuid, state },
+});
+
+/** The messages come half a second apart; the line is read half a second after the last. */
+function after(messages: readonly Message[], confirmedTime?: number) {
+  const fixture = createTapeFixture();
+  for (const [index, message] of messages.entries()) fixture.receive({ at: index * 500, message });
+  const liveTime = messages.length * 500;
+  const { tape, marks } = read(fixture, liveTime);
+  const text = instantText(tape, marks, liveTime, { liveTime, confirmedTime });
+  return { line: text.replace(/^\S+ · /, ""), cluster: fixture.known.cluster };
+}
+
+describe("the line above the tape", () => {
+  it.each([
+    [{ a: "leader", b: "follower", c: "follower|isolated" }, "a leads · c is cut off"],
+    [{ a: "leader|isolated", b: "follower", c: "follower" }, "no leader for 500 ms · a is cut off"],
+    [
+      { a: "leader|isolated", b: "unreachable", c: "unreachable" },
+      "a claims to lead · a is cut off · 2 of 3 not known",
+    ],
+    [
+      { a: "current|candidate", b: "inactive", c: "inactive" },
+      "leader not known · no majority · b and c are down · a is a candidate",
+    ],
+  ])("of %j is “%s”", (all, line) => {
+    expect(after([stateOf(all)]).line).toBe(line);
+  });
+
+  it("doesn't say that nobody leads while there may be other members", () => {
+    const messages = [update("a", "follower"), update("b", "follower")];
+    expect(after(messages).line).toBe("leader not known · 2 nodes up");
+  });
+
+  it("says nothing of the time in which the source is silent", () => {
+    expect(after([stateOf({ a: "leader" })], 0).line).toBe("no data: what happened is not known");
+  });
+
+  const uuid = fc.constantFrom("a", "b", "c", "d");
+  const state = fc
+    .tuple(
+      fc.constantFrom("leader", "follower", "follower", "candidate", "unknown"),
+      fc.constantFrom("", "", "", "|inactive", "|isolated", "|unreachable", "|current", "|learner"),
+    )
+    .map((words) => words.join(""));
+  const message = fc.oneof(
+    fc.dictionary(uuid, state, { minKeys: 1 }).map(stateOf),
+    fc.tuple(uuid, state).map(([name, words]) => update(name, words)),
+  );
+
+  it(`claims what the header claims, after any messages (seed ${SEED})`, () => {
+    const property = fc.property(fc.array(message, { minLength: 1 }), (messages) => {
+      const { line, cluster } = after(messages);
+      const { leadership, majority } = assess(cluster);
+      const isAllUp = [...cluster.nodes.values()].every((node) => isTakingPart(node) === "yes");
+      expect({
+        one: / leads/.test(line),
+        several: / leaders: /.test(line),
+        none: /no leader/.test(line),
+        noMajority: /no majority/.test(line),
+        isAllUp: / up\b/.test(line),
+      }).toEqual({
+        one: leadership === "one",
+        several: leadership === "several",
+        none: leadership === "none",
+        noMajority: majority === "no",
+        isAllUp,
+      });
+    });
+    fc.assert(property, { seed: SEED, numRuns: 2_000 });
+  });
+});
