@@ -120,10 +120,15 @@ export class AlarmFold {
       }
     }
     for (const alarm of this.active) {
-      this.#active.set(alarm.key, withConfirmation(alarm));
-      if (seen.has(alarm.key)) this.#cleared.delete(alarm.key);
-      else if (!this.#cleared.has(alarm.key)) this.#cleared.set(alarm.key, { at: now });
-      this.#endCleared(alarm.key, now, end);
+      const { key } = alarm;
+      // Only its condition confirms an alarm: the message that ends it, or puts it in doubt, can't.
+      if (seen.has(key)) {
+        this.#active.set(key, withConfirmation(alarm));
+        this.#cleared.delete(key);
+      } else if (!this.#cleared.has(key)) this.#cleared.set(key, { at: now });
+      else if (this.#cleared.get(key)?.cutOff)
+        this.#active.set(key, { ...alarm, isUnconfirmed: true });
+      this.#endCleared(key, now, end);
     }
   }
 

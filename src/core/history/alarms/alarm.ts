@@ -21,7 +21,7 @@ export interface Alarm {
   readonly end?: Instant;
   /** Nobody saw the real end. */
   readonly cutOff?: true;
-  /** Nothing arrived to confirm it: the source is quiet, or the connection is lost. */
+  /** Nothing confirms it: the source is quiet, the connection is lost, or it is no longer known. */
   readonly isUnconfirmed?: true;
   readonly uuids: readonly string[];
   /** For a quorum: the active voters, all voters, and how many more may fail. */

@@ -55,6 +55,35 @@ describe("alarms", () => {
     expect(fold.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
   });
 
+  it("are not confirmed by a message that ends their condition after the pause", () => {
+    const fixture = createAlarmFixture();
+    const { cluster, fold, pass } = fixture;
+    cluster.state(0, THREE_NODES);
+    cluster.become(1_000, "a", "follower");
+    fixture.link("live", 6_900);
+    pass(7_000);
+    fixture.link("quiet");
+    pass(10_000);
+    cluster.become(11_000, "b", "leader");
+    fixture.link("live", 11_000);
+    pass(11_500);
+    expect(fold.active).toMatchObject([{ type: "no-leader", isUnconfirmed: true }]);
+    expect(pass(13_500).ended).toMatchObject([{ type: "no-leader", end: 11_000 }]);
+  });
+
+  it("are unconfirmed as soon as their condition is no longer known", () => {
+    const { cluster, fold, pass } = createAlarmFixture();
+    cluster.state(0, THREE_NODES);
+    cluster.become(1_000, "b", "inactive");
+    expect(pass(3_500).raised).toMatchObject([{ type: "quorum-at-risk", active: 2 }]);
+    cluster.become(4_000, "c", "unreachable");
+    pass(4_500);
+    expect(fold.active).toMatchObject([{ type: "quorum-at-risk", isUnconfirmed: true }]);
+    cluster.become(5_000, "c", "follower");
+    expect(pass(5_500)).toEqual({ raised: [], ended: [] });
+    expect(fold.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
+  });
+
   it("that were due at the last message are raised late, and unconfirmed", () => {
     const fixture = createAlarmFixture();
     const { cluster, fold, pass } = fixture;
