@@ -38,6 +38,8 @@ export function addPfsd(program: Command, action: (flags: PfsdFlags) => Promise<
     .option("--empty-first-state", "send a state without nodes when a viewer connects")
     .option("--unknown-states", "report the state of every node as unknown")
     .option("--silent-after-election", "send nothing more once the first leader is gone")
+    .option("--send-nothing", "accept viewers and send them nothing, as the public build does")
+    .option("--close-normally", "close with code 1000 and no reason when it is stopped")
     .option("--one-viewer", "serve the newest viewer only; the others stay connected")
     .option("--freeze-on-stall", "stand still while a viewer does not read")
     .option("--require-origin", "refuse clients that send no Origin")

@@ -52,6 +52,24 @@ describe("raftglass pfsd", () => {
     expect([first.texts.length, first.socket.readyState]).toEqual([before, first.socket.OPEN]);
   });
 
+  it("sends nothing with -send-nothing, which the doctor does not call bad", async () => {
+    const url = await startPfsd("-send-nothing", "-empty-first-state");
+    // Longer than the pause between two heartbeats.
+    const doctor = startCommand(["doctor", url, "--wait", "2"]);
+    expect(await doctor.code).toBe(0);
+    expect(doctor.out).toContainEqual(expect.stringMatching(/^noted +first frame +Nothing came/));
+  });
+
+  it.each([
+    [["-close-normally"], { code: 1000, words: "" }],
+    [[], { code: 1001, words: "the exporter was stopped" }],
+  ])("with %j closes with %j", async (options, expected) => {
+    const running = startCommand(["pfsd", "-enable-export", "-export-port", "0", ...options]);
+    const viewer = await watch(addressIn(await running.firstOutput, "ws"));
+    running.stop();
+    expect(await viewer.closed).toEqual(expected);
+  });
+
   it("refuses a client without an Origin with -require-origin", async () => {
     const url = await startPfsd("-require-origin");
     expect(await tryToWatch(url)).toMatchObject({ status: 403 });

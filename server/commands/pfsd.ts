@@ -10,7 +10,7 @@ import {
 } from "../simulation/simulation-exporter.ts";
 import { runInRealTime } from "../simulation/real-time-pace.ts";
 import { type ClusterFlags, daemonIdentity, pfsdSetup } from "../simulation/cluster-setup.ts";
-import { GOING_AWAY } from "../exporter/close-codes.ts";
+import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { systemClock } from "../shared/clock.ts";
 
 export interface PfsdFlags extends ClusterFlags, ListenFlags {
@@ -23,6 +23,8 @@ export interface PfsdFlags extends ClusterFlags, ListenFlags {
   readonly emptyFirstState?: boolean;
   readonly unknownStates?: boolean;
   readonly silentAfterElection?: boolean;
+  readonly sendNothing?: boolean;
+  readonly closeNormally?: boolean;
   readonly oneViewer?: boolean;
   readonly freezeOnStall?: boolean;
   readonly requireOrigin?: boolean;
@@ -44,6 +46,7 @@ function quirksOf(flags: PfsdFlags): Partial<SimulationExporterOptions> {
     quirks: {
       ...(first !== false && { firstState: first }),
       silentAfterElection: silentAfterElection ?? false,
+      sendNothing: flags.sendNothing ?? false,
       oneViewer: oneViewer ?? false,
       freezeOnStall: freezeOnStall ?? false,
     },
@@ -83,6 +86,7 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
   const sentence = `pfsd exports ${title}, at ${exporter}`;
   announce(io, flags.json === true, { exporter, title }, sentence);
   await untilStopped(io.stop);
-  await opened.value.close(GOING_AWAY, "the exporter was stopped");
+  if (flags.closeNormally === true) await opened.value.close(NORMAL_CLOSURE, "");
+  else await opened.value.close(GOING_AWAY, "the exporter was stopped");
   return EXIT.done;
 }

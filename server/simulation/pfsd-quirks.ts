@@ -7,6 +7,8 @@ export interface PfsdQuirks {
   readonly firstState?: "none" | "empty";
   /** Sends nothing more once the first leader no longer leads. */
   readonly silentAfterElection?: boolean;
+  /** Sends nothing at all, not even a first `state`. */
+  readonly sendNothing?: boolean;
   /** Serves the newest viewer. The others stay connected and get nothing, also when it leaves. */
   readonly oneViewer?: boolean;
   /** The cluster stands still while a viewer does not read. */
@@ -22,7 +24,7 @@ export interface QuirkyHub extends Hub {
 
 /** `emptyState`: the text of a `state` without nodes. */
 export function createQuirkyHub(hub: Hub, quirks: PfsdQuirks, emptyState: string): QuirkyHub {
-  const { firstState, silentAfterElection, oneViewer, freezeOnStall } = quirks;
+  const { firstState, silentAfterElection, sendNothing, oneViewer, freezeOnStall } = quirks;
   const viewers = new Set<HubViewer>();
   let newest: HubViewer | undefined;
   let firstLeader: number | undefined;
@@ -42,6 +44,7 @@ export function createQuirkyHub(hub: Hub, quirks: PfsdQuirks, emptyState: string
           return viewer.bufferedAmount;
         },
         send(text) {
+          if (sendNothing === true) return;
           const replaced = isFirst ? firstState : undefined;
           isFirst = false;
           if (replaced === "empty") viewer.send(emptyState);
