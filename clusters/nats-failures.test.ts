@@ -118,6 +118,42 @@ describe("a server that is cut off from the others and runs", () => {
   });
 });
 
+describe("a leader that is cut off in one direction", () => {
+  async function watched() {
+    const proxy = createRouteProxy();
+    const nats = await NatsCluster.start({ proxy });
+    const picture = await watchThroughBridge(["nats", ...nats.nodes.map(({ url }) => url)]);
+    const { name } = await nats.leader();
+    await picture.until("its leader", (cluster) => leadersIn(cluster) === name, 0);
+    return { proxy, picture, name };
+  }
+
+  it("is replaced and counts as lost if nobody hears it", async () => {
+    const { proxy, picture, name } = await watched();
+    proxy.mute(name);
+    await picture.until(
+      "another leads, and may lose nobody",
+      (cluster) =>
+        !["", name].includes(leadersIn(cluster)) &&
+        membersBy(cluster, "no") === name &&
+        assess(cluster).spare === 0,
+    );
+    expect(picture.now().nodes.get(peerOf(name))?.isInactive).toBe(false);
+  });
+
+  it("leads nobody if it hears nobody, though the others still follow it", async () => {
+    const { proxy, picture, name } = await watched();
+    const cutAt = Date.now();
+    proxy.deafen(name);
+    const known = await picture.until(
+      "it is isolated, and nobody leads",
+      (cluster) => membersBy(cluster, "no") === name && leadersIn(cluster) === "",
+      cutAt,
+    );
+    expect(known).toBeLessThan(6_500);
+  });
+});
+
 describe("a server whose monitoring can't be reached", () => {
   it("runs by the word of the leader, and is down once it is killed", async () => {
     const nats = await NatsCluster.start();

@@ -114,6 +114,12 @@ export class RabbitCluster {
     ]);
   }
 
+  /** Closes its ports for management and figures. Its queues go on. */
+  async closeHttpPorts(node: RabbitNode): Promise<void> {
+    const stop = "[application:stop(A) || A <- [rabbitmq_prometheus, rabbitmq_management]].";
+    await this.run(node, "rabbitmqctl", "eval", stop);
+  }
+
   async status(by: RabbitNode): Promise<readonly QueueMemberStatus[]> {
     const words = ["quorum_status", this.queue, "--formatter", "json"];
     return readQueueStatus(await this.run(by, "rabbitmq-queues", ...words));

@@ -15,7 +15,17 @@ export interface RouteProxy {
   readonly forward: (target: string, port: number, ownPort: number) => Promise<void>;
   /** From now on nothing gets to that server or from it. Its connections stay open. */
   readonly cutOff: (name: string) => void;
+  /** From now on nothing gets to that server, and all that it sends arrives. */
+  readonly deafen: (name: string) => void;
+  /** From now on nothing gets from that server, and all that it is sent arrives. */
+  readonly mute: (name: string) => void;
   readonly reconnect: () => void;
+}
+
+/** Nothing gets from the server `from`, nor to the server `to`. */
+interface Cut {
+  readonly from?: string;
+  readonly to?: string;
 }
 
 const NAME = /"server_name":"([^"]+)"/;
@@ -23,14 +33,20 @@ const NAME = /"server_name":"([^"]+)"/;
 export function createRouteProxy(): RouteProxy {
   const routes = new Set<ProxiedRoute>();
   const servers: Server[] = [];
-  let isolated: string | undefined;
+  let cut: Cut = {};
 
-  const update = (route: ProxiedRoute): void => {
-    const isCut = isolated !== undefined && [route.target, route.source].includes(isolated);
-    for (const end of route.ends) {
-      if (isCut) end.pause();
+  const update = ({ source = "", target, ends: [near, far] }: ProxiedRoute): void => {
+    for (const [end, from, to] of [
+      [near, source, target],
+      [far, target, source],
+    ] as const) {
+      if (from === cut.from || to === cut.to) end.pause();
       else end.resume();
     }
+  };
+  const setCut = (next: Cut): void => {
+    cut = next;
+    for (const route of routes) update(route);
   };
   const accept = (target: string, ownPort: number, near: Socket): void => {
     const far = connect(ownPort, "127.0.0.1");
@@ -63,13 +79,9 @@ export function createRouteProxy(): RouteProxy {
       servers.push(server);
       return new Promise((resolve) => void server.listen(port, "127.0.0.1", resolve));
     },
-    cutOff(name) {
-      isolated = name;
-      for (const route of routes) update(route);
-    },
-    reconnect() {
-      isolated = undefined;
-      for (const route of routes) update(route);
-    },
+    cutOff: (name) => setCut({ from: name, to: name }),
+    deafen: (name) => setCut({ to: name }),
+    mute: (name) => setCut({ from: name }),
+    reconnect: () => setCut({}),
   };
 }
