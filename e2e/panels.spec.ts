@@ -155,7 +155,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   raftglass,
   exporter,
 }) => {
-  const raft = { term: 7, commitIndex: 41, votedFor: SECOND };
+  const raft = { term: 7, commitIndex: 41, votedFor: SECOND, lateHeartbeats: 9, slowDiskWrites: 5 };
   const leader = { ...node(1, "current|leader|learner"), raft };
   exporter.greeting = [state(leader, ...FIVE.slice(1)), ...heartbeats()];
   await raftglass.show(exporter.address);
@@ -169,6 +169,8 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   await expect(raftglass.fact(inspectorText.facts.otherWords)).toHaveText("learner");
   await expect(raftglass.fact("Term")).toHaveText("7");
   await expect(raftglass.fact("Voted for")).toHaveText("node-2");
+  await expect(raftglass.fact(inspectorText.raft.facts.lateHeartbeats)).toHaveText("9");
+  await expect(raftglass.fact(inspectorText.raft.facts.slowDiskWrites)).toHaveText("5");
   await expect(raftglass.fact(inspectorText.facts.sent)).toHaveText("4");
   await expect(panel.getByText("node-1 went down, it was leader")).toBeVisible();
   for (const title of [
