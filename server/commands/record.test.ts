@@ -50,7 +50,7 @@ describe("raftglass record", () => {
   it("writes down what came, as it came, until the exporter says goodbye", async () => {
     const { url } = await exporter((viewer) => {
       say(viewer, ...HOSTILE, Buffer.from([0, 1, 2]), "last");
-      viewer.close(1000);
+      viewer.close(1000, "done");
     });
     const folder = await folderOf({});
     const file = join(folder, "run.ndjson");
@@ -101,7 +101,7 @@ describe("raftglass record", () => {
     await exporter(
       (viewer) => {
         say(viewer, "two");
-        viewer.close(1000);
+        viewer.close(1000, "done");
       },
       Number(new URL(first.url).port),
     );
@@ -158,7 +158,7 @@ describe("raftglass record", () => {
   it("overwrites no file without --force", async () => {
     const { url } = await exporter((viewer) => {
       say(viewer, "{}");
-      viewer.close(1000);
+      viewer.close(1000, "done");
     });
     const folder = await folderOf({ "run.ndjson": "precious" });
     const file = join(folder, "run.ndjson");
@@ -258,14 +258,16 @@ describe("recording, playing and recording again gives the same to the byte", ()
       say(viewer, ...HOSTILE);
       setTimeout(() => {
         say(viewer, "{}");
-        viewer.close(1000);
+        viewer.close(1000, "done");
       }, 100);
     });
     const folder = await folderOf({});
     const [one, two] = [join(folder, "1.ndjson"), join(folder, "2.ndjson")];
     expect((await runCommand(["record", url, "-o", one])).code).toBe(0);
-    const playing = startCommand(["play", one, "--export-port", "0"]);
+    // Without a loop it may be over before the recorder has connected.
+    const playing = startCommand(["play", one, "--loop", "--export-port", "0"]);
     await runCommand(["record", addressIn(await playing.firstOutput, "ws"), "-o", two]);
+    playing.stop();
     expect(readFileSync(two)).toEqual(readFileSync(one));
     expect(readFileSync(one, "utf8").trimEnd().split("\n")).toHaveLength(HOSTILE.length + 2);
   });

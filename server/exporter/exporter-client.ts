@@ -26,6 +26,11 @@ export interface ExporterHandlers {
 export interface ConnectionEnd {
   /** The WebSocket close code; 1006 if the connection broke or was never open. */
   readonly code: number;
+  /**
+   * The exporter has ended the stream: code 1000 with a reason. Go's WebSocket packages send that
+   * code without one for any program that closes a connection, also for one that restarts.
+   */
+  readonly isGoodbye: boolean;
   /** The reason in words. */
   readonly problem: ConnectionProblem;
 }
@@ -76,7 +81,8 @@ export function connectToExporter(
   socket.on("unexpected-response", (request, response) => {
     request.destroy();
     // `end` ignores the "close" that follows.
-    end({ code: 1006, problem: handshakeRefusal(response.statusCode ?? 0, where) });
+    const refusal = handshakeRefusal(response.statusCode ?? 0, where);
+    end({ code: 1006, isGoodbye: false, problem: refusal });
   });
   socket.on("error", (error) => (problem ??= connectionProblemOf(error, where)));
   socket.on("open", () => {
@@ -91,7 +97,9 @@ export function connectToExporter(
     else handlers.onText(data.toString("utf8"));
   });
   socket.on("close", (code, reason) => {
-    end({ code, problem: problem ?? closeProblem(code, reason.toString("utf8"), where) });
+    const words = reason.toString("utf8");
+    const isGoodbye = code === NORMAL_CLOSURE && words !== "";
+    end({ code, isGoodbye, problem: problem ?? closeProblem(code, words, where) });
   });
   return () => {
     done = true;

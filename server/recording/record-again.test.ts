@@ -46,6 +46,17 @@ describe("raftglass record, after the connection was lost", () => {
     expect(recorded().frames.map(({ wire }) => wire)).toEqual(["one", "two"]);
   });
 
+  it("goes on after code 1000 without a reason, which a Go exporter sends to restart", async () => {
+    const { exporter, running, recorded } = await begun();
+    exporter.greeting = ["two"];
+    exporter.close(1000, "");
+    await expect.poll(() => recorded().frames, { timeout: 10_000 }).toHaveLength(2);
+    exporter.close(1000, "over");
+    expect(await running.code).toBe(0);
+    expect(recorded().frames.map(({ wire }) => wire)).toEqual(["one", "two"]);
+    expect(recorded().gaps.map(({ text }) => text)).toEqual(["lost", "open"]);
+  });
+
   it("takes no line of a recording that is played there now, and ends", async () => {
     const { exporter, running, recorded, folder } = await begun();
     const { port } = exporter;

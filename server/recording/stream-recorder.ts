@@ -44,6 +44,8 @@ export class StreamRecorder implements ExporterHandlers {
   #lastAt = instant(0);
   #lostAt: Instant | undefined;
   #retryDelayMs = MIN_RETRY_MS;
+  /** A frame has come on this connection. */
+  #hasSpoken = false;
   #isOver = false;
   #disconnect = (): void => {};
   #cancelRetry = (): void => {};
@@ -82,7 +84,7 @@ export class StreamRecorder implements ExporterHandlers {
   }
 
   onText(text: string): void {
-    this.#retryDelayMs = MIN_RETRY_MS;
+    this.#hasSpoken = true;
     if (!this.#copiesLines) {
       this.#writeEntry(LINE.frame, text);
       this.#countFrame();
@@ -115,9 +117,12 @@ export class StreamRecorder implements ExporterHandlers {
     else this.#options.say(`${sentence} It is left out.`);
   }
 
-  onClose({ code, problem }: ConnectionEnd): void {
+  onClose({ code, isGoodbye, problem }: ConnectionEnd): void {
+    // After this code it may have said all that it has to say: the waits keep growing.
+    if (this.#hasSpoken && code !== NORMAL_CLOSURE) this.#retryDelayMs = MIN_RETRY_MS;
+    this.#hasSpoken = false;
     if (this.#startedAt === undefined) this.#end("failed", `${problem.found} ${problem.advice}`);
-    else if (code === NORMAL_CLOSURE) this.#end("over");
+    else if (isGoodbye) this.#end("over");
     else if (this.#copiesLines) this.#end("failed", `${problem.found} The recording ends there.`);
     else this.#retryLater(problem.found);
   }
