@@ -91,6 +91,17 @@ describe("a long recording", () => {
     }
   });
 
+  it("counts each message of a list, as the page's memory does", async () => {
+    const { files, sink, read } = await filesOf({ frames: 10 });
+    const event = { type: "event", data: { source: "a", target: "a", details: "heartbeat" } };
+    const list = JSON.stringify([event, event, event, event]);
+    files.writeEntry(instant(0), LINE.frame, STATE);
+    for (let n = 1; n <= 5; n += 1) files.writeEntry(instant(n * 100), LINE.frame, list);
+    sink.close();
+    const lists = read().map(({ frames }) => frames.filter(({ wire }) => wire === list).length);
+    expect(lists).toEqual([2, 2, 1]);
+  });
+
   it("keeps each file below the limit of bytes, and between a loss and the reconnect", async () => {
     const { files, sink, read } = await filesOf({ bytes: 1_000, marks: 4 });
     files.writeEntry(instant(0), LINE.frame, STATE);

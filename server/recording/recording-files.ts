@@ -44,6 +44,7 @@ export class RecordingFiles {
   #lastLineAt: Instant = START;
   /** These three count what is in the current file. */
   #bytes = 0;
+  /** A frame counts once for each message in it: the page needs memory for each. */
   #frames = 0;
   #marks = 0;
   /** Lines before the first frame: an old file is overwritten only when there is one. */
@@ -63,14 +64,16 @@ export class RecordingFiles {
     const held = this.#held;
     if (held !== undefined && kind === LINE.binary && lengthOf(held) > HELD_LIMIT) return;
     const line = this.#formatLine(at, kind, text);
+    const messages = kind === LINE.frame ? decode(text) : [];
+    const frames = Math.max(1, messages.length);
     // The file must not end before its first frame, nor between "lost" and "open".
     const mayEnd = held === undefined && (kind !== LINE.gap || text === "lost");
-    if (mayEnd && this.#isFull(line)) this.#startNextFile(at);
+    if (mayEnd && this.#isFull(line, frames)) this.#startNextFile(at);
     this.#lastLineAt = at;
     this.#write(line, kind === LINE.frame);
     if (kind === LINE.frame) {
-      this.#frames += 1;
-      for (const decoded of decode(text)) if (decoded.ok) apply(this.#cluster, decoded.value, at);
+      this.#frames += frames;
+      for (const decoded of messages) if (decoded.ok) apply(this.#cluster, decoded.value, at);
     } else if (kind === LINE.gap) {
       this.#marks += 1;
       this.#cluster = openDraft(markStale(closeDraft(this.#cluster)));
@@ -82,10 +85,12 @@ export class RecordingFiles {
     this.#write(`${line}\n`, isFrame);
   }
 
-  #isFull(line: string): boolean {
+  #isFull(line: string, added: number): boolean {
     const { bytes, frames, marks } = this.#limits;
     const length = Buffer.byteLength(line);
-    return this.#bytes + length > bytes || this.#frames + 1 >= frames || this.#marks + 2 > marks;
+    return (
+      this.#bytes + length > bytes || this.#frames + added >= frames || this.#marks + 2 > marks
+    );
   }
 
   #startNextFile(at: Instant): void {

@@ -8,6 +8,7 @@ export type {
   RefusedInput,
 } from "./input-types.ts";
 export { openInputs } from "./open-inputs.ts";
+export { GROWTH_CHECKED_BYTES, GROWTH_LIMIT } from "./unpack/inflate.ts";
 export { InputError } from "./unpack/input-error.ts";
 export { readLogs } from "./read-logs.ts";
 export { wholeLines } from "./whole-lines.ts";

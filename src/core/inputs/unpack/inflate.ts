@@ -15,8 +15,8 @@ import { InputError } from "./input-error.ts";
 const WINDOW_BITS = { gzip: 31, deflate: -15 } as const;
 const PIECE_BYTES = 262_144;
 /** No log and no recording shrinks so much. Small files may: one line that repeats. */
-const GROWTH_LIMIT = 200;
-const GROWTH_CHECKED_BYTES = 64_000_000;
+export const GROWTH_LIMIT = 200;
+export const GROWTH_CHECKED_BYTES = 64_000_000;
 
 export function isGzip([a, b, method]: Uint8Array): boolean {
   return a === 0x1f && b === 0x8b && method === 8;

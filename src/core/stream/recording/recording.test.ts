@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { CAPTURE } from "../../testing/index.ts";
+import { RECORDING_LIMITS } from "./recording-limits.ts";
 import { LINE, createLineWriter, headerLine } from "./recording-line.ts";
 import { COMPLAINTS_LIMIT, type Recording, parseRecording, readRecording } from "./recording.ts";
 
@@ -153,6 +154,15 @@ describe("a recording", () => {
     const { frames, complaints } = read(`[1,{}]\n${line}\n[2,{}]`);
     expect(frames.map((frame) => frame.at)).toEqual([1, 2]);
     expect(complaints).toEqual([`Line 2 is no frame: ${line}`]);
+  });
+
+  it("says once that it leaves out markers and gaps beyond the limit", () => {
+    const marks = (count: number) =>
+      read(`[1,{}]\n${'[1,"m","here"]\n'.repeat(count)}[1,"f","{}"]`);
+    expect(marks(RECORDING_LIMITS.marks).complaints).toEqual([]);
+    const { frames, markers, complaints } = marks(RECORDING_LIMITS.marks + 3);
+    expect([frames.length, markers.length]).toEqual([2, RECORDING_LIMITS.marks]);
+    expect(complaints).toEqual(["Only the first 10000 markers and gaps are read."]);
   });
 
   it("complains a bounded number of times, in words fit to be shown", () => {

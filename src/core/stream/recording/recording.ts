@@ -208,7 +208,10 @@ export class RecordingReader {
 
   #mark(type: "marker" | "gap", text: string): RecordingEntry | undefined {
     this.#marks += 1;
-    return this.#marks > RECORDING_LIMITS.marks ? undefined : { type, at: this.#at, text };
+    const { marks } = RECORDING_LIMITS;
+    if (this.#marks <= marks) return { type, at: this.#at, text };
+    if (this.#marks > marks + 1) return undefined;
+    return { type: "complaint", sentence: `Only the first ${marks} markers and gaps are read.` };
   }
 
   get #at(): Instant {
