@@ -5,6 +5,7 @@ import { expect, test } from "../fixtures.ts";
 import { saved } from "../saving.ts";
 import { shareText } from "../../src/app/text/export.ts";
 import { pageText } from "../../src/app/text/page.ts";
+import { runText } from "../../src/app/text/simulation.ts";
 
 const pathOf = (name: string): string =>
   fileURLToPath(new URL(`../released/${name}`, import.meta.url));
@@ -23,6 +24,15 @@ for (const { file, health } of LINKS) {
     await expect(plain.health).toContainText(health);
   });
 }
+
+test("a link to a run says that the run follows etcd", async ({ page, plain }) => {
+  const link = await readFile(pathOf("link-run.txt"), "utf8");
+  await plain.open();
+  await page.goto(`${page.url()}${link.slice(link.indexOf("#")).trim()}`);
+  await plain.tab(pageText.panels.titles.simulation);
+  await page.getByRole("tab", { name: "Run", exact: true }).click();
+  await expect(page.getByText(runText.rules.etcd)).toBeVisible();
+});
 
 const FILES = [
   { file: "demo.ndjson", nodes: 3 },

@@ -8,6 +8,7 @@ import { instant } from "../../src/core/base/index.ts";
 import { FiguresReader } from "../../src/core/history/figures/index.ts";
 import { IncidentReader, countLosses } from "../../src/core/history/incidents/index.ts";
 import { type Report, reportCsv, reportJson } from "../../src/core/history/report/index.ts";
+import { LESSONS } from "../../src/core/lessons/index.ts";
 import { createTrace, decodeRun, encodeRun, replay } from "../../src/core/simulation/index.ts";
 import {
   EMPTY_CLUSTER,
@@ -102,6 +103,14 @@ describe("a link of 0.1.0", () => {
     replay(run.value, { onFact: trace.onFact });
     expect(trace.hash()).toBe(hash);
     expect(encodeRun(run.value)).toBe(text);
+  });
+
+  it("to a step of a lesson finds that step", () => {
+    const known = new Set(
+      LESSONS.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`)),
+    );
+    const linked = released("lesson-steps.txt").trim().split("\n");
+    expect(linked.filter((step) => !known.has(step))).toEqual([]);
   });
 
   it("holds a recording", () => {

@@ -213,6 +213,15 @@ export const runText = {
   tooLong:
     "This run is too long for a link: more was done in it than an address holds. Save it as a " +
     "recording instead, which shows all that happened until now.",
+  rules: {
+    paper:
+      "It follows the Raft paper. In etcd a refused vote restarts the election timer, the commit " +
+      "index survives a restart, and new members count only once the change is committed.",
+    etcd:
+      "It follows etcd 3.4. Unlike in the Raft paper, a refused vote restarts the election " +
+      "timer, the commit index survives a restart, and new members count only once the change " +
+      "is committed.",
+  },
   linkHint:
     "The link holds the seed, the setup and every action: it replays the same run up to this " +
     "moment, anywhere.",

@@ -79,7 +79,7 @@ export const MEMBERS: Lesson = {
         answer: 2,
         because:
           "A server uses the newest list in its own log, committed or not. S2 and S3 still " +
-          "have the old one.",
+          "have the old one. In etcd, a list counts only once it is committed.",
       },
     },
     {
@@ -216,7 +216,7 @@ export const MEMBERS: Lesson = {
         once(after(0.5), "S1 has added a second entry: from now on, only the new list counts."),
         once(
           { type: "status", node: 2, status: "removed" },
-          "S2 learned that it has been removed, and shut down.",
+          "That entry is committed, so S2 was shut down. S2 never got it; in etcd it would.",
         ),
       ],
       speed: 2,
@@ -247,7 +247,9 @@ export const MEMBERS: Lesson = {
           "S1 names the next leader",
         ],
         answer: 0,
-        because: "For the other three it is like a crash: no heartbeats, a timeout, an election.",
+        because:
+          "S1 steps down; etcd’s Raft library would not. For the other three it is like a " +
+          "crash: no heartbeats, a timeout, an election.",
       },
     },
   ],

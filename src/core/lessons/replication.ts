@@ -147,7 +147,10 @@ export const REPLICATION: Lesson = {
       title: "S3 is back",
       text: [
         "The write of blue had to wait for a third server.",
-        once(role(3, "follower"), "S3 has restarted. It missed what was written in the meantime."),
+        once(
+          role(3, "follower"),
+          "S3 has restarted, and missed that write. It forgot what is committed; etcd would not.",
+        ),
         once(after(2), "S1 finds out where S3’s log ends, and sends the rest."),
         once(
           committed(4, 1),

@@ -51,7 +51,7 @@ export const SPLIT_VOTE: Lesson = {
         answer: 2,
         because:
           "Each server has given its only vote to itself. Term 1 gets no leader: this is " +
-          "a **split vote**.",
+          "a **split vote**. All stay candidates; in etcd, they would become followers.",
       },
     },
     {

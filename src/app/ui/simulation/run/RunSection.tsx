@@ -20,6 +20,7 @@ export function RunSection({ simulation, controls }: OpenSimulation) {
     <>
       <section className="section">
         <h2>{text.title}</h2>
+        <p className="hint">{text.rules[simulation.state.setup.rules]}</p>
         <RunLink {...simulation} />
         <PlayAgain simulation={simulation} controls={controls} />
         <RunTrace simulation={simulation} controls={controls} />
