@@ -83,3 +83,23 @@ it("a member that hears nothing of the others stands for ever, and is isolated",
   const voters = "2 of 3 voters connected · tolerates no more failures";
   expect(healthIn(picture)).toBe(`${leader.name} leads, ${voters}`);
 });
+
+it("a follower that nobody hears is isolated, and counts as lost", async () => {
+  const { etcd, leader, followers, picture } = await watched();
+  const [, unheard] = followers;
+  etcd.mute(unheard);
+  await picture.until("isolated", reads(unheard, /\|isolated/));
+  await picture.until("the leader as before", reads(leader, /^leader$/));
+  const voters = "2 of 3 voters connected · tolerates no more failures";
+  expect(healthIn(picture)).toBe(`${leader.name} leads, ${voters}`);
+});
+
+it("a member that hears nothing, and whose port is closed to us, does not count as up", async () => {
+  const { etcd, leader, followers, picture } = await watched();
+  const [, deaf] = followers;
+  await requireValue(deaf.gate, "gated").close();
+  await picture.until("their contact", reads(deaf, /in contact with it$/));
+  etcd.deafen(deaf);
+  await picture.until("no more of it", reads(deaf, /^(unreachable|inactive)\|connection refused$/));
+  expect(healthIn(picture)).toMatch(new RegExp(`^${leader.name} leads, 2 of 3 `));
+});

@@ -56,6 +56,7 @@ export class EtcdCluster {
   private readonly isGated: boolean;
   /** Ids of members that send to the others and hear nothing of them. */
   private readonly deaf = new Set<string>();
+  private readonly muted = new Set<string>();
 
   private constructor(folder: string, startOptions: EtcdClusterStartOptions) {
     this.folder = folder;
@@ -108,8 +109,9 @@ export class EtcdCluster {
       port: peer,
       passes: ({ greeting, isToServer }) => {
         const server = this.nodes.find((node) => node.name === name)?.id ?? "";
-        const hearer = isToServer ? server : (/^X-Server-From: (\w+)/im.exec(greeting)?.[1] ?? "");
-        return !this.deaf.has(hearer);
+        const client = /^X-Server-From: (\w+)/im.exec(greeting)?.[1] ?? "";
+        const [sender, hearer] = isToServer ? [client, server] : [server, client];
+        return !this.deaf.has(hearer) && !this.muted.has(sender);
       },
     });
     return {
@@ -122,6 +124,11 @@ export class EtcdCluster {
   /** A one-way cut: from now on that member of a gated cluster hears nothing of the others. */
   deafen({ id }: EtcdNode): void {
     this.deaf.add(id);
+  }
+
+  /** The other direction: nobody hears that member. */
+  mute({ id }: EtcdNode): void {
+    this.muted.add(id);
   }
 
   launch(node: EtcdNode, state: "new" | "existing", initial: readonly EtcdNode[]): void {

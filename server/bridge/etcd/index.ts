@@ -6,6 +6,8 @@ import { openEtcd } from "./open-etcd.ts";
 export { lastRepliesIn } from "./last-replies.ts";
 export { memberFactsOf } from "./member-facts.ts";
 export type { MemberReport } from "./member-report.ts";
+export { bestInformed } from "./membership.ts";
+export { areMetricsDue } from "./metrics-reader.ts";
 
 export const ETCD: BridgeKind<BridgeFlags & CredentialFlags> = {
   name: "etcd",

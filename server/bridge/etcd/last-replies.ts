@@ -10,6 +10,8 @@ export interface LastReply {
   readonly after: number;
   /** It had come by this time. */
   readonly by: number;
+  /** It sent far less than others: perhaps no replies, but requests for votes. */
+  readonly isFaint?: true;
 }
 
 /** By the id of the other member. */
@@ -21,17 +23,26 @@ interface Reading extends Pick<EtcdMetrics, "receivedBytes" | "contacts"> {
   readonly lastReplies?: LastReplies;
 }
 
+/** A follower replies to five heartbeats or more in the time in which a candidate asks once. */
+const FAINT_SHARE = 1 / 4;
+
 /** Empty unless it leads: members reply only to their leader. */
 export function lastRepliesIn(reading: Reading, before: Reading | undefined): LastReplies {
   const { at, status, receivedBytes, contacts } = reading;
   if (status.role !== "leader") return new Map();
   const isSameTerm = before?.status.role === "leader" && before.status.term === status.term;
+  const grownBy = (id: string): number =>
+    (receivedBytes.get(id) ?? 0) - (before?.receivedBytes.get(id) ?? 0);
+  // The middle one: a member that passes on clients' writes sends far more than the others.
+  const sorted = [...contacts].map(grownBy).toSorted((a, b) => a - b);
+  const usual = sorted[Math.floor(sorted.length / 2)] ?? 0;
   return new Map(
-    [...contacts].map((id) => {
+    [...contacts].map((id): [string, LastReply] => {
       const last = before?.lastReplies?.get(id);
       if (!isSameTerm || last === undefined) return [id, { after: -Infinity, by: at }];
-      const hasReplied = receivedBytes.get(id) !== before.receivedBytes.get(id);
-      return [id, hasReplied ? { after: before.at, by: at } : last];
+      if (grownBy(id) === 0) return [id, last];
+      const isFaint = grownBy(id) < usual * FAINT_SHARE;
+      return [id, { after: before.at, by: at, ...(isFaint && { isFaint }) }];
     }),
   );
 }

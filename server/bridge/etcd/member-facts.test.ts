@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { ok } from "../../../src/core/base/index.ts";
+import { ok, requireValue } from "../../../src/core/base/index.ts";
 import { definedFields } from "../client/json.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
-import { type LastReplies, lastRepliesIn } from "./last-replies.ts";
+import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
 import type { MemberReport, MetricsReading } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
 import { createMetricsReader } from "./metrics-reader.ts";
@@ -58,7 +58,54 @@ function statesOf(...reports: readonly MemberReport[]): Readonly<Record<string, 
   return Object.fromEntries(facts.map((member) => [member.id, nodeOf(member).state ?? ""]));
 }
 
+describe("a follower that answers", () => {
+  const [heard, lost] = [
+    { after: 4_000, by: NOW },
+    { after: 0, by: 4_000 },
+  ];
+  const stateOfC = (b: LastReply, c: LastReply, leaderSince: number): unknown =>
+    statesOf(
+      leads("a", 4, { contacts: "bc", replied: new Map(Object.entries({ b, c })) }),
+      follows("b", "a", 4),
+      { ...follows("c", "a", 4), leaderSince },
+    )["c"];
+
+  it("is isolated if its replies don't reach the leader", () => {
+    expect(stateOfC(heard, lost, 0)).toBe("follower|isolated|its replies don't reach the leader");
+    expect(stateOfC(heard, heard, 0)).toBe("follower");
+  });
+
+  it("is not if it came back just before the reading, or the counters show no majority", () => {
+    expect(stateOfC(heard, lost, NOW - 1_000)).toBe("follower");
+    expect(stateOfC(lost, lost, 0)).toBe("follower");
+  });
+});
+
 describe("a member that gives no answer", () => {
+  it("is not known to take part if it sends the leader far less than the others", () => {
+    const { status } = leads("b", 4);
+    const reading = (at: number, a: number, c: number) => ({
+      at,
+      status: requireValue(status, "it has a term"),
+      contacts: new Set("ac"),
+      receivedBytes: new Map(Object.entries({ a, c })),
+    });
+    const first = {
+      ...reading(6_000, 0, 0),
+      lastReplies: lastRepliesIn(reading(6_000, 0, 0), undefined),
+    };
+    const stateBy = (bytes: number): unknown => {
+      const replied = lastRepliesIn(reading(NOW, bytes, 2_400), first);
+      return statesOf(
+        refuses("a"),
+        leads("b", 4, { contacts: "ac", replied }),
+        follows("c", "b", 4),
+      )["a"];
+    };
+    expect(stateBy(180)).toBe("unreachable|connection refused");
+    expect(stateBy(2_300)).toBe("connection refused, but n-b is in contact with it");
+  });
+
   it("leads by the word of those that follow it, in their term", () => {
     const reports = [refuses("a"), follows("b", "a", 4), follows("c", "a", 4)];
     const says = "leader|unreachable|connection refused, but n-b and n-c say it leads";

@@ -8,6 +8,7 @@ import { type MemberReport, isAnswering, nameOf } from "./member-report.ts";
 const ISOLATED_AFTER_MS = 3_000;
 const MAY_BE_DIVIDED = "no member knows a leader: they may not reach each other";
 const REPLACED = "its last answer is older than the new leader";
+const UNHEARD = { condition: "isolated", remark: "its replies don't reach the leader" } as const;
 /** A leader has lost a member that has not replied for so long. */
 const REPLY_LOST_MS = 3_000;
 
@@ -33,6 +34,7 @@ export function memberFactsOf(
     return Object.assign(facts, { silent }, factsFromOthers(report, silent, reports));
   }
   if (isReplaced) return Object.assign(facts, { remark: REPLACED });
+  if (isUnheard(report, reports)) return Object.assign(facts, UNHEARD);
   const condition = leaderlessCondition(report, reports, now);
   const remark = condition === "unclear" ? MAY_BE_DIVIDED : "it knows no leader";
   const isRemarked = condition === "unclear" || (role === undefined && status !== undefined);
@@ -48,6 +50,25 @@ function isReplacedLeader(
   const newest = leadershipOf(reports);
   if (newest === undefined || newest.id === status.id || newest.term <= status.term) return false;
   return askedAt < (newest.witness.leaderSince ?? -Infinity);
+}
+
+/** It follows a leader that hears a majority, and nothing of it. */
+function isUnheard(report: MemberReport, reports: readonly MemberReport[]): boolean {
+  if (report.status?.role !== "follower") return false;
+  const id = report.status.leader;
+  const leader = reports.find((other) => other.listed.id === id && isAnswering(other));
+  const metrics = leader?.metrics;
+  if (metrics?.status.role !== "leader" || metrics.isOutdated === true) return false;
+  if (metrics.status.term !== leader?.status?.term) return false;
+  const isHeard = ({ listed }: MemberReport, since = -Infinity): boolean =>
+    listed.id === id ||
+    metrics.at - Math.max(since, metrics.lastReplies.get(listed.id)?.by ?? -Infinity) <
+      REPLY_LOST_MS;
+  if (isHeard(report, report.leaderSince ?? Infinity)) return false;
+  return isMajority(
+    reports.filter((other) => isHeard(other)),
+    reports,
+  );
 }
 
 /** The counters of a leader. Those of its time as follower would look like a leader's. */
@@ -152,6 +173,7 @@ function hasContact(
   if (!metrics.contacts.has(id)) return "no";
   const reply = metrics.lastReplies.get(id);
   if (reply !== undefined && metrics.at - reply.by >= REPLY_LOST_MS) return "no";
+  if (reply?.isFaint === true) return "unknown";
   if (reply !== undefined && reply.after >= troubledSince) return "yes";
   // The port of a frozen process refuses nobody.
   return silent === CONNECTION_REFUSED ? "yes" : "unknown";

@@ -10,7 +10,7 @@ export interface MemberReport {
   readonly status?: MemberStatus | undefined;
   /** When that status was requested, by the clock. */
   readonly askedAt?: number | undefined;
-  /** When its first answer with this leader and term came. */
+  /** Since when it has answered with this leader and term, without a failure in between. */
   readonly leaderSince?: number | undefined;
   /** Why it does not answer, in a few words; absent while it does. */
   readonly silent?: string | undefined;

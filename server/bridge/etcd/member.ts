@@ -65,10 +65,11 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
       proven = undefined;
       return fail(address.fail(answer.ok ? OTHER_MEMBER : answer.error));
     }
+    const { leader, term } = answer.value;
+    const isSame = proven !== undefined && leader === status?.leader && term === status.term;
+    if (!isSame) leaderSince = clock.now();
     proven = client;
     address.succeed();
-    const { leader, term } = answer.value;
-    if (leader !== status?.leader || term !== status.term) leaderSince = clock.now();
     status = answer.value;
     askedAt = began;
     await onAnswer(member, client);

@@ -44,6 +44,14 @@ describe("a member that answers", () => {
     expect(assessReachability(young, 3).isolated.size).toBe(0);
   });
 
+  it("is isolated when it knows no leader, though the leader hears its requests for votes", () => {
+    const leader = report("n1", "n1", "n2:0.2 n3:0.2");
+    const others = [report("n2", "n1"), report("n3", "")];
+    expect([...assessReachability([leader, ...others], 3).isolated.keys()]).toEqual(["n3"]);
+    const young = { ...leader, leaderForMs: 1_000 };
+    expect(assessReachability([young, ...others], 3).isolated.size).toBe(0);
+  });
+
   it("is isolated when it leads nobody any more, and the others run", () => {
     const all = [report("n1", "n1", "n2:6 n3:6"), report("n2", ""), report("n3", "")];
     const { leader, isolated } = assessReachability(all, 3);

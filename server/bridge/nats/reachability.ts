@@ -88,11 +88,19 @@ function hasLostContact({ contacts }: ServerReport, id: string): boolean {
   return (contacts.get(id) ?? 0) > CONTACT_LOST_MS;
 }
 
+/** It missed the leader's heartbeats. Its requests for votes still count as contact there. */
+function isDeafTo(leader: ServerReport, report: ServerReport): boolean {
+  return report.leader === "" && Math.min(leader.leaderForMs, report.leaderForMs) > FRESH_MS;
+}
+
 function isolatedFrom(
   leader: ServerReport,
   reports: readonly ServerReport[],
 ): ReadonlyMap<string, ServerReport> {
-  const lost = reports.filter(({ id }) => id !== leader.id && hasLostContact(leader, id));
+  const lost = reports.filter(
+    (report) =>
+      report.id !== leader.id && (hasLostContact(leader, report.id) || isDeafTo(leader, report)),
+  );
   return new Map(lost.map(({ id }) => [id, leader]));
 }
 
