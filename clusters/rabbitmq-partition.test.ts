@@ -66,3 +66,27 @@ describe("a node that is cut off from the others and runs", () => {
     }
   });
 });
+
+it("a leader that hears nobody is isolated once it gives the others up, and another leads", async () => {
+  const rabbit = await RabbitCluster.start({ config: ["net_ticktime = 8"] });
+  await rabbit.declare(rabbit.queue, "quorum");
+  const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];
+  const picture = await watchThroughBridge([
+    "rabbitmq",
+    ...rabbit.nodes.map(({ url }) => url),
+    ...words,
+  ]);
+  const leader = rabbit.leader();
+  await picture.until("its leader", ledBy(leader), 0);
+  const cutAt = Date.now();
+  await rabbit.deafen(leader);
+  await picture.until("the old leader is isolated", ({ nodes }) => {
+    const node = nodes.get(leader.name);
+    return node !== undefined && isIsolated(node) && !isLeading(node);
+  });
+  const { node: next } = await rabbit.leadsAfter(cutAt);
+  await picture.until("the new leader", ledBy({ name: next }));
+  expect(assess(picture.now()).spare).toBe(0);
+  // The other two reached each other all the time.
+  expect(picture.states.map(({ cluster }) => assess(cluster).majority)).not.toContain("no");
+});

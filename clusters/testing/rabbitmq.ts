@@ -114,6 +114,18 @@ export class RabbitCluster {
     ]);
   }
 
+  /** A one-way cut: it reads nothing more of the others, and goes on sending to them. */
+  async deafen(node: RabbitNode): Promise<void> {
+    const others = this.nodes.filter((other) => other !== node);
+    const port = "proplists:get_value(N, erlang:system_info(dist_ctrl))";
+    // Once it has given them up, it must not connect again.
+    await this.runForEach(
+      node,
+      others,
+      `erlang:set_cookie(N, deaf), ok = inet:setopts(${port}, [{active, false}])`,
+    );
+  }
+
   /** Closes its ports for management and figures. Its queues go on. */
   async closeHttpPorts(node: RabbitNode): Promise<void> {
     const stop = "[application:stop(A) || A <- [rabbitmq_prometheus, rabbitmq_management]].";

@@ -115,6 +115,11 @@ describe("a member that gives no answer", () => {
     expect(raft).toEqual({ term: 4, votedFor: "a" });
   });
 
+  it("does not lead by the word of a learner, which never gives a leader up", () => {
+    const reports = [refuses("a"), stands("b", 4), follows("c", "a", 4, { learner: true })];
+    expect(statesOf(...reports)).toMatchObject({ a: "unreachable|connection refused" });
+  });
+
   it("leads no more when a newer term has another leader, or none is named", () => {
     const was = refuses("a", { role: "leader", leader: "a", term: 4 });
     const unreachable = "unreachable|connection refused";

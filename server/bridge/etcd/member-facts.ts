@@ -94,10 +94,14 @@ interface Leadership {
   readonly names: readonly string[];
 }
 
-/** The leader of the newest term that a member which answers knows of. */
+/**
+ * The leader of the newest term that a voter which answers knows of. A learner starts no elections,
+ * so it names its last leader for ever.
+ */
 function leadershipOf(reports: readonly MemberReport[]): Leadership | undefined {
   const informed = reports.filter(
-    (report) => isAnswering(report) && (report.status?.leader ?? "") !== "",
+    (report) =>
+      isAnswering(report) && !report.listed.learner && (report.status?.leader ?? "") !== "",
   );
   const term = Math.max(...informed.map(({ status }) => status?.term ?? 0));
   const newest = informed.filter(({ status }) => status?.term === term);
@@ -122,7 +126,9 @@ function factsFromOthers(
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
   // Those without a leader may be cut off together with it, and what the leader says counts most.
-  const led = witnessesOf(report, reports).filter(({ status }) => status?.leader !== "");
+  const led = witnessesOf(report, reports).filter(
+    ({ status, listed }) => status?.leader !== "" && !listed.learner,
+  );
   const leader = led.find(({ status }) => status?.role === "leader");
   const inContact = (leader === undefined ? led : [leader]).filter(
     (witness) => hasContact(witness, report) === "yes",

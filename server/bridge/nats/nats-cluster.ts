@@ -93,11 +93,14 @@ function membersOf(
   return new Set([...before, ...current.filter((id) => id !== "")].slice(0, MEMBERS_LIMIT));
 }
 
-/** The leader, the newest of two, then the server with the highest commit index. */
+/**
+ * The leader, the newest of two, then the server with the highest commit index. The term of another
+ * server says nothing: that of one which is cut off rises for ever.
+ */
 function byAuthority({ status: a }: AnsweredServer, { status: b }: AnsweredServer): number {
   const rank = ({ own }: NatsServerStatus): readonly [number, number, number] => [
     own.role === "leader" ? 1 : 0,
-    own.term ?? 0,
+    own.role === "leader" ? (own.term ?? 0) : 0,
     own.commitIndex ?? 0,
   ];
   const [x, y] = [rank(a), rank(b)];
