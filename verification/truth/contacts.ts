@@ -1,34 +1,62 @@
-/** Remembers when two nodes could last talk: others notice a broken connection late. */
+/** Remembers when nodes last heard each other: others notice a broken connection late. */
 import type { NodeId } from "../../src/core/raft/index.ts";
 import type { World } from "../../src/core/simulation/index.ts";
-import { canTalk } from "./truth.ts";
+import { LAST_NODE } from "./faults.ts";
+import { canSend, canTalk, hasEnded } from "./truth.ts";
 
-/** One number for an ordered pair of nodes, of which there are at most seven. */
-const pairOf = (id: NodeId, other: NodeId): number => id * 8 + other;
+const PAIRS = (LAST_NODE + 1) ** 2;
+/** One number for an ordered pair of nodes. */
+const pairOf = (id: NodeId, other: NodeId): number => id * (LAST_NODE + 1) + other;
+
+/** Heartbeats, or replies to them, between two looks at the world. */
+const HEARTBEATS = 5;
 
 export class Contacts {
-  readonly #lastAt = new Float64Array(64).fill(-Infinity);
-  readonly #counts = new Uint32Array(64);
+  readonly #talkedAt = new Float64Array(PAIRS).fill(-Infinity);
+  readonly #heardAt = new Float64Array(PAIRS).fill(-Infinity);
+  readonly #counts = new Uint32Array(PAIRS);
+  readonly #electionMs: number;
+
+  /** `electionMs`: so often a candidate of that system asks for votes. */
+  constructor(electionMs = Infinity) {
+    this.#electionMs = electionMs;
+  }
 
   look(world: World, ms: number): void {
     for (const { id } of world.hosts) {
-      for (const { id: other, status } of world.hosts) {
+      for (const other of world.hosts) {
+        const pair = pairOf(id, other.id);
         // The connections of a dead process end at once.
-        if (status === "stopped") this.#lastAt[pairOf(id, other)] = -Infinity;
-        else if (id === other || canTalk(world, id, other)) {
-          this.#lastAt[pairOf(id, other)] = ms;
-          this.#counts[pairOf(id, other)] = this.count(id, other) + 1;
+        if (hasEnded(other)) this.#talkedAt[pair] = this.#heardAt[pair] = -Infinity;
+        else if (id === other.id || canTalk(world, id, other.id)) {
+          this.#talkedAt[pair] = ms;
+          this.#hear(pair, ms, HEARTBEATS);
+        } else if (canSend(world, other.id, id)) {
+          // A node that hears nothing has nothing to reply to.
+          const isAsking = other.raft.role !== "follower" && ms % this.#electionMs === 0;
+          if (other.raft.role === "leader") this.#hear(pair, ms, HEARTBEATS);
+          else if (isAsking) this.#hear(pair, ms, 1);
         }
       }
     }
   }
 
-  /** How long ago `id` heard from `other`. */
-  age(id: NodeId, other: NodeId, ms: number): number {
-    return ms - (this.#lastAt[pairOf(id, other)] ?? -Infinity);
+  #hear(pair: number, ms: number, messages: number): void {
+    this.#heardAt[pair] = ms;
+    this.#counts[pair] = (this.#counts[pair] ?? 0) + messages;
   }
 
-  /** How often it did. */
+  /** How long ago messages passed between the two in both directions. */
+  age(id: NodeId, other: NodeId, ms: number): number {
+    return ms - (this.#talkedAt[pairOf(id, other)] ?? -Infinity);
+  }
+
+  /** How long ago `id` got a message from `other`. */
+  messageAge(id: NodeId, other: NodeId, ms: number): number {
+    return ms - (this.#heardAt[pairOf(id, other)] ?? -Infinity);
+  }
+
+  /** How many it got. */
   count(id: NodeId, other: NodeId): number {
     return this.#counts[pairOf(id, other)] ?? 0;
   }

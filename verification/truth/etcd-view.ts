@@ -1,12 +1,19 @@
 /** Shows the page what the etcd bridge makes of its members' answers, also slow or stale ones. */
 import { type NodeId } from "../../src/core/raft/index.ts";
 import { type Host, type World, hostOf } from "../../src/core/simulation/index.ts";
-import { type MemberReport, lastRepliesIn, memberFactsOf } from "../../server/bridge/etcd/index.ts";
+import {
+  type MemberReport,
+  areMetricsDue,
+  bestInformed,
+  lastRepliesIn,
+  memberFactsOf,
+} from "../../server/bridge/etcd/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
-import { nameOf } from "./node-name.ts";
+import { idOf, nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
+import { hasEnded } from "./truth.ts";
 
 export interface EtcdPorts {
   /** Members whose client ports are closed to the bridge, though the others reach them. */
@@ -27,6 +34,7 @@ const SLOW_MS = 2_000;
 const TIMEOUT_MS = 1_000;
 /** etcd 3.4 ends the connection to a silent peer after this time. */
 const PEER_TIMEOUT_MS = 5_000;
+const ELECTION_MS = 1_000;
 const NO_COUNTERS = new Map<string, number>();
 
 export class EtcdView implements ClusterObserver {
@@ -34,11 +42,12 @@ export class EtcdView implements ClusterObserver {
   readonly #ports: EtcdPorts;
   readonly #reports = new Map<NodeId, MemberReport>();
   readonly #answeredAt = new Map<NodeId, number>();
-  readonly #contacts = new Contacts();
+  readonly #contacts = new Contacts(ELECTION_MS);
   readonly #reporter: BridgeReporter;
   #past: { readonly ms: number; readonly world: World }[] = [];
 
-  constructor(ports: EtcdPorts, page: Page) {
+  constructor(nodes: number, ports: EtcdPorts, page: Page) {
+    for (let id = 1; id <= nodes; id++) this.#reports.set(id, { listed: memberOf(id, false) });
     this.#ports = ports;
     this.#reporter = new BridgeReporter(page, "etcd");
   }
@@ -47,47 +56,92 @@ export class EtcdView implements ClusterObserver {
     this.#past = [...this.#past.filter((old) => old.ms >= ms - SLOW_MS), { ms, world }];
     const old = this.#past[0]?.world ?? world;
     this.#contacts.look(world, ms);
-    for (const { id } of world.hosts) {
-      const seen = this.#ports.slow.has(id) ? old : world;
-      this.#reports.set(id, this.#reportOf(seen, world, id, ms));
-    }
+    const seenBy = (id: NodeId): World => (this.#ports.slow.has(id) ? old : world);
+    for (const [id, before] of this.#reports)
+      this.#reports.set(id, this.#reportOf(before, hostOf(seenBy(id), id), world, ms));
+    this.#listMembers(seenBy);
+    this.#readMetrics(world, ms);
     const reports = [...this.#reports.values()];
     const members = reports.map((report) => memberFactsOf(report, reports, ms));
     this.#reporter.report({ at: ms, members });
   }
 
-  #reportOf(seen: World, world: World, id: NodeId, ms: number): MemberReport {
-    const host = hostOf(seen, id);
-    const before = this.#reports.get(id);
-    const listed = before?.listed ?? memberOf(id);
-    const isUp = hostOf(world, id)?.status === "running" && !this.#ports.closed.has(id);
+  /** `host`: the member as its answer describes it. */
+  #reportOf(before: MemberReport, host: Host | undefined, world: World, ms: number): MemberReport {
+    const id = idOf(before.listed.id);
+    const now = hostOf(world, id);
+    const isUp = now?.status === "running" && !this.#ports.closed.has(id);
     if (isUp) this.#answeredAt.set(id, ms);
-    if (host === undefined || !isUp) {
-      const isRefused = hostOf(world, id)?.status === "stopped";
+    // A new member serves nobody until it has joined.
+    if (host === undefined || !isUp || host.raft.membership.voters.length === 0) {
+      const isRefused = now !== undefined && hasEnded(now);
       const isLate = ms - (this.#answeredAt.get(id) ?? -Infinity) > TIMEOUT_MS;
-      if (before?.silent === undefined && before !== undefined && !isRefused && !isLate)
+      if (before.silent === undefined && before.status !== undefined && !isRefused && !isLate)
         return before;
       const silent = isRefused ? "connection refused" : "no answer";
-      const troubledSince = before?.silent === undefined ? ms : before.troubledSince;
-      return { ...before, listed, silent, troubledSince };
+      return {
+        ...before,
+        silent,
+        troubledSince: before.silent === undefined ? ms : before.troubledSince,
+      };
     }
-    const { stale, slow } = this.#ports;
-    const isStale = stale !== undefined && stale.members.has(id) && ms >= stale.fromMs;
-    const status = isStale ? shortStatusOf(host, before?.status) : statusOf(host);
-    const isSame = status.leader === before?.status?.leader && status.term === before.status.term;
-    const wasTroubled = before?.silent === undefined && before?.status?.leader === "";
-    const since = wasTroubled ? before?.troubledSince : ms;
-    const last = before?.metrics;
+    const status = this.#isStale(id, ms) ? shortStatusOf(host, before.status) : statusOf(host);
+    const isSame =
+      before.silent === undefined &&
+      status.leader === before.status?.leader &&
+      status.term === before.status.term;
+    const wasTroubled = before.silent === undefined && before.status?.leader === "";
+    const since = wasTroubled ? before.troubledSince : ms;
     return {
-      listed,
+      ...before,
       status,
-      askedAt: slow.has(id) ? ms - SLOW_MS : ms,
+      silent: undefined,
+      askedAt: this.#ports.slow.has(id) ? ms - SLOW_MS : ms,
       leaderSince: isSame ? before.leaderSince : ms,
       troubledSince: status.leader === "" ? since : undefined,
-      metrics: isStale
-        ? last && { ...last, isOutdated: true }
-        : this.#metricsOf(id, status, world, ms),
     };
+  }
+
+  canAsk(id: NodeId, ms: number): boolean {
+    return !this.#ports.closed.has(id) && !this.#isStale(id, ms);
+  }
+
+  #isStale(id: NodeId, ms: number): boolean {
+    const { stale } = this.#ports;
+    return stale !== undefined && stale.members.has(id) && ms >= stale.fromMs;
+  }
+
+  /** Takes over the list of the member that knows best. */
+  #listMembers(seenBy: (id: NodeId) => World): void {
+    const best = bestInformed([...this.#reports.values()]);
+    const host = best && hostOf(seenBy(idOf(best.listed.id)), idOf(best.listed.id));
+    if (host === undefined) return;
+    const { voters, learners } = host.raft.membership;
+    const members = [...voters, ...learners];
+    for (const id of this.#reports.keys()) if (!members.includes(id)) this.#reports.delete(id);
+    for (const id of members) {
+      const [before, learner] = [this.#reports.get(id), learners.includes(id)];
+      if (before?.listed.learner === learner) continue;
+      this.#reports.set(id, { ...before, listed: memberOf(id, learner) });
+    }
+  }
+
+  /** As seldom as the bridge does. */
+  #readMetrics(world: World, ms: number): void {
+    const reports = [...this.#reports.values()];
+    for (const [id, report] of this.#reports) {
+      const { status, metrics: last } = report;
+      if (
+        status === undefined ||
+        this.#answeredAt.get(id) !== ms ||
+        !areMetricsDue(report, reports, ms)
+      )
+        continue;
+      const metrics = this.#isStale(id, ms)
+        ? last && { ...last, isOutdated: true as const }
+        : this.#metricsOf(id, status, world, ms);
+      this.#reports.set(id, { ...report, metrics, metricsAskedAt: ms });
+    }
   }
 
   #metricsOf(id: NodeId, status: Status, world: World, at: number): MemberReport["metrics"] {
@@ -135,7 +189,7 @@ function shortStatusOf(host: Host, before: Status | undefined): Status {
   return leader === "" ? status : { role: leader === id ? "leader" : "follower", ...status };
 }
 
-function memberOf(id: NodeId): MemberReport["listed"] {
+function memberOf(id: NodeId, learner: boolean): MemberReport["listed"] {
   const name = nameOf(id);
-  return { id: name, name, clientUrls: [`http://${name}:2379`], peerUrls: [], learner: false };
+  return { id: name, name, clientUrls: [`http://${name}:2379`], peerUrls: [], learner };
 }

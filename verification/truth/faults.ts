@@ -1,12 +1,29 @@
 /** Random faults for a cluster: long enough that an observer must notice, with pauses between. */
 import { randomFrom } from "../../src/core/base/index.ts";
-import type { NodeId } from "../../src/core/raft/index.ts";
+import type { NodeChange, NodeId } from "../../src/core/raft/index.ts";
 import type { Action } from "../../src/core/simulation/index.ts";
 
 export interface TimedFault {
   readonly atMs: number;
   readonly actions: readonly Action[];
 }
+
+/** What may happen besides crashes, pauses, partitions and transfers. */
+export interface FaultKinds {
+  /** One connection breaks, and others stay. */
+  readonly hasSingleCuts: boolean;
+  /** Messages pass in one direction only. */
+  readonly hasOneWayCuts: boolean;
+  readonly hasMemberChanges: boolean;
+}
+
+interface Fault {
+  readonly begin: readonly Action[];
+  readonly end?: Action;
+}
+
+/** The highest id of a node, also of one that is added. */
+export const LAST_NODE = 7;
 
 /** An integer from the first to the last, both included. */
 export type Pick = (first: number, last: number) => number;
@@ -19,16 +36,27 @@ export function picker(seed: number): Pick {
 /** Sorted by time. Each fault is repaired before the next one begins, half of the time. */
 export function randomFaults(
   seed: number,
-  nodes: number,
+  voters: number,
   untilMs: number,
-  hasSingleCuts: boolean,
+  { hasSingleCuts, hasOneWayCuts, hasMemberChanges }: FaultKinds,
 ): readonly TimedFault[] {
   const between = picker(seed);
+  let nodes = voters;
+  const nextFault = (): Fault => {
+    if (hasMemberChanges && between(1, 5) <= 2) {
+      const isAdded = nodes < LAST_NODE && between(0, 1) === 1;
+      if (!isAdded) return { begin: [{ type: "remove-node", node: between(1, nodes) }] };
+      nodes += 1;
+      return addition(between, nodes);
+    }
+    const isOneWay = hasOneWayCuts && between(1, 5) <= 2;
+    return isOneWay ? oneWayCut(between, nodes) : fault(between, nodes, hasSingleCuts);
+  };
   const faults: TimedFault[] = [];
   let atMs = between(8_000, 20_000);
   while (atMs < untilMs) {
     const lasting = between(2_000, 40_000);
-    const { begin, end } = fault(between, nodes, hasSingleCuts);
+    const { begin, end } = nextFault();
     faults.push({ atMs, actions: begin });
     if (end !== undefined) faults.push({ atMs: atMs + lasting, actions: [end] });
     atMs += between(1, 2) === 1 ? lasting + between(0, 15_000) : lasting / 2;
@@ -36,16 +64,11 @@ export function randomFaults(
   return faults.toSorted((a, b) => a.atMs - b.atMs);
 }
 
-function fault(
-  between: Pick,
-  nodes: number,
-  hasSingleCuts: boolean,
-): { begin: readonly Action[]; end?: Action } {
+function fault(between: Pick, nodes: number, hasSingleCuts: boolean): Fault {
   const node = between(1, nodes);
   switch (between(hasSingleCuts ? 1 : 2, 7)) {
     case 1: {
       const other = (node % nodes) + 1;
-      // A connection that loses the packets of one direction breaks for both.
       const begin = [
         { type: "cut", from: node, to: other },
         { type: "cut", from: other, to: node },
@@ -67,6 +90,29 @@ function fault(
         end: { type: "heal" },
       };
   }
+}
+
+/** A node hears none of the others, or none of them hears it. */
+function oneWayCut(between: Pick, nodes: number): Fault {
+  const node = between(1, nodes);
+  const isDeaf = between(0, 1) === 1;
+  const others = Array.from({ length: nodes }, (_, index) => index + 1).filter((id) => id !== node);
+  const begin = others.map((other): Action => {
+    const [from, to] = isDeaf ? [other, node] : [node, other];
+    return { type: "cut", from, to };
+  });
+  return { begin, end: { type: "reconnect", node } };
+}
+
+/** As a voter, or as a learner that gets its vote later. */
+function addition(between: Pick, node: NodeId): Fault {
+  const adding = (type: NodeChange["type"]): Action => ({
+    type: "change-members",
+    change: { transition: "auto", changes: [{ type, node }] },
+  });
+  return between(0, 1) === 1
+    ? { begin: [adding("add-voter")] }
+    : { begin: [adding("add-learner")], end: adding("add-voter") };
 }
 
 /** Into two parts, or three. */

@@ -1,6 +1,7 @@
 /** Holds the page's times without a leader beside the true past: their lengths and winners. */
 import type { NodeId } from "../../src/core/raft/index.ts";
-import { type Statement, idOf, isLeaderless } from "./judge.ts";
+import { type Statement, isLeaderless } from "./judge.ts";
+import { idOf } from "./node-name.ts";
 import type { LeaderlessClaim } from "./page.ts";
 import type { Truth } from "./truth.ts";
 
@@ -18,7 +19,7 @@ export interface Past {
 
 /** Each statement of an incident, and by how many milliseconds it is off. */
 export function judgedIncident(
-  { beginMs, endMs, hasSeenLoss, ledSinceMs, winner }: LeaderlessClaim,
+  { beginMs, endMs, hasSeenLoss, ledSinceMs, winner, wonAfterMs }: LeaderlessClaim,
   { moments, elections }: Past,
   viewer: NodeId | undefined,
 ): readonly (readonly [Statement, number])[] {
@@ -37,7 +38,7 @@ export function judgedIncident(
   if (winner === undefined) return [length];
   // An election before the incident counts only as far as the observer may be late.
   const won = elections.findLast((one) => one.winner === idOf(winner) && one.ms <= endMs);
-  return [length, ["won the election", Math.max(0, beginMs - (won?.ms ?? -Infinity))]];
+  return [length, ["won the election", Math.max(0, wonAfterMs - (won?.ms ?? -Infinity))]];
 }
 
 /** The longest time in which it holds, counted anew from each fault or repair. */

@@ -1,12 +1,20 @@
 /** Holds the page's claims beside the truth, and measures for how long a claim was false. */
 import type { NodeId } from "../../src/core/raft/index.ts";
+import { idOf } from "./node-name.ts";
 import type { Claims } from "./page.ts";
 import type { Truth } from "./truth.ts";
+
+/**
+ * The same claim, where it counts a follower whose replies are lost, and the leader can't be asked.
+ * Nobody else can know that: it is measured, and no failure.
+ */
+export const UNSEEN = "tolerates N, leader not asked";
 
 /** The kinds of statement, as the table names them. */
 export const STATEMENTS = [
   "one leads",
   "several lead",
+  "claims to lead",
   "nobody leads",
   "majority",
   "no majority",
@@ -15,12 +23,10 @@ export const STATEMENTS = [
   "node is down",
   "no leader for T",
   "won the election",
+  UNSEEN,
 ] as const;
 
 export type Statement = (typeof STATEMENTS)[number];
-
-/** Finds the node that a uuid stands for. */
-export const idOf = (uuid: string): NodeId => Number(uuid.slice("node-".length));
 
 export type OnClaim = (statement: Statement, isTrue: boolean, detail?: string | number) => void;
 
@@ -36,12 +42,11 @@ export function isLeaderless(truth: Truth, viewer: NodeId | undefined): boolean 
 export function judge(
   claims: Claims,
   truth: Truth,
-  viewer: NodeId | undefined,
+  { viewer, canAskLeader }: { readonly viewer: NodeId | undefined; readonly canAskLeader: boolean },
   add: OnClaim,
 ): void {
-  const sides = viewer === undefined ? truth.active : [truth.groupOf(viewer)];
-  const needed = Math.floor(truth.voters / 2) + 1;
-  const spares = sides.map(({ size }) => size - needed);
+  const sides = viewer === undefined ? truth.sides : [truth.sideOf(viewer)];
+  const spares = sides.map(({ spare }) => spare);
   const [fewest, most] = [Math.min(...spares), Math.max(...spares)];
   const { leadership, leaders, majority } = claims;
   if (leadership === "one") {
@@ -49,12 +54,15 @@ export function judge(
     add("one leads", truth.leaders.includes(idOf(leader)), leader);
   } else if (leadership === "several") add("several lead", truth.claimants.length > 1);
   else if (leadership === "none") add("nobody leads", isLeaderless(truth, viewer));
+  // Graph, table and tape show each of these as a leader, whatever the header says.
+  for (const uuid of leaders) add("claims to lead", truth.claimants.includes(idOf(uuid)), uuid);
   if (majority === "yes") add("majority", most >= 0);
   else if (majority === "no") add("no majority", fewest < 0);
   if (claims.spare !== undefined) {
     const { spare } = claims;
     const isTrue = spare < 0 ? fewest < 0 : spare >= fewest && spare <= most;
-    add("tolerates N failures", isTrue, spare);
+    if (!isTrue && !canAskLeader && spare === truth.followers?.spare) add(UNSEEN, false, spare);
+    else add("tolerates N failures", isTrue, spare);
   }
   // A node that runs is up, also while others don't notice that it is cut off. What one node
   // reports as up it must reach.
@@ -62,5 +70,5 @@ export function judge(
     viewer === undefined ? truth.groupOf(id).size > 0 : truth.groupOf(viewer).has(id);
   for (const uuid of claims.up) add("node is up", isUp(idOf(uuid)), uuid);
   for (const uuid of claims.down)
-    add("node is down", !sides.every((side) => side.has(idOf(uuid))), uuid);
+    add("node is down", !sides.every(({ nodes }) => nodes.has(idOf(uuid))), uuid);
 }

@@ -7,8 +7,11 @@ import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
 import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
+import { hasEnded } from "./truth.ts";
 
 const TIMEOUT_MS = 1_000;
+/** The shortest election timeout of NATS. */
+const ELECTION_MS = 4_000;
 const NO_CONTACTS: ReturnType<NatsServer["contact"]> = new Map();
 
 /** One server, as the bridge's client knows it. */
@@ -35,6 +38,7 @@ class WatchedServer {
       this.#changes += 1;
     }
     const isLeader = raft.role === "leader";
+    const { voters } = raft.membership;
     this.answeredAt = ms;
     this.failure = undefined;
     this.status = {
@@ -49,14 +53,14 @@ class WatchedServer {
       id: peerIdOf(this.id),
       clusterName: "cluster",
       account: "",
-      isMember: true,
+      isMember: voters.includes(this.id),
       isWhole: true,
       leader,
       leaderName: leader === "" ? "" : nameOf(raft.leader),
-      others: world.hosts
-        .filter(({ id }) => id !== this.id)
-        .map(({ id }) => {
-          const ago = contacts.age(this.id, id, ms);
+      others: voters
+        .filter((id) => id !== this.id)
+        .map((id) => {
+          const ago = contacts.messageAge(this.id, id, ms);
           const isInContact = (isLeader || id === raft.leader) && Number.isFinite(ago);
           const contact = isInContact ? { contact: { at: ms - ago, ago } } : {};
           return { id: peerIdOf(id), name: nameOf(id), isOffline: false, ...contact };
@@ -88,7 +92,7 @@ export class NatsView implements ClusterObserver {
   readonly viewer = undefined;
   readonly #closed: ReadonlySet<NodeId>;
   readonly #reporter: BridgeReporter;
-  readonly #contacts = new Contacts();
+  readonly #contacts = new Contacts(ELECTION_MS);
   readonly #servers: readonly WatchedServer[];
   readonly #cluster: ReturnType<typeof createNatsCluster>;
   #running: ReadonlyMap<string, string> = new Map();
@@ -105,16 +109,20 @@ export class NatsView implements ClusterObserver {
     this.#cluster = createNatsCluster(servers, now);
   }
 
+  canAsk(id: NodeId): boolean {
+    return this.#servers.some((server) => server.id === id) && !this.#closed.has(id);
+  }
+
   look(world: World, ms: number): void {
     this.#now = ms;
     this.#contacts.look(world, ms);
-    const alive = world.hosts.filter(({ status }) => status !== "stopped");
+    const alive = world.hosts.filter((host) => !hasEnded(host));
     this.#running = new Map(alive.map(({ id }) => [nameOf(id), nameOf(id)]));
     for (const server of this.#servers) {
-      const status = hostOf(world, server.id)?.status;
-      if (this.#closed.has(server.id)) continue;
-      if (status === "running") server.answer(world, this.#contacts, ms);
-      else if (status === "stopped") server.failure = "connection refused";
+      const host = hostOf(world, server.id);
+      if (host === undefined || this.#closed.has(server.id)) continue;
+      if (host.status === "running") server.answer(world, this.#contacts, ms);
+      else if (hasEnded(host)) server.failure = "connection refused";
       else if (ms - server.answeredAt > TIMEOUT_MS) server.failure = "no answer";
     }
     const { at, members } = this.#cluster.facts();

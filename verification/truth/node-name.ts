@@ -7,3 +7,8 @@ const names: string[] = [];
 export function nameOf(id: NodeId): string {
   return id === NOBODY ? "" : (names[id] ??= `node-${id}`);
 }
+
+/** Finds the node that a name stands for. */
+export function idOf(name: string): NodeId {
+  return Number(name.slice("node-".length));
+}

@@ -32,10 +32,11 @@ const etcd = (
   ports: (pick: Pick, nodes: number) => Omit<EtcdPorts, "keepsConnections">,
 ): ObserverKind => ({
   name,
-  // etcd notices after 5 s that a peer is cut off, and the bridge looks 3 s for a leader.
-  noticesWithinMs: 9_000,
+  // The bridge reads the leader's metrics every 6 s, and needs two readings to miss a member's
+  // replies.
+  noticesWithinMs: 13_000,
   create: (pick, nodes, page) =>
-    new EtcdView({ ...ports(pick, nodes), keepsConnections: pick(0, 1) === 1 }, page),
+    new EtcdView(nodes, { ...ports(pick, nodes), keepsConnections: pick(0, 1) === 1 }, page),
 });
 
 const nats = (
@@ -80,7 +81,7 @@ function some(pick: Pick, nodes: number): ReadonlySet<NodeId> {
   return new Set(Array.from({ length: count }, () => pick(1, nodes)));
 }
 
-export const OBSERVERS = [
+const OBSERVERS = [
   pfsd("pfsd", { firstState: "full" }),
   pfsd("pfsd without a state", { firstState: "missing" }),
   pfsd("pfsd with an empty state", { firstState: "empty" }),
@@ -114,3 +115,8 @@ export const OBSERVERS = [
     create: (pick, _nodes, page) => relayView(pick, page, true),
   },
 ] as const satisfies readonly ObserverKind[];
+
+/** Those whose names contain the text. */
+export function observersNamed(text: string): readonly ObserverKind[] {
+  return OBSERVERS.filter(({ name }) => name.includes(text));
+}

@@ -35,7 +35,7 @@ export interface Claims extends Pick<Assessment, "leadership" | "majority" | "sp
   readonly down: readonly string[];
 }
 
-/** A time without a leader in the list of incidents, by the world's clock. */
+/** A time without a leader in the list of incidents, or a change of leader, by the world's clock. */
 export interface LeaderlessClaim {
   readonly beginMs: number;
   readonly endMs: number;
@@ -44,6 +44,8 @@ export interface LeaderlessClaim {
   /** Since when the page has shown its last leader: of the time before, this says nothing. */
   readonly ledSinceMs: number;
   readonly winner: string | undefined;
+  /** The page says that the winner was elected after this time. */
+  readonly wonAfterMs: number;
 }
 
 /** Its card or its export says that an election was won, and not only that a node leads. */
@@ -134,15 +136,26 @@ export class Page {
     this.#incidents.catchUp(instant(this.#now + 0.001), { cluster, until });
     const claims: LeaderlessClaim[] = [];
     for (const incident of this.#incidents.list) {
-      if (incident.type !== "leaderless" || this.#ended.has(incident)) continue;
+      if (incident.type !== "leaderless" && incident.type !== "leader-change") continue;
+      if (this.#ended.has(incident)) continue;
       if (incident.end !== undefined) this.#ended.add(incident);
       else this.#calm = undefined;
       const countsTo = confirmedTime(this.#session) + silenceLimits(pace.usualPause).quiet;
       const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
       const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
-      const hasSeenLoss = lost !== undefined && !("beganUnseen" in incident);
+      const hasSeenLoss =
+        incident.type === "leaderless" && lost !== undefined && !("beganUnseen" in incident);
       const [beginMs, endMs] = [begin + this.#openedAtMs, end + this.#openedAtMs];
-      claims.push({ beginMs, endMs, hasSeenLoss, ledSinceMs: this.#ledSinceMs, winner });
+      const wonAfterMs =
+        incident.type === "leaderless" ? beginMs : (lost?.at ?? begin) + this.#openedAtMs;
+      claims.push({
+        beginMs,
+        endMs,
+        hasSeenLoss,
+        ledSinceMs: this.#ledSinceMs,
+        winner,
+        wonAfterMs,
+      });
     }
     return claims;
   }

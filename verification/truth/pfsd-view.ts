@@ -4,7 +4,7 @@ import { type Host, type World, hostOf } from "../../src/core/simulation/index.t
 import type { Message, NodeReport } from "../../src/core/stream/protocol/index.ts";
 import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
-import { canTalk } from "./truth.ts";
+import { canSend, canTalk } from "./truth.ts";
 
 export interface PfsdHabits {
   /** The first `state` of a connection: all nodes, none at all, no message, or without roles. */
@@ -47,11 +47,15 @@ export class PfsdView {
       return;
     }
     for (const { id } of world.hosts) if (canTalk(world, host.id, id)) this.#reached.set(id, ms);
-    const states = new Map(world.hosts.map(({ id }) => [id, this.#stateOf(id, host, ms)]));
+    const members = new Set([host.id, ...host.raft.membership.voters]);
+    const states = new Map(
+      [...members].toSorted((a, b) => a - b).map((id) => [id, this.#stateOf(id, host, ms)]),
+    );
     if (!this.#isConnected) this.#connect(states);
     if (ms >= (this.#habits.isTakenAtMs ?? Infinity)) this.#isMute = true;
     if (this.#isMute) return;
     for (const [id, state] of states) this.#reportChange(id, state);
+    for (const id of this.#reported.keys()) if (!members.has(id)) this.#reportRemoval(id);
     this.#endWithLeader(host);
     if (ms - this.#beatAt < HEARTBEAT_MS) return;
     this.#beatAt = ms;
@@ -60,7 +64,9 @@ export class PfsdView {
 
   /** A node knows its own role and its leader, and takes all others for followers. */
   #stateOf(id: NodeId, { id: own, raft }: Host, ms: number): string {
-    if (id === own) return `current|${raft.role === "pre-candidate" ? "candidate" : raft.role}`;
+    const vote = raft.membership.voters.includes(id) ? "" : "|learner";
+    if (id === own)
+      return `current|${raft.role === "pre-candidate" ? "candidate" : raft.role}${vote}`;
     const isLost = ms - (this.#reached.get(id) ?? 0) > CONTACT_MS;
     const role = id === raft.leader ? "leader" : "follower";
     return isLost ? "inactive" : role;
@@ -84,6 +90,11 @@ export class PfsdView {
     this.#page.receive({ type: "nodechange", action: "update", node: report(id, state) });
   }
 
+  #reportRemoval(id: NodeId): void {
+    this.#reported.delete(id);
+    this.#page.receive({ type: "nodechange", action: "delete", node: { uuid: nameOf(id) } });
+  }
+
   #endWithLeader({ raft }: Host): void {
     if (this.#firstLeader === NOBODY) this.#firstLeader = raft.leader;
     else if (this.#habits.endsWithLeader === true && raft.leader !== this.#firstLeader)
@@ -94,8 +105,9 @@ export class PfsdView {
   #beat({ id: own, raft }: Host, world: World): void {
     const send = (from: NodeId, to: NodeId): void =>
       this.#page.receive(heartbeat(from, to, "heartbeat"));
-    if (raft.role === "leader") for (const { id } of world.hosts) if (id !== own) send(own, id);
-    if (raft.role === "follower" && canTalk(world, own, raft.leader)) send(raft.leader, own);
+    if (raft.role === "leader")
+      for (const id of raft.membership.voters) if (id !== own) send(own, id);
+    if (raft.role === "follower" && canSend(world, raft.leader, own)) send(raft.leader, own);
   }
 }
 

@@ -11,7 +11,7 @@ import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
 import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
-import { canTalk } from "./truth.ts";
+import { canTalk, hasEnded } from "./truth.ts";
 
 /** After so long a node misses another one (`net_ticktime`; a minute by default). */
 export const TICK_MS = 8_000;
@@ -71,9 +71,13 @@ export class RabbitmqView implements ClusterObserver {
 
   #viewOf(id: NodeId, world: World, ms: number): QueueView {
     const before = this.#views.get(id);
-    const all = world.hosts.map((host) => nameOf(host.id));
+    const voters = hostOf(world, id)?.raft.membership.voters ?? [];
+    const all = voters.map(nameOf);
     const near = world.hosts.filter(
-      (other) => other.status !== "stopped" && this.#contacts.age(id, other.id, ms) < TICK_MS,
+      (other) =>
+        voters.includes(other.id) &&
+        !hasEnded(other) &&
+        this.#contacts.age(id, other.id, ms) < TICK_MS,
     );
     const online = new Set(near.map((other) => nameOf(other.id)));
     const record = this.#records.get(id);

@@ -32,7 +32,7 @@ export class RelayView implements ClusterObserver {
   readonly #clock = new WorldClock();
   readonly #reporter = createReporter();
   /** The last report of each node, as text. */
-  #sent: readonly string[] = [];
+  #sent: ReadonlyMap<string, string> = new Map();
   #connection: UpstreamHandlers | undefined;
   #isOpen = false;
 
@@ -84,14 +84,18 @@ export class RelayView implements ClusterObserver {
   #messagesAt(world: World, ms: number): readonly Message[] {
     const { nodes } = this.#reporter.state(world);
     const before = this.#sent;
-    this.#sent = nodes.map(({ state, raft }) => `${state} ${raft?.term}`);
+    this.#sent = new Map(nodes.map(({ uuid, state, raft }) => [uuid, `${state} ${raft?.term}`]));
     if (!this.#isOpen) {
       const isEmpty = this.#faults.restartsEmpty && ms >= this.#faults.endsAtMs;
       return [{ type: "state", nodes: isEmpty ? [] : nodes }];
     }
-    const changed = nodes.filter((_, index) => this.#sent[index] !== before[index]);
+    const changed = nodes.filter(({ uuid }) => this.#sent.get(uuid) !== before.get(uuid));
+    const removed = [...before.keys()].filter((uuid) => !this.#sent.has(uuid));
     // A change without fields is a sign of life.
-    const reports = changed.length > 0 ? changed : [{ uuid: "node-1" }];
-    return reports.map((node) => ({ type: "nodechange", action: "update", node }));
+    const reports = changed.length > 0 ? changed : nodes.slice(0, 1).map(({ uuid }) => ({ uuid }));
+    return [
+      ...reports.map((node) => ({ type: "nodechange", action: "update", node }) as const),
+      ...removed.map((uuid) => ({ type: "nodechange", action: "delete", node: { uuid } }) as const),
+    ];
   }
 }

@@ -1,13 +1,13 @@
 /** The command `npm run truth:check`, for both its main thread and its workers. */
 import { parseArgs } from "node:util";
-import { Worker, isMainThread, parentPort } from "node:worker_threads";
-import { OBSERVERS } from "./observers.ts";
+import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
+import { observersNamed } from "./observers.ts";
 import { QUESTIONS, type Tally } from "./scorecard.ts";
 import { type Score, watchWorld } from "./watch-world.ts";
 import { STATEMENTS } from "./judge.ts";
 
-const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2]
-       npm run truth:check -- --seed N     one world, with every claim as it is made`;
+const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2] [--observer TEXT]
+       npm run truth:check -- --seed N [--observer TEXT]     one world, with every claim as it is made`;
 /** A definite claim was false for longer than anybody needs to notice. */
 const FALSE_CLAIM = 4;
 /** Nearly all objects die with their world: with this room few are ever copied. */
@@ -18,7 +18,7 @@ export async function main(args: readonly string[], bundle: string): Promise<num
   const text = { type: "string" } as const;
   const { values } = parseArgs({
     args: [...args],
-    options: { worlds: text, from: text, workers: text, seed: text },
+    options: { worlds: text, from: text, workers: text, seed: text, observer: text },
   });
   const [worlds, from, workers, seed] = [
     Number(values.worlds ?? 300),
@@ -26,31 +26,43 @@ export async function main(args: readonly string[], bundle: string): Promise<num
     Number(values.workers ?? 2),
     Number(values.seed ?? 1),
   ];
-  if (![worlds, from, workers, seed].every((n) => Number.isSafeInteger(n) && n > 0)) {
+  const { observer = "" } = values;
+  const observers = observersNamed(observer);
+  if (
+    ![worlds, from, workers, seed, observers.length].every((n) => Number.isSafeInteger(n) && n > 0)
+  ) {
     console.error(USAGE);
     return 2;
   }
   if (values.seed !== undefined) {
-    const falseClaims = watchWorld(seed, console.log).flatMap((score) =>
+    const falseClaims = watchWorld(seed, observers, console.log).flatMap((score) =>
       [...score.falseClaims.values()].map((claim) => [score.observer, claim]),
     );
     for (const claim of falseClaims) console.log(JSON.stringify(claim));
     return falseClaims.length === 0 ? 0 : FALSE_CLAIM;
   }
   const sum = new Summary();
-  await watchWorlds({ worlds, from, workers }, bundle, (world) => sum.add(world));
+  await watchWorlds({ worlds, from, workers, observer }, bundle, (world) => sum.add(world));
   sum.print();
   return sum.isTrue ? 0 : FALSE_CLAIM;
 }
 
 async function watchWorlds(
-  { worlds, from, workers }: { worlds: number; from: number; workers: number },
+  {
+    worlds,
+    from,
+    workers,
+    observer,
+  }: Record<"worlds" | "from" | "workers", number> & { observer: string },
   bundle: string,
   onWorld: (world: readonly Score[]) => void,
 ): Promise<void> {
   let next = from;
   const work = async (): Promise<void> => {
-    const worker = new Worker(new URL(bundle), { resourceLimits: WORKER_MEMORY });
+    const worker = new Worker(new URL(bundle), {
+      resourceLimits: WORKER_MEMORY,
+      workerData: observer,
+    });
     await new Promise<void>((resolve, reject) => {
       const give = (): void => {
         if (next < from + worlds) worker.postMessage(next++, []);
@@ -68,12 +80,11 @@ async function watchWorlds(
   await Promise.all(Array.from({ length: Math.min(workers, worlds) }, work));
 }
 
-const SHOWN_SEEDS = 3;
-
 class Summary {
   readonly #tallies = new Map<string, Tally>();
-  /** By observer and statement, the worlds with a false claim. */
-  readonly #wrong = new Map<string, string[]>();
+  /** By observer and statement, the number of false claims. */
+  readonly #wrong = new Map<string, number>();
+  readonly #observers = new Set<string>();
   #worlds = 0;
 
   get isTrue(): boolean {
@@ -86,6 +97,7 @@ class Summary {
   }
 
   #addScore({ seed, observer, tallies, falseClaims }: Score): void {
+    this.#observers.add(observer);
     for (const [name, { claimed, unknown, longestMs }] of tallies) {
       const key = `${observer}\t${name}`;
       const all = this.#tallies.get(key) ?? { claimed: 0, unknown: 0, longestMs: 0 };
@@ -96,9 +108,11 @@ class Summary {
     }
     for (const { statement, detail, atMs, forMs } of falseClaims.values()) {
       const key = `${observer}\t${statement}`;
-      const found = this.#wrong.get(key) ?? [];
-      found.push(`${detail} from ${atMs} ms on, for ${forMs} ms: --seed ${seed}`.trim());
-      this.#wrong.set(key, found);
+      this.#wrong.set(key, (this.#wrong.get(key) ?? 0) + 1);
+      // At once: a long run need not end before somebody looks at it.
+      console.log(
+        `${observer}: “${statement}” ${detail} is false from ${atMs} ms on, for ${forMs} ms: --seed ${seed}`,
+      );
     }
   }
 
@@ -117,12 +131,8 @@ class Summary {
     this.#table(
       "Claims that were false for longer than their observer may need, of all judged",
       STATEMENTS,
-      ({ claimed }, key) => `${this.#wrong.get(key)?.length ?? 0} of ${claimed}`,
+      ({ claimed }, key) => `${this.#wrong.get(key) ?? 0} of ${claimed}`,
     );
-    for (const [key, found] of this.#wrong) {
-      console.log(`\n${key.replace("\t", ": “")}”, ${found.length} false:`);
-      for (const line of found.slice(0, SHOWN_SEEDS)) console.log(`  ${line}`);
-    }
   }
 
   #table(
@@ -132,7 +142,7 @@ class Summary {
   ): void {
     console.log(`\n${title}:\n`);
     row("observer", columns);
-    for (const { name } of OBSERVERS) {
+    for (const name of this.#observers) {
       const cells = columns.map((column) => {
         const key = `${name}\t${column}`;
         const tally = this.#tallies.get(key);
@@ -148,5 +158,8 @@ function row(name: string, cells: readonly string[]): void {
 }
 
 if (!isMainThread) {
-  parentPort?.on("message", (seed: number) => parentPort?.postMessage(watchWorld(seed), []));
+  const observers = observersNamed(String(workerData));
+  parentPort?.on("message", (seed: number) =>
+    parentPort?.postMessage(watchWorld(seed, observers), []),
+  );
 }

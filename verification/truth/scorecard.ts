@@ -1,11 +1,11 @@
 /** Counts the statements of one page in one world, and times those that are false. */
-import type { OnClaim, Statement } from "./judge.ts";
+import { type OnClaim, type Statement, UNSEEN } from "./judge.ts";
 
 /** The statements that answer one question. */
 export const QUESTIONS = {
   "who leads": ["one leads", "several lead", "nobody leads"],
   "is there a majority": ["majority", "no majority"],
-  "how many may fail": ["tolerates N failures"],
+  "how many may fail": ["tolerates N failures", UNSEEN],
   "which nodes are up": ["node is up", "node is down"],
 } as const satisfies Readonly<Record<string, readonly Statement[]>>;
 const QUESTION_LIST = Object.entries<readonly Statement[]>(QUESTIONS);
@@ -66,7 +66,7 @@ export class Scorecard {
     const tally = this.#tallyOf(statement);
     tally.claimed += 1;
     tally.longestMs = Math.max(tally.longestMs, forMs);
-    if (forMs <= this.#allowedMs) return;
+    if (forMs <= this.#allowedMs || statement === UNSEEN) return;
     this.falseClaims.set(`${statement} ${detail} ${atMs}`, { statement, detail, atMs, forMs });
   }
 

@@ -1,16 +1,27 @@
 /** Computes what is true of a simulated cluster: the page's claims are held beside it. */
-import type { NodeId } from "../../src/core/raft/index.ts";
+import { type NodeId, lastIndex, lastTerm } from "../../src/core/raft/index.ts";
 import { type Host, type World, hostOf, isCut } from "../../src/core/simulation/index.ts";
+
+/** Nodes that take part. */
+export interface Side {
+  readonly nodes: ReadonlySet<NodeId>;
+  /** How many more voters may fail; negative without a majority. */
+  readonly spare: number;
+}
 
 export interface Truth {
   /** The running nodes that can exchange messages with this one, itself included. */
   groupOf(id: NodeId): ReadonlySet<NodeId>;
   /**
-   * The nodes that take part. There are two answers, both right: those that the leader reaches (or
-   * the largest group without a leader), and those that reach a majority.
+   * There are two answers, both right: the nodes that the leader reaches (or the largest group
+   * without a leader), and those that reach a majority. While the members change, both are given
+   * for the old and the new ones.
    */
-  readonly active: readonly [ReadonlySet<NodeId>, ReadonlySet<NodeId>];
-  readonly voters: number;
+  readonly sides: readonly Side[];
+  /** The same as the leader's followers know it, who can't tell if their replies arrive. */
+  readonly followers: Side | undefined;
+  /** The nodes that this one reaches, counted among the voters that it knows. */
+  sideOf(id: NodeId): Side;
   /** Running nodes that think they lead. */
   readonly claimants: readonly NodeId[];
   /** Those of them that reach a majority. */
@@ -18,7 +29,6 @@ export interface Truth {
 }
 
 export function truthOf(world: World): Truth {
-  const voters = world.hosts.length;
   const groups = new Map<NodeId, ReadonlySet<NodeId>>();
   const running = world.hosts.filter(isRunning);
   for (const { id } of running) {
@@ -26,26 +36,67 @@ export function truthOf(world: World): Truth {
     groups.set(id, new Set(others.map((other) => other.id)));
   }
   const groupOf = (id: NodeId): ReadonlySet<NodeId> => groups.get(id) ?? NOBODY;
-  let largest = NOBODY;
-  for (const group of groups.values()) if (group.size > largest.size) largest = group;
+  const sideOf = (id: NodeId): Side =>
+    sideAmong(hostOf(world, id)?.raft.membership.voters ?? [], groupOf(id));
   const claimants = running.filter(({ raft }) => raft.role === "leader").map(({ id }) => id);
-  const leaders = claimants.filter((id) => groupOf(id).size * 2 > voters);
+  const leaders = claimants.filter((id) => sideOf(id).spare >= 0);
   const [leader] = leaders;
-  const central = running.filter(({ id }) => groupOf(id).size * 2 > voters).map(({ id }) => id);
-  const active = [leader === undefined ? largest : groupOf(leader), new Set(central)] as const;
-  return { groupOf, active, voters, claimants, leaders };
+  const sides = votersInForce(world).flatMap((voters) => {
+    const all = running.map(({ id }) => sideAmong(voters, groupOf(id)));
+    const [largest = sideAmong(voters, NOBODY)] = all.toSorted((a, b) => b.spare - a.spare);
+    const central = running.filter((_, index) => (all[index]?.spare ?? -1) >= 0);
+    return [
+      leader === undefined ? largest : sideAmong(voters, groupOf(leader)),
+      sideAmong(voters, new Set(central.map(({ id }) => id))),
+    ];
+  });
+  const leading = running.find(({ id }) => id === leader);
+  const hearing = running.filter(({ id }) => id === leader || canSend(world, leader ?? id, id));
+  const followers =
+    leading && sideAmong(leading.raft.membership.voters, new Set(hearing.map(({ id }) => id)));
+  return { groupOf, sides, followers, sideOf, claimants, leaders };
 }
 
 const NOBODY: ReadonlySet<NodeId> = new Set();
+
+function sideAmong(voters: readonly NodeId[], nodes: ReadonlySet<NodeId>): Side {
+  const present = voters.filter((id) => nodes.has(id)).length;
+  return { nodes, spare: present - Math.floor(voters.length / 2) - 1 };
+}
+
+/** The voters of the most up-to-date log, and earlier ones while a majority of them has no newer. */
+function votersInForce({ hosts }: World): readonly (readonly NodeId[])[] {
+  const lists = hosts
+    .filter(({ status }) => status !== "removed")
+    .map(({ id, raft: { log, membership } }) => ({ id, log, voters: membership.voters }))
+    .toSorted((a, b) => lastTerm(b.log) - lastTerm(a.log) || lastIndex(b.log) - lastIndex(a.log));
+  const holders = new Map<string, { voters: readonly NodeId[]; ids: Set<NodeId> }>();
+  for (const { id, voters } of lists) {
+    const key = voters.join();
+    holders.set(key, { voters, ids: (holders.get(key)?.ids ?? new Set<NodeId>()).add(id) });
+  }
+  return [...holders.values()]
+    .filter(({ voters, ids }, index) => index === 0 || sideAmong(voters, ids).spare >= 0)
+    .map(({ voters }) => voters);
+}
 
 function isRunning({ status }: Host): boolean {
   return status === "running";
 }
 
+/** Its process has ended: its connections are closed, and its ports refuse. */
+export function hasEnded({ status }: Host): boolean {
+  return status === "stopped" || status === "removed";
+}
+
+/** Both run, and messages pass in that direction. */
+export function canSend(world: World, from: NodeId, to: NodeId): boolean {
+  const [one, other] = [hostOf(world, from), hostOf(world, to)];
+  if (one === undefined || other === undefined) return false;
+  return isRunning(one) && isRunning(other) && !isCut(world.network, from, to);
+}
+
 /** Both run, and messages pass in both directions. */
 export function canTalk(world: World, a: NodeId, b: NodeId): boolean {
-  const [one, other] = [hostOf(world, a), hostOf(world, b)];
-  if (one === undefined || other === undefined || !isRunning(one) || !isRunning(other))
-    return false;
-  return !isCut(world.network, a, b) && !isCut(world.network, b, a);
+  return canSend(world, a, b) && !isCut(world.network, b, a);
 }

@@ -1,5 +1,6 @@
 /** Runs one random world under the eyes of every kind of observer. */
 import {
+  type Action,
   type FactListener,
   type World,
   inMilliseconds,
@@ -14,7 +15,7 @@ import {
 import { picker, randomFaults } from "./faults.ts";
 import { judge } from "./judge.ts";
 import { type Past, judgedIncident } from "./judge-incidents.ts";
-import { OBSERVERS, type ObserverKind } from "./observers.ts";
+import type { ObserverKind } from "./observers.ts";
 import { Page } from "./page.ts";
 import { Scorecard } from "./scorecard.ts";
 import { truthOf } from "./truth.ts";
@@ -32,31 +33,45 @@ const PACE = { ...PACES.paper, heartbeat: milliseconds(200), election: seconds(1
 
 /**
  * Two worlds, one of them for RabbitMQ: its leaders don't step down, and where one connection is
- * cut, Erlang cuts others until there are clean sides.
+ * cut, in one direction or both, Erlang cuts others until there are clean sides. A third of the
+ * seeds has one-way cuts, another third changes of members.
  */
-export function watchWorld(seed: number, onClaims?: (line: string) => void): readonly Score[] {
-  return [false, true].flatMap((isStubborn) => watchWorldWith(seed, isStubborn, onClaims));
+export function watchWorld(
+  seed: number,
+  observers: readonly ObserverKind[],
+  onClaims?: (line: string) => void,
+): readonly Score[] {
+  return [false, true].flatMap((isStubborn) => {
+    const kinds = observers.filter(
+      ({ hasStubbornLeaders = false }) => hasStubbornLeaders === isStubborn,
+    );
+    return kinds.length === 0 ? [] : watchWorldWith(seed, kinds, isStubborn, onClaims);
+  });
 }
 
 function watchWorldWith(
   seed: number,
+  kinds: readonly ObserverKind[],
   isStubborn: boolean,
   onClaims: ((line: string) => void) | undefined,
 ): readonly Score[] {
   const between = picker(seed);
   const voters = between(0, 3) === 0 ? 3 : 5;
-  const faults = [...randomFaults(seed + 1, voters, LENGTH_MS, !isStubborn)];
+  const faults = [
+    ...randomFaults(seed + 1, voters, LENGTH_MS, {
+      hasSingleCuts: !isStubborn,
+      hasOneWayCuts: !isStubborn && seed % 3 === 2,
+      hasMemberChanges: seed % 3 === 0,
+    }),
+  ];
   const preVote = between(0, 1) === 1;
   const setup = setupOf({ seed, voters, pace: PACE, preVote, checkQuorum: !isStubborn });
   let world: World = createWorld(setup);
-  const kinds: readonly ObserverKind[] = OBSERVERS;
-  const watched = kinds
-    .filter(({ hasStubbornLeaders = false }) => hasStubbornLeaders === isStubborn)
-    .map((kind) => {
-      const page = new Page();
-      const observer = kind.create(picker(seed + 2), voters, page);
-      return { kind, page, observer, card: new Scorecard(kind.noticesWithinMs) };
-    });
+  const watched = kinds.map((kind) => {
+    const page = new Page();
+    const observer = kind.create(picker(seed + 2), voters, page);
+    return { kind, page, observer, card: new Scorecard(kind.noticesWithinMs) };
+  });
   const past: Past = { moments: [], elections: [] };
   const onFact = electionListener(past, onClaims);
   let faultAtMs = 0;
@@ -64,6 +79,7 @@ function watchWorldWith(
     while ((faults[0]?.atMs ?? Infinity) <= ms) {
       faultAtMs = ms;
       for (const action of faults.shift()?.actions ?? []) {
+        if (isStubborn && costsMajority(world, action)) continue;
         onClaims?.(`${ms} truth ${JSON.stringify(action)}`);
         ({ world } = act(world, action, onFact));
       }
@@ -76,10 +92,16 @@ function watchWorldWith(
       observer.look(world, ms);
       const claims = page.claims();
       onClaims?.(`${ms} ${kind.name} ${JSON.stringify(claims)}`);
-      card.addInstant(ms, faultAtMs, (add) => claims && judge(claims, truth, observer.viewer, add));
+      const { viewer } = observer;
+      const canAskLeader = truth.leaders.every((id) => observer.canAsk?.(id, ms) ?? true);
+      card.addInstant(
+        ms,
+        faultAtMs,
+        (add) => claims && judge(claims, truth, { viewer, canAskLeader }, add),
+      );
       for (const incident of page.newLeaderlessClaims()) {
         onClaims?.(`${ms} ${kind.name} ${JSON.stringify(incident)}`);
-        for (const [statement, offMs] of judgedIncident(incident, past, observer.viewer))
+        for (const [statement, offMs] of judgedIncident(incident, past, viewer))
           card.add(statement, "", incident.beginMs, offMs);
       }
     }
@@ -90,6 +112,12 @@ function watchWorldWith(
     tallies,
     falseClaims,
   }));
+}
+
+/** RabbitMQ shows a change of members once it is committed: one that never is can't be seen. */
+function costsMajority(world: World, action: Action): boolean {
+  if (action.type !== "remove-node" && action.type !== "change-members") return false;
+  return truthOf(act(world, action).world).sides.some(({ spare }) => spare < 0);
 }
 
 function electionListener({ elections }: Past, onLine?: (line: string) => void): FactListener {
