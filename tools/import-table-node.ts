@@ -4,7 +4,7 @@ import { type Table, rooms } from "./import-row.ts";
 export const CORE = rooms(
   "core base raft invariants simulation lessons exercises logs inputs",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
-  "history playhead incidents rules figures alarms compare report",
+  "history playhead incidents rules violations figures alarms compare report",
   "picture axis theme layout labels scene tape diagram svg",
 );
 
@@ -56,7 +56,7 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["node:"],
   },
   "server/check": {
-    folders: rooms("core base", "stream protocol cluster analysis", "history rules"),
+    folders: rooms("core base", "stream protocol cluster analysis", "history rules violations"),
   },
   "server/doctor": {
     folders: rooms("core base", "stream protocol analysis", "server exporter"),

@@ -48,7 +48,11 @@ export const TABLE: Table = {
     folders: rooms("core base", "stream protocol cluster timeline observer journal-reader"),
   },
   "src/core/history/incidents": { folders: rooms("core base", "stream cluster timeline analysis") },
-  "src/core/history/rules": { folders: rooms("core base", "stream protocol") },
+  // Apart from the rules, which the page loads only for a stream that says terms.
+  "src/core/history/violations": { folders: rooms("core base", "stream protocol") },
+  "src/core/history/rules": {
+    folders: rooms("core base", "stream protocol", "history violations"),
+  },
   "src/core/history/figures": {
     folders: rooms("core base", "stream protocol cluster timeline", "history incidents"),
   },
@@ -111,7 +115,7 @@ export const TABLE: Table = {
     // The state of a simulation is declared here, and computed where that is loaded.
     types: rooms(
       "core raft invariants simulation",
-      "history playhead rules",
+      "history playhead violations",
       "picture scene theme",
     ),
     packages: ["zustand"],

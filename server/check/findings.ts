@@ -1,6 +1,6 @@
 /** Collects what a check found: the first findings of each kind, and the total. */
 import type { Instant } from "../../src/core/base/index.ts";
-import type { RuleKind } from "../../src/core/history/rules/index.ts";
+import type { RuleKind } from "../../src/core/history/violations/index.ts";
 
 export type FindingKind =
   | RuleKind

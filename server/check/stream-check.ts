@@ -15,13 +15,8 @@ import {
   openDraft,
   markStale,
 } from "../../src/core/stream/cluster/index.ts";
-import {
-  type Violation,
-  LEADER_KINDS,
-  RaftFields,
-  RaftRules,
-  evidenceText,
-} from "../../src/core/history/rules/index.ts";
+import { LEADER_KINDS, RaftFields, RaftRules } from "../../src/core/history/rules/index.ts";
+import { type Violation, evidenceText } from "../../src/core/history/violations/index.ts";
 import { type Frame, type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { type Finding, type Findings, createFindings } from "./findings.ts";
 import { createLeaderCheck } from "./leader-check.ts";

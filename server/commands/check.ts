@@ -1,6 +1,6 @@
 /** `raftglass check`: finds problems in a recording, or in what an exporter sends now. */
 import { type Result, fail, instant, ok } from "../../src/core/base/index.ts";
-import { RAFT_PAPER } from "../../src/core/history/rules/index.ts";
+import { RAFT_PAPER } from "../../src/core/history/violations/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { type RecordingEntry, readRecording } from "../../src/core/stream/recording/index.ts";
 import { exporterUrl } from "../http/address.ts";

@@ -1,5 +1,5 @@
 /** Texts of cards that name a broken rule of Raft. */
-import type { RuleKind } from "../../../core/history/rules/index.ts";
+import type { RuleKind } from "../../../core/history/violations/index.ts";
 
 export const brokenRuleText = {
   titles: {

@@ -11,7 +11,8 @@ import {
 } from "../../simulation/index.ts";
 import { frameInLine } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { RaftRules, type Violation, evidenceText } from "./index.ts";
+import { type Violation, evidenceText } from "../violations/index.ts";
+import { RaftRules } from "./index.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,7 @@
 /** A card: what happened, when and why; open, it has the steps, and ways to look closer. */
 import { type ComponentProps, useId, useRef } from "react";
 import type { IncidentStep, NameOfUuid } from "../../../../core/history/incidents/index.ts";
-import { RAFT_PAPER } from "../../../../core/history/rules/index.ts";
+import { RAFT_PAPER } from "../../../../core/history/violations/index.ts";
 import { openedLogsOf } from "../../../logs/index.ts";
 import { type Session, instantFormat } from "../../../store/index.ts";
 import { keepUnits } from "../../../text/format.ts";

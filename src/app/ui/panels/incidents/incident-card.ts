@@ -1,7 +1,7 @@
 /** The content of an incident's card. */
 import type { Instant } from "../../../../core/base/index.ts";
 import type { IncidentGroup } from "../../../../core/history/incidents/index.ts";
-import type { Violation } from "../../../../core/history/rules/index.ts";
+import type { Violation } from "../../../../core/history/violations/index.ts";
 import type { LogIncident } from "../../../logs/index.ts";
 
 export interface IncidentCard {

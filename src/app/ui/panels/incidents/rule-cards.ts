@@ -1,6 +1,6 @@
 /** Cards of the rules of Raft that a stream shows broken, each with the messages that prove it. */
 import type { IncidentStep, NameOfUuid } from "../../../../core/history/incidents/index.ts";
-import { type Violation, evidenceText } from "../../../../core/history/rules/index.ts";
+import { type Violation, evidenceText } from "../../../../core/history/violations/index.ts";
 import type { Session } from "../../../store/index.ts";
 import { brokenRuleText } from "../../../text/panels/broken-rule.ts";
 import type { IncidentCard } from "./incident-card.ts";
