@@ -94,11 +94,11 @@ describe("the connection to the exporter", () => {
       clock.advance(1_000);
     }
     expect(upstream.problem()).toBeUndefined();
-    expect(upstream.link()).toEqual({ connected: true, quietMs: 1_000 });
+    expect(upstream.link()).toEqual({ connected: true, quietMs: 1_000, usualPauseMs: 1_000 });
     clock.advance(14_000);
     expect(upstream.problem()).toBe("The exporter is connected, and has sent nothing for 15.0 s.");
     last().onClose("gone");
-    expect(upstream.link()).toEqual({ connected: false, quietMs: 15_000 });
+    expect(upstream.link()).toEqual({ connected: false, quietMs: 15_000, usualPauseMs: 1_000 });
     clock.advance(FIRST_RETRY_MS);
     last().onOpen();
     expect(upstream.problem()).toContain("has sent nothing yet");

@@ -86,7 +86,12 @@ export class Upstream {
   /** What viewers learn of this connection. */
   link(): ExporterLink {
     const quietMs = this.lastFrameAge();
-    return { connected: this.isOpen, ...(quietMs !== undefined && { quietMs }) };
+    const { usualPause } = this.#pace;
+    return {
+      connected: this.isOpen,
+      ...(quietMs !== undefined && { quietMs }),
+      ...(usualPause !== undefined && { usualPauseMs: usualPause }),
+    };
   }
 
   /** Why the stream can't be trusted now, in a sentence; undefined if it can. */

@@ -1,5 +1,5 @@
 /** The live source: one WebSocket to an exporter at a time, opened again when it breaks. */
-import { type Instant, instant } from "../../core/base/index.ts";
+import { type Instant, duration, instant } from "../../core/base/index.ts";
 import { type ExporterLink, RELAY_PARAMETER } from "../../core/stream/relay/index.ts";
 import { type ConnectionLimits, connectionLimitsOf } from "./address-space.ts";
 import { diagnose } from "./diagnosis.ts";
@@ -117,21 +117,27 @@ class LiveConnection {
   }
 
   /** Behind a relay the connection is as good as the relay's own to its exporter. */
-  #reportLink({ connected, quietMs }: ExporterLink): void {
+  #reportLink(link: ExporterLink): void {
+    const { connected, quietMs: _, ...pace } = link;
     const at = this.now();
     if (this.#lastStatus?.type === "offline") {
       if (!connected) return;
       this.#report({ type: "open", at });
       // Its last frame came on an earlier connection, as did all that is known.
-      this.#reportRelayed({});
+      this.#reportRelayed(pace);
       return;
     }
-    this.#reportRelayed(quietMs === undefined ? {} : { lastMessageAt: instant(at - quietMs) });
+    this.#reportRelayed(link);
     if (!connected) this.#report({ type: "offline", at, reason: "exporter-lost", attempt: 1 });
   }
 
-  #reportRelayed(relayed: { readonly lastMessageAt?: Instant }): void {
-    this.#sink.onStatus({ type: "open", at: this.now(), relayed });
+  #reportRelayed({ quietMs, usualPauseMs }: Omit<ExporterLink, "connected">): void {
+    const at = this.now();
+    const relayed = {
+      ...(quietMs !== undefined && { lastMessageAt: instant(at - quietMs) }),
+      ...(usualPauseMs !== undefined && { usualPause: duration(usualPauseMs) }),
+    };
+    this.#sink.onStatus({ type: "open", at, relayed });
   }
 
   #startTimer(phase: ConnectionPhase): void {

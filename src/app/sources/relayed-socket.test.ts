@@ -79,7 +79,7 @@ describe("a connection to a relay", () => {
     const at = { epoch: "e", seq: 1 };
     const joined = { ...at, why: "joined", dropped: 0, text: STATE } as const;
     const [quiet, lost, back] = [
-      { connected: true, quietMs: 40_000 },
+      { connected: true, quietMs: 40_000, usualPauseMs: 500 },
       { connected: false },
       { connected: true },
     ];

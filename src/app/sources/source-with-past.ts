@@ -61,7 +61,9 @@ function movedStatus(status: SourceStatus, moved: (at: Instant) => Instant): Sou
   const at = moved(status.at);
   if (status.type === "offline" && status.retryAt !== undefined)
     return { ...status, at, retryAt: moved(status.retryAt) };
-  if (status.type === "open" && status.relayed?.lastMessageAt !== undefined)
-    return { ...status, at, relayed: { lastMessageAt: moved(status.relayed.lastMessageAt) } };
+  if (status.type === "open" && status.relayed?.lastMessageAt !== undefined) {
+    const lastMessageAt = moved(status.relayed.lastMessageAt);
+    return { ...status, at, relayed: { ...status.relayed, lastMessageAt } };
+  }
   return { ...status, at };
 }

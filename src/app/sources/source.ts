@@ -1,5 +1,5 @@
 /** The interface of a source: a live exporter, a recording or a simulation, which emits frames. */
-import type { Instant } from "../../core/base/index.ts";
+import type { Duration, Instant } from "../../core/base/index.ts";
 import type { Frame, Refusal } from "../../core/stream/protocol/index.ts";
 
 /** Ends what the call that returned it began. Calling it twice is harmless. */
@@ -75,8 +75,8 @@ export type SourceStatus =
   | {
       readonly type: "open";
       readonly at: Instant;
-      /** Behind a relay: when its exporter sent something last, if ever. Corrects that age. */
-      readonly relayed?: { readonly lastMessageAt?: Instant };
+      /** Behind a relay: when its exporter sent last, if ever, and its pace. Corrects ours. */
+      readonly relayed?: { readonly lastMessageAt?: Instant; readonly usualPause?: Duration };
     }
   | {
       readonly type: "offline";

@@ -44,6 +44,28 @@ test("behind a relay, the stream is as old as the exporter's last frame", () => 
   expect(connection().state).toBe("live");
 });
 
+test.each([
+  [{ quietMs: 16_000, usualPauseMs: 1_000 }, "silent"],
+  [{ quietMs: 3_000, usualPauseMs: 1_000 }, "quiet"],
+  [{ quietMs: 40_000, usualPauseMs: 20_000 }, "live"],
+  [{ quietMs: 16_000 }, "quiet"],
+])("a late page judges a pause by the relay's pace: %j is %s", (link, state) => {
+  const { socket, connection } = openAtRelay();
+  socket.reportLink({ connected: true, ...link });
+  expect(connection().state).toBe(state);
+});
+
+test("the page's own pace replaces that of the relay", () => {
+  const { environment, socket, connection } = openAtRelay();
+  socket.reportLink({ connected: true, quietMs: 0, usualPauseMs: 20_000 });
+  for (let sent = 0; sent < 3; sent += 1) {
+    environment.pass(1_000);
+    socket.send(HEARTBEAT);
+  }
+  environment.pass(15_000);
+  expect(connection().state).toBe("silent");
+});
+
 test("behind a relay, an exporter that never sent anything is not live", () => {
   const { environment, socket, connection } = openAtRelay();
   socket.reportLink({ connected: true });

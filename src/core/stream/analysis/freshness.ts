@@ -5,6 +5,8 @@ export interface MessagePace {
   record(at: Instant): void;
   /** Call this for a new connection: the time without one is no pause of the source. */
   reset(): void;
+  /** Takes the usual pause of an observer that has listened longer, until `ENOUGH` are recorded. */
+  adopt(usualPause: Duration): void;
   /** The longest usual pause: the 90th percentile of the last `PAUSES`, or less of late. */
   readonly usualPause: Duration | undefined;
   copy(): MessagePace;
@@ -62,6 +64,9 @@ export function createMessagePace(history: PauseHistory = NOTHING()): MessagePac
     },
     reset() {
       history.last = undefined;
+    },
+    adopt(usualPause) {
+      history.usualPause = usualPause;
     },
     get usualPause() {
       return history.usualPause;

@@ -3,7 +3,7 @@
  * copy goes on from there by itself; that is how an earlier state is rebuilt.
  */
 import { createMessagePace, isBlindPause } from "../analysis/index.ts";
-import { type Instant, displayText, since } from "../../base/index.ts";
+import { type Duration, type Instant, displayText, since } from "../../base/index.ts";
 import {
   type ClusterChange,
   type Cluster,
@@ -24,8 +24,8 @@ import { createTally } from "./tally.ts";
 export interface ConnectionStatus {
   readonly type: string;
   readonly at: Instant;
-  /** On the same connection, to a relay: when its exporter sent something last, if ever. */
-  readonly relayed?: { readonly lastMessageAt?: Instant };
+  /** On the same connection, to a relay: when its exporter sent last, if ever, and its pace. */
+  readonly relayed?: { readonly lastMessageAt?: Instant; readonly usualPause?: Duration };
 }
 
 const UUID_LENGTH = 120;
@@ -97,6 +97,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     if (next.relayed !== undefined) {
       this.lastMessageAt = next.relayed.lastMessageAt;
       this.lastFrameAt = this.lastMessageAt ?? this.lastFrameAt;
+      if (next.relayed.usualPause !== undefined) this.pace.adopt(next.relayed.usualPause);
       return false;
     }
     this.connections += 1;

@@ -9,7 +9,7 @@ const position = fc.record({
   seq: fc.integer({ min: 0, max: 999_999_999_999_999 }),
 });
 const exporter = fc.record(
-  { connected: fc.boolean(), quietMs: fc.nat() },
+  { connected: fc.boolean(), quietMs: fc.nat(), usualPauseMs: fc.nat() },
   { requiredKeys: ["connected"] },
 );
 const why = fc.constantFrom("joined", "resumed", "lost", "slow");
@@ -59,7 +59,10 @@ describe("a packet", () => {
     }
     for (const quietMs of [-1, "1", null]) {
       const value = { ...plain, exporter: { connected: true } };
-      expect(bookmark({ connected: true, quietMs })).toEqual({ ok: true, value });
+      expect(bookmark({ connected: true, quietMs, usualPauseMs: quietMs })).toEqual({
+        ok: true,
+        value,
+      });
     }
   });
 

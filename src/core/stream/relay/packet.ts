@@ -30,6 +30,8 @@ export interface ExporterLink {
   readonly connected: boolean;
   /** Milliseconds since its last frame; absent if none ever came. */
   readonly quietMs?: number;
+  /** The usual pause between its frames, in milliseconds; absent until there were a few. */
+  readonly usualPauseMs?: number;
 }
 
 /** A `state` that replaces every frame up to `seq`. */
@@ -105,10 +107,17 @@ function packetOf(
 /** Undefined if the relay doesn't say it. */
 export function exporterLinkIn({ exporter }: Header): ExporterLink | undefined {
   if (typeof exporter !== "object" || exporter === null) return undefined;
-  const { connected, quietMs } = exporter as Header;
+  const { connected, quietMs, usualPauseMs } = exporter as Header;
   if (typeof connected !== "boolean") return undefined;
-  const isAge = typeof quietMs === "number" && Number.isFinite(quietMs) && quietMs >= 0;
-  return isAge ? { connected, quietMs } : { connected };
+  return {
+    connected,
+    ...(isSpan(quietMs) && { quietMs }),
+    ...(isSpan(usualPauseMs) && { usualPauseMs }),
+  };
+}
+
+function isSpan(value: unknown): value is number {
+  return typeof value === "number" && Number.isFinite(value) && value >= 0;
 }
 
 function headerIn(text: string): Header | undefined {
