@@ -213,3 +213,24 @@ test("a page that is opened while the relay has no exporter does not call it liv
   await relay.stop();
   await next.kill();
 });
+
+test("a silent restart of the exporter is one outage, with the last known leader", async ({
+  page,
+  exporter,
+}) => {
+  const relay = await relayOf(exporter);
+  const raftglass = new Raftglass(page, relay.page);
+  await raftglass.show("");
+  await expect(raftglass.health).toContainText("node-1 leads");
+  await exporter.kill();
+  await expect(page.getByRole("banner")).toContainText("is not connected to its exporter");
+  await expect(raftglass.health).toContainText("Last known: node-1 led");
+  const next = await Exporter.open({ port: exporter.port });
+  next.greeting = [];
+  await expect(raftglass.badge).toHaveText("waiting", { timeout: 20_000 });
+  await expect(raftglass.health).toContainText("Last known: node-1 led");
+  await raftglass.tab(pageText.panels.titles.incidents);
+  await expect(page.getByRole("tabpanel").getByText(/^No connection for/)).toHaveCount(1);
+  await relay.stop();
+  await next.kill();
+});

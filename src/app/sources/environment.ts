@@ -13,7 +13,8 @@ export interface SocketClosed {
 
 /** Never called before `openSocket` returns, nor after we closed the socket. */
 export interface SocketHandlers {
-  onOpen(): void;
+  /** `link`: how a relay hears its exporter at this moment, if it says so. */
+  onOpen(link?: ExporterLink): void;
   onText(wire: string): void;
   /** Something arrived that can't be understood, or was left out. `bytes`: its length. */
   onRefusal(refusal: Refusal, bytes: number, data?: ArrayBuffer): void;

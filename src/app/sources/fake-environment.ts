@@ -15,10 +15,10 @@ export class FakeSocket {
     this.#handlers = handlers;
   }
 
-  accept(): void {
+  accept(link?: ExporterLink): void {
     if (this.state !== "connecting") return;
     this.state = "open";
-    this.#handlers.onOpen();
+    this.#handlers.onOpen(link);
   }
 
   send(wire: string): void {

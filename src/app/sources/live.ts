@@ -33,6 +33,7 @@ class LiveConnection {
   readonly #memory: RelayMemory;
   #phase: ConnectionPhase;
   #isClosed = false;
+  #hasOpened = false;
   #lastFrameAt: Instant | undefined;
   #lastStatus: SourceStatus | undefined;
   #closeSocket = nothing;
@@ -80,18 +81,23 @@ class LiveConnection {
     };
   }
 
-  #handle(event: ConnectionEvent): void {
+  /** `status` is reported in place of that of the next phase. */
+  #handle(event: ConnectionEvent, status?: SourceStatus): void {
     if (this.#isClosed) return;
     const before = this.#phase;
     this.#phase = nextPhase(before, event, this.#context());
-    if (this.#phase !== before) this.#enter(this.#phase, before);
+    if (this.#phase !== before) this.#enter(this.#phase, before, status);
   }
 
-  #enter(phase: ConnectionPhase, before: ConnectionPhase | undefined): void {
+  #enter(
+    phase: ConnectionPhase,
+    before: ConnectionPhase | undefined,
+    status = sourceStatusOf(phase),
+  ): void {
     const keepsOpen = before !== undefined && keepsSocket(before, phase);
     this.#release(keepsOpen);
     // Otherwise nothing is new, and it may be reported as offline: a relay without its exporter.
-    if (!isStillOpen(before, phase)) this.#report(sourceStatusOf(phase));
+    if (!isStillOpen(before, phase)) this.#report(status);
     // The sink may have closed the source or asked for a retry.
     if (this.#isClosed || this.#phase !== phase) return;
     this.#startTimer(phase);
@@ -116,6 +122,15 @@ class LiveConnection {
     this.#sink.onStatus(status);
   }
 
+  #opened(link: ExporterLink | undefined): void {
+    // Finding the relay again without its exporter ends no outage.
+    const isStillLost = this.#hasOpened && link?.connected === false;
+    this.#hasOpened = true;
+    this.#handle({ type: "opened" }, isStillLost ? exporterLost(this.now()) : undefined);
+    // Nothing has come from the exporter yet: the relay's greeting is its own.
+    if (this.#memory.isRelay === true && !isStillLost) this.#reportRelayed({});
+  }
+
   /** Behind a relay the connection is as good as the relay's own to its exporter. */
   #reportLink(link: ExporterLink): void {
     const { connected, quietMs: _, ...pace } = link;
@@ -128,7 +143,7 @@ class LiveConnection {
       return;
     }
     this.#reportRelayed(link);
-    if (!connected) this.#report({ type: "offline", at, reason: "exporter-lost", attempt: 1 });
+    if (!connected) this.#report(exporterLost(at));
   }
 
   #reportRelayed({ quietMs, usualPauseMs }: Omit<ExporterLink, "connected">): void {
@@ -164,11 +179,7 @@ class LiveConnection {
     const sink = this.#sink;
     try {
       const handlers: SocketHandlers = {
-        onOpen: () => {
-          this.#handle({ type: "opened" });
-          // Nothing has come from the exporter yet: the relay's greeting is its own.
-          if (this.#memory.isRelay === true) this.#reportRelayed({});
-        },
+        onOpen: (link) => this.#opened(link),
         // Called tens of thousands of times a second: do nothing else here.
         onText: (wire) => {
           const at = this.now();
@@ -188,6 +199,10 @@ class LiveConnection {
       this.#handle({ type: "thrown" });
     }
   }
+}
+
+function exporterLost(at: Instant): SourceStatus {
+  return { type: "offline", at, reason: "exporter-lost", attempt: 1 };
 }
 
 /** The socket of an attempt becomes that of the open connection. */

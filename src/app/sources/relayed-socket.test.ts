@@ -96,6 +96,21 @@ describe("a connection to a relay", () => {
     expect(calls.slice(5)).toEqual([lost, back, "{}"]);
   });
 
+  test.each([
+    ["joined", 0, [STATE]],
+    ["lost", 0, []],
+    ["resumed", 0, []],
+    ["lost", 1, [STATE]],
+  ] as const)("passes on a state only if it may say something: %s at %i", (why, seq, texts) => {
+    const position = why === "joined" ? undefined : { epoch: why === "lost" ? "d" : "e", seq };
+    const { calls, socket, memory } = relayed({ isRelay: true, position });
+    socket.accept();
+    expect(calls).toEqual([]);
+    socket.send(writeState({ epoch: "e", seq, why, dropped: 0, text: STATE }));
+    expect(calls).toEqual(["opened", ...texts]);
+    expect(memory.position).toEqual({ epoch: "e", seq });
+  });
+
   test("takes silence for the end, unless a bookmark says that nothing happened", () => {
     const { environment, calls, socket } = relayed();
     socket.accept();
@@ -151,6 +166,7 @@ describe("a connection to a relay", () => {
   test("sends nothing after a handler closed it, and keeps its position", () => {
     const all = relayed({ isRelay: true, position: { epoch: "e", seq: 4 } });
     all.socket.accept();
+    all.socket.send(writeBookmark({ epoch: "e", seq: 4 }));
     const { calls } = all;
     const push = calls.push.bind(calls);
     calls.push = (...items) => {

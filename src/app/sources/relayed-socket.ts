@@ -3,6 +3,7 @@ import { displayText } from "../../core/base/index.ts";
 import { EXCERPT_LENGTH, type Refusal } from "../../core/stream/protocol/index.ts";
 import {
   type ExporterLink,
+  type FramesPacket,
   type RelayPacket,
   RELAY_PROTOCOL,
   type StatePacket,
@@ -30,6 +31,7 @@ export class RelayedSocket {
   readonly #reader: ReturnType<typeof createPacketReader>;
   readonly #drop: Close;
   #isOpen = false;
+  #hasPacket = false;
   #isOver = false;
   #lastPacketAt = 0;
   #hasExporter = true;
@@ -71,7 +73,6 @@ export class RelayedSocket {
     this.#lastPacketAt = this.#sockets.now();
     this.#cancelTimer();
     this.#watch(SILENCE_LIMIT_MS);
-    this.#handlers.onOpen();
   }
 
   /** Breaks off after `SILENCE_LIMIT_MS` without a packet. */
@@ -101,6 +102,12 @@ export class RelayedSocket {
   #packet(wire: string): void {
     this.#lastPacketAt = this.#sockets.now();
     const read = this.#reader.read(wire);
+    if (!this.#hasPacket) {
+      // Only the first packet, which a relay sends at once, says whether it has an exporter.
+      this.#hasPacket = true;
+      this.#handlers.onOpen(read.ok ? linkIn(read.value) : undefined);
+      if (this.#isOver) return;
+    }
     if (!read.ok) {
       this.#memory.position = undefined;
       this.#refuse("wrong-shape", read.error, wire);
@@ -113,13 +120,11 @@ export class RelayedSocket {
 
   /** False if a handler closed the connection. */
   #deliver(packet: RelayPacket, wire: string): boolean {
-    // Only a connected exporter sends frames.
-    const link = packet.type === "frames" ? { connected: true } : packet.exporter;
+    const link = linkIn(packet);
     if (link !== undefined && link.connected !== this.#hasExporter) this.#reportLink(link);
     if (packet.type === "bookmark") return true;
-    const texts = packet.type === "frames" ? packet.texts : [packet.text];
     if (packet.type === "state") this.#reportLeftOut(packet, wire);
-    for (const text of texts) {
+    for (const text of textsIn(packet)) {
       if (this.#isOver) return false;
       this.#handlers.onText(text);
     }
@@ -146,6 +151,17 @@ export class RelayedSocket {
       wire.length,
     );
   }
+}
+
+function linkIn(packet: RelayPacket): ExporterLink | undefined {
+  // Only a connected exporter sends frames.
+  return packet.type === "frames" ? { connected: true } : packet.exporter;
+}
+
+function textsIn(packet: FramesPacket | StatePacket): readonly string[] {
+  if (packet.type === "frames") return packet.texts;
+  // Before an epoch's first frame all roles are `unknown`: a returning viewer keeps the last known.
+  return packet.seq === 0 && packet.why !== "joined" ? [] : [packet.text];
 }
 
 function addressOf(url: string, { position }: RelayMemory): string {

@@ -13,7 +13,8 @@ const HEARTBEAT = '{"type":"event","data":{"source":"a","target":"b","details":"
 /** A page that has just been opened at a relay, and got its state. */
 function openAtRelay() {
   const view = createViewStore();
-  const inbox = new Inbox({ timeline: createTimeline(), view, onArrival: () => {} });
+  const timeline = createTimeline();
+  const inbox = new Inbox({ timeline, view, onArrival: () => {} });
   const environment = new FakeEnvironment();
   const source = liveSource("ws://relay.example:10100/", environment).open(inbox);
   environment.pass(0);
@@ -25,7 +26,7 @@ function openAtRelay() {
     inbox.publish(now);
     return describeConnection({ ...view.getState(), session: { name: LIVE } }, now);
   };
-  return { environment, socket, connection, view };
+  return { environment, socket, connection, view, timeline };
 }
 
 test("behind a relay, the stream is as old as the exporter's last frame", () => {
@@ -106,4 +107,19 @@ test("the relay's own state is no message of an exporter that is back and silent
     sentence: "The relay at host:10100 answers, but its exporter has sent nothing for 9 s.",
     isStale: true,
   });
+});
+
+test("an outage lasts while the page finds the relay again without its exporter", () => {
+  const { environment, socket, connection, timeline } = openAtRelay();
+  socket.close(1_013);
+  environment.pass(1_000);
+  environment.socket.accept({ connected: false });
+  environment.socket.reportLink({ connected: false });
+  expect(connection().sentence).toMatch(/is not connected to its exporter/);
+  environment.pass(4_000);
+  environment.socket.reportLink({ connected: true });
+  const notes = Array.from({ length: timeline.next }, (_, seq) => timeline.noteAt(seq));
+  expect(
+    notes.flatMap((note) => (note?.type === "connection" ? `${note.state} at ${note.at}` : [])),
+  ).toEqual(["open at 0", "lost at 0", "open at 5000"]);
 });
