@@ -13,7 +13,7 @@ import {
   wasElected,
 } from "./incident.ts";
 import { type IncidentGroup, mainIncident, totalDuration } from "./incident-group.ts";
-import { type NameOfUuid, incidentSentence, unseenCause } from "./incident-text.ts";
+import { type NameOfUuid, incidentSentence, lengthText, unseenCause } from "./incident-text.ts";
 import type { MessageLosses } from "./message-losses.ts";
 import { howLost, listOf, quorumSentence } from "./quorum-text.ts";
 
@@ -83,8 +83,7 @@ function spanText({ incidents }: IncidentGroup, main: Incident, now: Instant): s
     return lasted < 1_000 ? "" : ` for ${formatSeconds(lasted)}`;
   }
   const isCutOff = same.some(({ cutOff, beganUnseen }) => cutOff === true || beganUnseen === true);
-  if (isCutOff && lasted === 0) return "";
-  return ` for ${formatDuration(duration(lasted))}${isCutOff ? " or longer" : ""}`;
+  return lengthText("for", duration(lasted), isCutOff);
 }
 
 function formatSeconds(ms: number): string {

@@ -1,5 +1,5 @@
 /** Describes incidents in a title and a sentence: what happened, and why if anybody saw it. */
-import { type Instant, since } from "../../base/index.ts";
+import { type Duration, type Instant, since } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import {
   type Incident,
@@ -17,14 +17,27 @@ export type NameOfUuid = (uuid: string) => string;
 export function incidentTitle(incident: Incident, now: Instant, nameOf: NameOfUuid): string {
   if (incident.type === "leader-change") return incidentKindText(incident);
   const isPart = incident.cutOff === true || incident.beganUnseen === true;
-  const span = `${formatDuration(incidentDuration(incident, now))}${isPart ? " or longer" : ""}`;
+  const lasted = incidentDuration(incident, now);
+  const span = (word: string): string =>
+    incident.end === undefined && isNoTime(lasted) ? "" : lengthText(word, lasted, isPart);
   if (incident.type === "flapping") return `${nameOf(incident.uuid)} keeps going down`;
   if (incident.type === "leaderless" && incident.winner !== undefined) {
-    return `${nameOf(incident.winner)} ${wasElected(incident) ? "won" : "led"} after ${span}`;
+    return `${nameOf(incident.winner)} ${wasElected(incident) ? "won" : "led"}${span("after")}`;
   }
   const { exporter } = incident.type === "leaderless" ? incident : {};
   const view = exporter === undefined ? "" : `, as ${nameOf(exporter)} sees it`;
-  return `${incidentKindText(incident)} for ${span}${view}`;
+  return `${incidentKindText(incident)}${span("for")}${view}`;
+}
+
+/** “ for 3.7 s or longer”; nothing if only a part was seen, and that had no length. */
+export function lengthText(word: string, lasted: Duration, isPart: boolean): string {
+  if (isPart && isNoTime(lasted)) return "";
+  return ` ${word} ${formatDuration(lasted)}${isPart ? " or longer" : ""}`;
+}
+
+/** It would be written as “0 ms”. */
+function isNoTime(span: Duration): boolean {
+  return Math.round(span) === 0;
 }
 
 /** “No leader”, “Tolerates 1 more failure”: the title without a duration. */

@@ -1,12 +1,13 @@
 /** Streams that are easily misread, as real exporters send them, with what is true of them. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { instant } from "../../base/index.ts";
 import { healthOf } from "../../stream/analysis/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { parseRecording } from "../../stream/recording/index.ts";
 import { createClusterFixture } from "../../testing/index.ts";
-import { incidentSentence } from "./index.ts";
+import { type Incident, incidentSentence, incidentTitle } from "./index.ts";
 
 function messagesOf(name: string) {
   const text = readFileSync(
@@ -80,6 +81,22 @@ describe("a leader that fails before a long silence", () => {
     expect(incidentsIn("silent-after-leader")[0]).toBe(
       "leaderless: alpha, the leader, went down. How it ended was not seen.",
     );
+  });
+
+  it.each<[Partial<Incident>, string]>([
+    [{ end: instant(0), cutOff: true }, "No leader"],
+    [{ end: instant(0.3), cutOff: true }, "No leader"],
+    [{}, "No leader"],
+    [{ end: instant(0), beganUnseen: true, winner: "b" }, "b led"],
+    [
+      { type: "quorum-at-risk", spare: 0, end: instant(0), cutOff: true },
+      "Tolerates no more failures",
+    ],
+    [{ end: instant(1), cutOff: true }, "No leader for 1 ms or longer"],
+    [{ end: instant(0), winner: "b" }, "b won after 0 ms"],
+  ])("gives no title a length of 0 that was not seen: %j", (fields, title) => {
+    const begun = { type: "leaderless", seq: 0, begin: instant(0), candidacies: [], rounds: 0 };
+    expect(incidentTitle({ ...begun, ...fields } as Incident, instant(0), String)).toBe(title);
   });
 });
 
