@@ -11,13 +11,16 @@ export const nodesText = {
     cutOff: (count: number) => `Cut off (${count})`,
     voters: (count: number) => `Voters (${count})`,
     learners: (count: number) => `Learners (${count})`,
+    undescribed: (count: number) => `Not described (${count})`,
   },
   receivedRate: "Messages received per second, as observed",
   sentRate: "Messages sent per second, as observed",
   received: "Messages received, as observed",
   sent: "Messages sent, as observed",
   changed: "How long ago the role changed or the node went down or up, as observed",
-  caption: (count: number) => formatCount(count, "node"),
+  caption: (described: number, others: number) =>
+    formatCount(described, "node") +
+    (others === 0 ? "" : `, and ${formatNumber(others)} not described`),
   sortBy: (column: string) => `Sort by ${column.toLowerCase()}`,
   isExporter: "data source",
   noAddress: "none",

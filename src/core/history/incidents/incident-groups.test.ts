@@ -114,9 +114,17 @@ describe("the cards of known streams", () => {
   });
 
   it("claim nothing that nobody reported", () => {
-    for (const name of ["ghost-majority", "empty-state", "all-unknown"]) {
+    for (const name of ["empty-state", "all-unknown"]) {
       expect(streamCards(name)).toEqual([]);
     }
+    expect(streamCards("ghost-majority")).toEqual([
+      {
+        title: "Leader changed",
+        sentence:
+          "alpha, the leader, went down. beta became leader. How long there was none is not known.",
+        steps: ["-4.0 inactive: alpha, the leader, goes down", "0.0 leader: beta becomes leader"],
+      },
+    ]);
     expect(streamCards("silent-after-leader")).toMatchObject([
       {
         title: "No leader",

@@ -53,7 +53,7 @@ export function createLeaderlessDetector(onIncident: OnIncident): IncidentDetect
       } else if (winner !== undefined) {
         const lost = loss.take(at);
         const wasUnknown = lost?.at !== undefined || lost?.how === "stopped answering";
-        if (wasUnknown && lost.uuid !== winner && members.counts.listed > 0) {
+        if (wasUnknown && lost.uuid !== winner) {
           onIncident({ type: "leader-change", seq, begin: at, end: at, lost, winner });
         }
       }

@@ -8,6 +8,7 @@ import { Icon, SearchField } from "../../shared/parts/index.ts";
 import { ColumnHead } from "./ColumnHead.tsx";
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, gridOf } from "./node-columns.tsx";
+import { captionOf } from "./node-groups.ts";
 import { type NodeOrder, nextOrder, sortedLines } from "./node-order.ts";
 import { nodeRates } from "./node-rates.ts";
 import { type NodeRow, foundRows, nodeRows, nodesByName } from "./node-rows.ts";
@@ -39,7 +40,7 @@ export function NodesTab() {
       </div>
       <NodeTable
         {...{ lines, columns, order, now }}
-        count={rows.length}
+        caption={captionOf(rows)}
         onOrder={(column) => setOrder(nextOrder(order, column))}
       />
       {lines.length === 0 && <p className="blank muted">{nodesText.notFound}</p>}
@@ -95,10 +96,10 @@ function NodeTable(props: {
   columns: readonly NodeColumn[];
   order: NodeOrder | undefined;
   now: Instant;
-  count: number;
+  caption: string;
   onOrder: (column: NodeColumn) => void;
 }) {
-  const { lines, columns, order, now, count, onOrder } = props;
+  const { lines, columns, order, now, caption, onOrder } = props;
   const selected = useView((view) => view.selected);
   const isLastKnown = useView((view) => view.isLastKnown);
   const scroller = useRef<HTMLDivElement>(null);
@@ -113,7 +114,7 @@ function NodeTable(props: {
   return (
     <div ref={scroller} className="pane nodes" onScroll={part.measure}>
       <table role="table" aria-rowcount={lines.length + 1} className="node-table" style={grid}>
-        <caption className="hidden">{nodesText.caption(count)}</caption>
+        <caption className="hidden">{caption}</caption>
         <thead role="rowgroup">
           <tr role="row" aria-rowindex={1}>
             {columns.map((column) => (

@@ -1,4 +1,4 @@
-/** Groups of the node table: first who needs attention, then the leader, voters, learners. */
+/** Groups of the node table: who needs attention, leader and voters, learners, the undescribed. */
 import {
   isCutOff,
   isLeading,
@@ -8,14 +8,20 @@ import {
 import { nodesText } from "../../../text/panels/nodes.ts";
 import type { NodeRow } from "./node-rows.ts";
 
-export type NodeGroup = "down" | "cutOff" | "voters" | "learners";
+export type NodeGroup = "down" | "cutOff" | "voters" | "learners" | "undescribed";
 export interface GroupHead {
   readonly group: NodeGroup;
   readonly title: string;
 }
 export type TableLine = NodeRow | GroupHead;
 
-const ORDER = ["down", "cutOff", "voters", "learners"] as const satisfies readonly NodeGroup[];
+const ORDER = [
+  "down",
+  "cutOff",
+  "voters",
+  "learners",
+  "undescribed",
+] as const satisfies readonly NodeGroup[];
 
 /** The rows come by name, and stay so in each group. Few nodes that are all well need no groups. */
 export function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
@@ -34,11 +40,18 @@ export function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
   });
 }
 
+/** “2 nodes, and 1 not described”: a node that only events name may be no member. */
+export function captionOf(rows: readonly NodeRow[]): string {
+  const described = rows.filter(({ node }) => node.isDescribed).length;
+  return nodesText.caption(described, rows.length - described);
+}
+
 function isLed({ node }: NodeRow): boolean {
   return isLeading(node);
 }
 
 function groupOf({ node }: NodeRow): NodeGroup {
+  if (!node.isDescribed) return "undescribed";
   if (isTakingPart(node) === "no") return isCutOff(node) ? "cutOff" : "down";
   return isLearner(node) ? "learners" : "voters";
 }

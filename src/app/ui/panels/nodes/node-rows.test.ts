@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../../core/stream/cluster/index.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
+import { captionOf } from "./node-groups.ts";
 import { type NodeOrder, nextOrder, sortedLines } from "./node-order.ts";
 import { nodeRates } from "./node-rates.ts";
 import { foundRows, nodeRows, nodesByName } from "./node-rows.ts";
@@ -27,6 +28,16 @@ function names(order?: NodeOrder, timeline = createTimeline()): string[] {
 
 test("who is down comes first, then the leader, then the others by name", () => {
   expect(names()).toEqual(["Down (1)", "node-1", "Voters (2)", "node-2", "node-10"]);
+});
+
+test("a node that only events name is not listed or counted with the voters", () => {
+  const event = { type: "event", source: "b", target: "x", details: "heartbeat" } as const;
+  const named = reduce(cluster, event, instant(1));
+  const rows = nodeRows(named, nodesByName(named), undefined);
+  expect(
+    sortedLines(rows, undefined).map((line) => ("node" in line ? line.node.uuid : line.title)),
+  ).toEqual(["Down (1)", "c", "Voters (2)", "b", "a", "Not described (1)", "x"]);
+  expect(captionOf(rows)).toBe("3 nodes, and 1 not described");
 });
 
 test("a search finds names, addresses and uuids", () => {
