@@ -56,7 +56,11 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["node:"],
   },
   "server/check": {
-    folders: rooms("core base", "stream protocol cluster analysis", "history rules violations"),
+    folders: rooms(
+      "core base",
+      "stream protocol printed cluster analysis",
+      "history rules violations",
+    ),
   },
   "server/doctor": {
     folders: rooms("core base", "stream protocol analysis", "server exporter"),

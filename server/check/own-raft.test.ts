@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
-import { frameInLine } from "../../src/core/stream/printed/index.ts";
+import { ORIGIN_FRAME, frameInLine } from "../../src/core/stream/printed/index.ts";
 import { type CheckReport, StreamCheck } from "./stream-check.ts";
 
 /** A line, or a pause in milliseconds. */
@@ -85,4 +85,8 @@ describe("a program that reports what it sends", () => {
     const asks = { from: "B", to: "C", kind: "RequestVote", term: 1 };
     expect(checked([...wins(1), state, asks]).findings).toMatchObject([{ kind: "two-votes" }]);
   });
+});
+
+it("does not count the frame that says that lines were printed", () => {
+  expect(checked([JSON.parse(ORIGIN_FRAME) as object, ...led(1, 5)])).toEqual(checked(led(1, 5)));
 });

@@ -17,7 +17,13 @@ import {
 } from "../../src/core/stream/cluster/index.ts";
 import { LEADER_KINDS, RaftFields, RaftRules } from "../../src/core/history/rules/index.ts";
 import { type Violation, evidenceText } from "../../src/core/history/violations/index.ts";
-import { type Frame, type Message, decode } from "../../src/core/stream/protocol/index.ts";
+import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
+import {
+  type Frame,
+  type Message,
+  PRINTED_LINES,
+  decode,
+} from "../../src/core/stream/protocol/index.ts";
 import { type Finding, type Findings, createFindings } from "./findings.ts";
 import { createLeaderCheck } from "./leader-check.ts";
 import { createRoleCheck } from "./role-check.ts";
@@ -66,6 +72,8 @@ export class StreamCheck {
   #lastSeq: number | undefined;
 
   addFrame({ at: when, wire }: Frame): void {
+    // It is our own, and no line of the program.
+    if (wire === ORIGIN_FRAME) return;
     const at = this.#sinceFirstFrame(when);
     this.#frames += 1;
     this.#checkSilence(at);
@@ -134,9 +142,10 @@ export class StreamCheck {
     }
     this.#leaders.end(at);
     const { origin, nodes } = this.#cluster;
-    const isPolled = origin !== undefined && !COMPLETE_ORIGINS.has(origin.kind);
+    const isPlain = origin === undefined || origin.kind === PRINTED_LINES;
+    const isPolled = !isPlain && !COMPLETE_ORIGINS.has(origin.kind);
     this.#roles.finish(isPolled, this.#doubleVoters);
-    if (origin === undefined || origin.kind === "Raft program") this.#checkAnyLeader(at);
+    if (isPlain || origin.kind === "Raft program") this.#checkAnyLeader(at);
     const { list, wrong, noted } = this.#findings;
     return {
       frames: this.#frames,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
 import { PrintedLines } from "./printed-lines.ts";
 
 const LEADER = '{"node":"S1","role":"leader","term":3}\n';
@@ -56,7 +57,9 @@ describe("what Raft programs print", () => {
   ])("keeps its durations if it comes at once, with %s", (_what, times, present) => {
     const lines = new PrintedLines(() => NOW);
     lines.add(MEMBERS + votesAt(...times));
-    for (const { frames, now } of [lines.past(NOW), lines.newPast()])
+    const past = lines.past(NOW);
+    expect(past.frames[0]).toEqual({ at: 0, wire: ORIGIN_FRAME });
+    for (const { frames, now } of [{ ...past, frames: past.frames.slice(1) }, lines.newPast()])
       expect([frames.map(({ at }) => at), now]).toEqual([[0, 0, 500, 4_000], present]);
   });
 
@@ -64,7 +67,7 @@ describe("what Raft programs print", () => {
     const lines = new PrintedLines(() => NOW);
     lines.open().add(MEMBERS + votesAt(NOW - 200, NOW));
     lines.open().add(MEMBERS + votesAt(NOW - 300, NOW - 100));
-    const { frames } = lines.past(NOW);
+    const [, ...frames] = lines.past(NOW).frames;
     expect(frames.map(({ at }) => at)).toEqual([0, 0, 100, 200, 300]);
     expect(frames[0]?.wire).toContain('"type":"state"');
   });
@@ -76,6 +79,6 @@ describe("what Raft programs print", () => {
     now = 1_500;
     lines.add(VOTE);
     const { start, now: present, frames } = lines.past(2_000);
-    expect([start, present, frames.map(({ at }) => at)]).toEqual([1_000, 1_000, [0, 500]]);
+    expect([start, present, frames.map(({ at }) => at)]).toEqual([1_000, 1_000, [0, 0, 500]]);
   });
 });

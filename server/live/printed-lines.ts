@@ -6,7 +6,7 @@ import {
   openDraft,
   snapshotFrame,
 } from "../../src/core/stream/cluster/index.ts";
-import { PrintedLineReader } from "../../src/core/stream/printed/index.ts";
+import { ORIGIN_FRAME, PrintedLineReader } from "../../src/core/stream/printed/index.ts";
 import { decode, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import type { LiveLines, TimedLines } from "./live-lines.ts";
@@ -116,8 +116,9 @@ export class PrintedLines implements LiveLines, TimedLines {
 
   past(unixTime: number): Past {
     const past = this.#pastOf(this.#past, unixTime);
-    const first = this.#before === undefined ? [] : [{ at: instant(0), wire: this.#before }];
-    return { ...past, frames: [...first, ...past.frames] };
+    if (past.frames.length === 0) return past;
+    const first = { at: instant(0), wire: this.#before ?? ORIGIN_FRAME };
+    return { ...past, frames: [first, ...past.frames] };
   }
 
   /** Sorted, because each process has a buffer of its own. */

@@ -37,27 +37,33 @@ describe("what a Raft program printed opens", () => {
     const dated = ELECTION.replace("5000", "1798020005000").replace("5020", "1798020005020");
     const read = await readInputs(fileOf("out.txt", dated));
     expect(read.notes).toEqual(["2 other lines were passed over."]);
-    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 20]);
+    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 0, 20]);
     expect(read.text).toContain('"start":1798020005000');
+  });
+
+  it("after a state without nodes that says what it is", async () => {
+    const read = await readInputs(fileOf("out.txt", ELECTION));
+    const data = { nodes: [], origin: { kind: "printed lines" } };
+    expect(framesOf(read.text)[0]).toEqual([0, { type: "state", data }]);
   });
 
   it.each([0, 5_000])("with times of its own clock, which say no date: %i", async (begin) => {
     const output = ELECTION.replace("5000", `${begin}`).replace("5020", `${begin + 20}`);
     const read = await readInputs(fileOf("out.txt", output));
-    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 20]);
+    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 0, 20]);
     expect(read.text).not.toContain('"start"');
   });
 
   it("with times also if the first line has none", async () => {
     const members = '{"members":["S1","S2"]}';
     const read = await readInputs(fileOf("out.txt", `${members}\n${ELECTION}`));
-    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 0, 20]);
+    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 0, 0, 20]);
   });
 
   it("without times, evenly apart", async () => {
     const read = await readInputs(fileOf("out.txt", ELECTION.replaceAll(/,"ts":\d+/g, "")));
     expect(read.notes).toContain(NO_TIMES);
-    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 100]);
+    expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 0, 100]);
   });
 });
 

@@ -8,6 +8,7 @@ import {
   type EventMessage,
   type Message,
   type NodeReport,
+  PRINTED_LINES,
   parseNodeState,
 } from "../../stream/protocol/index.ts";
 import { CommitRules } from "./commit-rules.ts";
@@ -29,7 +30,12 @@ export const LEADER_KINDS: ReadonlySet<string> = new Set([
 /** Each kind is reported once for the same nodes. */
 const REPORTED_LIMIT = 10_000;
 /** Programs that report directly. Bridges and logs work out messages from what they see later. */
-const DIRECT_ORIGINS: ReadonlySet<string> = new Set(["pfsd", "simulation", "recording"]);
+const DIRECT_ORIGINS: ReadonlySet<string> = new Set([
+  "pfsd",
+  "simulation",
+  "recording",
+  PRINTED_LINES,
+]);
 
 interface Rules {
   readonly nodes: Set<string>;

@@ -1,6 +1,6 @@
 /** Finds the messages among what a Raft program printed. */
 import { instant } from "../../base/index.ts";
-import { PrintedLineReader } from "../../stream/printed/index.ts";
+import { ORIGIN_FRAME, PrintedLineReader } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
 import { NO_TIMES, STEP_MS } from "./without-times.ts";
@@ -26,11 +26,12 @@ export async function* messagesInOutput(
     start = time ?? "none";
     if (time === undefined) note(NO_TIMES);
     const isDate = time !== undefined && time >= EARLIEST_DATE;
+    const origin = write(instant(at), LINE.frame, ORIGIN_FRAME);
     const frames = early.map((frame, index) => {
       if (time === undefined && index > 0) at += STEP_MS;
       return write(instant(at), LINE.frame, frame);
     });
-    return headerLine(isDate ? { start: time } : {}) + frames.join("");
+    return headerLine(isDate ? { start: time } : {}) + origin + frames.join("");
   };
   const place = (frame: string): string => {
     const [read] = decode(frame);

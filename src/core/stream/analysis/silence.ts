@@ -1,7 +1,15 @@
 /** Says what the silence of a source means: that nothing changed, or that nothing is known. */
 import type { Duration } from "../../base/index.ts";
 import type { Cluster } from "../cluster/index.ts";
+import { PRINTED_LINES } from "../protocol/index.ts";
 import { freshnessOf } from "./freshness.ts";
+
+/** Kinds of origin, beside logs, whose silence says that nothing changed. */
+const REPORT_EACH_CHANGE: ReadonlySet<string | undefined> = new Set([
+  "simulation",
+  "Raft program",
+  PRINTED_LINES,
+]);
 
 /** Whoever makes a stream of logs names them as its origin: “etcd logs”. */
 export function isFromLogs({ origin }: Cluster): boolean {
@@ -22,8 +30,5 @@ export function isBlindPause(
 }
 
 function reportsEachChange(cluster: Cluster): boolean {
-  const { origin, nodes } = cluster;
-  // A file of printed lines has no origin; unlike pfsd, its nodes report their terms.
-  if (origin === undefined) return [...nodes.values()].some(({ raft }) => raft !== undefined);
-  return isFromLogs(cluster) || origin.kind === "simulation" || origin.kind === "Raft program";
+  return isFromLogs(cluster) || REPORT_EACH_CHANGE.has(cluster.origin?.kind);
 }

@@ -3,6 +3,9 @@ import { copyString, isObject } from "../../base/index.ts";
 import type { Origin } from "./message.ts";
 import { own, textOf } from "./read-field.ts";
 
+/** The kind of origin of the lines that a Raft program printed: it prints each change. */
+export const PRINTED_LINES = "printed lines";
+
 /** The page keeps it for as long as the source is open. */
 const LENGTH_LIMIT = 256;
 

@@ -98,6 +98,11 @@ describe("a long silence", () => {
     expect(ledPart).toBeUndefined();
   });
 
+  it("is no time without a leader either if the nodes report their terms", () => {
+    const { incidents } = shown([...CALM, become("a", "leader", 1), ...SILENT, AFTER]);
+    expect(incidents.leaderless.total).toBe(0);
+  });
+
   it("counts neither in the header nor as time as leader", () => {
     expect(shown([...CALM, ...SILENT, become("b", "candidate"), 1_000]).header).toMatch(
       /^No leader for 1 s;/,
@@ -120,7 +125,7 @@ describe("a long silence", () => {
 
   it.each<[string, Step[]]>([
     ["logs", [...CALM, { ...THREE, origin: { kind: "etcd logs" } }]],
-    ["printed lines", [...CALM, become("a", "leader", 1)]],
+    ["printed lines", [{ ...state(), origin: { kind: "printed lines" } }, ...CALM]],
     ["a stream without events", [THREE, 100, THREE, 100, THREE, 100, THREE]],
   ])("of %s says that nothing changed", (_, before) => {
     expect(shown([...before, ...SILENT, AFTER]).incidents.leaderless.total).toBe(600_000);
