@@ -59,7 +59,7 @@ function stepsOf(incident: Incident, isFirst: boolean, nameOf: NameOfUuid): read
       const won: RankedStep = {
         at,
         status: "leader",
-        text: `${nameOf(node)} becomes leader`,
+        text: `${nameOf(node)} is seen to lead`,
         rank: 3,
         node,
       };

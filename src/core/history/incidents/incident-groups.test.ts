@@ -121,8 +121,8 @@ describe("the cards of known streams", () => {
       {
         title: "Leader changed",
         sentence:
-          "alpha, the leader, went down. beta became leader. How long there was none is not known.",
-        steps: ["-4.0 inactive: alpha, the leader, goes down", "0.0 leader: beta becomes leader"],
+          "alpha, the leader, went down. Then beta led. How long there was none is not known.",
+        steps: ["-4.0 inactive: alpha, the leader, goes down", "0.0 leader: beta is seen to lead"],
       },
     ]);
     expect(streamCards("silent-after-leader")).toMatchObject([

@@ -59,8 +59,9 @@ export function incidentSentence(incident: Incident, nameOf: NameOfUuid): string
     return `${causeOf(incident, nameOf)} ${electionOf(incident, nameOf)}`;
   }
   if (incident.type === "leader-change") {
+    // It may have led all the time, cut off from the others.
     return (
-      `${causeOf(incident, nameOf)} ${nameOf(incident.winner)} became leader. ` +
+      `${causeOf(incident, nameOf)} Then ${nameOf(incident.winner)} led. ` +
       "How long there was none is not known."
     );
   }

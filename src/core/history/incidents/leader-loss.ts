@@ -8,6 +8,8 @@ export type Beginning = Pick<LeaderlessIncident, "lost" | "beganUnseen" | "isMid
 
 /** An older loss explains nothing: others may have led since. */
 const EXPLAINS_MS = 60_000;
+/** pfsd misses its leader sooner. A node that was silent for longer may have stood still. */
+const NOTICES_MS = 7_000;
 /** The first reports of all nodes arrive within this time. */
 const FIRST_REPORTS_MS = 1_000;
 
@@ -34,9 +36,12 @@ export class LastLoss {
   }
 
   /** How a time without a leader began, which is known from this update on. */
-  takeBeginning({ at, changes }: ClusterUpdate): Beginning {
+  takeBeginning({ at, confirmedAt, changes, members }: ClusterUpdate): Beginning {
     const lost = this.take(at);
-    if (lost !== undefined) return { lost, ...(lost.at !== undefined && { beganUnseen: true }) };
+    if (lost !== undefined) {
+      const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > NOTICES_MS;
+      return { lost, ...((lost.at !== undefined || wasFrozen) && { beganUnseen: true }) };
+    }
     if (since(this.#firstAt ?? at, at) > FIRST_REPORTS_MS)
       return { beganUnseen: true, isMidStream: true };
     // A cluster in term 0 has only just begun.

@@ -12,7 +12,7 @@ export type NameOfLane = (lane: TapeLane) => string;
 /** The least width, so that no incident is overlooked. */
 const MIN_INCIDENT_PX = 2;
 
-/** All x are columns: the tape's left margin is not in them. `known`: those that messages confirm. */
+/** All x are columns, without the tape's left margin. `known`: those that messages confirm. */
 export function composeBand(
   tape: Tape,
   incidents: TapeIncidents,

@@ -68,7 +68,10 @@ describe("the line above the tape", () => {
     const property = fc.property(fc.array(message, { minLength: 1 }), (messages) => {
       const { line, cluster } = after(messages);
       const { leadership, majority } = assess(cluster);
-      const isAllUp = [...cluster.nodes.values()].every((node) => isTakingPart(node) === "yes");
+      // A node without a role may be up, and the tape says only that it is not known.
+      const isAllUp = [...cluster.nodes.values()].every(
+        (node) => isTakingPart(node) === "yes" && node.role !== "unknown",
+      );
       expect({
         one: / leads/.test(line),
         several: / leaders: /.test(line),

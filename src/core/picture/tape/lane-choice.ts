@@ -10,7 +10,7 @@ export interface LaneActivity {
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 
-/** Leaders, then the nodes with the most changes; of those without any, one that is cut off or down. */
+/** Leaders, then the nodes with the most changes; of the others, one that is cut off or down. */
 export function chooseLanes<Lane extends LaneActivity>(
   lanes: readonly Lane[],
   count: number,

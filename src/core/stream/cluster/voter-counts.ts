@@ -91,9 +91,7 @@ export function isTakingPart(node: ClusterNode): Answer {
   if (node.isInactive || isIsolated(node)) return "no";
   // Others follow a leader, so it is up even if the source can't reach it.
   if (isUnreachable(node)) return node.role === "leader" ? "yes" : "unknown";
-  // Of a node without a role, "learner" alone does not say that it runs.
-  const isSaid = node.role !== "unknown" || node.otherWords.length > Number(isLearner(node));
-  return isSaid ? "yes" : "unknown";
+  return node.role === "unknown" && node.otherWords.length === 0 ? "unknown" : "yes";
 }
 
 export function isLearner(node: Pick<ClusterNode, "otherWords">): boolean {

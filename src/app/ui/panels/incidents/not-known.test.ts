@@ -181,7 +181,7 @@ it("a leader that stops answering is missed for a time that is not known", () =>
   const lost = [...CALM, become("a", "unreachable"), 1];
   expect(shown([...lost, become("b", "leader")])).toMatchObject({
     cards: [
-      "Leader changed: a, the leader, stopped answering. b became leader. " +
+      "Leader changed: a, the leader, stopped answering. Then b led. " +
         "How long there was none is not known.",
     ],
     lastNote: "b became leader after a stopped answering",
