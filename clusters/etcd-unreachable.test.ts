@@ -94,7 +94,7 @@ it("a follower that nobody hears is isolated, and counts as lost", async () => {
   expect(healthIn(picture)).toBe(`${leader.name} leads, ${voters}`);
 });
 
-it("a member that hears nothing, and whose port is closed to us, does not count as up", async () => {
+it("a member that hears nothing and refuses us does not count as up", async () => {
   const { etcd, leader, followers, picture } = await watched();
   const [, deaf] = followers;
   await requireValue(deaf.gate, "gated").close();

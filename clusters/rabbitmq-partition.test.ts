@@ -67,7 +67,7 @@ describe("a node that is cut off from the others and runs", () => {
   });
 });
 
-it("a leader that hears nobody is isolated once it gives the others up, and another leads", async () => {
+it("a leader that hears nobody ends up isolated, and another leads", async () => {
   const rabbit = await RabbitCluster.start({ config: ["net_ticktime = 8"] });
   await rabbit.declare(rabbit.queue, "quorum");
   const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];

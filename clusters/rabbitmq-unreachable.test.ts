@@ -5,7 +5,7 @@ import { watchThroughBridge } from "./testing/picture.ts";
 import { allActive, inactive, isLost, ledBy } from "./testing/rabbitmq-picture.ts";
 import { RabbitCluster, passwordFile } from "./testing/rabbitmq.ts";
 
-it("a leader whose ports are closed to us leads by the others' word, and is never down", async () => {
+it("a leader whose ports are closed to us leads by the others' word", async () => {
   const rabbit = await RabbitCluster.start();
   await rabbit.declare(rabbit.queue, "quorum");
   const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];

@@ -6,7 +6,7 @@ import { memberFactsOf } from "./member-facts.ts";
 import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
 import type { MemberReport, MetricsReading } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
-import { createMetricsReader } from "./metrics-reader.ts";
+import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
 
 const NOW = 10_000;
 
@@ -118,6 +118,11 @@ describe("a member that gives no answer", () => {
   it("does not lead by the word of a learner, which never gives a leader up", () => {
     const reports = [refuses("a"), stands("b", 4), follows("c", "a", 4, { learner: true })];
     expect(statesOf(...reports)).toMatchObject({ a: "unreachable|connection refused" });
+  });
+
+  it("is not down by the word of a learner, which does not say that it is still a member", () => {
+    const learner = follows("c", "b", 4, { learner: true, contacts: "b" });
+    expect(statesOf(refuses("a"), learner)).toMatchObject({ a: "unreachable|connection refused" });
   });
 
   it("leads no more when a newer term has another leader, or none is named", () => {
@@ -299,4 +304,12 @@ describe("a leader's counters", () => {
     expect(lastRepliesIn(reading(9_000, 60), second).get("a")).toEqual({ after: 1_000, by: 2_000 });
     expect(lastRepliesIn(reading(9_000, 70, 5), second).get("a")?.after).toBe(-Infinity);
   });
+});
+
+it("the metrics of a new leader are read at once, and then every 6 s", () => {
+  const isDue = (metricsAskedAt: number): boolean => {
+    const leader = { ...leads("a", 4), leaderSince: 9_000, metricsAskedAt };
+    return areMetricsDue(leader, [leader], NOW);
+  };
+  expect([8_900, 9_000].map(isDue)).toEqual([true, false]);
 });

@@ -126,9 +126,7 @@ function factsFromOthers(
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
   // Those without a leader may be cut off together with it, and what the leader says counts most.
-  const led = witnessesOf(report, reports).filter(
-    ({ status, listed }) => status?.leader !== "" && !listed.learner,
-  );
+  const led = witnessesOf(report, reports).filter(({ status }) => status?.leader !== "");
   const leader = led.find(({ status }) => status?.role === "leader");
   const inContact = (leader === undefined ? led : [leader]).filter(
     (witness) => hasContact(witness, report) === "yes",
@@ -139,12 +137,18 @@ function factsFromOthers(
   return { condition: "running", silent: words };
 }
 
-/** The members whose contacts were read after this one's trouble began. */
+/**
+ * The voters whose contacts were read after this one's trouble began. Learners don't list the
+ * members, so with them alone one that was removed would look like one that is down.
+ */
 function witnessesOf(
   { troubledSince = Infinity }: MemberReport,
   reports: readonly MemberReport[],
 ): readonly MemberReport[] {
-  return reports.filter((report) => isAnswering(report) && hasContactsSince(report, troubledSince));
+  return reports.filter(
+    (report) =>
+      isAnswering(report) && !report.listed.learner && hasContactsSince(report, troubledSince),
+  );
 }
 
 function hasContactsSince({ metrics }: MemberReport, since: number): boolean {

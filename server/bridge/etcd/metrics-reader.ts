@@ -42,11 +42,13 @@ const TROUBLE_EVERY_MS = 500;
 
 /** Trouble is looked at often in the beginning, and less and less often while it lasts. */
 export function areMetricsDue(
-  { status, metricsAskedAt: askedAt }: MemberReport,
+  { status, leaderSince = -Infinity, metricsAskedAt: askedAt }: MemberReport,
   reports: readonly MemberReport[],
   now: number,
 ): boolean {
   if (askedAt === undefined) return true;
+  // It takes two readings of one term to see who replies to a leader.
+  if (status?.role === "leader" && askedAt < leaderSince) return true;
   const age = now - askedAt;
   if (age >= (status?.role === "leader" ? LEADER_EVERY_MS : OTHERS_EVERY_MS)) return true;
   const troubles = reports.flatMap(({ troubledSince }) => troubledSince ?? []);
