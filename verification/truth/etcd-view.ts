@@ -73,7 +73,7 @@ export class EtcdView implements ClusterObserver {
     const isUp = now?.status === "running" && !this.#ports.closed.has(id);
     if (isUp) this.#answeredAt.set(id, ms);
     // A new member serves nobody until it has joined.
-    if (host === undefined || !isUp || host.raft.membership.voters.length === 0) {
+    if (host === undefined || hasEnded(host) || !isUp || host.raft.membership.voters.length === 0) {
       const isRefused = now !== undefined && hasEnded(now);
       const isLate = ms - (this.#answeredAt.get(id) ?? -Infinity) > TIMEOUT_MS;
       if (before.silent === undefined && before.status !== undefined && !isRefused && !isLate)

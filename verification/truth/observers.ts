@@ -110,8 +110,7 @@ const OBSERVERS = [
   },
   {
     name: "relay that greets a late page",
-    // The page does not know the stream's pace yet.
-    noticesWithinMs: 6_000,
+    noticesWithinMs: 3_000,
     create: (pick, _nodes, page) => relayView(pick, page, true),
   },
 ] as const satisfies readonly ObserverKind[];

@@ -35,7 +35,7 @@ export interface Claims extends Pick<Assessment, "leadership" | "majority" | "sp
   readonly down: readonly string[];
 }
 
-/** A time without a leader in the list of incidents, or a change of leader, by the world's clock. */
+/** An incident without a leader, or a change of leader, by the world's clock. */
 export interface LeaderlessClaim {
   readonly beginMs: number;
   readonly endMs: number;
@@ -180,7 +180,7 @@ export class Page {
       if (answer !== "unknown") (answer === "yes" ? up : down).push(node.uuid);
     }
     const leaders = claimants.map(({ uuid }) => uuid);
-    const leader = leadership === "one" ? leaders[0] : undefined;
+    const leader = leadership === "none" || leaders.length > 1 ? undefined : leaders[0];
     if (leader !== undefined && leader !== this.#leader)
       this.#ledSinceMs = this.#now + this.#openedAtMs;
     this.#leader = leader;

@@ -11,7 +11,7 @@ import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";
 import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
-import { canTalk, hasEnded } from "./truth.ts";
+import { byNewestLog, canTalk, hasEnded } from "./truth.ts";
 
 /** After so long a node misses another one (`net_ticktime`; a minute by default). */
 export const TICK_MS = 8_000;
@@ -71,7 +71,9 @@ export class RabbitmqView implements ClusterObserver {
 
   #viewOf(id: NodeId, world: World, ms: number): QueueView {
     const before = this.#views.get(id);
-    const voters = hostOf(world, id)?.raft.membership.voters ?? [];
+    // The members are in the queue's record, which a node takes over from those that it reaches.
+    const reached = world.hosts.filter((other) => other.id === id || canTalk(world, id, other.id));
+    const voters = reached.toSorted(byNewestLog)[0]?.raft.membership.voters ?? [];
     const all = voters.map(nameOf);
     const near = world.hosts.filter(
       (other) =>

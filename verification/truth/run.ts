@@ -6,8 +6,9 @@ import { QUESTIONS, type Tally } from "./scorecard.ts";
 import { type Score, watchWorld } from "./watch-world.ts";
 import { STATEMENTS } from "./judge.ts";
 
-const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2] [--observer TEXT]
-       npm run truth:check -- --seed N [--observer TEXT]     one world, with every claim as it is made`;
+const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2]
+       npm run truth:check -- --seed N     one world, with every claim as it is made
+With --observer TEXT, only the observers whose names contain that text watch.`;
 /** A definite claim was false for longer than anybody needs to notice. */
 const FALSE_CLAIM = 4;
 /** Nearly all objects die with their world: with this room few are ever copied. */
@@ -110,9 +111,8 @@ class Summary {
       const key = `${observer}\t${statement}`;
       this.#wrong.set(key, (this.#wrong.get(key) ?? 0) + 1);
       // At once: a long run need not end before somebody looks at it.
-      console.log(
-        `${observer}: “${statement}” ${detail} is false from ${atMs} ms on, for ${forMs} ms: --seed ${seed}`,
-      );
+      const claim = `${observer}: “${statement}” ${detail}`.trimEnd();
+      console.log(`${claim} is false from ${atMs} ms on, for ${forMs} ms: --seed ${seed}`);
     }
   }
 

@@ -51,9 +51,9 @@ export function truthOf(world: World): Truth {
     ];
   });
   const leading = running.find(({ id }) => id === leader);
-  const hearing = running.filter(({ id }) => id === leader || canSend(world, leader ?? id, id));
+  const following = running.filter(({ id, raft }) => id === leader || raft.leader === leader);
   const followers =
-    leading && sideAmong(leading.raft.membership.voters, new Set(hearing.map(({ id }) => id)));
+    leading && sideAmong(leading.raft.membership.voters, new Set(following.map(({ id }) => id)));
   return { groupOf, sides, followers, sideOf, claimants, leaders };
 }
 
@@ -64,20 +64,22 @@ function sideAmong(voters: readonly NodeId[], nodes: ReadonlySet<NodeId>): Side 
   return { nodes, spare: present - Math.floor(voters.length / 2) - 1 };
 }
 
-/** The voters of the most up-to-date log, and earlier ones while a majority of them has no newer. */
+/** The voters of the most up-to-date log, and earlier ones while most of them have no newer. */
 function votersInForce({ hosts }: World): readonly (readonly NodeId[])[] {
-  const lists = hosts
-    .filter(({ status }) => status !== "removed")
-    .map(({ id, raft: { log, membership } }) => ({ id, log, voters: membership.voters }))
-    .toSorted((a, b) => lastTerm(b.log) - lastTerm(a.log) || lastIndex(b.log) - lastIndex(a.log));
+  const present = hosts.filter(({ status }) => status !== "removed");
   const holders = new Map<string, { voters: readonly NodeId[]; ids: Set<NodeId> }>();
-  for (const { id, voters } of lists) {
+  for (const { id, raft } of present.toSorted(byNewestLog)) {
+    const { voters } = raft.membership;
     const key = voters.join();
     holders.set(key, { voters, ids: (holders.get(key)?.ids ?? new Set<NodeId>()).add(id) });
   }
   return [...holders.values()]
     .filter(({ voters, ids }, index) => index === 0 || sideAmong(voters, ids).spare >= 0)
     .map(({ voters }) => voters);
+}
+
+export function byNewestLog({ raft: { log: a } }: Host, { raft: { log: b } }: Host): number {
+  return lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a);
 }
 
 function isRunning({ status }: Host): boolean {
