@@ -68,7 +68,9 @@ describe("a question without an answer says why", () => {
     [
       "the answer is endless",
       (_, response) => {
-        const more = (): void => void response.write("x".repeat(1_000_000), more);
+        const more = (error?: Error | null): void => {
+          if (!(error instanceof Error)) response.write("x".repeat(1_000_000), more);
+        };
         more();
       },
       "its answer is too long",
