@@ -54,6 +54,30 @@ async function jsonOf(input: string | Buffer): Promise<History> {
 
 describe("a recording", () => {
   const text = HEADER + linesOf(CRASH);
+  const second = (count: number): string =>
+    new Date(Date.UTC(2026, 0, 5, 10, 0, count)).toISOString();
+
+  it("has no leader while there is no majority, and no election when it is back", async () => {
+    const down = [change("b", "inactive", 1), change("c", "inactive", 1), change("a", "leader", 1)];
+    const { leaders, elections } = await jsonOf(
+      HEADER + linesOf([LED, ...down, change("b", "follower", 1)]),
+    );
+    expect(leaders).toEqual([
+      { name: "a", term: 1, from: second(0), until: second(2), firstSeen: true },
+      { name: "a", term: 1, from: second(4) },
+    ]);
+    expect(elections).toEqual([]);
+  });
+
+  it("does not know who led during a long silence", async () => {
+    const beat = event("a", "b", "heartbeat");
+    const late = `${JSON.stringify([600_000, "f", JSON.stringify(beat)])}\n`;
+    const { leaders } = await jsonOf(HEADER + linesOf([LED, beat, beat, beat, beat]) + late);
+    expect(leaders).toEqual([
+      { name: "a", term: 1, from: second(0), until: second(4), firstSeen: true, lastSeen: true },
+      { name: "a", term: 1, from: second(604), firstSeen: true },
+    ]);
+  });
 
   it.each([
     ["plain", text],

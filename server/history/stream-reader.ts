@@ -10,6 +10,8 @@ import {
 import {
   type ClusterChange,
   type ClusterNode,
+  hasMajority,
+  isConfirmation,
   isIsolated,
   nameOf,
 } from "../../src/core/stream/cluster/index.ts";
@@ -69,6 +71,8 @@ export class StreamReader {
   readonly #leading = new Map<string, Leadership>();
   /** The last leadership of each node that has reported no other role since. */
   readonly #unresigned = new Map<string, Leadership>();
+  /** Nodes that claim to lead and don't count, for want of a majority or of messages. */
+  readonly #suspended = new Set<string>();
   #at = START;
 
   constructor() {
@@ -105,28 +109,75 @@ export class StreamReader {
   #addGap(at: Instant, state: "open" | "lost"): void {
     if (!this.isOfLogs) this.#at = at;
     this.#loseSight();
+    this.#suspended.clear();
     this.#observer.setStatus({ type: state, at });
     this.#timeline.appendNote(at, { type: "connection", at, state, sentence: "" });
   }
 
-  #loseSight(): void {
+  #loseSight(at = this.#at): void {
     delete this.leaders.at(-1)?.wentDown;
-    for (const uuid of this.#leading.keys()) this.#endLeadership(uuid, true);
+    for (const uuid of this.#leading.keys()) this.#endLeadership(uuid, true, at);
   }
 
   #addMessage(message: Message, arrivedAt: Instant): void {
     this.messages += 1;
     if (message.type === "state") this.isOfLogs ||= message.origin?.kind.endsWith("logs") === true;
     const { ts } = message;
+    const lastAt = this.#at;
     if (this.isOfLogs && ts !== undefined) {
       this.start ??= ts;
       this.#at = instant(ts - this.start);
     } else this.#at = arrivedAt;
+    const wasSilent = this.#addSilence(lastAt);
+    this.#observer.onMessage(this.#at);
     this.#observer.apply({ ok: true, value: message }, this.#at, (change) =>
       this.#addChange(change),
     );
+    this.#followMajority(wasSilent);
     if (message.type === "event") this.#addEvent(message);
     else for (const json of message.explanations ?? []) this.#addExplanation(json as JsonObject);
+  }
+
+  /** True if nothing is known of the time since the last message. */
+  #addSilence(lastAt: Instant): boolean {
+    const at = this.#at;
+    const silentSince = this.#observer.silentSince(at);
+    if (silentSince === undefined) return false;
+    for (const uuid of this.#leading.keys()) this.#suspended.add(uuid);
+    this.#loseSight(lastAt);
+    this.#timeline.appendNote(at, {
+      type: "connection",
+      at,
+      state: "open",
+      silentSince,
+      sentence: "",
+    });
+    return true;
+  }
+
+  /** Without a majority nobody leads. Only a whole message tells: a `state` has many changes. */
+  #followMajority(wasSilent: boolean): void {
+    const { counts, leaders, exporter } = this.#members;
+    if (hasMajority(counts) === "no") {
+      for (const uuid of this.#leading.keys()) {
+        this.#suspended.add(uuid);
+        // A single node that reaches none may be cut off itself.
+        this.#endLeadership(uuid, exporter !== undefined && exporter !== uuid);
+      }
+      return;
+    }
+    for (const uuid of this.#suspended) {
+      const last = this.#unresigned.get(uuid);
+      if (last !== undefined && leaders.has(uuid) && !this.#leading.has(uuid))
+        this.#beginLeadership({
+          uuid,
+          term: last.term,
+          from: this.#at,
+          isFirstSeen: wasSilent,
+          hasReturned: true,
+        });
+    }
+    this.#suspended.clear();
   }
 
   #addExplanation(json: JsonObject): void {
@@ -151,7 +202,7 @@ export class StreamReader {
     const { at, before, after } = change;
     const uuid = uuidOfChange(change);
     if (after !== undefined) this.names.set(uuid, nameOf(after));
-    if (statusOf(before) !== statusOf(after))
+    if (statusOf(before) !== statusOf(after) || isConfirmation(change))
       this.#timeline.appendNote(at, { type: "change", change, sentence: "" });
     this.#members.apply(uuid, change);
     const open = this.#leading.get(uuid);
@@ -166,6 +217,8 @@ export class StreamReader {
     }
     // Only a term that came with the role belongs to it.
     const term = after?.raft === before?.raft ? undefined : after?.raft?.term;
+    const isSameTerm = term === undefined || term === this.#unresigned.get(uuid)?.term;
+    if (this.#suspended.has(uuid) && this.#unresigned.has(uuid) && isSameTerm) return;
     if (open !== undefined) {
       open.term ??= term;
       if (term === undefined || term === open.term) return;
@@ -174,15 +227,18 @@ export class StreamReader {
     const isFirstSeen = before === undefined || before.isStale || before.role === "unknown";
     const last = this.#unresigned.get(uuid);
     const hasReturned = last !== undefined && (term === undefined || term === last.term);
-    const leadership = { uuid, term, from: at, isFirstSeen, hasReturned };
-    this.#unresigned.set(uuid, leadership);
-    this.leaders.push(leadership);
-    this.#leading.set(uuid, leadership);
+    this.#beginLeadership({ uuid, term, from: at, isFirstSeen, hasReturned });
   }
 
-  #endLeadership(uuid: string, isLastSeen: boolean): void {
+  #beginLeadership(leadership: Leadership): void {
+    this.#unresigned.set(leadership.uuid, leadership);
+    this.leaders.push(leadership);
+    this.#leading.set(leadership.uuid, leadership);
+  }
+
+  #endLeadership(uuid: string, isLastSeen: boolean, until = this.#at): void {
     const open = this.#leading.get(uuid);
-    if (open !== undefined) Object.assign(open, { until: this.#at, isLastSeen });
+    if (open !== undefined) Object.assign(open, { until, isLastSeen });
     this.#leading.delete(uuid);
   }
 }

@@ -28,18 +28,28 @@ describe("comparing what exporters report", () => {
 
   it("finds another role, another leader, and a node that only one of them has", () => {
     const other = clusterOf([
-      ["n1", "inactive|follower"],
+      ["n1", "candidate"],
       ["n2", "leader"],
     ]);
     const { nodes, leaders, leadersDiffer } = compareClusters([A, other], 10);
     expect(nodes.map(({ reports }) => reports.map((said) => said?.status))).toEqual([
-      ["leader", "inactive"],
+      ["leader", "candidate"],
       ["follower", "leader"],
       ["follower", "missing"],
     ]);
     expect(nodes.map(({ differs }) => differs)).toEqual([true, true, true]);
     expect(leaders).toEqual([["n1"], ["n2"]]);
     expect(leadersDiffer).toBe(true);
+  });
+
+  it.each([
+    [["unknown", "unknown", "unknown"], undefined],
+    [["leader", "inactive", "inactive"], undefined],
+    [["leader|isolated", "follower", "follower"], []],
+  ])("names the leaders as the header does: %j", (states, expected) => {
+    const other = clusterOf(["n1", "n2", "n10"].map((uuid, index) => [uuid, states[index] ?? ""]));
+    const { leaders, leadersDiffer } = compareClusters([A, other], 10);
+    expect([leaders[1], leadersDiffer]).toEqual([expected, expected !== undefined]);
   });
 
   it("ignores exporters that report nothing, or nothing of the node", () => {

@@ -4,7 +4,7 @@ import {
   type Cluster,
   type ClusterNode,
   type NodeStatus,
-  leadersOf,
+  assess,
   nameOf,
   statusOf,
 } from "../../stream/cluster/index.ts";
@@ -29,7 +29,7 @@ export interface ClusterComparison {
   /** Sorted by name, as people count; limited. */
   readonly nodes: readonly NodeComparison[];
   readonly omittedNodes: number;
-  /** The names of the leaders, by exporter; undefined if it reports nothing. */
+  /** The names of the leaders, by exporter; undefined if it does not know who leads. */
   readonly leaders: readonly (readonly string[] | undefined)[];
   readonly leadersDiffer: boolean;
 }
@@ -50,9 +50,7 @@ export function compareClusters(
   const lines = [...nodes.values()]
     .map((node) => lineOf(node, clusters))
     .toSorted((a, b) => compareNames(a.name, b.name));
-  const leaders = clusters.map((cluster) =>
-    cluster?.isDescribed === true ? leaderUuidsOf(cluster) : undefined,
-  );
+  const leaders = clusters.map((cluster) => cluster && leaderUuidsOf(cluster));
   return {
     nodes: lines.slice(0, most),
     omittedNodes: Math.max(0, lines.length - most),
@@ -96,10 +94,10 @@ export function reportedStatusOf(
   return term === undefined || status === "inactive" ? { status } : { status, term };
 }
 
-function leaderUuidsOf(cluster: Cluster): readonly string[] {
-  return leadersOf(cluster)
-    .map(({ uuid }) => uuid)
-    .toSorted();
+function leaderUuidsOf(cluster: Cluster): readonly string[] | undefined {
+  const { leadership, claimants } = assess(cluster);
+  if (leadership === "unknown") return undefined;
+  return leadership === "none" ? [] : claimants.map(({ uuid }) => uuid).toSorted();
 }
 
 function nameIn(nodes: ReadonlyMap<string, ClusterNode>, uuid: string): string {

@@ -2,7 +2,15 @@
  * Tracks where two recordings disagree. A change re-compares only the node it affects. A recording
  * that reports nothing of a node contradicts nobody: the last difference stays.
  */
-import { type Cluster, type ClusterNode, isLeading } from "../../stream/cluster/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  NO_VOTERS,
+  type VoterCounts,
+  countNode,
+  isLeading,
+  leadershipOf,
+} from "../../stream/cluster/index.ts";
 import { reportedStatusOf } from "./compare-clusters.ts";
 
 export type PaneIndex = 0 | 1;
@@ -10,6 +18,7 @@ export type PaneIndex = 0 | 1;
 interface TrackedCluster {
   readonly nodes: Map<string, ClusterNode>;
   readonly leaders: Set<string>;
+  readonly counts: { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
   isDescribed: boolean;
 }
 
@@ -39,11 +48,14 @@ export class DifferenceTracker {
   /** Updates a node of one recording; `before` or `after` is undefined if it joined or left. */
   change(pane: PaneIndex, before: ClusterNode | undefined, after: ClusterNode | undefined): void {
     const uuid = after?.uuid ?? before?.uuid ?? "";
-    const { nodes, leaders } = this.#clusters[pane];
+    const { nodes, leaders, counts } = this.#clusters[pane];
     const other = this.#clusters[pane === 0 ? 1 : 0];
     if (nodes.has(uuid) !== (after !== undefined) && other.nodes.has(uuid)) {
       this.#shared += after === undefined ? -1 : 1;
     }
+    const counted = nodes.get(uuid);
+    if (counted !== undefined) countNode(counts, counted, -1);
+    if (after !== undefined) countNode(counts, after, 1);
     if (after === undefined) nodes.delete(uuid);
     else nodes.set(uuid, after);
     if (after !== undefined && isLeading(after)) leaders.add(uuid);
@@ -97,13 +109,16 @@ export class DifferenceTracker {
   }
 
   #leaderDifferenceNow(): string | undefined {
-    const [a, b] = this.#clusters;
-    if (!a.isDescribed || !b.isDescribed) return undefined;
-    const [inA, inB] = [a, b].map(({ leaders }) => JSON.stringify([...leaders].toSorted()));
+    const [inA, inB] = this.#clusters.map(({ leaders, counts }) => {
+      const leadership = leadershipOf(counts, leaders.size);
+      if (leadership === "unknown") return undefined;
+      return JSON.stringify(leadership === "none" ? [] : [...leaders].toSorted());
+    });
+    if (inA === undefined || inB === undefined) return undefined;
     return inA === inB ? SAME : `${inA} ${inB}`;
   }
 }
 
 function emptyCluster(): TrackedCluster {
-  return { nodes: new Map(), leaders: new Set(), isDescribed: false };
+  return { nodes: new Map(), leaders: new Set(), counts: { ...NO_VOTERS }, isDescribed: false };
 }

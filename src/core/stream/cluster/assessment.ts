@@ -5,7 +5,14 @@
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { isLeading, leadersOf } from "./cluster-status.ts";
-import { type Answer, hasMajority, isCutOff, tolerableFailures } from "./voter-counts.ts";
+import {
+  type Answer,
+  type VoterCounts,
+  hasMajority,
+  isCutOff,
+  isLeaderless,
+  tolerableFailures,
+} from "./voter-counts.ts";
 
 export interface Assessment {
   /** `none`: it is known that nobody leads. */
@@ -18,14 +25,18 @@ export interface Assessment {
 }
 
 export function assess(cluster: Cluster): Assessment {
-  const { counts, leaderlessSince } = cluster;
+  const { counts } = cluster;
   const claimants = leadersOf(cluster);
-  const majority = hasMajority(counts);
-  const about = { claimants, majority, spare: tolerableFailures(counts) };
-  if (claimants.length > 1) return { leadership: "several", ...about };
-  if (leaderlessSince !== undefined) return { leadership: "none", ...about };
+  const leadership = leadershipOf(counts, claimants.length);
+  return { leadership, claimants, majority: hasMajority(counts), spare: tolerableFailures(counts) };
+}
+
+/** `claimants`: how many nodes claim to lead. */
+export function leadershipOf(counts: VoterCounts, claimants: number): Assessment["leadership"] {
+  if (claimants > 1) return "several";
+  if (isLeaderless(counts) === "yes") return "none";
   // Without a majority a leader only claims to lead, or is one of the past.
-  return { leadership: counts.leaders > 0 && majority !== "no" ? "one" : "unknown", ...about };
+  return counts.leaders > 0 && hasMajority(counts) !== "no" ? "one" : "unknown";
 }
 
 /** The reason why a node that runs can't do the work of its role. */
