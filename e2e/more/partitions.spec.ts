@@ -5,28 +5,30 @@ import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { nodeState, partition } from "../find.ts";
 
-/** How much of the colour of a cut is around a node, in pixels of the layer above the picture. */
-async function cutAround(raftglass: Raftglass, uuid: string): Promise<number> {
+/** Pixels around a node, on all layers: in the colour of alarms, and in that of a side's letter. */
+async function marksAround(
+  raftglass: Raftglass,
+  uuid: string,
+): Promise<{ ring: number; letter: number }> {
   const { x, y } = await raftglass.placeOf(uuid);
-  return raftglass.graph
-    .locator("canvas")
-    .last()
-    .evaluate(
-      (element, at) => {
-        const canvas = element as HTMLCanvasElement;
+  return raftglass.graph.locator("canvas").evaluateAll(
+    (elements, at) => {
+      const marks = { ring: 0, letter: 0 };
+      for (const canvas of elements as HTMLCanvasElement[]) {
         const ratio = canvas.width / canvas.clientWidth;
-        const box = [at.x - 48, at.y - 48, 96, 96].map((side) => Math.round(side * ratio));
+        const box = [at.x - 40, at.y - 40, 80, 80].map((side) => Math.round(side * ratio));
         const [left = 0, top = 0, width = 1, height = 1] = box;
         const data = canvas.getContext("2d")?.getImageData(left, top, width, height).data ?? [];
-        let count = 0;
         for (let place = 0; place < data.length; place += 4) {
           const [red = 0, green = 0, blue = 0, alpha = 0] = data.slice(place, place + 4);
-          if (alpha > 200 && red > 150 && green < 90 && blue < 60) count += 1;
+          if (alpha > 200 && red > 150 && green < 90 && blue < 60) marks.ring += 1;
+          if (alpha > 200 && red + green + blue < 120) marks.letter += 1;
         }
-        return count;
-      },
-      { x, y },
-    );
+      }
+      return marks;
+    },
+    { x, y },
+  );
 }
 
 for (const [width, height] of [
@@ -43,17 +45,20 @@ for (const [width, height] of [
       await withLeader(plain);
       await plain.idle();
       const place = await plain.placeOf("node-2");
-      for (const uuid of ["node-2", "node-3"]) expect(await cutAround(plain, uuid)).toBe(0);
+      const marks = () => Promise.all([marksAround(plain, "node-2"), marksAround(plain, "node-3")]);
+      const before = await marks();
+      expect(before.map(({ ring }) => ring)).toEqual([0, 0]);
       await page.getByRole("checkbox", { name: "node-1" }).check();
       await page.getByRole("checkbox", { name: "node-2" }).check();
       await page.getByRole("button", { name: "Cut", exact: true }).click();
       await expect(partition(page)).toContainText("Cut: node-1, node-2 |");
       await plain.idle();
       expect(await plain.placeOf("node-2"), "nobody moves for it").toEqual(place);
-      // One side has a whole ring, the other a dashed one: not by the letter alone.
-      const [one, other] = [await cutAround(plain, "node-2"), await cutAround(plain, "node-3")];
-      expect(other).toBeGreaterThan(40);
-      expect(one).toBeGreaterThan(other * 1.1);
+      // Both sides have a letter, and only the one without a majority has a ring.
+      const [minority, majority] = await marks();
+      expect(minority.letter).toBeGreaterThan(before[0].letter + 40);
+      expect(majority.letter).toBeGreaterThan(before[1].letter + 40);
+      expect(minority.ring).toBeGreaterThan(majority.ring + 40);
       await page.getByRole("button", { name: actionsText.heal }).click();
       await expect(partition(page)).toHaveCount(0);
       await plain.idle();

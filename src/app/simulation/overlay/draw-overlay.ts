@@ -11,10 +11,6 @@ const RIM = 1.25;
 /** Between the node and the ring of a selected node, clear of the label. */
 const TIMER_RIM = 1.15;
 const VOTE_SIZE = 4;
-/** Half of the angle that a label above a node needs. */
-const LABEL_GAP = 0.5;
-/** Groups differ in their dashes and letter, and only then in colour. */
-const GROUP_DASHES = [[], [7, 4], [2, 4], [10, 3, 2, 3]] as const;
 
 type OverlayContext = CanvasRenderingContext2D;
 
@@ -113,33 +109,13 @@ function drawTerm({ context, scene, palette }: Painting, i: number): void {
   context.fillText(text, x, y + 0.5);
 }
 
-/** A ring with a letter for each group. An isolated node has a ring of short dashes. */
-function drawGroup(painting: Painting, i: number): void {
-  const { context, scene, palette } = painting;
+/** A letter for each group. The graph itself marks the nodes that reach no majority. */
+function drawGroup({ context, scene, palette }: Painting, i: number): void {
   const group = scene.group[i] ?? NO_GROUP;
-  const isAlone = scene.isolated[i] === 1;
-  if (group === NO_GROUP && !isAlone) return;
-  const radius = scene.radius * RIM + 2;
-  const [x, y] = [scene.x[i] ?? 0, scene.y[i] ?? 0];
-  context.lineWidth = 2;
-  context.strokeStyle = palette.alarm;
-  context.setLineDash(isAlone ? [3, 3] : [...(GROUP_DASHES[group % GROUP_DASHES.length] ?? [])]);
-  // Open where the node's role is written, just above it.
-  const gap = scene.below[i] === 1 ? LABEL_GAP : 0;
-  context.beginPath();
-  context.arc(x, y, radius, TOP + gap, TOP + FULL_CIRCLE - gap);
-  context.stroke();
-  context.setLineDash([]);
-  context.globalAlpha = 0.08;
-  context.fillStyle = palette.alarm;
-  circle(context, x, y, radius);
-  context.fill();
-  context.globalAlpha = 1;
-  if (!isAlone) drawLetter(painting, x - radius * 0.78, y - radius * 0.78, group);
-}
-
-function drawLetter({ context, palette }: Painting, x: number, y: number, group: number): void {
-  context.fillStyle = palette.alarm;
+  if (group === NO_GROUP || scene.isolated[i] === 1) return;
+  const aside = (scene.radius * RIM + 2) * 0.78;
+  const [x, y] = [(scene.x[i] ?? 0) - aside, (scene.y[i] ?? 0) - aside];
+  context.fillStyle = palette.ink;
   circle(context, x, y, 8);
   context.fill();
   context.fillStyle = palette.background;
