@@ -77,6 +77,7 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
         at: instant(session.playheadTime()),
         theme,
         greyed: view.greyed,
+        isLastKnown: view.isLastKnown,
         selected: undefined,
         hovered: undefined,
         hiddenKinds: view.hiddenKinds,

@@ -37,7 +37,7 @@ describe("the line above the tape", () => {
     ],
     [
       { a: "current|candidate", b: "inactive", c: "inactive" },
-      "leader not known · no majority · b and c are down · a is a candidate",
+      "leader not known · no majority in reach · b and c are down · a is a candidate",
     ],
   ])("of %j is “%s”", (all, line) => {
     expect(after([stateOf(all)]).line).toBe(line);

@@ -2,7 +2,7 @@
 import { type DayShift, clockOf } from "../axis/index.ts";
 import { duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
-import { type TapeIncidents, beginOfRangeAt } from "./tape-incidents.ts";
+import { type TapeIncidents, beginOfRangeAt, textOfRangeAt } from "./tape-incidents.ts";
 import type { Tape } from "./read-tape.ts";
 import type { TapeInput } from "./compose-tape.ts";
 import { ABSENT, CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "./status-codes.ts";
@@ -59,7 +59,7 @@ function factsAt(tape: Tape, incidents: TapeIncidents, at: number): readonly str
   if (nodes.length === 0) return ["no node is known"];
   const withStatus = (code: number): readonly NodeAt[] =>
     nodes.filter(({ status }) => status === code);
-  const isMinority = beginOfRangeAt(incidents["quorum-lost"], at) !== undefined;
+  const minority = textOfRangeAt(incidents["quorum-lost"], at);
   const since = beginOfRangeAt(incidents.leaderless, at);
   const leaderless = since === undefined ? undefined : formatDuration(duration(at - since));
   const unknown = withStatus(UNKNOWN).filter(({ isCutOff }) => !isCutOff).length;
@@ -74,8 +74,8 @@ function factsAt(tape: Tape, incidents: TapeIncidents, at: number): readonly str
   ];
   const candidates = withStatus(CANDIDATE).map(({ name }) => `${name} is a candidate`);
   return [
-    leaderText(withStatus(LEADER), leaderless, isMinority),
-    ...(isMinority ? ["no majority"] : []),
+    leaderText(withStatus(LEADER), leaderless, minority !== undefined),
+    ...(minority === undefined ? [] : [minority]),
     // There may be members that nobody has named.
     ...(troubles.length > 0
       ? troubles

@@ -50,6 +50,8 @@ export function tapeIncidentsOf(incidents: readonly Incident[], until = Infinity
 function incidentText(incident: Incident): string {
   if (incident.type === "gap") return "no connection";
   if (incident.type === "leaderless") return "no leader";
+  // A single node that reaches none may be cut off itself.
+  if ("exporter" in incident) return "no majority in reach";
   if (incident.type !== "two-leaders") return "no majority";
   // They may have claimed it one after the other.
   return incident.leaders.length > 2 ? "several leaders" : "2 leaders";
@@ -64,6 +66,12 @@ export function firstEndingAfter({ ends }: TimeRanges, at: number): number {
 export function beginOfRangeAt(ranges: TimeRanges, at: number): number | undefined {
   const begin = ranges.begins[firstEndingAfter(ranges, at)];
   return begin !== undefined && begin <= at ? begin : undefined;
+}
+
+/** The text of the range around an instant. */
+export function textOfRangeAt(ranges: TimeRanges, at: number): string | undefined {
+  const isIn = beginOfRangeAt(ranges, at) !== undefined;
+  return isIn ? ranges.texts[firstEndingAfter(ranges, at)] : undefined;
 }
 
 /** The beginning of the next incident after the instant, or of the last one before it. */

@@ -78,7 +78,10 @@ export function createNarrator(): Narrator {
       };
     }
     if (after.role === "leader") {
-      return { text: `${name} became leader${cause(at, after)}`, isAboutLeadership: true };
+      // It may have led all the time.
+      const isFound = before.role === "unknown" && !before.isInactive && loss === undefined;
+      const text = isFound ? `${name} leads` : `${name} became leader${cause(at, after)}`;
+      return { text, isAboutLeadership: true };
     }
     return { text: stepped(before, after, name), isAboutLeadership: led };
   };
@@ -106,6 +109,13 @@ function contactText(before: ClusterNode, after: ClusterNode, name: string): str
     return isIsolated(after) ? `${name} is cut off from the others` : `${name} is connected again`;
   }
   if (isUnreachable(after) === isUnreachable(before)) return undefined;
+  // Of a node that does not answer, only others report a role: that it leads.
+  const { role } = isUnreachable(after) ? after : before;
+  if (role !== "unknown" && role !== "leader") {
+    return isUnreachable(after)
+      ? `${name} may be cut off from the others`
+      : `${name} takes part again, as ${wordOf(after)}`;
+  }
   return isUnreachable(after)
     ? `${name} does not answer: whether it is up is not known`
     : `${name} answers again, as ${wordOf(after)}`;
