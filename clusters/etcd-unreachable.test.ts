@@ -51,7 +51,8 @@ describe("a member whose port for clients is closed to us", () => {
       expect(leadersOf(cluster).map(({ uuid }) => uuid)).toEqual([leader.id]);
     }
     expect(wasInactive(picture, leader)).toBe(false);
-    expect(healthIn(picture)).toBe(`${leader.name} leads, 3 of 3 voters up · tolerates 1 failure`);
+    // Only the leader could say that both followers' replies arrive.
+    expect(healthIn(picture)).toBe(`${leader.name} leads, 3 of 3 voters up`);
     await requireValue(leader.gate, "gated").open();
     await picture.until("its own word", reads(leader, /^leader$/));
   });

@@ -197,7 +197,8 @@ describe("a bridge with the URL of one server", () => {
     // From 2.11 on the follower also says when it heard it last, so that it is not "unreachable".
     const words = picture
       .node(peerOf(leader.name))
-      ?.otherWords.filter((word) => word !== "unreachable");
+      ?.otherWords.filter((word) => word !== "unreachable" && word !== "unasked");
+    expect(assess(picture.now()).spare).toBeUndefined();
     expect(words).toEqual([`not asked; ${follower.name} says that it leads`]);
     const killedAt = await nats.kill(leader);
     const next = await nats.leader();

@@ -124,6 +124,7 @@ function stateText(member: MemberFacts): string {
   const { learner, silent, remark } = member;
   const reason = silent ?? remark;
   const words = [...roleWords(member), ...conditionWords(member)];
+  if (member.isUnasked === true) words.push("unasked");
   if (learner) words.push("learner");
   if (reason !== undefined) words.push(plain(reason));
   // `unknown` would leave the role that was sent before; a word that is no role clears it.

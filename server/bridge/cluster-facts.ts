@@ -62,6 +62,8 @@ export interface MemberFacts {
   readonly condition?: MemberCondition;
   /** The member is silent, and others report that it leads. */
   readonly isNamedLeader?: boolean;
+  /** It leads, and does not tell us whose replies it gets. */
+  readonly isUnasked?: true;
   readonly role?: MemberRole;
   /**
    * Anything else worth knowing, in a few words without `|`, such as which member says that this

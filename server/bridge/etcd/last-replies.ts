@@ -10,7 +10,7 @@ export interface LastReply {
   readonly after: number;
   /** It had come by this time. */
   readonly by: number;
-  /** It sent far less than others: perhaps no replies, but requests for votes. */
+  /** It took no entries and sent far less than others: perhaps only requests for votes. */
   readonly isFaint?: true;
 }
 
@@ -33,15 +33,18 @@ export function lastRepliesIn(reading: Reading, before: Reading | undefined): La
   const isSameTerm = before?.status.role === "leader" && before.status.term === status.term;
   const grownBy = (id: string): number =>
     (receivedBytes.get(id) ?? 0) - (before?.receivedBytes.get(id) ?? 0);
-  // The middle one: a member that passes on clients' writes sends far more than the others.
   const sorted = [...contacts].map(grownBy).toSorted((a, b) => a - b);
   const usual = sorted[Math.floor(sorted.length / 2)] ?? 0;
   return new Map(
-    [...contacts].map((id): [string, LastReply] => {
+    // A connection may be missing for a moment.
+    [...new Set([...contacts, ...receivedBytes.keys()])].map((id): [string, LastReply] => {
       const last = before?.lastReplies?.get(id);
       if (!isSameTerm || last === undefined) return [id, { after: -Infinity, by: at }];
       if (grownBy(id) === 0) return [id, last];
-      const isFaint = grownBy(id) < usual * FAINT_SHARE;
+      const hasMore =
+        (status.progress?.get(id)?.match ?? 0) >
+        (before.status.progress?.get(id)?.match ?? Infinity);
+      const isFaint = !hasMore && grownBy(id) < usual * FAINT_SHARE;
       return [id, { after: before.at, by: at, ...(isFaint && { isFaint }) }];
     }),
   );

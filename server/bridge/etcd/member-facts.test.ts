@@ -1,62 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { ok, requireValue } from "../../../src/core/base/index.ts";
-import { definedFields } from "../client/json.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
 import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
-import type { MemberReport, MetricsReading } from "./member-report.ts";
-import type { MemberStatus } from "./member-status.ts";
+import { NOW, follows, leads, member, refuses, stands, statesOf } from "./member-report-fixture.ts";
+import type { MemberReport } from "./member-report.ts";
 import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
-
-const NOW = 10_000;
-
-interface Answered extends Partial<MemberStatus> {
-  readonly silent?: string;
-  /** Since when it is silent or without a leader. */
-  readonly since?: number;
-  /** The members to which it has a connection. */
-  readonly contacts?: string;
-  /** When each replied last to this leader; a connection alone does not say. */
-  readonly replied?: LastReplies;
-  readonly learner?: boolean;
-}
-
-/** A member whose status is known if it has a term. */
-function member(id: string, answered: Answered): MemberReport {
-  const { silent, since, contacts, replied = new Map(), learner = false, ...own } = answered;
-  const status: MemberStatus = { id, term: 0, leader: "", commitIndex: 9, lastApplied: 9, ...own };
-  const reading: MetricsReading = {
-    at: NOW,
-    readAt: 0,
-    status,
-    sentBytes: new Map(),
-    receivedBytes: new Map(),
-    snapshotsSent: new Map(),
-    contacts: new Set(contacts),
-    slowness: {},
-    lastReplies: replied,
-  };
-  return {
-    listed: { id, name: `n-${id}`, clientUrls: [], peerUrls: [`http://${id}:2380`], learner },
-    ...definedFields({ silent, troubledSince: since }),
-    ...(answered.term !== undefined && { status }),
-    ...(contacts !== undefined && { metrics: reading }),
-  };
-}
-
-const leads = (id: string, term: number, more: Answered = {}): MemberReport =>
-  member(id, { role: "leader", leader: id, term, ...more });
-const follows = (id: string, leader: string, term: number, more: Answered = {}): MemberReport =>
-  member(id, { role: "follower", leader, term, ...more });
-const stands = (id: string, term: number, more: Answered = {}): MemberReport =>
-  member(id, { role: "candidate", leader: "", term, since: 1_000, ...more });
-const refuses = (id: string, more: Answered = {}): MemberReport =>
-  member(id, { silent: "connection refused", since: 5_000, ...more });
-
-function statesOf(...reports: readonly MemberReport[]): Readonly<Record<string, string>> {
-  const facts = reports.map((report) => memberFactsOf(report, reports, NOW));
-  return Object.fromEntries(facts.map((member) => [member.id, nodeOf(member).state ?? ""]));
-}
 
 describe("a follower that answers", () => {
   const [heard, lost] = [
@@ -312,4 +261,23 @@ it("the metrics of a new leader are read at once, and then every 6 s", () => {
     return areMetricsDue(leader, [leader], NOW);
   };
   expect([8_900, 9_000].map(isDue)).toEqual([true, false]);
+});
+
+describe("members that come back one after the other", () => {
+  const survivor = stands("a", 60, { contacts: "" });
+  const frozen = member("c", { silent: "no answer", since: 500 });
+  const thawed = { ...leads("b", 32, { contacts: "" }), backAt: NOW - 100, leaderSince: NOW - 100 };
+
+  it("don't make the last one down", () => {
+    expect(statesOf(survivor, thawed, frozen)["c"]).toBe("unreachable|no answer");
+    expect(statesOf(survivor, { ...thawed, backAt: 5_000 }, frozen)["c"]).toBe(
+      "inactive|no answer",
+    );
+  });
+
+  it("don't make the one that stayed cut off", () => {
+    const restarted = (id: string) => ({ ...stands(id, 4, { since: NOW }), backAt: NOW - 100 });
+    expect(statesOf(survivor, restarted("b"), restarted("c"))["a"]).toBe("candidate");
+    expect(statesOf(survivor, thawed, restarted("c"))["a"]).toBe("candidate");
+  });
 });

@@ -9,6 +9,9 @@ const ISOLATED_AFTER_MS = 3_000;
 const MAY_BE_DIVIDED = "no member knows a leader: they may not reach each other";
 const REPLACED = "its last answer is older than the new leader";
 const UNHEARD = { condition: "isolated", remark: "its replies don't reach the leader" } as const;
+const WITHOUT_METRICS = { isUnasked: true, remark: "its metrics can't be read" } as const;
+/** Members need this long to find each other again, or to learn of a new leader. */
+const SETTLE_MS = 1_000;
 /** A leader has lost a member that has not replied for so long. */
 const REPLY_LOST_MS = 3_000;
 
@@ -34,6 +37,8 @@ export function memberFactsOf(
     return Object.assign(facts, { silent }, factsFromOthers(report, silent, reports));
   }
   if (isReplaced) return Object.assign(facts, { remark: REPLACED });
+  if (role === "leader" && report.lacksMetrics === true)
+    return Object.assign(facts, WITHOUT_METRICS);
   if (isUnheard(report, reports)) return Object.assign(facts, UNHEARD);
   const condition = leaderlessCondition(report, reports, now);
   const remark = condition === "unclear" ? MAY_BE_DIVIDED : "it knows no leader";
@@ -151,8 +156,15 @@ function witnessesOf(
   );
 }
 
-function hasContactsSince({ metrics }: MemberReport, since: number): boolean {
-  return metrics !== undefined && metrics.isOutdated !== true && metrics.at >= since;
+function hasContactsSince(report: MemberReport, since: number): boolean {
+  const { metrics } = report;
+  if (metrics === undefined || metrics.isOutdated === true) return false;
+  return metrics.at >= since && !wasAway(report, metrics.at);
+}
+
+/** At that time it had not come back yet, or had not found the others again. */
+function wasAway({ backAt = -Infinity }: MemberReport, at: number): boolean {
+  return at < backAt + SETTLE_MS;
 }
 
 /**
@@ -217,12 +229,16 @@ function leaderlessCondition(
 ): "isolated" | "unclear" | undefined {
   const { status, troubledSince = now } = report;
   if (status?.leader !== "" || now - troubledSince < ISOLATED_AFTER_MS) return undefined;
-  if (leadershipOf(reports) !== undefined) return "isolated";
+  const witness = leadershipOf(reports)?.witness;
+  if (witness !== undefined && now - (witness.leaderSince ?? -Infinity) >= SETTLE_MS)
+    return "isolated";
   if (!hasContactsSince(report, troubledSince)) return "unclear";
   const reached = reachedBy(report, reports);
   if (isMajority(reached, reports)) return "unclear";
   const lost = reports.filter((other) => !reached.includes(other));
-  return lost.every((other) => isDown(other, reports)) ? undefined : "isolated";
+  const isExcused = (other: MemberReport): boolean =>
+    isAnswering(other) ? wasAway(other, report.metrics?.at ?? now) : isDown(other, reports);
+  return lost.every(isExcused) ? undefined : "isolated";
 }
 
 const NAMES_LIMIT = 3;

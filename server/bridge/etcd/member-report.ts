@@ -12,12 +12,16 @@ export interface MemberReport {
   readonly askedAt?: number | undefined;
   /** Since when it has answered with this leader and term, without a failure in between. */
   readonly leaderSince?: number | undefined;
+  /** When it answered again after a silence. */
+  readonly backAt?: number | undefined;
   /** Why it does not answer, in a few words; absent while it does. */
   readonly silent?: string | undefined;
   /** Since when it has been silent, or has answered without a leader, by the clock. */
   readonly troubledSince?: number | undefined;
   readonly metrics?: MetricsReading | undefined;
   readonly metricsAskedAt?: number | undefined;
+  /** The last request for them failed. */
+  readonly lacksMetrics?: boolean;
 }
 
 export interface MetricsReading extends EtcdMetrics {

@@ -47,6 +47,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
   let status: MemberStatus | undefined;
   let askedAt: number | undefined;
   let leaderSince: number | undefined;
+  let backAt: number | undefined;
   /** Where this member has proved its id. Other clients first get a request without a token. */
   let proven: EtcdClient | undefined;
   let trouble: "silent" | "leaderless" | undefined;
@@ -68,6 +69,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     const { leader, term } = answer.value;
     const isSame = proven !== undefined && leader === status?.leader && term === status.term;
     if (!isSame) leaderSince = clock.now();
+    if (proven === undefined && status !== undefined) backAt = clock.now();
     proven = client;
     address.succeed();
     status = answer.value;
@@ -92,8 +94,12 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
       const now = silent === undefined ? (isLeaderless ? "leaderless" : undefined) : "silent";
       if (now !== trouble) troubledSince = now === undefined ? undefined : clock.now();
       trouble = now;
-      const read = { metrics: metrics.latest(), metricsAskedAt: metrics.askedAt() };
-      return { listed, status, askedAt, leaderSince, silent, troubledSince, ...read };
+      const read = {
+        metrics: metrics.latest(),
+        metricsAskedAt: metrics.askedAt(),
+        lacksMetrics: metrics.hasFailed(),
+      };
+      return { listed, status, askedAt, leaderSince, backAt, silent, troubledSince, ...read };
     },
     close: address.close,
   };

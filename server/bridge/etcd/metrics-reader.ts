@@ -10,18 +10,21 @@ export interface MetricsReader {
   readonly read: (client: Pick<HttpClient, "request">, status: MemberStatus) => Promise<void>;
   /** When they were last requested; undefined if they never were. */
   readonly askedAt: () => number | undefined;
+  readonly hasFailed: () => boolean;
   readonly latest: () => MetricsReading | undefined;
 }
 
 export function createMetricsReader(clock: Clock, wallClock: () => number): MetricsReader {
   let askedAt: number | undefined;
+  let hasFailed = false;
   let latest: MetricsReading | undefined;
   return {
     async read(client, status) {
       const at = clock.now();
       askedAt = at;
       const answer = await client.request({ path: "/metrics", isLong: true });
-      if (!answer.ok || answer.value.status !== 200) {
+      hasFailed = !answer.ok || answer.value.status !== 200;
+      if (!answer.ok || hasFailed) {
         latest &&= { ...latest, isOutdated: true };
         return;
       }
@@ -30,6 +33,7 @@ export function createMetricsReader(clock: Clock, wallClock: () => number): Metr
       latest = { ...reading, lastReplies: lastRepliesIn(reading, latest) };
     },
     askedAt: () => askedAt,
+    hasFailed: () => hasFailed,
     latest: () => latest,
   };
 }
@@ -53,7 +57,8 @@ export function areMetricsDue(
   if (age >= (status?.role === "leader" ? LEADER_EVERY_MS : OTHERS_EVERY_MS)) return true;
   const troubles = reports.flatMap(({ troubledSince }) => troubledSince ?? []);
   if (troubles.length === 0) return false;
-  const since = Math.max(...troubles);
+  // A member that comes back changes the others' contacts, too.
+  const since = Math.max(...troubles, ...reports.flatMap(({ backAt }) => backAt ?? []));
   const every = Math.min(LEADER_EVERY_MS, Math.max(TROUBLE_EVERY_MS, (now - since) / 2));
   return askedAt < since || age >= every;
 }

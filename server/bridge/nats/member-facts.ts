@@ -1,7 +1,7 @@
 /** Combines what a member reports about itself with what the others report about it. */
 import { displayText } from "../../../src/core/base/index.ts";
 import { CONNECTION_REFUSED } from "../client/failure-text.ts";
-import type { MemberFacts, TrafficCounters } from "../cluster-facts.ts";
+import type { MemberCondition, MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type Reachability, type ServerReport, CONTACT_LOST_MS } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";
 import type { NatsServer } from "./server.ts";
@@ -83,8 +83,13 @@ function silentFacts(
     ...status.own,
     ...condition,
     silent: `${silent}${others}`,
-    ...(isNamedLeader && { isNamedLeader }),
+    ...(isNamedLeader && namedLeader(known?.condition)),
   };
+}
+
+/** Without a condition it is unreachable, which says that it is not asked. */
+function namedLeader(condition: MemberCondition | undefined): Partial<MemberFacts> {
+  return { isNamedLeader: true, ...(condition !== undefined && { isUnasked: true }) };
 }
 
 const NOT_ASKED = "not asked: its URL is not among those that answer";
@@ -100,7 +105,7 @@ function factsFromOthers({ id, reachability }: NatsMember): Partial<MemberFacts>
   const condition = known && { condition: known.condition };
   if (namer !== undefined) {
     const silent = `not asked; ${namer.name} says that it leads`;
-    return { ...condition, silent, isNamedLeader: true };
+    return { ...condition, silent, ...namedLeader(known?.condition) };
   }
   return { ...condition, silent: NOT_ASKED };
 }

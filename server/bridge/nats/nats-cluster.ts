@@ -7,6 +7,7 @@ import { assessReachability } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";
 import type { NatsServer } from "./server.ts";
 import { type AnsweredServer, isAnswering, reportsOf } from "./server-report.ts";
+import { createSteadyContacts } from "./steady-contacts.ts";
 
 /** More members than a group has, and more names than are needed. */
 const MEMBERS_LIMIT = 1_000;
@@ -18,6 +19,7 @@ export function createNatsCluster(
   /** The last known members, by id. */
   let members: ReadonlySet<string> = new Set();
   const names = new Map<string, string>();
+  const steady = createSteadyContacts();
 
   const learnNames = (known: readonly AnsweredServer[]): void => {
     for (const { status } of known) {
@@ -45,14 +47,16 @@ export function createNatsCluster(
       learnNames(known);
       members = membersOf(known, members);
       const size = Math.max(members.size, sizeOf(known));
-      const reachability = assessReachability(reportsOf(known, members), size);
+      const at = wallClock();
+      const reports = reportsOf(known, members).map((report) => steady(report, at));
+      const reachability = assessReachability(reports, size);
       const facts = [...members].map((id) =>
         memberFacts({ id, name: names.get(id) ?? "", known, reachability }),
       );
       const unnamed = Array.from({ length: size - members.size }, (_, index) =>
         unnamedMember(members.size + index + 1),
       );
-      return { at: wallClock(), members: [...facts.toSorted(byName), ...unnamed] };
+      return { at, members: [...facts.toSorted(byName), ...unnamed] };
     },
     close() {
       for (const server of servers) server.close();

@@ -28,7 +28,7 @@ describe("the group of a stream", () => {
     ]);
     expect(facts.members.map((each) => nodeOf(each).state)).toEqual([
       "follower",
-      "leader|not asked; n1 says that it leads",
+      "leader|unasked|not asked; n1 says that it leads",
       "unreachable|not asked: its URL is not among those that answer",
     ]);
   });

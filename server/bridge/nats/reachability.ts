@@ -51,7 +51,7 @@ export const CONTACT_LOST_MS = 5_000;
 /** Longer than an election takes: the timeouts end after 9 s. */
 const LEADERLESS_MS = 10_000;
 /** After an older contact a member may have stopped. */
-const FRESH_MS = 2_500;
+export const FRESH_MS = 2_500;
 
 /** `size`: the number of members, also of those that nobody names. */
 export function assessReachability(reports: readonly ServerReport[], size: number): Reachability {

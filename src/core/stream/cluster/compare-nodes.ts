@@ -7,6 +7,7 @@ import {
   isLearner,
   isSingleExporter,
   isTakingPart,
+  isUnasked,
   isUnreachable,
 } from "./voter-counts.ts";
 
@@ -32,6 +33,7 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
     before.isStale !== after.isStale ||
     before.isListed !== after.isListed ||
     isLearner(before) !== isLearner(after) ||
+    isUnasked(before) !== isUnasked(after) ||
     isSingleExporter(before) !== isSingleExporter(after) ||
     isTakingPart(before) !== isTakingPart(after) ||
     (isCandidate(after) && before.raft?.term !== after.raft?.term)

@@ -38,7 +38,9 @@ test.each([
   // The source can't reach a node: others may, and a leader is up by their word.
   [["", "", "unreachable"], "yes", undefined, "unknown"],
   [["", "", "follower|unreachable"], "yes", undefined, "yes"],
-  [["", "", "leader|unreachable"], "yes", 1, "no"],
+  [["", "", "leader|unreachable"], "yes", undefined, "no"],
+  [["", "", "leader|unasked"], "yes", undefined, "no"],
+  [["", "inactive", "leader|unasked"], "yes", 0, "no"],
   // A node that runs and is cut off counts as lost, and a leader that is cut off leads nobody.
   [["leader", "", "candidate|isolated"], "yes", 0, "no"],
   [["leader|isolated", "", ""], "yes", 0, "yes"],

@@ -20,6 +20,8 @@ export interface VoterCounts {
   readonly leaders: number;
   /** Leaders that were reported `unknown` since. */
   readonly doubted: number;
+  /** Leaders of which it is not known whose replies they get. */
+  readonly unasked: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
   /** Only events named them. */
@@ -45,6 +47,7 @@ export const NO_VOTERS: VoterCounts = {
   down: 0,
   leaders: 0,
   doubted: 0,
+  unasked: 0,
   mayLead: 0,
   ghosts: 0,
   listed: 0,
@@ -67,7 +70,10 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (takesPart === "no") counts.membersDown += by;
   if (isSingleExporter(node)) counts.exporters += by;
   // A leader that removes itself has no vote, and leads until that is committed.
-  if (takesPart === "yes" && node.role === "leader") counts.leaders += by;
+  if (takesPart === "yes" && node.role === "leader") {
+    counts.leaders += by;
+    if (isUnasked(node)) counts.unasked += by;
+  }
   if (isLearner(node)) return;
   counts.voters += by;
   if (takesPart === "yes") counts.up += by;
@@ -113,6 +119,11 @@ export function isUnreachable(node: Pick<ClusterNode, "otherWords">): boolean {
   return hasWord(node, "unreachable");
 }
 
+/** The source does not learn from this node whom it hears. */
+export function isUnasked(node: Pick<ClusterNode, "otherWords">): boolean {
+  return isUnreachable(node) || hasWord(node, "unasked");
+}
+
 function hasWord({ otherWords }: Pick<ClusterNode, "otherWords">, word: string): boolean {
   return otherWords.some((other) => other.toLowerCase() === word);
 }
@@ -131,7 +142,9 @@ export function hasMajority({ voters, up, down, listed }: VoterCounts): Answer {
 export function tolerableFailures(counts: VoterCounts): number | undefined {
   const { voters, up, down, listed } = counts;
   if (listed === 0 || up + down < voters) return undefined;
-  return up - majorityOf(counts);
+  const spare = up - majorityOf(counts);
+  // A follower can't tell whether its replies arrive. With none to spare, the leader would know.
+  return spare > 0 && counts.unasked > 0 ? undefined : spare;
 }
 
 /**
