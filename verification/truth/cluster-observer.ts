@@ -5,7 +5,5 @@ import type { World } from "../../src/core/simulation/index.ts";
 export interface ClusterObserver {
   /** The node whose view it is, if it is that of a single one. */
   readonly viewer: NodeId | undefined;
-  /** Whether it can ask that node whom it hears; all of them, if this is absent. */
-  canAsk?(id: NodeId, ms: number): boolean;
   look(world: World, ms: number): void;
 }

@@ -96,14 +96,11 @@ export class EtcdView implements ClusterObserver {
       ...before,
       status,
       silent: undefined,
+      backAt: before.silent !== undefined && before.status !== undefined ? ms : before.backAt,
       askedAt: this.#ports.slow.has(id) ? ms - SLOW_MS : ms,
       leaderSince: isSame ? before.leaderSince : ms,
       troubledSince: status.leader === "" ? since : undefined,
     };
-  }
-
-  canAsk(id: NodeId, ms: number): boolean {
-    return !this.#ports.closed.has(id) && !this.#isStale(id, ms);
   }
 
   #isStale(id: NodeId, ms: number): boolean {
@@ -140,7 +137,12 @@ export class EtcdView implements ClusterObserver {
       const metrics = this.#isStale(id, ms)
         ? last && { ...last, isOutdated: true as const }
         : this.#metricsOf(id, status, world, ms);
-      this.#reports.set(id, { ...report, metrics, metricsAskedAt: ms });
+      this.#reports.set(id, {
+        ...report,
+        metrics,
+        metricsAskedAt: ms,
+        lacksMetrics: this.#isStale(id, ms),
+      });
     }
   }
 

@@ -4,12 +4,6 @@ import { idOf } from "./node-name.ts";
 import type { Claims } from "./page.ts";
 import type { Truth } from "./truth.ts";
 
-/**
- * The same claim, where it counts a follower whose replies are lost, and the leader can't be asked.
- * Nobody else can know that: it is measured, and no failure.
- */
-export const UNSEEN = "tolerates N, leader not asked";
-
 /** The kinds of statement, as the table names them. */
 export const STATEMENTS = [
   "one leads",
@@ -23,7 +17,6 @@ export const STATEMENTS = [
   "node is down",
   "no leader for T",
   "won the election",
-  UNSEEN,
 ] as const;
 
 export type Statement = (typeof STATEMENTS)[number];
@@ -42,7 +35,7 @@ export function isLeaderless(truth: Truth, viewer: NodeId | undefined): boolean 
 export function judge(
   claims: Claims,
   truth: Truth,
-  { viewer, canAskLeader }: { readonly viewer: NodeId | undefined; readonly canAskLeader: boolean },
+  viewer: NodeId | undefined,
   add: OnClaim,
 ): void {
   const sides = viewer === undefined ? truth.sides : [truth.sideOf(viewer)];
@@ -61,8 +54,7 @@ export function judge(
   if (claims.spare !== undefined) {
     const { spare } = claims;
     const isTrue = spare < 0 ? fewest < 0 : spare >= fewest && spare <= most;
-    if (!isTrue && !canAskLeader && spare === truth.followers?.spare) add(UNSEEN, false, spare);
-    else add("tolerates N failures", isTrue, spare);
+    add("tolerates N failures", isTrue, spare);
   }
   // A node that runs is up, also while others don't notice that it is cut off. What one node
   // reports as up it must reach.

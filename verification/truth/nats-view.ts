@@ -109,10 +109,6 @@ export class NatsView implements ClusterObserver {
     this.#cluster = createNatsCluster(servers, now);
   }
 
-  canAsk(id: NodeId): boolean {
-    return this.#servers.some((server) => server.id === id) && !this.#closed.has(id);
-  }
-
   look(world: World, ms: number): void {
     this.#now = ms;
     this.#contacts.look(world, ms);

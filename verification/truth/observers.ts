@@ -13,16 +13,23 @@ export interface ObserverKind {
   readonly name: string;
   /** A claim may stay false for so long, because nobody can notice sooner. */
   readonly noticesWithinMs: number;
+  /** "Not known" is always true: it must say who leads for at least this share of the time. */
+  readonly knowsLeader: number;
   /** Its system's leaders go on leading when they are cut off from the majority. */
   readonly hasStubbornLeaders?: true;
   create(pick: Pick, nodes: number, page: Page): ClusterObserver;
 }
 
-const pfsd = (name: string, habits: PfsdHabits | ((pick: Pick) => PfsdHabits)): ObserverKind => ({
+const pfsd = (
+  name: string,
+  knowsLeader: number,
+  habits: PfsdHabits | ((pick: Pick) => PfsdHabits),
+): ObserverKind => ({
   name,
   // A node misses another one after 3 s. A page misses its exporter after 2.5 pauses of 1 s, or
   // after 6 s before it knows the pace.
   noticesWithinMs: 7_000,
+  knowsLeader,
   create: (pick, nodes, page) =>
     new PfsdView(pick(1, nodes), typeof habits === "function" ? habits(pick) : habits, page),
 });
@@ -35,6 +42,7 @@ const etcd = (
   // The bridge reads the leader's metrics every 6 s, and needs two readings to miss a member's
   // replies.
   noticesWithinMs: 13_000,
+  knowsLeader: 0.8,
   create: (pick, nodes, page) =>
     new EtcdView(nodes, { ...ports(pick, nodes), keepsConnections: pick(0, 1) === 1 }, page),
 });
@@ -48,6 +56,7 @@ const nats = (
   // 10 s in which none has a leader they may be cut off, and they lose the last one some time after
   // the network broke.
   noticesWithinMs: 18_000,
+  knowsLeader: 0.8,
   create: (pick, nodes, page) => new NatsView(nodes, closed(pick, nodes), page),
 });
 
@@ -57,6 +66,7 @@ const rabbitmq = (
 ): ObserverKind => ({
   name,
   noticesWithinMs: TICK_MS + 3_000,
+  knowsLeader: 0.7,
   hasStubbornLeaders: true,
   create: (pick, nodes, page) => new RabbitmqView(apis(pick, nodes), page),
 });
@@ -82,12 +92,12 @@ function some(pick: Pick, nodes: number): ReadonlySet<NodeId> {
 }
 
 const OBSERVERS = [
-  pfsd("pfsd", { firstState: "full" }),
-  pfsd("pfsd without a state", { firstState: "missing" }),
-  pfsd("pfsd with an empty state", { firstState: "empty" }),
-  pfsd("pfsd with unknown nodes", { firstState: "unknown" }),
-  pfsd("pfsd that ends with its leader", { firstState: "full", endsWithLeader: true }),
-  pfsd("pfsd whose stream is taken", (pick) => ({
+  pfsd("pfsd", 0.65, { firstState: "full" }),
+  pfsd("pfsd without a state", 0.6, { firstState: "missing" }),
+  pfsd("pfsd with an empty state", 0.6, { firstState: "empty" }),
+  pfsd("pfsd with unknown nodes", 0.6, { firstState: "unknown" }),
+  pfsd("pfsd that ends with its leader", 0.15, { firstState: "full", endsWithLeader: true }),
+  pfsd("pfsd whose stream is taken", 0.2, (pick) => ({
     firstState: "full",
     isTakenAtMs: pick(5_000, 100_000),
   })),
@@ -106,11 +116,13 @@ const OBSERVERS = [
   {
     name: "relay that lost its exporter",
     noticesWithinMs: 3_000,
+    knowsLeader: 0.4,
     create: (pick, _nodes, page) => relayView(pick, page, false),
   },
   {
     name: "relay that greets a late page",
     noticesWithinMs: 3_000,
+    knowsLeader: 0.05,
     create: (pick, _nodes, page) => relayView(pick, page, true),
   },
 ] as const satisfies readonly ObserverKind[];

@@ -9,8 +9,10 @@ import { STATEMENTS } from "./judge.ts";
 const USAGE = `Usage: npm run truth:check -- [--worlds 300] [--from 1] [--workers 2]
        npm run truth:check -- --seed N     one world, with every claim as it is made
 With --observer TEXT, only the observers whose names contain that text watch.`;
-/** A definite claim was false for longer than anybody needs to notice. */
+/** A definite claim was false for longer than anybody needs to notice, or too few were made. */
 const FALSE_CLAIM = 4;
+/** With fewer, the share of "not known" is a matter of luck. */
+const ENOUGH_WORLDS = 100;
 /** Nearly all objects die with their world: with this room few are ever copied. */
 const WORKER_MEMORY = { maxYoungGenerationSizeMb: 192 };
 
@@ -45,7 +47,11 @@ export async function main(args: readonly string[], bundle: string): Promise<num
   const sum = new Summary();
   await watchWorlds({ worlds, from, workers, observer }, bundle, (world) => sum.add(world));
   sum.print();
-  return sum.isTrue ? 0 : FALSE_CLAIM;
+  const mute = observers.filter(
+    ({ name, knowsLeader }) => worlds >= ENOUGH_WORLDS && sum.leaderShare(name) < knowsLeader,
+  );
+  for (const { name } of mute) console.log(`${name} says too seldom who leads.`);
+  return sum.isTrue && mute.length === 0 ? 0 : FALSE_CLAIM;
 }
 
 async function watchWorlds(
@@ -92,6 +98,12 @@ class Summary {
     return this.#wrong.size === 0;
   }
 
+  /** The share of the time for which that observer said who leads. */
+  leaderShare(observer: string): number {
+    const { claimed = 0, unknown = 1 } = this.#tallies.get(`${observer}\twho leads`) ?? {};
+    return claimed / (claimed + unknown);
+  }
+
   add(world: readonly Score[]): void {
     this.#worlds += 1;
     for (const score of world) this.#addScore(score);
@@ -124,7 +136,7 @@ class Summary {
       ({ claimed, unknown }) => `${((100 * unknown) / (claimed + unknown)).toFixed(0)} %`,
     );
     this.#table(
-      "The longest time that a claim stayed false after a fault or repair, in seconds",
+      "The longest time that it took to notice a change, in seconds",
       STATEMENTS,
       ({ longestMs }) => (longestMs / 1_000).toFixed(1),
     );

@@ -1,11 +1,11 @@
 /** Counts the statements of one page in one world, and times those that are false. */
-import { type OnClaim, type Statement, UNSEEN } from "./judge.ts";
+import type { OnClaim, Statement } from "./judge.ts";
 
 /** The statements that answer one question. */
 export const QUESTIONS = {
   "who leads": ["one leads", "several lead", "nobody leads"],
   "is there a majority": ["majority", "no majority"],
-  "how many may fail": ["tolerates N failures", UNSEEN],
+  "how many may fail": ["tolerates N failures"],
   "which nodes are up": ["node is up", "node is down"],
 } as const satisfies Readonly<Record<string, readonly Statement[]>>;
 const QUESTION_LIST = Object.entries<readonly Statement[]>(QUESTIONS);
@@ -15,7 +15,7 @@ export interface Tally {
   /** How often it was claimed; for a question also how often nothing was claimed. */
   claimed: number;
   unknown: number;
-  /** The longest time for which a claim stayed false after the last fault or repair. */
+  /** The longest time that its observer took to notice. */
   longestMs: number;
 }
 
@@ -24,6 +24,14 @@ export interface FalseClaim {
   readonly detail: string | number;
   readonly atMs: number;
   readonly forMs: number;
+}
+
+export interface WorldTimes {
+  readonly ms: number;
+  /** The last fault or repair. */
+  readonly faultAtMs: number;
+  /** The last of those, or the last change in who leads or takes part. */
+  readonly changedAtMs: number;
 }
 
 export class Scorecard {
@@ -37,8 +45,12 @@ export class Scorecard {
     this.#allowedMs = allowedMs;
   }
 
-  /** `judge` names all claims of that instant. Each fault or repair takes its time to notice. */
-  addInstant(ms: number, faultAtMs: number, judge: (onClaim: OnClaim) => void): void {
+  /**
+   * `judge` names all claims of that instant. A false one is timed from the cluster's last change,
+   * so that one which comes and goes is no excuse; in a cluster that keeps changing, from when it
+   * became false, or from the last fault or repair since.
+   */
+  addInstant({ ms, faultAtMs, changedAtMs }: WorldTimes, judge: (onClaim: OnClaim) => void): void {
     const said: Statement[] = [];
     const wrong: string[] = [];
     judge((statement, isTrue, detail = "") => {
@@ -46,9 +58,10 @@ export class Scorecard {
       let atMs = ms;
       if (!isTrue) {
         const key = `${statement} ${detail}`;
-        atMs = Math.max(this.#falseSince.get(key) ?? ms, faultAtMs);
-        this.#falseSince.set(key, atMs);
+        const since = Math.max(this.#falseSince.get(key) ?? ms, faultAtMs);
+        this.#falseSince.set(key, since);
         wrong.push(key);
+        atMs = Math.min(since, changedAtMs);
       }
       this.add(statement, detail, atMs, ms - atMs);
     });
@@ -61,12 +74,12 @@ export class Scorecard {
     }
   }
 
-  /** One claim, which has been false for `forMs`. */
+  /** One claim, which is still false `forMs` after `atMs`. */
   add(statement: Statement, detail: string | number, atMs: number, forMs: number): void {
     const tally = this.#tallyOf(statement);
     tally.claimed += 1;
     tally.longestMs = Math.max(tally.longestMs, forMs);
-    if (forMs <= this.#allowedMs || statement === UNSEEN) return;
+    if (forMs <= this.#allowedMs) return;
     this.falseClaims.set(`${statement} ${detail} ${atMs}`, { statement, detail, atMs, forMs });
   }
 

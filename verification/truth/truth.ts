@@ -18,8 +18,8 @@ export interface Truth {
    * for the old and the new ones.
    */
   readonly sides: readonly Side[];
-  /** The same as the leader's followers know it, who can't tell if their replies arrive. */
-  readonly followers: Side | undefined;
+  /** Changes whenever any of the others does. */
+  readonly summary: string;
   /** The nodes that this one reaches, counted among the voters that it knows. */
   sideOf(id: NodeId): Side;
   /** Running nodes that think they lead. */
@@ -50,11 +50,13 @@ export function truthOf(world: World): Truth {
       sideAmong(voters, new Set(central.map(({ id }) => id))),
     ];
   });
-  const leading = running.find(({ id }) => id === leader);
-  const following = running.filter(({ id, raft }) => id === leader || raft.leader === leader);
-  const followers =
-    leading && sideAmong(leading.raft.membership.voters, new Set(following.map(({ id }) => id)));
-  return { groupOf, sides, followers, sideOf, claimants, leaders };
+  const summary = [
+    claimants,
+    leaders,
+    ...running.map(({ id }) => sideOf(id).spare),
+    ...sides.map(({ spare }) => spare),
+  ].join("/");
+  return { groupOf, sides, summary, sideOf, claimants, leaders };
 }
 
 const NOBODY: ReadonlySet<NodeId> = new Set();

@@ -75,6 +75,7 @@ function watchWorldWith(
   const past: Past = { moments: [], elections: [] };
   const onFact = electionListener(past, onClaims);
   let faultAtMs = 0;
+  let changedAtMs = 0;
   for (let ms = LOOK_EVERY_MS; ms <= LENGTH_MS; ms += LOOK_EVERY_MS) {
     while ((faults[0]?.atMs ?? Infinity) <= ms) {
       faultAtMs = ms;
@@ -86,6 +87,8 @@ function watchWorldWith(
     }
     ({ world } = advance(world, milliseconds(ms), { onFact }));
     const truth = truthOf(world);
+    const isSame = truth.summary === past.moments.at(-1)?.truth.summary;
+    changedAtMs = isSame ? Math.max(changedAtMs, faultAtMs) : ms;
     past.moments.push({ ms, truth, faultAtMs });
     for (const { kind, page, observer, card } of watched) {
       page.setTime(ms);
@@ -93,11 +96,9 @@ function watchWorldWith(
       const claims = page.claims();
       onClaims?.(`${ms} ${kind.name} ${JSON.stringify(claims)}`);
       const { viewer } = observer;
-      const canAskLeader = truth.leaders.every((id) => observer.canAsk?.(id, ms) ?? true);
       card.addInstant(
-        ms,
-        faultAtMs,
-        (add) => claims && judge(claims, truth, { viewer, canAskLeader }, add),
+        { ms, faultAtMs, changedAtMs },
+        (add) => claims && judge(claims, truth, viewer, add),
       );
       for (const incident of page.newLeaderlessClaims()) {
         onClaims?.(`${ms} ${kind.name} ${JSON.stringify(incident)}`);
