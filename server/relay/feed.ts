@@ -28,17 +28,17 @@ export class RelayFeed {
   epoch: string;
   /** Messages and frames that could not be understood. They are relayed all the same. */
   refusedCount = 0;
-  /** The connection to the exporter, as it is now. */
-  readonly exporter: () => ExporterLink;
+  readonly #link: () => ExporterLink;
   readonly #name: string;
   readonly #limits: RingLimits;
   #run = 1;
+  #hasEvents = false;
   #cluster: ClusterDraft = openDraft(EMPTY_CLUSTER);
   /** Built once for all viewers that join between two changes. */
   #state: string | undefined;
 
   constructor({ name, exporter, limits = RING_LIMITS }: RelayFeedOptions) {
-    this.exporter = exporter;
+    this.#link = exporter;
     this.#name = name;
     this.#limits = limits;
     this.ring = createFrameRing(limits);
@@ -53,6 +53,11 @@ export class RelayFeed {
   /** There is a state for viewers, if only the members of an earlier connection. */
   get isKnown(): boolean {
     return this.#cluster.isDescribed || this.#cluster.nodes.size > this.#cluster.counts.ghosts;
+  }
+
+  /** The connection to the exporter, as it is now. */
+  exporter(): ExporterLink {
+    return { ...this.#link(), ...(this.#hasEvents && { hasEvents: true }) };
   }
 
   /** The position of the newest frame. */
@@ -72,6 +77,7 @@ export class RelayFeed {
         apply(this.#cluster, decoded.value, START);
       }
     }
+    this.#hasEvents ||= events > 0;
     this.ring.put(bytes, wire.length, events, at);
   }
 

@@ -251,6 +251,16 @@ describe("a frame that is too long", () => {
 });
 
 describe("a viewer", () => {
+  it("that joins after the last event learns that the exporter sends events", () => {
+    const event = '{"type":"event","data":{"source":"a","target":"b","details":"heartbeat"}}';
+    const { hub } = hubOf([STATE, Buffer.from(event)]);
+    const viewer = new Played();
+    hub.join(viewer, PACKET_FORMAT);
+    expect(readPacket(viewer.texts[0] ?? "")).toMatchObject({
+      value: { type: "state", exporter: { hasEvents: true } },
+    });
+  });
+
   it("learns how the relay hears its exporter, with each state and bookmark", () => {
     const { hub } = hubOf();
     const viewer = new Played();

@@ -146,11 +146,12 @@ class LiveConnection {
     if (!connected) this.#report(exporterLost(at));
   }
 
-  #reportRelayed({ quietMs, usualPauseMs }: Omit<ExporterLink, "connected">): void {
+  #reportRelayed({ quietMs, usualPauseMs, hasEvents }: Omit<ExporterLink, "connected">): void {
     const at = this.now();
     const relayed = {
       ...(quietMs !== undefined && { lastMessageAt: instant(at - quietMs) }),
       ...(usualPauseMs !== undefined && { usualPause: duration(usualPauseMs) }),
+      ...(hasEvents && { hasEvents }),
     };
     this.#sink.onStatus({ type: "open", at, relayed });
   }

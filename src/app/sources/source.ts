@@ -76,7 +76,11 @@ export type SourceStatus =
       readonly type: "open";
       readonly at: Instant;
       /** Behind a relay: when its exporter sent last, if ever, and its pace. Corrects ours. */
-      readonly relayed?: { readonly lastMessageAt?: Instant; readonly usualPause?: Duration };
+      readonly relayed?: {
+        readonly lastMessageAt?: Instant;
+        readonly usualPause?: Duration;
+        readonly hasEvents?: true;
+      };
     }
   | {
       readonly type: "offline";

@@ -1,4 +1,8 @@
 import { expect, test } from "vitest";
+import { instant } from "../../core/base/index.ts";
+import { IncidentReader } from "../../core/history/incidents/index.ts";
+import { createNodeHistories } from "../../core/picture/diagram/index.ts";
+import { createTape } from "../../core/picture/tape/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
 import { FakeEnvironment } from "../sources/fake-environment.ts";
 import { liveSource } from "../sources/index.ts";
@@ -55,6 +59,36 @@ test.each([
   socket.reportLink({ connected: true, ...link });
   expect(connection().state).toBe(state);
 });
+
+test.each([
+  [{ hasEvents: true }, undefined, ["unknown", "leader"], 0],
+  [{}, "a", ["leader"], 30_000],
+] as const)(
+  "a late page keeps a silence as not known if there were events: %j",
+  (events, leader, statuses, atRiskMs) => {
+    const { environment, socket, connection, view, timeline } = openAtRelay();
+    const link = { connected: true, quietMs: 30_000, usualPauseMs: 1_000, ...events };
+    const nodes = ["leader", "follower", "inactive"].map((state, at) => ({
+      uuid: "abc"[at],
+      state,
+    }));
+    socket.reportLink(link);
+    socket.send(JSON.stringify({ type: "state", data: { nodes } }));
+    socket.reportLink(link);
+    environment.pass(30_000);
+    socket.send(HEARTBEAT);
+    expect(connection().state).toBe("live");
+    const snapshot = { cluster: view.getState().cluster, until: timeline.next };
+    const [tape, diagram] = [createTape(timeline), createNodeHistories(timeline)];
+    for (const lanes of [tape, diagram]) lanes.catchUp(snapshot);
+    expect(tape.leadership.factOf(tape.leadership.indexAt(15_000))).toBe(leader);
+    expect(diagram.nodes.get("a")?.statuses).toEqual(statuses);
+    const incidents = new IncidentReader(timeline);
+    incidents.catchUp(instant(30_001), snapshot);
+    const lengths = incidents.list.map(({ begin, end = 30_000 }) => end - begin);
+    expect(Math.max(...lengths)).toBe(atRiskMs);
+  },
+);
 
 test("the page's own pace replaces that of the relay", () => {
   const { environment, socket, connection } = openAtRelay();

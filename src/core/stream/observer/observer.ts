@@ -25,7 +25,11 @@ export interface ConnectionStatus {
   readonly type: string;
   readonly at: Instant;
   /** On the same connection, to a relay: when its exporter sent last, if ever, and its pace. */
-  readonly relayed?: { readonly lastMessageAt?: Instant; readonly usualPause?: Duration };
+  readonly relayed?: {
+    readonly lastMessageAt?: Instant;
+    readonly usualPause?: Duration;
+    readonly hasEvents?: true;
+  };
 }
 
 const UUID_LENGTH = 120;
@@ -37,6 +41,8 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   /** The last frame that was understood on the open connection. */
   lastMessageAt: Instant | undefined;
   connections = 0;
+  /** A relay says that its exporter sends events: a late viewer may have seen none. */
+  hasRelayedEvents = false;
   tally = createTally();
   pace = createMessagePace();
   #cluster: Cluster = EMPTY_CLUSTER;
@@ -53,7 +59,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   silentSince(at: Instant): Instant | undefined {
     const { lastMessageAt: last, pace, tally } = this;
     // An exporter without events speaks only when something changes.
-    if (last === undefined || !tally.hasEvents) return undefined;
+    if (last === undefined || !(tally.hasEvents || this.hasRelayedEvents)) return undefined;
     return isBlindPause(since(last, at), pace.usualPause, this) ? last : undefined;
   }
 
@@ -98,6 +104,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
       this.lastMessageAt = next.relayed.lastMessageAt;
       this.lastFrameAt = this.lastMessageAt ?? this.lastFrameAt;
       if (next.relayed.usualPause !== undefined) this.pace.adopt(next.relayed.usualPause);
+      this.hasRelayedEvents ||= next.relayed.hasEvents === true;
       return false;
     }
     this.connections += 1;

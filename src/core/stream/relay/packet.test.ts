@@ -9,7 +9,12 @@ const position = fc.record({
   seq: fc.integer({ min: 0, max: 999_999_999_999_999 }),
 });
 const exporter = fc.record(
-  { connected: fc.boolean(), quietMs: fc.nat(), usualPauseMs: fc.nat() },
+  {
+    connected: fc.boolean(),
+    quietMs: fc.nat(),
+    usualPauseMs: fc.nat(),
+    hasEvents: fc.constant(true as const),
+  },
   { requiredKeys: ["connected"] },
 );
 const why = fc.constantFrom("joined", "resumed", "lost", "slow");

@@ -32,6 +32,8 @@ export interface ExporterLink {
   readonly quietMs?: number;
   /** The usual pause between its frames, in milliseconds; absent until there were a few. */
   readonly usualPauseMs?: number;
+  /** It has sent events, so its silence does not say that nothing changed. */
+  readonly hasEvents?: true;
 }
 
 /** A `state` that replaces every frame up to `seq`. */
@@ -107,12 +109,13 @@ function packetOf(
 /** Undefined if the relay doesn't say it. */
 export function exporterLinkIn({ exporter }: Header): ExporterLink | undefined {
   if (typeof exporter !== "object" || exporter === null) return undefined;
-  const { connected, quietMs, usualPauseMs } = exporter as Header;
+  const { connected, quietMs, usualPauseMs, hasEvents } = exporter as Header;
   if (typeof connected !== "boolean") return undefined;
   return {
     connected,
     ...(isSpan(quietMs) && { quietMs }),
     ...(isSpan(usualPauseMs) && { usualPauseMs }),
+    ...(hasEvents === true && { hasEvents }),
   };
 }
 
