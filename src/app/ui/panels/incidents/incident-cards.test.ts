@@ -110,7 +110,7 @@ describe("the cards of a session", () => {
     expect(calm()).toBeUndefined();
     session.receive(100, nodes("leader", "follower", "follower"));
     session.pass(200);
-    expect(calm()).toBe(0);
+    expect(calm()).toBe(100);
     session.receive(5_000, change("n1", "inactive"));
     session.receive(6_000, change("n2", "leader"));
     session.pass(7_000);
