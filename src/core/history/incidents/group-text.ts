@@ -44,12 +44,12 @@ function isHandoverIncident(incident: Incident): boolean {
 
 export function groupTitle(
   group: IncidentGroup,
-  { now, nameOf }: Pick<GroupContext, "now" | "nameOf">,
+  { now, nameOf, isSilent = false }: Pick<GroupContext, "now" | "nameOf" | "isSilent">,
 ): string {
   if (isHandover(group)) return "Lead handed over";
   const main = mainIncident(group, now);
   if (main === undefined) return "";
-  const span = spanText(group, main, now);
+  const span = spanText(group, main, now, isSilent);
   switch (main.type) {
     case "leaderless":
       return `No leader${span}`;
@@ -70,7 +70,12 @@ export function groupTitle(
 }
 
 /** “ for 3.7 s”; whole seconds while it lasts, and nothing in the first one. */
-function spanText({ incidents }: IncidentGroup, main: Incident, now: Instant): string {
+function spanText(
+  { incidents }: IncidentGroup,
+  main: Incident,
+  now: Instant,
+  isSilent: boolean,
+): string {
   const same = incidents.filter(
     (incident) =>
       incident.type === main.type &&
@@ -80,7 +85,7 @@ function spanText({ incidents }: IncidentGroup, main: Incident, now: Instant): s
   );
   const lasted = totalDuration(same, now);
   if (same.some(({ end }) => end === undefined)) {
-    return lasted < 1_000 ? "" : ` for ${formatSeconds(lasted)}`;
+    return lasted < 1_000 ? "" : ` for ${formatSeconds(lasted)}${isSilent ? " or longer" : ""}`;
   }
   const isCutOff = same.some(({ cutOff, beganUnseen }) => cutOff === true || beganUnseen === true);
   return lengthText("for", duration(lasted), isCutOff);

@@ -29,13 +29,15 @@ const ARRIVAL_MS = 1_000;
 
 /** Oldest first. */
 export function incidentCards(session: Session, nameOf: NameOfUuid): readonly IncidentCard[] {
-  const now = lastKnownTime(session);
+  const known = { now: lastKnownTime(session), isSilent: isSilent(session), nameOf };
+  // That there is no connection is known without messages.
+  const live = { now: session.liveTime(), nameOf };
   const explained = logIncidentsOf(session);
   const cards = groupsOf(session.fullTimeline, sessionIncidents(session).list).map((group) => ({
     key: `${group.begin}`,
     begin: group.begin,
     end: group.end,
-    title: groupTitle(group, { now, nameOf }),
+    title: groupTitle(group, group.incidents[0]?.type === "gap" ? live : known),
     group,
   }));
   const all = withElections(cards, explained, session.name.type === "live" ? ARRIVAL_MS : 0);
