@@ -122,6 +122,38 @@ describe("the messages of a simulated exporter", () => {
     expect(lastStates({ type: "add-learner" })["node-6"]).toBe("follower|learner");
   });
 
+  it.each(["paper", "etcd"] as const)(
+    "name a removed leader no more, by the rules of %s",
+    (rules) => {
+      const [reporter, late] = [createReporter(), createReporter()];
+      let { world } = advance(createWorld(setupOf({ seed: 8, rules })), seconds(5));
+      const { id = 0 } = world.hosts.find(({ raft }) => raft.role === "leader") ?? {};
+      reporter.state(world);
+      ({ world } = act(world, { type: "remove-node", node: id }, reporter.onFact));
+      while (world.hosts[id - 1]?.status !== "removed") {
+        ({ world } = advance(world, world.now + milliseconds(1), { onFact: reporter.onFact }));
+      }
+      // As after a seek, while messages to it are on their way.
+      late.state(world);
+      for (const one of [reporter, late]) advance(world, seconds(20), { onFact: one.onFact });
+      const messages = reporter.takeMessages(world);
+      const left = messages.findIndex(
+        (one) => one.type === "nodechange" && one.action === "delete",
+      );
+      expect(left).toBeGreaterThan(0);
+      const after = [...messages.slice(left + 1), ...late.takeMessages(world)];
+      const named = after.flatMap((one) =>
+        one.type === "event"
+          ? [one.source, one.target]
+          : one.type === "state"
+            ? []
+            : [one.node.uuid],
+      );
+      expect(new Set(named).size).toBe(4);
+      expect(named).not.toContain(`node-${id}`);
+    },
+  );
+
   it("call a node that asks for pre-votes a pre-candidate, and a candidate for old pages", () => {
     const states = lastStates(
       { type: "pre-vote", on: true },

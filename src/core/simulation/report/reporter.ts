@@ -48,6 +48,8 @@ export function createReporter(options: ReporterOptions = {}): ClusterReporter {
   let messages: Message[] = [];
   let hosts: readonly Host[] = [];
   let seq = 0;
+  /** The uuids of nodes that have left: a message that named one would bring it back. */
+  let deleted = new Set<string>();
 
   const stamp = (at: Microseconds): { ts?: number; seq?: number } => {
     if (plain) return {};
@@ -59,14 +61,17 @@ export function createReporter(options: ReporterOptions = {}): ClusterReporter {
     return host === undefined ? `node-${node}` : identify(host).uuid;
   };
   const emitEvent = (event: EventMessage, at: Microseconds): void => {
+    if (deleted.has(event.source) || deleted.has(event.target)) return;
     messages.push({ ...event, ...stamp(at) });
   };
+  const emitChange = (action: NodeChangeAction, node: NodeReport, at: Microseconds): void => {
+    if (action === "update" && deleted.has(node.uuid)) return;
+    if (action === "delete") deleted.add(node.uuid);
+    else deleted.delete(node.uuid);
+    messages.push({ type: "nodechange", action, node, ...stamp(at) });
+  };
   const packets = new PacketReporter(plain, uuidOf, emitEvent);
-  const nodes = new NodeReporter(
-    describe,
-    (action, node, at) => messages.push({ type: "nodechange", action, node, ...stamp(at) }),
-    logEvery,
-  );
+  const nodes = new NodeReporter(describe, emitChange, logEvery);
 
   const onFact = (fact: Fact, world: World): void => {
     const { type, at } = fact;
@@ -93,7 +98,8 @@ export function createReporter(options: ReporterOptions = {}): ClusterReporter {
     onFact,
     state(world) {
       nodes.reset(world);
-      const present = world.hosts.filter(({ status }) => status !== "removed");
+      deleted = new Set(world.hosts.filter(isRemoved).map((host) => identify(host).uuid));
+      const present = world.hosts.filter((host) => !isRemoved(host));
       const reports = present.map((host) => describe(host, world));
       if (plain) return { type: "state", nodes: reports };
       const { name = "Raftglass", version } = options;
@@ -108,6 +114,10 @@ export function createReporter(options: ReporterOptions = {}): ClusterReporter {
       return taken;
     },
   };
+}
+
+function isRemoved({ status }: Host): boolean {
+  return status === "removed";
 }
 
 function changesMembers({ before, output }: SteppedFact): boolean {
