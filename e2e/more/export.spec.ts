@@ -64,6 +64,19 @@ test("an image shows the cluster with title, time of day and source below", asyn
   expect(parsed.caption[2]).toMatch(/^\d+:\d\d.* · five nodes, three crashes$/);
 });
 
+test("the image of an outage shows the outage, though its card goes to the time before", async ({
+  page,
+  plain,
+}) => {
+  await sample(page, plain);
+  await plain.tab("Incidents");
+  await page.getByRole("button", { name: /^No leader for 8\.2 s/ }).click();
+  await expect(plain.health).toContainText("node-1 leads");
+  const svg = (await saved(page, "image", image.graphSvg)).bytes.toString();
+  expect(svg).toContain("node-1 went down: no leader for 8.2 s");
+  expect(svg).toContain("<desc>No leader for 4.1 s");
+});
+
 test("the incidents and figures as CSV and JSON, of all or of a stretch", async ({
   page,
   plain,

@@ -11,6 +11,7 @@ export {
   type Stretch,
   type StretchName,
   type Stretches,
+  instantInIncident,
   isSameStretch,
   proposedStretch,
   stretchesOf,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Instant, instant } from "../../core/base/index.ts";
-import { proposedStretch, stretchesOf } from "./stretch.ts";
+import { instantInIncident, proposedStretch, stretchesOf } from "./stretch.ts";
 
 const span = (from: number, to: number) => ({ from: instant(from), to: instant(to) });
 
@@ -52,5 +52,31 @@ describe("what is shared", () => {
   test("a recording that only repeats has nothing marked", () => {
     const loop = { from: instant(7_000), to: Infinity as Instant };
     expect(stretchesOf({ ...MINUTE, loop }).marked).toBeUndefined();
+  });
+});
+
+describe("the image of an incident", () => {
+  const main = { type: "gap", seq: 1, ...outage } as const;
+  const group = { ...outage, incidents: [main] };
+
+  test.each([
+    ["before it", 18_000, 21_850],
+    ["at its beginning", 20_000, 20_000],
+    ["inside it", 23_000, 23_000],
+    ["at its end, when all is well again", 23_700, 21_850],
+    ["long after it", 60_000, 21_850],
+  ])("is of a moment inside it, with the playhead %s", (_, at, shown) => {
+    expect(instantInIncident(group, instant(at), MINUTE.last)).toBe(shown);
+  });
+
+  test("is of what the title names, not of the steps before", () => {
+    const longer = { ...group, begin: instant(10_000) };
+    expect(instantInIncident(longer, instant(8_000), MINUTE.last)).toBe(21_850);
+  });
+
+  test("is of now while it lasts", () => {
+    const { end: _, ...lasting } = main;
+    const open = { begin: outage.begin, end: undefined, incidents: [lasting] };
+    expect(instantInIncident(open, instant(18_000), MINUTE.last)).toBe(60_000);
   });
 });

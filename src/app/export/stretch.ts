@@ -1,5 +1,6 @@
 /** Which time is shared: the marked stretch, else the open incident, else the last seconds. */
 import { type Instant, clamp, instant } from "../../core/base/index.ts";
+import { type IncidentGroup, mainIncident } from "../../core/history/incidents/index.ts";
 
 export interface Stretch {
   readonly from: Instant;
@@ -50,6 +51,14 @@ export function stretchesOf({ first, last, at, loop, incident }: StretchInput): 
 
 export function proposedStretch(stretches: Stretches): StretchName {
   return STRETCH_NAMES.find((name) => stretches[name] !== undefined) ?? "recent";
+}
+
+/** The instant that an image of an incident shows: `at` if it lasted then, else one inside it. */
+export function instantInIncident(group: IncidentGroup, at: Instant, last: Instant): Instant {
+  if (group.begin <= at && at < (group.end ?? Infinity)) return at;
+  // The title names the main incident, which may begin later than the group.
+  const { begin, end } = mainIncident(group, last) ?? group;
+  return end === undefined ? last : instant((begin + end) / 2);
 }
 
 export function isSameStretch(a: Stretch | undefined, b: Stretch | undefined): boolean {

@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { shareText } from "../../text/export.ts";
 import { diagramSaver } from "../diagram/index.ts";
-import { drawImage } from "./save-images.ts";
+import { drawImage, viewOfImage } from "./save-images.ts";
 import type { Shared } from "./save-files.ts";
 
 /** Typing a title stays fast. */
@@ -14,16 +14,16 @@ const RATIO = 1.5;
 
 export function Preview({ shared }: { shared: Shared }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { pictured, composer, title, theme } = shared;
+  const { view, pictured, composer, title, theme } = shared;
   const hasDiagram = useStore(diagramSaver, ({ save }) => save !== undefined);
   useEffect(() => {
     let drawnAt: number | undefined;
     const draw = (): void => {
-      const at = pictured().session?.playheadTime();
+      const kind = hasDiagram ? "diagram" : "graph";
+      const image = { view, pictured, composer, title, theme };
+      const at = viewOfImage(image, kind).session?.playheadTime();
       if (canvas.current === null || at === drawnAt) return;
       drawnAt = at;
-      const kind = hasDiagram ? "diagram" : "graph";
-      const image = { pictured, composer, title, theme };
       void drawImage(canvas.current, kind, image, RATIO).catch(() => (drawnAt = undefined));
     };
     const first = window.setTimeout(draw, FIRST_MS);
@@ -32,7 +32,7 @@ export function Preview({ shared }: { shared: Shared }) {
       window.clearTimeout(first);
       window.clearInterval(next);
     };
-  }, [pictured, composer, title, theme, hasDiagram]);
+  }, [view, pictured, composer, title, theme, hasDiagram]);
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>
       <canvas ref={canvas} />

@@ -8,12 +8,13 @@ import {
   drawGraphImage,
   graphSvg,
 } from "../../export/index.ts";
+import type { View } from "../../store/index.ts";
 import { shareText } from "../../text/export.ts";
 import { type DiagramFormat, diagramSaver } from "../diagram/index.ts";
 import { type Shared, saveFile } from "./save-files.ts";
 
 export type ImageKind = "graph" | "diagram";
-type ImageDeps = Pick<Shared, "pictured" | "composer" | "title" | "theme">;
+type ImageDeps = Pick<Shared, "view" | "pictured" | "composer" | "title" | "theme">;
 
 export async function saveImage(
   shared: ImageDeps,
@@ -27,14 +28,20 @@ export async function saveImage(
   return saveFile(name, await canvasAsPng(canvas), "image/png");
 }
 
+/** The diagram is saved as the page shows it, so its caption is of the instant in view. */
+export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): View {
+  return kind === "diagram" ? view.getState() : pictured();
+}
+
 /** Rejects with a sentence where there is nothing to draw. */
 export async function drawImage(
   canvas: HTMLCanvasElement,
   kind: ImageKind,
-  { pictured, composer, title, theme }: ImageDeps,
+  shared: ImageDeps,
   ratio: number,
 ): Promise<void> {
-  const state = pictured();
+  const { composer, title, theme } = shared;
+  const state = viewOfImage(shared, kind);
   if (kind === "diagram") {
     const image = await createImageBitmap(await diagramFile("png"));
     drawCaptioned(canvas, image, captionOf(state, title), theme);
@@ -46,8 +53,8 @@ export async function drawImage(
 }
 
 async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
-  const { pictured, composer, title, theme } = shared;
-  const state = pictured();
+  const { composer, title, theme } = shared;
+  const state = viewOfImage(shared, kind);
   if (kind === "graph") {
     const scene = composer.compose(state, theme)?.scene;
     if (scene === undefined) throw new Error(shareText.nothing);

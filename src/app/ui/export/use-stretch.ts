@@ -13,7 +13,7 @@ import {
   stretchesOf,
 } from "../../export/index.ts";
 import type { Session, View } from "../../store/index.ts";
-import { cardAt, incidentCards } from "../panels/incidents/index.ts";
+import { type IncidentCard, cardAt, incidentCards } from "../panels/incidents/index.ts";
 import { usePage, useSampled, useView } from "../shared/page/index.ts";
 import { nodeLabel } from "../shared/parts/index.ts";
 
@@ -88,19 +88,25 @@ function chosenStretch(state: View, session: Session, choice: Choice): ChosenStr
   };
 }
 
-function currentStretches(
-  { incidentAt, tableCluster, time }: View,
+/** The card of the incident that is open, if any. */
+export function openCard(
+  { incidentAt, tableCluster }: View,
   session: Session,
-  marked: Stretch | undefined,
-): Stretches {
-  const cards =
-    incidentAt === undefined ? [] : incidentCards(session, (uuid) => nodeLabel(tableCluster, uuid));
+): IncidentCard | undefined {
+  if (incidentAt === undefined) return undefined;
+  return cardAt(
+    incidentCards(session, (uuid) => nodeLabel(tableCluster, uuid)),
+    incidentAt,
+  );
+}
+
+function currentStretches(state: View, session: Session, marked: Stretch | undefined): Stretches {
   return stretchesOf({
-    first: time?.from ?? session.fullTimeline.from,
+    first: state.time?.from ?? session.fullTimeline.from,
     last: session.liveTime(),
     at: session.playheadTime(),
     loop: marked,
-    incident: incidentAt === undefined ? undefined : cardAt(cards, incidentAt),
+    incident: openCard(state, session),
   });
 }
 
