@@ -138,8 +138,8 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   await raftglass.idle();
   // One for each message at most; a loop would ask for 36 in 600 ms, and for more if they differ.
   expect((await asked()) - before).toBeLessThan(16);
-  // The wires stay for two seconds after the last message.
-  await page.clock.runFor(3_000);
+  // The wires stay for two seconds after the last message; after six the roles are the last known.
+  await page.clock.runFor(7_000);
   const [landed, painted] = [await asked(), await raftglass.frames()];
   await page.clock.runFor(5_000);
   // The strip of time moves once a second, the picture not at all. A loop would ask for 300.

@@ -33,6 +33,8 @@ test("an idle page draws no frames: none in 5 s without messages", async ({
   await raftglass.show(exporter.address);
   // It comes late, and looks at the present for ten seconds more.
   await expect(page.getByRole("slider", { name: "Tape" }).locator("canvas")).toBeVisible();
+  // After six seconds the labels say once that the roles are the last known.
+  await page.clock.runFor(7_000);
   await raftglass.idle();
   const frames = await raftglass.frames();
   await page.clock.runFor(5_000);
