@@ -65,11 +65,11 @@ const COLUMNS = {
   },
   role: {
     title: "Role",
-    width: "4.75rem",
+    width: "4.25rem",
     compare: (a, b) => NODE_STATUSES.indexOf(a.status) - NODE_STATUSES.indexOf(b.status),
     content({ status, obstacle, changedAt }, { isOld, age }) {
       if (isOld) return statusText(status, true);
-      if (obstacle !== undefined) return <span className="cell-bad">{obstacle}</span>;
+      if (obstacle !== undefined) return <span className="cell-bad cell-words">{obstacle}</span>;
       if (status !== "inactive") return statusText(status);
       const since = changedAt === undefined ? "" : ` ${age}`;
       return <span className="cell-bad">{`${statusText(status)}${since}`}</span>;
