@@ -169,21 +169,29 @@ function wasAway({ backAt = -Infinity }: MemberReport, at: number): boolean {
 
 /**
  * All that were asked have lost contact with it. They may be cut off themselves, but not if one of
- * them leads a majority, or if no majority is left to be cut off from. Or nobody listens at its
- * address, though its machine answers.
+ * them leads a majority, or if no majority is left to be cut off from. Where a leader is known, it
+ * is enough that nobody listens at its address, though its machine answers.
  */
 function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean {
+  if (!isMissed(report, reports)) return false;
   const witnesses = witnessesOf(report, reports);
-  const { silent } = report;
-  if (silent === undefined || witnesses.length === 0) return false;
-  if (witnesses.some((witness) => hasContact(witness, report) !== "no")) return false;
-  if (silent === CONNECTION_REFUSED) return true;
+  const isLed = witnesses.some(({ status }) => status?.leader !== "");
+  if (isLed && report.silent === CONNECTION_REFUSED) return true;
   const leader = witnesses.find(({ status }) => status?.role === "leader");
   if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
-  const hasEnded = (other: MemberReport): boolean =>
-    other.silent === CONNECTION_REFUSED && isDown(other, reports);
-  const rest = reports.filter((other) => !witnesses.includes(other) && !hasEnded(other));
-  return !isMajority(rest, reports);
+  // The others may have removed those that ended, and need fewer for a majority.
+  const left = reports.filter(
+    (other) => other.silent !== CONNECTION_REFUSED || !isMissed(other, reports),
+  );
+  const rest = left.filter((other) => !witnesses.includes(other));
+  return !isMajority(rest, left);
+}
+
+/** It is silent, and all that were asked have lost contact with it. */
+function isMissed(report: MemberReport, reports: readonly MemberReport[]): boolean {
+  if (report.silent === undefined) return false;
+  const witnesses = witnessesOf(report, reports);
+  return witnesses.length > 0 && witnesses.every((witness) => hasContact(witness, report) === "no");
 }
 
 /** A connection alone proves nothing: that of a frozen process stays open. */
