@@ -57,19 +57,19 @@ function isReplacedLeader(
   return askedAt < (newest.witness.leaderSince ?? -Infinity);
 }
 
-/** It follows a leader that hears a majority, and nothing of it. */
+/** The leader hears a majority, and nothing of this follower, whomever that names. */
 function isUnheard(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (report.status?.role !== "follower") return false;
-  const id = report.status.leader;
-  const leader = reports.find((other) => other.listed.id === id && isAnswering(other));
+  const { id, witness: leader } = leadershipOf(reports) ?? {};
   const metrics = leader?.metrics;
   if (metrics?.status.role !== "leader" || metrics.isOutdated === true) return false;
   if (metrics.status.term !== leader?.status?.term) return false;
-  const isHeard = ({ listed }: MemberReport, since = -Infinity): boolean =>
+  const isHeard = ({ listed }: MemberReport, from = -Infinity): boolean =>
     listed.id === id ||
-    metrics.at - Math.max(since, metrics.lastReplies.get(listed.id)?.by ?? -Infinity) <
+    metrics.at - Math.max(from, metrics.lastReplies.get(listed.id)?.by ?? -Infinity) <
       REPLY_LOST_MS;
-  if (isHeard(report, report.leaderSince ?? Infinity)) return false;
+  const since = Math.max(report.leaderSince ?? Infinity, leader.leaderSince ?? -Infinity);
+  if (isHeard(report, since)) return false;
   return isMajority(
     reports.filter((other) => isHeard(other)),
     reports,
