@@ -66,7 +66,10 @@ function sideAmong(voters: readonly NodeId[], nodes: ReadonlySet<NodeId>): Side 
   return { nodes, spare: present - Math.floor(voters.length / 2) - 1 };
 }
 
-/** The voters of the most up-to-date log, and earlier ones while most of them have no newer. */
+/**
+ * The voters of the most up-to-date log; those before them until that change is committed; and any
+ * earlier ones while most of them have no newer.
+ */
 function votersInForce({ hosts }: World): readonly (readonly NodeId[])[] {
   const present = hosts.filter(({ status }) => status !== "removed");
   const holders = new Map<string, { voters: readonly NodeId[]; ids: Set<NodeId> }>();
@@ -75,8 +78,12 @@ function votersInForce({ hosts }: World): readonly (readonly NodeId[])[] {
     const key = voters.join();
     holders.set(key, { voters, ids: (holders.get(key)?.ids ?? new Set<NodeId>()).add(id) });
   }
-  return [...holders.values()]
-    .filter(({ voters, ids }, index) => index === 0 || sideAmong(voters, ids).spare >= 0)
+  const lists = [...holders.values()].filter(({ voters }) => voters.length > 0);
+  const isHeld = lists.map(({ voters, ids }) => sideAmong(voters, ids).spare >= 0);
+  return lists
+    .filter(
+      (_, index) => index === 0 || isHeld[index] === true || (index === 1 && isHeld[0] === false),
+    )
     .map(({ voters }) => voters);
 }
 
