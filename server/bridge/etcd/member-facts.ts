@@ -124,7 +124,11 @@ function factsFromOthers(
   const { id } = report.listed;
   if (isDown(report, reports)) return { condition: "down" };
   const leadership = leadershipOf(reports);
-  if (leadership?.id === id) {
+  // Those who name it may be cut off, and know of no newer term.
+  const newestTerm = Math.max(
+    ...reports.filter(isAnswering).map(({ status }) => status?.term ?? 0),
+  );
+  if (leadership?.id === id && leadership.term >= newestTerm) {
     const { term, names } = leadership;
     const words = `${silent}, but ${listOf(names)} ${names.length === 1 ? "says" : "say"} it leads`;
     // Who leads a term has voted for itself.
