@@ -45,6 +45,7 @@ test("once the oldest messages are dropped the strip says where memory begins", 
   exporter,
 }) => {
   const BATCH = 8_192;
+  const PER_FRAME = 64;
   await listenToBrush(page);
   await raftglass.show(exporter.address);
   await setMemory(page, CAP);
@@ -54,11 +55,12 @@ test("once the oldest messages are dropped the strip says where memory begins", 
   await expect(raftglass.health).toContainText("node-2 leads");
   expect(await memory(), "nothing is dropped yet").toBeUndefined();
 
-  const pulse = event(SECOND, FIRST, "heartbeat");
+  // Playwright is told of every frame, which costs more than the page needs for it.
+  const frame = `[${Array.from({ length: PER_FRAME }, () => event(SECOND, FIRST, "heartbeat")).join()}]`;
   const sendMore = async (batches: number): Promise<void> => {
     const from = await raftglass.records();
     for (let n = 1; n <= batches; n += 1) {
-      exporter.send(...Array.from({ length: BATCH }, () => pulse));
+      exporter.send(...Array.from({ length: BATCH / PER_FRAME }, () => frame));
       await expect.poll(() => raftglass.records(), { timeout: 20_000 }).toBe(from + n * BATCH);
     }
   };
@@ -70,10 +72,10 @@ test("once the oldest messages are dropped the strip says where memory begins", 
   await expect(now).toHaveText(/^00:\d\d\.\d{3}$/);
   const begin = await now.innerText();
   expect(begin > "00:00.100", begin).toBe(true);
-  let lastText: string | undefined;
-  await expect
-    .poll(async () => (lastText = (await memory()) ?? lastText))
-    .toBe(`history begins ${begin.slice(0, 5)}`);
+  // Only what is drawn from now on counts: the playhead's label must not hide it.
+  await written(page);
+  await page.getByRole("slider", { name: tapeText.label }).focus();
+  await expect.poll(memory).toBe(`history begins ${begin.slice(0, 5)}`);
   for (const key of ["0", "ArrowLeft", "Shift+ArrowLeft", ",", "PageUp", "End", "0"]) {
     await play.press(key);
     if (key !== "End") await expect(now, key).toHaveText(begin);

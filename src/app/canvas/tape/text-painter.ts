@@ -10,6 +10,8 @@ const FONT = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-se
 const SIZE = 12;
 /** Between a name and its lane. */
 const NAME_GAP = 12;
+/** Between two texts of the axis. */
+const TEXT_GAP = 6;
 
 export function writeTape(
   context: Context,
@@ -148,18 +150,30 @@ class AxisWriter {
       this.#text(x, cutAtEnd(this.#context, text, 120), ink, surface, ink);
     }
     font(this.#context);
-    for (const { x, text } of [memory, ...ticks]) this.#text(x, text, muted);
+    this.#textNear(memory.x, memory.text, muted);
+    for (const { x, text } of ticks) this.#text(x, text, muted);
   }
 
-  /** Centred below `at`, but within the tape. */
-  #text(at: number, text: string, color: string, plate?: string, border?: string): void {
+  /** Below `at`, or beside the text that is there: the playhead often is where history begins. */
+  #textNear(at: number, text: string, color: string): void {
+    if (!isInView(this.#scene, at)) return;
+    const reach = this.#context.measureText(text).width / 2 + TEXT_GAP + 1;
+    const beside = this.#taken
+      .filter(([from, to]) => at > from - reach && at < to + reach)
+      .flatMap(([from, to]) => [from - reach, to + reach]);
+    for (const x of [at, ...beside]) if (this.#text(x, text, color)) return;
+  }
+
+  /** Centred below `at`, but within the tape. Returns whether there was room. */
+  #text(at: number, text: string, color: string, plate?: string, border?: string): boolean {
     const { left, columns, axis } = this.#scene;
     const context = this.#context;
     const right = left + columns;
-    if (text === "" || !isInView(this.#scene, at)) return;
+    if (text === "" || !isInView(this.#scene, at)) return false;
     const width = context.measureText(text).width + (plate === undefined ? 0 : 12);
     const x0 = Math.round(Math.max(left, Math.min(right - width, at - width / 2)));
-    if (this.#taken.some(([from, to]) => x0 < to + 6 && x0 + width > from - 6)) return;
+    if (this.#taken.some(([from, to]) => x0 < to + TEXT_GAP && x0 + width > from - TEXT_GAP))
+      return false;
     this.#taken.push([x0, x0 + width]);
     if (plate !== undefined) {
       fillRounded(context, border ?? plate, [x0, axis.y + 2, width, 18], 4);
@@ -167,5 +181,6 @@ class AxisWriter {
     }
     context.fillStyle = color;
     context.fillText(text, x0 + width / 2, axis.y + 11.5);
+    return true;
   }
 }
