@@ -1,6 +1,7 @@
 /** The page that is watched for hours: the browser moves the packets, and nothing else runs. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
+import { recordFlights } from "./flights.ts";
 import { nodesOf } from "./page-states.ts";
 import { type Place, type Probe, distance, middle } from "./raftglass.ts";
 import { UUIDS, event, heartbeats, state } from "./wire.ts";
@@ -132,9 +133,10 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   await raftglass.complete();
   await raftglass.idle();
   await page.clock.runFor(3_000);
+  const flights = await recordFlights(page);
   const before = await asked();
   exporter.send(...heartbeats());
-  await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(8);
+  await expect.poll(flights).toHaveLength(8);
   await raftglass.idle();
   // One for each message at most; a loop would ask for 36 in 600 ms, and for more if they differ.
   expect((await asked()) - before).toBeLessThan(16);

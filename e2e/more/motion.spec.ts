@@ -1,6 +1,7 @@
 /** What moves, and when it stops: packets fly, floods fold, and the loop sleeps. */
 import { type Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
+import { recordFlights } from "../flights.ts";
 import { middle } from "../raftglass.ts";
 import { UUIDS, event, heartbeats, node, nodechange } from "../wire.ts";
 import { pageText } from "../../src/app/text/page.ts";
@@ -65,18 +66,14 @@ test("it sleeps again after traffic, when the last edge has faded a step", async
   expect(await raftglass.frames()).toBe(frames);
 });
 
-/** The packets that the browser moves. */
-function flights(page: Page): Promise<number> {
-  return page.evaluate(() => document.getAnimations().length);
-}
-
 test("an event is a packet in flight, until it lands", async ({ page, raftglass, exporter }) => {
   await raftglass.show(exporter.address);
   await raftglass.idle();
+  const flights = await recordFlights(page);
   exporter.send(event(FIRST, SECOND, "write-request"), event(THIRD, THIRD, "timeout-now"));
-  await expect.poll(() => flights(page)).toBe(2);
+  await expect.poll(flights).toMatchObject([{ together: 1 }, { together: 2 }]);
   await raftglass.idle();
-  await expect.poll(() => flights(page)).toBe(0);
+  await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
 });
 
 test("a wire is there for two seconds after its last message", async ({
@@ -122,15 +119,9 @@ test("where motion is reduced a packet stands on its way, and fades", async ({
   await page.emulateMedia({ reducedMotion: "reduce" });
   await raftglass.show(exporter.address);
   await raftglass.idle();
+  const flights = await recordFlights(page);
   exporter.send(event(FIRST, SECOND, "write-request"));
-  const transforms = () =>
-    page.evaluate(() =>
-      document.getAnimations().map(({ effect }) => {
-        const frames = (effect as KeyframeEffect).getKeyframes();
-        return [new Set(frames.map(({ transform }) => transform)).size, frames.at(-1)?.["opacity"]];
-      }),
-    );
-  await expect.poll(transforms).toEqual([[1, "0"]]);
+  await expect.poll(flights).toEqual([{ together: 1, places: 1, lastOpacity: "0" }]);
   await raftglass.idle();
 });
 
