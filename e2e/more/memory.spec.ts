@@ -55,8 +55,9 @@ test("once the oldest messages are dropped the strip says where memory begins", 
   await expect(raftglass.health).toContainText("node-2 leads");
   expect(await memory(), "nothing is dropped yet").toBeUndefined();
 
-  // Playwright is told of every frame, which costs more than the page needs for it.
-  const frame = `[${Array.from({ length: PER_FRAME }, () => event(SECOND, FIRST, "heartbeat")).join()}]`;
+  // Playwright spends more time on a frame than the page does, so there are few.
+  const pulses = Array.from({ length: PER_FRAME }, () => event(SECOND, FIRST, "heartbeat"));
+  const frame = `[${pulses.join()}]`;
   const sendMore = async (batches: number): Promise<void> => {
     const from = await raftglass.records();
     for (let n = 1; n <= batches; n += 1) {
