@@ -69,20 +69,26 @@ export function groupTitle(
   return `No connection${span}`;
 }
 
-/** “ for 3.7 s”; whole seconds while it lasts, and nothing in the first one. */
-function spanText(
-  { incidents }: IncidentGroup,
-  main: Incident,
-  now: Instant,
-  isSilent: boolean,
-): string {
-  const same = incidents.filter(
+/** Since when the title has been true without a break; undefined if it is over, or had one. */
+export function titleSince(group: IncidentGroup, now: Instant): Instant | undefined {
+  const main = mainIncident(group, now);
+  if (main === undefined || main.end !== undefined) return undefined;
+  return incidentsInTitle(group, main).length === 1 ? main.begin : undefined;
+}
+
+function incidentsInTitle({ incidents }: IncidentGroup, main: Incident): readonly Incident[] {
+  return incidents.filter(
     (incident) =>
       incident.type === main.type &&
       // With one node back, fewer are down than the title says.
       (main.type !== "quorum-at-risk" ||
         (incident.type === main.type && incident.active === main.active)),
   );
+}
+
+/** “ for 3.7 s”; whole seconds while it lasts, and nothing in the first one. */
+function spanText(group: IncidentGroup, main: Incident, now: Instant, isSilent: boolean): string {
+  const same = incidentsInTitle(group, main);
   const lasted = totalDuration(same, now);
   if (same.some(({ end }) => end === undefined)) {
     return lasted < 1_000 ? "" : ` for ${formatSeconds(lasted)}${isSilent ? " or longer" : ""}`;

@@ -3,7 +3,13 @@ export { incidentDuration } from "./incident.ts";
 export { type IncidentFigures, incidentFigures } from "./incident-figures.ts";
 export { INCIDENTS_LIMIT } from "./incident-fold.ts";
 export { type IncidentGroup, groupIncidents, mainIncident } from "./incident-group.ts";
-export { type GroupContext, groupSentence, groupTitle, isHandover } from "./group-text.ts";
+export {
+  type GroupContext,
+  groupSentence,
+  groupTitle,
+  isHandover,
+  titleSince,
+} from "./group-text.ts";
 export { type IncidentStep, groupSteps } from "./group-steps.ts";
 export { LossCounter, type MessageLosses, countLosses } from "./message-losses.ts";
 export { uuidOfChange } from "./incident-detector.ts";

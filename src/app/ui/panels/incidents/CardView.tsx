@@ -27,10 +27,11 @@ export function CardView(props: {
   button: ComponentProps<"button">;
 }) {
   const { card, sentence, isOpen, isLater, isNow } = props;
-  const { begin, end, title } = card;
+  const { begin, since, title } = card;
   const format = useView(instantFormat);
   const id = useId();
-  const time = `${dayOf(format, begin, props.session)}${format(begin)}`;
+  const at = since ?? begin;
+  const time = `${dayOf(format, at, props.session)}${format(at)}`;
   return (
     <li className={`card${isOpen ? " open" : ""}${isNow ? " now" : ""}`}>
       <header>
@@ -46,7 +47,7 @@ export function CardView(props: {
           </Button>
         </h3>
         <time>
-          {end === undefined ? incidentsText.since(time) : time}
+          {since === undefined ? time : incidentsText.since(time)}
           {isLater && <span className="hidden"> {incidentsText.later}</span>}
         </time>
       </header>

@@ -11,6 +11,8 @@ export interface IncidentCard {
   readonly end: Instant | undefined;
   /** “No leader for 3.7 s”. */
   readonly title: string;
+  /** While the title is true: since when. The outage may have begun with another step. */
+  readonly since?: Instant | undefined;
   readonly group: IncidentGroup;
   /** What log files say: why it began, and how it ended if that was another election. */
   readonly election?: LogIncident;

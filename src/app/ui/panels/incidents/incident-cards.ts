@@ -11,6 +11,7 @@ import {
   groupSentence,
   groupSteps,
   groupTitle,
+  titleSince,
   isHandover,
 } from "../../../../core/history/incidents/index.ts";
 import { silenceLimits } from "../../../../core/stream/analysis/index.ts";
@@ -38,6 +39,7 @@ export function incidentCards(session: Session, nameOf: NameOfUuid): readonly In
     begin: group.begin,
     end: group.end,
     title: groupTitle(group, group.incidents[0]?.type === "gap" ? live : known),
+    since: group.end === undefined ? titleSince(group, known.now) : undefined,
     group,
   }));
   const all = withElections(cards, explained, session.name.type === "live" ? ARRIVAL_MS : 0);

@@ -25,3 +25,26 @@ it.each([
   advance(5_000 + pauseMs);
   expect(incidentCards(live, String).map((card) => card.title)).toEqual([title]);
 });
+
+const NO_MAJORITY = state("inactive", "inactive", "follower");
+
+it.each([
+  ["No leader for 25 s", 5_000, [LEADER_DOWN]],
+  ["No majority for 20 s", 10_000, [LEADER_DOWN, NO_MAJORITY]],
+  // The majority is back, and a leader is not.
+  [
+    "No majority for 15.0 s",
+    undefined,
+    [LEADER_DOWN, NO_MAJORITY, NO_MAJORITY, NO_MAJORITY, LEADER_DOWN],
+  ],
+  ["No majority for 20 s", undefined, [NO_MAJORITY, LEADER_DOWN, NO_MAJORITY]],
+])("“%s” has been true since %s", (title, since, states) => {
+  const { live, advance } = fakePage();
+  // Each holds for 5 s, and the last one to the end.
+  const all = [state("leader", "follower", "follower"), ...states];
+  for (let at = 0; at <= 30_000; at += 1_000)
+    advance(at, all[Math.floor(at / 5_000)] ?? all.at(-1));
+  expect(incidentCards(live, String)).toMatchObject([
+    { title, since, begin: 5_000, end: undefined },
+  ]);
+});
