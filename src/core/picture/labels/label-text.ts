@@ -4,6 +4,7 @@ import {
   type Cluster,
   type ClusterNode,
   isCandidate,
+  isLearner,
   obstacleOf,
   statusOf,
 } from "../../stream/cluster/index.ts";
@@ -11,12 +12,13 @@ import { statusText } from "../theme/index.ts";
 
 const SECOND = 1_000;
 
-/** “leader · term 26”, “down for 3 s”, “cut off”, “follower, last known”. */
+/** “leader · term 26”, “down for 3 s”, “cut off”, “learner”, “follower, last known”. */
 export function detailOf(node: ClusterNode, cluster: Cluster, at: Instant, isOld: boolean): string {
   const status = statusOf(node);
   if (isOld) return statusText(status, true);
   // The shape shows the role.
-  const text = obstacleOf(node, cluster) ?? statusText(status);
+  const isLearning = status === "follower" && isLearner(node);
+  const text = obstacleOf(node, cluster) ?? (isLearning ? "learner" : statusText(status));
   if (status === "inactive") {
     const { changedAt } = node;
     return changedAt === undefined || changedAt > at ? text : `${text} for ${ageOf(changedAt, at)}`;

@@ -40,6 +40,11 @@ describe("a node that can't do the work of its role", () => {
     expect(shown(states)).toEqual(labels);
   });
 
+  it("is called a learner while it follows", () => {
+    const states = { a: "leader", b: "follower|learner", c: "follower|learner|isolated" };
+    expect(shown(states)).toEqual(["leader", "learner", "(ring) cut off"]);
+  });
+
   it("has its last known role, as all have, once no message confirms it", () => {
     expect(shown({ a: "leader" }, true)).toEqual([
       "leader, last known",
