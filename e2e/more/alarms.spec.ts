@@ -123,3 +123,26 @@ test("what nobody confirms any more is called last known", async ({
   exporter.send(leads);
   await expect(raftglass.health).toContainText("node-2 leads");
 });
+
+test("on a phone the header grows for a long headline", async ({ page, raftglass, exporter }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const leaders = ["frankfurt-primary", "amsterdam-backup"].map((commonName, i) => ({
+    ...node(i + 1, "leader"),
+    commonName,
+  }));
+  exporter.greeting = [state(...leaders, node(3, "follower"))];
+  await raftglass.open(exporter.address);
+  exporter.beat(200, votes);
+  await expect(raftglass.health).toContainText("Two leaders");
+  exporter.quiet();
+  await expect(raftglass.health).toContainText("Last known");
+  const [header, text, graph] = await Promise.all(
+    [raftglass.header, page.locator(".status-text"), page.locator("#graph")].map((part) =>
+      part.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect),
+    ),
+  );
+  expect(text?.height, "it is higher than the usual header").toBeGreaterThan(48);
+  expect(text?.top).toBeGreaterThanOrEqual(header?.top ?? NaN);
+  expect(text?.bottom).toBeLessThanOrEqual(header?.bottom ?? NaN);
+  expect(header?.bottom).toBeLessThanOrEqual(graph?.top ?? NaN);
+});
