@@ -48,10 +48,9 @@ function needsNoConfirmation(name: SourceName | undefined, cluster: Cluster): bo
   return name.isLogged === true || isFromLogs(cluster);
 }
 
-/** Up to when messages confirm the newest state: the live time while they come as usual. */
-export function confirmedTime(session: Session): Instant {
+/** Up to when messages confirm the newest state: `now` while they come as usual. */
+export function confirmedTime(session: Session, now = session.liveTime()): Instant {
   const { name, journal } = session;
-  const now = session.liveTime();
   const { lastMessageAt, lastFrameAt, pace } = journal.observer;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
   if (needsNoConfirmation(name, journal.observer.cluster) || arrivedAt === undefined) return now;

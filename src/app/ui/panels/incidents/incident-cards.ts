@@ -80,7 +80,9 @@ export function cardSteps(
 }
 
 function isSilent(session: Session): boolean {
-  return confirmedTime(session) < session.liveTime();
+  // The clock goes on between two readings.
+  const now = session.liveTime();
+  return confirmedTime(session, now) < now;
 }
 
 /** Nobody led, two did, or there was no majority. A node that is down alone is no outage. */

@@ -1,5 +1,6 @@
 /** The titles of cards that last, while nothing comes. */
 import { expect, it } from "vitest";
+import { instant } from "../../../../core/base/index.ts";
 import { encode } from "../../../../core/stream/protocol/index.ts";
 import { fakePage } from "../../../store/fake-session.ts";
 import { incidentCards } from "./incident-cards.ts";
@@ -24,6 +25,15 @@ it.each([
   advance(5_000, last);
   advance(5_000 + pauseMs);
   expect(incidentCards(live, String).map((card) => card.title)).toEqual([title]);
+});
+
+it("takes no source for silent because the clock goes on between two readings", () => {
+  const { live, advance } = fakePage();
+  advance(0, state("leader", "follower", "follower"));
+  for (let at = 1_000; at <= 4_000; at += 1_000) advance(at, LEADER_DOWN);
+  let now = 4_000;
+  const running = { ...live, liveTime: () => instant((now += 0.1)) };
+  expect(incidentCards(running, String).map(({ title }) => title)).toEqual(["No leader for 3 s"]);
 });
 
 const NO_MAJORITY = state("inactive", "inactive", "follower");
