@@ -56,8 +56,9 @@ test("at any instant, standing or playing, each half is its own recording up to 
     [4, 12],
   ] as const) {
     await page.keyboard.press("Home");
-    await seek.fill("3500");
+    // A change of speed begins to play, and a seek pauses.
     for (let n = 0; n < faster; n += 1) await page.keyboard.press(">");
+    await seek.fill("3500");
     const seen = await halves(page, frames, true);
     const moved = (seen.at(-1)?.[0].at ?? 0) - (seen[0]?.[0].at ?? 0);
     expect(moved).toBeGreaterThan(300);
