@@ -1,5 +1,9 @@
 import { defineConfig } from "vitest/config";
 
+// One seed for all workers.
+if (process.env["RAFTGLASS_SEED"] === "random")
+  process.env["RAFTGLASS_SEED"] = String(1 + Math.floor(Math.random() * 2 ** 31));
+
 /**
  * Unit and property tests: everything beside the code. Browser tests and benchmarks run elsewhere.
  */
@@ -7,6 +11,7 @@ export default defineConfig({
   test: {
     include: ["{src,server,tools,verification}/**/*.test.{ts,tsx}"],
     environment: "node",
+    setupFiles: ["src/core/testing/unit-setup.ts"],
     // Many tests wait for sockets and timers more than they compute: one more than two cores.
     maxWorkers: 3,
     // Loading the code anew for each file took half of the time. Tests clean up after themselves.

@@ -4,11 +4,6 @@ import { encode } from "../stream/protocol/index.ts";
 import { captureFrames } from "./capture.ts";
 import { anyMessage } from "./messages.ts";
 
-const given = Number(process.env["RAFTGLASS_SEED"] ?? "");
-
-/** RAFTGLASS_SEED=… runs the same frames again; it stands in the name of each test that draws. */
-export const SEED: number = Number.isSafeInteger(given) && given > 0 ? given : 20_260_101;
-
 export function wireTexts(seed: number): readonly string[] {
   const messages = fc.sample(anyMessage, { numRuns: 2_000, seed });
   const written = messages.map((message, index) =>

@@ -133,6 +133,8 @@ describe("alarms", () => {
         cluster.state(0, THREE_NODES);
         let lastMessageAt = 0;
         let leaderlessFrom: number | undefined;
+        /** An outage lasted long enough, and ended before the alarms were looked at again. */
+        let isDue = false;
         for (const { wait, says } of steps) {
           for (let now = lastMessageAt + 500; now < lastMessageAt + wait; now += 500) {
             const age = now - lastMessageAt;
@@ -141,7 +143,8 @@ describe("alarms", () => {
             const { raised } = pass(now);
             const leaderless = raised.filter(({ type }) => type === "no-leader");
             const isKnown = leaderlessFrom !== undefined && now - leaderlessFrom >= LEADERLESS_MS;
-            if (leaderless.length > 0) expect([link, isKnown]).toEqual(["live", true]);
+            if (leaderless.length > 0) expect([link, isKnown || isDue]).toEqual(["live", true]);
+            isDue = false;
             const present = fold.active.filter(({ isUnconfirmed, type }) => {
               return isUnconfirmed === undefined && type !== "connection-lost";
             });
@@ -150,6 +153,7 @@ describe("alarms", () => {
           lastMessageAt += wait;
           if (says === "nothing new") cluster.requestVote(lastMessageAt, "b", "c");
           else cluster.become(lastMessageAt, "a", says);
+          isDue ||= lastMessageAt - (leaderlessFrom ?? Infinity) >= LEADERLESS_MS;
           if (says === "leader") leaderlessFrom = undefined;
           else if (says === "follower") leaderlessFrom ??= lastMessageAt;
         }

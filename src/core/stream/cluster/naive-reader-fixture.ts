@@ -1,5 +1,5 @@
 /** For tests: a reader of the wire format that uses no code under test. */
-import type { Message, NodeReport } from "../protocol/index.ts";
+import type { Message, NodeReport, RaftFacts } from "../protocol/index.ts";
 
 export type Step = Message | "reconnected";
 
@@ -53,7 +53,9 @@ export class NaiveReader {
   }
 
   private beat(sender: Believed, at: number): void {
-    if (this.doubted.delete(sender) || this.doubted.size === 0) return;
+    if (this.doubted.delete(sender)) return;
+    // A follower in term 0 has only said that it exists.
+    if (this.doubted.size === 0 && (sender.raft as RaftFacts | undefined)?.term !== 0) return;
     if (sender.role === "follower") this.doubted.add(sender);
     this.depose(at);
   }

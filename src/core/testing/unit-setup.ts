@@ -1,0 +1,9 @@
+/** Runs before each file of unit tests. */
+import fc from "fast-check";
+import { afterAll, vi } from "vitest";
+import { SEED } from "./seed.ts";
+
+fc.configureGlobal({ seed: SEED });
+
+// Files share their modules: one that is still loading when its file ends would fail for the next.
+afterAll(() => vi.dynamicImportSettled());
