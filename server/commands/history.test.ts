@@ -81,7 +81,7 @@ describe("one story in every format", () => {
     ["nomad", exact("id-a", "id-b")],
     ["vault", exact("id-a", "id-b")],
     ["rqlite", seconds("id-a", "id-b")],
-    ["nats", ["n-a ? 10:00:01.200 10:00:08.400", "n-b ? 10:00:08.410"]],
+    ["nats", ["n-a ? 10:00:01.200 10:00:08.390", "n-b ? 10:00:08.410"]],
     ["rabbitmq", ["rabbit@b 3 10:00:08.410"]],
   ])("%s", async (sample, leaders) => {
     const history = await historyOf(join(SAMPLES, sample));
@@ -114,7 +114,7 @@ it("does not claim that a member led on while its log breaks off", async () => {
   const { leaders } = await historyOf(join(SAMPLES, "etcd-3.5-gzip"));
   expect(leaders[0]).toMatchObject({
     until: "2026-01-05T10:00:01.206Z",
-    untilLatest: "2026-01-05T10:00:20.001Z",
+    untilLatest: "2026-01-05T10:00:20.000Z",
   });
 });
 

@@ -27,13 +27,13 @@ export interface LocalExporter extends RunningExporter {
   /** Describes the cluster, for the line with the address. */
   readonly title?: string;
   readonly complaints?: readonly string[];
-  /** The file with all the log lines so far, from which the exporter gets its messages. */
+  /** The address of the log behind the exporter; with a slash at its end, that of several. */
   readonly log?: string;
+  /** The files with all lines of these logs so far, by their addresses. More may come. */
+  readonly files?: ReadonlyMap<string, string>;
   /** What the page adds to its address, such as `?past`. */
   readonly query?: string;
 }
-
-const LOG_PATH = "/opened/1/stdin";
 
 export type OpenLocalExporter = (
   guard: AccessGuard,
@@ -72,7 +72,8 @@ export async function servePage(
     guard,
     folder,
     ...(flags.embedFrom && { embedFrom: flags.embedFrom }),
-    ...(own?.log !== undefined && { log: LOG_PATH, files: new Map([[LOG_PATH, own.log]]) }),
+    ...(own?.log !== undefined && { log: own.log }),
+    ...(own?.files && { files: own.files }),
     exporterFor: (name) => flags.publicExporter ?? exporterFor(name),
   });
   if (!page.ok) {

@@ -17,6 +17,8 @@ export interface ShowFlags extends PageFlags {
   readonly listen?: number;
 }
 
+const LOG_PATH = "/opened/1/stdin";
+
 /** What ends at once is a file; what goes on is a live view. */
 export async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<ExitCode> {
   io.err("Reading stdin.");
@@ -56,14 +58,19 @@ export async function showLines(
     close = opened.value.close;
     io.err(`Programs can write lines to port ${opened.value.port}.`);
   }
-  const onEnd = (): void => io.err(lines.summary());
+  const readOn = async (rest: AsyncIterable<Buffer>): Promise<void> => {
+    for await (const part of textOf(rest)) {
+      if (io.stop.aborted) return;
+      lines.add(part);
+    }
+    io.err(lines.summary());
+  };
   const code = await servePage(flags, folder, io, async (guard, listenOn) => {
-    const parts = input && { parts: textOf(input.rest) };
-    const options = { lines, guard, listenOn, onEnd, ...parts };
-    const opened = await openLiveExporter(options);
+    const ended = input && { ended: readOn(input.rest) };
+    const opened = await openLiveExporter({ lines, guard, listenOn, ...ended });
     if (!opened.ok) return opened;
     const title = input === undefined ? "what programs write" : "what comes on stdin";
-    const log = input && { log: input.file };
+    const log = input && { log: LOG_PATH, files: new Map([[LOG_PATH, input.file]]) };
     return ok({ ...opened.value, ...log, title, query: `/?${PAST_PARAMETER}` });
   });
   close();

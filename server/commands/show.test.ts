@@ -55,19 +55,26 @@ describe("raftglass WHAT…", () => {
     const page = addressIn(await running.firstOutput, "http");
     const exporter = /content="(ws:[^"]+)"/.exec(await (await fetch(page)).text())?.[1] ?? "";
     const viewer = await watch(exporter);
-    await viewer.received(2);
+    await viewer.received(1);
     const past = readPast(viewer.texts[0] ?? "");
     expect(past?.start).toBe(Date.parse("2026-01-05T10:00:00Z"));
-    expect(past?.frames.at(-1)?.wire).toContain("leader");
-    expect(viewer.texts[1]).toContain('"type":"state"');
+    expect(past?.frames.at(-2)?.wire).toContain("leader");
 
     input.write(etcdLine(8, "a1 became follower at term 3"));
+    await viewer.received(2);
+    // Old lines that come only now set the present back: the page asks for the past again.
+    expect(readPast(viewer.texts[1] ?? "")?.revises).toBe("all");
+    input.write(etcdLine(9, "a1 became candidate at term 4"));
     await viewer.received(3);
-    expect(viewer.texts[2]).toMatch(/"type":"nodechange".*follower/);
+    const { start, frames = [] } = readPast(viewer.texts[2] ?? "") ?? {};
+    expect(start).toBe(Date.parse("2026-01-05T10:00:09Z"));
+    expect(frames[0]?.wire).toMatch(/"type":"nodechange".*candidate/);
     // The page can show all lines so far.
     const path = /name="raftglass-log" content="([^"]+)"/.exec(await (await fetch(page)).text());
     const log = await (await fetch(new URL(path?.[1] ?? "", page))).text();
-    expect(log).toBe(BEFORE.join("") + etcdLine(8, "a1 became follower at term 3"));
+    const after =
+      etcdLine(8, "a1 became follower at term 3") + etcdLine(9, "a1 became candidate at term 4");
+    expect(log).toBe(BEFORE.join("") + after);
     // Any other viewer gets an ordinary stream.
     const plain = await watch(exporter.replace(/\/\?.*/, ""));
     await plain.received(1);

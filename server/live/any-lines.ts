@@ -1,41 +1,39 @@
 /** Lines of which it is not known yet whether a Raft program prints them or a log. */
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { LiveLogs } from "./live-logs.ts";
-import type { LiveLines, TimedLines } from "./live-lines.ts";
+import type { LiveLines } from "./live-lines.ts";
 import { PrintedLines } from "./printed-lines.ts";
 
 export class AnyLines implements LiveLines {
   readonly printed: PrintedLines;
   readonly #logs: LiveLogs;
+  readonly #stdin: ReturnType<LiveLogs["open"]>;
 
   constructor(unixTime: () => number) {
     this.printed = new PrintedLines(unixTime);
-    this.#logs = new LiveLogs("stdin", new Date(unixTime()).getFullYear());
+    this.#logs = new LiveLogs(unixTime);
+    this.#stdin = this.#logs.open("stdin");
   }
 
   add(part: string): void {
     this.printed.add(part);
-    if (!this.#isPrinted) this.#logs.add(part);
+    if (!this.#isPrinted) this.#stdin.add(part);
   }
 
-  get lineCount(): number {
-    return this.printed.lineCount;
-  }
-
-  get timed(): TimedLines | undefined {
-    return this.#isPrinted ? this.printed : undefined;
-  }
-
-  newFrames(): readonly string[] {
-    return this.#found.newFrames();
+  news(): Past | undefined {
+    return this.#found.news();
   }
 
   state(): string {
     return this.#found.state();
   }
 
-  past(unixTime: number): Past {
-    return this.#found.past(unixTime);
+  past(): Past {
+    return this.#found.past();
+  }
+
+  greeting(): string | undefined {
+    return this.#found.greeting();
   }
 
   /** For the terminal, once no more lines come. */

@@ -15,24 +15,21 @@ import type { LiveLines } from "./live-lines.ts";
 
 export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   readonly lines: LiveLines;
-  /** What is still to come on stdin; viewers learn its end. Absent if others add the lines. */
-  readonly parts?: AsyncIterable<string>;
-  readonly onEnd?: () => void;
+  /** Resolves when no more lines can come; viewers learn that. */
+  readonly ended?: Promise<void>;
   readonly clock?: Clock;
 }
 
-/** New lines are read so often, but never for more than a tenth of the time. */
+/** New lines are read so often, but never for more than half of the time. */
 const UPDATE_MS = 20;
-const IDLE_SHARE = 10;
 
 export async function openLiveExporter({
   lines,
-  parts,
-  onEnd,
+  ended,
   clock = systemClock,
   ...options
 }: LiveExporterOptions): Promise<Result<RunningExporter, string>> {
-  const hub = new LineHub(lines, clock);
+  const hub = new LineHub(lines);
   const viewers = new Set<WebSocket>();
   let isOver = false;
   const join = (viewer: WebSocket, { url = "" }: IncomingMessage): (() => void) => {
@@ -55,24 +52,18 @@ export async function openLiveExporter({
   let cancel: (() => void) | undefined;
   const update = (): void => {
     const began = clock.now();
-    hub.sendNewFrames();
-    hub.sendSignOfLife();
+    hub.sendNews();
     const took = clock.now() - began;
-    cancel = clock.after(Math.max(UPDATE_MS, IDLE_SHARE * took), update);
+    cancel = clock.after(Math.max(UPDATE_MS, took), update);
   };
   update();
   stopping.signal.addEventListener("abort", () => cancel?.());
-  if (parts === undefined) return opened;
-  void (async () => {
-    for await (const part of parts) {
-      if (stopping.signal.aborted) return;
-      lines.add(part);
-    }
-    hub.sendNewFrames();
+  void ended?.then(() => {
+    if (stopping.signal.aborted) return;
+    hub.sendNews();
     isOver = true;
-    onEnd?.();
     for (const viewer of viewers) viewer.close(NORMAL_CLOSURE, ENDED);
-  })();
+  });
   return opened;
 }
 

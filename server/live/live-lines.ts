@@ -1,24 +1,13 @@
 /** Lines that are still written, turned into an exporter's messages. */
 import type { Past } from "../../src/core/stream/relay/index.ts";
 
-/** Frames with the times at which they happened, which may be long before they came. */
-export interface TimedLines {
-  /** In place of `newFrames`. */
-  newPast(): Past;
-  /** `state`, at the time of the newest line. */
-  stateAsPast(): Past;
-}
-
 export interface LiveLines {
-  readonly timed?: TimedLines | undefined;
-  /** Takes text as it comes; a line may end in the next part. */
-  add(part: string): void;
-  /** Of all lines so far; any line is a sign of life. */
-  readonly lineCount: number;
-  /** The frames that came since the last call. */
-  newFrames(): readonly string[];
+  /** What has happened since the last call, with its times; undefined if nothing has. */
+  news(): Past | undefined;
   /** The cluster as the newest lines leave it, as a `state` message. */
   state(): string;
   /** All that came so far, and what the time is now. */
-  past(unixTime: number): Past;
+  past(): Past;
+  /** The frame that follows the past, if that says nothing, or a viewer may skip it. */
+  greeting(): string | undefined;
 }

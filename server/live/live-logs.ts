@@ -1,129 +1,186 @@
-/** Follows log lines as they are written: first all that came before, then what each line adds. */
-import { type JsonObject, instant } from "../../src/core/base/index.ts";
+/** Turns logs that are still written into frames: all that came before, then what is new. */
+import { displayText, instant } from "../../src/core/base/index.ts";
 import {
-  type LogHistory,
+  type HistoryChange,
+  LiveHistory,
   LogReader,
+  type ReadLogs,
   type TimedMessage,
   explained,
-  explanationsOf,
-  historyOf,
-  messagesOf,
+  mixedLinesNote,
 } from "../../src/core/logs/index.ts";
-import {
-  EMPTY_CLUSTER,
-  apply,
-  openDraft,
-  snapshotFrame,
-} from "../../src/core/stream/cluster/index.ts";
-import { type Explanation, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
+import { type Message, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
+import { ClusterStates } from "./cluster-states.ts";
 import type { LiveLines } from "./live-lines.ts";
+import { LogClock } from "./log-clock.ts";
 
 /** A page gets at most so many messages of the past, the newest. */
 const PAST_LIMIT = 50_000;
+/** Lines that are not about Raft are only signs of life: they are looked at so often. */
+const SIGN_OF_LIFE_MS = 500;
+/** More lines at once were not written just now. */
+const BACKLOG_LINES = 200;
 
 export class LiveLogs implements LiveLines {
+  readonly #unixTime: () => number;
   readonly #reader: LogReader;
-  readonly #file: ReturnType<LogReader["open"]>;
-  #factCount = 0;
-  #history: LogHistory | undefined;
-  #messages: readonly TimedMessage[] = [];
-  #sent = new Set<string>();
-  #explanations: readonly Explanation[] = [];
-  #memberNames = "";
+  readonly #history = new LiveHistory((logs) => ({ kind: kindOf(logs) }));
+  readonly #states = new ClusterStates(this.#history.messages);
+  readonly #clock = new LogClock();
+  /** By host or pod: its logs, and why they can't be fetched, if so. */
+  readonly #places = new Map<string, { readonly files: string[]; problem?: string | undefined }>();
+  #origin: Origin;
+  /** What the last update has read, and when. */
+  #read = { lines: 0, facts: 0, at: -Infinity, present: -Infinity };
+  /** The next lines were written before they were asked for. */
+  #isBacklog = true;
+  /** Viewers have frames up to this time of the logs. */
+  #sentUntil = -Infinity;
 
-  /** `name`: what the lines come from. `year`: for times without one. */
-  constructor(name: string, year: number) {
-    this.#reader = new LogReader(year);
-    this.#file = this.#reader.open(name);
+  constructor(unixTime: () => number) {
+    this.#unixTime = unixTime;
+    this.#reader = new LogReader(new Date(unixTime()).getFullYear());
+    this.#origin = { kind: kindOf(this.#reader.result) };
   }
 
-  add(part: string): void {
-    this.#file.add(part);
+  /** `place`: the host or pod that the log is fetched from. */
+  open(name: string, place?: string): { readonly add: (part: string) => void } {
+    if (place !== undefined) this.#placeNamed(place).files.push(name);
+    this.#isBacklog = true;
+    return this.#reader.open(name);
+  }
+
+  /** Without a `problem`, its logs can be fetched again. */
+  setProblem(place: string, problem: string | undefined): void {
+    this.#placeNamed(place).problem = problem;
+    this.#isBacklog = true;
   }
 
   get lineCount(): number {
-    return this.#reader.result.lines;
+    return this.#reader.lineCount;
   }
 
   get systems(): readonly string[] {
     return this.#reader.result.systems;
   }
 
-  newFrames(): readonly string[] {
+  /** What viewers need to be up to date; undefined if they are. */
+  news(): Past | undefined {
+    const now = this.#unixTime();
+    const history = this.#history;
+    const newLines = this.lineCount - this.#read.lines;
+    const isDue =
+      this.#isBacklog ||
+      this.#reader.factCount > this.#read.facts ||
+      (newLines > 0 && now - this.#read.at >= SIGN_OF_LIFE_MS) ||
+      history.nextDue(this.#read.present) <= this.#clock.present(now);
+    if (!isDue) return undefined;
+    const before = {
+      start: this.#start,
+      end: history.end,
+      zoneMs: this.#clock.zoneMs,
+      warning: this.#origin.warning,
+    };
     const logs = this.#reader.result;
-    if (logs.facts.length === this.#factCount) return [];
-    this.#factCount = logs.facts.length;
-    this.#history = historyOf(logs);
-    this.#messages = messagesOf(this.#history, this.#origin);
-    const keys = keysOf(this.#messages);
-    const added = this.#messages.filter((_, index) => !this.#sent.has(keys[index] ?? ""));
-    this.#sent = new Set(keys);
-    const names = this.#history.members.map(({ name }) => name).join("\n");
-    const isSame = names === this.#memberNames;
-    this.#memberNames = names;
-    // Lines may tell that two names are one member's, or of a new one: then all is said again.
-    const frames = isSame ? added.map(({ message }) => encode(message)) : [this.state()];
-    const explanations = this.#newExplanations();
-    return explanations.length === 0 ? frames : [...frames, this.#explaining(explanations)];
+    const lost = [...this.#places].filter(([, { problem }]) => problem !== undefined);
+    const present = this.#clock.present(now);
+    const unfetched = new Set(lost.flatMap(([, { files }]) => files));
+    const change = history.update(logs, present, unfetched);
+    const isNew = !this.#isBacklog && newLines <= BACKLOG_LINES && history.end !== before.end;
+    const hasZone = logs.facts.at(-1)?.time.hasZone ?? true;
+    if (history.end !== undefined) this.#clock.see(history.end, now, { isNew, hasZone });
+    this.#read = { lines: this.lineCount, facts: logs.facts.length, at: now, present };
+    this.#isBacklog = false;
+    const warnings = [
+      ...lost.map(([place, { problem }]) => `Can't read the logs of ${place}: ${problem}`),
+      ...history.mixedFiles.map(mixedLinesNote),
+    ];
+    const warning = displayText(warnings.join(" · "), 250);
+    this.#origin = { kind: kindOf(logs), ...(warning !== "" && { warning }) };
+    this.#states.forgetFrom(change.unchanged);
+    const isEarlier = this.#clock.present(now) < present;
+    if (isEarlier) {
+      this.#read.present = this.#clock.present(now);
+      this.#states.forgetFrom(history.update(logs, this.#read.present, unfetched).unchanged);
+    }
+    const isEmpty = before.start === undefined && this.#start === undefined;
+    if (isEmpty && this.#origin.warning === before.warning) return undefined;
+    // A page's clock and beginning can't move: it has to open the history anew.
+    const isMoved = this.#start !== before.start || this.#clock.zoneMs !== before.zoneMs;
+    return isEarlier || isMoved
+      ? { ...this.#pastOf([]), revises: "all" }
+      : this.#changeAsPast(change);
   }
 
-  /** Those that new lines have changed, and those that they have refuted, without a type. */
-  #newExplanations(): readonly (Explanation | JsonObject)[] {
-    const before = new Map(this.#explanations.map((each) => [each.id, JSON.stringify(each)]));
-    this.#explanations = this.#history === undefined ? [] : explanationsOf(this.#history);
-    const now = new Set(this.#explanations.map(({ id }) => id));
-    const refuted = [...before.keys()].filter((id) => !now.has(id)).map((id) => ({ id }));
-    const changed = this.#explanations.filter(
-      (each) => before.get(each.id) !== JSON.stringify(each),
-    );
-    return [...refuted, ...changed];
-  }
-
-  /** The cluster again, with what happened to it. */
-  #explaining(explanations: readonly (Explanation | JsonObject)[]): string {
-    const state = JSON.parse(this.state()) as JsonObject;
-    return JSON.stringify({ ...state, ts: this.#messages.at(-1)?.at, explanations });
-  }
-
+  /** The cluster as the newest lines leave it, as a `state` message. */
   state(): string {
-    return stateAfter(this.#messages, this.#origin);
+    return encode({ ...this.#states.after(this.#history.messages.length), origin: this.#origin });
   }
 
-  /** A log whose clock is ahead of ours ends in the present. */
-  past(unixTime: number): Past {
-    const first = this.#messages.slice(0, -PAST_LIMIT);
-    const rest = explained(this.#messages.slice(-PAST_LIMIT), this.#explanations);
-    const start = rest[0]?.at ?? unixTime;
-    const end = Math.max(unixTime, rest.at(-1)?.at ?? unixTime);
-    const before = first.length === 0 ? [] : [{ at: instant(0), wire: stateAfter(first) }];
-    const frames = rest.map(({ at, message }) => ({
+  /** All that came so far. */
+  past(): Past {
+    const { messages, explanations } = this.#history;
+    if (messages.length === 0) return { ...this.#pastOf([]), revises: "all" };
+    const first = Math.max(0, messages.length - PAST_LIMIT);
+    const at = messages[first]?.at ?? 0;
+    const before = first === 0 ? [] : [{ at, message: { ...this.#states.after(first), ts: at } }];
+    const recent = explanations.filter((each) => each.at >= at);
+    const all = [...before, ...messages.slice(first), this.#lastWord([])];
+    return { ...this.#pastOf(explained(all, recent)), revises: "all" };
+  }
+
+  greeting(): string | undefined {
+    return this.#start === undefined ? this.state() : undefined;
+  }
+
+  get #start(): number | undefined {
+    return this.#history.messages[0]?.at;
+  }
+
+  #placeNamed(name: string): { readonly files: string[]; problem?: string | undefined } {
+    const place = this.#places.get(name) ?? { files: [] };
+    this.#places.set(name, place);
+    return place;
+  }
+
+  #changeAsPast({ unchanged, wrongFrom = Infinity, explanations }: HistoryChange): Past {
+    const { messages } = this.#history;
+    const firstAt = messages[unchanged]?.at ?? Infinity;
+    const isInOrder = wrongFrom === Infinity && firstAt >= this.#sentUntil;
+    if (isInOrder) {
+      const added = [...messages.slice(unchanged), this.#lastWord(explanations)];
+      return { ...this.#pastOf(added), continues: true };
+    }
+    const first = this.#states.replayFrom(unchanged, Math.min(wrongFrom, firstAt));
+    const at = messages[first - 1]?.at;
+    if (at === undefined) return { ...this.#pastOf([]), revises: "all" };
+    this.#sentUntil = at;
+    const state = { at, message: { ...this.#states.after(first), ts: at } };
+    const again = [state, ...messages.slice(first), this.#lastWord(explanations)];
+    return { ...this.#pastOf(again), continues: true, revises: "since" };
+  }
+
+  /** Says nothing of any node, at the time of the newest line. */
+  #lastWord(explanations: HistoryChange["explanations"]): TimedMessage {
+    const { end, messages } = this.#history;
+    const at = Math.max(end ?? this.#clock.present(this.#unixTime()), messages.at(-1)?.at ?? 0);
+    this.#sentUntil = Math.max(this.#sentUntil, end === undefined ? -Infinity : at);
+    const message: Message = { type: "state", nodes: [], origin: this.#origin, ts: at };
+    return { at, message: explanations.length === 0 ? message : { ...message, explanations } };
+  }
+
+  #pastOf(timed: readonly TimedMessage[]): Past {
+    const present = Math.max(this.#clock.present(this.#unixTime()), timed.at(-1)?.at ?? 0);
+    const start = timed[0]?.at ?? present;
+    const frames = timed.map(({ at, message }) => ({
       at: instant(at - start),
       wire: encode(message),
     }));
-    return { start, now: instant(end - start), frames: [...before, ...frames] };
-  }
-
-  get #origin(): Origin {
-    return { kind: `${this.systems.join(" and ")} logs` };
+    return { start: start - this.#clock.zoneMs, now: instant(present - start), frames };
   }
 }
 
-function stateAfter(messages: readonly TimedMessage[], origin?: Origin): string {
-  const cluster = openDraft(EMPTY_CLUSTER);
-  const start = messages[0]?.at ?? 0;
-  for (const { at, message } of messages) apply(cluster, message, instant(at - start));
-  return snapshotFrame(cluster, origin);
-}
-
-/** The same for a message whenever it is derived: its line, and its number among those of it. */
-function keysOf(messages: readonly TimedMessage[]): readonly string[] {
-  const counts = new Map<string, number>();
-  return messages.map(({ message, place }) => {
-    const { ts: _, ...rest } = message;
-    const key = place === undefined ? JSON.stringify(rest) : `${place.line}`;
-    const count = (counts.get(key) ?? 0) + 1;
-    counts.set(key, count);
-    return `${key} ${count}`;
-  });
+function kindOf({ systems }: ReadLogs): string {
+  return `${systems.join(" and ") || "Raft"} logs`;
 }

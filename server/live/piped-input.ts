@@ -32,7 +32,7 @@ export interface PipedInput {
 /** Whoever follows a log prints all of it at once, and then waits. */
 const QUIET_MS = 1_000;
 /** More is followed, but not stored: a disk has other uses. */
-const STORED_BYTES = 2_000_000_000;
+export const STORED_BYTES = 2_000_000_000;
 /** A log in which something is written all the time is followed after so long. */
 const PATIENCE_MS = 5_000;
 

@@ -23,8 +23,8 @@ describe("what Raft programs print", () => {
     lines.add(`${LEADER.slice(9)}ok\n${VOTE}`);
     expect([lines.lineCount, lines.messageCount]).toEqual([4, 2]);
     expect(statesOf(lines)).toEqual({ S1: "leader" });
-    expect(lines.newFrames()).toHaveLength(2);
-    expect(lines.newFrames()).toEqual([]);
+    expect(lines.news()?.frames).toHaveLength(2);
+    expect(lines.news()).toBeUndefined();
   });
 
   it("comes from several programs, line by line", () => {
@@ -57,9 +57,9 @@ describe("what Raft programs print", () => {
   ])("keeps its durations if it comes at once, with %s", (_what, times, present) => {
     const lines = new PrintedLines(() => NOW);
     lines.add(MEMBERS + votesAt(...times));
-    const past = lines.past(NOW);
+    const past = lines.past();
     expect(past.frames[0]).toEqual({ at: 0, wire: ORIGIN_FRAME });
-    for (const { frames, now } of [{ ...past, frames: past.frames.slice(1) }, lines.newPast()])
+    for (const { frames, now } of [{ ...past, frames: past.frames.slice(1) }, lines.news()!])
       expect([frames.map(({ at }) => at), now]).toEqual([[0, 0, 500, 4_000], present]);
   });
 
@@ -67,7 +67,7 @@ describe("what Raft programs print", () => {
     const lines = new PrintedLines(() => NOW);
     lines.open().add(MEMBERS + votesAt(NOW - 200, NOW));
     lines.open().add(MEMBERS + votesAt(NOW - 300, NOW - 100));
-    const [, ...frames] = lines.past(NOW).frames;
+    const [, ...frames] = lines.past().frames;
     expect(frames.map(({ at }) => at)).toEqual([0, 0, 100, 200, 300]);
     expect(frames[0]?.wire).toContain('"type":"state"');
   });
@@ -78,7 +78,8 @@ describe("what Raft programs print", () => {
     lines.add(LEADER);
     now = 1_500;
     lines.add(VOTE);
-    const { start, now: present, frames } = lines.past(2_000);
+    now = 2_000;
+    const { start, now: present, frames } = lines.past();
     expect([start, present, frames.map(({ at }) => at)]).toEqual([1_000, 1_000, [0, 0, 500]]);
   });
 });

@@ -8,8 +8,8 @@ import {
 } from "../../src/core/stream/cluster/index.ts";
 import { ORIGIN_FRAME, PrintedLineReader } from "../../src/core/stream/printed/index.ts";
 import { decode, encode } from "../../src/core/stream/protocol/index.ts";
-import type { Past } from "../../src/core/stream/relay/index.ts";
-import type { LiveLines, TimedLines } from "./live-lines.ts";
+import { type Past, writePast } from "../../src/core/stream/relay/index.ts";
+import type { LiveLines } from "./live-lines.ts";
 import { ProgramClock } from "./program-clock.ts";
 
 const ORIGIN = { kind: "Raft program" };
@@ -17,6 +17,8 @@ const ORIGIN = { kind: "Raft program" };
 const LINE_LIMIT = 1_000_000;
 /** A page that opens later gets so many of the newest frames. */
 const PAST_LIMIT = 100_000;
+/** Any line shows that its writer is alive: then the page hears at least so often. */
+const SIGN_OF_LIFE_MS = 1_000;
 
 /** One stream of lines: stdin, or a connection. */
 export interface PrintedSource {
@@ -31,7 +33,7 @@ interface TimedFrame {
   readonly wire: string;
 }
 
-export class PrintedLines implements LiveLines, TimedLines {
+export class PrintedLines implements LiveLines {
   readonly #unixTime: () => number;
   readonly #cluster = openDraft(EMPTY_CLUSTER);
   readonly #stdin: PrintedSource;
@@ -49,6 +51,8 @@ export class PrintedLines implements LiveLines, TimedLines {
   #firstState: TimedFrame | undefined;
   #lineCount = 0;
   #messageCount = 0;
+  /** How many lines there were when viewers last heard of them, and when. */
+  #told = { lines: 0, at: 0 };
   #new: TimedFrame[] = [];
   #past: TimedFrame[] = [];
   /** The cluster before the first frame of the past. */
@@ -94,16 +98,23 @@ export class PrintedLines implements LiveLines, TimedLines {
     this.#stdin.add(part);
   }
 
-  newFrames(): readonly string[] {
-    return this.newPast().frames.map(({ wire }) => wire);
-  }
-
-  newPast(): Past {
-    const frames = this.#new;
+  news(): Past | undefined {
+    const [frames, now] = [this.#new, this.#unixTime()];
+    const isAlive = this.#lineCount > this.#told.lines && now - this.#told.at >= SIGN_OF_LIFE_MS;
+    if (frames.length === 0 && !isAlive) return undefined;
+    // A later sign of life for these lines would overtake those that are still in a buffer.
+    this.#told = { lines: this.#lineCount, at: now };
     this.#new = [];
-    return { ...this.#pastOf(frames, this.#unixTime()), continues: true };
+    return frames.length === 0
+      ? this.stateAsPast()
+      : { ...this.#pastOf(frames, now), continues: true };
   }
 
+  greeting(): string {
+    return writePast(this.stateAsPast());
+  }
+
+  /** `state`, at the time of the newest line. */
   stateAsPast(): Past {
     const now = this.#unixTime();
     const frame = { at: this.#newestAt ?? now, wire: this.state() };
@@ -114,8 +125,8 @@ export class PrintedLines implements LiveLines, TimedLines {
     return snapshotFrame(this.#cluster, ORIGIN);
   }
 
-  past(unixTime: number): Past {
-    const past = this.#pastOf(this.#past, unixTime);
+  past(): Past {
+    const past = this.#pastOf(this.#past, this.#unixTime());
     if (past.frames.length === 0) return past;
     const first = { at: instant(0), wire: this.#before ?? ORIGIN_FRAME };
     return { ...past, frames: [first, ...past.frames] };

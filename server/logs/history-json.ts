@@ -25,12 +25,14 @@ export function historyJson(history: LogHistory, { unreadCount }: ReadLogs): obj
         clockJumps: jumps.length > 0 ? jumps : undefined,
       };
     }),
-    leaders: leaders.map(({ leader, term, from, until, untilLatest }) => ({
+    leaders: leaders.map(({ leader, term, from, until, untilLatest, mayHaveLedOn, isAlone }) => ({
       name: leader.name,
       term,
       from: time(from),
       until: until === undefined ? undefined : time(until),
       untilLatest: untilLatest === undefined ? undefined : time(untilLatest),
+      mayHaveLedOn,
+      alone: isAlone,
     })),
     elections: elections.map(({ at, term, candidates, votes, winner, evidence, ...why }) => ({
       at: time(at),
@@ -54,6 +56,7 @@ export function historyJson(history: LogHistory, { unreadCount }: ReadLogs): obj
     })),
     group,
     otherGroups: otherGroups.length > 0 ? otherGroups : undefined,
+    mixedFiles: history.mixedFiles.length > 0 ? history.mixedFiles : undefined,
     unread: unreadCount,
   };
 }

@@ -1,6 +1,14 @@
 /** The history of a cluster as lines for a terminal. */
 import { displayText } from "../../src/core/base/index.ts";
-import type { LinePlace, LogHistory, MemberEvent, ReadLogs } from "../../src/core/logs/index.ts";
+import {
+  type LinePlace,
+  type LogHistory,
+  type LogMember,
+  type MemberEvent,
+  type ReadLogs,
+  historyEnd,
+  mixedLinesNote,
+} from "../../src/core/logs/index.ts";
 
 const GROUPS_SHOWN = 5;
 const UNREAD_LISTED = 5;
@@ -22,6 +30,7 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
     const text = new Date(Math.round(at)).toISOString();
     return days.size > 1 ? text.slice(0, 23).replace("T", " ") : text.slice(11, 23);
   };
+  if (history.facts.length === 0) return history.mixedFiles.map(mixedLinesNote);
   const lines = [`${[...days].join(" and ")}, UTC${group === undefined ? "" : `, group ${group}`}`];
   for (const { at, term, candidates, votes, winner, reason, evidence } of elections) {
     const inTerm = term === undefined ? "" : ` in term ${term}`;
@@ -38,17 +47,13 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
     lines.push(`${INDENT}${result}`);
   }
   lines.push("", "Leaders:");
-  for (const { leader, term, from, until, untilLatest } of leaders) {
-    const end =
-      until === undefined
-        ? "to the end of the logs"
-        : untilLatest === undefined
-          ? `to ${time(until)}`
-          : `to between ${time(until)} and ${time(untilLatest)}, where its log breaks off`;
-    lines.push(
-      `  ${leader.name}${term === undefined ? "" : `, term ${term}`}: ${time(from)} ${end}`,
-    );
+  for (const reign of leaders) {
+    const { leader, term, from, isAlone } = reign;
+    const inTerm = term === undefined ? "" : `, term ${term}`;
+    const where = isAlone ? " of a cluster of its own" : "";
+    lines.push(`  ${leader.name}${inTerm}${where}: ${time(from)} ${endText(reign, time)}`);
   }
+  lines.push(...lastWords(history, time));
   const events = history.events.filter(({ type }) => type !== "started");
   if (events.length > 0) lines.push("", "Members:");
   for (const { type, member, at, until = at } of events) {
@@ -62,6 +67,7 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
   const missing = members.filter(({ files }) => files.length === 0).map(({ name }) => name);
   if (missing.length > 0)
     lines.push(`No log of ${missing.join(", ")}: what is known comes from the others.`);
+  lines.push(...history.mixedFiles.map(mixedLinesNote));
   if (otherGroups.length > 0) {
     const some = otherGroups.slice(0, GROUPS_SHOWN).join(", ");
     lines.push(`Other groups (${otherGroups.length}): ${some}. Choose one with --group.`);
@@ -72,6 +78,35 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
       lines.push(`  ${placeText(history, line)}: ${displayText(line.text, 200)}`);
   }
   return lines;
+}
+
+function endText(
+  { until, untilLatest, mayHaveLedOn }: LogHistory["leaders"][number],
+  time: (at: number) => string,
+): string {
+  if (until === undefined) return "to the end of the logs";
+  if (mayHaveLedOn) return `to ${time(until)}; these logs don't show whether it led on`;
+  if (untilLatest === undefined) return `to ${time(until)}`;
+  return `to between ${time(until)} and ${time(untilLatest)}, where its log breaks off`;
+}
+
+/** What is known where the logs end, if nobody is known to lead there. */
+function lastWords(history: LogHistory, time: (at: number) => string): readonly string[] {
+  const { leaders, statuses, members } = history;
+  if (leaders.some(({ until }) => until === undefined) || members.length === 0) return [];
+  const end = historyEnd(history);
+  const leaderless = new Set<LogMember>();
+  let since = end;
+  for (const { at, member, status } of statuses) {
+    if (at > end) break;
+    if (leaderless.size === 0) since = at;
+    if (status.isLeaderless) leaderless.add(member);
+    else leaderless.delete(member);
+  }
+  if (leaderless.size > 0)
+    return [`  No leader from ${time(since)} to the end of the logs, ${time(end)}.`];
+  if (leaders.length > 0) return [`  No leader is known at the end of the logs, ${time(end)}.`];
+  return [`  These logs name no leader. Members: ${members.map(({ name }) => name).join(", ")}.`];
 }
 
 function clockLines(history: LogHistory, time: (at: number) => string): readonly string[] {

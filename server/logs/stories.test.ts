@@ -122,10 +122,12 @@ it("a follower that stands still does not count as up, and its outage has two ca
     message.type === "nodechange" && message.node.uuid === "m3" ? [{ at, ...message.node }] : [],
   );
   const stateAt = (time: string) =>
-    states.findLast(({ at }) => at <= Date.parse(`2026-12-25T${time}Z`))?.state?.split("|")[0];
+    states
+      .findLast(({ at }) => at <= Date.parse(`2026-12-25T${time}Z`))
+      ?.state?.match(/^follower(?:\|unreachable)?/)?.[0];
   expect(["01:21:45", "01:21:58", "01:22:10"].map(stateAt)).toEqual([
     "follower",
-    "unreachable",
+    "follower|unreachable",
     "follower",
   ]);
   expect(explanationsOf(history).flatMap(({ term }) => term ?? [])).toEqual([2, 3, 4, 12, 13]);

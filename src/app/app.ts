@@ -120,8 +120,9 @@ function openLive(url: string, app: AppContext): void {
   app.showInAddress(url);
   app.rememberApproved(safeUrl);
   const live = liveSource(url, environment);
-  const source = hasPast(url) ? sourceWithPast(live, () => environment.unixTime()) : live;
-  controller.open({ type: "live", url: safeUrl }, source);
+  const open = (): void => controller.open({ type: "live", url: safeUrl }, source);
+  const source = hasPast(url) ? sourceWithPast(live, () => environment.unixTime(), open) : live;
+  open();
 }
 
 function sourceActionsOf(app: AppContext) {

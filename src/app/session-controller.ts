@@ -1,7 +1,13 @@
 /** Opens and closes the page's one source, and brings what it sends into the store. */
 import { type Instant, WallClock } from "../core/base/index.ts";
 import { DEFAULT_CAPACITY, createTimeline } from "../core/stream/timeline/index.ts";
-import type { Close, BrowserEnvironment, Source, Tap } from "./sources/index.ts";
+import {
+  type Close,
+  type BrowserEnvironment,
+  type Source,
+  type Tap,
+  hasPast,
+} from "./sources/index.ts";
 import type { MountOverlay } from "./canvas/stage/index.ts";
 import { RuleWatch } from "./rule-watch.ts";
 import {
@@ -11,6 +17,7 @@ import {
   type ViewStore,
   outdatedAt,
   Inbox,
+  SourceClock,
 } from "./store/index.ts";
 
 const FRESHNESS_MS = 1_000;
@@ -63,6 +70,7 @@ export class SessionController {
       view: this.#view,
       onArrival: () => this.#handleArrival(),
       isLive: name.type === "live",
+      clock: name.type === "live" && !hasPast(name.url) ? new SourceClock(Date.now) : undefined,
       ...(rules && { listener: rules }),
     });
     this.#inbox = inbox;

@@ -2,10 +2,12 @@
 import { readAddress } from "./page-address.ts";
 
 /** The page that shows a line of it; undefined if the live view is another one, or has no log. */
-export function addressOfLogLine(line: number): string | undefined {
+export function addressOfLogLine(file: string, line: number): string | undefined {
   const path = document.querySelector<HTMLMetaElement>('meta[name="raftglass-log"]')?.content;
   if (path === undefined || readAddress().exporter !== undefined) return undefined;
   const address = new URL(".", document.baseURI);
-  address.search = `?recording=${path}&line=${line}`;
+  // The address of several logs ends with a slash.
+  const log = path.endsWith("/") ? encodeURIComponent(path + encodeURIComponent(file)) : path;
+  address.search = `?recording=${log}&line=${line}`;
   return address.href;
 }

@@ -109,13 +109,15 @@ export class Capture {
     this.#markers = this.#view.getState().markers;
     this.#savedSessions?.begin(this.#session);
     this.#recent = new RecentFrames((this.#session?.fullTimeline.next ?? 0) > 0);
-    this.#session?.setTap(
-      createTap(
+    this.#session?.setTap({
+      // What is in a file already stays: the frames that follow put its end right.
+      onCut: (at) => this.#recent.cut(at),
+      ...createTap(
         (line) => this.#add(line),
         () => void this.stop(),
         this.#session.journal.observer.status,
       ),
-    );
+    });
   }
 
   #add(line: RecordedLine): void {

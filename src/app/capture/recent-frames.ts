@@ -1,5 +1,5 @@
 /** Keeps the last lines of a live source, up to a limit, for excerpts. */
-import { START } from "../../core/base/index.ts";
+import { type Instant, START } from "../../core/base/index.ts";
 import { LINE } from "../../core/stream/recording/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 
@@ -36,6 +36,12 @@ export class RecentFrames {
     if (this.#first < SHRINK_AFTER || this.#first * 2 < this.#lines.length) return;
     this.#lines = this.#lines.slice(this.#first);
     this.#first = 0;
+  }
+
+  /** Drops the lines after that instant. */
+  cut(at: Instant): void {
+    while (this.#lines.length > this.#first && (this.#lines.at(-1)?.at ?? at) > at)
+      this.#size -= (this.#lines.pop()?.text.length ?? 0) + OVERHEAD;
   }
 
   all(): readonly RecordedLine[] {

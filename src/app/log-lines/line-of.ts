@@ -1,5 +1,5 @@
 /** Finds the log line that says what the page shows: a message, or a change of a node. */
-import { type LogHistory, messagesOf } from "../../core/logs/index.ts";
+import type { LogHistory } from "../../core/logs/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import { instantIn } from "../logs/index.ts";
 import { type TimedLine, raftLinesOf } from "./raft-lines.ts";
@@ -15,18 +15,23 @@ export interface ShownFact {
 const EXACT_MS = 0.002;
 
 /** What follows from several lines has the last one before it. */
-export function lineOf(history: LogHistory, fact: ShownFact): TimedLine | undefined {
+export function lineOf(history: LogHistory, shown: ShownFact): TimedLine | undefined {
   const lines = raftLinesOf(history);
-  const isThen = (at: Instant): boolean => Math.abs(at - fact.at) <= EXACT_MS;
-  const place = messagesOf(history, { kind: "" }).find(({ at, message }) => {
-    if (!isThen(instantIn(history, at))) return false;
-    if (message.type === "event")
-      return message.source === fact.node && message.target === fact.target;
-    const isChange = message.type === "nodechange" && fact.target === undefined;
-    return isChange && (fact.node === undefined || message.node.uuid === fact.node);
-  })?.place;
+  const named = (name: string): string | undefined =>
+    history.members.find(({ names }) => names.includes(name))?.name;
+  const then = history.facts.filter(
+    ({ at }) => Math.abs(instantIn(history, at) - shown.at) <= EXACT_MS,
+  );
+  const place = then.find(({ fact, owner }) => {
+    const other = "other" in fact ? named(fact.other ?? "") : undefined;
+    if (shown.target === undefined)
+      return fact.type === "role" && (shown.node ?? owner.name) === owner.name;
+    const isSent = fact.type === "requested" || fact.type === "voted";
+    const [source, target] = isSent ? [owner.name, other] : [other, owner.name];
+    return source === shown.node && target === shown.target;
+  });
   return (
     lines.find(({ file, line }) => file === place?.file && line === place.line) ??
-    lines.findLast(({ at }) => at <= fact.at + EXACT_MS)
+    lines.findLast(({ at }) => at <= shown.at + EXACT_MS)
   );
 }

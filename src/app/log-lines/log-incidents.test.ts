@@ -32,7 +32,7 @@ test("without a known reason the sentence begins with who won", () => {
   });
   const incident = incidentsIn(logs).at(-1);
   expect(incident && electionSentence(incident)).toBe(
-    "a was elected in term 3. The logs do not say why.",
+    "a was elected in term 3. Raftglass doesn't recognise the cause.",
   );
 });
 

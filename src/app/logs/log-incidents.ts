@@ -28,6 +28,7 @@ export interface LogIncident {
 }
 
 const cache = new WeakMap<readonly Explanation[], readonly LogIncident[]>();
+const received = new WeakMap<object, LogIncident>();
 
 /** By the open logs, or by what the source says of its own. */
 export function logIncidentsOf(
@@ -51,9 +52,14 @@ function receivedIncidents({
   fullTimeline,
 }: Pick<Session, "explanations" | "fullTimeline">): readonly LogIncident[] {
   return [...(explanations?.values() ?? [])]
-    .flatMap(({ explanation, clockStart }) => {
-      const read = readExplanation({ ...explanation });
-      return read === undefined ? [] : incidentOf(read, (at) => instant(at - clockStart));
+    .flatMap((each) => {
+      const known = received.get(each);
+      if (known !== undefined) return known;
+      const read = readExplanation({ ...each.explanation });
+      if (read === undefined) return [];
+      const incident = incidentOf(read, (at) => instant(at - each.clockStart));
+      received.set(each, incident);
+      return incident;
     })
     .filter(({ begin }) => begin >= fullTimeline.from)
     .toSorted((a, b) => a.begin - b.begin);

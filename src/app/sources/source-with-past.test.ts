@@ -10,6 +10,7 @@ const START = 1_767_607_200_000;
 /** A live source that the test sends from, opened a minute after `START`. */
 function open() {
   let now = 0;
+  let reopened = 0;
   let inner: Sink | undefined;
   const sink = createFakeSink();
   const source = sourceWithPast(
@@ -20,13 +21,14 @@ function open() {
       },
     },
     () => START + 60_000 + now,
+    () => void (reopened += 1),
   ).open(sink);
   const send = (at: number, wire: string): void => {
     now = at;
     inner?.onFrame({ at: instant(at), wire });
   };
   const status = (at: number): void => inner?.onStatus({ type: "open", at: instant(at) });
-  return { sink, source, send, status };
+  return { sink, source, send, status, reopenings: () => reopened };
 }
 
 const frames = [0, 20_000].map((at) => ({ at: instant(at), wire: `${at}` }));
@@ -84,4 +86,23 @@ test("the first frames may be older than a past that was empty", () => {
   send(5, writePast({ start: START + 60_005, now: instant(0), frames: [] }));
   send(10, writePast({ start: START, now: instant(60_010), frames, continues: true }));
   expect(sink.frames).toEqual(frames);
+});
+
+test("what later lines revise is cut off and replaced", () => {
+  const { sink, send } = open();
+  send(5, PAST);
+  const again = [0, 1_000].map((at) => ({ at: instant(at), wire: `again ${at}` }));
+  const past = { start: START + 5_000, now: instant(55_100), frames: again };
+  send(100, writePast({ ...past, continues: true, revises: "since" }));
+  expect(sink.cuts).toEqual([5_000]);
+  expect(sink.frames.slice(2).map(({ at }) => at)).toEqual([5_000, 6_000]);
+});
+
+test("a past that is all new opens the source again, unless it is the first", () => {
+  const { sink, send, reopenings } = open();
+  const past = writePast({ start: START, now: instant(60_005), frames, revises: "all" });
+  send(5, past);
+  expect([sink.frames.length, reopenings()]).toEqual([2, 0]);
+  send(9, past);
+  expect([sink.frames.length, reopenings()]).toEqual([2, 1]);
 });

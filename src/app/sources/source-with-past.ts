@@ -8,7 +8,12 @@ export function hasPast(url: string): boolean {
   return new URL(url).searchParams.has(PAST_PARAMETER);
 }
 
-export function sourceWithPast(live: Source, unixTime: () => number): Source {
+/** `reopen`: the past is no longer the one that the sink has got. */
+export function sourceWithPast(
+  live: Source,
+  unixTime: () => number,
+  reopen = (): void => {},
+): Source {
   return {
     open(sink) {
       const openedAt = unixTime();
@@ -26,6 +31,7 @@ export function sourceWithPast(live: Source, unixTime: () => number): Source {
             sink.onFrame({ at: inOrder(moved(at)), wire });
             return;
           }
+          if (found.revises === "all" && past !== undefined) return reopen();
           // After a reconnection the present is enough: the page was there before.
           if (past !== undefined && found.continues !== true) return;
           // The first lines of all may have waited in a buffer since before the page opened.
@@ -34,6 +40,10 @@ export function sourceWithPast(live: Source, unixTime: () => number): Source {
           past ??= found;
           const start = found.start - past.start;
           before = Math.max(before, start + found.now - at);
+          if (found.revises === "since") {
+            if (start < 0) return reopen();
+            sink.onCut(instant((last = start)));
+          }
           for (const frame of found.frames)
             sink.onFrame({ at: inOrder(start + frame.at), wire: frame.wire });
         },

@@ -28,12 +28,15 @@ export interface Sink {
   /** Something other than text arrived, or was left out; `data`: its content, if complete. */
   onRefusal(at: Instant, refusal: Refusal, bytes: number, data?: ArrayBuffer): void;
   onStatus(status: SourceStatus): void;
-  /** Everything after this instant is void: a simulation went back. A complete state follows. */
+  /**
+   * Everything after this instant is void: a simulation went back, or later lines of a log have
+   * shown that it was otherwise. A complete state follows.
+   */
   onCut(at: Instant): void;
 }
 
-/** A second listener beside the sink. Live sources never cut. */
-export type Tap = Omit<Sink, "onCut">;
+/** A second listener beside the sink. */
+export type Tap = Omit<Sink, "onCut"> & Partial<Pick<Sink, "onCut">>;
 
 /** Why there is no connection, as far as a browser can tell. */
 export type OfflineReason =

@@ -1,5 +1,10 @@
 /** Describes the connection in the page's words, from the facts in the store. */
-import { freshnessOf, isBlindPause } from "../../core/stream/analysis/index.ts";
+import {
+  freshnessOf,
+  isBlindPause,
+  isFromLogs,
+  sourceFreshness,
+} from "../../core/stream/analysis/index.ts";
 import { type Duration, type Instant, duration, since } from "../../core/base/index.ts";
 import { type SourceStatus, hostOf } from "../sources/index.ts";
 import { connectionText as text } from "../text/connection.ts";
@@ -137,15 +142,17 @@ function connected(facts: ConnectionFacts, openedAt: Instant, host: string, now:
  * that are understood count.
  */
 function receiving(
-  { usualPause, lastFrameAt, status }: ConnectionFacts,
+  { usualPause, lastFrameAt, status, cluster }: ConnectionFacts,
   lastMessageAt: Instant,
   host: string,
   now: Instant,
 ): Connection {
   const age = since(lastMessageAt, now);
-  const state = freshnessOf(age, usualPause);
+  const state = sourceFreshness(age, usualPause, cluster);
   const common = { ...CONNECTED, state, badge: state };
   if (state === "live") return { ...common, sentence: text.connected(host), canRetry: false };
+  if (cluster !== undefined && isFromLogs(cluster))
+    return { ...common, sentence: text.quietLogs, canRetry: false };
   const frameAge = since(lastFrameAt ?? lastMessageAt, now);
   if (freshnessOf(frameAge, usualPause) === "live") return notUnderstood(state, age, host);
   if (state === "silent") {

@@ -20,6 +20,7 @@ import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
 import { connectionText } from "../text/connection.ts";
 import { createAnnouncer } from "./announcer.ts";
+import type { SourceClock } from "./source-clock.ts";
 import type { ReceivedExplanation, View, ViewStore } from "./view-state.ts";
 
 /** Receives each message that was understood. */
@@ -38,6 +39,8 @@ export interface InboxDeps {
   readonly listener?: MessageListener;
   /** Watched for hours: lists and figures are updated seldom. */
   readonly isLive?: boolean;
+  /** Dates frames that waited for the page; absent where the source has dated them. */
+  readonly clock?: SourceClock | undefined;
 }
 
 /** Lists and figures are updated so often: people can't read faster. */
@@ -54,6 +57,7 @@ export class Inbox implements Sink {
   readonly #view: ViewStore;
   readonly #onArrival: () => void;
   readonly #listener: MessageListener | undefined;
+  readonly #clock: SourceClock | undefined;
   readonly #usualUpdateMs: number;
   readonly #observer = new Observer<SourceStatus>();
   /** The log from which the cluster's state at an earlier instant can be rebuilt. */
@@ -74,17 +78,19 @@ export class Inbox implements Sink {
   #hasChange = false;
   #publishedAt = -Infinity;
 
-  constructor({ timeline, view, onArrival, listener, isLive = false }: InboxDeps) {
+  constructor({ timeline, view, onArrival, listener, isLive = false, clock }: InboxDeps) {
     this.#timeline = timeline;
     this.#view = view;
     this.#onArrival = onArrival;
     this.#listener = listener;
+    this.#clock = clock;
     this.#usualUpdateMs = isLive ? LIVE_UPDATE_MS : TABLE_UPDATE_MS;
     this.journal = new ObserverJournal(this.#observer, timeline);
   }
 
   /** `known`: what the frame says, if the caller has decoded it. */
-  onFrame(frame: Frame, known = this.#decoder.decode(frame.wire)): void {
+  onFrame(arrived: Frame, known = this.#decoder.decode(arrived.wire)): void {
+    const frame = this.#clock?.date(arrived, known) ?? arrived;
     const { at, wire } = frame;
     if (this.#isRestoring && this.#firstFrameAt === undefined) this.#timeline.begin = at;
     this.#firstFrameAt ??= at;
@@ -135,6 +141,7 @@ export class Inbox implements Sink {
   }
 
   onStatus(next: SourceStatus): void {
+    this.#clock?.restart(next.at);
     const sentence = connectionSentence(next, this.#observer.status);
     if (sentence !== undefined && next.type !== "open") this.#noteSilence(next.at);
     if (this.#observer.setStatus(next)) {
@@ -161,6 +168,7 @@ export class Inbox implements Sink {
     this.#observer.forgetCluster();
     this.journal.cut(at);
     this.#listener?.onCut(at);
+    this.tap?.onCut?.(at);
     this.#isRestoring = true;
     this.#narrator.reset();
     this.#markDirty();

@@ -55,3 +55,4 @@ export {
   type ViewStore,
   createViewStore,
 } from "./view-state.ts";
+export { SourceClock } from "./source-clock.ts";

@@ -5,6 +5,7 @@ import {
   formatDuration,
   formatWholeSeconds,
   freshnessOf,
+  isFromLogs,
 } from "../../core/stream/analysis/index.ts";
 import { connectionText } from "../text/connection.ts";
 import { formatColumnAge } from "../text/format.ts";
@@ -62,7 +63,9 @@ export function statusLineOf(view: View, now: Instant, connection: Connection): 
     since: why === undefined ? sinceText(view, health) : "",
     cause: why === undefined && health.cause !== "" ? `${health.cause}.` : "",
     sentence: why ?? (isTight ? health.voters : sentenceOf(health)),
-    warning: isTight ? health.tolerance : "",
+    warning: [isTight && health.tolerance, !isBroken && view.cluster.origin?.warning]
+      .filter(Boolean)
+      .join(" · "),
     advice: isBroken ? connection.advice : "",
     trouble: isUnconfirmed ? undefined : health.trouble,
     retry: isBroken && connection.canRetry ? connection.retryLabel : "",
@@ -100,6 +103,7 @@ function unconfirmedText(view: View, now: Instant): string {
   const { session, status, usualPause } = view;
   const isLost = status !== undefined && status.type !== "open";
   if (isLost && session?.name.type !== "simulation") return text.notConnectedThen;
+  if (isFromLogs(view.cluster)) return connectionText.quietLogs;
   if (!isNow(view) || session?.name.type === "recording") {
     // Here the pill does not say that nothing came.
     const age = since(lastConfirmation(view, now) ?? now, now);
@@ -111,7 +115,7 @@ function unconfirmedText(view: View, now: Instant): string {
 
 function sentenceOf({ trouble, cause, outlook, voters, quorum }: ViewHealth): string {
   if (trouble === "no-majority") return `${voters}. ${outlook}.`;
-  if (outlook !== "") return `${outlook}.`;
+  if (outlook !== "") return trouble === undefined ? `${outlook} · ${quorum}` : `${outlook}.`;
   return cause === "" ? quorum : "";
 }
 
@@ -137,6 +141,8 @@ function pillOf(
   if (connection.state === "connecting") {
     return { pill: isOpen ? pill.waiting : pill.connecting, tone: "plain" };
   }
+  const isQuietLog = isOpen && isFromLogs(view.cluster) && now - (lastMessageAt ?? now) >= QUIET_MS;
+  if (isQuietLog) return { pill: pill.quiet(wholeAge(lastMessageAt ?? now, now)), tone: "plain" };
   const named = PILLS[connection.state];
   if (named !== undefined) return named;
   const tone = connection.isStale ? "broken" : "plain";
@@ -144,6 +150,9 @@ function pillOf(
   if (receivedAt !== undefined) return { pill: pill.noData(wholeAge(receivedAt, now)), tone };
   return { pill: isOpen ? pill.noData("") : pill.notConnected, tone };
 }
+
+/** After this time the pill says how old the newest line of the logs is. */
+const QUIET_MS = 15_000;
 
 /** All others say how long nothing has come. */
 const PILLS: Readonly<Partial<Record<ConnectionState, Pick<StatusLine, "pill" | "tone">>>> = {

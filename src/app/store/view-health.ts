@@ -3,10 +3,10 @@ import { type Duration, type Instant, since } from "../../core/base/index.ts";
 import {
   type Health,
   formatDuration,
-  freshnessOf,
   healthOf,
   isFromLogs,
   silenceLimits,
+  sourceFreshness,
 } from "../../core/stream/analysis/index.ts";
 import { type Cluster, lastKnownCluster } from "../../core/stream/cluster/index.ts";
 import { headerText } from "../text/header.ts";
@@ -54,7 +54,10 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
   const { lastMessageAt, lastFrameAt, pace } = journal.observer;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
   if (needsNoConfirmation(name, journal.observer.cluster) || arrivedAt === undefined) return now;
-  return freshnessOf(since(arrivedAt, now), pace.usualPause) === "live" ? now : arrivedAt;
+  return sourceFreshness(since(arrivedAt, now), pace.usualPause, journal.observer.cluster) ===
+    "live"
+    ? now
+    : arrivedAt;
 }
 
 /** How much of the state in view is out of date at that instant. */
@@ -68,6 +71,6 @@ export function lastConfirmation(view: View, now: Instant): Instant | undefined 
   const { session, usualPause, lastFrameAt, lastMessageAt } = view;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
   if (needsNoConfirmation(session?.name, view.cluster) || arrivedAt === undefined) return undefined;
-  const isConfirmed = freshnessOf(since(arrivedAt, now), usualPause) === "live";
+  const isConfirmed = sourceFreshness(since(arrivedAt, now), usualPause, view.cluster) === "live";
   return isConfirmed && !connectionOf(view, now).isStale ? undefined : arrivedAt;
 }

@@ -27,6 +27,7 @@ export const headerText = {
     connecting: "Connecting",
     waiting: "Waiting",
     noData: (age: string) => (age === "" ? "No data" : `No data ${age}`),
+    quiet: (age: string) => `Quiet ${age}`,
     notConnected: "Offline",
     blocked: "Blocked",
     ended: "Ended",

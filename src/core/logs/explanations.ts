@@ -22,7 +22,9 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
     counts.set(explanation.id, count);
     return count === 1 ? explanation : { ...explanation, id: `${explanation.id} ${count}` };
   };
-  const reigns = history.leaders.map((reign) => ({ ...reign, at: reign.from }));
+  const reigns = history.leaders
+    .filter(({ isAlone }) => !isAlone)
+    .map((reign) => ({ ...reign, at: reign.from }));
   return [
     ...withoutRepeats(history.elections).map((election) => ofElection(election, reigns, history)),
     ...events.map((event) => ofEvent(event, history)),
@@ -45,7 +47,7 @@ function ofElection(
   const reign = reigns[won];
   const voters = votes.filter((vote) => vote.granted && vote.for === winner);
   return {
-    id: `election ${term ?? winner?.name ?? ""}`,
+    id: `election ${term ?? winner?.name ?? ""} ${Math.round(at)}`,
     type: "election",
     at,
     ...(reign !== undefined && { until: reign.from }),
@@ -60,8 +62,11 @@ function ofElection(
   };
 }
 
+/** An election is won before so many others are. */
+const WINNERS_TRIED = 10;
+
 function indexFrom<T>(list: readonly T[], from: number, isIt: (item: T) => boolean): number {
-  for (let index = from; index < list.length; index += 1) {
+  for (let index = from; index < Math.min(list.length, from + WINNERS_TRIED); index += 1) {
     const item = list[index];
     if (item !== undefined && isIt(item)) return index;
   }
@@ -70,7 +75,7 @@ function indexFrom<T>(list: readonly T[], from: number, isIt: (item: T) => boole
 
 function ofEvent({ type, member, at, until, evidence }: MemberEvent, history: LogHistory) {
   return {
-    id: `${type} ${member.name}`,
+    id: `${type} ${member.name} ${Math.round(until ?? at)}`,
     type,
     at,
     ...(until !== undefined && { until }),

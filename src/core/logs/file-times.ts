@@ -1,5 +1,4 @@
 /** Completes the times of a file's lines: other lines tell the year and the zone that they lack. */
-import { JUMP_MS, isNewestFirst } from "./clocks/clock-watch.ts";
 import { type LogTime, ZONE_LIMIT_MS, readLogTime } from "./log-time.ts";
 import { type UnwrappedLine, unwrap, yearOf } from "./unwrap.ts";
 
@@ -39,24 +38,27 @@ export class FileTimes {
     return time === undefined || time === line.time ? line : { ...line, time };
   }
 
+  /** The end of these lines, if it is a banner that waits for the time of the next one. */
+  undatedBanner(lines: string): string {
+    const end = lines.slice(-NEAR_LETTERS);
+    if (!end.includes("==> ")) return "";
+    const last = end.split("\n").slice(-BANNER_LINES);
+    const undated = last.slice(last.findLastIndex((text) => unwrap(text, this.year).time) + 1);
+    const first = undated.findIndex((text) => text.includes("==> "));
+    return first < 0 ? "" : undated.slice(first).join("\n");
+  }
+
   inUtc(time: LogTime): LogTime {
     if (time.hasZone || this.zoneMs === undefined) return time;
     return { ...time, at: time.at - this.zoneMs, hasZone: true };
   }
 
-  /** When the file begins and ends, by its first and its last lines; 0 if none has a time. */
-  edges(head: string, tail: string): readonly number[] {
-    const timesIn = (lines: string, year: number): readonly number[] =>
-      lines.split("\n").flatMap((text) => {
-        const { time } = unwrap(text, year);
-        return time === undefined ? [] : this.inUtc(time).at;
-      });
-    const first = timesIn(head, this.#firstYear);
-    const last = [this.#last?.at ?? 0, ...timesIn(tail, this.year)];
-    // Somebody may have set the clock: what counts is where the lines end.
-    const newest = (last.at(-1) ?? 0) + JUMP_MS;
-    const edges = [first[0] ?? 0, Math.max(...last.filter((time) => time <= newest))];
-    return isNewestFirst(first) ? edges.toReversed() : edges;
+  /** Those of the file's first or last lines that have a time. */
+  timedLines(lines: string, edge: "first" | "last"): readonly (UnwrappedLine & { at: number })[] {
+    return lines.split("\n").flatMap((text) => {
+      const line = unwrap(text, edge === "first" ? this.#firstYear : this.year);
+      return line.time === undefined ? [] : { ...line, at: this.inUtc(line.time).at };
+    });
   }
 
   #inItsYear(text: string): UnwrappedLine {

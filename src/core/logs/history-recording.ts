@@ -32,7 +32,7 @@ export function recordingText(history: LogHistory, logs: ReadLogs): string {
 
 /** Repeats the last change where the logs end: until then, they said nothing else. */
 function lastWord(messages: readonly TimedMessage[], end: number): readonly TimedMessage[] {
-  const last = messages.findLast(({ message }) => message.type === "nodechange");
+  const last = messages.findLast(({ message }) => message.type !== "event");
   if (last === undefined || end <= (messages.at(-1)?.at ?? end)) return [];
   return [{ at: end, message: { ...last.message, ts: end } }];
 }

@@ -1,10 +1,10 @@
 /** Tells from the facts of logs who led when, and how each leader was elected. */
-import { type ClockRun, clockRunsOf } from "./clocks/clock-runs.ts";
+import { clockRunsOf } from "./clocks/clock-runs.ts";
 import { JUMP_MS as OUT_OF_ORDER_MS } from "./clocks/clock-watch.ts";
 import { splitAtLeaps } from "./clocks/clock-leaps.ts";
 import { type Clocks, type RunClocks, alignClocks, clockOffsetAt } from "./clocks/clocks.ts";
 import { type LogMember, type MemberFact, type Members, findMembers } from "./members/members.ts";
-import type { ReadLogs } from "./log-reader.ts";
+import { type LoggedFact, type ReadLogs, writerOf } from "./log-reader.ts";
 import { exchangesOf } from "./clocks/exchanges.ts";
 import { withoutRepeatedLines } from "./clocks/repeated-lines.ts";
 import { findElections } from "./history/elections.ts";
@@ -15,7 +15,12 @@ import { gapsOf } from "./history/gaps.ts";
 import type { LogHistory, TimedFact } from "./log-history.ts";
 import { raftGroupsOf } from "./raft-groups.ts";
 import { withReasons } from "./history/reasons.ts";
+import { Lives } from "./history/lives.ts";
 import { reignsOf } from "./history/reigns.ts";
+import { Roster } from "./history/roster.ts";
+import { statusesOf } from "./history/statuses.ts";
+import { tidyFacts } from "./history/tidy-facts.ts";
+import { systemNamed } from "./systems/index.ts";
 
 /**
  * `wanted`: one of many groups; without it the one with the most elections. `clocksByHand`: how far
@@ -26,38 +31,92 @@ export function historyOf(
   wanted?: string,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
+  return historyIn(settingOf(read, wanted, clocksByHand), read);
+}
+
+/** What has to be known before a story can be told: whose each line is, and what its time. */
+export interface Setting extends Pick<LogHistory, "clocks" | "clockJumps" | "group" | "groups"> {
+  readonly members: Members;
+  /** The group as its facts have it. */
+  readonly key: string | undefined;
+  /** Of all groups of these members, in the order of time. */
+  readonly facts: readonly TimedFact[];
+  /** The order of events is not certain. */
+  readonly isTimeGuessed: boolean;
+}
+
+export function settingOf(
+  read: ReadLogs,
+  wanted?: string,
+  clocksByHand?: ReadonlyMap<string, number>,
+): Setting {
   const logs = withoutRepeatedLines(read);
   const groups = raftGroupsOf(logs);
   const chosen = groups.find(({ name }) => name === wanted) ?? groups[0];
-  const members = chosen?.members ?? findMembers([]);
+  const members = chosen?.members ?? findMembers(logs.facts);
   const exchanges = exchangesOf(members);
   const runs = splitAtLeaps(members, exchanges, clockRunsOf(members.facts, logs));
   const runClocks = alignClocks(members, exchanges, runs, clocksByHand);
   const clocks = firstClocks(runClocks);
-  const all = timed(members, runs, runClocks);
-  const facts = all.filter(
-    (fact) => fact.group === undefined || fact.group === chosen?.key || isOfProcess(fact),
+  const facts = timed(members, (_, index) => {
+    const run = runs[index];
+    return (run && runClocks.get(run)?.offsetMs) ?? 0;
+  });
+  return {
+    members,
+    key: chosen?.key,
+    facts,
+    clocks,
+    clockJumps: jumpsIn(runClocks, facts),
+    isTimeGuessed: [...clocks].some(
+      ([{ name }, { offsetMs, errorMs }]) =>
+        offsetMs !== 0 && errorMs === undefined && clocksByHand?.has(name) !== true,
+    ),
+    ...(chosen?.name !== undefined && { group: chosen.name }),
+    groups: groups.flatMap(({ name, elections }) =>
+      name === undefined ? [] : { name, elections },
+    ),
+  };
+}
+
+/** `unfetchedFiles`: those that can't be read at present. */
+export function historyIn(
+  setting: Setting,
+  logs: ReadLogs,
+  unfetchedFiles: ReadonlySet<string> = new Set(),
+): LogHistory {
+  const { members, clocks, clockJumps, isTimeGuessed, group, groups } = setting;
+  const facts = tidyFacts(
+    setting.facts.filter((fact) => isOfGroup(fact, setting)),
+    members,
   );
   const index = new FactIndex(facts, members.named);
-  const leaders = reignsOf(facts, members, index);
   const writers = members.all.filter(({ files }) => files.length > 0);
-  const ends = endsOf(writers, { facts: all, clocks }, logs);
-  const elections = findElections(facts, leaders, members.named);
-  const clockJumps = jumpsIn(runClocks, all);
+  const ends = endsOf(setting, logs);
+  const unfetched = new Set(
+    writers.filter(({ files }) => files.some((file) => unfetchedFiles.has(file))),
+  );
+  const lives = new Lives({ facts, members, index, ends, unfetched });
+  const sources = { index, lives, system: systemNamed(facts[0]?.system) ?? {} };
+  const leaders = reignsOf(facts, members, { ...sources, roster: new Roster(facts, members) });
+  const roster = new Roster(facts, members);
   const events = eventsOf(facts, members, { index, leaders });
-  const isTimeGuessed = [...clocks].some(
-    ([{ name }, { offsetMs, errorMs }]) =>
-      offsetMs !== 0 && errorMs === undefined && clocksByHand?.has(name) !== true,
-  );
-  const named = groups.flatMap(({ name, elections: count }) =>
-    name === undefined ? [] : [{ name, elections: count }],
-  );
+  const elections = findElections(facts, leaders, members.named);
   return {
     members: members.all,
+    areAllMembersKnown: roster.isWhole,
+    mixedFiles: [
+      ...new Set(
+        members.unowned.flatMap(({ fact, file }) =>
+          fact.type === "role" || members.all.length === 0 ? file : [],
+        ),
+      ),
+    ],
     clocks,
     clockJumps,
     facts,
     leaders,
+    statuses: statusesOf(facts, leaders, members, { ...sources, roster }),
     elections: withReasons(elections, {
       facts,
       index,
@@ -65,31 +124,36 @@ export function historyOf(
       writers,
       members,
       events,
+      ends,
       clockJumps,
       isTimeGuessed,
     }),
     ends,
     gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),
     events,
-    ...(chosen?.name !== undefined && { group: chosen.name }),
-    groups: named,
-    otherGroups: named.map(({ name }) => name).filter((name) => name !== chosen?.name),
+    ...(group !== undefined && { group }),
+    groups,
+    otherGroups: groups.map(({ name }) => name).filter((name) => name !== group),
     objectFiles: logs.objectFiles,
   };
 }
 
-function endsOf(
-  writers: readonly LogMember[],
-  { facts, clocks }: Pick<LogHistory, "facts" | "clocks">,
-  { ends }: ReadLogs,
-): ReadonlyMap<LogMember, number> {
-  const offsets = new Map(facts.map((fact) => [fact.owner, clockOffsetAt(fact, clocks)]));
-  return new Map(
-    writers.map((member) => {
-      const last = Math.max(...member.files.map((file) => ends.get(file) ?? Infinity));
-      return [member, last - (offsets.get(member) ?? 0)];
-    }),
-  );
+/** A line that is not about Raft is a member's only if nobody else writes where it stands. */
+function endsOf({ facts, clocks }: Setting, { ends }: ReadLogs): ReadonlyMap<LogMember, number> {
+  const lastFacts = new Map<string, TimedFact | undefined>();
+  const found = new Map<LogMember, number>();
+  for (const fact of facts) {
+    const writer = writerOf(fact);
+    const isSole = !lastFacts.has(writer) || lastFacts.get(writer)?.owner === fact.owner;
+    lastFacts.set(writer, isSole ? fact : undefined);
+    found.set(fact.owner, fact.at);
+  }
+  for (const [writer, fact] of lastFacts) {
+    if (fact === undefined) continue;
+    const end = (ends.get(writer) ?? 0) - clockOffsetAt(fact, clocks);
+    found.set(fact.owner, Math.max(end, found.get(fact.owner) ?? 0));
+  }
+  return found;
 }
 
 /** Those until somebody set them. */
@@ -108,22 +172,24 @@ function jumpsIn(clocks: RunClocks, facts: readonly TimedFact[]): LogHistory["cl
   });
 }
 
-/** A start, a name or a signal concerns every group of the process. */
-function isOfProcess({ fact }: MemberFact): boolean {
+/** A start, a name, a signal or a connection concerns every group of the process. */
+export function isOfGroup({ fact, group }: LoggedFact, { key }: Pick<Setting, "key">): boolean {
+  if (group === undefined || group === key) return true;
   const isShutdown = fact.type === "trouble" && fact.trouble === "shutdown";
-  return fact.type === "started" || fact.type === "named" || isShutdown;
+  return fact.type === "started" || fact.type === "named" || isShutdown || "isAddress" in fact;
 }
 
-/** Lines of one clock stay in their order, if they are out of it by little. */
-function timed(
+/**
+ * The facts by one clock. `offsetOf`: how far the clock of each was ahead. Lines of one clock stay
+ * in their order, if they are out of it by little.
+ */
+export function timed(
   { facts }: Members,
-  runs: readonly ClockRun[],
-  clocks: RunClocks,
+  offsetOf: (fact: MemberFact, index: number) => number,
 ): readonly TimedFact[] {
   const latest = new Map<string, number>();
   const all = facts.map((fact, index) => {
-    const run = runs[index];
-    const raw = fact.time.at - ((run && clocks.get(run)?.offsetMs) ?? 0);
+    const raw = fact.time.at - offsetOf(fact, index);
     const key = `${fact.source}\n${fact.owner.name}`;
     const before = latest.get(key) ?? -Infinity;
     const at = before - raw > OUT_OF_ORDER_MS ? raw : Math.max(raw, before);

@@ -1,5 +1,7 @@
 export { clockOffsetAt } from "./clocks/clocks.ts";
 export { explained, explanationsOf } from "./explanations.ts";
+export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
+export { nearestZone } from "./log-time.ts";
 export { looksLikeLog } from "./looks-like-log.ts";
 export { type LinePlace, LogReader, type ReadLogs } from "./log-reader.ts";
 export type {
@@ -10,6 +12,7 @@ export type {
   MemberGap,
   TimedFact,
 } from "./log-history.ts";
+export { mixedLinesNote } from "./members/anonymous-sources.ts";
 export type { LogMember } from "./members/members.ts";
 export { LINE_OR_OBJECT_END } from "./log-lines.ts";
 export { unwrap } from "./unwrap.ts";

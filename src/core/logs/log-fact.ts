@@ -16,6 +16,8 @@ export type Trouble =
   | "lost-majority"
   /** It was told to stop. */
   | "shutdown"
+  /** It was sealed, which stops its Raft while the process goes on. */
+  | "sealed"
   /** Its process got no processor time. */
   | "stood-still"
   /** Its clock is ahead of a member's. */
@@ -51,8 +53,10 @@ export type LogFact =
       readonly term?: number;
       readonly granted: boolean;
     }
-  /** `isRaft`: its Raft alone, a moment after the process. */
-  | { readonly type: "started"; readonly isRaft?: true }
+  /** Its process started. `isLate`: its Raft may log some seconds before this line. */
+  | { readonly type: "started"; readonly isLate?: true }
+  /** Its Raft started, which may happen again within one process. */
+  | { readonly type: "raft-started" }
   /** It hands the lead over, to a member that the line may name; `isLikely`: it may mean more. */
   | { readonly type: "transfer"; readonly to?: string; readonly isLikely?: true }
   /** It has handed the lead over. */
@@ -61,7 +65,9 @@ export type LogFact =
   | { readonly type: "was-handed"; readonly other: string }
   /** The other one has a higher term than it knew. */
   | { readonly type: "outdated"; readonly other: string }
-  | { readonly type: "added" | "removed" | "reconnected"; readonly other: string }
+  | { readonly type: "added" | "removed"; readonly other: string }
+  /** It has a connection to the other one again, or got one of its regular pings. */
+  | ({ readonly type: "reconnected" | "pinged"; readonly other: string } & PeerAddress)
   /** It answered a request for a pre-vote. */
   | { readonly type: "pre-voted"; readonly other: string }
   /** `isSole`: it has one such name at a time, and another only after a start. */
@@ -71,14 +77,30 @@ export type LogFact =
       readonly type: "members";
       readonly names: readonly string[];
       readonly also?: readonly string[];
+      /** Present if the line lists all members: those of them that have no vote. */
+      readonly learners?: readonly string[];
+      /** They have a vote, whatever an earlier list has said. */
+      readonly areVoters?: true;
     }
-  | {
+  | ({
       readonly type: "trouble";
       readonly trouble: Trouble;
       readonly other?: string;
       readonly loss?: Loss;
       readonly forMs?: number;
-    };
+      /** The connection was to a member, and may have been a spare one. */
+      readonly isRoute?: true;
+    } & PeerAddress);
+
+interface PeerAddress {
+  /** `other` is an address whose port may be new: then only its host says whose it is. */
+  readonly isAddress?: true;
+}
+
+/** Its process started, or its Raft did. */
+export function startsUp({ type }: LogFact): boolean {
+  return type === "started" || type === "raft-started";
+}
 
 /** A fact, and whose it is where the line says so. */
 export interface OwnedFact {
@@ -105,6 +127,12 @@ export interface LogSystem {
   readonly lines: readonly LinePattern[];
   /** Lines that look like this system's Raft; those that match no pattern are counted. */
   readonly looksLikeRaft: RegExp;
+  /** Every follower logs each new leader. */
+  readonly namesLeader?: true;
+  /** A running member writes a line at least this often. Absent if it may be quiet for ever. */
+  readonly paceMs?: number;
+  /** A candidate that does not stand again within this time has silently found a leader. */
+  readonly candidacyMs?: number;
 }
 
 const CLOSED = /EOF|refused|reset by peer|broken pipe|closed by peer/i;

@@ -1,5 +1,6 @@
 /** The history in a cluster's logs: who led when, and how each leader was elected. */
 import type { Clocks } from "./clocks/clocks.ts";
+import type { LogRole } from "./log-fact.ts";
 import type { LinePlace } from "./log-reader.ts";
 import type { LogMember, MemberFact } from "./members/members.ts";
 
@@ -82,8 +83,35 @@ export interface Reign {
   readonly until?: number;
   /** Its log breaks off at `until`, and nobody else says more: it may have led up to here. */
   readonly untilLatest?: number;
-  /** Its connections closed at `until`, and the others gave it up here. */
-  readonly noticedAt?: number;
+  /** No witness vouches for it after `until`, but too few have lost it to be sure of its end. */
+  readonly mayHaveLedOn?: true;
+  /** It led a cluster of its own before it joined the others. */
+  readonly isAlone?: true;
+  /** Its followers had given it up, and came back to it without an election. */
+  readonly isResumed?: true;
+}
+
+/** `stopped`: its connections were closed or its pings ended, and its own log breaks off. */
+export type HowDown = "shutdown" | "sealed" | "stopped";
+
+/** What the logs say of a member at some time. */
+export interface MemberStatus {
+  /** Absent if it is not known. */
+  readonly role?: LogRole;
+  readonly term?: number;
+  /** `up`: there is a recent sign of its life. `absent`: it is no member of the cluster. */
+  readonly life: "up" | "down" | "unknown" | "absent";
+  /** Why it is down, or why that is not known. */
+  readonly why?: HowDown | "silent" | "no log" | "unfetched" | "lost" | "abandoned";
+  readonly isLearner?: true;
+  /** It runs, and it is known that nobody leads. */
+  readonly isLeaderless?: true;
+}
+
+export interface StatusChange {
+  readonly at: number;
+  readonly member: LogMember;
+  readonly status: MemberStatus;
 }
 
 export interface LogVote {
@@ -120,6 +148,12 @@ export interface LogHistory {
   readonly facts: readonly TimedFact[];
   readonly leaders: readonly Reign[];
   readonly elections: readonly LogElection[];
+  /** In the order of time. The last ones may lie after the end of the logs: they are due then. */
+  readonly statuses: readonly StatusChange[];
+  /** Some line names all members. Otherwise there may be others. */
+  readonly areAllMembersKnown: boolean;
+  /** Files in which lines of several members are mixed that don't say whose they are. */
+  readonly mixedFiles: readonly string[];
   /** When each member's own logs end: after that, only others tell of it. */
   readonly ends: ReadonlyMap<LogMember, number>;
   /** Who was started again, cut off, added or removed. */

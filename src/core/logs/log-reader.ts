@@ -1,6 +1,7 @@
 /** Reads what log files say about Raft, line by line, and remembers where each fact stands. */
 import { ClockWatch, type TimeJump } from "./clocks/clock-watch.ts";
 import { FileTimes } from "./file-times.ts";
+import { LogEdges, copyOf } from "./log-edges.ts";
 import { LineCutter } from "./log-lines.ts";
 import type { LogFact, LogSystem, OwnedFact } from "./log-fact.ts";
 import type { LogTime } from "./log-time.ts";
@@ -16,7 +17,7 @@ export interface LinePlace {
 export interface LoggedFact extends LinePlace {
   readonly fact: LogFact;
   readonly time: LogTime;
-  /** The file and the host that the line came from, with a line end between them. */
+  /** Its file, and its host or the file that `tail` names, with a line end between them. */
   readonly source: string;
   readonly system: string;
   /** In a log of a whole machine. */
@@ -32,7 +33,7 @@ export interface ReadLogs {
   readonly systems: readonly string[];
   /** The time of each file's first line, as it stands there. */
   readonly begins: ReadonlyMap<string, number>;
-  /** The time of each file's last line, as it stands there. */
+  /** The time of each writer's last line, as it stands there; by `writerOf`. */
   readonly ends: ReadonlyMap<string, number>;
   /** Where the times of a file go back. */
   readonly timeJumps: ReadonlyMap<string, readonly TimeJump[]>;
@@ -44,23 +45,41 @@ export interface ReadLogs {
   readonly objectFiles: ReadonlySet<string>;
 }
 
+/** In the log of a whole machine, the lines of other programs are no sign of a member's life. */
+export function writerOf(line: {
+  readonly source: string;
+  readonly program?: string | undefined;
+}): string {
+  return `${line.source}\n${line.program ?? ""}`;
+}
+
 const UNREAD_LISTED = 20;
-/** The first and the last line may have no time, as in a stack trace, but one near has. */
-const EDGE_LETTERS = 32_000;
 /** journald's first line, and a message that it wrote as an array of bytes. */
 const JOURNAL_WORDS = ["Logs begin", "Journal begins", String.raw`MESSAGE"[^\[]{0,3}\[`];
 /** Most lines have none of these: they are passed over before anything of them is parsed. */
 const WORDS = [...new Set([...JOURNAL_WORDS, ...SYSTEMS.flatMap(({ words }) => words)])].join("|");
 
+/** What `tail` prints before the lines of each of several files. */
+const TAIL_HEADER = /^==> (.+) <==\n/gm;
+
+/** The lines of a file; in the output of `tail`, those of one of its files. */
+interface Section {
+  readonly file: string;
+  readonly header: string | undefined;
+  readonly times: FileTimes;
+  readonly watch: ClockWatch;
+  readonly edges: LogEdges;
+  readonly firstFact: number;
+}
+
 export class LogReader {
   readonly #year: number;
   readonly #facts: Writable<LoggedFact>[] = [];
   readonly #systems = new Set<string>();
-  readonly #begins = new Map<string, number>();
-  readonly #ends = new Map<string, number>();
-  readonly #watches = new Map<string, ClockWatch>();
+  readonly #sections: Section[] = [];
   readonly #objectFiles = new Set<string>();
   readonly #unread: (LinePlace & { readonly text: string })[] = [];
+  readonly #words = new RegExp(WORDS, "g");
   #lastSource = { file: "", host: "", source: "" };
   /** All systems, the last one that was found first. */
   #likely = SYSTEMS;
@@ -72,63 +91,64 @@ export class LogReader {
     this.#year = year;
   }
 
-  /** Takes a file in parts, in their order. */
+  /** Takes a file in parts, in their order. Several files may be open at once. */
   open(file: string): { readonly add: (part: string) => void; readonly end: () => void } {
     const cutter = new LineCutter();
-    const words = new RegExp(WORDS, "g");
-    const watch = new ClockWatch();
-    this.#watches.set(file, watch);
-    const times = new FileTimes(this.#year);
-    const firstFact = this.#facts.length;
+    const sections = new Map<string | undefined, Section>();
+    let section = this.#newSection(file, undefined);
     let line = 0;
-    let [head, tail] = ["", ""];
-    const read = (text: string, earlier: string, later: string): void => {
-      const hadZone = times.zoneMs !== undefined;
-      const unwrapped = times.read(text, earlier, later);
-      if (!hadZone && times.zoneMs !== undefined)
-        for (const fact of this.#facts.slice(firstFact)) fact.time = times.inUtc(fact.time);
-      if (unwrapped.time !== undefined) this.#take({ file, line }, text, unwrapped, unwrapped.time);
-    };
     const readAll = (lines: string): void => {
       const firstLine = line;
-      let at = 0;
-      const skipTo = (end: number): void => {
-        for (; at < end; at = lines.indexOf("\n", at) + 1) line += 1;
-      };
-      words.lastIndex = 0;
-      for (let found = words.exec(lines); found !== null; found = words.exec(lines)) {
-        const begin = lines.lastIndexOf("\n", found.index) + 1;
-        const end = lines.indexOf("\n", found.index);
-        skipTo(end);
-        const earlier = begin > 0 ? lines.slice(0, begin) : tail;
-        read(copyOf(lines.slice(begin, end)), earlier, lines.slice(end));
-        words.lastIndex = end;
+      let from = 0;
+      for (const { 0: whole, 1: header, index } of lines.includes(" <==\n")
+        ? lines.matchAll(TAIL_HEADER)
+        : []) {
+        line = this.#read(section, lines.slice(from, index), line) + 1;
+        from = index + whole.length;
+        section = sections.get(header) ?? this.#newSection(file, header);
+        sections.set(header, section);
       }
-      skipTo(lines.length);
-      watch.add(lines, firstLine + 1, times.year);
+      line = this.#read(section, lines.slice(from), line);
       this.#lines += line - firstLine;
-      if (head.length < EDGE_LETTERS) head += copyOf(lines.slice(0, EDGE_LETTERS));
-      tail = copyOf(lastLinesOf(lines.length < EDGE_LETTERS ? tail + lines : lines));
       if (cutter.hasObjectLines) this.#objectFiles.add(file);
     };
+    let waiting = "";
     return {
-      add: (part) => readAll(cutter.add(part)),
-      end: () => {
-        readAll(cutter.end());
-        const [begin = 0, end = 0] = times.edges(head, tail);
-        if (begin > 0) this.#begins.set(file, begin);
-        if (end > 0) this.#ends.set(file, end);
+      add: (part) => {
+        const lines = waiting + cutter.add(part);
+        waiting = section.times.undatedBanner(lines);
+        readAll(lines.slice(0, lines.length - waiting.length));
       },
+      end: () => readAll(waiting + cutter.end()),
     };
   }
 
+  get lineCount(): number {
+    return this.#lines;
+  }
+
+  get factCount(): number {
+    return this.#facts.length;
+  }
+
+  /** Of all lines so far. */
   get result(): ReadLogs {
+    const [begins, ends] = [new Map<string, number>(), new Map<string, number>()];
+    const timeJumps = new Map<string, readonly TimeJump[]>();
+    for (const { file, header, edges, watch } of this.#sections) {
+      for (const { host = header, program, at } of edges.lastLines)
+        ends.set(writerOf({ source: this.#sourceOf(file, host), program }), at);
+      if (edges.begin !== undefined)
+        begins.set(file, Math.min(edges.begin, begins.get(file) ?? Infinity));
+      const jumps = watch.jumps.map((jump) => ({ ...jump, host: jump.host ?? header }));
+      timeJumps.set(file, [...(timeJumps.get(file) ?? []), ...jumps]);
+    }
     return {
       facts: this.#facts,
       systems: [...this.#systems],
-      begins: this.#begins,
-      ends: this.#ends,
-      timeJumps: new Map([...this.#watches].map(([file, { jumps }]) => [file, jumps])),
+      begins,
+      ends,
+      timeJumps,
       lines: this.#lines,
       unread: this.#unread,
       unreadCount: this.#unreadCount,
@@ -136,7 +156,51 @@ export class LogReader {
     };
   }
 
-  #take(place: LinePlace, text: string, unwrapped: UnwrappedLine, time: LogTime): void {
+  #newSection(file: string, header: string | undefined): Section {
+    const times = new FileTimes(this.#year);
+    const [watch, edges] = [new ClockWatch(), new LogEdges(times)];
+    const section = { file, header, times, watch, edges, firstFact: this.#facts.length };
+    this.#sections.push(section);
+    return section;
+  }
+
+  /** `before`: how many lines of the file came before these. Returns how many have come then. */
+  #read(section: Section, lines: string, before: number): number {
+    const { file, times, watch, edges } = section;
+    const words = this.#words;
+    let [line, at] = [before, 0];
+    const skipTo = (end: number): void => {
+      for (; at < end; at = lines.indexOf("\n", at) + 1) line += 1;
+    };
+    words.lastIndex = 0;
+    for (let found = words.exec(lines); found !== null; found = words.exec(lines)) {
+      const begin = lines.lastIndexOf("\n", found.index) + 1;
+      const end = lines.indexOf("\n", found.index);
+      skipTo(end);
+      const text = copyOf(lines.slice(begin, end));
+      const hadZone = times.zoneMs !== undefined;
+      const earlier = begin > 0 ? lines.slice(0, begin) : edges.tail;
+      const read = times.read(text, earlier, lines.slice(end));
+      if (!hadZone && times.zoneMs !== undefined)
+        for (const fact of this.#facts.slice(section.firstFact))
+          if (fact.file === file) fact.time = times.inUtc(fact.time);
+      if (read.time !== undefined) {
+        const source = this.#sourceOf(file, read.host ?? section.header);
+        this.#take({ file, line, time: read.time, source }, text, read);
+      }
+      words.lastIndex = end;
+    }
+    skipTo(lines.length);
+    watch.add(lines, before + 1, times.year);
+    edges.add(lines);
+    return line;
+  }
+
+  #take(
+    { file, line, time, source }: Pick<LoggedFact, "file" | "line" | "time" | "source">,
+    text: string,
+    unwrapped: UnwrappedLine,
+  ): void {
     const found = factsIn(unwrapped, this.#likely);
     if (found === undefined) return;
     // The next line is mostly of the same system.
@@ -144,13 +208,11 @@ export class LogReader {
       this.#likely = [found.system, ...SYSTEMS.filter((system) => system !== found.system)];
     if (found.facts === undefined) {
       this.#unreadCount += 1;
-      if (this.#unread.length < UNREAD_LISTED) this.#unread.push({ ...place, text });
+      if (this.#unread.length < UNREAD_LISTED) this.#unread.push({ file, line, text });
       return;
     }
-    const source = this.#sourceOf(place.file, unwrapped.host);
     const system = found.system.name;
     if (found.facts.length > 0) this.#systems.add(system);
-    const { file, line } = place;
     for (const { fact, member, group } of found.facts) {
       const logged: Writable<LoggedFact> = { fact, file, line, time, source, system };
       if (unwrapped.program !== undefined) logged.program = unwrapped.program;
@@ -191,15 +253,4 @@ function factsIn(
   }
   const system = systems.find(({ looksLikeRaft }) => looksLikeRaft.test(message));
   return system && { system };
-}
-
-/** Engines keep a long text in memory as long as any part of it that was cut out. */
-function copyOf(part: string): string {
-  return ` ${part}`.slice(1);
-}
-
-/** The last whole lines, as many as fit. */
-function lastLinesOf(lines: string): string {
-  const end = lines.slice(-EDGE_LETTERS);
-  return end.length < lines.length ? end.slice(end.indexOf("\n") + 1) : end;
 }

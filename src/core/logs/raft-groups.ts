@@ -16,10 +16,11 @@ export interface RaftGroup {
 }
 
 /** Those with most elections first. */
-export function raftGroupsOf({ facts }: ReadLogs): readonly RaftGroup[] {
+export function raftGroupsOf({ facts, begins }: ReadLogs): readonly RaftGroup[] {
+  const files = [...begins.keys()];
   const systems = groupBy(oldestFirst(ofRaftPrograms(facts)), ({ system }) => system);
   const clusters = [...systems].flatMap(([system, own]) =>
-    clustersOf(findMembers(own)).map((members) => ({ system, members })),
+    clustersOf(findMembers(own, { files })).map((members) => ({ system, members })),
   );
   return clusters
     .flatMap(({ system, members }) => {
@@ -40,7 +41,7 @@ export function raftGroupsOf({ facts }: ReadLogs): readonly RaftGroup[] {
 function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   const programs = new Map<string, Set<string | undefined>>();
   for (const { fact, system, program } of facts)
-    if (fact.type === "role" || fact.type === "follows" || fact.type === "voted")
+    if (["role", "follows", "voted", "pinged"].includes(fact.type))
       programs.set(system, (programs.get(system) ?? new Set([undefined])).add(program));
   if (programs.size === 0) return facts;
   return facts.filter(({ system, program }) => programs.get(system)?.has(program));
@@ -60,9 +61,9 @@ function clustersOf(members: Members): readonly Members[] {
   if (others.length === 0) return [members];
   const first = all.filter((member) => !others.some((part) => part.includes(member)));
   return [first, ...others].map((part) => ({
+    ...members,
     all: part,
     facts: facts.filter(({ owner }) => part.includes(owner)),
-    named,
   }));
 }
 

@@ -39,8 +39,8 @@ test("where a log has ended, only what others say is known", () => {
   expect(lastStates()).toEqual({
     "etcd-a": ["follower"],
     // etcd-a was back after etcd-b's last line, and followed it.
-    "etcd-b": ["leader"],
-    "etcd-c": ["unknown", "unreachable", "its log has ended"],
+    "etcd-b": ["leader", "unreachable", "no recent sign of life"],
+    "etcd-c": ["unknown", "unreachable", "no recent sign of life"],
   });
 });
 

@@ -1,5 +1,6 @@
 /** Finds what logs show of their clocks beside the votes that both ends logged. */
 import { firstIndexWhere, groupBy } from "../../base/index.ts";
+import { startsUp } from "../log-fact.ts";
 import type { MemberFact, Members } from "../members/members.ts";
 import type { ClockRun } from "./clock-runs.ts";
 
@@ -148,7 +149,7 @@ function candidaciesIn(facts: readonly RunFact[]): readonly Candidacy[] {
       logged: { fact },
       run,
     } = each;
-    if (fact.type === "started") open.delete(run);
+    if (startsUp(fact)) open.delete(run);
     if (fact.type !== "role" || fact.role === "pre-candidate") continue;
     let candidacy = open.get(run);
     if (fact.role !== "follower" && fact.term !== undefined && fact.term !== candidacy?.term) {

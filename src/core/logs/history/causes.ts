@@ -5,7 +5,7 @@ import type { CauseKind, TimedFact } from "../log-history.ts";
 import type { LinePlace } from "../log-reader.ts";
 import { timeOfDay } from "../log-time.ts";
 import type { LogMember, Members } from "../members/members.ts";
-import { STARTING_MS } from "./reigns.ts";
+import { STARTING_MS } from "./lives.ts";
 
 export interface Cause {
   readonly cause: CauseKind;
@@ -97,6 +97,15 @@ export function shutDown({ leader, from, electionAt, index }: LostLeader): Cause
   const evidence = troubles(index.own(leader, from, electionAt), "shutdown");
   if (evidence.length === 0) return undefined;
   const what = `${leader.name} was shut down`;
+  return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
+}
+
+export function sealed({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
+  const own = index.own(leader, from, electionAt);
+  const evidence = troubles(own, "sealed");
+  if (evidence.length === 0 || own.some(({ fact, at }) => fact.type === "started" && at > from))
+    return undefined;
+  const what = `${leader.name} was sealed`;
   return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
 }
 

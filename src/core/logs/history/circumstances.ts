@@ -1,5 +1,6 @@
 /** Finds what else happened just before an election. It proves nothing, but fits. */
 import type { LogHistory } from "../log-history.ts";
+import { timeOfDay } from "../log-time.ts";
 import { type Cause, type LostLeader, troubles } from "./causes.ts";
 import { firstFrom } from "./fact-index.ts";
 
@@ -56,4 +57,16 @@ export function disconnected({
   if (evidence.length === 0) return undefined;
   const what = `${candidate.name} lost its connection to the leader`;
   return { cause: "unreachable", what, isProven: false, evidence };
+}
+
+/** Nobody says what became of the leader, and its own log ends before the election. */
+export function fellSilent(
+  { leader, electionAt, index }: LostLeader,
+  ends: LogHistory["ends"],
+): Cause | undefined {
+  const [end = Infinity, last] = [ends.get(leader), index.last(leader, electionAt)];
+  if (end >= electionAt || last === undefined) return undefined;
+  const what = `${leader.name} probably stopped or was cut off`;
+  const detail = `its log ends at ${timeOfDay(end)} UTC`;
+  return { cause: "unreachable", culprit: leader, what, detail, isProven: false, evidence: [last] };
 }

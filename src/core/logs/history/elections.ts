@@ -1,58 +1,114 @@
 /** Gathers the elections that logs tell of: by their terms, or by the leaders that came of them. */
-import { firstIndexWhere } from "../../base/index.ts";
+import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
+import { AGAIN_MS, campaignsIn } from "./campaigns.ts";
+import { firstFrom } from "./fact-index.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
 /** Longer than election timeouts are. */
 const PAUSE_MS = 10_000;
 const ANSWER_MS = 1_000;
+/** Clocks that were checked against each other may still differ by so much. */
+const CLOCK_ERROR_MS = 50;
+
+type Named = Members["named"];
 
 export function findElections(
   facts: readonly TimedFact[],
-  leaders: readonly Reign[],
-  named: Members["named"],
+  all: readonly Reign[],
+  named: Named,
 ): readonly PlainElection[] {
-  const byTerm = new Map<number, TimedFact[]>();
+  const leaders = all.filter(({ isResumed }) => isResumed !== true);
+  const resets = termResets(facts);
+  const keyOf = (term: number | undefined, at: number): string =>
+    `${firstFrom(resets, at + 0.001)} ${term}`;
+  const reigns = groupBy(leaders, ({ term, from }) => keyOf(term, from));
+  const explained = new Set<Reign | undefined>();
+  const terms = groupBy(withTerms(facts, named), ({ term, timed }) => keyOf(term, timed.at));
+  const inTerms = [...terms].flatMap(([key, ballots]) => {
+    const [{ term }] = ballots;
+    const own = ballots.map(({ timed }) => timed);
+    return byWinner(own, reigns.get(key) ?? [reignWithoutTerm(own, leaders, named)]).flatMap(
+      ([reign, part]) =>
+        attemptsIn(part, reign).flatMap((attempt, index, attempts) => {
+          const won = index === attempts.length - 1 ? reign : undefined;
+          const counted = attempt.filter((timed) => !isLateVote(timed, won));
+          const candidates = candidatesIn(counted, named);
+          if (candidates.length === 0) return [];
+          explained.add(won);
+          const [at, votes] = [counted[0]?.at ?? 0, votesIn(counted, won, named)];
+          return [{ at, term, candidates, votes, ...(won && { winner: won.leader }) }];
+        }),
+    );
+  });
+  const sorted = inTerms.toSorted((a, b) => a.at - b.at);
+  const withoutTerms = campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
+    const candidates = [...campaign.candidates];
+    const inTerm = sorted[firstFrom(sorted, at)];
+    // They were the pre-votes of that election.
+    if (inTerm !== undefined && inTerm.at - at <= PAUSE_MS) return [];
+    if (next === undefined || explained.has(next) || next.from - lastAt > AGAIN_MS)
+      return campaign.isBrief ? [] : { at, candidates, votes: [] };
+    explained.add(next);
+    return { ...wonBy(next), at, candidates: [...new Set([...candidates, next.leader])] };
+  });
+  // Where no candidacy is logged, each new leader is an election.
+  const others = leaders.flatMap((reign) => (explained.has(reign) ? [] : wonBy(reign)));
+  return [...sorted, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
+}
+
+function wonBy({ leader, from, term }: Reign): PlainElection {
+  const inTerm = term === undefined ? {} : { term };
+  return { at: from, ...inTerm, candidates: [leader], votes: [], winner: leader };
+}
+
+/** Where a member's term goes back, terms have started again: the same number is another term. */
+function termResets(facts: readonly TimedFact[]): readonly TimedFact[] {
+  const terms = new Map<LogMember, number>();
+  return facts.filter(({ fact, owner }) => {
+    if (fact.type !== "role" || fact.term === undefined) return false;
+    const before = terms.get(owner) ?? 0;
+    terms.set(owner, fact.term);
+    return fact.term < before;
+  });
+}
+
+/** The facts of elections whose term is known. */
+function withTerms(
+  facts: readonly TimedFact[],
+  named: Named,
+): readonly { readonly term: number; readonly timed: TimedFact }[] {
   const candidacies = new Map<LogMember, TimedFact>();
-  for (const timedFact of facts) {
-    const { fact, owner, at } = timedFact;
-    if (fact.type === "role" && fact.role === "candidate") candidacies.set(owner, timedFact);
+  return facts.flatMap((timed) => {
+    const { fact, owner, at } = timed;
+    if (fact.type === "role" && fact.role === "candidate") candidacies.set(owner, timed);
     // A vote without a term answers the request that the candidate has just sent.
     const candidate =
       fact.type === "voted" ? named(fact.other) : fact.type === "received-vote" ? owner : undefined;
     const asked = candidate && candidacies.get(candidate);
     const isAnswer = asked !== undefined && at - asked.at <= ANSWER_MS;
     const term = electionTermOf(fact) ?? (isAnswer ? electionTermOf(asked.fact) : undefined);
-    if (term === undefined) continue;
-    const own = byTerm.get(term);
-    if (own === undefined) byTerm.set(term, [timedFact]);
-    else own.push(timedFact);
-  }
-  const reigns = new Map(leaders.map((reign) => [reign.term, reign]));
-  const explained = new Set<Reign | undefined>();
-  const withTerms = [...byTerm].flatMap(([term, all]) => {
-    const reign = reigns.get(term) ?? reignWithoutTerm(all, leaders, named);
-    explained.add(reign);
-    return attemptsIn(all, reign).flatMap((own, index, attempts) => {
-      const candidates = candidatesIn(own, named);
-      const at = own[0]?.at ?? 0;
-      if (candidates.length === 0) return [];
-      const winner = index === attempts.length - 1 ? reign?.leader : undefined;
-      return [{ at, term, candidates, votes: votesIn(own, named), ...(winner && { winner }) }];
-    });
+    return term === undefined ? [] : { term, timed };
   });
-  // Where no term is logged, each new leader is an election.
-  const others = leaders.flatMap(({ leader, from, term }, index) => {
-    if (explained.has(leaders[index])) return [];
-    const before = leaders[index - 1];
-    const lostAt = before?.untilLatest === undefined ? (before?.noticedAt ?? before?.until) : from;
-    const at = lostAt === undefined ? from : Math.min(lostAt, from);
-    const inTerm = term === undefined ? {} : { term };
-    return { at, ...inTerm, candidates: [leader], votes: [], winner: leader };
-  });
-  return [...withTerms, ...others].toSorted((a, b) => a.at - b.at);
+}
+
+/** A term has several winners if a cluster was forced apart. */
+function byWinner(
+  facts: readonly TimedFact[],
+  reigns: readonly (Reign | undefined)[],
+): readonly (readonly [Reign | undefined, readonly TimedFact[]])[] {
+  const wonAfter = ({ at }: TimedFact): Reign | undefined =>
+    reigns.find((reign) => at <= (reign?.from ?? 0) + ANSWER_MS) ?? reigns.at(-1);
+  return [...groupBy(facts, wonAfter)];
+}
+
+/** A vote counts only if it came before the win. */
+function isLateVote({ fact, at, time }: TimedFact, won: Reign | undefined): boolean {
+  if (won === undefined || (fact.type !== "voted" && fact.type !== "received-vote")) return false;
+  const errorMs = fact.type === "voted" ? Math.max(CLOCK_ERROR_MS, time.precisionMs) : 0;
+  return fact.granted && at > won.from + errorMs;
 }
 
 /** Followers may log the term of a request, and not that of the leader that comes of it. */
@@ -101,12 +157,22 @@ function candidatesIn(facts: readonly TimedFact[], named: Members["named"]): rea
 }
 
 /** Each vote once, though both ends may have logged it. */
-function votesIn(facts: readonly TimedFact[], named: Members["named"]): readonly LogVote[] {
+function votesIn(
+  facts: readonly TimedFact[],
+  won: Reign | undefined,
+  named: Named,
+): readonly LogVote[] {
   const votes = new Map<string, LogVote>();
+  // If the winner logs the votes that it gets, it knows best which came in time.
+  const isCounted = facts.some(
+    ({ fact, owner }) =>
+      fact.type === "received-vote" && owner === won?.leader && named(fact.other) !== owner,
+  );
   for (const { fact, owner } of facts) {
     if (fact.type !== "voted" && fact.type !== "received-vote") continue;
     const other = named(fact.other);
     const [from, to] = fact.type === "voted" ? [owner, other] : [other, owner];
+    if (isCounted && fact.type === "voted" && fact.granted && to === won?.leader) continue;
     const key = `${from.name}\n${to.name}`;
     if (!votes.has(key)) votes.set(key, { from, for: to, granted: fact.granted });
   }

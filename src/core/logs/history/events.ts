@@ -3,7 +3,7 @@ import { cutsIn } from "./lost-contact.ts";
 import type { FactIndex } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
-import { STARTING_MS } from "./reigns.ts";
+import { STARTING_MS } from "./lives.ts";
 
 export function eventsOf(
   facts: readonly TimedFact[],
@@ -26,19 +26,13 @@ const placeOf = ({ file, line }: TimedFact): { readonly file: string; readonly l
 
 /** Several lines say that a member starts: the first counts. */
 function startsIn(facts: readonly TimedFact[], index: FactIndex): readonly MemberEvent[] {
-  /** Of each member the last start, which its Raft may still follow. */
-  const latest = new Map<LogMember, { readonly at: number; readonly hasRaft: boolean }>();
+  const latest = new Map<LogMember, number>();
   return facts.flatMap((timed): readonly MemberEvent[] => {
     const { fact, owner, at } = timed;
     if (fact.type !== "started") return [];
-    const before = latest.get(owner);
-    const hasRaft = fact.isRaft === true;
-    latest.set(owner, { at, hasRaft });
-    const isSame =
-      hasRaft &&
-      before?.hasRaft === false &&
-      !index.own(owner, before.at, at - STARTING_MS).some((own) => own.fact.type === "role");
-    if (isSame || at - (before?.at ?? -Infinity) <= STARTING_MS) return [];
+    const before = latest.get(owner) ?? -Infinity;
+    latest.set(owner, at);
+    if (at - before <= STARTING_MS) return [];
     const last = index.last(owner, at - STARTING_MS);
     if (last === undefined)
       return [{ type: "started", member: owner, at, evidence: [placeOf(timed)] }];

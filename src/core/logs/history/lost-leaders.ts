@@ -1,9 +1,10 @@
 /** Finds the leader that each election replaced, also if no log tells of its own election. */
 import type { Reign, TimedFact } from "../log-history.ts";
 import type { Members } from "../members/members.ts";
+import { AGAIN_MS } from "./campaigns.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
-import { STARTING_MS } from "./reigns.ts";
+import { STARTING_MS } from "./lives.ts";
 
 export interface LeaderSources {
   readonly facts: readonly TimedFact[];
@@ -12,8 +13,6 @@ export interface LeaderSources {
   readonly members: Members;
 }
 
-/** Where nobody wins, the next election comes within that time. */
-export const AGAIN_MS = 30_000;
 /** A member logs whom it has lost as it starts an election. */
 const AT_ONCE_MS = 100;
 const LEADERS_ONLY = new Set(["late-heartbeat", "lost-majority"]);
@@ -24,7 +23,10 @@ export function leadersBefore(
   sources: LeaderSources,
 ): readonly (Reign | undefined)[] {
   const { index, members } = sources;
-  const reigns = [...earlierReign(sources), ...sources.leaders].map((reign) => ({
+  const reigns = [
+    ...earlierReign(sources),
+    ...sources.leaders.filter(({ isAlone }) => !isAlone),
+  ].map((reign) => ({
     ...reign,
     at: reign.from,
   }));

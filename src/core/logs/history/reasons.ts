@@ -6,6 +6,7 @@ import {
   lostMajority,
   removalsIn,
   removed,
+  sealed,
   shutDown,
   stalled,
   stopped,
@@ -13,13 +14,14 @@ import {
   unheard,
   unreachable,
 } from "./causes.ts";
-import { circumstance, disconnected } from "./circumstances.ts";
+import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
 import type { LogElection, LogHistory, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
-import { AGAIN_MS, type LeaderSources, leadersBefore } from "./lost-leaders.ts";
-import { STARTING_MS } from "./reigns.ts";
+import { AGAIN_MS } from "./campaigns.ts";
+import { type LeaderSources, leadersBefore } from "./lost-leaders.ts";
+import { STARTING_MS } from "./lives.ts";
 
 /** What happened so long before an election may have caused it. */
 const BEFORE_MS = 15_000;
@@ -27,31 +29,48 @@ const TOGETHER_MS = 5_000;
 const EVIDENCE_LIMIT = 5;
 
 /** The surest kinds first. */
-const KINDS = [transferred, removed, shutDown, stopped, stalled, lostMajority];
+const KINDS = [transferred, removed, shutDown, sealed, stopped, stalled, lostMajority];
 
 const FIRST: Reason = {
   reason: "The logs begin with this election.",
   confidence: "unknown",
   evidence: [],
 };
-const UNKNOWN: Reason = { reason: "The logs do not say why.", confidence: "unknown", evidence: [] };
+const ALONE: Reason = {
+  reason: "A new member probably led a cluster of its own before it joined the others.",
+  confidence: "probable",
+  evidence: [],
+  cause: "cluster-started",
+};
+const UNKNOWN: Reason = {
+  reason: "Raftglass doesn't recognise the cause.",
+  confidence: "unknown",
+  evidence: [],
+};
 
-export interface ReasonSources extends LeaderSources, Pick<LogHistory, "events" | "clockJumps"> {
+export interface ReasonSources
+  extends LeaderSources, Pick<LogHistory, "events" | "clockJumps" | "ends"> {
   /** The order of events is not certain, so it proves nothing. */
   readonly isTimeGuessed: boolean;
   /** Those that wrote logs. */
   readonly writers: readonly LogMember[];
 }
 
-/** `elections`: in the order of time. */
+/** `all`: in the order of time. */
 export function withReasons(
-  elections: readonly PlainElection[],
+  all: readonly PlainElection[],
   sources: ReasonSources,
 ): readonly LogElection[] {
+  // A cluster of its own has replaced no leader of the others.
+  const alone = sources.leaders.filter(({ isAlone }) => isAlone);
+  const isAlone = ({ winner, at }: PlainElection): boolean =>
+    alone.some(({ leader, from }) => leader === winner && from >= at && from - at < AGAIN_MS);
+  const own = all.filter(isAlone).map((election) => ({ ...election, ...ALONE }));
+  const elections = all.filter((election) => !isAlone(election));
   const lostLeaders = leadersBefore(elections, sources);
   const starts = sources.facts.filter(({ fact }) => fact.type === "started");
   let previous: Explained | undefined;
-  return elections.map((election, place) => {
+  const explained = elections.map((election, place) => {
     const before = lostLeaders[place];
     const cause = causeOf({ election, before, previous, starts }, sources);
     previous = { election, before, cause };
@@ -67,6 +86,7 @@ export function withReasons(
           : UNKNOWN),
     };
   });
+  return own.length === 0 ? explained : [...explained, ...own].toSorted((a, b) => a.at - b.at);
 }
 
 function doubted(cause: Cause): Cause {
@@ -125,7 +145,13 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     : disturbed(lost, sources.members.named);
   // A leader that starts the next election itself was not lost.
   if (returned !== undefined || candidates[0] === leader) return returned;
-  return unreachable(lost) ?? circumstance(lost, sources) ?? unheard(lost) ?? disconnected(lost);
+  return (
+    unreachable(lost) ??
+    circumstance(lost, sources) ??
+    unheard(lost) ??
+    disconnected(lost) ??
+    fellSilent(lost, sources.ends)
+  );
 }
 
 /** Nobody won, and the leader lived on: whoever started the election had no contact with it. */
@@ -219,7 +245,7 @@ function returnedOf(
 }
 
 function isCandidate({ fact }: TimedFact): boolean {
-  return fact.type === "role" && fact.role === "candidate";
+  return fact.type === "role" && fact.role.endsWith("candidate");
 }
 
 /** A member that stood still may ask for votes in the same term long after the others. */

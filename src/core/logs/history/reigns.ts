@@ -1,160 +1,255 @@
-/** Tells who led from when to when, by the leaders' own words and those of the others. */
-import type { FactIndex } from "./fact-index.ts";
+/**
+ * Tells who led from when to when, by the leaders' own words and those of the others. It does not
+ * rely on Raft's guarantees: terms can start again, and a forced cluster has a leader of its own.
+ */
+import { startsUp } from "../log-fact.ts";
 import type { Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import { type LogMember, type Members, othersIn } from "../members/members.ts";
+import { NOTICED_MS, STARTING_MS } from "./lives.ts";
+import { OpenReign, type ReignSources } from "./open-reign.ts";
 
-interface OpenReign {
-  readonly leader: LogMember;
-  /** It says so itself. */
-  isOwnWord: boolean;
-  readonly term?: number;
-  readonly from: number;
-  until?: number;
-  untilLatest?: number;
-}
+/** With times in whole seconds, a candidacy may seem to follow the win that ended it. */
+const SAME_ELECTION_MS = 1_000;
+/** Somebody may hear late of one of so many last leaders. */
+const REMEMBERED = 50;
 
-/** Some lines come before the one that says that a member starts. */
-export const STARTING_MS = 2_000;
-
-/** Followers give a leader up within that time. */
-const NOTICED_MS = 15_000;
-
+/** `facts`: in the order of time. The reigns are in the order of their beginnings. */
 export function reignsOf(
   facts: readonly TimedFact[],
-  { named, all }: Members,
-  index: FactIndex,
+  members: Members,
+  sources: ReignSources,
 ): readonly Reign[] {
-  const withLogs = all.filter(({ files }) => files.length > 0).length;
-  const reader = new ReignReader(named, index);
+  const reader = new ReignReader(members, sources);
   for (const fact of facts) reader.add(fact);
-  return reader.end(withLogs);
+  return reader.end();
+}
+
+/** What is known of a member from its own lines. */
+interface MemberState {
+  term?: number;
+  /** When its term last went back: its data was restored or wiped. */
+  resetAt: number;
+  /** Members of different sides don't replace each other's leaders. */
+  side: object;
+  /** It has named another member, or another has named it. */
+  isKnown: boolean;
+  /** It began as a cluster of its own, and has not joined the others yet. */
+  isAlone: boolean;
+  hasLed: boolean;
 }
 
 class ReignReader {
-  readonly #reigns: OpenReign[] = [];
-  readonly #known = new Set<string>();
-  readonly #haveLed = new Set<LogMember>();
-  readonly #terms = new Map<LogMember, number>();
-  /** Who has given up the current leader, and when. One alone may just be cut off itself. */
-  readonly #doubts = new Map<LogMember, number>();
-  readonly #named: Members["named"];
-  readonly #index: FactIndex;
+  readonly #all: OpenReign[] = [];
+  #open: OpenReign[] = [];
+  readonly #states = new Map<LogMember, MemberState>();
+  readonly #firstSide = {};
+  readonly #members: Members;
+  readonly #sources: ReignSources;
 
-  constructor(named: Members["named"], index: FactIndex) {
-    this.#named = named;
-    this.#index = index;
+  constructor(members: Members, sources: ReignSources) {
+    this.#members = members;
+    this.#sources = sources;
   }
 
   add(timed: TimedFact): void {
     const { fact, owner, at } = timed;
-    if (fact.type === "role" && fact.term !== undefined) this.#terms.set(owner, fact.term);
-    const current = this.#reigns.at(-1);
-    const leader = this.#leaderIn(timed);
-    if (leader !== undefined) {
-      // Whoever hears of the leader again has not given it up.
-      if (leader === current?.leader) this.#doubts.delete(owner);
-      // hashicorp/raft names the term only when somebody starts an election.
-      const own = fact.type === "role" ? this.#terms.get(owner) : undefined;
-      const term = ("term" in fact ? fact.term : undefined) ?? own;
-      const isOwnWord = fact.type === "role";
-      if (isOwnWord) this.#haveLed.add(leader);
-      else if (term === undefined && this.#speaksForItself(leader, at)) return;
-      this.#open({ leader, isOwnWord, from: at, ...(term !== undefined && { term }) });
-    } else if (current === undefined || current.until !== undefined) return;
-    else if (owner === current.leader) this.#hearLeader(current, timed);
-    else if (this.#doubtsLeader(current, timed) && !this.#doubts.has(owner))
-      this.#doubts.set(owner, at);
+    this.#sources.roster.add(timed);
+    this.#note(timed);
+    this.#check(at);
+    if (fact.type === "role" && fact.role === "leader") this.#win(owner, at, fact.term);
+    else if (fact.type === "follows" && fact.leader !== undefined)
+      this.#follow(timed, this.#members.named(fact.leader), fact.term);
+    else {
+      for (const open of this.#open) {
+        if (open.reign.leader === owner) this.#hearLeader(open, timed);
+        else this.#hearOther(open, timed);
+      }
+      this.#hearFormerLeader(timed);
+    }
+    this.#check(at);
   }
 
-  /** `withLogs`: how many members wrote logs. */
-  end(withLogs: number): readonly Reign[] {
-    const last = this.#reigns.at(-1);
-    if (last !== undefined && last.until === undefined && 2 * this.#doubts.size >= withLogs)
-      last.until = Math.min(...this.#doubts.values());
-    return this.#reigns.map((reign) => this.#endedByClosing(reign));
+  end(): readonly Reign[] {
+    for (const open of this.#open) open.finish();
+    return this.#all.map(({ reign }) => reign);
   }
 
-  /** The connections of a process close when it ends, before any election timer runs out. */
-  #endedByClosing(reign: Reign): Reign {
-    const { leader, from, until, untilLatest } = reign;
-    if (until === undefined || untilLatest !== undefined) return reign;
-    const next = this.#index.next(leader, until);
-    if (next !== undefined && this.#lastSignBefore(leader, next.at) === undefined) return reign;
-    const alive = Math.max(from, this.#index.last(leader, until)?.at ?? 0, until - NOTICED_MS);
-    const about = this.#index.about(leader, alive, until);
-    const closed = about
-      .slice(about.findLastIndex(({ fact }) => fact.type === "reconnected") + 1)
-      .find(({ fact }) => "loss" in fact && fact.loss === "closed");
-    return closed === undefined ? reign : { ...reign, until: closed.at, noticedAt: until };
+  #stateOf(member: LogMember): MemberState {
+    let state = this.#states.get(member);
+    if (state === undefined) {
+      const side = this.#firstSide;
+      state = { resetAt: -Infinity, side, isKnown: false, isAlone: false, hasLed: false };
+      this.#states.set(member, state);
+    }
+    return state;
+  }
+
+  #note({ fact, owner, at }: TimedFact): void {
+    const state = this.#stateOf(owner);
+    if (fact.type === "role" && fact.term !== undefined) {
+      if (fact.term < (state.term ?? 0)) state.resetAt = at;
+      state.term = fact.term;
+    }
+    for (const name of othersIn(fact)) {
+      const other = this.#members.named(name);
+      if (other !== owner) state.isKnown = this.#stateOf(other).isKnown = true;
+    }
+  }
+
+  #check(at: number): void {
+    for (const open of this.#open) if (open.isOpen) open.check(at);
+    if (this.#open.some(({ isOpen }) => !isOpen))
+      this.#open = this.#open.filter(({ isOpen }) => isOpen);
+  }
+
+  /** A member's own word that it leads is never dropped. */
+  #win(leader: LogMember, at: number, said: number | undefined): void {
+    const state = this.#stateOf(leader);
+    // hashicorp/raft names the term only when somebody starts an election.
+    const term = said ?? state.term;
+    state.hasLed = true;
+    const own = this.#open.find(({ reign }) => reign.leader === leader);
+    const isSame = own !== undefined && own.reign.term === term && state.resetAt < own.reign.from;
+    if (own !== undefined && (isSame || (!own.isOwnWord && own.reign.term === undefined))) {
+      own.isOwnWord = true;
+      if (term !== undefined) own.reign.term = term;
+      own.doubts.refute(at);
+      return;
+    }
+    own?.replace(at);
+    // In a new term, followers may still name the leader of the one before.
+    const mistaken = this.#all.at(-1);
+    const isMistaken = mistaken?.isOwnWord === false && mistaken.reign.leader !== leader;
+    if (isMistaken && term !== undefined && mistaken.reign.term === term) {
+      if (at - mistaken.reign.from <= NOTICED_MS) this.#all.pop()?.stepDown(at);
+    }
+    this.#begin({ leader, from: at, ...(term !== undefined && { term }) }).isOwnWord = true;
+  }
+
+  #follow({ owner, at }: TimedFact, leader: LogMember, term: number | undefined): void {
+    const state = this.#stateOf(owner);
+    const isIt = ({ reign }: OpenReign): boolean =>
+      reign.leader === leader && (term === undefined || term === (reign.term ?? term));
+    const open = this.#open.find(isIt) ?? this.#newsOf({ owner, at }, leader, term);
+    if (open === undefined || owner === leader) return;
+    for (const other of this.#open) if (other.reign.leader === owner) other.stepDown(at);
+    open.follow(owner, at);
+    state.side = this.#stateOf(leader).side;
+    state.isAlone = this.#stateOf(leader).isAlone = false;
+  }
+
+  /** Undefined if the member hears late of a leader of the past. */
+  #newsOf(
+    { owner, at }: Pick<TimedFact, "owner" | "at">,
+    leader: LogMember,
+    term: number | undefined,
+  ): OpenReign | undefined {
+    const last = this.#all.at(-1);
+    if (term === undefined) {
+      const isBack = last?.isAbandoned === true && last.reign.leader === leader;
+      if (this.#speaksForItself(leader, at, isBack)) return undefined;
+      return this.#begin({ leader, from: at, ...(isBack && { isResumed: true }) });
+    }
+    const { resetAt } = this.#stateOf(owner);
+    const before = this.#all
+      .slice(-REMEMBERED)
+      .findLast(({ reign }) => reign.isAlone !== true && reign.term !== undefined);
+    const isOfOldTerms = before !== undefined && before.reign.from < resetAt;
+    if (before === undefined || isOfOldTerms || term > (before.reign.term ?? 0))
+      return this.#begin({ leader, term, from: at });
+    const isSame = before.reign.leader === leader && before.reign.term === term;
+    if (!isSame || !before.isAbandoned) return undefined;
+    const resumed = this.#begin({ leader, term, from: at, isResumed: true });
+    resumed.isOwnWord = before.isOwnWord;
+    return resumed;
   }
 
   /** Without a term, a follower that was away can't be told from one that hears of an election. */
-  #speaksForItself(leader: LogMember, at: number): boolean {
-    const soon = this.#index.own(leader, at, at + STARTING_MS);
+  #speaksForItself(leader: LogMember, at: number, isBack: boolean): boolean {
+    const { index, lives } = this.#sources;
+    const soon = index.own(leader, at, at + STARTING_MS);
     if (soon.some(({ fact }) => fact.type === "role" && fact.role === "leader")) return true;
-    return this.#haveLed.has(leader) && this.#index.next(leader, at) !== undefined;
+    if (lives.downtimeAt(leader, at) !== undefined) return true;
+    return !isBack && this.#stateOf(leader).hasLed && index.next(leader, at) !== undefined;
   }
 
-  #leaderIn({ fact, owner }: TimedFact): LogMember | undefined {
-    if (fact.type === "role" && fact.role === "leader") return owner;
-    return fact.type === "follows" && fact.leader !== undefined
-      ? this.#named(fact.leader)
-      : undefined;
-  }
-
-  #open(next: OpenReign): void {
-    const { leader, term, from } = next;
-    const current = this.#reigns.at(-1);
-    const key = `${leader.name}\n${term}`;
-    if (current?.leader === leader && term === current.term) current.isOwnWord ||= next.isOwnWord;
-    // Somebody hears of a leader late, or of one of the past.
-    if (term !== undefined && this.#known.has(key)) return;
-    if (term !== undefined && current?.term !== undefined && term < current.term) return;
-    if (current?.leader === leader && term === undefined && current.until === undefined) return;
-    if (term !== undefined && term === current?.term) {
-      // A term has one leader. Followers may still name the one before.
-      if (current.isOwnWord || !next.isOwnWord) return;
-      this.#reigns.pop();
+  #begin(reign: Reign): OpenReign {
+    const { leader, term, from } = reign;
+    const { roster } = this.#sources;
+    const state = this.#stateOf(leader);
+    for (const other of this.#open.filter(({ isOpen }) => isOpen)) {
+      const rival = other.reign.leader;
+      const isLater = term === undefined || term > (other.reign.term ?? -1);
+      const isForced = roster.isSoleVoter(leader) || roster.isSoleVoter(rival);
+      const isSameSide = this.#stateOf(rival).side === state.side;
+      if (rival === leader || (isSameSide && isLater && !isForced)) {
+        other.replace(from);
+        continue;
+      }
+      if (isSameSide) state.side = {};
+      state.isAlone ||= !state.isKnown;
+      if (!state.isAlone && other.reign.isAlone !== true) other.meetRival(from, leader);
+      if (!other.isOpen) state.side = this.#stateOf(rival).side;
     }
-    this.#known.add(key);
-    if (current !== undefined)
-      current.until ??= this.#doubts.get(leader) ?? Math.min(from, ...this.#doubts.values());
-    this.#doubts.clear();
-    this.#reigns.push(next);
+    const open = new OpenReign(
+      { ...reign, ...(state.isAlone && { isAlone: true }) },
+      this.#sources,
+    );
+    this.#all.push(open);
+    this.#open = [...this.#open.filter(({ isOpen }) => isOpen), open];
+    return open;
   }
 
   /** The leader itself has another role or starts anew, or it lives. */
-  #hearLeader(current: OpenReign, { fact, owner, at }: TimedFact): void {
-    // Where times are coarse, a follower may name it before its own lines of that election.
-    if (!current.isOwnWord && at - current.from <= STARTING_MS && fact.type !== "started") return;
-    const isOver =
-      fact.type === "role" ||
-      (fact.type === "started" && at - current.from > STARTING_MS) ||
-      // A leader votes for nobody in its own term.
-      (fact.type === "voted" && fact.granted && (fact.term ?? 0) > (current.term ?? Infinity)) ||
-      (fact.type === "follows" && fact.leader === undefined);
-    if (!isOver) {
-      this.#doubts.clear();
+  #hearLeader(open: OpenReign, { fact, at }: TimedFact): void {
+    const { from, term } = open.reign;
+    if (fact.type === "started") {
+      if (at > from) open.restart(at);
       return;
     }
-    const lastSign = this.#lastSignBefore(owner, at);
-    const doubted = lastSign === undefined ? [] : [...this.#doubts.values()];
-    current.until =
-      doubted.length > 0 ? Math.min(...doubted) : Math.max(current.from, lastSign ?? at);
-    if (lastSign !== undefined && doubted.length === 0) current.untilLatest = at;
+    // Where times are coarse, a follower may name it before its own lines of that election.
+    if (!open.isOwnWord && at - from <= STARTING_MS) return;
+    const isOver =
+      fact.type === "role" ||
+      fact.type === "follows" ||
+      (startsUp(fact) && at > from) ||
+      // A leader votes for nobody in its own term.
+      (fact.type === "voted" && fact.granted && (fact.term ?? 0) > (term ?? Infinity));
+    // A leader that was frozen says so late: its end is when the others gave it up.
+    if (isOver) open.replace(at);
+    else if (fact.type !== "named") open.doubts.refute(at);
   }
 
-  /** The last time of a log that breaks off and begins again at `at`; undefined if it goes on. */
-  #lastSignBefore(owner: LogMember, at: number): number | undefined {
-    const next = this.#index.own(owner, at, at + STARTING_MS);
-    if (!next.some(({ fact }) => fact.type === "started")) return undefined;
-    return this.#index.last(owner, at - STARTING_MS)?.at;
+  /** A leader that is told to stop leads until it has handed over, if it does. */
+  #hearFormerLeader({ fact, owner, at }: TimedFact): void {
+    const last = this.#all.at(-1);
+    if (last?.reign.leader !== owner || last.isOpen) return;
+    const stepsDown = fact.type === "role" || fact.type === "transferred";
+    if (stepsDown || fact.type === "started") last.isAbandoned = false;
+    const down = this.#sources.lives.downtimeAt(owner, at);
+    if (stepsDown && down?.how === "shutdown" && down.at === last.reign.until) last.stepDown(at);
   }
 
-  #doubtsLeader({ leader, term }: OpenReign, { fact }: TimedFact): boolean {
-    if (fact.type === "role")
-      return fact.role === "candidate" && (term === undefined || (fact.term ?? 0) > term);
-    if (fact.type !== "follows") return false;
-    return fact.lost === undefined || this.#named(fact.lost) === leader;
+  #hearOther(open: OpenReign, { fact, owner, at }: TimedFact): void {
+    const { doubts, reign } = open;
+    const { named, all } = this.#members;
+    if (this.#stateOf(owner).side !== this.#stateOf(reign.leader).side) return;
+    if (fact.type === "started") open.loseWitness(owner, at);
+    else if (fact.type === "follows") {
+      if (fact.lost === undefined || named(fact.lost) === reign.leader) doubts.add(owner, at);
+    } else if (fact.type === "role") {
+      if (fact.role === "follower") return;
+      // A pre-vote leaves the term as it is.
+      const asked = (fact.term ?? Infinity) + (fact.role === "pre-candidate" ? 1 : 0);
+      const isSame = fact.term === undefined && at - reign.from <= SAME_ELECTION_MS;
+      if (asked > (reign.term ?? -1) && !isSame) doubts.add(owner, at);
+    } else if (fact.type === "pinged" || fact.type === "reconnected") {
+      if (named(fact.other) === reign.leader) doubts.refute(at);
+      else doubts.reconnect(owner, fact.other);
+    } else if (fact.type === "trouble" && fact.isRoute === true) {
+      const other = named(fact.other ?? "");
+      if (other === reign.leader || !all.includes(other))
+        doubts.suspect(owner, at, fact.other ?? "");
+    }
   }
 }

@@ -25,6 +25,8 @@ export interface Members {
   readonly facts: readonly MemberFact[];
   /** The member that a line calls so. */
   readonly named: (name: string) => LogMember;
+  /** Facts from files in which several members' lines are mixed, and that don't say whose. */
+  readonly unowned: readonly LoggedFact[];
 }
 
 const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
@@ -32,8 +34,18 @@ const ADDRESS = /^(?:\w+:)?[\w.-]+:\d+$/;
 
 type NamedFact = LoggedFact & { readonly owner: string };
 
-export function findMembers(logged: readonly LoggedFact[]): Members {
+/** What is known beside the facts. */
+export interface MemberClues {
+  /** All files that were read. */
+  readonly files?: readonly string[];
+  /** Members that earlier lines of the same logs have shown. Those with logs keep their names. */
+  readonly known?: readonly LogMember[];
+}
+
+export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = {}): Members {
+  const { known = [] } = clues;
   const groups = new SameNames();
+  for (const { names } of known) for (const name of names) groups.join(names[0] ?? name, name);
   const owners = ownersOf(logged);
   const facts = logged.flatMap((fact, index): readonly NamedFact[] => {
     const owner = owners[index];
@@ -51,7 +63,7 @@ export function findMembers(logged: readonly LoggedFact[]): Members {
       fact.names.forEach((name, at) => groups.join(name, fact.also?.[at] ?? name));
     } else for (const name of othersIn(fact)) groups.add(name);
   }
-  const outside = outsideNames(facts, groups);
+  const outside = outsideNames(facts, groups, clues.files ?? []);
   for (const [owner, name] of outside) groups.join(owner, name);
   joinByHost(outside, groups);
   joinByTerm(facts, groups);
@@ -62,7 +74,10 @@ export function findMembers(logged: readonly LoggedFact[]): Members {
     const fromSource = names.flatMap((name) => outside.get(name) ?? []);
     const inLines = names.filter((name) => !name.includes("\n") && !fromSource.includes(name));
     const own = new Set(names.flatMap((each) => [...(files.get(each) ?? [])]));
-    const name = bestName(given, fromSource, inLines) ?? [...own][0] ?? "?";
+    const before = known.find(
+      (each) => each.files.length > 0 && names.includes(each.names[0] ?? ""),
+    );
+    const name = before?.name ?? bestName(given, fromSource, inLines) ?? [...own][0] ?? "?";
     const member: LogMember = { name, names, files: [...own] };
     for (const each of names) byRoot.set(each, member);
   }
@@ -71,6 +86,7 @@ export function findMembers(logged: readonly LoggedFact[]): Members {
     all: [...new Set(byRoot.values())].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     facts: facts.map((fact) => Object.assign(fact, { owner: named(fact.owner) })),
     named,
+    unowned: logged.filter((_, index) => owners[index] === undefined),
   };
 }
 
@@ -85,7 +101,11 @@ function bestName(
 }
 
 /** By owner. A file or host with one member alone may lend it its name. */
-function outsideNames(facts: readonly NamedFact[], groups: SameNames): ReadonlyMap<string, string> {
+function outsideNames(
+  facts: readonly NamedFact[],
+  groups: SameNames,
+  files: readonly string[],
+): ReadonlyMap<string, string> {
   const owners = new Map<LogSource, string>();
   for (const [source, own] of groupBy(facts, (fact) => fact.source)) {
     const [{ owner, file, time }] = own;
@@ -95,7 +115,7 @@ function outsideNames(facts: readonly NamedFact[], groups: SameNames): ReadonlyM
     const span = { from: time.at, to: own.at(-1)?.time.at ?? time.at };
     owners.set({ file, host: source.slice(file.length + 1), identity, ...span }, owner);
   }
-  const names = [...namesOfSources([...owners.keys()])];
+  const names = [...namesOfSources([...owners.keys()], files)];
   return new Map(names.map(([source, name]) => [owners.get(source) ?? "", name]));
 }
 
@@ -108,7 +128,6 @@ export function othersIn(fact: LoggedFact["fact"]): readonly string[] {
   const isNamed =
     "other" in fact &&
     fact.other !== undefined &&
-    fact.type !== "trouble" &&
-    fact.type !== "reconnected";
+    !["trouble", "reconnected", "pinged"].includes(fact.type);
   return isNamed ? [fact.other] : [];
 }

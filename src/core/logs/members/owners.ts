@@ -1,5 +1,7 @@
 /** Finds out who wrote each line: most lines don't say, and a file may have those of several. */
 import { JUMP_MS } from "../clocks/clock-watch.ts";
+import { anonymousSources } from "./anonymous-sources.ts";
+import { startsUp } from "../log-fact.ts";
 import type { LoggedFact } from "../log-reader.ts";
 
 /** Lines about one thing follow each other so fast. */
@@ -11,6 +13,7 @@ const TOGETHER_MS = 10;
  */
 export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undefined)[] {
   const merged = sourcesOfSeveral(facts);
+  const anonymous = anonymousSources(facts);
   const said = facts.map(({ member, source, line }, index) => {
     if (member !== undefined || !merged.has(source)) return member;
     let first = index;
@@ -31,7 +34,7 @@ export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undef
     const { source, fact, time } = logged;
     const next = nextOwners.get(source);
     const isFar = merged.has(source) && Math.abs((next?.at ?? 0) - time.at) > JUMP_MS;
-    const isStart = (fact.type === "started" || fact.type === "named") && !isFar;
+    const isStart = (startsUp(fact) || fact.type === "named") && !isFar;
     if (name !== undefined) nextOwners.set(source, { name, at: time.at });
     else if (mixed.has(source) && fact.type === "named") owners[index] = undefined;
     else if (mixed.has(source) && isAboutWriter(logged))
@@ -41,14 +44,16 @@ export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undef
     else if (isStart || owners[index] === undefined)
       owners[index] = next?.name ?? owners[index] ?? source;
   }
-  return owners;
+  return owners.map((owner, index) =>
+    anonymous.has(facts[index]?.source ?? "") ? undefined : owner,
+  );
 }
 
 /** Given to the wrong member, it would blame that one. */
 function isAboutWriter({ fact }: LoggedFact): boolean {
   if (fact.type === "trouble") return fact.other === undefined;
   if (fact.type === "follows") return fact.leader === undefined;
-  return ["started", "role", "transfer", "voted", "received-vote"].includes(fact.type);
+  return startsUp(fact) || ["role", "transfer", "voted", "received-vote"].includes(fact.type);
 }
 
 function soleNameIn(logged: LoggedFact | undefined): string | undefined {
@@ -61,7 +66,7 @@ function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
   const [starting, several] = [new Set<string>(), new Set<string>()];
   for (const logged of facts) {
     const { source, fact, time } = logged;
-    if (fact.type === "started") starting.add(source);
+    if (startsUp(fact)) starting.add(source);
     if (soleNameIn(logged) === undefined) continue;
     const before = latest.get(source) ?? logged;
     const mayChange = starting.delete(source) && time.at > before.time.at + JUMP_MS;

@@ -18,16 +18,32 @@ const ROTATED = /[-_.](?:previous|\d{8}|\d{4}-\d\d-\d\d)(?:\d*|[T_-][\d.:Z-]{6,}
 /** The logs of any member may be called so. */
 const GENERIC = new RegExp(
   String.raw`^(?:\d*|\.+|localhost|current|previous|rotated|logs?|var|messages|syslog|` +
-    String.raw`stdout|stderr)(?:\.\d+)?$`,
+    String.raw`stdout|stderr|~|pfsd|meta)(?:\.\d+)?$`,
   "i",
 );
 /** A folder of `/var/log/pods`: the namespace, the pod and its id. */
 const POD = /^[\w-]+_([\w.-]+)_[0-9a-f-]+$/;
 
-/** A source is absent if nothing in its path tells it from those of other members. */
-export function namesOfSources(sources: readonly LogSource[]): ReadonlyMap<LogSource, string> {
+/** ssh's `USER@HOST:` before a path. A single letter is a drive of Windows. */
+const REMOTE = /^(?:[^@/:]+@)?(\[[^\]]+\]|[^/\\:]{2,}(?<!T\d\d)):(?!\d+$)(.*)/;
+
+/**
+ * A source is absent if nothing in its path tells it from those of other members. `files`: all that
+ * were read, also those that say nothing of Raft so far.
+ */
+export function namesOfSources(
+  sources: readonly LogSource[],
+  files: readonly string[],
+): ReadonlyMap<LogSource, string> {
   const names = new Map<LogSource, string>();
-  const choices = new Map(sources.map((source) => [source, choicesOf(source)]));
+  const shared = sharedParts(sources, files);
+  const choices = new Map(
+    sources.map((source) => {
+      const all = [...partsOf(source.host), ...partsOf(source.file)];
+      const own = all.filter((part) => !shared.has(part));
+      return [source, own.length > 0 ? own : all];
+    }),
+  );
   let unnamed = sources;
   for (let depth = 0; unnamed.length > 0; depth += 1) {
     const taken = new Set(names.values());
@@ -43,10 +59,24 @@ export function namesOfSources(sources: readonly LogSource[]): ReadonlyMap<LogSo
   return names;
 }
 
-/** The host, the file, and then its folders. */
-function choicesOf({ file, host }: LogSource): readonly string[] {
-  const parts = file.split(/[\\/]/).map((part) => POD.exec(part)?.[1] ?? stemOf(part));
-  return [host, ...parts.toReversed()].filter((part) => !GENERIC.test(part));
+/** What all paths have in common names nobody, unless all are one member's. */
+function sharedParts(sources: readonly LogSource[], files: readonly string[]): ReadonlySet<string> {
+  const [first, second] = sources;
+  const isOneMember =
+    second !== undefined &&
+    first?.identity !== undefined &&
+    sources.every(({ identity }) => identity === first.identity);
+  const hosts = sources.flatMap(({ host }) => (host === "" ? [] : host));
+  const [some = [], ...others] = (files.length > 1 ? files : [...new Set(hosts)]).map(partsOf);
+  if (isOneMember || others.length === 0) return new Set();
+  return new Set(some.filter((part) => others.every((parts) => parts.includes(part))));
+}
+
+/** The file, its folders, and then the machine. A host's own name is its only part. */
+function partsOf(path: string): readonly string[] {
+  const [, machine = "", rest = path] = REMOTE.exec(path) ?? [];
+  const parts = rest.split(/[\\/]/).map((part) => POD.exec(part)?.[1] ?? stemOf(part));
+  return [...parts.toReversed(), machine].filter((part) => !GENERIC.test(part));
 }
 
 function stemOf(name: string): string {

@@ -26,6 +26,11 @@ function line(text: string): RegExp {
   return new RegExp(`^${text.replaceAll(/ID|TERM|TIME/g, (name) => values[name as "ID"])}`);
 }
 
+/** Only configurations have decimal ids. */
+function fromDecimal(ids: string): readonly string[] {
+  return (ids.match(/\d+/g) ?? []).map((id) => BigInt(id).toString(16));
+}
+
 const RAFT: readonly LinePattern[] = [
   {
     pattern: line(String.raw`ID became (follower|candidate|pre-candidate|leader) at term TERM`),
@@ -99,16 +104,14 @@ const RAFT: readonly LinePattern[] = [
     pattern: line(String.raw`newRaft ID \[peers: \[([0-9a-f, ]*)\]`),
     read: ([, id, peers = ""]) => {
       const names = peers.split(/[, ]+/).filter((name) => name !== "");
-      const started = { type: "started", isRaft: true } as const;
-      return [...by(id, started), ...by(id, { type: "members", names })];
+      return [...by(id, { type: "raft-started" }), ...by(id, { type: "members", names })];
     },
   },
   {
     pattern: line(String.raw`ID switched to configuration voters=\(([0-9 ]*)\)`),
-    // Here alone the ids are decimal.
-    read: ([, id, voters = ""]) => {
-      const names = voters.split(" ").filter((name) => name !== "");
-      return by(id, { type: "members", names: names.map((name) => BigInt(name).toString(16)) });
+    read: ([whole = "", id, voters = ""]) => {
+      const learners = fromDecimal(/ learners=\(([0-9 ]*)\)/.exec(whole)?.[1] ?? "");
+      return by(id, { type: "members", names: [...fromDecimal(voters), ...learners], learners });
     },
   },
 ];
@@ -239,4 +242,5 @@ export const ETCD: LogSystem = {
   ],
   lines: [...RAFT, ...SERVER.map(withLocalMember)],
   looksLikeRaft: /^(?:raft\.node: )?[0-9a-f]{6,16} .* at term \d+/,
+  namesLeader: true,
 };

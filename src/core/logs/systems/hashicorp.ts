@@ -37,8 +37,9 @@ function line(
 function textOf(value: unknown): string {
   if (typeof value === "string" || typeof value === "number") return String(value);
   if (!isObject(value)) return "";
-  const { ID: id, Address: address } = value;
-  return typeof id === "string" && typeof address === "string" ? `{Voter ${id} ${address}}` : "";
+  const { ID: id, Address: address, Suffrage: suffrage } = value;
+  const kind = suffrage === 0 ? "Voter" : "Server";
+  return typeof id === "string" && typeof address === "string" ? `{${kind} ${id} ${address}}` : "";
 }
 
 function sameMember(id: string, address: string): readonly LogFact[] {
@@ -48,14 +49,17 @@ function sameMember(id: string, address: string): readonly LogFact[] {
 /** `server`: `{Voter server-b 10.0.0.2:8300}`, an id or an address. */
 function about(server: string, factOf: (other: string) => LogFact): readonly LogFact[] {
   const [, id = server, address = ""] = /^\{\w+ (\S+) (\S+)\}/.exec(server) ?? [];
-  return id === "" ? [] : [...sameMember(id, address), factOf(id)];
+  const vote = server.startsWith("{Voter ") && { areVoters: true as const };
+  const same = sameMember(id, address).map((fact) => ({ ...fact, ...vote }));
+  return id === "" ? [] : [...same, factOf(id)];
 }
 
 function membersIn(text: string): readonly LogFact[] {
-  const all = [...text.matchAll(/Suffrage:\w+ ID:(\S+) Address:([^\s}]+)/g)];
-  const names = all.map(([, id = ""]) => id);
-  const also = all.map(([, , address = ""]) => address);
-  return names.length === 0 ? [] : [{ type: "members", names, also }];
+  const all = [...text.matchAll(/Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)/g)];
+  const names = all.map(([, , id = ""]) => id);
+  const also = all.map(([, , , address = ""]) => address);
+  const learners = all.flatMap(([, suffrage, id = ""]) => (suffrage === "Voter" ? [] : id));
+  return names.length === 0 ? [] : [{ type: "members", names, also, learners }];
 }
 
 const inTerm = (term: string): { readonly term?: number } =>
@@ -72,11 +76,18 @@ const SHUTDOWN = new RegExp(
     "Vault shutdown triggered)",
 );
 
+const SEALED: LogFact = { type: "trouble", trouble: "sealed" };
+
 const LINES: readonly LinePattern[] = [
   line(/^initial configuration/i, ([whole = ""], valueOf) => [
-    { type: "started" },
+    { type: "raft-started" },
     ...membersIn(whole.includes("Suffrage") ? whole : valueOf("servers")),
   ]),
+  line(/^==> Starting (?:Consul|Nomad) agent/, () => [{ type: "started" }]),
+  // Vault starts sealed. Its banner goes to stdout, and so may be missing from its log.
+  line(/^(?:==> Vault server conf|proxy environment)/, () => [{ type: "started" }, SEALED]),
+  // It also seals itself once it is initialised.
+  line(/^core: (?:vault is sealed|root token generated)/, () => [SEALED]),
   line(/^Node name: '([^']+)'/, ([, name = ""]) => [{ type: "named", name }]),
   line(STATE, ([whole = "", state = "", term], valueOf) => {
     const role = state.toLowerCase() as LogRole;
@@ -111,6 +122,10 @@ const LINES: readonly LinePattern[] = [
     const lost = id || address;
     return [...sameMember(id, address), { type: "follows", ...(lost !== "" && { lost }) }];
   }),
+  // A member without a vote says so once, instead of starting an election.
+  line(/^(?:heartbeat timeout reached, )?not part of (?:a )?stable configuration/i, () => [
+    { type: "follows" },
+  ]),
   line(/^failed to contact quorum of nodes/i, () => [
     { type: "trouble", trouble: "lost-majority" },
   ]),
@@ -127,7 +142,9 @@ const LINES: readonly LinePattern[] = [
       type: "trouble",
       trouble: "lost-connection",
       other,
-      ...lossIn(valueOf("error") || whole),
+      // A candidate's idle connection may have been closed long ago, by an earlier process.
+      ...(!/requestVote.*\bEOF\b/.test(`${whole} ${valueOf("error")}`) &&
+        lossIn(valueOf("error") || whole)),
     })),
   ),
   line(/^peer (?:(.+) )?has newer term/, ([, server], valueOf) =>
@@ -161,6 +178,10 @@ export const HASHICORP: LogSystem = {
     "entering",
     "configuration",
     "Node name",
+    "Starting",
+    "proxy env",
+    "is sealed",
+    "root token",
     "vote",
     "Vote",
     "voting",

@@ -12,6 +12,10 @@ import { TIKV } from "./tikv.ts";
 
 export { natsPeerId } from "./nats.ts";
 
+export function systemNamed(name: string | undefined): LogSystem | undefined {
+  return SYSTEMS.find((system) => system.name === name);
+}
+
 export const SYSTEMS: readonly LogSystem[] = [
   ETCD,
   HASHICORP,

@@ -28,15 +28,18 @@ const VOTED = /voted(?:Id=|Key=(?:Optional\[)?ReplicaKey\(id=)(\d+)/;
 const LINES: readonly LinePattern[] = [
   // FollowerState(…, epoch=3, leader=2, …), Unattached(epoch=3, votedKey=ReplicaKey(id=2, …), …)
   line(
-    String.raw`Completed transition to ([A-Z][a-z]+)(?:State)?\((.*?)\) (?:from|\()`,
+    String.raw`Completed transition to ([A-Z][a-z]+)(?:State)?\((.*?)\) ` +
+      String.raw`(?:from(?: ProspectiveState\(epoch=(\d+))?|\()`,
     (words) => {
-      const [state, values = ""] = words;
+      const [state, values = "", preVoteTerm] = words;
       const term = Number(/epoch=(\d+)/.exec(values)?.[1]);
       const leader = LEADER.exec(values)?.[1];
       const voted = VOTED.exec(values)?.[1];
       if (state === "Leader") return [{ type: "role", role: "leader", term }];
       if (state === "Candidate") return [{ type: "role", role: "candidate", term }];
       if (state === "Prospective") return [{ type: "role", role: "pre-candidate", term }];
+      // After a failed pre-vote it goes back to the leader that it has lost, and hears nothing.
+      if (state === "Follower" && Number(preVoteTerm) === term) return [];
       return [
         { type: "role", role: "follower", term },
         ...(leader === undefined ? [] : [{ type: "follows", leader: node(leader), term } as const]),
@@ -46,8 +49,10 @@ const LINES: readonly LinePattern[] = [
       ];
     },
   ),
+  line("Vote request .*preVote=true", () => []),
   line(
-    String.raw`Vote request .*candidateId=(\d+).* with epoch (\d+) is (granted|rejected)`,
+    String.raw`Vote request .*(?:candidate|replica)Id=(\d+)` +
+      String.raw`.* with epoch (\d+) is (granted|rejected)`,
     ([other, term, answer]) => [
       { type: "was-requested", other: node(other), term: Number(term) },
       { type: "voted", other: node(other), term: Number(term), granted: answer === "granted" },
@@ -56,7 +61,10 @@ const LINES: readonly LinePattern[] = [
   line("Become candidate due to fetch timeout", () => [{ type: "follows" }]),
   line("Did not receive fetch request from the majority", () => trouble("lost-majority")),
   line("(?:Beginning graceful shutdown|Shutting down)", () => trouble("shutdown")),
-  line("Starting request manager with", () => [{ type: "started" }]),
+  line("Starting request manager with(.*)", ([voters = ""]) => {
+    const names = Array.from(voters.matchAll(/\(id: (\d+)/g), ([, id]) => node(id));
+    return [{ type: "started" }, { type: "members", names, learners: [] }];
+  }),
   line("(?:Attempting durable transition|Election has timed out|Re-elect|Insufficient)", () => []),
 ];
 
@@ -65,4 +73,5 @@ export const KAFKA: LogSystem = {
   words: ["RaftManager"],
   lines: LINES,
   looksLikeRaft: /\[RaftManager .*(?:transition|[vV]ote|[eE]lect|candidate)/,
+  namesLeader: true,
 };

@@ -1,7 +1,14 @@
 /** The lines of nats-server 2.2 and newer. Without debug output they tell leaders alone. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
-import type { LinePattern, LogFact, LogRole, LogSystem, OwnedFact } from "../log-fact.ts";
+import {
+  type LinePattern,
+  type LogFact,
+  type LogRole,
+  type LogSystem,
+  type OwnedFact,
+  lossIn,
+} from "../log-fact.ts";
 
 const META = "_meta_";
 const one = (fact: LogFact, group = META): readonly OwnedFact[] => [{ fact, group }];
@@ -27,6 +34,10 @@ function debug(rest: string, factOf: (words: readonly string[]) => LogFact): Lin
   };
 }
 
+/** `10.0.0.2:6222 - rid:8 - `; newer servers add what they know of the other end. */
+const ROUTE = String.raw`^(\S+:\d+) - rid:\d+ - (?:.* - )?`;
+const LOST = { type: "trouble", trouble: "lost-connection", isAddress: true } as const;
+
 const LINES: readonly LinePattern[] = [
   { pattern: /^Starting nats-server/, read: () => one({ type: "started" }) },
   {
@@ -47,6 +58,23 @@ const LINES: readonly LinePattern[] = [
       ...one({ type: "members", names: [leader], also: [peer(natsPeerId(leader))] }),
       ...one({ type: "follows", leader }),
     ],
+  },
+  {
+    pattern: /^Listening for route connections on (?!0\.0\.0\.0|\[::\]|:)(\S+)/,
+    read: ([, name = ""]) => one({ type: "named", name }),
+  },
+  {
+    pattern: new RegExp(`${ROUTE}Route connection created`),
+    read: ([, other = ""]) => one({ type: "reconnected", other, isAddress: true }),
+  },
+  {
+    pattern: new RegExp(`${ROUTE}Router connection closed: (Client Closed|Read Error|Stale|Write)`),
+    read: ([, other = "", how]) =>
+      one({ ...LOST, other, isRoute: true, loss: how === "Client Closed" ? "closed" : "silent" }),
+  },
+  {
+    pattern: /^Error trying to connect to route.*: dial tcp (\S+:\d+): (.*)/,
+    read: ([, other = "", error = ""]) => one({ ...LOST, other, ...lossIn(error) }),
   },
   { pattern: /^JetStream cluster no metadata leader/, read: () => one({ type: "follows" }) },
   debug("Switching to (follower|candidate|leader)", ([role]) => ({
@@ -97,6 +125,7 @@ export const NATS: LogSystem = {
     "Name:",
     "Node:",
     "RAFT",
+    "connect",
     "quorum",
     "Shutdown",
     "lame duck",
@@ -105,4 +134,5 @@ export const NATS: LogSystem = {
   lines: LINES,
   looksLikeRaft:
     /^(?:RAFT \[.*\] (?:Switching|Received a vote)|JetStream cluster .*(?:leader|quorum))/,
+  namesLeader: true,
 };

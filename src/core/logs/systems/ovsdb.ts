@@ -19,8 +19,13 @@ const LINES: readonly LinePattern[] = [
     read: ([, name = ""]) => one({ type: "started" }, { type: "named", name, isSole: true }),
   },
   {
-    pattern: /^term (\d+): (?:\d+ ms timeout expired, )?starting election(?! \(pre-vote\))/,
-    read: ([, term]) => one({ type: "role", role: "candidate", term: Number(term) }),
+    pattern: /^term (\d+): (?:\d+ ms timeout expired, )?starting election( \(pre-vote\))?/,
+    read: ([, term, pre]) =>
+      one({
+        type: "role",
+        role: pre === undefined ? "candidate" : "pre-candidate",
+        term: Number(term),
+      }),
   },
   {
     pattern: /^term (\d+): elected leader by/,
@@ -102,4 +107,5 @@ export const OVSDB: LogSystem = {
   ],
   lines: LINES,
   looksLikeRaft: /^term \d+: /,
+  namesLeader: true,
 };

@@ -1,25 +1,68 @@
-/** The lines of pfsd's own Raft, as in its source of 2016. They name no other member. */
+/** The lines of pfsd's own Raft (master of 2017). Only a leader logs its term, and who leads. */
 import type { LinePattern, LogFact, LogSystem } from "../log-fact.ts";
 
-function line(pattern: RegExp, ...facts: readonly LogFact[]): LinePattern {
-  return { pattern, read: () => facts.map((fact) => ({ fact })) };
+function line(
+  pattern: RegExp,
+  factsOf: (words: readonly string[]) => readonly LogFact[] = () => [],
+): LinePattern {
+  return { pattern, read: ([, ...words]) => factsOf(words).map((fact) => ({ fact })) };
+}
+
+const NODE = /nodes:<ip:"([^"]*)" port:"(\d+)"[^>]*? node_id:"([^"]+)"/g;
+
+function membersIn(text: string): readonly LogFact[] {
+  const nodes = [...text.matchAll(NODE)];
+  const names = nodes.map(([, ip, port]) => `${ip}:${port}`);
+  return [{ type: "members", names, also: nodes.map(([, , , id = ""]) => id), learners: [] }];
 }
 
 const LINES: readonly LinePattern[] = [
-  line(/^Starting new election$/, { type: "role", role: "candidate" }),
-  {
-    pattern: /^Started leading for term +(\d+)/,
-    read: ([, term]) => [{ fact: { type: "role", role: "leader", term: Number(term) } }],
-  },
-  line(/^(?:Stopped leading$|Stopping election, higher term)/, { type: "role", role: "follower" }),
-  line(/^Exiting (?:election timeout|heartbeat) loop$/, { type: "trouble", trouble: "shutdown" }),
+  line(/^main: Peer address: (\S+)/, ([name = ""]) => [
+    { type: "started" },
+    { type: "named", name, isSole: true },
+  ]),
+  line(/^RaftNetworkServer started/, () => [{ type: "raft-started" }]),
+  // With `type:FutureConfiguration` in front it is only the first half of a change.
+  line(/^New configuration applied: (nodes:.*)/, ([nodes = ""]) => membersIn(nodes)),
+  line(/^Starting new election$/, () => [{ type: "role", role: "candidate" }]),
+  line(/^Started leading for term +(\d+)/, ([term]) => [
+    { type: "role", role: "leader", term: Number(term) },
+  ]),
+  line(/^(?:Stopped leading$|Stopping election, higher term)/, () => [
+    { type: "role", role: "follower" },
+  ]),
+  line(/^(?:main: SIG(?:TERM|HUP) received\.|Exiting (?:election timeout|heartbeat) loop$)/, () => [
+    { type: "trouble", trouble: "shutdown" },
+  ]),
+  // "Got response from" is no sign of life: it is also written when the call has failed.
+  line(/^pnetserver: Got Ping from Node:.*globals\.Node=([^)\s]+)/, ([other = ""]) => [
+    { type: "pinged", other, isAddress: true },
+  ]),
+  line(/^pnetclient: Can't ping (\S+)/, ([other = ""]) => [
+    { type: "trouble", trouble: "lost-connection", other, isAddress: true },
+  ]),
   line(/^(?:Node elected leader with|Sending RequestVote RPCs|Vote granted\. Current votes)/),
   line(/^Exiting (?:election|elction managment|leading managment) loop$/),
 ];
 
 export const PFSD: LogSystem = {
   name: "pfsd",
-  words: ["election", "leading", "heartbeat"],
+  words: [
+    "election",
+    "leading",
+    "heartbeat",
+    "configuration",
+    "Peer address",
+    "RaftNetworkServer",
+    "SIGTERM",
+    "SIGHUP",
+    "Got Ping",
+    "t ping ",
+  ],
   lines: LINES,
   looksLikeRaft: /^(?:Started leading|Node elected leader) /,
+  // A minute between pings, and some seconds more for each address that does not answer.
+  paceMs: 90_000,
+  // Election timeouts are 3 to 6 s, and times have whole seconds.
+  candidacyMs: 8_000,
 };

@@ -37,13 +37,13 @@ function nodeLine(rest: string, read: (words: readonly string[]) => LogFact): Li
 }
 
 const LINES: readonly LinePattern[] = [
-  nodeLine("Starting RabbitMQ", () => ({ type: "started" })),
+  nodeLine("Starting RabbitMQ", () => ({ type: "started", isLate: true })),
   nodeLine("SIGTERM received", () => ({ type: "trouble", trouble: "shutdown" })),
-  nodeLine(String.raw`node (\S+) down: (\w+)`, ([other = "", how]) => {
+  nodeLine(String.raw`node '?([^\s']+)'? down: (\w+)`, ([other = "", how]) => {
     const loss = how === "net_tick_timeout" ? "silent" : "closed";
     return { type: "trouble", trouble: "lost-connection", other, loss };
   }),
-  nodeLine(String.raw`node (\S+) up$`, ([other = ""]) => ({ type: "reconnected", other })),
+  nodeLine(String.raw`node '?([^\s']+)'? up$`, ([other = ""]) => ({ type: "reconnected", other })),
   // It waits until another one leads, or for its write-ahead log.
   line("leader -> await_condition", () => [{ type: "transfer", isLikely: true }]),
   line(String.raw`\w+ -> (\w+) in term: (\d+)`, ([state = "", term]) => {
@@ -69,4 +69,5 @@ export const RABBITMQ: LogSystem = {
   words: ["leader", "Leader", "term[ :]", "Starting", "SIGTERM", " down: ", "node \\S+ up"],
   lines: LINES,
   looksLikeRaft: /^<[\d.]+> .*: .* in term\b/,
+  namesLeader: true,
 };

@@ -15,7 +15,8 @@ import {
   nameOf,
 } from "../cluster/index.ts";
 import { formatDuration } from "./format-duration.ts";
-import { type Trouble, causeOf, leadersText, outlookOf } from "./reasons.ts";
+import { type Trouble, candidatesText, causeOf, leadersText, outlookOf } from "./reasons.ts";
+import { isFromLogs } from "./silence.ts";
 
 export interface Health {
   /** `unknown`: too little was reported; `bad`: no leader, two, or no majority. */
@@ -89,7 +90,9 @@ export function healthOf(
   }
   const [leader] = claimants;
   if (leadership !== "one" || leader === undefined) {
-    return { ...about, ...unknownLeaderText(cluster) };
+    // In logs, a member that asks for votes in vain may be all that is known of an outage.
+    const outlook = isFromLogs(cluster) ? candidatesText(cluster) : about.outlook;
+    return { ...about, outlook, ...unknownLeaderText(cluster) };
   }
   const { changedAt: ledSince } = leader;
   const name = nameOf(leader);

@@ -9,4 +9,4 @@ export {
   silenceLimits,
 } from "./freshness.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";
-export { isBlindPause, isFromLogs } from "./silence.ts";
+export { QUIET_LOGS_MS, isBlindPause, isFromLogs, sourceFreshness } from "./silence.ts";

@@ -36,7 +36,11 @@ export function outlookOf(
   if (trouble === "no-majority") {
     return isView ? "It may be cut off" : "Nothing can be committed";
   }
-  if (trouble !== "no-leader") return "";
+  return trouble === "no-leader" ? candidatesText({ nodes }) : "";
+}
+
+/** Empty if nobody asks for votes. */
+export function candidatesText({ nodes }: Pick<Cluster, "nodes">): string {
   const candidates = [...nodes.values()].filter(
     (node) => isCandidate(node) && !node.isInactive && !node.isStale,
   );

@@ -2,7 +2,7 @@
 import type { Duration } from "../../base/index.ts";
 import type { Cluster } from "../cluster/index.ts";
 import { PRINTED_LINES } from "../protocol/index.ts";
-import { freshnessOf } from "./freshness.ts";
+import { type Freshness, freshnessOf } from "./freshness.ts";
 
 /** Kinds of origin, beside logs, whose silence says that nothing changed. */
 const REPORT_EACH_CHANGE: ReadonlySet<string | undefined> = new Set([
@@ -12,8 +12,25 @@ const REPORT_EACH_CHANGE: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** Whoever makes a stream of logs names them as its origin: “etcd logs”. */
-export function isFromLogs({ origin }: Cluster): boolean {
+export function isFromLogs({
+  origin,
+}: {
+  readonly origin?: Cluster["origin"] | undefined;
+}): boolean {
   return origin?.kind.endsWith(" logs") === true;
+}
+
+/** Healthy members may log nothing for hours. But so do members that have all stopped at once. */
+export const QUIET_LOGS_MS = 90_000;
+
+/** Logs have no pace, and are never silent for too long: only their state grows old. */
+export function sourceFreshness(
+  age: Duration,
+  usual: Duration | undefined,
+  cluster?: Cluster,
+): Freshness {
+  if (cluster === undefined || !isFromLogs(cluster)) return freshnessOf(age, usual);
+  return age < QUIET_LOGS_MS ? "live" : "quiet";
 }
 
 /** The source has a pace, and is far behind it: anything may have happened meanwhile. */

@@ -9,6 +9,7 @@ import {
   isTakingPart,
   isUnasked,
   isUnreachable,
+  saysLeaderless,
 } from "./voter-counts.ts";
 
 /** Compares what the picture and the sentences show: the role, and whether the node takes part. */
@@ -33,6 +34,7 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
     before.isStale !== after.isStale ||
     before.isListed !== after.isListed ||
     isLearner(before) !== isLearner(after) ||
+    saysLeaderless(before) !== saysLeaderless(after) ||
     isUnasked(before) !== isUnasked(after) ||
     isSingleExporter(before) !== isSingleExporter(after) ||
     isTakingPart(before) !== isTakingPart(after) ||

@@ -43,7 +43,7 @@ export {
 } from "./voter-counts.ts";
 export { type CutName, lettersThatFit, nameCutter } from "./cut-names.ts";
 export { type ShortNames, shortNames } from "./short-names.ts";
-export { snapshotFrame } from "./snapshot-frame.ts";
+export { snapshotFrame, snapshotOf } from "./snapshot-frame.ts";
 export { saysNothingNew } from "./unreported-leader.ts";
 export { type Assessment, type Obstacle, assess, leadershipOf, obstacleOf } from "./assessment.ts";
 export { hasSameStatus, isConfirmation } from "./compare-nodes.ts";

@@ -2,25 +2,34 @@
  * Writes a cluster as one frame, from which a viewer who joins late, or a recording that starts in
  * mid-stream, learns what the others know.
  */
-import { type NodeReport, type Origin, encode, roleText } from "../protocol/index.ts";
+import {
+  type NodeReport,
+  type Origin,
+  type StateMessage,
+  encode,
+  roleText,
+} from "../protocol/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 
+type KnownCluster = Pick<Cluster, "nodes" | "counts"> & { readonly origin?: Origin | undefined };
+
 /** `origin` is used if the stream itself had none. */
-export function snapshotFrame(
-  cluster: Pick<Cluster, "nodes" | "counts"> & { readonly origin?: Origin | undefined },
-  origin?: Origin,
-): string {
+export function snapshotFrame(cluster: KnownCluster, origin?: Origin): string {
+  return encode(snapshotOf(cluster, origin));
+}
+
+export function snapshotOf(cluster: KnownCluster, origin?: Origin): StateMessage {
   // Nodes that were only mentioned are left out: the next event names them again.
   const described = [...cluster.nodes.values()].filter((node) => node.isDescribed);
   const isPartial = described.length > 0 && cluster.counts.listed === 0;
   const said = cluster.origin ?? origin;
-  return encode({
+  return {
     type: "state",
     nodes: described.map(reportOf),
     ...(isPartial && { partial: true }),
     ...(said && { origin: said }),
-  });
+  };
 }
 
 function reportOf({ uuid, commonName, addr, raft, ...node }: ClusterNode): NodeReport {

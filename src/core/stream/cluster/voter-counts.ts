@@ -24,6 +24,8 @@ export interface VoterCounts {
   readonly unasked: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
+  /** Nodes that run, and of which the source knows that they have no leader, nor has any other. */
+  readonly leaderless: number;
   /** Only events named them. */
   readonly ghosts: number;
   /**
@@ -49,6 +51,7 @@ export const NO_VOTERS: VoterCounts = {
   doubted: 0,
   unasked: 0,
   mayLead: 0,
+  leaderless: 0,
   ghosts: 0,
   listed: 0,
   exporters: 0,
@@ -69,6 +72,7 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (takesPart === "yes") counts.membersUp += by;
   if (takesPart === "no") counts.membersDown += by;
   if (isSingleExporter(node)) counts.exporters += by;
+  if (takesPart === "yes" && saysLeaderless(node)) counts.leaderless += by;
   // A leader that removes itself has no vote, and leads until that is committed.
   if (takesPart === "yes" && node.role === "leader") {
     counts.leaders += by;
@@ -124,6 +128,10 @@ export function isUnasked(node: Pick<ClusterNode, "otherWords">): boolean {
   return isUnreachable(node) || hasWord(node, "unasked");
 }
 
+export function saysLeaderless(node: Pick<ClusterNode, "otherWords">): boolean {
+  return hasWord(node, "leaderless");
+}
+
 function hasWord({ otherWords }: Pick<ClusterNode, "otherWords">, word: string): boolean {
   return otherWords.some((other) => other.toLowerCase() === word);
 }
@@ -153,6 +161,7 @@ export function tolerableFailures(counts: VoterCounts): number | undefined {
  */
 export function isLeaderless(counts: VoterCounts): Answer {
   if (counts.leaders > 0) return "no";
+  if (counts.leaderless > 0) return "yes";
   if (counts.listed === 0 || counts.mayLead > 0 || counts.voters === 0) return "unknown";
   return counts.exporters > 0 && hasMajority(counts) !== "yes" ? "unknown" : "yes";
 }

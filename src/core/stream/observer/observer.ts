@@ -2,7 +2,7 @@
  * Everything that an observer knows at an instant: the cluster, the connection, counts and pace. A
  * copy goes on from there by itself; that is how an earlier state is rebuilt.
  */
-import { createMessagePace, isBlindPause } from "../analysis/index.ts";
+import { createMessagePace, isBlindPause, isFromLogs } from "../analysis/index.ts";
 import { type Duration, type Instant, displayText, since } from "../../base/index.ts";
 import {
   type ClusterChange,
@@ -71,7 +71,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
       if (draft.noMajoritySince !== undefined) draft.noMajoritySince = at;
     }
     this.lastMessageAt = at;
-    this.pace.record(at);
+    if (!isFromLogs(this.#draft ?? this.#cluster)) this.pace.record(at);
   }
 
   /** The event changes nothing but counts. */

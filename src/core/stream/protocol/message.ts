@@ -25,6 +25,8 @@ export interface Origin {
   readonly kind: string;
   readonly name?: string;
   readonly version?: string;
+  /** What the source itself lacks at present, such as a host that it can't reach. */
+  readonly warning?: string;
 }
 
 interface Stamped {

@@ -17,7 +17,12 @@ export function originOf(json: unknown): Origin | undefined {
     if (text === undefined || text.length <= LENGTH_LIMIT) return text;
     return copyString(text.slice(0, LENGTH_LIMIT));
   };
-  const [kind, name, version] = [field("kind"), field("name"), field("version")];
+  const [kind, name, version, warning] = ["kind", "name", "version", "warning"].map(field);
   if (kind === undefined) return undefined;
-  return { kind, ...(name !== undefined && { name }), ...(version !== undefined && { version }) };
+  return {
+    kind,
+    ...(name !== undefined && { name }),
+    ...(version !== undefined && { version }),
+    ...(warning !== undefined && { warning }),
+  };
 }

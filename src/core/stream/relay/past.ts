@@ -16,12 +16,17 @@ export interface Past {
   readonly frames: readonly Frame[];
   /** A later message: frames that came since, with the times at which they happened. */
   readonly continues?: true;
+  /**
+   * Later lines have shown that it was otherwise. `since`: the first frame is a `state`, and the
+   * frames replace all that came after it. `all`: a viewer that has frames must start again.
+   */
+  readonly revises?: "since" | "all";
 }
 
 const BEGINNING = '{"past":';
 
-export function writePast({ start, now, frames, continues }: Past): string {
-  return JSON.stringify({ past: frames.map(({ at, wire }) => [at, wire]), start, now, continues });
+export function writePast({ frames, ...rest }: Past): string {
+  return JSON.stringify({ past: frames.map(({ at, wire }) => [at, wire]), ...rest });
 }
 
 /** Undefined for any other message. Frames that can't be before the present are left out. */
@@ -34,7 +39,7 @@ export function readPast(wire: string): Past | undefined {
     return undefined;
   }
   if (!isObject(json)) return undefined;
-  const { past, start, now } = json;
+  const { past, start, now, revises } = json;
   if (!Array.isArray(past) || !isTime(start) || !isTime(now)) return undefined;
   const frames: Frame[] = [];
   let last = 0;
@@ -49,6 +54,7 @@ export function readPast(wire: string): Past | undefined {
     now: instant(now),
     frames,
     ...(json["continues"] === true && { continues: true }),
+    ...((revises === "since" || revises === "all") && { revises }),
   };
 }
 

@@ -12,7 +12,8 @@ export function calmSince(session: Session, cards: readonly IncidentCard[]): Ins
   const { cluster } = session.journal.observer;
   const { leadership, majority, spare } = assess(cluster);
   const isKnown = leadership === "one" && majority === "yes" && spare !== undefined;
-  if (!isKnown || session.name.type === "recording") return undefined;
+  if (!isKnown || cluster.origin?.warning !== undefined || session.name.type === "recording")
+    return undefined;
   const ends = cards.flatMap(({ group, end, violation, election }) => {
     if (violation !== undefined) return [end];
     if (isHandover(group)) return [];

@@ -14,7 +14,11 @@ import {
   titleSince,
   isHandover,
 } from "../../../../core/history/incidents/index.ts";
-import { silenceLimits } from "../../../../core/stream/analysis/index.ts";
+import {
+  QUIET_LOGS_MS,
+  isFromLogs,
+  silenceLimits,
+} from "../../../../core/stream/analysis/index.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { electionSentence, logIncidentsOf } from "../../../logs/index.ts";
 import { type Session, confirmedTime } from "../../../store/index.ts";
@@ -24,9 +28,6 @@ import { withElections } from "./log-cards.ts";
 import { proofSteps, ruleCards } from "./rule-cards.ts";
 
 export type { IncidentCard };
-
-/** Lines of logs that are followed arrive together, and up to so long after their times. */
-const ARRIVAL_MS = 1_000;
 
 /** Oldest first. */
 export function incidentCards(session: Session, nameOf: NameOfUuid): readonly IncidentCard[] {
@@ -42,7 +43,7 @@ export function incidentCards(session: Session, nameOf: NameOfUuid): readonly In
     since: group.end === undefined ? titleSince(group, known.now) : undefined,
     group,
   }));
-  const all = withElections(cards, explained, session.name.type === "live" ? ARRIVAL_MS : 0);
+  const all = withElections(cards, explained);
   const broken = ruleCards(session);
   return broken.length === 0 ? all : [...all, ...broken].toSorted((a, b) => a.begin - b.begin);
 }
@@ -96,7 +97,8 @@ export function isOutage({ group }: IncidentCard): boolean {
  * last message itself would be earlier than what the title has said by then.
  */
 function lastKnownTime(session: Session): Instant {
-  const { quiet } = silenceLimits(session.journal.observer.pace.usualPause);
+  const { cluster, pace } = session.journal.observer;
+  const quiet = isFromLogs(cluster) ? QUIET_LOGS_MS : silenceLimits(pace.usualPause).quiet;
   return instant(Math.min(session.liveTime(), confirmedTime(session) + quiet));
 }
 

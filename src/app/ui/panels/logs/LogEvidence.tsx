@@ -48,7 +48,7 @@ export function LogEvidence({
 
 /** The log of a live view opens in a tab of its own: here it would take the view's place. */
 function LiveLine(place: Place) {
-  const address = addressOfLogLine(place.line);
+  const address = addressOfLogLine(place.file, place.line);
   if (address === undefined) return <PlaceName {...place} />;
   return (
     <a className="link" href={address} target="_blank" rel="noreferrer" title={logsText.openInTab}>

@@ -1,0 +1,156 @@
+/** Rules of who leads that real logs have taught, each with the right value. */
+import { describe, expect, it } from "vitest";
+import type { LogHistory } from "../../src/core/logs/index.ts";
+import { type LogLines, historyOfLines, readLines, sampleLogs } from "../testing/log-samples.ts";
+import { byFile, clusterAt, trueOutages } from "../testing/true-outages.ts";
+import { historyLines } from "./history-text.ts";
+
+const outages = trueOutages();
+const linesOf = (name: string) => outages.find((outage) => outage.name === name)!.lines;
+const historyIn = (name: string) => historyOfLines(byFile(linesOf(name)));
+const clock = (at?: number) => (at === undefined ? "" : new Date(at).toISOString().slice(11, 19));
+const reignsIn = ({ leaders }: LogHistory) =>
+  leaders.map(({ leader, term, until }) => `${term}:${leader.name} ${clock(until)}`.trim());
+const textOf = (logs: LogLines) => historyLines(historyOfLines(logs), readLines(logs)).join("\n");
+
+describe("pfsd", () => {
+  const three = linesOf("pfsd-three-real");
+  const REIGNS = ["1:ash 02:06:21", "3:cedar 02:06:45", "5:birch 02:07:19", "7:ash"];
+
+  it("a leader leads until it is shut down, or until the others stand for election", () => {
+    const history = historyIn("pfsd-three-real");
+    expect(reignsIn(history)).toEqual(REIGNS);
+    const elections = history.elections.slice(1, 4);
+    expect(elections.map(({ at, candidates }) => [clock(at), candidates.length])).toEqual([
+      ["02:06:21", 2],
+      ["02:06:49", 2],
+      ["02:07:19", 2],
+    ]);
+    const restarts = history.events.filter(({ type }) => type === "restarted");
+    expect(restarts.map(({ member, until }) => `${member.name} ${clock(until)}`)).toEqual([
+      "ash 02:06:33",
+      "cedar 02:07:02",
+    ]);
+  });
+
+  it("one follower's log tells of three members, and of no leader", () => {
+    const text = textOf({
+      "birch/pfsd.log": byFile(linesOf("pfsd-healthy-three"))["birch/pfsd.log"]!,
+    });
+    expect(text).toContain(
+      "These logs name no leader. Members: 127.0.0.1:22081, 127.0.0.1:22083, birch.",
+    );
+  });
+
+  it("a member that has a new port at each start stays one member", () => {
+    expect(historyIn("pfsd-master").members.map(({ name }) => name)).toEqual([
+      "ash",
+      "birch",
+      "cedar",
+    ]);
+  });
+
+  it.each<[string, (name: string) => string]>([
+    ["its host", (name) => `me@${name}:~/.pfs/filesystems/shared/meta/logs/pfsd.log`],
+    ["its folder", (name) => `host:/home/${name}/.pfs/filesystems/shared/meta/logs/pfsd.log`],
+    ["its pod", (name) => `${name}/daemon`],
+  ])("a member is named by %s, if that is what differs", (_, path) => {
+    const logs = Object.entries(byFile(three)).map(
+      ([file, own]) => [path(file.split("/")[0]!), own] as const,
+    );
+    expect(reignsIn(historyOfLines(Object.fromEntries(logs)))).toEqual(REIGNS);
+  });
+
+  it("tail's headers say whose lines follow, however often they change", () => {
+    const lines = three.flatMap(({ file, text }, index) =>
+      file === three[index - 1]?.file ? text : ["", `==> ${file} <==`, text],
+    );
+    const history = historyOfLines({ stdin: lines });
+    expect(reignsIn(history)).toEqual(REIGNS);
+    const { line } = history.elections[2]!.evidence[0]!;
+    expect(lines[line - 1]).toContain("SIGTERM received");
+  });
+
+  it.each([0, 60])("lines that don't say whose they are are nobody's (from line %i)", (first) => {
+    const logs = {
+      stdin: linesOf("pfsd-no-majority")
+        .slice(first)
+        .map(({ text }) => text),
+    };
+    expect(historyOfLines(logs)).toMatchObject({ members: [], leaders: [] });
+    expect(textOf(logs)).toContain("stdin mixes lines of several members");
+  });
+});
+
+it.each(["consul", "etcd-a", "nats-a", "nomad"])("%s: a dead leader does not lead on", (system) => {
+  const text = textOf(byFile(linesOf(`quorum-lost-leader-dead-${system}`)));
+  expect(text).toMatch(/\n {2}No leader from \S+ to the end of the logs/);
+  expect(text).not.toMatch(/: \S+ to the end of the logs/);
+});
+
+it("one member that has lost its leader can't say that the others have none", () => {
+  const { "m2.log.gz": own = [] } = byFile(linesOf("quorum-lost-leader-dead-etcd-a"));
+  expect(textOf({ "m2.log": own })).toContain(
+    "to 02:12:32.882; these logs don't show whether it led on",
+  );
+});
+
+it("after a restore terms start again", () => {
+  const history = historyIn("restore-terms-begin-again-a");
+  expect(
+    history.elections.flatMap(({ term, winner }) => (winner ? `${term}:${winner.name}` : [])),
+  ).toEqual(["2:m2", "3:m1", "4:m2", "2:m2", "3:m3"]);
+  expect(history.elections[1]?.reason).toBe("m2 handed the lead to m1.");
+});
+
+it("a forced cluster leads beside the old one, in the same term", () => {
+  expect(reignsIn(historyIn("force-new-cluster-two-leaders-a")).slice(1)).toEqual(["3:m1", "3:m3"]);
+});
+
+it("a vote counts only if it came before the win", () => {
+  const { votes } = historyIn("late-vote-counted-a").elections.find(
+    ({ term, winner }) => term === 3 && winner,
+  )!;
+  const voters = votes.filter((vote) => vote.granted && vote.for.name === "m3");
+  expect(voters.map(({ from }) => from.name).toSorted()).toEqual(["m3", "m4", "m5"]);
+});
+
+it("Vault's unseal starts its Raft, and is no restart", () => {
+  const { events, elections } = historyIn("vault-init-real");
+  expect(
+    events.filter(({ type, until }) => type === "restarted" && clock(until) < "02:15"),
+  ).toEqual([]);
+  expect(elections[1]?.reason).toBe("ash was sealed, so ash started an election.");
+});
+
+it("a learner is no voter", () => {
+  const { counts } = clusterAt(
+    historyIn("live-event-dated-in-future"),
+    Date.parse("2026-12-26T02:20:43Z"),
+  );
+  expect([counts.members, counts.voters]).toEqual([4, 3]);
+});
+
+it("a new RabbitMQ node that leads a store of its own replaces no leader", () => {
+  const history = historyOfLines(sampleLogs("outages/rabbitmq4-metadata-store"));
+  const joined = { ...history, leaders: history.leaders.filter(({ isAlone }) => !isAlone) };
+  expect(reignsIn(joined)).toEqual(["1:mq-0@localhost 02:11:07", "3:mq-1@localhost"]);
+  expect(history.leaders).toHaveLength(8);
+  expect(history.elections.at(-1)).toMatchObject({ cause: "shutdown", culprit: "mq-0@localhost" });
+  const restarts = history.events.filter(({ type }) => type === "restarted");
+  expect(restarts.map(({ until }) => clock(until))).toEqual(["02:10:24", "02:12:30"]);
+});
+
+it.each([
+  ["kafka4-no-quorum", "1:node 1 10:02:01"],
+  ["ovsdb-pre-vote", "5:1a2b 10:02:01"],
+])("%s: a pre-vote gives the leader up", (name, reign) => {
+  const logs = sampleLogs(`outages/${name}`);
+  expect(readLines(logs).unread).toEqual([]);
+  expect(reignsIn(historyOfLines(logs))).toEqual([reign]);
+});
+
+it("a shutdown ends a leadership, though no line of Raft says so", () => {
+  const { leaders } = historyOfLines(sampleLogs("outages/nomad-shut-down"));
+  expect(clock(leaders[0]?.until)).toBe("09:55:00");
+});

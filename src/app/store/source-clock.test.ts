@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { instant, ok } from "../../core/base/index.ts";
+import { SourceClock } from "./source-clock.ts";
+
+const NOW = 1_800_000_000_000;
+
+/** `frames`: when each arrives, and its `ts` from `start` on. */
+function datesOf(start: number, frames: readonly (readonly [number, number])[]): number[] {
+  let arrival = 0;
+  const clock = new SourceClock(() => NOW + arrival);
+  return frames.map(([at, ts]) => {
+    arrival = at;
+    const message = { type: "state", nodes: [], ts: start + ts } as const;
+    return clock.date({ at: instant(at), wire: "" }, [ok(message)]).at;
+  });
+}
+
+const ON_TIME = [0, 1_000, 2_000, 3_000].map((at) => [at, at] as const);
+
+test.each([
+  ["that is right", NOW],
+  ["that is an hour off", NOW - 3_600_000],
+])("frames that waited for a busy tab are dated by a clock %s", (_, start) => {
+  const late = [
+    [20_000, 3_200],
+    [20_059, 5_000],
+    [20_100, 20_050],
+  ] as const;
+  expect(datesOf(start, [...ON_TIME, ...late]).slice(4)).toEqual([3_200, 5_000, 20_100]);
+});
+
+test("a recording that is played at half its speed is dated by its arrival", () => {
+  const frames = Array.from({ length: 20 }, (_, index) => [index * 500, index * 250] as const);
+  expect(datesOf(NOW - 86_400_000, frames)).toEqual(frames.map(([at]) => at));
+});
+
+test("a clock that is set back, or that has paused, dates nothing wrongly for long", () => {
+  expect(datesOf(NOW, [...ON_TIME, [4_000, -60_000], [5_000, -59_000]]).slice(4)).toEqual([
+    4_000, 5_000,
+  ]);
+  const paused = [0, 1_000, 2_000, 3_000].map((ms) => [60_000 + ms, 4_000 + ms] as const);
+  expect(datesOf(NOW, [...ON_TIME, ...paused]).slice(6)).toEqual([62_000, 63_000]);
+});

@@ -1,0 +1,147 @@
+/**
+ * Knows when each member is known to have run, and when to have been down. A member's own lines
+ * show that it runs; where they end, only what others say of it counts.
+ */
+import { groupBy } from "../../base/index.ts";
+import { startsUp } from "../log-fact.ts";
+import type { HowDown, TimedFact } from "../log-history.ts";
+import type { LogMember, Members } from "../members/members.ts";
+import { systemNamed } from "../systems/index.ts";
+import { type FactIndex, firstFrom } from "./fact-index.ts";
+
+/** Some lines come before the one that says that a member starts. */
+export const STARTING_MS = 2_000;
+/** Followers give a leader up within that time. */
+export const NOTICED_MS = 15_000;
+/** A sign of life counts for so long, unless its system has a pace. */
+const FRESH_MS = 10_000;
+/** A process that is told to stop logs, and has connections, for up to so long. */
+const STOPPING_MS = 30_000;
+/** Members that die together may still log each other's end. */
+const TOGETHER_MS = 500;
+
+export interface Downtime {
+  readonly at: number;
+  /** Infinite while it lasts. */
+  until: number;
+  readonly how: HowDown;
+}
+
+export interface LifeSources {
+  readonly facts: readonly TimedFact[];
+  readonly members: Members;
+  readonly index: FactIndex;
+  /** When each member's own logs end. */
+  readonly ends: ReadonlyMap<LogMember, number>;
+  /** Members whose logs can't be fetched: that those end says nothing. */
+  readonly unfetched: ReadonlySet<LogMember>;
+}
+
+export class Lives {
+  /** When the last of the logs ends. */
+  readonly end: number;
+  readonly freshMs: number;
+  readonly #sources: LifeSources;
+  readonly #paceMs: number | undefined;
+  readonly #starts: ReadonlyMap<LogMember, readonly TimedFact[]>;
+  readonly #downtimes = new Map<LogMember, Downtime[]>();
+  /** Those in which the member's connections were closed. */
+  readonly #exits = new Set<Downtime>();
+  readonly #removed = new Set<LogMember>();
+
+  constructor(sources: LifeSources) {
+    const { facts, ends } = sources;
+    this.#sources = sources;
+    this.end = Math.max(facts.at(-1)?.at ?? 0, ...ends.values());
+    this.#paceMs = systemNamed(facts[0]?.system)?.paceMs;
+    this.freshMs = this.#paceMs ?? FRESH_MS;
+    const starts = facts.filter(({ fact }) => fact.type === "started");
+    this.#starts = groupBy(starts, ({ owner }) => owner);
+    for (const timed of facts) this.#add(timed);
+  }
+
+  /** The last line of the process that ran, or had run last, at that time. */
+  lastLine(member: LogMember, at: number): number {
+    const starts = this.#starts.get(member) ?? [];
+    const next = starts[firstFrom(starts, at + 0.001)];
+    if (next === undefined) return this.#sources.ends.get(member) ?? -Infinity;
+    return this.#sources.index.last(member, next.at)?.at ?? -Infinity;
+  }
+
+  /** Its process wrote a line after that time. */
+  livesOn(member: LogMember, at: number): boolean {
+    return this.lastLine(member, at) > at + TOGETHER_MS;
+  }
+
+  /** Its logs can't be fetched, and end before that time. */
+  isUnfetched(member: LogMember, at: number): boolean {
+    const { unfetched, ends } = this.#sources;
+    return unfetched.has(member) && at >= (ends.get(member) ?? 0);
+  }
+
+  downtimes(member: LogMember): readonly Downtime[] {
+    return this.#downtimes.get(member) ?? [];
+  }
+
+  downtimeAt(member: LogMember, at: number): Downtime | undefined {
+    const all = this.downtimes(member);
+    const last = all[firstFrom(all, at + 0.001) - 1];
+    return last !== undefined && at < last.until ? last : undefined;
+  }
+
+  /** The first that begins at that time or later. */
+  nextDowntime(member: LogMember, from: number): Downtime | undefined {
+    const all = this.downtimes(member);
+    return all[firstFrom(all, from)];
+  }
+
+  #add(timed: TimedFact): void {
+    const { fact, owner, at } = timed;
+    const down = this.#lasting(owner);
+    if (startsUp(fact) && down !== undefined) down.until = at;
+    else if (fact.type === "role" || fact.type === "follows") this.#runs(owner, at);
+    const name = fact.type === "follows" ? fact.leader : "other" in fact ? fact.other : undefined;
+    const other = name === undefined ? undefined : this.#sources.members.named(name);
+    if (fact.type !== "trouble") {
+      const isSign = fact.type === "reconnected" || fact.type === "pinged";
+      if (other !== undefined && isSign) this.#runs(other, at, true);
+      if (other !== undefined && fact.type === "removed") this.#removed.add(other);
+      if (other !== undefined && fact.type === "added") this.#removed.delete(other);
+    } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
+      if (down === undefined) this.#begin(owner, at, fact.trouble);
+    } else if (fact.trouble === "lost-connection" && other !== undefined) {
+      const ending = this.#lasting(other);
+      if (ending !== undefined && fact.loss === "closed") this.#exits.add(ending);
+      // A member that leaves loses all its connections.
+      const leaves = down !== undefined || this.#removed.has(owner);
+      if (!leaves && this.#hasStopped(other, timed)) this.#begin(other, at, "stopped");
+    }
+  }
+
+  /** A closed connection alone may be a firewall's work, and silence alone a healthy member. */
+  #hasStopped(member: LogMember, { fact, at }: TimedFact): boolean {
+    const last = this.lastLine(member, at);
+    if (last === -Infinity || this.#lasting(member) !== undefined) return false;
+    if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
+    const isOverdue = at - last > (this.#paceMs ?? Infinity);
+    return isOverdue || ("loss" in fact && fact.loss === "closed");
+  }
+
+  #runs(member: LogMember, at: number, isConnected = false): void {
+    const down = this.#lasting(member);
+    if (down === undefined) return;
+    const hasExited = down.how === "stopped" || (isConnected && this.#exits.has(down));
+    if (at - down.at > (hasExited ? TOGETHER_MS : STOPPING_MS)) down.until = at;
+  }
+
+  #lasting(member: LogMember): Downtime | undefined {
+    const last = this.#downtimes.get(member)?.at(-1);
+    return last?.until === Infinity ? last : undefined;
+  }
+
+  #begin(member: LogMember, at: number, how: HowDown): void {
+    const all = this.#downtimes.get(member) ?? [];
+    this.#downtimes.set(member, all);
+    all.push({ at, until: Infinity, how });
+  }
+}

@@ -1,0 +1,189 @@
+/** One leadership while it lasts, and the ways in which it ends. A claim needs a living witness. */
+import type { LogSystem } from "../log-fact.ts";
+import type { Reign } from "../log-history.ts";
+import type { LogMember } from "../members/members.ts";
+import { Doubts } from "./doubts.ts";
+import type { FactIndex } from "./fact-index.ts";
+import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
+import type { Roster } from "./roster.ts";
+
+/** A leader that nobody doubts is believed for so long after the last line of any witness. */
+const UNWITNESSED_MS = 120_000;
+
+export interface ReignSources {
+  readonly index: FactIndex;
+  readonly lives: Lives;
+  readonly roster: Roster;
+  readonly system: Pick<LogSystem, "namesLeader" | "candidacyMs">;
+}
+
+export class OpenReign {
+  /** Changes until all facts are read. */
+  readonly reign: { -readonly [Key in keyof Reign]: Reign[Key] };
+  readonly doubts: Doubts;
+  /** The leader says so itself. */
+  isOwnWord = false;
+  /** It ended without a word of the leader's: its followers may come back to it. */
+  isAbandoned = false;
+  readonly #sources: ReignSources;
+  /** The members that would log its loss. */
+  readonly #witnesses = new Set<LogMember>();
+  /** The last line of those that no longer would. */
+  #witnessedAt: number;
+
+  constructor(reign: Reign, sources: ReignSources) {
+    this.reign = { ...reign };
+    this.doubts = new Doubts(sources.system);
+    this.#sources = sources;
+    this.#witnessedAt = reign.from;
+    const { system, roster } = sources;
+    // Where followers don't name their leader, their silence only shows that they have some.
+    if (system.namesLeader || reign.leader.files.length === 0) return;
+    for (const member of roster.present)
+      if (!roster.learners.has(member)) this.#witnesses.add(member);
+  }
+
+  get isOpen(): boolean {
+    return this.reign.until === undefined;
+  }
+
+  /** Ends it if its leader was down by then, or if too few are left that may follow it. */
+  check(at: number): void {
+    const { lives, roster } = this.#sources;
+    const { leader, from } = this.reign;
+    const down = lives.nextDowntime(leader, from);
+    if (down !== undefined && down.at <= at) {
+      const from = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
+      this.#end(Math.min(down.at, this.doubts.first(from)));
+      return;
+    }
+    if (this.doubts.isEmpty || this.doubts.first() === Infinity) return;
+    // Members that no line names may still follow it.
+    if (!roster.isWhole && lives.livesOn(leader, at)) return;
+    const isOut = (member: LogMember): boolean =>
+      this.doubts.opposes(member, at) || lives.downtimeAt(member, at) !== undefined;
+    if (roster.present.has(leader) && !roster.leavesNoMajority(isOut, leader)) return;
+    const doubtedAt = this.doubts.first();
+    this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
+    this.isAbandoned = true;
+  }
+
+  stepDown(at: number): void {
+    this.#end(at);
+  }
+
+  /** Its process has started again, without a word of its end. */
+  restart(at: number): void {
+    const last = Math.max(this.reign.from, this.#sources.lives.lastLine(this.reign.leader, at - 1));
+    const doubtedAt = this.doubts.first(last);
+    if (doubtedAt < at) this.#end(doubtedAt);
+    else this.#endBetween(last, at);
+  }
+
+  /** It has stepped down, or another member has won a later election. */
+  replace(at: number): void {
+    const { leader } = this.reign;
+    const { lives } = this.#sources;
+    const first = this.doubts.first(-Infinity, true);
+    const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
+    if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
+    // A doubt of long before dates its end only if its own log has been silent since.
+    const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
+    this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
+  }
+
+  /** Another member leads that can't have replaced it: it goes on only if somebody vouches. */
+  meetRival(at: number, rival: LogMember): void {
+    this.#dismiss(rival, at);
+    const last = this.#lastWitnessed(at);
+    const isSole = this.#sources.roster.isSoleVoter(this.reign.leader);
+    if (last < at - (isSole ? UNWITNESSED_MS : 0))
+      this.#endBetween(Math.min(last, this.doubts.first()), at);
+  }
+
+  /** A member that starts again has not seen what happened meanwhile. */
+  loseWitness(member: LogMember, at: number): void {
+    const { index, lives, system } = this.#sources;
+    if (!this.#witnesses.has(member)) return;
+    this.#dismiss(member, at);
+    const last = this.#lastWitnessed(at);
+    // Some systems are connected again long before they say that they start.
+    const [gone, back] = index
+      .about(member, lives.lastLine(member, at - 1) + STARTING_MS, at)
+      .filter(({ owner }) => owner === this.reign.leader)
+      .slice(-2);
+    const wasSeenBack = gone?.fact.type === "trouble" && back?.fact.type === "reconnected";
+    if (last >= at - (wasSeenBack ? UNWITNESSED_MS : NOTICED_MS)) {
+      if (!system.namesLeader) this.#witnesses.add(member);
+      return;
+    }
+    this.#end(Math.min(last, this.doubts.first(-Infinity, true)));
+    this.reign.mayHaveLedOn = this.isAbandoned = true;
+  }
+
+  follow(member: LogMember, at: number): void {
+    this.doubts.withdraw(member);
+    // It has just heard from the leader.
+    this.doubts.refute(at);
+    this.#witnesses.add(member);
+  }
+
+  /** All facts are read. */
+  finish(): void {
+    const { lives } = this.#sources;
+    this.check(lives.end);
+    if (!this.isOpen) return;
+    this.doubts.refute(lives.lastLine(this.reign.leader, lives.end));
+    this.#lapse(lives.end, Infinity);
+  }
+
+  /** Ends it, as far as anybody knows, if no witness outlives a doubt before `before`. */
+  #lapse(at: number, before: number): boolean {
+    const { system } = this.#sources;
+    const last = this.#lastWitnessed(at);
+    // A follower that logs its leaders would have logged this one's loss by then.
+    if (system.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
+    const doubtedAt = this.doubts.first(-Infinity, true);
+    const believedMs = this.doubts.isEmpty ? UNWITNESSED_MS : NOTICED_MS;
+    if (doubtedAt < before) this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
+    else if (at - last > believedMs) this.#end(last);
+    else return false;
+    this.reign.mayHaveLedOn = true;
+    return true;
+  }
+
+  #dismiss(member: LogMember, at: number): void {
+    if (!this.#witnesses.delete(member) || this.doubts.has(member)) return;
+    const last = Math.min(at, this.#sources.lives.lastLine(member, at - 1));
+    if (last < at) this.#witnessedAt = Math.max(this.#witnessedAt, last);
+  }
+
+  /** The last line of the leader, or of a member that would have logged its loss. */
+  #lastWitnessed(at: number): number {
+    const { lives } = this.#sources;
+    const witnesses = [...this.#witnesses].filter((member) => !this.doubts.has(member));
+    const lines = [this.reign.leader, ...witnesses].map((member) => lives.lastLine(member, at));
+    return Math.max(this.#witnessedAt, ...lines);
+  }
+
+  /** The connections of a process close when it ends, before any election timer runs out. */
+  #closedAt(before: number): number {
+    const { index, lives } = this.#sources;
+    const { leader, from } = this.reign;
+    const alive = Math.max(from, lives.lastLine(leader, before), before - NOTICED_MS);
+    const about = index.about(leader, alive, before);
+    const closed = about
+      .slice(about.findLastIndex(({ fact }) => fact.type === "reconnected") + 1)
+      .find(({ fact }) => "loss" in fact && fact.loss === "closed");
+    return closed?.at ?? Infinity;
+  }
+
+  #endBetween(earliest: number, latest: number): void {
+    this.#end(earliest);
+    this.reign.untilLatest = latest;
+  }
+
+  #end(at: number): void {
+    this.reign.until = Math.max(this.reign.from, at);
+  }
+}

@@ -1,0 +1,91 @@
+/** Follows who is a member of the cluster, and who has a vote. */
+import type { TimedFact } from "../log-history.ts";
+import type { LogMember, Members } from "../members/members.ts";
+
+/** A member that starts logs all its old configurations within this time. */
+const REPLAY_MS = 1_000;
+/** Fewer members that logs happen to name are no whole cluster. */
+const LEAST_VOTERS = 3;
+
+export class Roster {
+  /** Some line names all members. Otherwise there may be others. */
+  readonly isWhole: boolean;
+  readonly present: Set<LogMember>;
+  readonly learners = new Set<LogMember>();
+  readonly #named: Members["named"];
+  /** The lists of all members that were not replaced at once. */
+  readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
+  readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
+  readonly #terms = new Map<LogMember, number>();
+
+  constructor(facts: readonly TimedFact[], { all, named }: Members) {
+    this.#named = named;
+    this.#lists = settledLists(facts, named);
+    // A candidate asks every voter.
+    this.isWhole = this.#lists.size > 0 || facts.some(({ fact }) => fact.type === "requested");
+    const [first, ...later] = this.#lists.values();
+    const joins = (member: LogMember): boolean =>
+      first?.has(member) === false && later.some((list) => list.has(member));
+    this.present = new Set(all.filter((member) => !joins(member)));
+  }
+
+  /** Takes facts in the order of time. */
+  add(timed: TimedFact): void {
+    const { fact, owner } = timed;
+    const list = this.#lists.get(timed);
+    if (fact.type === "role" && fact.term !== undefined) {
+      // Where terms start again, the cluster was set up anew.
+      if (fact.term < (this.#terms.get(owner) ?? 0)) this.learners.clear();
+      this.#terms.set(owner, fact.term);
+    }
+    if (list !== undefined && fact.type === "members") {
+      for (const member of this.#configurations.get(owner) ?? [])
+        if (!list.has(member)) this.present.delete(member);
+      this.#configurations.set(owner, list);
+      for (const member of list) {
+        this.present.add(member);
+        this.learners.delete(member);
+      }
+      for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
+    } else if (fact.type === "members" && fact.areVoters === true) {
+      for (const name of fact.names) this.learners.delete(this.#named(name));
+    } else if (fact.type === "role" && fact.role !== "follower") {
+      // Not every system logs that a learner has got its vote.
+      this.learners.delete(owner);
+      if (fact.role === "leader") this.present.add(owner);
+    } else if (this.#lists.size > 0) return;
+    else if (fact.type === "removed") this.present.delete(this.#named(fact.other));
+    else if (fact.type === "added") this.present.add(this.#named(fact.other));
+  }
+
+  /** It needs no vote but its own. */
+  isSoleVoter(member: LogMember): boolean {
+    const list = this.#configurations.get(member);
+    return list?.size === 1 && list.has(member);
+  }
+
+  /** Whether the voters for which `isOut` holds leave too few for a majority, as `by` sees it. */
+  leavesNoMajority(isOut: (member: LogMember) => boolean, by?: LogMember): boolean {
+    const members = (by && this.#configurations.get(by)) ?? this.present;
+    const voters = [...members].filter((member) => !this.learners.has(member));
+    const count = this.isWhole ? voters.length : Math.max(voters.length, LEAST_VOTERS);
+    return 2 * (count - voters.filter(isOut).length) <= count;
+  }
+}
+
+function settledLists(
+  facts: readonly TimedFact[],
+  named: Members["named"],
+): ReadonlyMap<TimedFact, ReadonlySet<LogMember>> {
+  const lists = new Map<TimedFact, ReadonlySet<LogMember>>();
+  const latest = new Map<LogMember, TimedFact>();
+  for (const timed of facts) {
+    const { fact, owner, at } = timed;
+    if (fact.type !== "members" || fact.learners === undefined || fact.names.length === 0) continue;
+    const before = latest.get(owner);
+    if (before !== undefined && at - before.at < REPLAY_MS) lists.delete(before);
+    latest.set(owner, timed);
+    lists.set(timed, new Set(fact.names.map(named)));
+  }
+  return lists;
+}

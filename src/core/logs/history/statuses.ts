@@ -1,0 +1,282 @@
+/**
+ * Tells each member's status over time. A member is up only by a recent sign of its own life: what
+ * it logs, or what another logs of it. That the others' logs go on says nothing of it.
+ */
+import { startsUp } from "../log-fact.ts";
+import type { MemberStatus, Reign, StatusChange, TimedFact } from "../log-history.ts";
+import type { LogMember, Members } from "../members/members.ts";
+import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
+import type { ReignSources } from "./open-reign.ts";
+
+/** A member that lives, and whose loss nobody logs again, is connected again after this time. */
+const LOSS_MS = 60_000;
+/** A member that was not cut off hears of a new leader within this time. */
+const ELECTION_MS = 5_000;
+/** Only a member that runs causes these lines in another one's log. */
+const SIGNS = new Set(["reconnected", "pinged", "received-vote", "was-requested", "outdated"]);
+
+/** What the lines so far say of a member. */
+interface Witnessed {
+  /** Its last own word, or what follows from the election of another. */
+  role?: MemberStatus["role"];
+  term?: number | undefined;
+  /** When it last said that it has no leader; absent once it has one. */
+  leaderlessAt?: number | undefined;
+  hasWritten: boolean;
+  heardAt: number;
+  /** Another member has lost its connection to it. */
+  lost?: { readonly by: LogMember; readonly at: number } | undefined;
+  /** Its status as it was last told. */
+  told: string;
+}
+
+export function statusesOf(
+  facts: readonly TimedFact[],
+  leaders: readonly Reign[],
+  members: Members,
+  sources: ReignSources,
+): readonly StatusChange[] {
+  const reader = new StatusReader(leaders, members, sources);
+  let next = 0;
+  for (const at of instantsOf(facts, leaders, members, sources)) {
+    for (let timed = facts[next]; timed !== undefined && timed.at <= at; timed = facts[++next])
+      reader.add(timed);
+    reader.tell(at);
+  }
+  return reader.changes;
+}
+
+/** When a status may change. Signs of life grow old only while some log goes on. */
+function instantsOf(
+  facts: readonly TimedFact[],
+  leaders: readonly Reign[],
+  { all }: Members,
+  { lives, system: { candidacyMs } }: ReignSources,
+): Iterable<number> {
+  const instants = new Set<number>();
+  const add = (at: number): void => void (at <= lives.end && at > 0 && instants.add(at));
+  for (const { fact, owner, at } of facts) {
+    add(at);
+    if (fact.type === "started") add(lives.lastLine(owner, at - 1) + lives.freshMs);
+    if (SIGNS.has(fact.type) || fact.type === "follows") add(at + lives.freshMs);
+    if (fact.type === "trouble" && fact.other !== undefined) add(at + LOSS_MS);
+    if (fact.type === "role" && candidacyMs !== undefined) instants.add(at + candidacyMs);
+  }
+  for (const member of all) {
+    const last = lives.lastLine(member, lives.end);
+    add(last + lives.freshMs);
+    if (lives.isUnfetched(member, last)) add(last);
+  }
+  for (const { until = Infinity } of leaders) for (const at of [until, until + NOTICED_MS]) add(at);
+  const start = facts[0]?.at ?? 0;
+  return Float64Array.from(instants)
+    .filter((at) => at >= start)
+    .toSorted();
+}
+
+class StatusReader {
+  readonly changes: StatusChange[] = [];
+  readonly #leaders: readonly Reign[];
+  readonly #members: Members;
+  readonly #sources: ReignSources;
+  readonly #lives: Lives;
+  readonly #known: ReadonlyMap<LogMember, Witnessed>;
+  #open: Reign[] = [];
+  #nextReign = 0;
+  /** The reign that ended last. */
+  #ended: Reign | undefined;
+  /** Members that lead, or have led, a cluster of their own, and have not joined yet. */
+  readonly #alone = new Set<LogMember>();
+
+  constructor(leaders: readonly Reign[], members: Members, sources: ReignSources) {
+    this.#leaders = leaders;
+    this.#members = members;
+    this.#sources = sources;
+    this.#lives = sources.lives;
+    const blank = (): Witnessed => ({ hasWritten: false, heardAt: -Infinity, told: "" });
+    this.#known = new Map(members.all.map((member) => [member, blank()]));
+    for (const { leader, isAlone } of leaders) if (isAlone === true) this.#alone.add(leader);
+  }
+
+  add(timed: TimedFact): void {
+    const { fact, owner, at } = timed;
+    const { named } = this.#members;
+    const own = this.#known.get(owner);
+    if (own === undefined) return;
+    this.#sources.roster.add(timed);
+    own.hasWritten = true;
+    if (own.lost !== undefined && !this.#leads(own.lost.by)) own.lost = undefined;
+    if (startsUp(fact)) this.#become(own, "follower");
+    else if (fact.type === "role") {
+      this.#become(own, fact.role, fact.term);
+      if (fact.role.endsWith("candidate")) own.leaderlessAt = at;
+      // Those that log their leaders say so when they have one again.
+      else if (fact.role === "leader" || !this.#sources.system.namesLeader)
+        own.leaderlessAt = undefined;
+    } else if (fact.type === "follows" && fact.leader === undefined) {
+      if (own.role === "leader") own.role = "follower";
+      own.leaderlessAt = at;
+    } else if (fact.type === "follows" && fact.leader !== undefined) {
+      const leader = named(fact.leader);
+      if (leader !== owner) this.#become(own, "follower", fact.term);
+      own.leaderlessAt = undefined;
+      this.#alone.delete(owner);
+      if (leader !== owner) this.#hear(leader, at);
+    } else if (fact.type === "trouble" && fact.trouble === "lost-connection") {
+      const other = named(fact.other ?? "");
+      // If nobody knows whose the route was, it may be that of any member that is silent.
+      const isUnknown = fact.isRoute === true && !this.#known.has(other);
+      for (const member of isUnknown ? this.#members.all : [other])
+        if (member !== owner) this.#lose(member, timed, isUnknown);
+    } else if (SIGNS.has(fact.type) && "other" in fact) {
+      const other = named(fact.other ?? "");
+      if (other !== owner) this.#hear(other, at);
+    }
+    if (fact.type === "started") own.leaderlessAt = own.lost = undefined;
+  }
+
+  /** Adds the changes of that instant. */
+  tell(at: number): void {
+    this.#advance(at);
+    const statuses = this.#members.all.map(
+      (member) => [member, this.#statusOf(member, at)] as const,
+    );
+    const isLeaderless = this.#isLeaderless(new Map(statuses), at);
+    const changes = statuses.flatMap(([member, plain]) => {
+      const status: MemberStatus = {
+        ...plain,
+        ...(this.#sources.roster.learners.has(member) && { isLearner: true }),
+        ...(isLeaderless && plain.life === "up" && { isLeaderless }),
+      };
+      const { life, role, term, why, isLearner } = status;
+      const told = `${life} ${role} ${term} ${why} ${isLearner} ${status.isLeaderless}`;
+      const known = this.#known.get(member);
+      if (known === undefined || known.told === told) return [];
+      known.told = told;
+      return { at, member, status };
+    });
+    // Whoever applies them one by one never sees a leader too many.
+    const leads = ({ status }: StatusChange): number => (status.role === "leader" ? 1 : 0);
+    this.changes.push(...changes.toSorted((a, b) => leads(a) - leads(b)));
+  }
+
+  #become(known: Witnessed, role: MemberStatus["role"], term?: number): void {
+    // hashicorp/raft names a leader's term only while it is a candidate.
+    if (term !== undefined || role !== "leader") known.term = term;
+    known.role = role;
+  }
+
+  #hear(member: LogMember, at: number): void {
+    const known = this.#known.get(member);
+    if (known === undefined) return;
+    known.heardAt = at;
+    known.lost = undefined;
+  }
+
+  /** One that logs something at that time is lost only if its leader says so. */
+  #lose(member: LogMember, { owner: by, at }: TimedFact, isGuess: boolean): void {
+    // A member that was removed loses all its connections.
+    const known = this.#sources.roster.present.has(by) ? this.#known.get(member) : undefined;
+    const next = this.#sources.index.next(member, isGuess ? at - STARTING_MS : at);
+    const isSilent = next === undefined || next.at > at + STARTING_MS;
+    if (known !== undefined && (isSilent || (this.#leads(by) && !isGuess))) known.lost = { by, at };
+  }
+
+  #leads(member: LogMember): boolean {
+    return this.#open.some(({ leader }) => leader === member);
+  }
+
+  #advance(at: number): void {
+    for (let next; (next = this.#leaders[this.#nextReign]) && next.from <= at; this.#nextReign++) {
+      if (next.isAlone === true) continue;
+      this.#open.push(next);
+      this.#alone.delete(next.leader);
+      if (this.#sources.system.namesLeader) continue;
+      // The candidates that have lost may never say so.
+      for (const known of this.#known.values()) {
+        if (known.leaderlessAt !== undefined) this.#become(known, "follower");
+        known.leaderlessAt = undefined;
+      }
+    }
+    const isOver = ({ until = Infinity }: Reign): boolean => until <= at;
+    if (!this.#open.some(isOver)) return;
+    this.#ended = this.#open.findLast(isOver);
+    this.#open = this.#open.filter((reign) => !isOver(reign));
+  }
+
+  #statusOf(member: LogMember, at: number): MemberStatus {
+    const known = this.#known.get(member);
+    const reign = this.#open.find(({ leader }) => leader === member);
+    const isMember = this.#sources.roster.present.has(member) && !this.#alone.has(member);
+    if (known === undefined || (!isMember && reign === undefined)) return { life: "absent" };
+    const lives = this.#lives;
+    const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
+    const isUnfetched = lives.isUnfetched(member, at);
+    const writes = !isUnfetched && Math.min(at, lives.end) < last + lives.freshMs;
+    const isHeard = Math.min(at, lives.end) < known.heardAt + lives.freshMs;
+    const why = isUnfetched ? "unfetched" : member.files.length > 0 ? "silent" : "no log";
+    if (reign !== undefined) {
+      const term = reign.term === undefined ? {} : { term: reign.term };
+      return { role: "leader", ...term, ...(writes ? { life: "up" } : { life: "unknown", why }) };
+    }
+    const down = lives.downtimeAt(member, at);
+    // It may have been started again where nobody can read it.
+    if (down !== undefined && !isUnfetched) return { life: "down", why: down.how };
+    const { lost } = known;
+    const isLost = lost !== undefined && (at < lost.at + LOSS_MS || last < lost.at + LOSS_MS);
+    if (!writes && !isHeard) return { life: "unknown", why };
+    const role = writes ? this.#roleOf(known, at) : undefined;
+    if (role === "leader") return { life: "unknown", why: "abandoned" };
+    const isCandidate = role?.endsWith("candidate") === true;
+    if (isLost && !isCandidate) {
+      // Its own log would say so if it led.
+      return { life: "unknown", why: "lost", ...(role && { role }) };
+    }
+    const term = known.term === undefined || role === undefined ? {} : { term: known.term };
+    const [led] = this.#open;
+    if (led === undefined) return { life: "up", ...(role && { role }), ...term };
+    // It stands against a leader that leads on, and so takes no part.
+    const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
+    if (isCandidate && leadsOn && (known.leaderlessAt ?? 0) > led.from + STARTING_MS)
+      return { life: "unknown", why: "lost", role, ...term };
+    return { life: "up", role: role ?? "follower", ...term };
+  }
+
+  #roleOf(known: Witnessed, at: number): MemberStatus["role"] {
+    const { candidacyMs = Infinity } = this.#sources.system;
+    if (at >= (known.leaderlessAt ?? Infinity) + candidacyMs) {
+      known.leaderlessAt = undefined;
+      known.role = undefined;
+    }
+    return known.role;
+  }
+
+  /** Nobody can lead unseen: all may be asked, or too few are left to elect one. */
+  #isLeaderless(statuses: ReadonlyMap<LogMember, MemberStatus>, at: number): boolean {
+    if (this.#open.length > 0) return false;
+    const { roster } = this.#sources;
+    const isOut = (member: LogMember): boolean => {
+      const { life } = statuses.get(member) ?? {};
+      return (
+        life === "down" || (life === "up" && this.#known.get(member)?.leaderlessAt !== undefined)
+      );
+    };
+    const ended = this.#ended;
+    if (ended?.mayHaveLedOn === true) return false;
+    if (roster.leavesNoMajority(isOut)) return true;
+    const isJustOver =
+      ended !== undefined &&
+      ended.untilLatest === undefined &&
+      at < (ended.until ?? 0) + NOTICED_MS;
+    const mayLead = ([member, { life, role }]: readonly [LogMember, MemberStatus]): boolean =>
+      role === undefined &&
+      (life === "unknown" || (life === "up" && !isOut(member))) &&
+      !(isJustOver && member === ended.leader);
+    if (![...statuses].some(mayLead)) return roster.isWhole || isJustOver;
+    // The logs that tell of the next leader would have told of one in between.
+    const next = this.#leaders[this.#nextReign];
+    if (!isJustOver || next === undefined) return false;
+    const withinMs = next.leader.files.length > 0 ? NOTICED_MS : ELECTION_MS;
+    return next.from - (ended.until ?? 0) <= withinMs;
+  }
+}

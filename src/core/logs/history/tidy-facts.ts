@@ -1,0 +1,92 @@
+/** Puts right what a line seems to say by itself, and doesn't among the lines around it. */
+import type { LogFact } from "../log-fact.ts";
+import type { TimedFact } from "../log-history.ts";
+import type { LogMember, Members } from "../members/members.ts";
+import { STARTING_MS } from "./lives.ts";
+
+/** RabbitMQ says that it starts within this time after its Raft has. */
+const BOOT_MS = 10_000;
+/** Two servers that connect to each other drop their spare routes within this time. */
+const SPARE_MS = 5_000;
+const ADDRESS = /^(.+):\d+$/;
+const LOOPBACK = /^(?:127\.|localhost$|\[::1\]$)/;
+
+/** `facts`: in the order of time, which stays. */
+export function tidyFacts(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
+  return withTruePeers(withProcessStarts(facts), members);
+}
+
+/** Afterwards `started` is each start of a process, and comes before its other facts. */
+function withProcessStarts(facts: readonly TimedFact[]): readonly TimedFact[] {
+  const all: TimedFact[] = [];
+  /** Those whose process runs without its Raft. */
+  const waiting = new Set<LogMember>();
+  for (const timed of facts) {
+    const { fact, owner, at } = timed;
+    const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
+    const isLate = fact.type === "started" && fact.isLate === true;
+    if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
+      waiting.delete(owner);
+    if (fact.type === "started" || (fact.type === "trouble" && fact.trouble === "sealed"))
+      waiting.add(owner);
+    if (fact.type === "started" || isOfNewProcess) {
+      const first = firstOfStart(all, timed, isLate);
+      all.splice(first, 0, { ...timed, fact: { type: "started" }, at: all[first]?.at ?? at });
+    }
+    if (fact.type !== "started") all.push(timed);
+  }
+  return all;
+}
+
+/** Where the facts begin that a new process logs before it says that it starts. */
+function firstOfStart(
+  before: readonly TimedFact[],
+  { owner, at }: TimedFact,
+  isLate: boolean,
+): number {
+  const withinMs = isLate ? BOOT_MS : STARTING_MS;
+  let first = before.length;
+  for (let index = first - 1; at - (before[index]?.at ?? -Infinity) <= withinMs; index -= 1) {
+    const { fact, owner: writer } = before[index] ?? {};
+    if (fact === undefined || writer !== owner) continue;
+    const isFollower = fact.type === "role" && fact.role === "follower";
+    const isInRaft = isLate && (fact.type === "role" || fact.type === "follows");
+    if (!isFollower && !isInRaft && fact.type !== "named" && fact.type !== "members") break;
+    first = index;
+  }
+  return first;
+}
+
+/** Says whose each address is, and drops failures that say nothing of a member. */
+function withTruePeers(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
+  const ownerOf = addressOwners(members);
+  /** Of members that have a new address at each start. */
+  const addresses = new Map<LogMember, string>();
+  const connectedAt = new Map<LogMember, number>();
+  return facts.flatMap((timed) => {
+    const { fact, owner, at } = timed;
+    if (fact.type === "named" && fact.isSole && ADDRESS.test(fact.name))
+      addresses.set(owner, fact.name);
+    if (!("isAddress" in fact) || fact.other === undefined) return timed;
+    const peer = ownerOf(fact.other);
+    if (fact.type === "reconnected") connectedAt.set(owner, at);
+    if (fact.type === "pinged" && peer !== undefined) addresses.set(peer, fact.other);
+    const isSpare = "isRoute" in fact && at - (connectedAt.get(owner) ?? -Infinity) <= SPARE_MS;
+    const isFormer = peer !== undefined && (addresses.get(peer) ?? fact.other) !== fact.other;
+    if (peer === owner || isSpare || isFormer) return [];
+    const named: LogFact = { ...fact, other: peer?.names[0] ?? fact.other };
+    return { ...timed, fact: named };
+  });
+}
+
+/** An address that no line has tied to a member is that of the only member on its host. */
+function addressOwners({ all }: Members): (address: string) => LogMember | undefined {
+  const byName = new Map(all.flatMap((member) => member.names.map((name) => [name, member])));
+  const byHost = new Map<string | undefined, LogMember | undefined>();
+  for (const [name, member] of byName) {
+    const host = ADDRESS.exec(name)?.[1];
+    if (host === undefined || LOOPBACK.test(host)) continue;
+    byHost.set(host, byHost.has(host) && byHost.get(host) !== member ? undefined : member);
+  }
+  return (address) => byName.get(address) ?? byHost.get(ADDRESS.exec(address)?.[1]);
+}

@@ -1,0 +1,144 @@
+/**
+ * The history of logs that are still written. It is always the one that reading them at once would
+ * tell: where later lines show that it was otherwise, the messages since then are replaced.
+ */
+import type { Explanation, Message, Origin } from "../../stream/protocol/index.ts";
+import { explanationsOf } from "../explanations.ts";
+import { historyEnd } from "../history-end.ts";
+import { historyIn, settingOf } from "../history.ts";
+import { firstFrom } from "../history/fact-index.ts";
+import type { LogHistory } from "../log-history.ts";
+import type { ReadLogs } from "../log-reader.ts";
+import { type TimedMessage, messagesOf } from "../to-recording.ts";
+import { RecentFacts } from "./recent-facts.ts";
+
+/** Up to twice as many facts are read again for each new one. */
+const KEPT_FACTS = 800;
+
+export interface HistoryChange {
+  /** So many messages are as they were; all later ones are new. */
+  readonly unchanged: number;
+  /** The time of the first message that is no longer true, if there is one. */
+  readonly wrongFrom: number | undefined;
+  /** Those that are new or changed, and the ids of those that later lines have refuted. */
+  readonly explanations: readonly (Explanation | { readonly id: string })[];
+}
+
+export class LiveHistory {
+  /** In the order of time; the first is a `state`. */
+  readonly messages: TimedMessage[] = [];
+  /** In the order of time. */
+  explanations: readonly Explanation[] = [];
+  /** Of the recent facts alone, once there are many. */
+  #recent: LogHistory | undefined;
+  #facts: RecentFacts | undefined;
+  readonly #origin: (logs: ReadLogs) => Origin;
+  readonly #kept: number;
+  /** The last change of each node before `#folded`, a place in `messages`. */
+  #nodes = new Map<string, Message>();
+  #folded = 0;
+
+  constructor(origin: (logs: ReadLogs) => Origin, kept = KEPT_FACTS) {
+    this.#origin = origin;
+    this.#kept = kept;
+  }
+
+  /** When the logs end so far; undefined while they say nothing of Raft. */
+  get end(): number | undefined {
+    const history = this.#recent;
+    return history === undefined || history.facts.length === 0 ? undefined : historyEnd(history);
+  }
+
+  /** Only the recent lines are read again for each new one. */
+  get isShortened(): boolean {
+    return (this.#facts?.from ?? -Infinity) > -Infinity;
+  }
+
+  get mixedFiles(): readonly string[] {
+    return this.#recent?.mixedFiles ?? [];
+  }
+
+  /** When a status changes next after that time, though no line comes. */
+  nextDue(after: number): number {
+    const statuses = this.#recent?.statuses ?? [];
+    return statuses[firstFrom(statuses, after + 0.001)]?.at ?? Infinity;
+  }
+
+  /** `present`: by the clock of the logs. `unfetched`: files that can't be read at present. */
+  update(logs: ReadLogs, present: number, unfetched?: ReadonlySet<string>): HistoryChange {
+    let setting = this.#facts?.settingWith(logs, this.#recent?.leaders ?? []);
+    const from = setting === undefined ? -Infinity : (this.#facts?.from ?? -Infinity);
+    if (setting === undefined) {
+      setting = settingOf(logs);
+      const isLong = logs.facts.length > 2 * this.#kept;
+      this.#facts = isLong ? new RecentFacts(setting, logs, this.#kept) : undefined;
+    }
+    const history = (this.#recent = historyIn(setting, logs, unfetched));
+    const told = history.facts.length === 0 ? [] : messagesOf(history, this.#origin(logs), present);
+    return {
+      ...this.#replaceMessages(from, told),
+      explanations: this.#replaceExplanations(from, explanationsOf(history)),
+    };
+  }
+
+  #replaceMessages(
+    from: number,
+    told: readonly TimedMessage[],
+  ): Omit<HistoryChange, "explanations"> {
+    const { messages } = this;
+    const [settled, first] = [firstFrom(messages, from), firstFrom(told, from)];
+    const seam = this.#seam(settled, told.slice(0, first)).map((message) => ({
+      at: from,
+      message: { ...message, ts: from },
+    }));
+    const next = [...seam, ...told.slice(first)];
+    let same = 0;
+    while (same < next.length && isSame(next[same], messages[settled + same])) same += 1;
+    const wrongFrom = messages[settled + same]?.at;
+    messages.length = settled + same;
+    for (const timed of next.slice(same)) messages.push(timed);
+    return { unchanged: settled + same, wrongFrom };
+  }
+
+  /** What the settled messages lack of the cluster as the recent facts have it by then. */
+  #seam(settled: number, before: readonly TimedMessage[]): readonly Message[] {
+    if (settled < this.#folded) [this.#nodes, this.#folded] = [new Map<string, Message>(), 0];
+    foldNodes(this.#nodes, this.messages.slice(this.#folded, settled));
+    this.#folded = settled;
+    return [...foldNodes(new Map(), before)].flatMap(([uuid, message]) =>
+      JSON.stringify(this.#nodes.get(uuid)) === JSON.stringify(message) ? [] : message,
+    );
+  }
+
+  #replaceExplanations(from: number, told: readonly Explanation[]): HistoryChange["explanations"] {
+    const begin = Math.min(from, this.#facts?.begin ?? from);
+    const isRecent = ({ at, until = at }: Explanation): boolean => at >= begin && until >= from;
+    const before = new Map(this.explanations.filter(isRecent).map((each) => [each.id, each]));
+    const recent = told.filter(isRecent);
+    const settled = this.explanations.filter((each) => !isRecent(each));
+    this.explanations = [...settled, ...recent].toSorted((a, b) => a.at - b.at);
+    const changed = recent.filter((each) => {
+      const old = before.get(each.id);
+      before.delete(each.id);
+      return JSON.stringify(old) !== JSON.stringify(each);
+    });
+    return [...[...before.keys()].map((id) => ({ id })), ...changed];
+  }
+}
+
+function foldNodes(
+  nodes: Map<string, Message>,
+  messages: readonly TimedMessage[],
+): Map<string, Message> {
+  for (const { message } of messages) {
+    if (message.type === "event") continue;
+    const action = message.type === "state" ? "update" : message.action;
+    for (const node of message.type === "state" ? message.nodes : [message.node])
+      nodes.set(node.uuid, { type: "nodechange", action, node });
+  }
+  return nodes;
+}
+
+function isSame(a: TimedMessage | undefined, b: TimedMessage | undefined): boolean {
+  return a?.at === b?.at && JSON.stringify(a?.message) === JSON.stringify(b?.message);
+}

@@ -1,0 +1,111 @@
+/**
+ * Keeps of logs that go on only what their newest lines need: the last facts, and of the older ones
+ * the last of each kind. So a new line costs the same, however long the logs before it are.
+ */
+import { JUMP_MS } from "../clocks/clock-watch.ts";
+import { clockOffsetAt } from "../clocks/clocks.ts";
+import { type Setting, isOfGroup, timed } from "../history.ts";
+import { firstFrom } from "../history/fact-index.ts";
+import type { Reign, TimedFact } from "../log-history.ts";
+import { type LoggedFact, type ReadLogs, writerOf } from "../log-reader.ts";
+import { findMembers } from "../members/members.ts";
+
+/** What has ended a leadership happened within this time before. */
+const CAUSE_MS = 15_000;
+/** Of a long outage, so many times more facts are kept. */
+const OUTAGE_FACTOR = 4;
+
+export class RecentFacts {
+  /** From here on the recent facts tell what all facts would. */
+  from = -Infinity;
+  /** From here on no fact is left out. */
+  begin = -Infinity;
+  #setting: Setting;
+  #facts: readonly TimedFact[];
+  /** How many of all facts are read. */
+  #count: number;
+  readonly #kept: number;
+  /** The writers of the cluster, with their last facts. */
+  readonly #writers = new Map<string, TimedFact>();
+  /** The kinds of line that have decided who belongs to it. */
+  readonly #kinds: ReadonlySet<string>;
+
+  /** `setting`: of all of `logs`. `kept`: how many facts are always kept. */
+  constructor(setting: Setting, logs: ReadLogs, kept: number) {
+    this.#setting = setting;
+    this.#facts = setting.facts.filter((fact) => isOfGroup(fact, setting));
+    this.#count = logs.facts.length;
+    this.#kept = kept;
+    this.#kinds = new Set(logs.facts.map(kindOf));
+    for (const fact of setting.facts) this.#writers.set(clusterWriterOf(fact), fact);
+  }
+
+  /** Undefined if the new facts change what the old ones mean: then all must be read again. */
+  settingWith(logs: ReadLogs, leaders: readonly Reign[]): Setting | undefined {
+    this.#forget(leaders);
+    const { members: before, clocks } = this.#setting;
+    const added = logs.facts.slice(this.#count);
+    this.#count = logs.facts.length;
+    if (added.some((fact) => !this.#kinds.has(kindOf(fact)))) return undefined;
+    const offsetOf = (fact: LoggedFact): number => {
+      const last = this.#writers.get(clusterWriterOf(fact));
+      return last === undefined ? 0 : clockOffsetAt(last, clocks);
+    };
+    const own = added.filter(
+      (fact) => this.#writers.has(clusterWriterOf(fact)) && isOfGroup(fact, this.#setting),
+    );
+    const isOld = (fact: LoggedFact): boolean =>
+      fact.time.at - offsetOf(fact) < this.from ||
+      fact.time.at < (this.#writers.get(clusterWriterOf(fact))?.time.at ?? 0) - JUMP_MS;
+    if (own.some(isOld)) return undefined;
+    const members = findMembers([...this.#facts, ...own], { known: before.all });
+    const byName = new Map(members.all.map((member) => [member.name, member]));
+    if (before.all.some(({ name }) => !byName.has(name))) return undefined;
+    const facts = timed(members, (fact) =>
+      "at" in fact && typeof fact.at === "number" ? fact.time.at - fact.at : offsetOf(fact),
+    );
+    const sameClocks = [...clocks].map(
+      ([old, clock]) => [byName.get(old.name) ?? old, clock] as const,
+    );
+    this.#facts = facts;
+    for (const fact of facts) this.#writers.set(clusterWriterOf(fact), fact);
+    return (this.#setting = { ...this.#setting, members, facts, clocks: new Map(sameClocks) });
+  }
+
+  /** The older half of what is kept only leads up to the newer one. An outage is kept whole. */
+  #forget(leaders: readonly Reign[]): void {
+    const facts = this.#facts;
+    const from = facts.at(-(this.#kept >> 1))?.at ?? -Infinity;
+    const { until = Infinity } = leaders.findLast((reign) => reign.from < from) ?? {};
+    const beforeOutage = until < from ? firstFrom(facts, until - CAUSE_MS) : Infinity;
+    const most = facts.length - OUTAGE_FACTOR * this.#kept;
+    const first = Math.min(facts.length - this.#kept, Math.max(beforeOutage, most));
+    if (first <= 0) return;
+    const lastOfKind = new Map(facts.slice(0, first).map((fact) => [meaningOf(fact), fact]));
+    const lines = new Set([...lastOfKind.values()].map(placeOf));
+    this.#facts = facts.filter((fact, index) => index >= first || lines.has(placeOf(fact)));
+    this.begin = Math.max(this.begin, facts[first]?.at ?? 0);
+    this.from = Math.max(this.from, from);
+  }
+}
+
+function clusterWriterOf(fact: LoggedFact): string {
+  return `${writerOf(fact)}\n${fact.system}`;
+}
+
+/** A program belongs to a cluster once it logs a role; a request for votes shows all members. */
+function kindOf(logged: LoggedFact): string {
+  const { type } = logged.fact;
+  if (type === "requested") return type;
+  return `${clusterWriterOf(logged)}\n${type === "role" || type === "follows"}`;
+}
+
+function meaningOf({ source, owner, fact }: TimedFact): string {
+  // The ports of connections are new each time.
+  const other = "other" in fact ? fact.other?.replace(/:\d{5}$/, "") : undefined;
+  return `${source}\n${owner.name}\n${JSON.stringify({ ...fact, other, term: 0, forMs: 0 })}`;
+}
+
+function placeOf({ file, line }: LoggedFact): string {
+  return `${line} ${file}`;
+}
