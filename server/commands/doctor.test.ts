@@ -223,13 +223,30 @@ describe("raftglass doctor", () => {
     expect(steps["name"]).toContain("there is no such host name");
   });
 
+  it("points to pfsd's log if the exporter is silent or absent, and only then", async () => {
+    const command = "raftglass --follow 127.0.0.1:~/.pfs/filesystems/NAME/meta/logs/pfsd.log\n";
+    const outputFor = async (url: string): Promise<string> =>
+      (await runCommand(["doctor", url, "--wait", "0.3"])).out;
+    const empty = '{"type":"state","data":{"nodes":[]}}';
+    expect(await outputFor(await exporter({ serve: () => {} }))).toContain(command);
+    expect(await outputFor(await exporter({ serve: (viewer) => viewer.send(empty) }))).toContain(
+      command,
+    );
+    const gone = startCommand(["pfsd", "-enable-export", "-export-port", "0"]);
+    const url = addressIn(await gone.firstOutput, "ws");
+    expect((await runCommand(["doctor", url])).out).not.toContain("--follow");
+    gone.stop();
+    await gone.code;
+    expect(await outputFor(url)).toContain(command);
+  });
+
   it("reads as a list, with what to do below what is not good", async () => {
     const url = await exporter({ serve: (viewer) => viewer.close(1011) });
     const { code, out, err } = await runCommand(["doctor", url, "--wait", "0.2"]);
     expect(code).toBe(4);
     expect(err).toBe(`Looking at ${url}. A pfsd that has a viewer now loses it to this one.`);
     expect(out.split("\n").slice(0, 1)).toEqual(["good   name           127.0.0.1 is an address."]);
-    expect(out).toMatch(/\n {22}→ Look into the exporter's log\.\n/);
+    expect(out).toMatch(/\n {22}→ Look into the exporter's log\. An unmodified pfsd /);
     expect(out).toMatch(/\nSomething is wrong: see above\.$/);
   });
 

@@ -2,6 +2,7 @@
 import { checkName, checkPort, checkCertificate, targetOf } from "../doctor/network-steps.ts";
 import { type ProbeResult, type ExporterProbe, openProbe } from "../doctor/exporter-probe.ts";
 import type { DoctorStep } from "../doctor/doctor-step.ts";
+import { withLogAdvice } from "../doctor/log-advice.ts";
 import { checkFirstFrame, checkDialect } from "../doctor/stream-steps.ts";
 import { originOf, baseUrlOf } from "../exporter/exporter-client.ts";
 import { EXIT, type ExitCode, type Io, untilStopped } from "../shared/io.ts";
@@ -57,13 +58,13 @@ async function* examine(
   const network = [checkName, checkPort, ...(target.secure ? [checkCertificate] : [])];
   for (const check of network) {
     const step = await check(target);
-    yield step;
+    yield step.step === "port" && step.verdict === "bad" ? withLogAdvice(step, target.host) : step;
     if (step.verdict === "bad") return undefined;
   }
   const origin = flags.origin ?? originOf(url);
   const opened = await openProbe(url, origin, stop);
   if ("problem" in opened) {
-    yield { step: "handshake", verdict: "bad", ...opened.problem };
+    yield withLogAdvice({ step: "handshake", verdict: "bad", ...opened.problem }, target.host);
     yield await checkWithoutOrigin(url, stop);
     return undefined;
   }
@@ -73,8 +74,12 @@ async function* examine(
     const found = `It opened after ${took} ms, for a page of ${origin}.`;
     yield { step: "handshake", verdict: "good", found };
     const first = await checkFirstFrame(probe, flags.wait * 1_000);
-    yield first;
-    if (probe.frameCount > 0) yield await checkDialect(probe, flags.wait * 1_000);
+    yield probe.frameCount > 0 ? first : withLogAdvice(first, target.host);
+    if (probe.frameCount > 0) {
+      const dialect = await checkDialect(probe, flags.wait * 1_000);
+      // It has sent nothing but states without nodes.
+      yield dialect.verdict === "noted" ? withLogAdvice(dialect, target.host) : dialect;
+    }
     if (probe.closedWith !== undefined) return undefined;
     yield await checkPing(probe);
     if (flags.secondClient === true) {
