@@ -46,12 +46,13 @@ export const AROUND_THE_PAGE: Table = {
     ),
     packages: ["ws", "node:"],
   },
+  "server/follow": { folders: rooms("core base logs inputs"), packages: ["node:"] },
   "server/history": {
     folders: rooms(
       "core base logs inputs",
       "stream protocol cluster observer recording timeline",
       "history incidents",
-      "server http shared exporter logs recording",
+      "server http shared exporter logs recording follow",
     ),
     packages: ["node:"],
   },
@@ -69,7 +70,10 @@ export const AROUND_THE_PAGE: Table = {
   "server/commands": {
     folders: [
       ...CORE,
-      ...rooms("server http shared exporter recording simulation check doctor logs live history"),
+      ...rooms(
+        "server http shared exporter recording simulation check doctor logs live history",
+        "server follow",
+      ),
     ],
     packages: ["node:"],
   },
@@ -121,7 +125,7 @@ export const AROUND_THE_PAGE: Table = {
     folders: [
       ...CORE,
       "clients/typescript",
-      ...rooms("core logs", "server http shared exporter commands relay bridge"),
+      ...rooms("core logs", "server http shared exporter commands relay bridge follow"),
     ],
     packages: ["vitest", "ws", "node:"],
   },
@@ -140,7 +144,7 @@ export const AROUND_THE_PAGE: Table = {
   // What the tests of several folders share: messages, broken frames, the capture.
   "src/core/testing": { folders: CORE },
   "server/testing": {
-    folders: [...CORE, ...rooms("server http shared cli")],
+    folders: [...CORE, ...rooms("server http shared cli follow")],
     packages: ["ws", "node:"],
   },
   // A Raft with planted bugs, and what `raftglass check` finds in it.

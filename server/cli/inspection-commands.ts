@@ -10,6 +10,7 @@ import {
 import type { CheckFlags } from "../commands/check.ts";
 import type { DoctorFlags } from "../commands/doctor.ts";
 import type { HistoryFlags } from "../commands/history.ts";
+import { addKubectlOptions } from "../shared/kubectl-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { RecordFlags } from "../commands/record.ts";
 
@@ -59,17 +60,17 @@ export function addHistory(
   program: Command,
   action: (files: readonly string[], flags: HistoryFlags) => Promise<void>,
 ): void {
-  program
+  const command = program
     .command("history")
     .description("say who led when, and why that changed, by logs, a recording or an exporter")
-    .argument("<WHAT...>", "logs, folders, archives, a recording, - for stdin, or an exporter")
+    .argument("[WHAT...]", "logs, folders, archives, a recording, - for stdin, or an exporter")
     .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
     .option("--json", "print one JSON object")
     .option("--group <name>", "one Raft group of many: a stream, a queue")
     .option("-o, --output <file>", "write it as a recording, too; a name with .gz packs it")
-    .option("--force", "overwrite the file")
-    .addHelpText("after", HISTORY_EXAMPLES)
-    .action(action);
+    .option("--force", "overwrite the file");
+  addKubectlOptions(command);
+  command.addHelpText("after", HISTORY_EXAMPLES).action(action);
 }
 
 const DOCTOR_WAIT_S = 5;

@@ -21,6 +21,7 @@ import {
 } from "../shared/help.ts";
 import type { Installation } from "../shared/installation.ts";
 import { EXIT, type ExitCode, type Io, eachLine } from "../shared/io.ts";
+import { addKubectlOptions } from "../shared/kubectl-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { PlayFlags } from "../commands/play.ts";
 import {
@@ -33,7 +34,7 @@ import {
 } from "./inspection-commands.ts";
 import type { RelayFlags } from "../relay/index.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
-import type { ShowFlags } from "../commands/show-input.ts";
+import type { FollowFlags } from "../commands/follow.ts";
 import { addDemo, addPfsd, addSim } from "./simulation-commands.ts";
 
 /** Runs the command that `words` name. Its code is loaded only then: help appears at once. */
@@ -137,6 +138,10 @@ function emptyProgram(io: Io, { version, script }: Installation): Command {
     .addHelpText("after", `${installHint(script)}${EXAMPLES}`);
 }
 
+/** What is followed need not exist yet, so any word may be a path. */
+const FOLLOW = /^(?:-f|--follow)$/;
+const OPTION_OF_SHOW = /^(?:--(?:listen|kubectl|namespace|context)(?:=|$)|-n)/;
+
 /**
  * `serve` and `show` may be left out. As commander's default they would take mistyped commands as
  * arguments.
@@ -146,12 +151,15 @@ function withDefaultCommand(
   commands: readonly string[],
 ): readonly string[] {
   const [first] = words;
-  const forProgram = ["-h", "--help", "-V", "--version"];
-  const named = first !== undefined && (!first.startsWith("-") || forProgram.includes(first));
+  if (first !== undefined && ["-h", "--help", "-V", "--version", "help"].includes(first))
+    return words;
+  const named = first !== undefined && !first.startsWith("-");
   if (first === "pfsd") return fromGoFlags(words);
   if (first === "record") return toBridgeCommand(words, process.env["RAFTGLASS_BRIDGE"]);
-  const listens = words.some((word) => /^--listen(?:=|$)/.test(word));
-  const isShown = first !== undefined && (isTarget(first) || (listens && first.startsWith("-")));
+  const has = (option: RegExp): boolean => words.some((word) => option.test(word));
+  const isShown =
+    first !== undefined &&
+    (isTarget(first) || has(FOLLOW) || (first.startsWith("-") && has(OPTION_OF_SHOW)));
   if (isShown && !commands.includes(first)) return ["show", ...words];
   return named ? words : ["serve", ...words];
 }
@@ -164,13 +172,15 @@ function isTarget(word: string): boolean {
 
 function addShow(
   program: Command,
-  action: (targets: readonly string[], flags: ShowFlags) => Promise<void>,
+  action: (targets: readonly string[], flags: FollowFlags) => Promise<void>,
 ): void {
   const command = program
     .command("show")
     .description("show files, what comes on stdin, or an exporter (the word show may be left out)")
     .argument("[WHAT...]", "logs, recordings, folders, archives; -; host, host:port, ws://…")
-    .option("--listen <port>", "read what Raft programs write to this port, too", read.port);
+    .option("--listen <port>", "read what Raft programs write to this port, too", read.port)
+    .option("-f, --follow", "show logs live: files, folders, and HOST:PATH through ssh");
+  addKubectlOptions(command);
   addPageOptions(command);
   addExportPortOption(command);
   addListenOptions(command);

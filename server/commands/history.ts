@@ -6,6 +6,7 @@ import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts
 import { type ReadLogs, historyOf, recordingText } from "../../src/core/logs/index.ts";
 import { exporterAmong, listen } from "../history/listen.ts";
 import { openFiles } from "../history/open-files.ts";
+import { openPods } from "../history/open-pods.ts";
 import { streamElections } from "../history/stream-elections.ts";
 import { streamJson, streamLines } from "../history/stream-output.ts";
 import { StreamReader } from "../history/stream-reader.ts";
@@ -15,8 +16,9 @@ import { reasonOf } from "../logs/log-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import type { StoredBytes } from "../recording/stored-bytes.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
+import type { KubectlFlags } from "../shared/kubectl-options.ts";
 
-export interface HistoryFlags {
+export interface HistoryFlags extends KubectlFlags {
   /** How many seconds to listen to an exporter. */
   readonly for: number;
   readonly json?: boolean;
@@ -42,15 +44,19 @@ export async function history(
   flags: HistoryFlags,
   io: Io,
 ): Promise<ExitCode> {
-  const { output, force = false, group } = flags;
+  const { output, force = false, group, kubectl: selector, namespace, context } = flags;
+  if (targets.length === 0 && selector === undefined)
+    return exitWith(io, "Name logs, a recording, an exporter, or --kubectl SELECTOR.", EXIT.usage);
   if (output !== undefined && !force && existsSync(output))
     return exitWith(io, `${output} is there already. Add --force to replace it.`);
   const url = exporterAmong(targets);
   if (url?.ok === false) return exitWith(io, url.error, EXIT.usage);
   if (url !== undefined && group !== undefined) return exitWith(io, ONLY_LOGS);
-  const opened = await (url === undefined
-    ? openFiles(targets, io)
-    : listen(url.value, flags.for, io));
+  const opened = await (selector !== undefined
+    ? openPods({ selector, namespace, context }, io)
+    : url === undefined
+      ? openFiles(targets, io)
+      : listen(url.value, flags.for, io));
   if (!opened.ok) return exitWith(io, opened.error);
   if ("logs" in opened.value) return print(ofLogs(opened.value.logs, group), flags, io);
   const { recording } = opened.value;

@@ -4,16 +4,19 @@ import { displayText } from "../../src/core/base/index.ts";
 import { exporterUrl } from "../http/address.ts";
 import { STDIN, isFileName } from "../logs/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
+import { type FollowFlags, follow } from "./follow.ts";
 import { serve } from "./serve.ts";
 import { serveFiles } from "./serve-files.ts";
-import { type ShowFlags, showInput, showLines } from "./show-input.ts";
+import { showInput, showLines } from "./show-input.ts";
 
 export async function show(
   targets: readonly string[],
-  flags: ShowFlags,
+  flags: FollowFlags,
   folder: string,
   io: Io,
 ): Promise<ExitCode> {
+  if (flags.follow === true || flags.kubectl !== undefined)
+    return follow(targets, flags, folder, io);
   const [first, ...more] = targets;
   if (first === undefined) return showLines(flags, folder, io);
   if (targets.includes(STDIN)) {

@@ -43,7 +43,8 @@ export async function openFiles(
     if (opened.type === "refused") throw new InputError(opened.name, opened.sentence);
     if (opened.type === "logs") {
       const logs = await readLogTexts(opened, io);
-      return logs.facts.length > 0 ? ok({ logs }) : fail(nothingFound(logs, files.value.length));
+      const where = files.value.length === 1 ? "the file" : `${files.value.length} files`;
+      return logs.facts.length > 0 ? ok({ logs }) : fail(nothingFound(logs, where));
     }
     recording = createTemporary();
     for await (const { lines } of opened.parts) recording.write(Buffer.from(lines));
@@ -102,13 +103,12 @@ async function readLogTexts(opened: LogTexts, io: Io): Promise<ReadLogs> {
   return reader.result;
 }
 
-function nothingFound({ lines, unreadCount }: ReadLogs, files: number): string {
-  const where = files === 1 ? "the file" : `${files} files`;
+export function nothingFound({ lines, unreadCount }: ReadLogs, where: string): string {
   if (lines === 0) return `There is no text in ${where}.`;
   const some =
     unreadCount > 0 ? ` ${unreadCount} of them look like Raft's, in a form not known.` : "";
   return (
     `None of the ${lines} lines in ${where} tells of Raft.${some} Read are logs of etcd, Consul, ` +
-    "Nomad, Vault, rqlite, NATS, RabbitMQ, TiKV, Kafka, Redpanda and OVSDB."
+    "Nomad, Vault, rqlite, NATS, RabbitMQ, TiKV, Kafka, Redpanda, OVSDB and pfsd."
   );
 }

@@ -23,7 +23,8 @@ Examples:
   raftglass                              show the bundled capture of five nodes
   raftglass pfsd-1:10100                 show a pfsd host
   raftglass etcd-*.log                   show why the leader changed, by the members' logs
-  kubectl logs -f … | raftglass -        show a cluster live, by what it logs
+  raftglass -f h1:etcd.log h2:etcd.log   show a cluster live, by its logs, here or through ssh
+  raftglass --kubectl app=etcd           the same, by the logs of pods
   raftglass play capture.ndjson --loop   serve a recording as an exporter
   raftglass record pfsd-1 -o run.ndjson  record a pfsd host
   raftglass check run.ndjson             report what is wrong in a recording
@@ -56,14 +57,18 @@ Without it write "node dist/server/cli.js" for "raftglass".
 export const SHOW_EXAMPLES = `
 Files are logs of a cluster's members or recordings, packed or not; a folder stands for its files.
 What comes on stdin is shown live if it goes on, with all that came before.
+--follow and --kubectl show logs live, from their beginning, through rotations and restarts.
 
 Examples:
   raftglass run.ndjson                         a recording
   raftglass etcd-a.log etcd-b.log etcd-c.log   who led when, and why that changed
   raftglass must-gather.tar.gz                 the same, from an archive
   raftglass pfsd-1:10100                       an exporter
-  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 -f | raftglass -
-${SERVING_EXIT_CODES}`;
+  raftglass --follow /var/log/etcd             live, including files that appear later
+  raftglass -f h1:etcd.log root@h2:etcd.log    live, through your ssh
+  raftglass --kubectl component=etcd -n kube-system
+  journalctl -u etcd -f -n all | raftglass -
+${SERVING_EXIT_CODES.replace("is taken", "is taken, a file can't be read, no pod is found")}`;
 
 export const SERVE_EXAMPLES = `
 Examples:
@@ -125,7 +130,7 @@ save them.
 Examples:
   raftglass history etcd-a.log etcd-b.log etcd-c.log
   raftglass history /var/log/pods                         every file in the folder
-  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftglass history -
+  raftglass history --kubectl app=etcd -n db              pods, with their previous logs
   raftglass history run.ndjson                            a recording; an exporter works too
   raftglass history *.log --json | jq .leaders            for a script
   raftglass history *.log -o run.ndjson                   and look at it in the page

@@ -10,6 +10,7 @@ export type {
 export { openInputs } from "./open-inputs.ts";
 export { GROWTH_CHECKED_BYTES, GROWTH_LIMIT } from "./unpack/inflate.ts";
 export { InputError } from "./unpack/input-error.ts";
+export { binaryRefusal } from "./refusals.ts";
 export { readLogs } from "./read-logs.ts";
 export { wholeLines } from "./whole-lines.ts";
 export { UNPACK_LIMITS, isArchive } from "./unpack/unpack.ts";

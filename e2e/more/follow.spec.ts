@@ -1,0 +1,165 @@
+/** Real logs, written into files at their own pace, and watched with `--follow`. */
+import { appendFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
+import { gunzipSync } from "node:zlib";
+import type { Page, TestInfo } from "@playwright/test";
+import { incidentsText } from "../../src/app/text/panels/incidents.ts";
+import { logsText } from "../../src/app/text/panels/logs.ts";
+import { Command } from "../command.ts";
+import { expect, test } from "../fixtures.ts";
+
+const OUTAGES = fileURLToPath(new URL("../../server/testing/logs/outages/", import.meta.url));
+const TIME = /\d{4}([-/])\d\d[-/]\d\d([T ])\d\d:\d\d:\d\d/;
+
+interface TimedLine {
+  readonly file: string;
+  readonly text: string;
+  readonly at: number;
+}
+
+function linesOf(name: string): readonly TimedLine[] {
+  const files = readdirSync(OUTAGES + name, { recursive: true, encoding: "utf8" });
+  return files
+    .filter((file) => file.includes(".log"))
+    .flatMap((file) => {
+      const bytes = readFileSync(`${OUTAGES}${name}/${file}`);
+      const texts = (file.endsWith(".gz") ? gunzipSync(bytes) : bytes)
+        .toString()
+        .trimEnd()
+        .split("\n");
+      return texts.map((text) => {
+        const time = TIME.exec(text);
+        const fraction = /^\.\d+/.exec(text.slice((time?.index ?? 0) + 19))?.[0] ?? "0";
+        return { file, text, at: parsed(time?.[0] ?? "") + 1_000 * Number(fraction) };
+      });
+    });
+}
+
+const parsed = (time: string): number =>
+  Date.parse(`${time.replaceAll("/", "-").replace(" ", "T")}Z`);
+
+/** Writes the lines of a real outage as if it happened now. */
+class Replay {
+  readonly files: readonly string[];
+  readonly #info: TestInfo;
+  readonly #shiftMs: number;
+  #lines: readonly TimedLine[];
+
+  /** What came before `present` is written at once. */
+  constructor(name: string, present: string, info: TestInfo) {
+    this.#lines = linesOf(name);
+    this.#info = info;
+    this.#shiftMs = Math.floor(Date.now() / 1_000) * 1_000 - timeOf(present);
+    this.files = [...new Set(this.#lines.map(({ file }) => this.#pathOf(file)))];
+    for (const file of this.files) {
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, "");
+    }
+    this.#writeDue();
+  }
+
+  /** Goes on at the lines' own pace. */
+  async until(time: string): Promise<void> {
+    const isThere = (): boolean => this.#writeDue() >= timeOf(time);
+    await expect.poll(isThere, { intervals: [20], timeout: 120_000 }).toBe(true);
+  }
+
+  #writeDue(): number {
+    const now = Date.now() - this.#shiftMs;
+    for (const { file, text } of this.#lines.filter(({ at }) => at <= now))
+      appendFileSync(this.#pathOf(file), `${this.#moved(text)}\n`);
+    this.#lines = this.#lines.filter(({ at }) => at > now);
+    return now;
+  }
+
+  #moved(text: string): string {
+    return text.replace(TIME, (time, dash: string, gap: string) => {
+      const moved = new Date(parsed(time) + this.#shiftMs).toISOString();
+      return moved.slice(0, 19).replaceAll("-", dash).replace("T", gap);
+    });
+  }
+
+  #pathOf(file: string): string {
+    return this.#info.outputPath(file.replace(/\.gz$/, ""));
+  }
+}
+
+const timeOf = (time: string): number => Date.parse(`2026-12-26T${time}Z`);
+const cardsOf = (page: Page) =>
+  page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
+
+test("three real pfsd daemons: elections, and at last no leader", async ({
+  page,
+  plain,
+  context,
+}, info) => {
+  test.setTimeout(150_000);
+  const replay = new Replay("pfsd-no-majority", "02:10:05", info);
+  const command = await Command.start("--follow", ...replay.files, "--port=0", "--export-port=0");
+  await page.goto(command.page);
+  const said = await page.evaluateHandle(() => {
+    const texts = new Set<string>();
+    const note = () => texts.add(document.querySelector("header")?.textContent ?? "");
+    new MutationObserver(note).observe(document, {
+      subtree: true,
+      characterData: true,
+      childList: true,
+    });
+    return texts;
+  });
+  await expect(plain.health).toContainText(/ash leads.*3 of 3 voters up · tolerates 1 failure/);
+  // ash is killed at 02:10:06.
+  await replay.until("02:10:12");
+  await expect(plain.health).toContainText(
+    /No leader for \d s.*birch and cedar are asking for votes/,
+  );
+  await replay.until("02:10:19");
+  await expect(plain.health).toContainText(/birch leads.*2 of 3 reachable, 1 not known/);
+  await expect(cardsOf(page).filter({ hasText: "No leader for 9.0 s" })).toHaveCount(1);
+  await replay.until("02:10:41");
+  await expect(plain.health).toContainText(/birch leads.*3 of 3 voters up/);
+  await replay.until("02:10:56");
+  await expect(plain.health).toContainText(/No leader.*birch went down/);
+  await replay.until("02:11:03");
+  await expect(plain.health).toContainText("cedar leads");
+  // cedar is killed at 02:11:13.
+  await replay.until("02:11:24");
+  await expect(plain.health).toContainText(/No leader for \d s.*ash is asking for votes/);
+  const all = await said.evaluate((texts) => [...texts].join("\n"));
+  expect(all).toContain("cedar leads");
+  expect(all).not.toMatch(/Two leaders|may be under way|stopped sending|No data|Last known/);
+  const card = cardsOf(page).filter({ hasText: "birch was shut down" });
+  await card.getByRole("button").first().click();
+  const opening = context.waitForEvent("page");
+  await card.getByRole("link").first().click();
+  const around = (await opening).getByRole("region", { name: logsText.around });
+  await expect(around.locator("[aria-current=true]")).toContainText("SIGTERM received");
+  await command.stop();
+});
+
+test("an outage of etcd is as long as it was", async ({ page, plain }, info) => {
+  const replay = new Replay("live-outage-told-as-a-second", "02:22:58", info);
+  const command = await Command.start("-f", info.outputPath(), "--port=0", "--export-port=0");
+  await page.goto(command.page);
+  await expect(plain.health).toContainText(/No majority for 5\d s/);
+  await replay.until("02:23:04");
+  await expect(plain.health).toContainText("leads");
+  const outage = cardsOf(page).filter({ hasText: /No (majority|leader) for 5[5-9]\.\d s(?! or)/ });
+  await expect(outage).toHaveCount(1);
+  await command.stop();
+});
+
+test("a quiet log is no warning, and after a while no proof", async ({ page, plain }, info) => {
+  const replay = new Replay("pfsd-healthy-three", "02:10:03", info);
+  const command = await Command.start("-f", ...replay.files, "--port=0", "--export-port=0");
+  await page.clock.install();
+  await page.goto(command.page);
+  await expect(plain.health).toContainText("ash leads");
+  await page.clock.fastForward(55_000);
+  await expect(page.getByRole("banner")).toContainText(/Quiet 5\d s.*ash leads.*3 of 3 voters up/);
+  await page.clock.fastForward(600_000);
+  await expect(plain.health).toContainText(/Last known: ash led.*No new lines/);
+  await expect(page.getByText("No problems")).toHaveCount(0);
+  await command.stop();
+});

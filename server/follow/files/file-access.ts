@@ -1,0 +1,57 @@
+/** The few operations that following needs from a file system, on this machine or on another. */
+import type { PlatformPath } from "node:path";
+
+export interface FileStatus {
+  readonly kind: "file" | "folder" | "other";
+  /** Survives a rename. A later file may get the same one. */
+  readonly id: string;
+  readonly size: number;
+  /** Survives a rename, and changes when the file is written. */
+  readonly stamp: string;
+}
+
+export interface FolderEntry {
+  readonly name: string;
+  /** False for a link to a folder, which could lead in a circle. */
+  readonly isFolder: boolean;
+}
+
+/** Any other error than a `FileError` means that the whole file system is out of reach. */
+export interface FileAccess {
+  readonly paths: PlatformPath;
+  /** The pause between two looks for new lines. */
+  readonly pollMs: number;
+  list(folder: string): Promise<readonly FolderEntry[]>;
+  /** Follows links. */
+  stat(paths: readonly string[]): Promise<readonly (FileStatus | FileError)[]>;
+  /** Returns fewer bytes only at the end of the file. */
+  read(path: string, offset: number, length: number): Promise<Buffer>;
+  /** Undefined if the path leads nowhere. */
+  realPath(path: string): Promise<string | undefined>;
+  /** Keeps a file open. The result works as its path even after the file is moved or deleted. */
+  pin?(path: string): Promise<string | undefined>;
+  unpin?(pin: string): Promise<void>;
+}
+
+/** One file or folder can't be read. The message is the cause: `permission denied`. */
+export class FileError extends Error {
+  readonly isMissing: boolean;
+
+  /** `cause`: in the operating system's words. */
+  constructor(cause: string) {
+    super(cause.toLowerCase());
+    this.isMissing = /^no such file/i.test(cause);
+  }
+}
+
+/** Returns a `FileError` instead of throwing it. */
+export function orFileError<T>(operation: Promise<T>): Promise<T | FileError> {
+  return operation.catch((error: unknown) => {
+    if (error instanceof FileError) return error;
+    throw error;
+  });
+}
+
+export function stampOf(status: FileStatus | FileError | undefined): string | undefined {
+  return status instanceof FileError ? undefined : status?.stamp;
+}

@@ -1,0 +1,91 @@
+/** Follows files and folders, on this machine and through ssh on others. */
+import { setMaxListeners } from "node:events";
+import { type Result, fail, groupBy, ok } from "../../src/core/base/index.ts";
+import { ProgramError } from "./child-program.ts";
+import { FileWatch, type FileWatchOptions } from "./files/file-watch.ts";
+import { FolderChanges } from "./files/folder-changes.ts";
+import type { FollowTarget } from "./follow-target.ts";
+import type { Follower } from "./follower.ts";
+import { localFiles } from "./files/local-files.ts";
+import { pauseAfterFailures } from "./pause.ts";
+import { SHELL_SETUP, remoteFiles } from "./ssh/remote-files.ts";
+import { SshShell } from "./ssh/ssh-shell.ts";
+
+type MachineOptions = Omit<FileWatchOptions, "files" | "changes" | "host">;
+/** Called when all that was written has been added, or can't be. Only the first call counts. */
+type OnStart = (result: Result<void, string>) => void;
+
+/** What ssh says where it would have asked a question. */
+const NEEDS_ANSWER = /Permission denied \(|Host key verification failed/;
+
+/** `say` tells the user what is left out or waited for. */
+export function followFiles(
+  targets: readonly FollowTarget[],
+  say: (sentence: string) => void,
+): Follower {
+  return async (sink, stop) => {
+    setMaxListeners(0, stop);
+    const machines = [...groupBy(targets, ({ host }) => host)].map(([host, same]) => {
+      const options = { targets: same.map(({ path }) => path), sink, stop, say };
+      return new Promise<Result<void, string>>((started) => {
+        const following =
+          host === undefined ? followHere(options, started) : followHost(host, options, started);
+        void following
+          .catch((error: unknown) => {
+            if (!stop.aborted) throw error;
+          })
+          .then(() => started(ok(undefined)));
+      });
+    });
+    const results = await Promise.all(machines);
+    const errors = new Set(results.flatMap((result) => (result.ok ? [] : [result.error])));
+    if (results.every((result) => !result.ok)) return fail([...errors].join(" "));
+    for (const error of errors) say(error);
+    return ok(undefined);
+  };
+}
+
+async function followHere(options: MachineOptions, started: OnStart): Promise<void> {
+  const watch = new FileWatch({ ...options, files: localFiles(), changes: new FolderChanges() });
+  try {
+    const result = await watch.catchUp();
+    started(result);
+    if (result.ok) await watch.keepUp();
+  } finally {
+    await watch.close();
+  }
+}
+
+async function followHost(host: string, options: MachineOptions, started: OnStart): Promise<void> {
+  const { sink, stop, say } = options;
+  let shell: SshShell;
+  // It outlives the connections, so each goes on where the last one ended.
+  const watch = new FileWatch({ ...options, host, files: remoteFiles((text) => shell.run(text)) });
+  let [failures, hasAdvised] = [0, false];
+  do {
+    shell = new SshShell(host, stop);
+    try {
+      await shell.run(SHELL_SETUP);
+      const result = await watch.catchUp();
+      if (failures > 0) sink.regain(host);
+      if (failures > 0 && !result.ok) say(result.error);
+      failures = 0;
+      started(result);
+      return result.ok ? await watch.keepUp() : undefined;
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      if (error.isNotInstalled)
+        return started(
+          fail("Following HOST:PATH needs ssh, which is not in PATH. Install OpenSSH."),
+        );
+      if ((failures += 1) === 1) sink.lose(host, error.message);
+      if (!hasAdvised && NEEDS_ANSWER.test(error.message)) {
+        say(`Raftglass can't answer ssh's prompts. Make "ssh ${host}" work without one.`);
+        hasAdvised = true;
+      }
+      started(ok(undefined));
+    } finally {
+      shell.close();
+    }
+  } while (await pauseAfterFailures(failures, stop));
+}

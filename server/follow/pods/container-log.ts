@@ -1,0 +1,114 @@
+/** Reads a container's log across requests and restarts, each line once. */
+import { ProgramError } from "../child-program.ts";
+import type { FollowedLog } from "../follower.ts";
+import { type LogRequest, type PodContainer, type PodQuery, logLines } from "./kubectl.ts";
+
+/** Requests begin at whole seconds, and lines of stdout and stderr may be slightly out of order. */
+const OVERLAP_MS = 1_000;
+/** After this many failures in a row, the previous log no longer holds up the current one. */
+const PREVIOUS_ATTEMPTS = 3;
+
+export class ContainerLog {
+  readonly #query: PodQuery;
+  readonly #output: FollowedLog;
+  readonly #say: (sentence: string) => void;
+  /** The lines that the next request will repeat, by the second of their time. */
+  readonly #recent = new Map<number, string[]>();
+  #since = -Infinity;
+  #node: string | undefined;
+  #restartsRead = 0;
+
+  constructor(query: PodQuery, output: FollowedLog, say: (sentence: string) => void) {
+    this.#query = query;
+    this.#output = output;
+    this.#say = say;
+  }
+
+  /** Adds the lines that are new. Throws a `ProgramError`. */
+  async read(
+    container: PodContainer,
+    mode: "current" | "follow",
+    stop: AbortSignal,
+  ): Promise<void> {
+    if (container.node !== this.#node) {
+      // Another node has other logs, and another clock.
+      [this.#node, this.#since, this.#restartsRead] = [container.node, -Infinity, 0];
+      this.#recent.clear();
+    }
+    let isNew = this.#newLineTest();
+    let hasBegun = false;
+    const beginning: (readonly string[])[] = [];
+    for await (const lines of this.#request(container, mode, stop)) {
+      let fresh = lines.filter(isNew);
+      if (!hasBegun) beginning.push(lines);
+      if (!hasBegun && fresh.length > 0) {
+        // These may be lines of a new run, of which the pod's status knows nothing yet.
+        hasBegun = true;
+        await this.#readPrevious(container, stop);
+        isNew = this.#newLineTest();
+        fresh = beginning.flat().filter(isNew);
+      }
+      this.#add(fresh);
+    }
+    if (!hasBegun && container.restarts !== this.#restartsRead)
+      await this.#readPrevious(container, stop);
+  }
+
+  async #readPrevious(
+    container: PodContainer,
+    stop: AbortSignal,
+    attempts = PREVIOUS_ATTEMPTS,
+  ): Promise<void> {
+    const isNew = this.#newLineTest();
+    try {
+      for await (const lines of this.#request(container, "previous", stop))
+        this.#add(lines.filter(isNew));
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      if (attempts > 1) return this.#readPrevious(container, stop, attempts - 1);
+      // If the node has just become unreachable, this throws, and nothing is given up.
+      for await (const lines of this.#request(container, "current", stop))
+        if (lines.length > 0) break;
+      this.#say(`Can't read the previous log of ${container.pod}: ${error.message}.`);
+    }
+    this.#restartsRead = container.restarts;
+  }
+
+  #request(
+    container: PodContainer,
+    mode: LogRequest["mode"],
+    stop: AbortSignal,
+  ): AsyncIterable<readonly string[]> {
+    const since = this.#since > 0 ? new Date(this.#since).toISOString() : undefined;
+    return logLines(this.#query, container, { mode, since }, stop);
+  }
+
+  /** For the lines of one request. Equal lines are counted: a program may well repeat itself. */
+  #newLineTest(): (line: string) => boolean {
+    const since = this.#since;
+    const repeats = new Map<string, number>();
+    for (const line of [...this.#recent.values()].flat())
+      repeats.set(line, (repeats.get(line) ?? 0) + 1);
+    return (line) => {
+      const count = repeats.get(line) ?? 0;
+      if (count > 0) repeats.set(line, count - 1);
+      return count === 0 && secondOf(line) >= since;
+    };
+  }
+
+  #add(lines: readonly string[]): void {
+    for (const line of lines) {
+      const second = secondOf(line);
+      const same = this.#recent.get(second) ?? [];
+      same.push(line);
+      this.#recent.set(second, same);
+      this.#since = Math.max(this.#since, second - OVERLAP_MS);
+    }
+    for (const second of this.#recent.keys()) if (second < this.#since) this.#recent.delete(second);
+    if (lines.length > 0) this.#output.add(lines.join(""));
+  }
+}
+
+function secondOf(line: string): number {
+  return Date.parse(line.slice(0, line.search(/\s/)).replace(/\.\d+/, ""));
+}
