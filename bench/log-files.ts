@@ -68,7 +68,7 @@ function chatter(n: number, at: number): string {
 }
 
 /** The members take turns; the next one wins with the votes of both others. */
-function electionLines(member: number, turn: number, at: number): readonly string[] {
+export function electionLines(member: number, turn: number, at: number): readonly string[] {
   const [id, winner] = [IDS[member] ?? "", IDS[turn % 3] ?? ""];
   const term = turn + 2;
   const raft = (ms: number, msg: string): string => line(at + ms, "etcdserver/zap_raft.go:77", msg);

@@ -50,9 +50,16 @@ export interface Raftglass {
 }
 
 /** The command as a user starts it, on free ports. */
-export async function startRaftglass(...options: readonly string[]): Promise<Raftglass> {
+export function startRaftglass(...options: readonly string[]): Promise<Raftglass> {
+  return startCommand("serve", ...options);
+}
+
+export async function startCommand(
+  name: string,
+  ...options: readonly string[]
+): Promise<Raftglass> {
   const command = fileURLToPath(new URL("../../server/cli.js", import.meta.url));
-  const words = [command, "serve", "--port", "0", ...options];
+  const words = [command, name, "--port", "0", ...options];
   const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "ignore"] });
   closeWithUs(child);
   const over = ended(child);

@@ -6,6 +6,7 @@ import { benchDrawing } from "./drawing.ts";
 import { benchEveryday } from "./everyday.ts";
 import { servePages } from "./pages-server.ts";
 import { startRaftglass } from "./processes.ts";
+import { benchFollow } from "./follow.ts";
 import { benchFlood } from "./flood.ts";
 import { benchFanOut } from "./relay-fan-out.ts";
 import { benchSlowViewers } from "./relay-slow-viewers.ts";
@@ -40,6 +41,7 @@ const names = [
   "time",
   "time-page",
   "logs",
+  "follow",
 ];
 const unknown = only.find((name) => !names.includes(name));
 if (unknown !== undefined) {
@@ -67,6 +69,7 @@ const benches: Readonly<Record<string, () => Promise<boolean> | boolean>> = {
   time: () => benchTime(isShort),
   "time-page": () => benchTimePage(isShort),
   logs: () => benchLogs(isShort),
+  follow: () => benchFollow(isShort),
 };
 
 const began = performance.now();

@@ -1,0 +1,94 @@
+/** Measures how soon a new line of a followed log is on the page, after logs of any length. */
+import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { openChromium } from "./chromium.ts";
+import { MEMBERS, electionLines } from "./log-files.ts";
+import { startCommand } from "./processes.ts";
+import { median, percentile, table, verdict, whole } from "./table.ts";
+
+const LIMIT_MS = 300;
+/** Between the elections that were there before, and between those that are measured. */
+const APART_MS = { before: 60_000, measured: 700 };
+/** The last member's lines come so much later, and so revise what the page has. */
+const LATE_MS = 60;
+
+interface Followed {
+  readonly elections: number;
+  /** From the start of the command to the leader's name. */
+  readonly openedMs: number;
+  readonly delays: readonly number[];
+}
+
+async function follow(elections: number, measured: number): Promise<Followed> {
+  const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
+  const write = (member: number, lines: readonly string[]): void =>
+    appendFileSync(join(folder, `${MEMBERS[member]}.log`), lines.join(""));
+  const start = Date.now() - (elections - 1) * APART_MS.before - 1_000;
+  for (const member of MEMBERS.keys()) {
+    const turns = Array.from({ length: elections }, (_, turn) => turn);
+    write(
+      member,
+      turns.flatMap((turn) => electionLines(member, turn, start + turn * APART_MS.before)),
+    );
+  }
+  const chromium = await openChromium({ uncapped: false });
+  const began = Date.now();
+  const command = await startCommand("show", "--export-port", "0", "--follow", folder);
+  try {
+    const page = await chromium.newPage();
+    await page.goto(command.url);
+    const leads = (turn: number): Promise<number> =>
+      page.evaluate(whenShown, `${MEMBERS[turn % 3]} leads`);
+    const openedMs = (await leads(elections - 1)) - began;
+    const delays: number[] = [];
+    await sleep(3_000);
+    for (let turn = elections; turn < elections + measured; turn += 1) {
+      const shown = leads(turn);
+      await sleep(APART_MS.measured);
+      const at = Date.now();
+      for (const member of [turn % 3, (turn + 1) % 3, (turn + 2) % 3]) {
+        if (member === (turn + 2) % 3) await sleep(LATE_MS);
+        write(member, electionLines(member, turn, at - 5));
+      }
+      delays.push((await shown) - at);
+    }
+    return { elections, openedMs, delays };
+  } finally {
+    command.close();
+    await chromium.close();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Runs in the page: the Unix time of the first frame with this text in the header. */
+function whenShown(text: string): Promise<number> {
+  return new Promise((resolve) => {
+    const look = (): void => {
+      if (document.querySelector("header")?.textContent.includes(text)) resolve(Date.now());
+      else requestAnimationFrame(look);
+    };
+    look();
+  });
+}
+
+export async function benchFollow(isShort: boolean): Promise<boolean> {
+  const all: Followed[] = [];
+  for (const elections of isShort ? [5, 5_000] : [5, 500, 5_000, 50_000])
+    all.push(await follow(elections, isShort ? 6 : 20));
+  const shortest = median(all[0]?.delays ?? []);
+  const isMet = ({ delays }: Followed): boolean => percentile(delays, 0.9) <= LIMIT_MS;
+  const rows = all.map((each) => [
+    whole(each.elections),
+    `${(each.openedMs / 1_000).toFixed(1)} s`,
+    `${whole(median(each.delays))} ms`,
+    (median(each.delays) / shortest).toFixed(1),
+    `${whole(percentile(each.delays, 0.9))} ms`,
+    `≤ ${LIMIT_MS} ms`,
+    verdict(isMet(each)),
+  ]);
+  const head = ["elections before", "opening", "median", "times the first", "p90", "target", ""];
+  console.log(table("Following: from a new line to the header", head, rows));
+  return all.every(isMet);
+}
