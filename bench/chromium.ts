@@ -56,8 +56,9 @@ export async function openChromium({ uncapped }: { uncapped: boolean }): Promise
   const path = process.env["RAFTGLASS_CHROMIUM"] ?? chromium.executablePath();
   const profile = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   const args = [...QUIET, ...(uncapped ? UNCAPPED : []), `--user-data-dir=${profile}`];
-  const child = spawn(path, args, { stdio: ["ignore", "ignore", "pipe"] });
-  closeWithUs(child);
+  // Debian starts it from a script that passes on no signals.
+  const child = spawn(path, args, { stdio: ["ignore", "ignore", "pipe"], detached: true });
+  closeWithUs(child, true);
   const { pid } = child;
   if (pid === undefined) throw new Error(`Chromium can't be started: ${path}`);
   const devtools = await connect(await addressFrom(child.stderr));

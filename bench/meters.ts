@@ -85,14 +85,13 @@ export function meterOpening(): void {
   window.delays = [];
   const begin = (): void => {
     const began = performance.now();
-    // The strip of time shows what was read a little later.
-    let wasReading = false;
     const look = (): void => {
       const isShown = window.raftglass.frames > 0;
       if (isShown && window.delays.length === 0) window.delays.push(performance.now() - began);
-      const isReading = document.querySelector(".transport .read-so-far") !== null;
-      wasReading ||= isReading;
-      if (wasReading && !isReading) window.delays.push(performance.now() - began);
+      // The strip of time comes a little later, and shows how much is read until all is.
+      const hasStrip = document.querySelector('[aria-label="Tape"] canvas') !== null;
+      const isReading = document.querySelector(".read-so-far") !== null;
+      if (isShown && hasStrip && !isReading) window.delays.push(performance.now() - began);
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);

@@ -36,9 +36,10 @@ async function ended(child: ChildProcess): Promise<never> {
   throw new Error(`${child.spawnargs.join(" ")} ended with ${code ?? "a signal"}.`);
 }
 
-/** However the benchmark ends, the process does not outlive it. */
-export function closeWithUs(child: ChildProcess): void {
-  const close = (): void => void child.kill();
+/** However the benchmark ends, the process or its whole group does not outlive it. */
+export function closeWithUs(child: ChildProcess, isGroup = false): void {
+  const { pid } = child;
+  const close = (): void => void (isGroup && pid !== undefined ? process.kill(-pid) : child.kill());
   process.once("exit", close);
   child.once("exit", () => process.off("exit", close));
 }
