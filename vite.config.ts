@@ -1,3 +1,4 @@
+import { chmodSync } from "node:fs";
 import react from "@vitejs/plugin-react";
 import { type Plugin, defineConfig } from "vite";
 import { contentSecurityPolicy } from "./server/http/content-security-policy.ts";
@@ -24,6 +25,13 @@ const policyInPage: Plugin = {
   ],
 };
 
+/** `npm install -g .` links to the program, which every later build writes anew. */
+const executableProgram: Plugin = {
+  name: "raftglass-executable-program",
+  applyToEnvironment: ({ name }) => name === "server",
+  writeBundle: ({ dir = "" }) => chmodSync(`${dir}/cli.js`, 0o755),
+};
+
 /** How long a plugin took is no warning. */
 const QUIET = { bundlerTimings: false };
 
@@ -33,6 +41,7 @@ export default defineConfig({
   plugins: [
     react(),
     policyInPage,
+    executableProgram,
     offlineFiles("src/app/offline/service-worker.ts"),
     compressedFiles("assets"),
   ],

@@ -61,6 +61,8 @@ async function windowsCheckoutRuns() {
     if (/http:\/\/\S+/.test(said)) break;
   }
   assert.match(said, /http:\/\/\S+/, "npm start prints the page's address");
+  // `npm install -g .` links to this file, which `npm start` has just built again.
+  run(join(checkout, "dist/server/cli.js"), ["--version"], checkout);
   const seconds = ((performance.now() - begun) / 1_000).toFixed(1);
   process.kill(group, "SIGINT");
   await ended;
