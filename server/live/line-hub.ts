@@ -31,7 +31,8 @@ export class LineHub {
     if (news === undefined) return;
     this.#timed.broadcast({ at: START, wire: writePast(news) });
     // The Export API can't take anything back: its viewers get the cluster as it is now.
-    const wires = news.revises ? [this.#lines.state()] : news.frames.map(({ wire }) => wire);
-    for (const wire of wires) this.#plain.broadcast({ at: START, wire });
+    const wires = news.frames.map(({ wire }) => wire);
+    for (const wire of news.revises ? [wires.at(-1) ?? this.#lines.state()] : wires)
+      this.#plain.broadcast({ at: START, wire });
   }
 }

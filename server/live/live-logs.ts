@@ -9,7 +9,7 @@ import {
   explained,
   mixedLinesNote,
 } from "../../src/core/logs/index.ts";
-import { type Message, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
+import { type Origin, type StateMessage, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { ClusterStates } from "./cluster-states.ts";
 import type { LiveLines } from "./live-lines.ts";
@@ -115,7 +115,7 @@ export class LiveLogs implements LiveLines {
 
   /** The cluster as the newest lines leave it, as a `state` message. */
   state(): string {
-    return encode({ ...this.#states.after(this.#history.messages.length), origin: this.#origin });
+    return encode(this.#state());
   }
 
   /** All that came so far. */
@@ -132,6 +132,10 @@ export class LiveLogs implements LiveLines {
 
   greeting(): string | undefined {
     return this.#start === undefined ? this.state() : undefined;
+  }
+
+  #state(): StateMessage {
+    return { ...this.#states.after(this.#history.messages.length), origin: this.#origin };
   }
 
   get #start(): number | undefined {
@@ -161,12 +165,12 @@ export class LiveLogs implements LiveLines {
     return { ...this.#pastOf(again), continues: true, revises: "since" };
   }
 
-  /** Says nothing of any node, at the time of the newest line. */
+  /** The cluster once more, at the time of the newest line. */
   #lastWord(explanations: HistoryChange["explanations"]): TimedMessage {
     const { end, messages } = this.#history;
     const at = Math.max(end ?? this.#clock.present(this.#unixTime()), messages.at(-1)?.at ?? 0);
     this.#sentUntil = Math.max(this.#sentUntil, end === undefined ? -Infinity : at);
-    const message: Message = { type: "state", nodes: [], origin: this.#origin, ts: at };
+    const message = { ...this.#state(), ts: at };
     return { at, message: explanations.length === 0 ? message : { ...message, explanations } };
   }
 
