@@ -110,7 +110,7 @@ async function loseQuorum({ rabbit, picture }: Watched): Promise<readonly number
   expect(seen).toBeLessThan(2 * WITHIN_MS);
   const returnsAt = Date.now();
   for (const node of [leader, other]) rabbit.restart(node);
-  const next = await rabbit.leadsAfter(returnsAt);
+  const next = await rabbit.leadsAfter(returnsAt, STARTING_MS);
   const led = await picture.until("somebody leads", ledBy({ name: next.node }), next.at);
   await picture.until("everybody is back", allActive, undefined, STARTING_MS);
   return [seen, led];

@@ -156,8 +156,8 @@ export class RabbitCluster {
   }
 
   /** Who began to lead next after that time. */
-  leadsAfter(since: number): Promise<BecameLeader> {
-    return eventually("another leader", () => this.led().find(({ at }) => at >= since));
+  leadsAfter(since: number, withinMs?: number): Promise<BecameLeader> {
+    return eventually("another leader", () => this.led().find(({ at }) => at >= since), withinMs);
   }
 
   private answering({ name, url }: RabbitNode): Promise<unknown> {
