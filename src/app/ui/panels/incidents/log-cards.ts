@@ -43,5 +43,5 @@ function electionsIn(
 function cardOf(election: LogIncident): IncidentCard {
   const { begin, end = begin, title } = election;
   const group = { incidents: [], begin, end };
-  return { key: `election ${begin}`, begin, end, title, group, election };
+  return { key: `election ${begin} ${title}`, begin, end, title, group, election };
 }
