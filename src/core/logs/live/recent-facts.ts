@@ -46,7 +46,10 @@ export class RecentFacts {
     const { members: before, clocks } = this.#setting;
     const added = logs.facts.slice(this.#count);
     this.#count = logs.facts.length;
-    if (added.some((fact) => !this.#kinds.has(kindOf(fact)))) return undefined;
+    const isSettled = (fact: LoggedFact): boolean =>
+      this.#kinds.has(kindOf(fact)) ||
+      (fact.fact.type !== "requested" && this.#writers.has(clusterWriterOf(fact)));
+    if (!added.every(isSettled)) return undefined;
     const offsetOf = (fact: LoggedFact): number => {
       const last = this.#writers.get(clusterWriterOf(fact));
       return last === undefined ? 0 : clockOffsetAt(last, clocks);
