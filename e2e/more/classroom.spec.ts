@@ -222,6 +222,7 @@ test("the largest cluster there is: 15 voters, and learners that no majority cou
 
 test("at a hundred times the speed the page stays usable", async ({ page, plain }) => {
   await begin(plain);
+  await expect(speedValue(strip(page))).toHaveText("1×");
   for (const speed of [2, 5, 10, 20, 50, 100]) {
     await plain.graph.press(">");
     await expect(speedValue(strip(page))).toHaveText(`${speed}×`);

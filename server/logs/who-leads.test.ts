@@ -80,6 +80,25 @@ describe("pfsd", () => {
     expect(historyOfLines(logs)).toMatchObject({ members: [], leaders: [] });
     expect(textOf(logs)).toContain("stdin mixes lines of several members");
   });
+
+  it("the ends of three logs, one after another, are not one member's", () => {
+    const logs = Object.values(sampleLogs("outages/pfsd-majority-returns"));
+    const ends = logs.map((own) => own.filter((line) => /^\S+ 05:0[6-8]:.*ping from/i.test(line)));
+    expect(textOf({ stdin: ends.flat() })).toContain("stdin mixes lines of several members");
+    const [ash = []] = ends;
+    expect(textOf({ stdin: [...ash, ...ash] })).not.toContain("mixes lines");
+  });
+
+  it("members whose logs break off until they start again have not led meanwhile", () => {
+    const { statuses } = historyOfLines(sampleLogs("outages/pfsd-majority-returns"));
+    const cedar = statuses.filter(
+      ({ member, at }) => member.name === "cedar" && clock(at) > "05:09",
+    );
+    expect(cedar.map(({ at, status }) => [clock(at), status.role, status.isLeaderless])).toEqual([
+      ["05:09:13", "candidate", true],
+      ["05:11:24", "leader", undefined],
+    ]);
+  });
 });
 
 it.each(["consul", "etcd-a", "nats-a", "nomad"])("%s: a dead leader does not lead on", (system) => {
@@ -93,6 +112,30 @@ it("one member that has lost its leader can't say that the others have none", ()
   expect(textOf({ "m2.log": own })).toContain(
     "to 02:12:32.882; these logs don't show whether it led on",
   );
+});
+
+it("a closed connection that is replaced at once ends no leadership", () => {
+  const [leader, follower] = ["b5138de9d7c79f5d", "3bd27afc2bad6e94"];
+  const { leaders } = historyOfLines({
+    "e2.log": [
+      `raft2026/12/26 05:17:53 INFO: raft.node: ${follower} elected leader ${leader} at term 22`,
+      `2026-12-26 05:18:06.492605 E | rafthttp: failed to write ${leader} on stream Message ` +
+        "(write tcp 127.0.0.1:22422->127.0.0.1:48710: write: broken pipe)",
+      `2026-12-26 05:18:06.537729 I | rafthttp: peer ${leader} became active`,
+    ],
+    "e3.log": [
+      `raft2026/12/26 05:17:53 INFO: ${leader} became leader at term 22`,
+      `2026-12-26 05:18:06.500661 I | rafthttp: peer ${follower} became active`,
+    ],
+  });
+  expect(leaders.map(({ term, until }) => [term, until])).toEqual([[22, undefined]]);
+});
+
+it("logs that don't say their writers' ids don't tell how many members there are", () => {
+  const lines = linesOf("late-vote-counted-a");
+  expect(historyOfLines(byFile(lines)).areAllMembersKnown).toBe(true);
+  const late = lines.filter(({ text }) => /02:08:3[23]/.test(text));
+  expect(historyOfLines(byFile(late)).areAllMembersKnown).toBe(false);
 });
 
 it("after a restore terms start again", () => {

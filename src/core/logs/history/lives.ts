@@ -19,6 +19,8 @@ const FRESH_MS = 10_000;
 const STOPPING_MS = 30_000;
 /** Members that die together may still log each other's end. */
 const TOGETHER_MS = 500;
+/** Members that both run replace a closed connection within this time. */
+const RECONNECT_MS = 5_000;
 
 export interface Downtime {
   readonly at: number;
@@ -62,10 +64,16 @@ export class Lives {
 
   /** The last line of the process that ran, or had run last, at that time. */
   lastLine(member: LogMember, at: number): number {
-    const starts = this.#starts.get(member) ?? [];
-    const next = starts[firstFrom(starts, at + 0.001)];
-    if (next === undefined) return this.#sources.ends.get(member) ?? -Infinity;
-    return this.#sources.index.last(member, next.at)?.at ?? -Infinity;
+    const next = this.#nextStart(member, at);
+    if (next === Infinity) return this.#sources.ends.get(member) ?? -Infinity;
+    return this.#sources.index.last(member, next)?.at ?? -Infinity;
+  }
+
+  /** Its log breaks off by that time, and later lines show that its process has ended. */
+  hasBrokenOff(member: LogMember, at: number): boolean {
+    const last = this.lastLine(member, at);
+    if (last === -Infinity || last > at) return false;
+    return this.#nextStart(member, at) < Infinity || this.nextDowntime(member, last) !== undefined;
   }
 
   /** Its process wrote a line after that time. */
@@ -130,8 +138,18 @@ export class Lives {
   #runs(member: LogMember, at: number, isConnected = false): void {
     const down = this.#lasting(member);
     if (down === undefined) return;
+    const isSameProcess = this.#nextStart(member, down.at) > at + STOPPING_MS;
+    if (down.how === "stopped" && isConnected && isSameProcess && at - down.at <= RECONNECT_MS) {
+      this.#downtimes.get(member)?.pop();
+      return;
+    }
     const hasExited = down.how === "stopped" || (isConnected && this.#exits.has(down));
     if (at - down.at > (hasExited ? TOGETHER_MS : STOPPING_MS)) down.until = at;
+  }
+
+  #nextStart(member: LogMember, after: number): number {
+    const starts = this.#starts.get(member) ?? [];
+    return starts[firstFrom(starts, after + 0.001)]?.at ?? Infinity;
   }
 
   #lasting(member: LogMember): Downtime | undefined {

@@ -1,6 +1,6 @@
 /** Follows who is a member of the cluster, and who has a vote. */
 import type { TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import { type LogMember, type Members, othersIn } from "../members/members.ts";
 
 /** A member that starts logs all its old configurations within this time. */
 const REPLAY_MS = 1_000;
@@ -8,7 +8,7 @@ const REPLAY_MS = 1_000;
 const LEAST_VOTERS = 3;
 
 export class Roster {
-  /** Some line names all members. Otherwise there may be others. */
+  /** Some line names all members, each once. Otherwise there may be more, or fewer. */
   readonly isWhole: boolean;
   readonly present: Set<LogMember>;
   readonly learners = new Set<LogMember>();
@@ -22,7 +22,8 @@ export class Roster {
     this.#named = named;
     this.#lists = settledLists(facts, named);
     // A candidate asks every voter.
-    this.isWhole = this.#lists.size > 0 || facts.some(({ fact }) => fact.type === "requested");
+    const namesAll = this.#lists.size > 0 || facts.some(({ fact }) => fact.type === "requested");
+    this.isWhole = namesAll && !mayCountTwice(facts, { all, named });
     const [first, ...later] = this.#lists.values();
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false && later.some((list) => list.has(member));
@@ -71,6 +72,21 @@ export class Roster {
     const count = this.isWhole ? voters.length : Math.max(voters.length, LEAST_VOTERS);
     return 2 * (count - voters.filter(isOut).length) <= count;
   }
+}
+
+/** A log that begins late may never say its writer's id, by which the others speak of it. */
+function mayCountTwice(
+  facts: readonly TimedFact[],
+  { all, named }: Pick<Members, "all" | "named">,
+): boolean {
+  if (all.every(({ files }) => files.length > 0)) return false;
+  const unnamed = new Set(all.filter(({ files }) => files.length > 0));
+  for (const { fact, owner } of facts) {
+    if (unnamed.size === 0) break;
+    if (fact.type === "requested") unnamed.delete(owner);
+    for (const name of othersIn(fact)) unnamed.delete(named(name));
+  }
+  return unnamed.size > 0;
 }
 
 function settledLists(

@@ -271,7 +271,8 @@ class StatusReader {
     const mayLead = ([member, { life, role }]: readonly [LogMember, MemberStatus]): boolean =>
       role === undefined &&
       (life === "unknown" || (life === "up" && !isOut(member))) &&
-      !(isJustOver && member === ended.leader);
+      !(isJustOver && member === ended.leader) &&
+      !this.#lives.hasBrokenOff(member, at);
     if (![...statuses].some(mayLead)) return roster.isWhole || isJustOver;
     // The logs that tell of the next leader would have told of one in between.
     const next = this.#leaders[this.#nextReign];

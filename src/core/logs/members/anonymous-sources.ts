@@ -7,6 +7,8 @@ import type { LoggedFact } from "../log-reader.ts";
 const AT_ONCE_MS = 20;
 /** Nor does it get two regular pings from one peer within this time. */
 const SOON_MS = 5_000;
+/** Within this time every peer sends a ping. */
+const PING_ROUND_MS = 60_000;
 
 export function mixedLinesNote(file: string): string {
   return (
@@ -20,7 +22,7 @@ export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<stri
   const sources = [...groupBy(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
-      !namesWriters(own) && (hasEchoes(own) || hasTwoNames(own)) ? source : [],
+      !namesWriters(own) && (hasEchoes(own) || hasTwoNames(own) || hasTwoLogs(own)) ? source : [],
     ),
   );
 }
@@ -65,6 +67,47 @@ function echoOf(
   return fact.type === "voted" && fact.granted
     ? { key: voted, excludes: won, withinMs: SOON_MS }
     : undefined;
+}
+
+/** Time goes back, and what follows is another member's view of that time, not a repetition. */
+function hasTwoLogs(facts: readonly LoggedFact[]): boolean {
+  const runs: LoggedFact[][] = [];
+  for (const fact of facts) {
+    const run = runs.at(-1);
+    if (run === undefined || fact.time.at < (run.at(-1)?.time.at ?? 0) - JUMP_MS) runs.push([fact]);
+    else run.push(fact);
+  }
+  return runs.slice(1).some((later, index) => {
+    const earlier = runs[index] ?? [];
+    const from = Math.max(earlier[0]?.time.at ?? 0, later[0]?.time.at ?? 0);
+    const until = Math.min(earlier.at(-1)?.time.at ?? 0, later.at(-1)?.time.at ?? 0);
+    if (until - from >= PING_ROUND_MS) {
+      const [one, other] = [peersOf(earlier, from, until), peersOf(later, from, until)];
+      if (new Set([...one, ...other]).size > Math.max(one.size, other.size)) return true;
+    }
+    const [before, after] = [newsOf(earlier), newsOf(later)];
+    return [...after].some(([news, at]) => {
+      const apart = Math.abs(at - (before.get(news) ?? Infinity));
+      return apart > 0 && apart <= AT_ONCE_MS;
+    });
+  });
+}
+
+function peersOf(run: readonly LoggedFact[], from: number, until: number): ReadonlySet<string> {
+  return new Set(
+    run.flatMap(({ fact, time: { at } }) =>
+      fact.type === "pinged" && at >= from && at <= until ? fact.other : [],
+    ),
+  );
+}
+
+/** When it last heard of each leader. */
+function newsOf(run: readonly LoggedFact[]): ReadonlyMap<string, number> {
+  return new Map(
+    run.flatMap(({ fact, group, time }) =>
+      fact.type === "follows" && fact.leader ? [[`${group} ${fact.leader}`, time.at]] : [],
+    ),
+  );
 }
 
 /** One writer's name follows another's while time goes on, and a configuration lists both. */
