@@ -17,7 +17,7 @@ export const startText = {
   },
   recording: {
     title: "Open log files or a recording",
-    text: "Logs of etcd, Consul, Nomad, Vault, NATS or RabbitMQ, from one member or all.",
+    text: "Logs of pfsd, etcd, Consul, Nomad, Vault, NATS or RabbitMQ, of one member or all.",
     drop: "Drop files, a folder or an archive",
     paste: "or paste text anywhere on this page",
     choose: "Choose files…",
