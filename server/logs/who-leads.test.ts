@@ -146,6 +146,15 @@ it("after a restore terms start again", () => {
   expect(history.elections[1]?.reason).toBe("m2 handed the lead to m1.");
 });
 
+it("a restored member is the one whose log it continues, though no name says so", () => {
+  const from = Date.parse("2026-12-26T02:18:02.279Z");
+  const late = linesOf("restore-terms-begin-again-a").filter(({ at }) => at >= from);
+  const { members, leaders } = historyOfLines(byFile(late));
+  expect(members.map(({ name }) => name)).toEqual(["m1", "m2", "m3"]);
+  const told = leaders.map(({ term, leader }) => `${term}:${leader.name}`);
+  expect(told).toEqual(["3:m1", "4:m2", "2:m2", "3:m3"]);
+});
+
 it("a forced cluster leads beside the old one, in the same term", () => {
   expect(reignsIn(historyIn("force-new-cluster-two-leaders-a")).slice(1)).toEqual(["3:m1", "3:m3"]);
 });

@@ -63,6 +63,7 @@ export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = 
       fact.names.forEach((name, at) => groups.join(name, fact.also?.[at] ?? name));
     } else for (const name of othersIn(fact)) groups.add(name);
   }
+  joinRestored(facts, groups);
   const outside = outsideNames(facts, groups, clues.files ?? []);
   for (const [owner, name] of outside) groups.join(owner, name);
   joinByHost(outside, groups);
@@ -88,6 +89,22 @@ export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = 
     named,
     unowned: logged.filter((_, index) => owners[index] === undefined),
   };
+}
+
+/** A restore gives every member a new id: in each log, one writer goes on where another ended. */
+function joinRestored(facts: readonly NamedFact[], groups: SameNames): void {
+  const successions = [...groupBy(facts, ({ source }) => source).values()].flatMap((own) => {
+    const [{ owner: old }] = own;
+    const oldNames = groups.of(old);
+    const place = own.findIndex(({ owner }) => !oldNames.has(owner));
+    const [last, first] = [own[place - 1], own[place]];
+    if (last === undefined || first?.fact.type !== "started" || !ID.test(old)) return [];
+    const names = groups.of(first.owner);
+    const goesOn = own.slice(place).every(({ owner }) => names.has(owner));
+    return goesOn && first.time.at > last.time.at ? [[old, first.owner] as const] : [];
+  });
+  // In one file alone, that may be two members' logs.
+  if (successions.length > 1) for (const [old, name] of successions) groups.join(old, name);
 }
 
 /** A name that somebody chose, before the file's; an address or a number only if need be. */
