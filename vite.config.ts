@@ -83,6 +83,8 @@ export default defineConfig({
           input: { cli: "server/cli.ts" },
           // gRPC loads it only for services of its own that we don't offer.
           external: ["@grpc/proto-loader"],
+          // Names stay for stack traces; comments only make the package larger.
+          output: { comments: { legal: true, annotation: false, jsdoc: false } },
         },
       },
     },
