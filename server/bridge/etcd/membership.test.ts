@@ -36,8 +36,8 @@ describe("the members are listed again", () => {
     expect(isListingDue(AT_REST, committed, 1_000)).toBe(true);
     for (const more of [{ name: "" }, { learner: true }]) {
       const unsettled = { ...AT_REST, members: [listed("a"), listed("b", more)] };
-      expect(isListingDue(unsettled, committed, 199)).toBe(false);
-      expect(isListingDue(unsettled, committed, 200)).toBe(true);
+      expect(isListingDue(unsettled, committed, 49)).toBe(false);
+      expect(isListingDue(unsettled, committed, 50)).toBe(true);
     }
   });
 

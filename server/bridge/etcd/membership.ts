@@ -11,8 +11,8 @@ export interface MemberListing {
   readonly commitIndex: number;
 }
 
-/** While a name or a learner's promotion is pending, the list is requested more often. */
-const UNSETTLED_EVERY_MS = 200;
+/** While a name or a promotion is pending, every poll that shows a commit requests the list. */
+const UNSETTLED_EVERY_MS = 50;
 const SETTLED_EVERY_MS = 1_000;
 /** Applies even if nothing was committed. */
 const ANYHOW_EVERY_MS = 5_000;
