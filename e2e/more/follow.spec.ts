@@ -163,3 +163,23 @@ test("a quiet log is no warning, and after a while no proof", async ({ page, pla
   await expect(page.getByText("No problems")).toHaveCount(0);
   await command.stop();
 });
+
+test("the header cuts off neither its pill nor a warning", async ({ page, plain }, info) => {
+  const replay = new Replay("pfsd-healthy-three", "02:10:03", info);
+  const ssh = '#!/bin/sh\necho "ssh: connect to host: Connection timed out" >&2\nexit 255\n';
+  writeFileSync(info.outputPath("ssh"), ssh, { mode: 0o755 });
+  const hosts = [1, 2, 3].map((host) => `pfsd-${host}.storage.eu-west.invalid:/pfsd.log`);
+  const { PATH } = process.env;
+  process.env["PATH"] = `${info.outputPath()}:${PATH}`;
+  const starting = Command.start("-f", ...replay.files, ...hosts, "--port=0", "--export-port=0");
+  process.env["PATH"] = PATH;
+  const command = await starting;
+  await page.goto(command.page);
+  await expect(plain.health).toContainText(/pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/);
+  for (const width of [390, 800, 1_280]) {
+    await page.setViewportSize({ width, height: 664 });
+    for (const part of [".status-warning", ".pill"])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+  }
+  await command.stop();
+});

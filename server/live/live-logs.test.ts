@@ -216,3 +216,14 @@ it("a host that can't be reached is named, and its member is not called down", (
   expect(viewer.states["m3"]).toMatch(/^inactive/);
   expect(viewer.logs.state()).not.toContain("warning");
 });
+
+it("hosts that are lost for the same reason share one short warning", () => {
+  const logs = new LiveLogs(() => 0);
+  for (const host of ["b", "a"])
+    logs.setProblem(host, `connect to host ${host} port 22: Connection timed out`);
+  logs.setProblem("c", "the host closed the connection");
+  logs.news();
+  expect(logs.state()).toContain(
+    "Can't read the logs of a, b: Connection timed out · Can't read the logs of c: the host closed",
+  );
+});

@@ -93,7 +93,7 @@ export class LiveLogs implements LiveLines {
     this.#read = { lines: this.lineCount, facts: logs.facts.length, at: now, present };
     this.#isBacklog = false;
     const warnings = [
-      ...lost.map(([place, { problem }]) => `Can't read the logs of ${place}: ${problem}`),
+      ...lostPlacesNotes(lost),
       ...history.mixedFiles.map(mixedLinesNote),
     ];
     const warning = displayText(warnings.join(" · "), 250);
@@ -183,6 +183,16 @@ export class LiveLogs implements LiveLines {
     }));
     return { start: start - this.#clock.zoneMs, now: instant(present - start), frames };
   }
+}
+
+/** One note for each root cause, which ends an error's text. The terminal prints all of it. */
+function lostPlacesNotes(lost: readonly [string, { problem?: string | undefined }][]): string[] {
+  const places = new Map<string, string[]>();
+  for (const [place, { problem = "" }] of lost.toSorted(([a], [b]) => a.localeCompare(b))) {
+    const cause = problem.replace(/.*: /s, "");
+    places.set(cause, [...(places.get(cause) ?? []), place]);
+  }
+  return [...places].map(([cause, all]) => `Can't read the logs of ${all.join(", ")}: ${cause}`);
 }
 
 function kindOf({ systems }: ReadLogs): string {

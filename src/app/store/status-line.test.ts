@@ -53,6 +53,16 @@ test("of logs, a long silence says that nothing changed", () => {
   expect(lineAt(60_000, view, { ...recording, isLogged: true }).headline).toBe("node-1 leads");
 });
 
+test("quiet logs are not called normal while some can't be read", () => {
+  const quiet = (warning?: string) => {
+    const origin = { kind: "pfsd logs", ...(warning !== undefined && { warning }) };
+    const cluster = { ...clusterOf(), origin };
+    return written(lineAt(661_000, { cluster, lastMessageAt: instant(1_000) }));
+  };
+  expect(quiet()).toContain("That is normal");
+  expect(quiet("Can't read a")).toBe("Quiet 11 min | Last known: node-1 led | Can't read a");
+});
+
 describe("now", () => {
   test.each([
     ["calm", [], "Live | node-1 leads | 5 of 5 voters up · tolerates 2 failures"],

@@ -103,7 +103,8 @@ function unconfirmedText(view: View, now: Instant): string {
   const { session, status, usualPause } = view;
   const isLost = status !== undefined && status.type !== "open";
   if (isLost && session?.name.type !== "simulation") return text.notConnectedThen;
-  if (isFromLogs(view.cluster)) return connectionText.quietLogs;
+  // Silence is not normal while some logs can't be read: the warning says so instead.
+  if (isFromLogs(view.cluster)) return view.cluster.origin?.warning ? "" : connectionText.quietLogs;
   if (!isNow(view) || session?.name.type === "recording") {
     // Here the pill does not say that nothing came.
     const age = since(lastConfirmation(view, now) ?? now, now);
