@@ -92,10 +92,7 @@ export class LiveLogs implements LiveLines {
     if (history.end !== undefined) this.#clock.see(history.end, now, { isNew, hasZone });
     this.#read = { lines: this.lineCount, facts: logs.facts.length, at: now, present };
     this.#isBacklog = false;
-    const warnings = [
-      ...lostPlacesNotes(lost),
-      ...history.mixedFiles.map(mixedLinesNote),
-    ];
+    const warnings = [...lostPlacesNotes(lost), ...history.mixedFiles.map(mixedLinesNote)];
     const warning = displayText(warnings.join(" · "), 250);
     this.#origin = { kind: kindOf(logs), ...(warning !== "" && { warning }) };
     this.#states.forgetFrom(change.unchanged);

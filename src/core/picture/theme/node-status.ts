@@ -182,10 +182,10 @@ export function hinderedRing(reach: number): ShapePart {
   return { d: circlePath(reach + 4), stroke: 2, dash: [5, 4] };
 }
 
-/** A status that may no longer hold is called the last known one. */
+/** A status that may no longer hold is called the last known one, if it was known. */
 export function statusText(status: NodeStatus, isOld = false): string {
   const { text } = STATUS_STYLES[status];
-  return isOld ? `${text}, last known` : text;
+  return isOld && status !== "unknown" ? `${text}, last known` : text;
 }
 
 /** The width of a node's lines in the graph. */
