@@ -164,6 +164,16 @@ test("a quiet log is no warning, and after a while no proof", async ({ page, pla
   await command.stop();
 });
 
+test("a paused picture grows older though no line comes", async ({ page, plain }, info) => {
+  const replay = new Replay("pfsd-healthy-three", "02:10:03", info);
+  const command = await Command.start("-f", ...replay.files, "--port=0", "--export-port=0");
+  await page.goto(command.page);
+  await expect(plain.health).toContainText("ash leads");
+  await page.getByRole("button", { name: "Pause" }).click();
+  await expect(page.getByRole("banner")).toContainText(/[5-9]\ss ago/, { timeout: 10_000 });
+  await command.stop();
+});
+
 test("the header cuts off neither its pill nor a warning", async ({ page, plain }, info) => {
   const replay = new Replay("pfsd-healthy-three", "02:10:03", info);
   const ssh = '#!/bin/sh\necho "ssh: connect to host: Connection timed out" >&2\nexit 255\n';

@@ -48,11 +48,13 @@ export function useSampled<T>(
   const last = useRef<Sample<T> | undefined>(undefined);
   const subscribe = useCallback(
     (onChange: () => void) => {
-      let now: Instant | undefined;
+      let clocks: string | undefined;
       const tick = (): void => {
-        const before = now;
-        now = playheadTime(view.getState());
-        if (now !== before) start();
+        const before = clocks;
+        const state = view.getState();
+        // The present moves on while the playhead is paused, even if the source sends nothing.
+        clocks = `${playheadTime(state)} ${state.session?.liveTime()}`;
+        if (clocks !== before) start();
         if (last.current !== undefined) last.current.read = undefined;
         onChange();
       };
