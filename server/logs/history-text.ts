@@ -31,7 +31,10 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
     return days.size > 1 ? text.slice(0, 23).replace("T", " ") : text.slice(11, 23);
   };
   if (history.facts.length === 0) return history.mixedFiles.map(mixedLinesNote);
-  const lines = [`${[...days].join(" and ")}, UTC${group === undefined ? "" : `, group ${group}`}`];
+  const zone = history.facts.every((fact) => fact.time.hasZone) ? "UTC" : "time zone unknown";
+  const lines = [
+    `${[...days].join(" and ")}, ${zone}${group === undefined ? "" : `, group ${group}`}`,
+  ];
   for (const { at, term, candidates, votes, winner, reason, evidence } of elections) {
     const inTerm = term === undefined ? "" : ` in term ${term}`;
     lines.push("", `${time(at)}  ${reason}`);

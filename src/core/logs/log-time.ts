@@ -63,11 +63,12 @@ export function nearestZone(ms: number): number {
   return Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS || 0;
 }
 
-/** `10:00:08`, in UTC. */
-export function timeOfDay(at: number): string {
+/** `10:00:08 UTC`; `10:00:08 log time` if the log gave no zone. */
+export function timeOfDay(at: number, { hasZone }: LogTime): string {
   const parts = [at / 3_600_000, (at / 60_000) % 60, (at / 1_000) % 60];
   const [hours = 0, minutes = 0, seconds = 0] = parts.map(Math.floor);
-  return [hours % 24, minutes, seconds].map((part) => `${part}`.padStart(2, "0")).join(":");
+  const time = [hours % 24, minutes, seconds].map((part) => `${part}`.padStart(2, "0")).join(":");
+  return `${time} ${hasZone ? "UTC" : "log time"}`;
 }
 
 function millisecondsOf(fraction: string): number {

@@ -124,7 +124,7 @@ export function stopped({ leader, from, electionAt, index }: LostLeader): Cause 
       .some(({ fact }) => fact.type === "follows" && fact.leader !== undefined);
     const isLate = next.at <= electionAt && isNamedByIt;
     const then = isLate ? ", and names the new leader only then" : "";
-    const detail = `its log breaks off until ${timeOfDay(next.at)} UTC${then}`;
+    const detail = `its log breaks off until ${timeOfDay(next.at, next.time)}${then}`;
     const isProven = closed.length > 0 || (next.at <= electionAt && !isLate);
     const what = `${leader.name} ${isProven ? "" : "probably "}stopped`;
     return { ...common, what, detail, isProven, evidence: [last, ...closed.slice(0, 2), next] };

@@ -67,6 +67,6 @@ export function fellSilent(
   const [end = Infinity, last] = [ends.get(leader), index.last(leader, electionAt)];
   if (end >= electionAt || last === undefined) return undefined;
   const what = `${leader.name} probably stopped or was cut off`;
-  const detail = `its log ends at ${timeOfDay(end)} UTC`;
+  const detail = `its log ends at ${timeOfDay(end, last.time)}`;
   return { cause: "unreachable", culprit: leader, what, detail, isProven: false, evidence: [last] };
 }
