@@ -36,7 +36,7 @@ function storyOf(logs: LogLines, group?: string) {
   return {
     members: members.map(({ name }) => name),
     leaders: leaders.map(({ leader, term, from, until }) => [leader.name, term, from, until]),
-    reasons: elections.map(({ reason }) => reason),
+    reasons: elections.map(({ reason }) => reason.replace("log time", "UTC")),
     clockJumps,
   };
 }

@@ -125,6 +125,7 @@ export function historyIn(
       members,
       events,
       ends,
+      unfetched,
       clockJumps,
       isTimeGuessed,
     }),

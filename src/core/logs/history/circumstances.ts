@@ -1,6 +1,7 @@
 /** Finds what else happened just before an election. It proves nothing, but fits. */
 import type { LogHistory } from "../log-history.ts";
 import { timeOfDay } from "../log-time.ts";
+import type { LogMember } from "../members/members.ts";
 import { type Cause, type LostLeader, troubles } from "./causes.ts";
 import { firstFrom } from "./fact-index.ts";
 
@@ -62,8 +63,10 @@ export function disconnected({
 /** Nobody says what became of the leader, and its own log ends before the election. */
 export function fellSilent(
   { leader, electionAt, index }: LostLeader,
-  ends: LogHistory["ends"],
+  { ends, unfetched }: Pick<LogHistory, "ends"> & { readonly unfetched: ReadonlySet<LogMember> },
 ): Cause | undefined {
+  // A log that can't be fetched may well go on.
+  if (unfetched.has(leader)) return undefined;
   const [end = Infinity, last] = [ends.get(leader), index.last(leader, electionAt)];
   if (end >= electionAt || last === undefined) return undefined;
   const what = `${leader.name} probably stopped or was cut off`;

@@ -54,6 +54,8 @@ export interface ReasonSources
   readonly isTimeGuessed: boolean;
   /** Those that wrote logs. */
   readonly writers: readonly LogMember[];
+  /** Those whose logs can't be read at present. */
+  readonly unfetched: ReadonlySet<LogMember>;
 }
 
 /** `all`: in the order of time. */
@@ -150,7 +152,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     circumstance(lost, sources) ??
     unheard(lost) ??
     disconnected(lost) ??
-    fellSilent(lost, sources.ends)
+    fellSilent(lost, sources)
   );
 }
 
