@@ -4,7 +4,13 @@ import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/core/logs/index.ts";
 import { assess } from "../../src/core/stream/cluster/index.ts";
 import { historyOfLines } from "../testing/log-samples.ts";
-import { byFile, clusterAt, falseStatements, trueOutages } from "../testing/true-outages.ts";
+import {
+  byFile,
+  clusterAt,
+  falseStatements,
+  isBetweenLeaders,
+  trueOutages,
+} from "../testing/true-outages.ts";
 
 const RUNS = { numRuns: Number(process.env["RAFTGLASS_CUTS"] ?? 20) };
 /** Two members log one event within this time. */
@@ -31,7 +37,10 @@ describe.each(trueOutages())("$name", (outage) => {
       expect(falseStatements(all, outage)).toEqual([]);
       // What some logs truly say of the instant at which they end, all of them say, too.
       const at = historyEnd(some);
-      const isJudged = at >= Date.parse(truth.knownFrom ?? "2000");
+      // While the leader changes, "not known" from more logs is better than a stale "a leads".
+      const isStale =
+        isBetweenLeaders(outage, at) && assess(clusterAt(some, at)).leadership === "one";
+      const isJudged = at >= Date.parse(truth.knownFrom ?? "2000") && !isStale;
       if (isJudged && isDefinite(some, at) && falseStatements(some, outage, at, 0).length === 0)
         expect(isDefinite(all, at) || isDefinite(all, at + SAME_MS)).toBe(true);
     });

@@ -1,6 +1,7 @@
 /** Rules of who leads that real logs have taught, each with the right value. */
 import { describe, expect, it } from "vitest";
-import type { LogHistory } from "../../src/core/logs/index.ts";
+import { type LogHistory, historyEnd } from "../../src/core/logs/index.ts";
+import { assess } from "../../src/core/stream/cluster/index.ts";
 import { type LogLines, historyOfLines, readLines, sampleLogs } from "../testing/log-samples.ts";
 import { byFile, clusterAt, trueOutages } from "../testing/true-outages.ts";
 import { historyLines } from "./history-text.ts";
@@ -205,4 +206,19 @@ it.each([
 it("a shutdown ends a leadership, though no line of Raft says so", () => {
   const { leaders } = historyOfLines(sampleLogs("outages/nomad-shut-down"));
   expect(clock(leaders[0]?.until)).toBe("09:55:00");
+});
+
+describe("where some logs end", () => {
+  it.each([
+    ["etcd 3.4's first lines after a crash", "etcd-3.4.23", 1798257618244.4, "m3", "unknown"],
+    ["those of etcd 3.5", "force-new-cluster-two-leaders-a", 1798250985948, "m3", "unknown"],
+    ["a majority that was down", "nats-2.9.10-five", 1798257678624, "n1 n3 n5", "unknown"],
+    ["a learner that may vote by now", "vault-init-real", 1798251318959, "birch cedar", "unknown"],
+    ["a candidate that has just woken up", "pfsd-three-real", 1798250849000, "a b c", "one"],
+  ])("%s", (_, name, cut, kept, leadership) => {
+    const isKept = (file: string) => kept.split(" ").some((start) => file.startsWith(start));
+    const lines = linesOf(name).filter(({ file, at }) => at <= cut && isKept(file));
+    const history = historyOfLines(byFile(lines));
+    expect(assess(clusterAt(history, historyEnd(history))).leadership).toBe(leadership);
+  });
 });

@@ -161,6 +161,13 @@ export function falseStatements(
   return falseOf(statements);
 }
 
+/** A leadership begins or ends so near that instant that the clocks can't say who leads. */
+export function isBetweenLeaders({ truth }: TrueOutage, at: number): boolean {
+  return truth.leaders.some(({ from, until }) =>
+    [from, until].some((time) => Math.abs(timeOf(time, Infinity) - at) <= EARLY_MS),
+  );
+}
+
 function questionsOf({ members, leaders }: Truth) {
   const names = Object.keys(members);
   const away = (name: string): readonly TrueAbsence[] => members[name]?.away ?? [];

@@ -3,7 +3,7 @@ import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { AGAIN_MS, campaignsIn } from "./campaigns.ts";
-import { firstFrom } from "./fact-index.ts";
+import { firstFrom, justAfter } from "./fact-index.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
@@ -23,7 +23,7 @@ export function findElections(
   const leaders = all.filter(({ isResumed }) => isResumed !== true);
   const resets = termResets(facts);
   const keyOf = (term: number | undefined, at: number): string =>
-    `${firstFrom(resets, at + 0.001)} ${term}`;
+    `${firstFrom(resets, justAfter(at))} ${term}`;
   const reigns = groupBy(leaders, ({ term, from }) => keyOf(term, from));
   const explained = new Set<Reign | undefined>();
   const terms = groupBy(withTerms(facts, named), ({ term, timed }) => keyOf(term, timed.at));

@@ -5,7 +5,11 @@ import type { LogMember } from "../members/members.ts";
 
 /** More facts than these say nothing new of one election. */
 const LIMIT = 200;
-const JUST_AFTER_MS = 0.001;
+
+/** No log has finer times than microseconds. */
+export function justAfter(at: number): number {
+  return at + 0.001;
+}
 
 export class FactIndex {
   readonly #own = new Map<LogMember, TimedFact[]>();
@@ -51,7 +55,7 @@ function push(map: Map<LogMember, TimedFact[]>, member: LogMember, fact: TimedFa
 }
 
 function between(facts: readonly TimedFact[], from: number, to: number): readonly TimedFact[] {
-  const end = firstFrom(facts, to + JUST_AFTER_MS);
+  const end = firstFrom(facts, justAfter(to));
   return facts.slice(Math.max(firstFrom(facts, from), end - LIMIT), end);
 }
 

@@ -7,7 +7,7 @@ import { startsUp } from "../log-fact.ts";
 import type { HowDown, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { systemNamed } from "../systems/index.ts";
-import { type FactIndex, firstFrom } from "./fact-index.ts";
+import { type FactIndex, firstFrom, justAfter } from "./fact-index.ts";
 
 /** Some lines come before the one that says that a member starts. */
 export const STARTING_MS = 2_000;
@@ -93,7 +93,7 @@ export class Lives {
 
   downtimeAt(member: LogMember, at: number): Downtime | undefined {
     const all = this.downtimes(member);
-    const last = all[firstFrom(all, at + 0.001) - 1];
+    const last = all[firstFrom(all, justAfter(at)) - 1];
     return last !== undefined && at < last.until ? last : undefined;
   }
 
@@ -149,7 +149,7 @@ export class Lives {
 
   #nextStart(member: LogMember, after: number): number {
     const starts = this.#starts.get(member) ?? [];
-    return starts[firstFrom(starts, after + 0.001)]?.at ?? Infinity;
+    return starts[firstFrom(starts, justAfter(after))]?.at ?? Infinity;
   }
 
   #lasting(member: LogMember): Downtime | undefined {

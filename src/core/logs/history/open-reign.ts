@@ -3,7 +3,7 @@ import type { LogSystem } from "../log-fact.ts";
 import type { Reign } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
 import { Doubts } from "./doubts.ts";
-import type { FactIndex } from "./fact-index.ts";
+import { type FactIndex, justAfter } from "./fact-index.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { Roster } from "./roster.ts";
 
@@ -57,6 +57,7 @@ export class OpenReign {
       this.#end(Math.min(down.at, this.doubts.first(from)));
       return;
     }
+    if (this.#endWithoutMajority(at)) return;
     if (this.doubts.isEmpty || this.doubts.first() === Infinity) return;
     // Members that no line names may still follow it.
     if (!roster.isWhole && lives.livesOn(leader, at)) return;
@@ -117,7 +118,7 @@ export class OpenReign {
       if (!system.namesLeader) this.#witnesses.add(member);
       return;
     }
-    this.#end(Math.min(last, this.doubts.first(-Infinity, true)));
+    this.#end(Math.min(justAfter(last), this.doubts.first(-Infinity, true)));
     this.reign.mayHaveLedOn = this.isAbandoned = true;
   }
 
@@ -133,7 +134,7 @@ export class OpenReign {
     const { lives } = this.#sources;
     this.check(lives.end);
     if (!this.isOpen) return;
-    this.doubts.refute(lives.lastLine(this.reign.leader, lives.end));
+    this.doubts.refute(justAfter(lives.lastLine(this.reign.leader, lives.end)));
     this.#lapse(lives.end, Infinity);
   }
 
@@ -146,10 +147,26 @@ export class OpenReign {
     const doubtedAt = this.doubts.first(-Infinity, true);
     const believedMs = this.doubts.isEmpty ? UNWITNESSED_MS : NOTICED_MS;
     if (doubtedAt < before) this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
-    else if (at - last > believedMs) this.#end(last);
+    else if (at - last > believedMs) this.#end(justAfter(last));
     else return false;
     this.reign.mayHaveLedOn = true;
     return true;
+  }
+
+  /** A leader whose followers are down steps down, and only its own log would say so. */
+  #endWithoutMajority(at: number): boolean {
+    const { lives, roster } = this.#sources;
+    const { leader, from } = this.reign;
+    const since = at - NOTICED_MS;
+    if (since < from || lives.livesOn(leader, since)) return false;
+    const isOut = (member: LogMember): boolean =>
+      (lives.downtimeAt(member, since)?.until ?? since) >= at;
+    if (!roster.leavesNoMajority(isOut, leader)) return false;
+    const lostAt = Math.max(
+      ...[...roster.present].map((member) => lives.downtimeAt(member, since)?.at ?? from),
+    );
+    this.#end(Math.min(lostAt + NOTICED_MS, this.doubts.first()));
+    return (this.reign.mayHaveLedOn = this.isAbandoned = true);
   }
 
   #dismiss(member: LogMember, at: number): void {

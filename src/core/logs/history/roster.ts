@@ -67,10 +67,13 @@ export class Roster {
 
   /** Whether the voters for which `isOut` holds leave too few for a majority, as `by` sees it. */
   leavesNoMajority(isOut: (member: LogMember) => boolean, by?: LogMember): boolean {
-    const members = (by && this.#configurations.get(by)) ?? this.present;
-    const voters = [...members].filter((member) => !this.learners.has(member));
-    const count = this.isWhole ? voters.length : Math.max(voters.length, LEAST_VOTERS);
-    return 2 * (count - voters.filter(isOut).length) <= count;
+    const members = [...((by && this.#configurations.get(by)) ?? this.present)];
+    const areTooFew = (voters: readonly LogMember[]): boolean => {
+      const count = this.isWhole ? voters.length : Math.max(voters.length, LEAST_VOTERS);
+      return 2 * (count - voters.filter(isOut).length) <= count;
+    };
+    // The log that tells of a learner's promotion may be missing.
+    return areTooFew(members.filter((member) => !this.learners.has(member))) && areTooFew(members);
   }
 }
 

@@ -21,10 +21,16 @@ function withProcessStarts(facts: readonly TimedFact[]): readonly TimedFact[] {
   const all: TimedFact[] = [];
   /** Those whose process runs without its Raft. */
   const waiting = new Set<LogMember>();
+  const startedAt = new Map<LogMember, number>();
   for (const timed of facts) {
     const { fact, owner, at } = timed;
     const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
     const isLate = fact.type === "started" && fact.isLate === true;
+    if (fact.type === "started") {
+      // Several of its first lines may say so.
+      if (waiting.has(owner) && at - (startedAt.get(owner) ?? -Infinity) <= STARTING_MS) continue;
+      startedAt.set(owner, at);
+    }
     if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
       waiting.delete(owner);
     if (fact.type === "started" || (fact.type === "trouble" && fact.trouble === "sealed"))

@@ -129,6 +129,13 @@ const clockDrift = (peer: unknown, drift: unknown): readonly OwnedFact[] => {
 
 const SERVER: readonly LinePattern[] = [
   {
+    // Whichever comes first: no line of a new process may vouch for what the old one knew.
+    pattern: line(
+      "(?:recognized and used environment|Running:|Running http and grpc server|etcd Version: )",
+    ),
+    read: () => by(undefined, { type: "started" }),
+  },
+  {
     pattern: line(String.raw`starting an etcd server$`),
     read: (_, { name }) => [
       ...by(undefined, { type: "started" }),
@@ -225,6 +232,9 @@ export const ETCD: LogSystem = {
     "newRaft",
     "configuration",
     "starting",
+    "Running",
+    "Version: ",
+    "used environment",
     "name\\s=",
     "heartbeat",
     "quorum",
