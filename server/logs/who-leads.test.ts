@@ -214,6 +214,7 @@ describe("where some logs end", () => {
     ["those of etcd 3.5", "force-new-cluster-two-leaders-a", 1798250985948, "m3", "unknown"],
     ["a majority that was down", "nats-2.9.10-five", 1798257678624, "n1 n3 n5", "unknown"],
     ["a learner that may vote by now", "vault-init-real", 1798251318959, "birch cedar", "unknown"],
+    ["half of the requests", "faults-etcd-slow-disk", 1797990129284.046, "etcd-b", "unknown"],
     ["a candidate that has just woken up", "pfsd-three-real", 1798250849000, "a b c", "one"],
   ])("%s", (_, name, cut, kept, leadership) => {
     const isKept = (file: string) => kept.split(" ").some((start) => file.startsWith(start));

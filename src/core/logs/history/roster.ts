@@ -69,7 +69,9 @@ export class Roster {
   leavesNoMajority(isOut: (member: LogMember) => boolean, by?: LogMember): boolean {
     const members = [...((by && this.#configurations.get(by)) ?? this.present)];
     const areTooFew = (voters: readonly LogMember[]): boolean => {
-      const count = this.isWhole ? voters.length : Math.max(voters.length, LEAST_VOTERS);
+      // A log may end in the middle of a candidate's requests.
+      const isListed = this.isWhole && this.#lists.size > 0;
+      const count = isListed ? voters.length : Math.max(voters.length, LEAST_VOTERS);
       return 2 * (count - voters.filter(isOut).length) <= count;
     };
     // The log that tells of a learner's promotion may be missing.
