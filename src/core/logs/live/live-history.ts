@@ -66,7 +66,7 @@ export class LiveHistory {
 
   /** `present`: by the clock of the logs. `unfetched`: files that can't be read at present. */
   update(logs: ReadLogs, present: number, unfetched?: ReadonlySet<string>): HistoryChange {
-    let setting = this.#facts?.settingWith(logs, this.#recent?.leaders ?? []);
+    let setting = this.#facts?.settingWith(logs);
     const from = setting === undefined ? -Infinity : (this.#facts?.from ?? -Infinity);
     if (setting === undefined) {
       setting = settingOf(logs);
@@ -75,10 +75,10 @@ export class LiveHistory {
     }
     const history = (this.#recent = historyIn(setting, logs, unfetched));
     const told = history.facts.length === 0 ? [] : messagesOf(history, this.#origin(logs), present);
-    return {
-      ...this.#replaceMessages(from, told),
-      explanations: this.#replaceExplanations(from, explanationsOf(history)),
-    };
+    const explanations = this.#replaceExplanations(from, explanationsOf(history));
+    // Now, so that the next line does not wait for it.
+    this.#facts?.forget(history.leaders);
+    return { ...this.#replaceMessages(from, told), explanations };
   }
 
   #replaceMessages(

@@ -41,8 +41,7 @@ export class RecentFacts {
   }
 
   /** Undefined if the new facts change what the old ones mean: then all must be read again. */
-  settingWith(logs: ReadLogs, leaders: readonly Reign[]): Setting | undefined {
-    this.#forget(leaders);
+  settingWith(logs: ReadLogs): Setting | undefined {
     const { members: before, clocks } = this.#setting;
     const added = logs.facts.slice(this.#count);
     this.#count = logs.facts.length;
@@ -76,7 +75,7 @@ export class RecentFacts {
   }
 
   /** The older half of what is kept only leads up to the newer one. An outage is kept whole. */
-  #forget(leaders: readonly Reign[]): void {
+  forget(leaders: readonly Reign[]): void {
     const facts = this.#facts;
     const from = facts.at(-(this.#kept >> 1))?.at ?? -Infinity;
     const { until = Infinity } = leaders.findLast((reign) => reign.from < from) ?? {};
