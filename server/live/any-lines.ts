@@ -20,6 +20,10 @@ export class AnyLines implements LiveLines {
     if (!this.#isPrinted) this.#stdin.add(part);
   }
 
+  get lineCount(): number {
+    return this.printed.lineCount;
+  }
+
   news(): Past | undefined {
     return this.#found.news();
   }

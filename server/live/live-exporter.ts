@@ -12,6 +12,7 @@ import {
 import { type Clock, systemClock } from "../shared/clock.ts";
 import { LineHub } from "./line-hub.ts";
 import type { LiveLines } from "./live-lines.ts";
+import { paceUpdates } from "./update-pace.ts";
 
 export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   readonly lines: LiveLines;
@@ -19,9 +20,6 @@ export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | 
   readonly ended?: Promise<void>;
   readonly clock?: Clock;
 }
-
-/** New lines are read so often, but never for more than half of the time. */
-const UPDATE_MS = 20;
 
 export async function openLiveExporter({
   lines,
@@ -49,15 +47,8 @@ export async function openLiveExporter({
     onClose: () => stopping.abort(),
   });
   if (!opened.ok) return opened;
-  let cancel: (() => void) | undefined;
-  const update = (): void => {
-    const began = clock.now();
-    hub.sendNews();
-    const took = clock.now() - began;
-    cancel = clock.after(Math.max(UPDATE_MS, took), update);
-  };
-  update();
-  stopping.signal.addEventListener("abort", () => cancel?.());
+  const stop = paceUpdates(lines, clock, () => hub.sendNews());
+  stopping.signal.addEventListener("abort", stop);
   void ended?.then(() => {
     if (stopping.signal.aborted) return;
     hub.sendNews();

@@ -2,6 +2,8 @@
 import type { Past } from "../../src/core/stream/relay/index.ts";
 
 export interface LiveLines {
+  /** How many have come. */
+  readonly lineCount: number;
   /** What has happened since the last call, with its times; undefined if nothing has. */
   news(): Past | undefined;
   /** The cluster as the newest lines leave it, as a `state` message. */

@@ -14,13 +14,12 @@ import type { Past } from "../../src/core/stream/relay/index.ts";
 import { ClusterStates } from "./cluster-states.ts";
 import type { LiveLines } from "./live-lines.ts";
 import { LogClock } from "./log-clock.ts";
+import { BACKLOG_LINES } from "./update-pace.ts";
 
 /** A page gets at most so many messages of the past, the newest. */
 const PAST_LIMIT = 50_000;
 /** Lines that are not about Raft are only signs of life: they are looked at so often. */
 const SIGN_OF_LIFE_MS = 500;
-/** More lines at once were not written just now. */
-const BACKLOG_LINES = 200;
 
 export class LiveLogs implements LiveLines {
   readonly #unixTime: () => number;
