@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openChromium } from "./chromium.ts";
-import { MEMBERS, electionLines } from "./log-files.ts";
+import { MEMBERS, electionLines, pfsdElectionLines, quietPfsdLines } from "./log-files.ts";
 import { startCommand } from "./processes.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 
@@ -14,25 +14,46 @@ const APART_MS = { before: 60_000, measured: 700 };
 /** The last member's lines come so much later, and so revise what the page has. */
 const LATE_MS = 60;
 
-interface Followed {
+interface Logs {
+  readonly name: string;
+  readonly members: readonly string[];
+  /** How many `before` has. */
   readonly elections: number;
+  readonly before: (member: number, until: number) => readonly string[];
+  readonly election: typeof electionLines;
+}
+
+function busyEtcd(elections: number): Logs {
+  const before: Logs["before"] = (member, until) =>
+    Array.from({ length: elections }, (_, turn) =>
+      electionLines(member, turn, until - (elections - 1 - turn) * APART_MS.before),
+    ).flat();
+  const name = `${whole(elections)} elections of etcd`;
+  return { name, members: MEMBERS, elections, before, election: electionLines };
+}
+
+const QUIET_PFSD: Logs = {
+  name: "30 quiet days of pfsd",
+  members: ["ash", "birch", "cedar"],
+  elections: 1,
+  before: (member, until) => quietPfsdLines(member, until - 30 * 86_400_000, until),
+  election: pfsdElectionLines,
+};
+
+interface Followed {
+  readonly name: string;
   /** From the start of the command to the leader's name. */
   readonly openedMs: number;
   readonly delays: readonly number[];
 }
 
-async function follow(elections: number, measured: number): Promise<Followed> {
+async function follow(logs: Logs, measured: number): Promise<Followed> {
+  const { name, members, elections } = logs;
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   const write = (member: number, lines: readonly string[]): void =>
-    appendFileSync(join(folder, `${MEMBERS[member]}.log`), lines.join(""));
-  const start = Date.now() - (elections - 1) * APART_MS.before - 1_000;
-  for (const member of MEMBERS.keys()) {
-    const turns = Array.from({ length: elections }, (_, turn) => turn);
-    write(
-      member,
-      turns.flatMap((turn) => electionLines(member, turn, start + turn * APART_MS.before)),
-    );
-  }
+    appendFileSync(join(folder, `${members[member]}.log`), lines.join(""));
+  const until = Date.now() - 1_000;
+  for (const member of members.keys()) write(member, logs.before(member, until));
   const chromium = await openChromium({ uncapped: false });
   const began = Date.now();
   const command = await startCommand("show", "--export-port", "0", "--follow", folder);
@@ -40,7 +61,7 @@ async function follow(elections: number, measured: number): Promise<Followed> {
     const page = await chromium.newPage();
     await page.goto(command.url);
     const leads = (turn: number): Promise<number> =>
-      page.evaluate(whenShown, `${MEMBERS[turn % 3]} leads`);
+      page.evaluate(whenShown, `${members[turn % 3]} leads`);
     const openedMs = (await leads(elections - 1)) - began;
     const delays: number[] = [];
     await sleep(3_000);
@@ -50,11 +71,11 @@ async function follow(elections: number, measured: number): Promise<Followed> {
       const at = Date.now();
       for (const member of [turn % 3, (turn + 1) % 3, (turn + 2) % 3]) {
         if (member === (turn + 2) % 3) await sleep(LATE_MS);
-        write(member, electionLines(member, turn, at - 5));
+        write(member, logs.election(member, turn, at - 5));
       }
       delays.push((await shown) - at);
     }
-    return { elections, openedMs, delays };
+    return { name, openedMs, delays };
   } finally {
     command.close();
     await chromium.close();
@@ -75,20 +96,22 @@ function whenShown(text: string): Promise<number> {
 
 export async function benchFollow(isShort: boolean): Promise<boolean> {
   const all: Followed[] = [];
-  for (const elections of isShort ? [5, 5_000] : [5, 500, 5_000, 50_000])
-    all.push(await follow(elections, isShort ? 6 : 20));
+  const busy = (isShort ? [5, 5_000] : [5, 500, 5_000, 50_000]).map(busyEtcd);
+  for (const logs of [...busy, QUIET_PFSD]) all.push(await follow(logs, isShort ? 6 : 20));
   const shortest = median(all[0]?.delays ?? []);
-  const isMet = ({ delays }: Followed): boolean => percentile(delays, 0.9) <= LIMIT_MS;
+  const isMet = ({ delays }: Followed): boolean =>
+    Math.max(delays[0] ?? 0, percentile(delays, 0.9)) <= LIMIT_MS;
   const rows = all.map((each) => [
-    whole(each.elections),
+    each.name,
     `${(each.openedMs / 1_000).toFixed(1)} s`,
+    `${whole(each.delays[0] ?? 0)} ms`,
     `${whole(median(each.delays))} ms`,
     (median(each.delays) / shortest).toFixed(1),
     `${whole(percentile(each.delays, 0.9))} ms`,
     `≤ ${LIMIT_MS} ms`,
     verdict(isMet(each)),
   ]);
-  const head = ["elections before", "opening", "median", "times the first", "p90", "target", ""];
+  const head = ["before", "opening", "first", "median", "times row 1", "p90", "target", ""];
   console.log(table("Following: from a new line to the header", head, rows));
   return all.every(isMet);
 }

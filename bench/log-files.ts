@@ -93,3 +93,32 @@ export function electionLines(member: number, turn: number, at: number): readonl
     raft(4, `raft.node: ${id} elected leader ${id} at term ${term}`),
   ];
 }
+
+const PFSD_PEERS = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
+
+function pfsdLine(at: number, text: string): string {
+  const time = new Date(at).toISOString().slice(0, 19).replace("T", " ").replaceAll("-", "/");
+  return `${time} [INFO]  ${text}\n`;
+}
+
+/** The first member wins turn 0. From then on pfsd only logs a ping of each peer a minute. */
+export function quietPfsdLines(member: number, from: number, until: number): readonly string[] {
+  const nodes = PFSD_PEERS.map((ip, at) => `nodes:<ip:"${ip}" port:"22081" node_id:"${IDS[at]}" >`);
+  const lines = [
+    pfsdLine(from, `main: Peer address: ${PFSD_PEERS[member]}:22081`),
+    ...pfsdElectionLines(member, 0, from + 5_000),
+    pfsdLine(from + 6_000, `raft: New configuration applied: ${nodes.join(" ")} `),
+  ];
+  for (let at = from + 60_000; at <= until; at += 60_000)
+    for (const ip of PFSD_PEERS.toSpliced(member, 1))
+      lines.push(pfsdLine(at, `pnetserver: Got Ping from Node:%!(EXTRA globals.Node=${ip}:22081)`));
+  return lines;
+}
+
+/** The members take turns. */
+export function pfsdElectionLines(member: number, turn: number, at: number): readonly string[] {
+  if (member === (turn - 1) % 3) return [pfsdLine(at, "raft: Stopped leading")];
+  if (member !== turn % 3) return [];
+  const texts = ["Starting new election", `Started leading for term  ${2 * turn + 1}`];
+  return texts.map((text) => pfsdLine(at, `raft: ${text}`));
+}
