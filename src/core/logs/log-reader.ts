@@ -22,6 +22,8 @@ export interface LoggedFact extends LinePlace {
   readonly system: string;
   /** In a log of a whole machine. */
   readonly program?: string;
+  /** The id of its process, where the line has it. */
+  readonly pid?: number;
   /** Who wrote it, where the line says so. */
   readonly member?: string;
   readonly group?: string;
@@ -216,6 +218,7 @@ export class LogReader {
     for (const { fact, member, group } of found.facts) {
       const logged: Writable<LoggedFact> = { fact, file, line, time, source, system };
       if (unwrapped.program !== undefined) logged.program = unwrapped.program;
+      if (unwrapped.pid !== undefined) logged.pid = unwrapped.pid;
       if (member !== undefined) logged.member = member;
       if (group !== undefined) logged.group = group;
       this.#facts.push(logged);

@@ -20,6 +20,8 @@ export interface UnwrappedLine {
   readonly host?: string;
   /** The program that wrote it, in a log of a whole machine. */
   readonly program?: string;
+  /** The id of its process, where the program writes that itself. */
+  readonly pid?: number;
   /** How far the wrapper's time, which has no zone, is ahead of the program's, which has one. */
   readonly zoneMs?: number;
   /** What was structured beside the message. */
@@ -31,6 +33,7 @@ interface Unwrapping {
   time: LogTime | undefined;
   host: string | undefined;
   program: string | undefined;
+  pid: number | undefined;
   zoneMs: number | undefined;
   fields: JsonObject;
   /** The message itself has begun: behind a level, or in JSON. */
@@ -51,7 +54,7 @@ const LEVELS = "TRACE|DEBUG|INFO|WARN|WARNING|ERROR|NOTICE|INF|DBG|WRN|ERR|FTL|T
 const LEVEL = new RegExp(
   String.raw`^(?:\[?(?:${LEVELS})\]?:?|\[(?:debug|info|notice|warning|error)\]|[A-Z] \|)\s+`,
 );
-const PROCESS = /^\[\d+\] (?=\d{4}\/)/;
+const PROCESS = /^\[(\d+)\] (?=\d{4}\/)/;
 /** `raft: ` of etcd's old log, `agent.server.raft: ` and `[raft] `. */
 const MODULE =
   /^(?:[\w.]*raft|embed|etcdserver|etcdserver\/\w+|rafthttp|wal|etcdmain|pkg\/\w+): +(?=\S)/;
@@ -90,13 +93,14 @@ export function unwrap(line: string, year: number): UnwrappedLine {
   const state = cutWrappers(plain(line), year);
   if (!state.isInside) cutUnknownPrefix(state, year);
   const column = LAST_COLUMN.exec(state.text);
-  const { time, host = column?.[1], program, zoneMs, fields } = state;
+  const { time, host = column?.[1], program, pid, zoneMs, fields } = state;
   return {
     message: state.text.slice(0, column?.index),
     fields,
     ...(time !== undefined && { time }),
     ...(host !== undefined && { host }),
     ...(program !== undefined && { program }),
+    ...(pid !== undefined && { pid }),
     ...(zoneMs !== undefined && { zoneMs }),
   };
 }
@@ -107,6 +111,7 @@ function cutWrappers(text: string, year: number): Unwrapping {
     time: undefined,
     host: undefined,
     program: undefined,
+    pid: undefined,
     zoneMs: undefined,
     fields: {},
     isInside: false,
@@ -159,7 +164,8 @@ function cutPrefixes(state: Unwrapping, year: number): void {
   const source = cut(SOURCE);
   if (source !== null) state.host ??= source[1] ?? source[2];
   cut(PREFIX);
-  cut(PROCESS);
+  const process = cut(PROCESS);
+  if (process !== null) state.pid = Number(process[1]);
   cut(WEEKDAY);
   const time = readLogTime(state.text) ?? readShortTime(state.text, year);
   if (time !== undefined) {

@@ -26,7 +26,12 @@ function workAfter(minutes: number): number {
     ...reader.result,
     facts: reader.result.facts.map((logged) => ({
       ...logged,
-      fact: new Proxy(logged.fact, { get: (fact, key) => ((work += 1), Reflect.get(fact, key)) }),
+      fact: new Proxy(logged.fact, {
+        get: (fact, key): unknown => {
+          work += 1;
+          return Reflect.get(fact, key);
+        },
+      }),
     })),
   });
   const live = new LiveHistory(() => ({ kind: "logs" }), 40);

@@ -8,6 +8,7 @@ import { type Setting, isOfGroup, timed } from "../history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { Reign, TimedFact } from "../log-history.ts";
 import { type LoggedFact, type ReadLogs, writerOf } from "../log-reader.ts";
+import { anonymousSources } from "../members/anonymous-sources.ts";
 import { findMembers } from "../members/members.ts";
 
 /** What has ended a leadership happened within this time before. */
@@ -60,7 +61,13 @@ export class RecentFacts {
       fact.time.at - offsetOf(fact) < this.from ||
       fact.time.at < (this.#writers.get(clusterWriterOf(fact))?.time.at ?? 0) - JUMP_MS;
     if (own.some(isOld)) return undefined;
-    const members = findMembers([...this.#facts, ...own], { known: before.all });
+    // With lines left out between them, the older facts could seem to be of several members.
+    const anonymous = anonymousSources([
+      ...this.#facts.filter(({ at }) => at >= this.begin),
+      ...own,
+    ]);
+    if (anonymous.size > 0) return undefined;
+    const members = findMembers([...this.#facts, ...own], { known: before.all, anonymous });
     const byName = new Map(members.all.map((member) => [member.name, member]));
     if (before.all.some(({ name }) => !byName.has(name))) return undefined;
     const facts = timed(members, (fact) =>

@@ -2,13 +2,21 @@
 import { groupBy } from "../../base/index.ts";
 import { JUMP_MS } from "../clocks/clock-watch.ts";
 import type { LoggedFact } from "../log-reader.ts";
+import {
+  PING_ROUND_MS,
+  breaksItsCourse,
+  changesPeers,
+  hasThreeLogs,
+  runsOf,
+} from "./one-course.ts";
 
-/** One member does not stand for election twice within this time. */
+/** One member does not hear of one election twice within this time. */
 const AT_ONCE_MS = 20;
-/** Nor does it get two regular pings from one peer within this time. */
+/** What several members notice together, they have logged within this time. */
+const TOGETHER_MS = 1_000;
 const SOON_MS = 5_000;
-/** Within this time every peer sends a ping. */
-const PING_ROUND_MS = 60_000;
+/** A process is compared with so many before it. */
+const MEMBERS_LIMIT = 20;
 
 export function mixedLinesNote(file: string): string {
   return (
@@ -17,12 +25,25 @@ export function mixedLinesNote(file: string): string {
   );
 }
 
-/** They have lines that one member can't have written. */
+/**
+ * They have lines that one member can't have written: not in a log that repeats a part of itself
+ * either, nor with a clock that was set back.
+ */
 export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<string> {
+  const signs = [
+    hasTwoProcesses,
+    hasTwoNames,
+    followsItself,
+    hasTwoViews,
+    hasEchoes,
+    breaksItsCourse,
+    changesPeers,
+    hasThreeLogs,
+  ];
   const sources = [...groupBy(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
-      !namesWriters(own) && (hasEchoes(own) || hasTwoNames(own) || hasTwoLogs(own)) ? source : [],
+      !namesWriters(own) && signs.some((sign) => sign(own)) ? source : [],
     ),
   );
 }
@@ -36,88 +57,163 @@ function namesWriters(facts: readonly LoggedFact[]): boolean {
   });
 }
 
-/** Several members log what they all notice. */
-function hasEchoes(facts: readonly LoggedFact[]): boolean {
-  const latest = new Map<string, number>();
-  let before = -Infinity;
-  return facts.some(({ fact, group, time: { at } }) => {
-    // Where one log follows another, or repeats a part of itself, times go back.
-    if (at < before - JUMP_MS || fact.type === "started") latest.clear();
-    before = at;
-    const echo = echoOf(fact);
-    if (echo === undefined) return false;
-    const { key, excludes = key, withinMs } = echo;
-    const isEcho = Math.abs(at - (latest.get(`${group} ${excludes}`) ?? -Infinity)) <= withinMs;
-    latest.set(`${group} ${key}`, at);
-    return isEcho;
-  });
+interface Process {
+  readonly pid: number;
+  /** It was seen to start. */
+  readonly isNew: boolean;
+  readonly from: number;
+  until: number;
+  readonly firstLine: number;
+  lastLine: number;
 }
 
-function echoOf(
-  fact: LoggedFact["fact"],
-): { readonly key: string; readonly excludes?: string; readonly withinMs: number } | undefined {
-  if (fact.type === "pinged") return { key: `ping ${fact.other}`, withinMs: SOON_MS };
+/** Two processes take part at the same time, and neither has started in the other's place. */
+function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
+  const latest = new Map<number, Process>();
+  const all: Process[] = [];
+  const starting = new Set<number>();
+  for (const { fact, pid, line, time } of facts) {
+    if (pid === undefined) continue;
+    if (fact.type === "started") starting.add(pid);
+    // One that fails to start beside the running one says no more than this.
+    if (fact.type === "started" || fact.type === "named") continue;
+    if (fact.type === "trouble" && fact.trouble === "shutdown") continue;
+    const [{ at }, known, isStart] = [time, latest.get(pid), starting.delete(pid)];
+    if (known !== undefined && !isStart && at >= known.until - JUMP_MS) {
+      [known.until, known.lastLine] = [Math.max(at, known.until), line];
+      continue;
+    }
+    const isNew = isStart || known?.isNew === true;
+    const process = { pid, isNew, from: at, until: at, firstLine: line, lastLine: line };
+    latest.set(pid, process);
+    all.push(process);
+  }
+  return all.some((later, index) =>
+    all
+      .slice(Math.max(0, index - MEMBERS_LIMIT), index)
+      .some(
+        ({ pid, from, until, lastLine }) =>
+          pid !== later.pid &&
+          from < later.until &&
+          later.from < until &&
+          !(later.isNew && lastLine < later.firstLine),
+      ),
+  );
+}
+
+/** NATS names a new leader only if it is another server. */
+function followsItself(facts: readonly LoggedFact[]): boolean {
+  const named = facts.flatMap(({ fact, system }) =>
+    system === "NATS" && fact.type === "named" ? fact : [],
+  );
+  const names = new Set(named.map(({ name }) => name));
+  return (
+    new Set(named.flatMap(({ name, isSole }) => (isSole ? name : []))).size === 1 &&
+    facts.some(({ fact }) => fact.type === "follows" && names.has(fact.leader ?? ""))
+  );
+}
+
+/** One election is told twice, wherever the lines stand. At the very same time it is a copy. */
+function hasTwoViews(facts: readonly LoggedFact[]): boolean {
+  const latest = new Map<string, number>();
+  const views = facts.flatMap((logged) => {
+    const view = viewOf(logged);
+    return view === undefined ? [] : { ...view, group: logged.group, at: logged.time.at };
+  });
+  return views
+    .toSorted((a, b) => a.at - b.at)
+    .some(({ key, excludes, withinMs, group, at }) => {
+      const isSecond = excludes.some((other) => {
+        const apart = at - (latest.get(`${group} ${other}`) ?? -Infinity);
+        return apart <= withinMs && (apart > 0 || other !== key);
+      });
+      latest.set(`${group} ${key}`, at);
+      return isSecond;
+    });
+}
+
+interface View {
+  readonly key: string;
+  readonly excludes: readonly string[];
+  readonly withinMs: number;
+}
+
+function viewOf({ fact, system }: LoggedFact): View | undefined {
+  const isWin = fact.type === "role" && fact.role === "leader";
+  if (system === "NATS" && (isWin || (fact.type === "follows" && fact.leader !== undefined)))
+    return {
+      key: isWin ? "won" : "follows",
+      excludes: isWin ? ["follows"] : ["follows", "won"],
+      withinMs: AT_ONCE_MS,
+    };
+  const once = (key: string): View => ({ key, excludes: [key], withinMs: AT_ONCE_MS });
+  if (fact.type === "follows" && fact.leader !== undefined) return once(`follows ${fact.leader}`);
   if (!("term" in fact) || fact.term === undefined) return undefined;
-  if (fact.type === "role" && fact.role === "candidate")
-    return { key: `candidate ${fact.term}`, withinMs: AT_ONCE_MS };
+  if (fact.type === "role" && fact.role === "candidate") return once(`candidate ${fact.term}`);
   // The winner of a term has voted for nobody else.
   const [won, voted] = [`won ${fact.term}`, `voted ${fact.term}`];
-  if (fact.type === "role" && fact.role === "leader")
-    return { key: won, excludes: voted, withinMs: SOON_MS };
+  if (isWin) return { key: won, excludes: [voted], withinMs: SOON_MS };
   return fact.type === "voted" && fact.granted
-    ? { key: voted, excludes: won, withinMs: SOON_MS }
+    ? { key: voted, excludes: [won], withinMs: SOON_MS }
     : undefined;
 }
 
-/** Time goes back, and what follows is another member's view of that time, not a repetition. */
-function hasTwoLogs(facts: readonly LoggedFact[]): boolean {
-  const runs: LoggedFact[][] = [];
-  for (const fact of facts) {
-    const run = runs.at(-1);
-    if (run === undefined || fact.time.at < (run.at(-1)?.time.at ?? 0) - JUMP_MS) runs.push([fact]);
-    else run.push(fact);
-  }
-  return runs.slice(1).some((later, index) => {
-    const earlier = runs[index] ?? [];
-    const from = Math.max(earlier[0]?.time.at ?? 0, later[0]?.time.at ?? 0);
-    const until = Math.min(earlier.at(-1)?.time.at ?? 0, later.at(-1)?.time.at ?? 0);
-    if (until - from >= PING_ROUND_MS) {
-      const [one, other] = [peersOf(earlier, from, until), peersOf(later, from, until)];
-      if (new Set([...one, ...other]).size > Math.max(one.size, other.size)) return true;
-    }
-    const [before, after] = [newsOf(earlier), newsOf(later)];
-    return [...after].some(([news, at]) => {
-      const apart = Math.abs(at - (before.get(news) ?? Infinity));
-      return apart > 0 && apart <= AT_ONCE_MS;
-    });
+/**
+ * What a member logs only every few seconds or once a minute stands there twice, again and again.
+ * Once, it may be a peer that has started again, a repeated line, or a step of the clock.
+ */
+function hasEchoes(facts: readonly LoggedFact[]): boolean {
+  const latest = new Map<string, { readonly at: number; readonly isFirst: boolean }>();
+  let [before, echo] = [-Infinity, -Infinity];
+  return facts.some(({ fact, group, time: { at, precisionMs } }) => {
+    // Where one log follows another, or repeats a part of itself, times go back.
+    if (at < before - JUMP_MS) latest.clear();
+    before = at;
+    const isCandidacy = fact.type === "role" && fact.role === "candidate" && precisionMs >= 1_000;
+    if (fact.type !== "pinged" && !isCandidacy) return false;
+    const key = `${group} ${JSON.stringify(fact)}`;
+    const last = latest.get(key);
+    const apart = Math.abs(at - (last?.at ?? -Infinity));
+    // A peer that crashes as soon as it starts pings all the time.
+    latest.set(key, { at, isFirst: apart > (isCandidacy ? TOGETHER_MS : SOON_MS) });
+    if (apart > TOGETHER_MS || last?.isFirst !== true) return false;
+    const since = at - echo;
+    echo = at;
+    return since > JUMP_MS && since <= PING_ROUND_MS;
   });
 }
 
-function peersOf(run: readonly LoggedFact[], from: number, until: number): ReadonlySet<string> {
-  return new Set(
-    run.flatMap(({ fact, time: { at } }) =>
-      fact.type === "pinged" && at >= from && at <= until ? fact.other : [],
-    ),
-  );
-}
-
-/** When it last heard of each leader. */
-function newsOf(run: readonly LoggedFact[]): ReadonlyMap<string, number> {
-  return new Map(
-    run.flatMap(({ fact, group, time }) =>
-      fact.type === "follows" && fact.leader ? [[`${group} ${fact.leader}`, time.at]] : [],
-    ),
-  );
-}
-
-/** One writer's name follows another's while time goes on, and a configuration lists both. */
+/**
+ * Writers name themselves that are known to be different members. That does no harm if whole logs
+ * follow each other: then times go back where one begins, and it begins with a start.
+ */
 function hasTwoNames(facts: readonly LoggedFact[]): boolean {
-  let names = new Set<string>();
-  let before = -Infinity;
-  return facts.some(({ fact, time: { at } }) => {
-    if (at < before - JUMP_MS) names = new Set();
-    before = at;
-    if (fact.type === "named" && fact.isSole) names.add(fact.name);
-    return fact.type === "members" && fact.names.filter((name) => names.has(name)).length > 1;
+  const runs = runsOf(facts, Infinity);
+  return (
+    runs.some(namesTwoMembers) ||
+    (runs.some(([first]) => first?.fact.type !== "started") && namesTwoMembers(facts))
+  );
+}
+
+/** One member may have a new name after each start. */
+function namesTwoMembers(facts: readonly LoggedFact[]): boolean {
+  const namedAt = new Map<string, number>();
+  const pingedAt = new Map<string, number>();
+  let own: string | undefined;
+  const isNear = (at: number, other = Infinity, ms = PING_ROUND_MS): boolean =>
+    Math.abs(at - other) <= ms;
+  return facts.some(({ fact, system, time: { at } }) => {
+    if (fact.type === "members") return fact.names.filter((name) => namedAt.has(name)).length > 1;
+    if (fact.type === "pinged" && own !== undefined && fact.other !== own) {
+      pingedAt.set(fact.other, at);
+      return isNear(at, namedAt.get(fact.other));
+    }
+    if (fact.type !== "named" || !fact.isSole) return false;
+    const before = own ?? fact.name;
+    const isRenamed = before !== fact.name && isNear(at, namedAt.get(before), SOON_MS);
+    own = fact.name;
+    namedAt.set(own, at);
+    // The name of a NATS server is in its configuration.
+    return system === "NATS" ? isRenamed : isNear(at, pingedAt.get(own));
   });
 }

@@ -40,13 +40,15 @@ export interface MemberClues {
   readonly files?: readonly string[];
   /** Members that earlier lines of the same logs have shown. Those with logs keep their names. */
   readonly known?: readonly LogMember[];
+  /** The sources whose lines are nobody's, if the facts are too few to tell. */
+  readonly anonymous?: ReadonlySet<string>;
 }
 
 export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = {}): Members {
   const { known = [] } = clues;
   const groups = new SameNames();
   for (const { names } of known) for (const name of names) groups.join(names[0] ?? name, name);
-  const owners = ownersOf(logged);
+  const owners = ownersOf(logged, clues.anonymous);
   const facts = logged.flatMap((fact, index): readonly NamedFact[] => {
     const owner = owners[index];
     return owner === undefined ? [] : [{ ...fact, owner }];

@@ -11,9 +11,11 @@ const TOGETHER_MS = 10;
  * For each fact a name of its writer, or its source. A line without a name belongs to the member
  * that wrote the lines around it; undefined if members take turns there.
  */
-export function ownersOf(facts: readonly LoggedFact[]): readonly (string | undefined)[] {
+export function ownersOf(
+  facts: readonly LoggedFact[],
+  anonymous = anonymousSources(facts),
+): readonly (string | undefined)[] {
   const merged = sourcesOfSeveral(facts);
-  const anonymous = anonymousSources(facts);
   const said = facts.map(({ member, source, line }, index) => {
     if (member !== undefined || !merged.has(source)) return member;
     let first = index;
