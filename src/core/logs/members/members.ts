@@ -1,7 +1,7 @@
 /** Finds out which names mean the same member: ids, addresses, names, and the files themselves. */
 import type { LoggedFact } from "../log-reader.ts";
 import { groupBy } from "../../base/index.ts";
-import { joinByElimination, joinByHost, joinByTerm } from "./unnamed-writers.ts";
+import { joinByElimination, joinByHost, joinByTerm, joinLateLogs } from "./unnamed-writers.ts";
 import { ownersOf } from "./owners.ts";
 import { SameNames } from "./same-names.ts";
 import { type LogSource, namesOfSources } from "./source-names.ts";
@@ -70,7 +70,8 @@ export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = 
   for (const [owner, name] of outside) groups.join(owner, name);
   joinByHost(outside, groups);
   joinByTerm(facts, groups);
-  joinByElimination(facts, groups);
+  if (facts[0]?.system === "etcd") joinLateLogs(facts, groups, othersIn);
+  else joinByElimination(facts, groups);
   const byRoot = new Map<string, LogMember>();
   for (const names of groups.all()) {
     const given = names.flatMap((name) => [...(ownNames.get(name) ?? [])]);

@@ -7,9 +7,15 @@ interface WrittenFact {
   readonly fact: LogFact;
   readonly owner: string;
   readonly source: string;
+  readonly member?: string;
   readonly group?: string;
   readonly time: { readonly at: number };
 }
+
+/** A member that starts logs all its old configurations within this time. */
+const REPLAY_MS = 1_000;
+/** Logs that are so near in time are of the same members. */
+const NEAR_MS = 60_000;
 
 /** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
 export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames): void {
@@ -73,6 +79,62 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
       names.join([...writer][0] ?? "", [...only][0] ?? "");
     }
   }
+}
+
+/**
+ * A log of etcd that begins late may only name its peers. If a line of that time names all members,
+ * the writer is the one that it does not name, and that did not write another log meanwhile.
+ */
+export function joinLateLogs(
+  facts: readonly WrittenFact[],
+  names: SameNames,
+  idsIn: (fact: LogFact) => readonly string[],
+): void {
+  if (facts.every(({ member }) => member !== undefined)) return;
+  const ids = new Set(
+    facts.flatMap(({ fact, member }) => [...idsIn(fact), peerIn(fact) ?? [], member ?? []].flat()),
+  );
+  const logs = [...groupBy(facts, ({ owner }) => names.of(owner)).values()].map((own) => ({
+    own,
+    owner: own[0].owner,
+    from: own.reduce((least, { time }) => Math.min(least, time.at), Infinity),
+    until: own.reduce((most, { time }) => Math.max(most, time.at), -Infinity),
+  }));
+  type Log = (typeof logs)[number];
+  const meet = (a: Log, b: Log, ms = 0): boolean => a.from < b.until + ms && b.from < a.until + ms;
+  const isOf = ({ owner }: Log, id: string): boolean => names.of(owner).has(id);
+  const unnamed = new Set(logs.filter((log) => ![...ids].some((id) => isOf(log, id))));
+  const free = [...ids].filter((id) => !logs.some((log) => isOf(log, id)));
+  if (unnamed.size === 0 || unnamed.size > free.length) return;
+  const end = Math.max(...logs.map(({ until }) => until));
+  const whole = logs.filter(({ own }) => namesAll(own, end));
+  for (let before = Infinity; unnamed.size < before;) {
+    before = unnamed.size;
+    for (const log of unnamed) {
+      if (!whole.some((other) => meet(log, other, NEAR_MS))) continue;
+      const peers = new Set(log.own.map(({ fact }) => peerIn(fact)));
+      const [only, second] = [...ids].filter(
+        (id) => !peers.has(id) && !logs.some((other) => isOf(other, id) && meet(log, other)),
+      );
+      if (only === undefined || second !== undefined) continue;
+      unnamed.delete(log);
+      names.join(log.owner, only);
+    }
+  }
+}
+
+/** The log has a configuration, or a candidate's requests, and does not break off within them. */
+function namesAll(own: readonly WrittenFact[], end: number): boolean {
+  let [stands, hasAsked] = [false, false];
+  const list = own.findLast(({ fact }) => fact.type === "members");
+  const isWhole =
+    list?.fact.type === "members" && list.fact.learners !== undefined && list.fact.names.length > 0;
+  if (isWhole && list.time.at + REPLAY_MS < end) return true;
+  return own.some(({ fact }) => {
+    if (fact.type === "role") stands = fact.role === "candidate";
+    hasAsked ||= stands && fact.type === "requested";
+    return hasAsked && fact.type !== "requested";
+  });
 }
 
 /** A member that is certainly not the writer. */
