@@ -7,7 +7,7 @@ import { describe, expect, it, test } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
 import { FiguresReader } from "../../src/core/history/figures/index.ts";
 import { IncidentReader, countLosses } from "../../src/core/history/incidents/index.ts";
-import { type Report, reportCsv, reportJson } from "../../src/core/history/report/index.ts";
+import { type Report, reportCsv, reportJson } from "../../src/core/history/report/report.ts";
 import { LESSONS } from "../../src/core/lessons/index.ts";
 import { createTrace, decodeRun, encodeRun, replay } from "../../src/core/simulation/index.ts";
 import {

@@ -56,7 +56,7 @@ export async function setUpPage({ app, metaOf, hasHashChanged }: PageSetupDeps):
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
   }
   if (isEmbedded) {
-    const { embed } = await import("./embed/index.ts");
+    const { embed } = await import("./embed/embed.ts");
     embed({ view, actions, allowedOrigins: metaOf("raftglass-embed-from") });
   }
   // Not awaited: it takes much longer than the rest.

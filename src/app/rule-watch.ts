@@ -3,7 +3,7 @@
  * said a term for the first time: most exporters never do.
  */
 import type { Instant } from "../core/base/index.ts";
-import type { RaftRules } from "../core/history/rules/index.ts";
+import type { RaftRules } from "../core/history/rules/raft-rules.ts";
 import type { Violation } from "../core/history/violations/index.ts";
 import type { Message } from "../core/stream/protocol/index.ts";
 import type { MessageListener } from "./store/index.ts";

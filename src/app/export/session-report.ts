@@ -3,7 +3,7 @@ import { type Instant, instant, displayText } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
 import { IncidentReader, countLosses } from "../../core/history/incidents/index.ts";
 import { FiguresReader } from "../../core/history/figures/index.ts";
-import type { Report } from "../../core/history/report/index.ts";
+import type { Report } from "../../core/history/report/report.ts";
 import type { Session } from "../store/index.ts";
 import { sessionTitle } from "./session-title.ts";
 import type { Stretch } from "./stretch.ts";

@@ -4,7 +4,7 @@ import type { Stage } from "../canvas/stage/index.ts";
 import { LECTURE_RUN } from "../browser/index.ts";
 import type { Actions, ViewStore } from "../store/index.ts";
 import { pageText } from "../text/page.ts";
-import { Complaint } from "./shared/complaint/index.ts";
+import { Complaint } from "./shared/complaint/Complaint.tsx";
 import { passFocusOn } from "./shared/lazy/pass-focus-on.ts";
 import {
   OpenFileLayer,

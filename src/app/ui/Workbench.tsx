@@ -3,7 +3,7 @@ import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "../canvas/stage/index.ts";
 import { openedLogsOf } from "../logs/index.ts";
 import { pageText } from "../text/page.ts";
-import { Header } from "./header/index.ts";
+import { Header } from "./header/Header.tsx";
 import {
   EventsTab,
   IncidentsTab,
@@ -23,7 +23,7 @@ import {
 } from "./shared/lazy/page-parts.tsx";
 import { passFocusOn } from "./shared/lazy/pass-focus-on.ts";
 import { useConnection, useReturnFocus, useView } from "./shared/page/index.ts";
-import { StageView } from "./picture/stage/index.ts";
+import { StageView } from "./picture/stage/StageView.tsx";
 
 export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
   const isPanelOpen = useView((view) => view.panelOpen);

@@ -23,7 +23,7 @@ export { type Setup, type SetupOptions, autopilotFor, setupOf } from "./run/setu
 export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./world/time.ts";
 export { type Trace, createTrace } from "./run/trace.ts";
 export { type World, hostOf, leaderOf } from "./world/world.ts";
-export { linearizabilityViolation } from "./linearizability/index.ts";
+export { linearizabilityViolation } from "./linearizability/check.ts";
 export {
   type FoundViolation,
   PropertyMonitor,

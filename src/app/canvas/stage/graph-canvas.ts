@@ -4,7 +4,8 @@
  */
 import type { Instant } from "../../../core/base/index.ts";
 import { packetSize } from "../../../core/picture/scene/index.ts";
-import { FlightLayer, NameCovers, canFly } from "../flights/index.ts";
+import { FlightLayer, canFly } from "../flights/flight-layer.ts";
+import { NameCovers } from "../flights/name-covers.ts";
 import { type ScenePainter, createScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";

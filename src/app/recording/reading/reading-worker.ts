@@ -1,6 +1,6 @@
 /// <reference types="vite/client" />
 /** Starts the worker that reads files. */
-import { workerOpener } from "../../workers/index.ts";
+import { workerOpener } from "../../workers/open-worker.ts";
 import type { ReadingEvent } from "./read-ahead.ts";
 import type { OpenReadingPort } from "./reading-port.ts";
 import { default as workerUrl } from "./worker.ts?worker&url";

@@ -1,6 +1,6 @@
 /// <reference types="vite/client" />
 /** Opens the simulation's worker, for the engine or for a job. */
-import { workerOpener } from "../../workers/index.ts";
+import { workerOpener } from "../../workers/open-worker.ts";
 import type { Job, JobEventOf, OpenJob } from "./job.ts";
 import type { EngineResponse, OpenPort } from "./engine-protocol.ts";
 import { default as workerUrl } from "../engine/worker.ts?worker&url";

@@ -4,7 +4,7 @@ import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alar
 import type { StatusLine } from "../../store/index.ts";
 import { alarmsText } from "../../text/alarms.ts";
 import { headerText } from "../../text/header.ts";
-import { jumpToStart } from "../shared/incidents/index.ts";
+import { jumpToStart } from "../shared/incidents/jump-to-start.ts";
 import { usePassFocusOn } from "../shared/lazy/pass-focus-on.ts";
 import { useActions, useView } from "../shared/page/index.ts";
 import { Button, nodeLabel, withShortNames } from "../shared/parts/index.ts";

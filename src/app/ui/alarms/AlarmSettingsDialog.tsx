@@ -1,6 +1,6 @@
 /** When an alarm is raised, and how it is announced. */
 import { alarmsText } from "../../text/alarms.ts";
-import { Dialog } from "../shared/dialog/index.ts";
+import { Dialog } from "../shared/dialog/Dialog.tsx";
 import { AlarmSettingsForm } from "./AlarmSettingsForm.tsx";
 import { useAlarms } from "./use-alarms.ts";
 

@@ -16,7 +16,7 @@ import {
   describeConnection,
 } from "../../store/index.ts";
 import { alarmsText } from "../../text/alarms.ts";
-import { sessionIncidents } from "../shared/incidents/index.ts";
+import { sessionIncidents } from "../shared/incidents/session-incidents.ts";
 import { nodeLabel } from "../shared/parts/index.ts";
 import { type LiveTrouble, liveTroubleOf } from "./live-trouble.ts";
 import { notify, playAlarmSound } from "./notifications.ts";

@@ -10,7 +10,7 @@ import {
 import type { Trouble } from "../../../core/stream/analysis/index.ts";
 import type { Session } from "../../store/index.ts";
 import { alarmsText } from "../../text/alarms.ts";
-import { sessionIncidents } from "../shared/incidents/index.ts";
+import { sessionIncidents } from "../shared/incidents/session-incidents.ts";
 
 /** What the header calls an alarm; it has no words of its own for the others. */
 export const TROUBLE_OF: Readonly<Partial<Record<AlarmType, Trouble>>> = {

@@ -6,7 +6,7 @@ import type { LiveRecorder } from "../../capture/index.ts";
 import { captureText } from "../../text/capture.ts";
 import { usePage, useSampled, useView } from "../shared/page/index.ts";
 import { Button } from "../shared/parts/index.ts";
-import { showNotice } from "../shared/reading/index.ts";
+import { showNotice } from "../shared/reading/reading-line.ts";
 import { useCapture } from "./LastSession.tsx";
 
 const FILE_NAME_LENGTH = 80;

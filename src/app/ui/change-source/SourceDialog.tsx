@@ -1,6 +1,6 @@
 /** Changes to another source, compares with another recording, or closes the source. */
 import { startText } from "../../text/start.ts";
-import { Dialog } from "../shared/dialog/index.ts";
+import { Dialog } from "../shared/dialog/Dialog.tsx";
 import { usePage, useView } from "../shared/page/index.ts";
 import { Button, ChoiceButton } from "../shared/parts/index.ts";
 import { SourceForm } from "../start/index.ts";

@@ -8,7 +8,7 @@ import {
   statusText,
 } from "../../../core/picture/theme/index.ts";
 import { diagramKeyText } from "../../text/diagram.ts";
-import { KindName, kindLabel } from "../shared/kinds/index.ts";
+import { KindName, kindLabel } from "../shared/kinds/KindName.tsx";
 import { addStyles } from "../shared/lazy/lazy-styles.ts";
 import { useActions, useView } from "../shared/page/index.ts";
 import { Button } from "../shared/parts/index.ts";

@@ -5,7 +5,7 @@ import { EMPTY_SEARCH, parseSearch } from "../../../core/picture/diagram/index.t
 import { diagramText } from "../../text/diagram.ts";
 import { usePage, useView } from "../shared/page/index.ts";
 import { Canvas } from "../shared/parts/index.ts";
-import { setPointed } from "../shared/reading/index.ts";
+import { setPointed } from "../shared/reading/reading-line.ts";
 import { useDiagramSettings } from "./diagram-settings.ts";
 import { DiagramFoot } from "./DiagramFoot.tsx";
 import { DiagramKey } from "./DiagramKey.tsx";

@@ -24,7 +24,7 @@ import {
 } from "../../store/index.ts";
 import { bindKeys } from "../../keys/key-table.ts";
 import { DIAGRAM_KEYS } from "../../keys/lazy-keys.ts";
-import { setPointed } from "../shared/reading/index.ts";
+import { setPointed } from "../shared/reading/reading-line.ts";
 import { DiagramLines } from "./diagram-lines.ts";
 import { listenToHorizontalWheel } from "./horizontal-wheel.ts";
 import { nextEvent } from "./message-step.ts";

@@ -10,7 +10,7 @@ import {
 import { inMilliseconds } from "../../../core/simulation/index.ts";
 import { withRun } from "../../browser/index.ts";
 import { exerciseText } from "../../text/exercises.ts";
-import { CopyButton } from "../shared/copy/index.ts";
+import { CopyButton } from "../shared/copy/CopyButton.tsx";
 import { addStyles } from "../shared/lazy/lazy-styles.ts";
 import { useActions, useView } from "../shared/page/index.ts";
 import { Button, IconButton } from "../shared/parts/index.ts";

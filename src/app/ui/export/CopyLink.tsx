@@ -2,10 +2,10 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { isLoopback } from "../../sources/index.ts";
 import { shareText } from "../../text/export.ts";
-import { copyText } from "../shared/copy/index.ts";
+import { copyText } from "../shared/copy/copy-text.ts";
 import { usePage } from "../shared/page/index.ts";
 import { Button } from "../shared/parts/index.ts";
-import { showNotice } from "../shared/reading/index.ts";
+import { showNotice } from "../shared/reading/reading-line.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
 import type { SharedLink } from "./use-link.ts";
 

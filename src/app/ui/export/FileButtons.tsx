@@ -5,7 +5,7 @@ import { since } from "../../../core/base/index.ts";
 import { filmType, filmedStretch } from "../../export/index.ts";
 import { shareText } from "../../text/export.ts";
 import { type DiagramFormat, diagramSaver } from "../diagram/index.ts";
-import { MenuButton } from "../shared/menu/index.ts";
+import { MenuButton } from "../shared/menu/MenuButton.tsx";
 import { ShareIcon } from "./ShareIcon.tsx";
 import { type Shared, saveRecording, saveReport, saveVideo } from "./save-files.ts";
 import { type ImageKind, saveImage } from "./save-images.ts";

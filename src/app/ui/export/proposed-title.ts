@@ -7,7 +7,7 @@ import {
 } from "../../export/index.ts";
 import { type Session, type View, leadershipSentence, viewHealth } from "../../store/index.ts";
 import { incidentCards, isOutage } from "../panels/incidents/index.ts";
-import { sessionIncidents } from "../shared/incidents/index.ts";
+import { sessionIncidents } from "../shared/incidents/session-incidents.ts";
 import { nodeLabel } from "../shared/parts/index.ts";
 
 /** `state`: the view as an image of the stretch shows it. */

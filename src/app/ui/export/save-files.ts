@@ -1,6 +1,6 @@
 /** Creates and downloads each kind of file. Each function returns a sentence about the result. */
 import { instant } from "../../../core/base/index.ts";
-import { reportCsv, reportJson } from "../../../core/history/report/index.ts";
+import { reportCsv, reportJson } from "../../../core/history/report/report.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { captureOf, download } from "../../capture/index.ts";

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { shareText } from "../../text/export.ts";
 import { usePage } from "../shared/page/index.ts";
-import { showNotice } from "../shared/reading/index.ts";
+import { showNotice } from "../shared/reading/reading-line.ts";
 
 export interface JobControl {
   /** Aborted when the viewer stops it, or closes the panel. */

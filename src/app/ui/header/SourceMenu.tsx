@@ -1,6 +1,6 @@
 /** The source's name, and a menu to change or leave it. */
 import { headerText } from "../../text/header.ts";
-import { MenuButton } from "../shared/menu/index.ts";
+import { MenuButton } from "../shared/menu/MenuButton.tsx";
 import { usePage, useView } from "../shared/page/index.ts";
 import { Icon } from "../shared/parts/index.ts";
 import { originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";

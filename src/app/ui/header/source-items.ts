@@ -3,7 +3,7 @@ import { displayText } from "../../../core/base/index.ts";
 import { hostOf } from "../../sources/index.ts";
 import type { Actions, View } from "../../store/index.ts";
 import { headerText } from "../../text/header.ts";
-import type { MenuGroup } from "../shared/menu/index.ts";
+import type { MenuGroup } from "../shared/menu/MenuList.tsx";
 
 const text = headerText.source;
 const TITLE_LENGTH = 80;

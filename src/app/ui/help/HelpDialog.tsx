@@ -12,7 +12,7 @@ import {
   TIME_KEYS,
 } from "../../keys/lazy-keys.ts";
 import { helpText } from "../../text/help.ts";
-import { Dialog } from "../shared/dialog/index.ts";
+import { Dialog } from "../shared/dialog/Dialog.tsx";
 
 type KeyList = readonly [title: string, keys: KeyTable];
 

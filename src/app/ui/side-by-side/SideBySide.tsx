@@ -6,7 +6,7 @@ import { PAGE_KEYS } from "../../keys/keys.ts";
 import { RecordingPair } from "../../side-by-side/index.ts";
 import type { PaneApp } from "../../store/index.ts";
 import { sideBySideText } from "../../text/side-by-side.ts";
-import { Dialog } from "../shared/dialog/index.ts";
+import { Dialog } from "../shared/dialog/Dialog.tsx";
 import { addStyles } from "../shared/lazy/lazy-styles.ts";
 import { passFocusOn } from "../shared/lazy/pass-focus-on.ts";
 import { lazyPart } from "../shared/lazy/lazy-part.tsx";

@@ -4,7 +4,7 @@ import { type KeyboardEvent, useId, useRef } from "react";
 import { LECTURE_RUN } from "../../browser/index.ts";
 import { lazyPart } from "../shared/lazy/lazy-part.tsx";
 import { useView } from "../shared/page/index.ts";
-import { tabAfter } from "../shared/panel/index.ts";
+import { tabAfter } from "../shared/panel/tab-after.ts";
 import { ActionsSection } from "./actions/ActionsSection.tsx";
 import { BreakRule } from "./break-a-rule/BreakRule.tsx";
 import { ChosenMessage } from "./messages/ChosenMessage.tsx";

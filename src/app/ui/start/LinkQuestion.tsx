@@ -2,7 +2,7 @@
 import { useEffect, useId, useRef } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import { startText } from "../../text/start.ts";
-import { Dialog } from "../shared/dialog/index.ts";
+import { Dialog } from "../shared/dialog/Dialog.tsx";
 import { useActions } from "../shared/page/index.ts";
 import { Button } from "../shared/parts/index.ts";
 

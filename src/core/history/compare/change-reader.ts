@@ -1,6 +1,6 @@
 /** Feeds a difference tracker with one recording's changes, not each of a million messages. */
 import type { Instant } from "../../base/index.ts";
-import { SegmentReader } from "../../stream/journal-reader/index.ts";
+import { SegmentReader } from "../../stream/journal-reader/segment-reader.ts";
 import {
   type ConnectionStatus,
   type JournalEntry,

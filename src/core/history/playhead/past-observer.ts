@@ -1,6 +1,6 @@
 /** Rebuilds an observer's earlier state from the last copy in the journal and what came since. */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
-import { SegmentReader } from "../../stream/journal-reader/index.ts";
+import { SegmentReader } from "../../stream/journal-reader/segment-reader.ts";
 import {
   type ConnectionStatus,
   type JournalEntry,

@@ -12,7 +12,7 @@ import {
 import { frameInLine } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { type Violation, evidenceText } from "../violations/index.ts";
-import { RaftRules } from "./index.ts";
+import { RaftRules } from "./raft-rules.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 

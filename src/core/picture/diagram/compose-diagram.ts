@@ -1,6 +1,6 @@
 /** Composes the diagram from timeline, window, nodes and search. It keeps only caches. */
 import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
-import { type DayShift, clockOf, ticksOf } from "../axis/index.ts";
+import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
 import { type Instant, type Size, instant } from "../../base/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import { ArrowComposer, type DiagramAxes } from "./compose-arrows.ts";

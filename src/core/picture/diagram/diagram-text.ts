@@ -1,5 +1,5 @@
 /** Describes an arrow in a sentence: kind, sender, receiver, time and latency. */
-import { type DayShift, clockOf } from "../axis/index.ts";
+import { type DayShift, clockOf } from "../axis/ticks.ts";
 import { displayText } from "../../base/index.ts";
 import { statusText } from "../theme/index.ts";
 import { ARROW_FLAG, type Arrows, type DiagramLane } from "./diagram-scene.ts";

@@ -1,5 +1,5 @@
 /** Tracks each node's term from the journal: an event has its sender's term at that instant. */
-import { SegmentReader } from "../../stream/journal-reader/index.ts";
+import { SegmentReader } from "../../stream/journal-reader/segment-reader.ts";
 import {
   type ConnectionStatus,
   type JournalSegment,

@@ -1,6 +1,6 @@
 /** Composes the tape. The cost depends on columns and nodes, not on how much happened. */
 import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
-import { type DayShift, clockOf, ticksOf } from "../axis/index.ts";
+import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
 import type { Size } from "../../base/index.ts";
 import { composeBand } from "./compose-band.ts";
 import type { Tape } from "./read-tape.ts";

@@ -1,4 +1,4 @@
-export type { DayShift } from "../axis/index.ts";
+export type { DayShift } from "../axis/ticks.ts";
 export {
   type NodeGap,
   type TapeMarker,

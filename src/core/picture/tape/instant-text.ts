@@ -1,5 +1,5 @@
 /** Describes the cluster at an instant in one line. All of it is *observed*. */
-import { type DayShift, clockOf } from "../axis/index.ts";
+import { type DayShift, clockOf } from "../axis/ticks.ts";
 import { duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import { type TapeIncidents, beginOfRangeAt, textOfRangeAt } from "./tape-incidents.ts";

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, it, test } from "vitest";
 import type { Operation } from "../clients/operation.ts";
-import { findOrder, linearizabilityViolation } from "./index.ts";
+import { findOrder } from "./register.ts";
+import { linearizabilityViolation } from "./check.ts";
 
 let sequence = 0;
 

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { LESSONS } from "../../../../core/lessons/index.ts";
 import { type LectureItem, addressOfLecture } from "../../../browser/index.ts";
 import { lessonListText } from "../../../text/lessons/lesson-list.ts";
-import { CopyButton } from "../../shared/copy/index.ts";
+import { CopyButton } from "../../shared/copy/CopyButton.tsx";
 import { lessonNumber } from "../lesson-plans.ts";
 import { LectureRuns } from "./LectureRuns.tsx";
 

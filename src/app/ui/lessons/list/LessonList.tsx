@@ -5,7 +5,7 @@ import type { LessonPlace } from "../../../store/index.ts";
 import { lessonListText } from "../../../text/lessons/lesson-list.ts";
 import { lessonSheetText } from "../../../text/lessons/lesson-sheet.ts";
 import { pageText } from "../../../text/page.ts";
-import { Dialog } from "../../shared/dialog/index.ts";
+import { Dialog } from "../../shared/dialog/Dialog.tsx";
 import { ExerciseList } from "../../exercises/index.ts";
 import { addStyles } from "../../shared/lazy/lazy-styles.ts";
 import { useActions } from "../../shared/page/index.ts";

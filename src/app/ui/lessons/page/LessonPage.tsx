@@ -22,7 +22,7 @@ import { useStep } from "./use-step.ts";
 
 addStyles(css);
 
-const LessonSheet = lazyPart(async () => (await import("../sheet/index.ts")).LessonSheet);
+const LessonSheet = lazyPart(async () => (await import("../sheet/LessonSheet.tsx")).LessonSheet);
 
 export function LessonPage() {
   const place = useView((view) => view.lesson);

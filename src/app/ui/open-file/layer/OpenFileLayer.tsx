@@ -3,7 +3,9 @@ import { DropTarget, OpeningNotice } from "../drop/index.ts";
 import { lazyPart } from "../../shared/lazy/lazy-part.tsx";
 import { useView } from "../../shared/page/index.ts";
 
-const SideBySide = lazyPart(async () => (await import("../../side-by-side/index.ts")).SideBySide);
+const SideBySide = lazyPart(
+  async () => (await import("../../side-by-side/SideBySide.tsx")).SideBySide,
+);
 
 export function OpenFileLayer() {
   const panes = useView(({ sideBySide }) => sideBySide?.panes);

@@ -5,7 +5,7 @@ import { nameOf } from "../../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { eventsText } from "../../../text/panels/events.ts";
 import { useView } from "../../shared/page/index.ts";
-import { kindLabel } from "../../shared/kinds/index.ts";
+import { kindLabel } from "../../shared/kinds/KindName.tsx";
 import { Select, nodeLabel } from "../../shared/parts/index.ts";
 import {
   type FeedChoice,

@@ -6,8 +6,9 @@ import { type Cluster, statusOf } from "../../../../core/stream/cluster/index.ts
 import type { Note, TimelineEvent, Timeline } from "../../../../core/stream/timeline/index.ts";
 import { eventsText } from "../../../text/panels/events.ts";
 import type { FormatInstant } from "../../../store/index.ts";
-import { LogTime } from "../../shared/log-time/index.ts";
-import { KindName, KindSwatch } from "../../shared/kinds/index.ts";
+import { LogTime } from "../../shared/log-time/LogTime.tsx";
+import { KindName } from "../../shared/kinds/KindName.tsx";
+import { KindSwatch } from "../../shared/kinds/KindSwatch.tsx";
 import { Icon, StatusGlyph, nodeLabel, shortLabel } from "../../shared/parts/index.ts";
 
 const SENTENCE_LENGTH = 240;

@@ -7,7 +7,7 @@ import { type Session, instantFormat } from "../../../store/index.ts";
 import { keepUnits } from "../../../text/format.ts";
 import { brokenRuleText } from "../../../text/panels/broken-rule.ts";
 import { formatOffset, incidentsText } from "../../../text/panels/incidents.ts";
-import { LogTime } from "../../shared/log-time/index.ts";
+import { LogTime } from "../../shared/log-time/LogTime.tsx";
 import { LogEvidence } from "../../shared/lazy/nested-parts.tsx";
 import { usePassFocusOn } from "../../shared/lazy/pass-focus-on.ts";
 import { dayOf, useActions, useView } from "../../shared/page/index.ts";

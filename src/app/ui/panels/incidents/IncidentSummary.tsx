@@ -4,7 +4,7 @@ import { formatDuration } from "../../../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { incidentsText } from "../../../text/panels/incidents.ts";
-import type { summaryFigures } from "../../shared/incidents/index.ts";
+import type { summaryFigures } from "../../shared/incidents/session-incidents.ts";
 import { Observed, Tile } from "../../shared/parts/index.ts";
 import { TrafficShares } from "./TrafficShares.tsx";
 

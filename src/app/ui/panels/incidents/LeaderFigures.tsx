@@ -5,7 +5,7 @@ import { type Session, type View, lastConfirmation } from "../../../store/index.
 import { incidentsText } from "../../../text/panels/incidents.ts";
 import { useSampled, useView } from "../../shared/page/index.ts";
 import { Icon } from "../../shared/parts/index.ts";
-import { summaryFigures } from "../../shared/incidents/index.ts";
+import { summaryFigures } from "../../shared/incidents/session-incidents.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
 import { useSettled } from "./use-settled.ts";
 

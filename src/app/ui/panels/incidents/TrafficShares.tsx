@@ -4,7 +4,8 @@ import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import { type Shares, edgeShares, kindShares } from "../../../../core/history/figures/index.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { incidentsText } from "../../../text/panels/incidents.ts";
-import { KindName, KindSwatch } from "../../shared/kinds/index.ts";
+import { KindName } from "../../shared/kinds/KindName.tsx";
+import { KindSwatch } from "../../shared/kinds/KindSwatch.tsx";
 import { formatShortNumber } from "../../shared/page/index.ts";
 import { NodeName, Observed } from "../../shared/parts/index.ts";
 

@@ -4,7 +4,7 @@ import { readFigures } from "../../../../core/history/figures/index.ts";
 import { isHandover } from "../../../../core/history/incidents/index.ts";
 import { assess } from "../../../../core/stream/cluster/index.ts";
 import type { Session } from "../../../store/index.ts";
-import { sessionIncidents } from "../../shared/incidents/index.ts";
+import { sessionIncidents } from "../../shared/incidents/session-incidents.ts";
 import type { IncidentCard } from "./incident-cards.ts";
 
 /** Since the last problem ended and the leader is known; undefined if there is a problem now. */

@@ -2,7 +2,7 @@
 import { instant } from "../../../../core/base/index.ts";
 import type { Loop } from "../../../../core/history/playhead/index.ts";
 import type { Actions, Session } from "../../../store/index.ts";
-import { AROUND_MS, firstMessageAt } from "../../shared/incidents/index.ts";
+import { AROUND_MS, firstMessageAt } from "../../shared/incidents/jump-to-start.ts";
 import type { IncidentCard } from "./incident-cards.ts";
 
 /** From a little before the incident to a little after it, as far as there is anything. */

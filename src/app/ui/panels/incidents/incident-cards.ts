@@ -22,7 +22,7 @@ import {
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { electionSentence, logIncidentsOf } from "../../../logs/index.ts";
 import { type Session, confirmedTime } from "../../../store/index.ts";
-import { sessionIncidents } from "../../shared/incidents/index.ts";
+import { sessionIncidents } from "../../shared/incidents/session-incidents.ts";
 import type { IncidentCard } from "./incident-card.ts";
 import { withElections } from "./log-cards.ts";
 import { proofSteps, ruleCards } from "./rule-cards.ts";

@@ -7,7 +7,7 @@ import { createTape } from "../../../../core/picture/tape/index.ts";
 import { type Message, encode } from "../../../../core/stream/protocol/index.ts";
 import { type SourceName, connectionOf, statusLineOf } from "../../../store/index.ts";
 import { fakePage } from "../../../store/fake-session.ts";
-import { summaryFigures } from "../../shared/incidents/index.ts";
+import { summaryFigures } from "../../shared/incidents/session-incidents.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 
 /** A number is a pause in milliseconds. */

@@ -5,7 +5,7 @@ import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 import { formatAge, useSampled, useView, formatNumber } from "../../shared/page/index.ts";
 import { instantFormat } from "../../../store/index.ts";
 import { inspectorText } from "../../../text/panels/inspector.ts";
-import { CopyButton } from "../../shared/copy/index.ts";
+import { CopyButton } from "../../shared/copy/CopyButton.tsx";
 import { DataSourceMark, Fact } from "../../shared/parts/index.ts";
 
 const { facts } = inspectorText;

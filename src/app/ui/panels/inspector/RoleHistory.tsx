@@ -6,7 +6,7 @@ import type { Note, Timeline } from "../../../../core/stream/timeline/index.ts";
 import { instantFormat } from "../../../store/index.ts";
 import { inspectorText } from "../../../text/panels/inspector.ts";
 import { createFeedIndex } from "../events/index.ts";
-import { LogTime } from "../../shared/log-time/index.ts";
+import { LogTime } from "../../shared/log-time/LogTime.tsx";
 import { useView } from "../../shared/page/index.ts";
 import { Icon, Observed, StatusGlyph } from "../../shared/parts/index.ts";
 

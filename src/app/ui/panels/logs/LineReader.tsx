@@ -5,7 +5,7 @@ import type { LinePlace } from "../../../../core/logs/index.ts";
 import type { LogLine, OpenedLogs } from "../../../logs/index.ts";
 import { LineTimes } from "../../../log-lines/index.ts";
 import { logsText } from "../../../text/panels/logs.ts";
-import { CopyButton } from "../../shared/copy/index.ts";
+import { CopyButton } from "../../shared/copy/CopyButton.tsx";
 import { useActions } from "../../shared/page/index.ts";
 import { Button, IconButton } from "../../shared/parts/index.ts";
 import { chooseLine, lineChoice } from "./line-choice.ts";

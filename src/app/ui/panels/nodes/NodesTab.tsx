@@ -2,7 +2,7 @@
 import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../../core/base/index.ts";
 import { nodesText } from "../../../text/panels/nodes.ts";
-import { MenuButton } from "../../shared/menu/index.ts";
+import { MenuButton } from "../../shared/menu/MenuButton.tsx";
 import { formatColumnAge, useRowWindow, useSampled, useView } from "../../shared/page/index.ts";
 import { Icon, SearchField } from "../../shared/parts/index.ts";
 import { ColumnHead } from "./ColumnHead.tsx";

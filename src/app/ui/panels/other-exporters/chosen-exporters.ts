@@ -5,7 +5,7 @@
 import { createStore } from "zustand/vanilla";
 import { type Result, ok } from "../../../../core/base/index.ts";
 import { readAddress, updateAddress } from "../../../browser/index.ts";
-import { OTHER_EXPORTERS_LIMIT, withExporter } from "../../../other-exporters/index.ts";
+import { OTHER_EXPORTERS_LIMIT, withExporter } from "../../../other-exporters/other-exporters.ts";
 import { withoutToken } from "../../../sources/index.ts";
 
 export interface ExporterChoice {

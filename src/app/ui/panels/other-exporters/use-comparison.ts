@@ -8,7 +8,8 @@ import {
   compareClusters,
   hasCommonNodes,
 } from "../../../../core/history/compare/index.ts";
-import { type OtherExporter, OtherExporters } from "../../../other-exporters/index.ts";
+import type { OtherExporter } from "../../../other-exporters/other-exporter.ts";
+import { OtherExporters } from "../../../other-exporters/other-exporters.ts";
 import { browserEnvironment } from "../../../sources/index.ts";
 import { type Connection, type View, connectionOf } from "../../../store/index.ts";
 import { usePage } from "../../shared/page/index.ts";

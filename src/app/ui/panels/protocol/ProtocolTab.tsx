@@ -1,6 +1,6 @@
 /** Counts of what the exporter sent, for people who write one. */
 import { protocolText } from "../../../text/panels/protocol.ts";
-import { CompareExporters } from "../other-exporters/index.ts";
+import { CompareExporters } from "../other-exporters/CompareExporters.tsx";
 import {
   formatBytes,
   formatRate,
@@ -8,7 +8,7 @@ import {
   useView,
   formatNumber,
 } from "../../shared/page/index.ts";
-import { CopyButton } from "../../shared/copy/index.ts";
+import { CopyButton } from "../../shared/copy/CopyButton.tsx";
 import { Tile, Icon } from "../../shared/parts/index.ts";
 import { protocolReport } from "./protocol-report.ts";
 import { displayText } from "../../../../core/base/index.ts";

@@ -3,7 +3,8 @@ import { useEffect, useEffectEvent, useRef } from "react";
 import { NODE_STATUSES, statusText } from "../../../../core/picture/theme/index.ts";
 import { pictureText } from "../../../text/picture.ts";
 import { useActions, useView, formatNumber } from "../../shared/page/index.ts";
-import { KindName, KindSwatch, kindLabel } from "../../shared/kinds/index.ts";
+import { KindName, kindLabel } from "../../shared/kinds/KindName.tsx";
+import { KindSwatch } from "../../shared/kinds/KindSwatch.tsx";
 import { Button, DataSourceMark, IconButton, StatusGlyph } from "../../shared/parts/index.ts";
 import { type LegendRow, legendRows } from "./legend-rows.ts";
 

@@ -5,7 +5,7 @@ import { fullName, nodeStatusText } from "../../../../core/picture/scene/index.t
 import { nameOf } from "../../../../core/stream/cluster/index.ts";
 import type { MountedStage, View, StageControls } from "../../../store/index.ts";
 import { pictureText } from "../../../text/picture.ts";
-import { setPointed } from "../../shared/reading/index.ts";
+import { setPointed } from "../../shared/reading/reading-line.ts";
 import { usePage, useView, useConnection } from "../../shared/page/index.ts";
 import { useFailure } from "../../shared/status/index.ts";
 import { Button, Canvas, IconButton, MarkedText } from "../../shared/parts/index.ts";

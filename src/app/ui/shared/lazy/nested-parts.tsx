@@ -6,7 +6,7 @@ export const ExporterSteps = lazyPart(
   async () => (await import("../../help/index.ts")).ExporterSteps,
 );
 export const Tableau = lazyPart(
-  async () => (await import("../../picture/tableau/index.ts")).Tableau,
+  async () => (await import("../../picture/tableau/Tableau.tsx")).Tableau,
 );
 export const ModifiedMark = lazyPart(
   async () => (await import("../../simulation/index.ts")).ModifiedMark,

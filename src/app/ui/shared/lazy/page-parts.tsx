@@ -15,13 +15,15 @@ export const InspectorTab = lazyPart(
 );
 export const LogsTab = lazyPart(async () => (await import("../../panels/logs/index.ts")).LogsTab);
 export const NodesTab = lazyPart(
-  async () => (await import("../../panels/nodes/index.ts")).NodesTab,
+  async () => (await import("../../panels/nodes/NodesTab.tsx")).NodesTab,
 );
-export const Panel = lazyPart(async () => (await import("../panel/index.ts")).Panel);
+export const Panel = lazyPart(async () => (await import("../panel/Panel.tsx")).Panel);
 export const ProtocolTab = lazyPart(
-  async () => (await import("../../panels/protocol/index.ts")).ProtocolTab,
+  async () => (await import("../../panels/protocol/ProtocolTab.tsx")).ProtocolTab,
 );
-export const SharePanel = lazyPart(async () => (await import("../../export/index.ts")).SharePanel);
+export const SharePanel = lazyPart(
+  async () => (await import("../../export/SharePanel.tsx")).SharePanel,
+);
 export const SimulationTab = lazyPart(
   async () => (await import("../../simulation/index.ts")).SimulationTab,
 );
@@ -29,15 +31,15 @@ export const StageTools = lazyPart(
   async () => (await import("../../simulation/index.ts")).StageTools,
 );
 export const TimeStrip = lazyPart(
-  async () => (await import("../../time/strip/index.ts")).TimeStrip,
+  async () => (await import("../../time/strip/TimeStrip.tsx")).TimeStrip,
 );
 export const ViewSwitch = lazyPart(async () => (await import("../../diagram/index.ts")).ViewSwitch);
 export const LegendRow = lazyPart(
-  async () => (await import("../../picture/legend/index.ts")).LegendRow,
+  async () => (await import("../../picture/legend/LegendRow.tsx")).LegendRow,
 );
 export const StartPage = lazyPart(async () => (await import("../../start/index.ts")).StartPage);
 export const SourceDialog = lazyPart(
-  async () => (await import("../../change-source/index.ts")).SourceDialog,
+  async () => (await import("../../change-source/SourceDialog.tsx")).SourceDialog,
 );
 export const LinkQuestionDialog = lazyPart(
   async () => (await import("../../start/index.ts")).LinkQuestionDialog,
@@ -50,6 +52,6 @@ export const ConnectionAdvice = lazyPart(
   async () => (await import("../../alarms/index.ts")).ConnectionAdvice,
 );
 export const OpenFileLayer = lazyPart(
-  async () => (await import("../../open-file/layer/index.ts")).OpenFileLayer,
+  async () => (await import("../../open-file/layer/OpenFileLayer.tsx")).OpenFileLayer,
 );
 export const HelpDialog = lazyPart(async () => (await import("../../help/index.ts")).HelpDialog);

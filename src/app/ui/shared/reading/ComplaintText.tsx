@@ -1,7 +1,7 @@
 /** Why something could not be done, in one line; what does not fit there opens in a dialog. */
 import { useLayoutEffect, useRef, useState } from "react";
 import { pageText } from "../../../text/page.ts";
-import { Dialog } from "../dialog/index.ts";
+import { Dialog } from "../dialog/Dialog.tsx";
 import { usePassFocusOn } from "../lazy/pass-focus-on.ts";
 import { useActions } from "../page/index.ts";
 import { Button, IconButton } from "../parts/index.ts";

@@ -5,7 +5,8 @@ import { type Instant, displayText, since } from "../../../../core/base/index.ts
 import { inMilliseconds } from "../../../../core/simulation/index.ts";
 import type { SimulatedMessage } from "../../../store/index.ts";
 import { formatInstant, useView } from "../../shared/page/index.ts";
-import { KindName, KindSwatch } from "../../shared/kinds/index.ts";
+import { KindName } from "../../shared/kinds/KindName.tsx";
+import { KindSwatch } from "../../shared/kinds/KindSwatch.tsx";
 import { Button, Fact, IconButton, NodeName, Select } from "../../shared/parts/index.ts";
 import { useScrollIntoView } from "../use-scroll-into-view.ts";
 import type { OpenSimulation } from "../use-simulation.ts";

@@ -3,7 +3,8 @@ import { messageText } from "../../../text/simulation.ts";
 import { useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { useView } from "../../shared/page/index.ts";
-import { KindName, KindSwatch } from "../../shared/kinds/index.ts";
+import { KindName } from "../../shared/kinds/KindName.tsx";
+import { KindSwatch } from "../../shared/kinds/KindSwatch.tsx";
 import { Button, NodeName } from "../../shared/parts/index.ts";
 import type { OpenSimulation } from "../use-simulation.ts";
 

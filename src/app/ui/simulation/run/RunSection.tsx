@@ -1,7 +1,7 @@
 /** The section for the run as a whole: link, hash, saved runs, recording, new cluster. */
 import { runText as text } from "../../../text/simulation.ts";
 import { withRun } from "../../../browser/index.ts";
-import { CopyButton } from "../../shared/copy/index.ts";
+import { CopyButton } from "../../shared/copy/CopyButton.tsx";
 import { lazyPart } from "../../shared/lazy/lazy-part.tsx";
 import { useView } from "../../shared/page/index.ts";
 import { SavedRuns } from "./SavedRuns.tsx";

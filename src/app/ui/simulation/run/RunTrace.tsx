@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import type { Result } from "../../../../core/base/index.ts";
 import { decodeRun, encodeRun } from "../../../../core/simulation/index.ts";
 import type { RunHash } from "../../../store/index.ts";
-import { CopyButton } from "../../shared/copy/index.ts";
+import { CopyButton } from "../../shared/copy/CopyButton.tsx";
 import type { OpenSimulation } from "../use-simulation.ts";
 import { Button } from "../../shared/parts/index.ts";
 

@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { Point } from "../../../../core/base/index.ts";
 import type { Action } from "../../../../core/simulation/index.ts";
 import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
-import { MenuList } from "../../shared/menu/index.ts";
+import { MenuList } from "../../shared/menu/MenuList.tsx";
 import { nodeActions, quickActions } from "../actions/node-actions.ts";
 
 export function NodeMenu(props: {

@@ -1,9 +1,10 @@
 /** Two small plots below the tape, over the same time: message rates and active nodes. */
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from "react";
 import type { PlotData } from "../../../../core/history/figures/index.ts";
-import { type PlotsInput, type PlotsStage, mountPlots } from "../../../canvas/plots/index.ts";
+import { type PlotsInput, type PlotsStage, mountPlots } from "../../../canvas/plots/plots-stage.ts";
 import { plotsText } from "../../../text/plots.ts";
-import { KindName, KindSwatch } from "../../shared/kinds/index.ts";
+import { KindName } from "../../shared/kinds/KindName.tsx";
+import { KindSwatch } from "../../shared/kinds/KindSwatch.tsx";
 import { addStyles } from "../../shared/lazy/lazy-styles.ts";
 import { Observed } from "../../shared/parts/index.ts";
 import css from "./plots.css?inline";

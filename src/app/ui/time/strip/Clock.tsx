@@ -3,7 +3,7 @@ import { useRef } from "react";
 import { formatColumnAge } from "../../../text/format.ts";
 import { timeText } from "../../../text/time.ts";
 import { type TimeFormat, type View, instantFormat } from "../../../store/index.ts";
-import { MenuButton } from "../../shared/menu/index.ts";
+import { MenuButton } from "../../shared/menu/MenuButton.tsx";
 import { useActions, useSampled, useView } from "../../shared/page/index.ts";
 
 /** Live, whole seconds are enough: finer ones would cost frames all day long. */

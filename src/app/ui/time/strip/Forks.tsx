@@ -2,7 +2,7 @@
 import { duration, since } from "../../../../core/base/index.ts";
 import type { SavedRun, View } from "../../../store/index.ts";
 import { timeText } from "../../../text/time.ts";
-import type { MenuItem } from "../../shared/menu/index.ts";
+import type { MenuItem } from "../../shared/menu/MenuList.tsx";
 import { usePage, useView } from "../../shared/page/index.ts";
 import { OneTimeButton } from "./OneTimeButton.tsx";
 

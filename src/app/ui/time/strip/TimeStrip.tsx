@@ -3,7 +3,7 @@ import { useCallback, useRef, useState } from "react";
 import { timeText } from "../../../text/time.ts";
 import type { TapeStage } from "../../../canvas/tape/index.ts";
 import { useReceiveFocus } from "../../shared/lazy/pass-focus-on.ts";
-import { SessionTape } from "../tape/index.ts";
+import { SessionTape } from "../tape/SessionTape.tsx";
 import { useTimeKeys } from "../transport/index.ts";
 import { Transport } from "./Transport.tsx";
 import { useTimeControls } from "./use-time-controls.ts";

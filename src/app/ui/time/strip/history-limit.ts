@@ -4,7 +4,7 @@ import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "../../../../core/stream/tim
 import { writeStored } from "../../../browser/index.ts";
 import type { Session } from "../../../store/index.ts";
 import { timeText } from "../../../text/time.ts";
-import type { MenuItem } from "../../shared/menu/index.ts";
+import type { MenuItem } from "../../shared/menu/MenuList.tsx";
 
 /** In messages; each stands for `MEMORY_PER_RECORD`. */
 const CHOICES = [65_536, 262_144, 1_048_576, DEFAULT_CAPACITY, 4_194_304] as const;

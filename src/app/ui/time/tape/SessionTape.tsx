@@ -8,7 +8,7 @@ import { type FormatInstant, type View, instantFormat } from "../../../store/ind
 import { tapeText } from "../../../text/time.ts";
 import { usePage, useView } from "../../shared/page/index.ts";
 import { Button, IconButton } from "../../shared/parts/index.ts";
-import { ReadingLine } from "../../shared/reading/index.ts";
+import { ReadingLine } from "../../shared/reading/ReadingLine.tsx";
 import { LoadingProgress } from "./LoadingProgress.tsx";
 import { StretchGrips } from "./StretchGrips.tsx";
 import { StretchTools } from "./StretchTools.tsx";

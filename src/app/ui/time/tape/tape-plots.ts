@@ -3,9 +3,9 @@ import { readFigures, plotDataOf } from "../../../../core/history/figures/index.
 import type { DrawnTape } from "../../../canvas/tape/index.ts";
 import { instant } from "../../../../core/base/index.ts";
 import { lazyPart } from "../../shared/lazy/lazy-part.tsx";
-import type { DrawPlots } from "../plots/index.ts";
+import type { DrawPlots } from "../plots/Plots.tsx";
 
-export const TapePlots = lazyPart(async () => (await import("../plots/index.ts")).Plots);
+export const TapePlots = lazyPart(async () => (await import("../plots/Plots.tsx")).Plots);
 
 /** Beside the line of all messages: one for each of the most frequent kinds. */
 const KINDS_PLOTTED = 3;

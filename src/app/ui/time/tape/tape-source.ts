@@ -11,7 +11,7 @@ import {
   confirmedTime,
 } from "../../../store/index.ts";
 import { cardAt, incidentCards } from "../../panels/incidents/index.ts";
-import { AROUND_MS, firstMessageAt } from "../../shared/incidents/index.ts";
+import { AROUND_MS, firstMessageAt } from "../../shared/incidents/jump-to-start.ts";
 
 export function tapeSourceOf(view: ViewStore, session: Session, format: FormatInstant): TapeSource {
   const isPast = session.playhead !== undefined;

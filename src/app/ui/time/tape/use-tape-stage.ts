@@ -11,8 +11,8 @@ import {
 import { type OpenedLogs, logGapsOf, openedLogsOf } from "../../../logs/index.ts";
 import type { Session } from "../../../store/index.ts";
 import { useActions, usePage, useSampled, useView } from "../../shared/page/index.ts";
-import { setPointed } from "../../shared/reading/index.ts";
-import type { DrawPlots } from "../plots/index.ts";
+import { setPointed } from "../../shared/reading/reading-line.ts";
+import type { DrawPlots } from "../plots/Plots.tsx";
 import type { Enqueue } from "../transport/index.ts";
 import { drawPlots } from "./tape-plots.ts";
 import { incidentRange, setLoop } from "./tape-source.ts";

@@ -2,7 +2,8 @@
 import { shortcutOf } from "../../../keys/key-table.ts";
 import { TIME_KEYS } from "../../../keys/lazy-keys.ts";
 import { timeText } from "../../../text/time.ts";
-import { MenuButton, type MenuGroup } from "../../shared/menu/index.ts";
+import { MenuButton } from "../../shared/menu/MenuButton.tsx";
+import type { MenuGroup } from "../../shared/menu/MenuList.tsx";
 import { Icon } from "../../shared/parts/index.ts";
 import type { TimeControls } from "./time-controls.ts";
 

@@ -1,2 +1,0 @@
-export { FlightLayer, canFly } from "./flight-layer.ts";
-export { NameCovers } from "./name-covers.ts";

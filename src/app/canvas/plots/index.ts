@@ -1,1 +1,0 @@
-export { type PlotsInput, type PlotsStage, mountPlots } from "./plots-stage.ts";

@@ -1,1 +1,0 @@
-export { SourceDialog } from "./SourceDialog.tsx";

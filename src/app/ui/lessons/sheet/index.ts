@@ -1,1 +1,0 @@
-export { LessonSheet } from "./LessonSheet.tsx";

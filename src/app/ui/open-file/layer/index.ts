@@ -1,1 +1,0 @@
-export { OpenFileLayer } from "./OpenFileLayer.tsx";

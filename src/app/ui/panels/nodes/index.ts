@@ -1,1 +1,0 @@
-export { NodesTab } from "./NodesTab.tsx";

@@ -1,1 +1,0 @@
-export { CompareExporters } from "./CompareExporters.tsx";

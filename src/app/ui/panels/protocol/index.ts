@@ -1,1 +1,0 @@
-export { ProtocolTab } from "./ProtocolTab.tsx";

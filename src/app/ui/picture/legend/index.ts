@@ -1,1 +1,0 @@
-export { LegendRow } from "./LegendRow.tsx";

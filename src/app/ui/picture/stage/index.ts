@@ -1,1 +1,0 @@
-export { StageView } from "./StageView.tsx";

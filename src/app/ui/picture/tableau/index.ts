@@ -1,1 +1,0 @@
-export { Tableau } from "./Tableau.tsx";

@@ -1,1 +1,0 @@
-export { Complaint } from "./Complaint.tsx";

@@ -1,2 +1,0 @@
-export { KindName, kindLabel } from "./KindName.tsx";
-export { KindSwatch } from "./KindSwatch.tsx";

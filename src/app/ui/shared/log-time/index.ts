@@ -1,2 +1,0 @@
-export { LogTime } from "./LogTime.tsx";
-export { useLogLine } from "./use-log-line.ts";

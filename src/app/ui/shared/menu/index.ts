@@ -1,2 +1,0 @@
-export { MenuButton } from "./MenuButton.tsx";
-export { type MenuGroup, type MenuItem, MenuList } from "./MenuList.tsx";

@@ -1,2 +1,0 @@
-export { Panel } from "./Panel.tsx";
-export { tabAfter } from "./tab-after.ts";

@@ -1,1 +1,0 @@
-export { SideBySide } from "./SideBySide.tsx";

@@ -1,1 +1,0 @@
-export { type DrawPlots, Plots } from "./Plots.tsx";

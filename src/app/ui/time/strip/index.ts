@@ -1,1 +1,0 @@
-export { TimeStrip } from "./TimeStrip.tsx";

@@ -1,2 +1,0 @@
-export { SessionTape } from "./SessionTape.tsx";
-export { togglePlots, usePlots } from "./use-plots.ts";

@@ -1,1 +1,0 @@
-export { trustScript, workerOpener } from "./open-worker.ts";

@@ -1,1 +1,0 @@
-export { type Report, reportCsv, reportJson } from "./report.ts";

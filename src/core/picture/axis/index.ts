@@ -1,1 +1,0 @@
-export { type DayShift, type Tick, clockOf, ticksOf } from "./ticks.ts";

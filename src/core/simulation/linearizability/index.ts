@@ -1,2 +1,0 @@
-export { linearizabilityViolation } from "./check.ts";
-export { findOrder } from "./register.ts";

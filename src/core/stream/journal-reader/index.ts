@@ -1,1 +1,0 @@
-export { SegmentReader } from "./segment-reader.ts";
