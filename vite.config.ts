@@ -62,7 +62,7 @@ export default defineConfig({
                 // React, and what all parts of the page use. Only logs and simulations need hashes.
                 {
                   name: "page",
-                  test: /node_modules\/(?!@noble)|src\/app\/ui\/shared\//,
+                  test: /node_modules\/(?!@noble)|src\/app\/parts\//,
                   minShareCount: 8,
                 },
               ],

@@ -11,7 +11,7 @@ export default defineConfig({
   test: {
     include: ["{src,server,tools,verification}/**/*.test.{ts,tsx}"],
     environment: "node",
-    setupFiles: ["src/core/testing/unit-setup.ts"],
+    setupFiles: ["testing/core/unit-setup.ts"],
     // Many tests wait for sockets and timers more than they compute: one more than two cores.
     maxWorkers: 3,
     // Loading the code anew for each file took half of the time. Tests clean up after themselves.

@@ -9,7 +9,7 @@ import {
   leaderOf,
   seconds,
   setupOf,
-} from "../src/core/simulation/index.ts";
+} from "../src/core/teach/simulation/index.ts";
 import { openChromium } from "./chromium.ts";
 import { median, table, verdict } from "./table.ts";
 import type { Sites } from "./viewer.ts";

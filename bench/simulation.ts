@@ -6,7 +6,7 @@ import {
   leaderOf,
   seconds,
   setupOf,
-} from "../src/core/simulation/index.ts";
+} from "../src/core/teach/simulation/index.ts";
 import { median, table, verdict, whole } from "./table.ts";
 
 const CASES = [

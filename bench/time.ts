@@ -10,9 +10,9 @@ import { instant } from "../src/core/base/index.ts";
 import { createLayout } from "../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/index.ts";
 import { createTimeline } from "../src/core/stream/timeline/index.ts";
-import { EntryReader, TextChunks, recordingSource, streamOf } from "../src/app/recording/index.ts";
+import { EntryReader, TextChunks, recordingSource, streamOf } from "../src/app/files/open/index.ts";
 import { type Session, Inbox, createViewStore } from "../src/app/store/index.ts";
-import { openPlayhead } from "../src/app/time/index.ts";
+import { openPlayhead } from "../src/app/time/playback/index.ts";
 import { HOUR_MS, MESSAGES, recordingOf } from "./million.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 

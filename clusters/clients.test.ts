@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { Reporter } from "../clients/typescript/raftglass.ts";
-import { runCommand } from "../server/testing/run-command.ts";
+import { runCommand } from "../testing/server/run-command.ts";
 
 const run = promisify(execFile);
 const folder = mkdtempSync(join(tmpdir(), "raftglass-clients-"));

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { followPods } from "../server/follow/pods/follow-pods.ts";
-import { RecordingSink } from "../server/testing/recording-sink.ts";
-import { runCommand } from "../server/testing/run-command.ts";
+import { RecordingSink } from "../testing/server/recording-sink.ts";
+import { runCommand } from "../testing/server/run-command.ts";
 import { StandInApiServer, type StandInContainer } from "./testing/api-server.ts";
 import { freeFolder } from "./testing/servers.ts";
 
@@ -104,7 +104,7 @@ describe("following pods", () => {
 
 describe("history --kubectl", () => {
   it("tells what the same logs tell as files, and names the pod that it can't read", async () => {
-    const folder = fileURLToPath(new URL("../server/testing/logs/etcd-3.5-json", import.meta.url));
+    const folder = fileURLToPath(new URL("../testing/logs/etcd-3.5-json", import.meta.url));
     for (const name of ["etcd-a", "etcd-b", "etcd-c"]) {
       const { main } = api.addPod(name);
       const lines = readFileSync(`${folder}/${name}.log`, "utf8").trimEnd().split("\n");

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { followFiles } from "../server/follow/follow-files.ts";
 import { followTargetOf } from "../server/follow/follow-target.ts";
-import { LogWriter } from "../server/testing/log-writer.ts";
-import { RecordingSink } from "../server/testing/recording-sink.ts";
+import { LogWriter } from "../testing/server/log-writer.ts";
+import { RecordingSink } from "../testing/server/recording-sink.ts";
 import { freeFolder, startServer } from "./testing/servers.ts";
 import { startSshd } from "./testing/sshd.ts";
 

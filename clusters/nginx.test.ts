@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
-import { folderOf } from "../server/testing/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../server/testing/run-command.ts";
+import { folderOf } from "../testing/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../testing/server/run-command.ts";
 import { type Nginx, fetched, startNginx } from "./testing/nginx.ts";
 import { freePorts } from "./testing/servers.ts";
 

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { requireValue } from "../src/core/base/index.ts";
 import { type Cluster, isLeading } from "../src/core/stream/cluster/index.ts";
-import { runCommand } from "../server/testing/run-command.ts";
+import { runCommand } from "../testing/server/run-command.ts";
 import { certificates } from "./testing/certificates.ts";
 import { type Picture, watchThroughBridge, printDelays } from "./testing/picture.ts";
 import { allActive, inactive, isLost, ledBy } from "./testing/rabbitmq-picture.ts";

@@ -12,7 +12,7 @@ import {
 import { decode } from "../src/core/stream/protocol/index.ts";
 import { parseRecording } from "../src/core/stream/recording/index.ts";
 import { requireValue } from "../src/core/base/index.ts";
-import { addressIn, runCommand, startCommand } from "../server/testing/run-command.ts";
+import { addressIn, runCommand, startCommand } from "../testing/server/run-command.ts";
 import { EtcdCluster } from "./testing/etcd.ts";
 import { eventually, freeFolder } from "./testing/servers.ts";
 

@@ -3,8 +3,8 @@ import { type Locator, type Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { committedWrites, playButton } from "./find.ts";
-import { timeText } from "../src/app/text/time.ts";
-import { actionsText, nodeActionText } from "../src/app/text/simulation.ts";
+import { timeText } from "../src/app/time/time.text.ts";
+import { actionsText, nodeActionText } from "../src/app/teach/simulation.text.ts";
 
 export const FASTER = 5;
 /** More than there is to be reached on any page of ours. */

@@ -5,8 +5,8 @@ import { Exporter } from "./exporter.ts";
 import { Raftglass } from "./raftglass.ts";
 import { PAGE, deadPort, httpServer, muteServer } from "./servers.ts";
 import { FIVE, UUIDS, event, heartbeats, nodechange, state } from "./wire.ts";
-import { headerText } from "../src/app/text/header.ts";
-import { pageText } from "../src/app/text/page.ts";
+import { headerText } from "../src/app/header/header.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
 
 const [LEADER = "", FOLLOWER = ""] = UUIDS;
 

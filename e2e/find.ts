@@ -1,8 +1,8 @@
 /** Finds elements as users do, by role and name: in the whole page, or in one part of it. */
 import { type FrameLocator, type Locator, type Page, expect } from "@playwright/test";
-import { headerText } from "../src/app/text/header.ts";
-import { lessonText } from "../src/app/text/lessons/lessons.ts";
-import { timeText } from "../src/app/text/time.ts";
+import { headerText } from "../src/app/header/header.text.ts";
+import { lessonText } from "../src/app/teach/lessons.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
 
 type Scope = Page | Locator | FrameLocator;
 

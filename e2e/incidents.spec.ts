@@ -1,9 +1,9 @@
 /** The cards of incidents: what happened and why; replayed, and read message by message. */
 import type { Locator, Page } from "@playwright/test";
-import { incidentsText } from "../src/app/text/panels/incidents.ts";
-import { eventsText } from "../src/app/text/panels/events.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { timeText } from "../src/app/text/time.ts";
+import { incidentsText } from "../src/app/incidents/incidents.text.ts";
+import { eventsText } from "../src/app/panels/events/events.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
 import { CAPTURE, Command } from "./command.ts";
 import { playButton } from "./find.ts";
 import { expect, test } from "./fixtures.ts";

@@ -4,14 +4,14 @@ import { expect, test } from "./fixtures.ts";
 import { sourceMenu } from "./find.ts";
 import { distance } from "./raftglass.ts";
 import { UUIDS, event, nodechange } from "./wire.ts";
-import { startText } from "../src/app/text/start.ts";
-import { headerText } from "../src/app/text/header.ts";
-import { pictureText } from "../src/app/text/picture.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { diagramText } from "../src/app/text/diagram.ts";
-import { inspectorText } from "../src/app/text/panels/inspector.ts";
-import { eventsText } from "../src/app/text/panels/events.ts";
-import { helpText } from "../src/app/text/help.ts";
+import { startText } from "../src/app/start/start.text.ts";
+import { headerText } from "../src/app/header/header.text.ts";
+import { pictureText } from "../src/app/graph/picture.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { diagramText } from "../src/app/sequence/diagram.text.ts";
+import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
+import { eventsText } from "../src/app/panels/events/events.text.ts";
+import { helpText } from "../src/app/help/help.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 /** More than there is to be reached on any page of ours. */

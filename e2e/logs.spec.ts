@@ -3,13 +3,13 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { incidentsText } from "../src/app/text/panels/incidents.ts";
-import { logsText } from "../src/app/text/panels/logs.ts";
-import { startText } from "../src/app/text/start.ts";
-import { timeText } from "../src/app/text/time.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { incidentsText } from "../src/app/incidents/incidents.text.ts";
+import { logsText } from "../src/app/logs/logs.text.ts";
+import { startText } from "../src/app/start/start.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
 
-const LOGS = fileURLToPath(new URL("../server/testing/logs/", import.meta.url));
+const LOGS = fileURLToPath(new URL("../testing/logs/", import.meta.url));
 
 test.use({ timezoneId: "UTC" });
 

@@ -4,8 +4,8 @@ import { strip, tabTo, withLeader } from "./classroom.ts";
 import { expect, test } from "./fixtures.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { fact, inFlight } from "./find.ts";
-import { messageText } from "../src/app/text/simulation.ts";
-import { timeText } from "../src/app/text/time.ts";
+import { messageText } from "../src/app/teach/simulation.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
 
 /** Clicks on its way from node to node until a message is hit. */
 async function clickMessage(raftglass: Raftglass, from: string, to: string): Promise<void> {

@@ -7,8 +7,8 @@ import { expect, test } from "./fixtures.ts";
 import { NAMES, STATES, nodesOf } from "./page-states.ts";
 import type { Probe } from "./raftglass.ts";
 import { type WireNode, event } from "./wire.ts";
-import { pictureText } from "../src/app/text/picture.ts";
-import { tapeText } from "../src/app/text/time.ts";
+import { pictureText } from "../src/app/graph/picture.text.ts";
+import { tapeText } from "../src/app/time/time.text.ts";
 
 declare const window: { readonly raftglass: Probe; scrollTo(x: number, y: number): void };
 

@@ -9,10 +9,10 @@ import { expect, test } from "./fixtures.ts";
 import { type Listening, httpServer, slowServer } from "./servers.ts";
 import { event, node, state } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
-import { startText } from "../src/app/text/start.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { openFileText } from "../src/app/text/open-file.ts";
-import { timeText } from "../src/app/text/time.ts";
+import { startText } from "../src/app/start/start.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { openFileText } from "../src/app/files/open-file.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
 
 // Chromium itself tells of what a server answers or keeps from us.
 test.use({ expected: /^(Access to fetch at |Failed to load resource: the server responded with)/ });

@@ -8,10 +8,10 @@ import type { Exporter } from "./exporter.ts";
 import { playButton } from "./find.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { type WireNode, event, nodechange, state } from "./wire.ts";
-import { headerText } from "../src/app/text/header.ts";
-import { shareText } from "../src/app/text/export.ts";
-import { startText } from "../src/app/text/start.ts";
-import { timeText } from "../src/app/text/time.ts";
+import { headerText } from "../src/app/header/header.text.ts";
+import { shareText } from "../src/app/share/export.text.ts";
+import { startText } from "../src/app/start/start.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
 
 /** More than these only listen. */
 const MOST_VOTERS = 15;

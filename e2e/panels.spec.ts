@@ -2,12 +2,12 @@
 import { chooseInHeader } from "./find.ts";
 import { expect, test } from "./fixtures.ts";
 import { FIVE, UUIDS, cluster, event, heartbeats, node, nodechange, state } from "./wire.ts";
-import { nodesText } from "../src/app/text/panels/nodes.ts";
-import { inspectorText } from "../src/app/text/panels/inspector.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { eventsText } from "../src/app/text/panels/events.ts";
-import { protocolText } from "../src/app/text/panels/protocol.ts";
-import { headerText } from "../src/app/text/header.ts";
+import { nodesText } from "../src/app/panels/nodes/nodes.text.ts";
+import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { eventsText } from "../src/app/panels/events/events.text.ts";
+import { protocolText } from "../src/app/panels/protocol/protocol.text.ts";
+import { headerText } from "../src/app/header/header.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 

@@ -4,10 +4,10 @@ import { expect, test } from "./fixtures.ts";
 import { chooseInHeader } from "./find.ts";
 import { distance, middle } from "./raftglass.ts";
 import { FIVE, UUIDS, cluster, heartbeats, node, nodechange, state } from "./wire.ts";
-import { pictureText } from "../src/app/text/picture.ts";
-import { inspectorText } from "../src/app/text/panels/inspector.ts";
-import { headerText } from "../src/app/text/header.ts";
-import { pageText } from "../src/app/text/page.ts";
+import { pictureText } from "../src/app/graph/picture.text.ts";
+import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
+import { headerText } from "../src/app/header/header.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 

@@ -2,11 +2,11 @@
  * The page as tests use it: locators for what a user sees, and the probe for positions of nodes.
  */
 import { type Locator, type Page, expect } from "@playwright/test";
-import { alarmsText } from "../src/app/text/alarms.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { pictureText } from "../src/app/text/picture.ts";
-import { tapeText } from "../src/app/text/time.ts";
-import { inspectorText } from "../src/app/text/panels/inspector.ts";
+import { alarmsText } from "../src/app/incidents/alarms.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { pictureText } from "../src/app/graph/picture.text.ts";
+import { tapeText } from "../src/app/time/time.text.ts";
+import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
 import { health, source } from "./find.ts";
 
 /** `window.raftglass`, written down here because these tests know nothing of the page's code. */

@@ -4,9 +4,9 @@ import { Exporter } from "./exporter.ts";
 import { expect, test } from "./fixtures.ts";
 import { FIVE, UUIDS, node, state } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { pictureText } from "../src/app/text/picture.ts";
-import { startText } from "../src/app/text/start.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { pictureText } from "../src/app/graph/picture.text.ts";
+import { startText } from "../src/app/start/start.text.ts";
 
 /** Every draw of chance is the longest wait. */
 async function unlucky(page: Page): Promise<void> {

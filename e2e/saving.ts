@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import type { BrowserContext, Download, Locator, Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";
 import { Raftglass } from "./raftglass.ts";
-import { shareText } from "../src/app/text/export.ts";
-import { headerText } from "../src/app/text/header.ts";
+import { shareText } from "../src/app/share/export.text.ts";
+import { headerText } from "../src/app/header/header.text.ts";
 
 /** The panel that shares. */
 export const sharePanel = (page: Page): Locator =>

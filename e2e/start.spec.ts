@@ -3,9 +3,9 @@ import { Command } from "./command.ts";
 import { expect, test } from "./fixtures.ts";
 import { Raftglass } from "./raftglass.ts";
 import { changeSource, playButton, source } from "./find.ts";
-import { startText } from "../src/app/text/start.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { openFileText } from "../src/app/text/open-file.ts";
+import { startText } from "../src/app/start/start.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { openFileText } from "../src/app/files/open-file.text.ts";
 
 test("shows five named nodes, who leads, and packets", async ({ page }) => {
   const command = await Command.start("serve", "--port", "0", "--export-port", "0");

@@ -1,7 +1,7 @@
 /** Which nodes have a lane of the tape where there are many; and the tape under a finger. */
 import { expect, test } from "./fixtures.ts";
 import { listenToBrush, written } from "./written.ts";
-import { tapeText, timeText } from "../src/app/text/time.ts";
+import { tapeText, timeText } from "../src/app/time/time.text.ts";
 
 test("of many nodes four have a lane, and all others share one", async ({
   page,

@@ -6,7 +6,7 @@ import { expect, test } from "./fixtures.ts";
 import { whileClockRuns } from "./page-clock.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { UUIDS, heartbeats, nodechange } from "./wire.ts";
-import { tapeText, timeText } from "../src/app/text/time.ts";
+import { tapeText, timeText } from "../src/app/time/time.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 /** Where its columns of time begin, on a wide page. */

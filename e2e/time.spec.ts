@@ -3,10 +3,10 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "./wire.ts";
 import { playhead, speedValue } from "./find.ts";
-import { incidentsText } from "../src/app/text/panels/incidents.ts";
-import { timeText } from "../src/app/text/time.ts";
-import { pageText } from "../src/app/text/page.ts";
-import { startText } from "../src/app/text/start.ts";
+import { incidentsText } from "../src/app/incidents/incidents.text.ts";
+import { timeText } from "../src/app/time/time.text.ts";
+import { pageText } from "../src/app/parts/page.text.ts";
+import { startText } from "../src/app/start/start.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const button = (name: string) => ({ name, exact: true }) as const;

@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import type { Row, Table } from "./import-row.ts";
 import { TABLE } from "./import-table.ts";
 import { COMPUTED, type Import, importsOf } from "./imports-of.ts";
-import { FAKE, TEST_FILE } from "./test-file.ts";
+import { TEST_FILE } from "./test-file.ts";
 
 /** Paths from the root of the project, with `/`, and their texts. */
 export type Tree = ReadonlyMap<string, string>;
@@ -75,7 +75,7 @@ function unlisted(file: string): Violation {
 function problemOf(
   file: string,
   folder: string,
-  { specifier, typeOnly }: Import,
+  { specifier, typeOnly, isLater }: Import,
   tree: Tree,
   table: Table,
 ): Problem | undefined {
@@ -92,9 +92,13 @@ function problemOf(
     const rule = `${specifier} names no file`;
     return { rule, instead: "Write the path as it is on disk, with its extension." };
   }
+  if (folder === "testing" || (target.startsWith("testing/") && mayUseFakes(file)))
+    return undefined;
+  // An index.ts would load the texts of all parts of a feature at once.
+  const isText = target.endsWith(".text.ts");
+  if (isText && folder === "e2e") return undefined;
   const entered = enteredThrough(file, target, tree);
-  const isFake = TEST_FILE.test(file) && FAKE.test(target);
-  if (entered !== undefined && entered !== target && !isFake) {
+  if (entered !== undefined && entered !== target && !isText) {
     const rule = `${posix.dirname(entered)} is entered through its index.ts only`;
     return { rule, instead: `Import from ${entered}, which says what is public.` };
   }
@@ -103,14 +107,19 @@ function problemOf(
     return { rule, instead: "Move what the product needs out of the test's file." };
   }
   const other = folderOf(target, table);
-  if (other === folder || other === undefined) return undefined;
+  if (other === folder || other === undefined || (isText && other === "src/app")) return undefined;
   if (rows.some((row) => row.folders.includes(other))) return undefined;
+  if ((isLater || typeOnly) && rows.some((row) => row.later?.includes(other))) return undefined;
   const typed = rows.some((row) => row.types?.includes(other));
   if (typed && typeOnly) return undefined;
   return {
     rule: `${folder} may not import ${typed ? "more than types from " : ""}${other}`,
     instead: "Move what both need to a folder below both, or pass it in as an argument.",
   };
+}
+
+function mayUseFakes(file: string): boolean {
+  return TEST_FILE.test(file) || !/^(src|server)\//.test(file);
 }
 
 function packageProblem(

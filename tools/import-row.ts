@@ -5,6 +5,8 @@ export interface Row {
   readonly folders: readonly string[];
   /** The folders of which it may import types and nothing else. */
   readonly types?: readonly string[];
+  /** The folders that it may only load later, by `import()`, and whose types it may use. */
+  readonly later?: readonly string[];
   /** The packages it may import; `node:` stands for all of Node's own. */
   readonly packages?: readonly string[];
   /** The row is for the files directly in the folder: every folder below has a row of its own. */
@@ -19,13 +21,13 @@ const GROUPS = {
   stream: "src/core/stream",
   history: "src/core/history",
   picture: "src/core/picture",
+  teach: "src/core/teach",
   app: "src/app",
-  canvas: "src/app/canvas",
   server: "server",
   verification: "verification",
 } as const;
 
-/** `rooms("core base raft", "app store")`: a group, then names in it. */
+/** `rooms("core base logs", "app store")`: a group, then names in it. */
 export function rooms(...lists: readonly `${keyof typeof GROUPS} ${string}`[]): readonly string[] {
   return lists.flatMap((list) => {
     const [group = "", ...names] = list.split(" ");

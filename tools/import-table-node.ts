@@ -1,12 +1,14 @@
 /** Who may import whom beside the page: the command line, tests, benchmarks and tools. */
 import { type Table, rooms } from "./import-row.ts";
 
-export const CORE = rooms(
-  "core base raft invariants simulation lessons exercises logs inputs",
+export const WATCHING = rooms(
+  "core base logs inputs",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
   "history playhead incidents rules violations figures alarms compare report",
   "picture axis theme layout labels scene tape diagram svg",
 );
+export const TEACHING = rooms("teach raft invariants simulation lessons exercises");
+export const CORE = [...WATCHING, ...TEACHING];
 
 export const AROUND_THE_PAGE: Table = {
   "server/http": { folders: rooms("core base"), packages: ["sirv", "node:"] },
@@ -32,7 +34,8 @@ export const AROUND_THE_PAGE: Table = {
   },
   "server/simulation": {
     folders: rooms(
-      "core base raft invariants simulation",
+      "core base",
+      "teach raft invariants simulation",
       "stream protocol",
       "server http shared exporter",
     ),
@@ -96,14 +99,13 @@ export const AROUND_THE_PAGE: Table = {
   server: { folders: rooms("server cli shared"), packages: ["node:"], filesOnly: true },
 
   // AROUND IT. Browser tests drive the page and know its texts alone; benchmarks know all code.
-  e2e: { folders: ["src/app/text"], packages: ["@playwright/test", "axe-core", "ws", "node:"] },
+  e2e: { folders: [], packages: ["@playwright/test", "axe-core", "ws", "node:"] },
   bench: {
     folders: [
       ...CORE,
       "src/app",
       ...rooms(
-        "app sources store time recording ui",
-        "canvas paint stage tape diagram",
+        "app sources store teach",
         "server http shared exporter recording simulation commands relay",
       ),
     ],
@@ -130,10 +132,13 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["vitest", "ws", "node:"],
   },
   // Our Raft beside etcd's; every state of small worlds; random worlds; the page beside the truth.
-  "verification/etcd-oracle": { folders: rooms("core base raft"), packages: ["vite", "node:"] },
-  "verification/state-search": { folders: rooms("core base raft invariants") },
+  "verification/etcd-oracle": {
+    folders: rooms("core base", "teach raft"),
+    packages: ["vite", "node:"],
+  },
+  "verification/state-search": { folders: rooms("core base", "teach raft invariants") },
   "verification/random-worlds": {
-    folders: rooms("core base raft simulation", "verification state-search"),
+    folders: rooms("core base", "teach raft simulation", "verification state-search"),
     packages: ["vite", "node:"],
   },
   "verification/truth": {
@@ -141,15 +146,11 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["vite", "node:"],
   },
   tools: { folders: [], packages: ["oxc-parser", "vite", "node:"], filesOnly: true },
-  // What the tests of several folders share: messages, broken frames, the capture.
-  "src/core/testing": { folders: CORE },
-  "server/testing": {
-    folders: [...CORE, ...rooms("server http shared cli follow")],
-    packages: ["ws", "node:"],
-  },
+  // Fakes and fixtures. Tests may import them, and they whatever they stand in for.
+  testing: { folders: [], packages: ["@grpc/grpc-js", "pako", "ws"] },
   // A Raft with planted bugs, and what `raftglass check` finds in it.
   "verification/own-raft": {
-    folders: ["clients/typescript", ...rooms("server commands testing")],
+    folders: ["clients/typescript", ...rooms("server commands")],
     packages: ["vite", "vitest", "node:"],
   },
 };

@@ -26,6 +26,8 @@ const SMALL: Table = {
   "src/low": { folders: [], packages: [] },
   "src/high": { folders: ["src/low"], packages: ["react", "@scope/name"] },
   "src/typed": { folders: [], types: ["src/low"], packages: [] },
+  "src/lazy": { folders: [], later: ["src/low"] },
+  testing: { folders: [] },
   src: { folders: ["src/high"], packages: ["node:"], filesOnly: true },
 };
 
@@ -60,10 +62,10 @@ describe("the checker lets pass", () => {
       { "src/low/a.test.ts": 'import { it } from "vitest"; import { one } from "./one.ts";' },
     ],
     [
-      "a fake, by a test, from where it lies",
+      "a fake, by a test",
       {
-        "src/high/a.test.ts": 'import { fake } from "../low/fake-clock.ts";',
-        "src/low/fake-clock.ts": "export const fake = 1;",
+        "src/high/a.test.ts": 'import { fake } from "../../testing/fake-clock.ts";',
+        "testing/fake-clock.ts": "export const fake = 1;",
       },
     ],
     [
@@ -198,8 +200,8 @@ describe("imports are read", () => {
       { specifier: "b", line: 3, typeOnly: false },
       { specifier: "c", line: 4, typeOnly: false },
       { specifier: "d", line: 6, typeOnly: true },
-      { specifier: "e", line: 6, typeOnly: false },
-      { specifier: COMPUTED, line: 7, typeOnly: false },
+      { specifier: "e", line: 6, typeOnly: false, isLater: true },
+      { specifier: COMPUTED, line: 7, typeOnly: false, isLater: true },
     ]);
   });
 
@@ -209,11 +211,16 @@ describe("imports are read", () => {
 });
 
 it("the checker lets no product stand on a fake or a fixture", () => {
-  const fakes = { "src/low/fake-clock.ts": "", "src/low/clock-fixture.ts": "" };
-  const text = 'import "./fake-clock.ts";\nimport "./clock-fixture.ts";';
+  const fakes = { "testing/fake-clock.ts": "", "src/low/b.test.ts": "" };
+  const text = 'import "../../testing/fake-clock.ts";\nimport "./b.test.ts";';
   const refused = check({ ...fakes, "src/low/a.ts": text });
   expect(refused.map(({ line, rule }) => [line, rule])).toEqual([
     [1, "only tests may import what is made for tests"],
     [2, "only tests may import what is made for tests"],
   ]);
+});
+
+it("the checker lets a folder load later what it may not import at once", () => {
+  const text = 'void import("../low/index.ts");\nimport "../low/index.ts";';
+  expect(check({ "src/lazy/a.ts": text }).map(({ line }) => line)).toEqual([2]);
 });

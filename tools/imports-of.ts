@@ -8,6 +8,7 @@ export interface Import {
   readonly line: number;
   /** Nothing of it is left when the types are gone. */
   readonly typeOnly: boolean;
+  readonly isLater?: true;
 }
 
 /** Every import and re-export of a text, in its order. Throws where the text is no TypeScript. */
@@ -15,7 +16,7 @@ export function importsOf(path: string, text: string): readonly Import[] {
   const { program, errors } = parseSync(path, text);
   const [error] = errors;
   if (error !== undefined) throw new Error(`${path} can't be parsed: ${error.message}`);
-  const found: { specifier: string; start: number; typeOnly: boolean }[] = [];
+  const found: { specifier: string; start: number; typeOnly: boolean; isLater?: true }[] = [];
   const add = (source: Named | null, typeOnly: boolean): void => {
     if (source === null) return;
     found.push({ specifier: String(source.value), start: source.start, typeOnly });
@@ -30,13 +31,12 @@ export function importsOf(path: string, text: string): readonly Import[] {
     TSImportType: (node) => add(node.source, true),
     ImportExpression({ source, start }) {
       const literal = source.type === "Literal" && typeof source.value === "string";
-      add({ value: literal ? source.value : COMPUTED, start }, false);
+      const specifier = literal ? source.value : COMPUTED;
+      found.push({ specifier, start, typeOnly: false, isLater: true });
     },
   }).visit(program);
   found.sort((a, b) => a.start - b.start);
-  return found.map(({ specifier, start, typeOnly }) => {
-    return { specifier, line: lineOf(text, start), typeOnly };
-  });
+  return found.map(({ start, ...entry }) => ({ ...entry, line: lineOf(text, start) }));
 }
 
 interface Named {

@@ -61,11 +61,11 @@ const isScript = (source) => manifest[source]?.file.endsWith(".js") === true;
 const VISITS = {
   "first picture": { parts: ["index"], limit: PICTURE_LIMIT },
   "first visit to a cluster": {
-    parts: ["index", "render-page", "incidents", "legend"],
+    parts: ["index", "render-page", "cards", "LegendRow"],
     limit: VISIT_LIMIT,
   },
   "first visit to the start page": {
-    parts: ["index", "render-page", "start", "tableau"],
+    parts: ["index", "render-page", "start", "Tableau"],
     limit: VISIT_LIMIT,
   },
 };

@@ -12,6 +12,7 @@ const CODE = new Set([
   "verification",
   "clusters",
   "clients",
+  "testing",
 ]);
 
 /**

@@ -1,5 +1,5 @@
 /** Our diagram, its window moving in every frame. */
-import { createDiagramPainter } from "../../src/app/canvas/diagram/index.ts";
+import { createDiagramPainter } from "../../src/app/sequence/canvas/index.ts";
 import { SIZE, diagramScene, windowOf } from "./diagram-scene.ts";
 
 const { composer, inputAt, last } = diagramScene();

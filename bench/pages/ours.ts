@@ -4,7 +4,7 @@ import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import type { Layout } from "../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../src/core/picture/scene/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { createScenePainter } from "../../src/app/canvas/paint/index.ts";
+import { createScenePainter } from "../../src/app/graph/paint/index.ts";
 import { FLIGHT_MS, SIZE, sceneFromAddress, swayed } from "./scene.ts";
 
 const { nodes, edges, packets, radius, moving } = sceneFromAddress();

@@ -21,7 +21,7 @@ import {
   measureTape,
 } from "../../src/core/picture/tape/index.ts";
 import { RECORD, createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { createTapePainter } from "../../src/app/canvas/tape/index.ts";
+import { createTapePainter } from "../../src/app/time/tape/canvas/index.ts";
 
 const NODES = 50;
 const RECORDS = 1_000_000;

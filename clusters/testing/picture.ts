@@ -9,8 +9,8 @@ import {
   reduce,
 } from "../../src/core/stream/cluster/index.ts";
 import { type EventMessage, type Message, decode } from "../../src/core/stream/protocol/index.ts";
-import { folderOf } from "../../server/testing/temporary.ts";
-import { addressIn, startCommand } from "../../server/testing/run-command.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
+import { addressIn, startCommand } from "../../testing/server/run-command.ts";
 
 /** A belief from that moment on, Unix time in milliseconds. */
 export interface ClusterAt {

@@ -6,11 +6,11 @@ import { expect, test } from "../fixtures.ts";
 import type { Exporter } from "../exporter.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../wire.ts";
-import { startText } from "../../src/app/text/start.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { pictureText } from "../../src/app/text/picture.ts";
-import { headerText } from "../../src/app/text/header.ts";
-import { diagramText } from "../../src/app/text/diagram.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { pictureText } from "../../src/app/graph/picture.text.ts";
+import { headerText } from "../../src/app/header/header.text.ts";
+import { diagramText } from "../../src/app/sequence/diagram.text.ts";
 
 const [FIRST = ""] = UUIDS;
 

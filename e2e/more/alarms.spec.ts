@@ -3,9 +3,9 @@ import { UUIDS, event, node, nodechange, state } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../find.ts";
-import { alarmsText } from "../../src/app/text/alarms.ts";
-import { headerText } from "../../src/app/text/header.ts";
-import { timeText } from "../../src/app/text/time.ts";
+import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
+import { headerText } from "../../src/app/header/header.text.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const follower = nodechange("update", node(1, "current|follower"));

@@ -1,7 +1,7 @@
 /** What a Raft program printed, opened in the page: the rules that it breaks, and their proof. */
 import { expect, test } from "../fixtures.ts";
-import { brokenRuleText } from "../../src/app/text/panels/broken-rule.ts";
-import { startText } from "../../src/app/text/start.ts";
+import { brokenRuleText } from "../../src/app/incidents/broken-rule.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 
 const ask = (from: string): object => {
   return { from, to: "S2", kind: "request-vote", term: 2, lastLogIndex: 0, lastLogTerm: 0 };

@@ -4,16 +4,16 @@ import { axeFinds } from "../axe.ts";
 import { FASTER, SECTIONS, begin, node, section, strip, tabTo, withLeader } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import { chooseFromTime, inFlight, nodeState, partition, playhead, speedValue } from "../find.ts";
-import { timeText } from "../../src/app/text/time.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
 import {
   actionsText,
   explanationsText,
   messageText,
   nodeActionText,
   runText,
-} from "../../src/app/text/simulation.ts";
-import { brokenRulesText } from "../../src/app/text/broken-rules.ts";
-import { pageText } from "../../src/app/text/page.ts";
+} from "../../src/app/teach/simulation.text.ts";
+import { brokenRulesText } from "../../src/app/teach/broken-rules.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
 
 test("keyboard alone: from the start page to a leader of one's choice", async ({ page, plain }) => {
   await plain.open();

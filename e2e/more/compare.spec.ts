@@ -4,9 +4,9 @@ import { axeFinds } from "../axe.ts";
 import { Exporter } from "../exporter.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, cluster, node, nodechange, state } from "../wire.ts";
-import { exportersText } from "../../src/app/text/panels/exporters.ts";
-import { startText } from "../../src/app/text/start.ts";
-import { pageText } from "../../src/app/text/page.ts";
+import { exportersText } from "../../src/app/compare/exporters.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 

@@ -4,9 +4,9 @@ import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { source, sourceMenu } from "../find.ts";
-import { pictureText } from "../../src/app/text/picture.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { eventsText } from "../../src/app/text/panels/events.ts";
+import { pictureText } from "../../src/app/graph/picture.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { eventsText } from "../../src/app/panels/events/events.text.ts";
 
 /** A second takes an eighth of one: the first leader fails after one. */
 const QUICKLY = ["--speed", "8"];

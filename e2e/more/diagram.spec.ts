@@ -4,9 +4,9 @@ import type { Page } from "@playwright/test";
 import { Exporter } from "../exporter.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../wire.ts";
-import { diagramKeyText, diagramText } from "../../src/app/text/diagram.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { timeText } from "../../src/app/text/time.ts";
+import { diagramKeyText, diagramText } from "../../src/app/sequence/diagram.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;
 

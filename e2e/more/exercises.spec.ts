@@ -1,6 +1,6 @@
 /** Exercises: solved by hand, judged while the run goes on, and judged again from its link. */
-import { actionsText, nodeActionText } from "../../src/app/text/simulation.ts";
-import { exerciseText } from "../../src/app/text/exercises.ts";
+import { actionsText, nodeActionText } from "../../src/app/teach/simulation.text.ts";
+import { exerciseText } from "../../src/app/teach/exercises.text.ts";
 import { axeFinds } from "../axe.ts";
 import { node, strip } from "../classroom.ts";
 import { partition, playButton } from "../find.ts";

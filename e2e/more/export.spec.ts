@@ -6,11 +6,11 @@ import type { Raftglass } from "../raftglass.ts";
 import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../saving.ts";
 import { FIVE, state, takeover } from "../wire.ts";
 import { playButton, playhead, speedValue } from "../find.ts";
-import { timeText } from "../../src/app/text/time.ts";
-import { shareText } from "../../src/app/text/export.ts";
-import { captureText } from "../../src/app/text/capture.ts";
-import { startText } from "../../src/app/text/start.ts";
-import { pageText } from "../../src/app/text/page.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
+import { shareText } from "../../src/app/share/export.text.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
 
 const { image, data, stretch, video } = shareText;
 

@@ -1,12 +1,12 @@
 /** The capture, played at speed: three leaders fail, and three times the next one wins. */
-import { headerText } from "../../src/app/text/header.ts";
-import { pageText } from "../../src/app/text/page.ts";
+import { headerText } from "../../src/app/header/header.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
 import { CAPTURE, Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
-import { startText } from "../../src/app/text/start.ts";
-import { eventsText } from "../../src/app/text/panels/events.ts";
-import { incidentsText } from "../../src/app/text/panels/incidents.ts";
-import { timeText } from "../../src/app/text/time.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { eventsText } from "../../src/app/panels/events/events.text.ts";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
 
 /** What an element said, one after the other, and when. */
 interface Saying {

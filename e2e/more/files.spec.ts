@@ -2,12 +2,12 @@
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { startText } from "../../src/app/text/start.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../${name}`, import.meta.url));
-const FILES = "src/core/testing/files";
-const LOGS = "server/testing/logs/etcd-3.5-json";
+const FILES = "testing/core/files";
+const LOGS = "testing/logs/etcd-3.5-json";
 
 for (const name of ["powershell.ndjson", "plain.ndjson", "array.json", "devtools.har"]) {
   test(`${name} opens`, async ({ page, plain }) => {

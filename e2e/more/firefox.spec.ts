@@ -3,8 +3,8 @@ import { CAPTURE } from "../command.ts";
 import { FIREFOX } from "../find-firefox.ts";
 import { Firefox } from "../firefox.ts";
 import { expect, test as base } from "../fixtures.ts";
-import { lessonText } from "../../src/app/text/lessons/lessons.ts";
-import { timeText } from "../../src/app/text/time.ts";
+import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
 
 const PAGE_UP = "\uE00E";
 

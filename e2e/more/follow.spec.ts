@@ -4,12 +4,12 @@ import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import type { Page, TestInfo } from "@playwright/test";
-import { incidentsText } from "../../src/app/text/panels/incidents.ts";
-import { logsText } from "../../src/app/text/panels/logs.ts";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { logsText } from "../../src/app/logs/logs.text.ts";
 import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 
-const OUTAGES = fileURLToPath(new URL("../../server/testing/logs/outages/", import.meta.url));
+const OUTAGES = fileURLToPath(new URL("../../testing/logs/outages/", import.meta.url));
 const TIME = /\d{4}([-/])\d\d[-/]\d\d([T ])\d\d:\d\d:\d\d/;
 
 interface TimedLine {

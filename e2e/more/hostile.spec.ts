@@ -2,8 +2,8 @@
 import { expect, test } from "../fixtures.ts";
 import { FIVE, event, heartbeats, node, nodechange, state } from "../wire.ts";
 import { fact } from "../find.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { inspectorText } from "../../src/app/text/panels/inspector.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { inspectorText } from "../../src/app/panels/inspector/inspector.text.ts";
 
 const RIGHT_TO_LEFT = "\u202e";
 const ZERO_WIDTH = "\u200b";

@@ -5,7 +5,7 @@ import { expect, test, wrongsOf } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { nodechange, takeover, UUIDS } from "../wire.ts";
 import { changeSource, playButton } from "../find.ts";
-import { captureText } from "../../src/app/text/capture.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
 
 const [, , THIRD = ""] = UUIDS;
 const EVERY_MS = 100;

@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { UUIDS, event, takeover } from "../wire.ts";
 import { playButton, playhead } from "../find.ts";
-import { captureText } from "../../src/app/text/capture.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
 
 test.use({ sinceStart: true });
 

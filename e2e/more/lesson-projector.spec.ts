@@ -1,5 +1,5 @@
 /** A lesson on a projector, led by a clicker. */
-import { lessonText } from "../../src/app/text/lessons/lessons.ts";
+import { lessonText } from "../../src/app/teach/lessons.text.ts";
 import { lessonButton } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 

@@ -5,11 +5,11 @@ import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { lessonButton } from "../find.ts";
-import { exerciseText } from "../../src/app/text/exercises.ts";
-import { lessonListText } from "../../src/app/text/lessons/lesson-list.ts";
-import { lessonText } from "../../src/app/text/lessons/lessons.ts";
-import { startText } from "../../src/app/text/start.ts";
-import { brokenRulesText } from "../../src/app/text/broken-rules.ts";
+import { exerciseText } from "../../src/app/teach/exercises.text.ts";
+import { lessonListText } from "../../src/app/teach/lesson-list.text.ts";
+import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { brokenRulesText } from "../../src/app/teach/broken-rules.text.ts";
 
 /** A step of a minute of simulated time takes as long as its speed says. */
 const STEP_MS = 30_000;

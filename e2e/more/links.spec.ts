@@ -5,7 +5,7 @@ import { Exporter } from "../exporter.ts";
 import { Raftglass } from "../raftglass.ts";
 import { httpServer } from "../servers.ts";
 import { sourceMenu } from "../find.ts";
-import { startText } from "../../src/app/text/start.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 
 const SPOKEN = [
   { title: "host:port", of: (port: number) => `127.0.0.1:${port}`, path: "/" },

@@ -5,14 +5,14 @@ import type { Page } from "@playwright/test";
 import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { share } from "../saving.ts";
-import { shareText } from "../../src/app/text/export.ts";
-import { diagramText } from "../../src/app/text/diagram.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { incidentsText } from "../../src/app/text/panels/incidents.ts";
-import { logsText } from "../../src/app/text/panels/logs.ts";
-import { startText } from "../../src/app/text/start.ts";
+import { shareText } from "../../src/app/share/export.text.ts";
+import { diagramText } from "../../src/app/sequence/diagram.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { logsText } from "../../src/app/logs/logs.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 
-const LOGS = fileURLToPath(new URL("../../server/testing/logs/", import.meta.url));
+const LOGS = fileURLToPath(new URL("../../testing/logs/", import.meta.url));
 
 test("three members' logs show who led, and why that changed", async ({ page, plain }) => {
   await plain.open();

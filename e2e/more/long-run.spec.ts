@@ -6,8 +6,8 @@ import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { changeSource, playhead, source } from "../find.ts";
-import { runText } from "../../src/app/text/simulation.ts";
-import { pageText } from "../../src/app/text/page.ts";
+import { runText } from "../../src/app/teach/simulation.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
 
 const JSON_SIGNS = `"{}[]`;
 const SAFE_SIGNS = "'()!*";

@@ -4,7 +4,7 @@ import { expect, test } from "../fixtures.ts";
 import { UUIDS, event, takeover } from "../wire.ts";
 import { listenToBrush, written } from "../written.ts";
 import { chooseFromTime, playButton, playhead } from "../find.ts";
-import { tapeText } from "../../src/app/text/time.ts";
+import { tapeText } from "../../src/app/time/time.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 

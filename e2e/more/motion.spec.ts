@@ -4,8 +4,8 @@ import { expect, test } from "../fixtures.ts";
 import { recordFlights } from "../flights.ts";
 import { middle } from "../raftglass.ts";
 import { UUIDS, event, heartbeats, node, nodechange } from "../wire.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { pictureText } from "../../src/app/text/picture.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { pictureText } from "../../src/app/graph/picture.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 

@@ -3,8 +3,8 @@ import { UUIDS, event, node, nodechange } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../find.ts";
-import { alarmsText } from "../../src/app/text/alarms.ts";
-import { headerText } from "../../src/app/text/header.ts";
+import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
+import { headerText } from "../../src/app/header/header.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const follower = nodechange("update", node(1, "current|follower"));

@@ -8,9 +8,9 @@ import { expect, test } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { PAGE, SUB_FOLDER, staticServer } from "../servers.ts";
 import { source } from "../find.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { startText } from "../../src/app/text/start.ts";
-import { lessonText } from "../../src/app/text/lessons/lessons.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
+import { lessonText } from "../../src/app/teach/lessons.text.ts";
 
 test.use({ serviceWorkers: "allow" });
 

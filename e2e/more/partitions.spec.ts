@@ -1,5 +1,5 @@
 /** Partitions of the network: by a list, by a line, by keyboard; and how they are drawn. */
-import { actionsText, nodeActionText } from "../../src/app/text/simulation.ts";
+import { actionsText, nodeActionText } from "../../src/app/teach/simulation.text.ts";
 import { tabTo, withLeader } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";

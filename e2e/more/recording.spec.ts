@@ -8,7 +8,7 @@ import type { Download, Page } from "@playwright/test";
 import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, event, nodechange, state } from "../wire.ts";
-import { captureText } from "../../src/app/text/capture.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
 
 const CLI = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 const run = promisify(execFile);

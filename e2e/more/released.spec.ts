@@ -3,9 +3,9 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "../fixtures.ts";
 import { saved } from "../saving.ts";
-import { shareText } from "../../src/app/text/export.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { runText } from "../../src/app/text/simulation.ts";
+import { shareText } from "../../src/app/share/export.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { runText } from "../../src/app/teach/simulation.text.ts";
 
 const pathOf = (name: string): string =>
   fileURLToPath(new URL(`../released/${name}`, import.meta.url));

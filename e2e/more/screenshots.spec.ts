@@ -5,8 +5,8 @@
 import { type Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { UUIDS, event, node, state } from "../wire.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { tapeText } from "../../src/app/text/time.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { tapeText } from "../../src/app/time/time.text.ts";
 
 const STEADY = `
   /* Browsers begin with smaller text where the font is monospace, and the picture follows it. */

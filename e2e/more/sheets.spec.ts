@@ -1,9 +1,9 @@
 /** The sheets of the lessons, printed by Chromium into PDF files. */
 import { type Page } from "@playwright/test";
-import { lessonListText } from "../../src/app/text/lessons/lesson-list.ts";
-import { lessonSheetText } from "../../src/app/text/lessons/lesson-sheet.ts";
-import { lessonText } from "../../src/app/text/lessons/lessons.ts";
-import { startText } from "../../src/app/text/start.ts";
+import { lessonListText } from "../../src/app/teach/lesson-list.text.ts";
+import { lessonSheetText } from "../../src/app/teach/lesson-sheet.text.ts";
+import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 import { expect, test } from "../fixtures.ts";
 
 /** In pixels, without the margins of sheet.css. */

@@ -19,10 +19,10 @@ import {
   verdict,
 } from "../side-by-side.ts";
 import { changeSource, playhead, source } from "../find.ts";
-import { sideBySideText } from "../../src/app/text/side-by-side.ts";
-import { timeText } from "../../src/app/text/time.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { runText } from "../../src/app/text/simulation.ts";
+import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { runText } from "../../src/app/teach/simulation.text.ts";
 test.use({ sinceStart: true });
 
 test("two files under one clock: aligned, stepped through, where they differ, and left", async ({

@@ -11,7 +11,7 @@ import {
   open,
   type Written,
 } from "../side-by-side.ts";
-import { sideBySideText } from "../../src/app/text/side-by-side.ts";
+import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
 
 /** B begins so long after A, by their wall times. */
 const SHIFT_MS = 2_000;

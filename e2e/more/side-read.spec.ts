@@ -3,7 +3,7 @@ import { axeFinds } from "../axe.ts";
 import { expect, test } from "../fixtures.ts";
 import { A, AWAY, dialogOf, end, folded, open, pane } from "../side-by-side.ts";
 import { cluster, state } from "../wire.ts";
-import { sideBySideText } from "../../src/app/text/side-by-side.ts";
+import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
 
 test("what a picture shows can be read: each node, what it is, and which is selected", async ({
   page,

@@ -2,7 +2,7 @@
 import { expect, test } from "../fixtures.ts";
 import { slowServer } from "../servers.ts";
 import { A, B, dialogOf, marked, putBeside, timeOf } from "../side-by-side.ts";
-import { pageText } from "../../src/app/text/page.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
 
 test("what comes while the first one is read is compared, and its markers are shown", async ({
   page,

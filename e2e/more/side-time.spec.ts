@@ -14,9 +14,9 @@ import {
   verdict,
 } from "../side-by-side.ts";
 import { speedValue } from "../find.ts";
-import { tapeText, timeText } from "../../src/app/text/time.ts";
-import { sideBySideText } from "../../src/app/text/side-by-side.ts";
-import { helpText } from "../../src/app/text/help.ts";
+import { tapeText, timeText } from "../../src/app/time/time.text.ts";
+import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
+import { helpText } from "../../src/app/help/help.text.ts";
 
 test("each key of time goes where help says, with the focus beside the pictures or on one", async ({
   page,

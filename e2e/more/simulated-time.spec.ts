@@ -5,9 +5,9 @@ import { section, strip, withLeader } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import { SUB_FOLDER } from "../servers.ts";
 import { committedWrites, health, logRows, playhead, speedValue } from "../find.ts";
-import { timeText } from "../../src/app/text/time.ts";
-import { incidentsText } from "../../src/app/text/panels/incidents.ts";
-import { nodeActionText } from "../../src/app/text/simulation.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { nodeActionText } from "../../src/app/teach/simulation.text.ts";
 
 const PAST = /^simulation paused$/i;
 const PRESENT = /^simulation$/i;

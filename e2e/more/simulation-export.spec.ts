@@ -6,10 +6,10 @@ import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../saving.ts";
 import { playhead } from "../find.ts";
-import { timeText } from "../../src/app/text/time.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { shareText } from "../../src/app/text/export.ts";
-import { incidentsText } from "../../src/app/text/panels/incidents.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { shareText } from "../../src/app/share/export.text.ts";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 
 const back = (page: Page) =>
   strip(page).getByRole("button", { name: timeText.previousChange, exact: true });

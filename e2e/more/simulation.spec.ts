@@ -4,8 +4,8 @@ import { strip } from "../classroom.ts";
 import { changeSource } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { startText } from "../../src/app/text/start.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 
 /** Starts from the start page, without an exporter. */
 async function start(raftglass: Raftglass): Promise<void> {

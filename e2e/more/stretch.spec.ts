@@ -4,10 +4,10 @@ import { expect, test } from "../fixtures.ts";
 import { saved, share, sharePanel } from "../saving.ts";
 import { UUIDS, event, takeover } from "../wire.ts";
 import { changeSource, source, sourceMenu } from "../find.ts";
-import { captureText } from "../../src/app/text/capture.ts";
-import { shareText } from "../../src/app/text/export.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { tapeText, timeText } from "../../src/app/text/time.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
+import { shareText } from "../../src/app/share/export.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { tapeText, timeText } from "../../src/app/time/time.text.ts";
 
 const { link } = shareText;
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "../fixtures.ts";
-import { runText } from "../../src/app/text/simulation.ts";
+import { runText } from "../../src/app/teach/simulation.text.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 const WORLDS = JSON.parse(

@@ -3,9 +3,9 @@ import type { Locator, Page } from "@playwright/test";
 import { chooseFromTime, playButton, playhead } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 import { heartbeats } from "../wire.ts";
-import { captureText } from "../../src/app/text/capture.ts";
-import { pageText } from "../../src/app/text/page.ts";
-import { tapeText, timeText } from "../../src/app/text/time.ts";
+import { captureText } from "../../src/app/capture/capture.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { tapeText, timeText } from "../../src/app/time/time.text.ts";
 
 const SIZES = [
   { width: 1_920, height: 1_080 },

@@ -6,8 +6,8 @@ import { WebSocketServer } from "ws";
 import { requireValue } from "../../src/core/base/index.ts";
 import type { EnvironmentCommand } from "./environment-command.ts";
 import { createProgram } from "./program.ts";
-import { folderOf } from "../testing/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../testing/run-command.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
 
 const DOCUMENT = readFileSync(new URL("../../docs/commands.md", import.meta.url), "utf8");
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { FAULTS } from "../../src/core/raft/index.ts";
-import { MAX_NODES as MOST_SIMULATED } from "../../src/core/simulation/index.ts";
+import { FAULTS } from "../../src/core/teach/raft/index.ts";
+import { MAX_NODES as MOST_SIMULATED } from "../../src/core/teach/simulation/index.ts";
 import { fromGoFlags } from "./go-flags.ts";
 import { MAX_NODES } from "../shared/option-parsers.ts";
-import { folderOf } from "../testing/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../testing/run-command.ts";
-import { watch } from "../testing/test-viewer.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { watch } from "../../testing/server/test-viewer.ts";
 
 const pageFolder = (): Promise<string> => folderOf({ "index.html": "<html><head></head></html>" });
 

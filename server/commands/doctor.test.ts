@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import { createServer as createTcpServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { addressIn, runCommand, startCommand } from "../testing/run-command.ts";
+import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
 
 interface Exporter {
   /** What it does with each viewer. */

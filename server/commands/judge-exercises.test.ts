@@ -1,9 +1,9 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { EXERCISES, Judge, solve, startTextOf } from "../../src/core/exercises/index.ts";
-import { encodeRun } from "../../src/core/simulation/index.ts";
-import { runCommand } from "../testing/run-command.ts";
-import { folderOf } from "../testing/temporary.ts";
+import { EXERCISES, Judge, solve, startTextOf } from "../../src/core/teach/exercises/index.ts";
+import { encodeRun } from "../../src/core/teach/simulation/index.ts";
+import { runCommand } from "../../testing/server/run-command.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
 
 const PAGE = "https://raft.example/page/?theme=dark#exercise=";
 

@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
-import { EXERCISES, Judge, type Judgement } from "../../src/core/exercises/index.ts";
-import { decodeRun, inMilliseconds } from "../../src/core/simulation/index.ts";
+import { EXERCISES, Judge, type Judgement } from "../../src/core/teach/exercises/index.ts";
+import { decodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 
 /** After so many events, signals are served. */

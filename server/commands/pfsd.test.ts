@@ -1,8 +1,8 @@
 /** What a viewer sees of `raftglass pfsd` with the quirks of pfsd's own exporter. */
 import { describe, expect, it } from "vitest";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
-import { addressIn, startCommand } from "../testing/run-command.ts";
-import { type TestViewer, tryToWatch, watch } from "../testing/test-viewer.ts";
+import { addressIn, startCommand } from "../../testing/server/run-command.ts";
+import { type TestViewer, tryToWatch, watch } from "../../testing/server/test-viewer.ts";
 
 async function startPfsd(...options: readonly string[]): Promise<string> {
   const running = startCommand(["pfsd", "-enable-export", "-export-port", "0", ...options]);

@@ -1,5 +1,5 @@
 /** `raftglass pfsd`: replaces pfsd, the daemon that defined the Export API, with its options. */
-import { createWorld } from "../../src/core/simulation/index.ts";
+import { createWorld } from "../../src/core/teach/simulation/index.ts";
 import { announce } from "../shared/announce.ts";
 import { nodeCountText } from "./demo.ts";
 import { type ListenFlags, guardFromFlags, reportAccess } from "../shared/listen-options.ts";

@@ -10,9 +10,9 @@ import {
   headerLine,
   parseRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { folderOf } from "../testing/temporary.ts";
-import { startRefusingServer } from "../testing/refusing-server.ts";
-import { addressIn, runCommand, startCommand } from "../testing/run-command.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
+import { startRefusingServer } from "../../testing/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
 
 const CAPTURE = fileURLToPath(
   new URL("../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url),

@@ -8,8 +8,13 @@ import { instant } from "../../src/core/base/index.ts";
 import { FiguresReader } from "../../src/core/history/figures/index.ts";
 import { IncidentReader, countLosses } from "../../src/core/history/incidents/index.ts";
 import { type Report, reportCsv, reportJson } from "../../src/core/history/report/report.ts";
-import { LESSONS } from "../../src/core/lessons/index.ts";
-import { createTrace, decodeRun, encodeRun, replay } from "../../src/core/simulation/index.ts";
+import { LESSONS } from "../../src/core/teach/lessons/index.ts";
+import {
+  createTrace,
+  decodeRun,
+  encodeRun,
+  replay,
+} from "../../src/core/teach/simulation/index.ts";
 import {
   EMPTY_CLUSTER,
   apply,
@@ -19,8 +24,8 @@ import {
 import { decode } from "../../src/core/stream/protocol/index.ts";
 import { parseRecording } from "../../src/core/stream/recording/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { addressIn, runCommand, startCommand } from "../testing/run-command.ts";
-import { folderOf } from "../testing/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
 import { checkText } from "./check.ts";
 
 const FOLDER = fileURLToPath(new URL("../../e2e/released/", import.meta.url));

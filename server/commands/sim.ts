@@ -1,12 +1,12 @@
 /** `raftglass sim`: simulates a cluster without a page, and checks Raft's properties. */
-import { FAULTS, type RaftRules } from "../../src/core/raft/index.ts";
-import { encodeRun, inMilliseconds } from "../../src/core/simulation/index.ts";
+import { FAULTS, type RaftRules } from "../../src/core/teach/raft/index.ts";
+import { encodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
 import { nodeCountText } from "./demo.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type SimulationResult, runSimulation } from "../simulation/run-simulation.ts";
 import { type ClusterFlags, faultySetup } from "../simulation/cluster-setup.ts";
-import type { Violation } from "../../src/core/invariants/index.ts";
+import type { Violation } from "../../src/core/teach/invariants/index.ts";
 
 export interface SimFlags extends ClusterFlags {
   readonly steps: number;

@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { ACCESS_ROWS, type AccessRow, GUARDS, type AccessVerdict } from "./access-fixture.ts";
+import {
+  ACCESS_ROWS,
+  type AccessRow,
+  GUARDS,
+  type AccessVerdict,
+} from "../../testing/server/access-fixture.ts";
 import { createAccessGuard } from "./access-guard.ts";
 
 /** As it is decided for a request. */

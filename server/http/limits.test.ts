@@ -5,9 +5,9 @@ import { createAccessGuard } from "./access-guard.ts";
 import { createHub } from "../exporter/broadcast.ts";
 import { SERVER_LIMITS, type ServerLimits } from "./limits.ts";
 import { openPageServer } from "./page-server.ts";
-import { folderOf, opened } from "../testing/temporary.ts";
-import { handshake, head, sendRaw, statusIn } from "../testing/raw-request.ts";
-import { tryToWatch, watch } from "../testing/test-viewer.ts";
+import { folderOf, opened } from "../../testing/server/temporary.ts";
+import { handshake, head, sendRaw, statusIn } from "../../testing/server/raw-request.ts";
+import { tryToWatch, watch } from "../../testing/server/test-viewer.ts";
 
 const place = { host: "127.0.0.1", port: 0, portOption: "--port" };
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });

@@ -11,7 +11,7 @@ import { instant } from "../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, assess, reduce } from "../../src/core/stream/cluster/index.ts";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { type Past, readPast, writePast } from "../../src/core/stream/relay/index.ts";
-import { type TimedLine, trueOutages } from "../testing/true-outages.ts";
+import { type TimedLine, trueOutages } from "../../testing/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";
 
 const outages = trueOutages();

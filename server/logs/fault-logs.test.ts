@@ -1,7 +1,7 @@
 /** Excerpts from the logs of real clusters that went through a known fault. */
 import { expect, it } from "vitest";
 import { type LogHistory, historyOf } from "../../src/core/logs/index.ts";
-import { readLines, sampleLogs } from "../testing/log-samples.ts";
+import { readLines, sampleLogs } from "../../testing/server/log-samples.ts";
 
 function historyIn(folder: string): LogHistory {
   const logs = readLines(sampleLogs(`faults/${folder}`));

@@ -1,6 +1,6 @@
 /** Logs of etcd that begin late, and never say their writer's id. */
 import { expect, it } from "vitest";
-import { type LogLines, historyOfLines } from "../testing/log-samples.ts";
+import { type LogLines, historyOfLines } from "../../testing/server/log-samples.ts";
 
 const [A, B, C] = ["aaaaaa", "bbbbbb", "cccccc"] as const;
 const say = (time: string, text: string): string => `2026-01-05 10:${time}.000000 I | ${text}`;

@@ -7,7 +7,7 @@ import {
   readLines,
   sampleLogs,
   shifted,
-} from "../testing/log-samples.ts";
+} from "../../testing/server/log-samples.ts";
 
 const ETCD = sampleLogs("etcd-3.5-json");
 const OLD_ETCD = sampleLogs("etcd-3.3-capnslog");

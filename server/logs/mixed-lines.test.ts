@@ -1,8 +1,8 @@
 /** The ends of several members' logs in one file, and one member's logs that look like that. */
 import { describe, expect, it } from "vitest";
 import { LiveHistory, LogReader } from "../../src/core/logs/index.ts";
-import { historyOfLines, shifted } from "../testing/log-samples.ts";
-import { byFile, trueOutages } from "../testing/true-outages.ts";
+import { historyOfLines, shifted } from "../../testing/server/log-samples.ts";
+import { byFile, trueOutages } from "../../testing/server/true-outages.ts";
 
 const isRefused = (lines: readonly string[]): boolean =>
   historyOfLines({ stdin: lines }).mixedFiles.length > 0;

@@ -8,7 +8,7 @@ function historyIn(...names: readonly string[]): LogHistory {
   const reader = new LogReader(2_026);
   for (const name of names) {
     const file = reader.open(name);
-    file.add(readFileSync(new URL(`../testing/logs/${name}`, import.meta.url), "utf8"));
+    file.add(readFileSync(new URL(`../../testing/logs/${name}`, import.meta.url), "utf8"));
     file.end();
   }
   return historyOf(reader.result);

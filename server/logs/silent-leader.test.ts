@@ -1,7 +1,7 @@
 /** What is said of a leader whose log just ends. */
 import { expect, it } from "vitest";
 import { LiveHistory, type ReadLogs, historyOf } from "../../src/core/logs/index.ts";
-import { readLines } from "../testing/log-samples.ts";
+import { readLines } from "../../testing/server/log-samples.ts";
 import { historyLines } from "./history-text.ts";
 
 function logsIn(zone: string): ReadLogs {

@@ -9,7 +9,7 @@ import {
   readLines,
   sampleLogs,
   shifted,
-} from "../testing/log-samples.ts";
+} from "../../testing/server/log-samples.ts";
 
 const clock = (at: number | undefined) => at && new Date(at).toISOString().slice(11, 23);
 

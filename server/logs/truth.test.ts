@@ -3,14 +3,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/core/logs/index.ts";
 import { assess } from "../../src/core/stream/cluster/index.ts";
-import { historyOfLines } from "../testing/log-samples.ts";
+import { historyOfLines } from "../../testing/server/log-samples.ts";
 import {
   byFile,
   clusterAt,
   falseStatements,
   isBetweenLeaders,
   trueOutages,
-} from "../testing/true-outages.ts";
+} from "../../testing/server/true-outages.ts";
 
 const RUNS = { numRuns: Number(process.env["RAFTGLASS_CUTS"] ?? 20) };
 /** Two members log one event within this time. */

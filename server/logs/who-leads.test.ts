@@ -2,8 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/core/logs/index.ts";
 import { assess } from "../../src/core/stream/cluster/index.ts";
-import { type LogLines, historyOfLines, readLines, sampleLogs } from "../testing/log-samples.ts";
-import { byFile, clusterAt, trueOutages } from "../testing/true-outages.ts";
+import {
+  type LogLines,
+  historyOfLines,
+  readLines,
+  sampleLogs,
+} from "../../testing/server/log-samples.ts";
+import { byFile, clusterAt, trueOutages } from "../../testing/server/true-outages.ts";
 import { historyLines } from "./history-text.ts";
 
 const outages = trueOutages();

@@ -8,7 +8,7 @@ import {
   type Recording,
   parseRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { folderOf } from "../testing/temporary.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
 import { RecordingFiles } from "./recording-files.ts";
 import { openFileSink } from "./recording-writer.ts";
 

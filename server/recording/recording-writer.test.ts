@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { GROWTH_CHECKED_BYTES } from "../../src/core/inputs/index.ts";
-import { fileOf, readInputs } from "../../src/core/testing/index.ts";
-import { folderOf } from "../testing/temporary.ts";
+import { fileOf, readInputs } from "../../testing/core/index.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
 import { openFileSink } from "./recording-writer.ts";
 
 const LINES = ['[0,"f","{}"]\n', '[5,"f","{}"]\n'];

@@ -4,15 +4,20 @@ import { WebSocket } from "ws";
 import { nextRandom } from "../../src/core/base/index.ts";
 import { positionText } from "../../src/core/stream/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
-import { type FakeExporter, fakeExporter } from "../testing/fake-exporter.ts";
-import { opened } from "../testing/temporary.ts";
+import { type FakeExporter, fakeExporter } from "../../testing/server/fake-exporter.ts";
+import { opened } from "../../testing/server/temporary.ts";
 import { connectUpstream } from "./connect-upstream.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { openRelay } from "./relay-exporter.ts";
-import { type ClientLog, type ClientFormat, entriesOf, positionOf } from "./testing/client-log.ts";
-import { breachesOf } from "./testing/contract.ts";
-import { RelayHistory } from "./testing/history.ts";
+import {
+  type ClientLog,
+  type ClientFormat,
+  entriesOf,
+  positionOf,
+} from "../../testing/relay/client-log.ts";
+import { breachesOf } from "../../testing/relay/contract.ts";
+import { RelayHistory } from "../../testing/relay/history.ts";
 import type { ConnectUpstream } from "./upstream.ts";
 
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });

@@ -5,9 +5,9 @@ import {
   type FakeExporter,
   type FakeExporterOptions,
   fakeExporter,
-} from "../testing/fake-exporter.ts";
-import { opened } from "../testing/temporary.ts";
-import { type TestViewer, watch } from "../testing/test-viewer.ts";
+} from "../../testing/server/fake-exporter.ts";
+import { opened } from "../../testing/server/temporary.ts";
+import { type TestViewer, watch } from "../../testing/server/test-viewer.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { openRelay } from "./relay-exporter.ts";

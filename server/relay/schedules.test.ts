@@ -1,6 +1,6 @@
 import { env } from "node:process";
 import { expect, test } from "vitest";
-import { runSchedule } from "./testing/schedule.ts";
+import { runSchedule } from "../../testing/relay/schedule.ts";
 
 /** `npm run relay:check` runs them all. */
 const SCHEDULES = Number(env["RAFTGLASS_SCHEDULES"] ?? 150);

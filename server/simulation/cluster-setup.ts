@@ -1,5 +1,10 @@
 /** The simulated clusters of `demo`, `pfsd` and `sim`: their size, pace and failures. */
-import { type Fault, type FaultId, FAULTS, type RaftRules } from "../../src/core/raft/index.ts";
+import {
+  type Fault,
+  type FaultId,
+  FAULTS,
+  type RaftRules,
+} from "../../src/core/teach/raft/index.ts";
 import {
   type IdentifyHost,
   MAX_VOTERS,
@@ -15,7 +20,7 @@ import {
   nextEventAt,
   seconds,
   setupOf,
-} from "../../src/core/simulation/index.ts";
+} from "../../src/core/teach/simulation/index.ts";
 import { randomFrom } from "../../src/core/base/index.ts";
 
 export interface ClusterFlags {

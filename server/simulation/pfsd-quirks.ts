@@ -1,5 +1,5 @@
 /** Makes an exporter serve its viewers as builds of pfsd do, against the Export API. */
-import { type World, leaderOf } from "../../src/core/simulation/index.ts";
+import { type World, leaderOf } from "../../src/core/teach/simulation/index.ts";
 import type { Hub, HubViewer } from "../exporter/broadcast.ts";
 
 export interface PfsdQuirks {

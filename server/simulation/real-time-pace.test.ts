@@ -1,8 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { type World, createWorld, seconds, setupOf } from "../../src/core/simulation/index.ts";
+import {
+  type World,
+  createWorld,
+  seconds,
+  setupOf,
+} from "../../src/core/teach/simulation/index.ts";
 import { STEPS_PER_SLICE, runInRealTime } from "./real-time-pace.ts";
 import type { ScheduledActions } from "./scheduled-actions.ts";
-import { type ManualClock, createManualClock } from "../testing/manual-clock.ts";
+import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
 
 interface Lived {
   readonly clock: ManualClock;

@@ -1,5 +1,10 @@
 /** Advances a simulated world in real time, at any speed. Skips time that it can't keep up with. */
-import { type FactListener, type World, act, advance } from "../../src/core/simulation/index.ts";
+import {
+  type FactListener,
+  type World,
+  act,
+  advance,
+} from "../../src/core/teach/simulation/index.ts";
 import type { ScheduledActions } from "./scheduled-actions.ts";
 import type { Clock } from "../shared/clock.ts";
 

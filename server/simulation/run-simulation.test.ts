@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createTrace, nextEventAt, replay } from "../../src/core/simulation/index.ts";
+import { createTrace, nextEventAt, replay } from "../../src/core/teach/simulation/index.ts";
 import { type SimulationResult, runSimulation } from "./run-simulation.ts";
 import { faultySetup } from "./cluster-setup.ts";
 

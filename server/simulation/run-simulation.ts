@@ -9,8 +9,8 @@ import {
   advance,
   createTrace,
   createWorld,
-} from "../../src/core/simulation/index.ts";
-import type { Violation } from "../../src/core/invariants/index.ts";
+} from "../../src/core/teach/simulation/index.ts";
+import type { Violation } from "../../src/core/teach/invariants/index.ts";
 
 export interface SimulationResult {
   /** The number of events, up to the violation if there was one. */

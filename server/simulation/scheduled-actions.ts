@@ -5,7 +5,7 @@ import {
   type World,
   leaderOf,
   seconds,
-} from "../../src/core/simulation/index.ts";
+} from "../../src/core/teach/simulation/index.ts";
 
 export interface ScheduledActions {
   /** In the world's time. */

@@ -10,14 +10,14 @@ import {
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
-import { createWorld, leaderOf } from "../../src/core/simulation/index.ts";
+import { createWorld, leaderOf } from "../../src/core/teach/simulation/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";
 import { demoSchedule } from "./scheduled-actions.ts";
 import { daemonIdentity, demoSetup, worldWithLeader, pfsdSetup } from "./cluster-setup.ts";
-import { type ManualClock, createManualClock } from "../testing/manual-clock.ts";
-import { opened } from "../testing/temporary.ts";
-import { type TestViewer, watch } from "../testing/test-viewer.ts";
+import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
+import { opened } from "../../testing/server/temporary.ts";
+import { type TestViewer, watch } from "../../testing/server/test-viewer.ts";
 
 /** Any message of version 0.1, with the fields that it must have and no others. */
 const UUID = '"[0-9a-f-]{36}"';

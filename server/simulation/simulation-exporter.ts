@@ -1,6 +1,6 @@
 /** Serves a simulated cluster as an exporter: all viewers see the same world. */
 import { type Result, START } from "../../src/core/base/index.ts";
-import type { World } from "../../src/core/simulation/index.ts";
+import type { World } from "../../src/core/teach/simulation/index.ts";
 import { encode } from "../../src/core/stream/protocol/index.ts";
 import {
   type ExporterOptions,

@@ -11,7 +11,7 @@ import {
   type World,
   createReporter,
   inMilliseconds,
-} from "../../src/core/simulation/index.ts";
+} from "../../src/core/teach/simulation/index.ts";
 
 export interface SimulationMessageOptions extends Pick<
   ReporterOptions,

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { EMPTY_CLUSTER, markStale, reduce } from "../core/stream/cluster/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
-import { CAPTURE, anyMessage } from "../core/testing/index.ts";
+import { CAPTURE, anyMessage } from "../../testing/core/index.ts";
 import {
   REMOTE_URL,
   SERVED_URL,
@@ -11,8 +11,8 @@ import {
   startLiveApp,
   fakeStorage,
   startApp,
-} from "./app-fixture.ts";
-import { FakeEnvironment } from "./sources/fake-environment.ts";
+} from "../../testing/app/app-fixture.ts";
+import { FakeEnvironment } from "../../testing/app/fake-environment.ts";
 import { pageTitle } from "./title.ts";
 
 describe("the page, opened", () => {

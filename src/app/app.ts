@@ -1,10 +1,10 @@
 /** Puts the app together without React, so that tests can run all of it; main.ts adds React. */
 import { displayText } from "../core/base/index.ts";
 import { viewActionsOf } from "./view-actions.ts";
-import type { RecordingOpener } from "./recording/index.ts";
+import type { RecordingOpener } from "./files/open/index.ts";
 import { type Preferences, RECENT_LIMIT } from "./browser/index.ts";
 import { SessionController } from "./session-controller.ts";
-import type { SimulationStart, OpenPort } from "./simulation/index.ts";
+import type { SimulationStart, OpenPort } from "./teach/simulation/index.ts";
 import {
   type BrowserEnvironment,
   hasPast,
@@ -13,7 +13,7 @@ import {
   sourceWithPast,
   withoutToken,
 } from "./sources/index.ts";
-import { type Stage, mountStage } from "./canvas/stage/index.ts";
+import { type Stage, mountStage } from "./graph/stage/index.ts";
 import {
   type Actions,
   type PageVisit,
@@ -130,7 +130,7 @@ function sourceActionsOf(app: AppContext) {
   const load = (open: (opener: RecordingOpener) => Promise<void>): Promise<void> =>
     whenLoaded(
       view,
-      import("./recording/index.ts"),
+      import("./files/open/index.ts"),
       ({ createRecordingOpener }) => open(createRecordingOpener(app)),
       "The recording can't be loaded",
     );
@@ -164,7 +164,7 @@ function simulationActionsOf(app: AppContext) {
   const simulate = (start: SimulationStart, exercise?: string): Promise<void> =>
     whenLoaded(
       view,
-      import("./simulation/index.ts"),
+      import("./teach/simulation/index.ts"),
       ({ openSimulation }) => {
         const opened = openSimulation(start, app);
         if (!opened.ok) return view.setState({ complaint: opened.error });
@@ -182,7 +182,7 @@ function simulationActionsOf(app: AppContext) {
     openExercise: (id, run) =>
       whenLoaded(
         view,
-        import("../core/exercises/index.ts"),
+        import("../core/teach/exercises/index.ts"),
         ({ EXERCISES, startTextOf }) => {
           const exercise = EXERCISES.find((known) => known.id === id);
           if (exercise !== undefined) {
@@ -205,7 +205,7 @@ function simulationActionsOf(app: AppContext) {
 /** The code that moves the playhead is loaded on first use. */
 function playheadActionsOf({ view, environment }: AppContext) {
   const openPlayhead = async (): Promise<Playhead | undefined> =>
-    (await import("./time/index.ts")).openPlayhead(view, environment);
+    (await import("./time/playback/index.ts")).openPlayhead(view, environment);
   return {
     openPlayhead,
     seek: async (at) => (await openPlayhead())?.seek(at),

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { parseRecording } from "../core/stream/recording/index.ts";
-import { CAPTURE, captureFrames } from "../core/testing/index.ts";
-import { startLiveApp, startApp } from "./app-fixture.ts";
-import { inflateLink } from "./recording/index.ts";
-import { Capture, createExcerptLink } from "./capture/index.ts";
+import { CAPTURE, captureFrames } from "../../testing/core/index.ts";
+import { startLiveApp, startApp } from "../../testing/app/app-fixture.ts";
+import { inflateLink } from "./files/open/index.ts";
+import { Capture, createExcerptLink } from "./capture/recorder/index.ts";
 
 const EVENT = encode({ type: "event", source: "a", target: "b", details: "heartbeat" });
 const LEADS = encode({

@@ -13,7 +13,7 @@ import {
   writeStored,
 } from "./browser/index.ts";
 import { drawFirstPicture, firstNodesDrawn } from "./first-picture.ts";
-import { pageText } from "./text/page.ts";
+import { pageText } from "./parts/page.text.ts";
 import { publishProbe } from "./probe.ts";
 
 function metaOf(name: string): string | undefined {

@@ -2,7 +2,7 @@
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import type { RunningApp } from "./app.ts";
-import { App } from "./ui/App.tsx";
+import { App } from "./App.tsx";
 
 export function renderPage(
   root: Element,

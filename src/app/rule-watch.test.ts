@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { decode } from "../core/stream/protocol/index.ts";
-import { RuleWatch } from "./rule-watch.ts";
+import { RuleWatch } from "./incidents/rule-watch.ts";
 
 const event = (source: string, target: string, details: string, payload: object): object => ({
   type: "event",

@@ -8,8 +8,8 @@ import {
   type Tap,
   hasPast,
 } from "./sources/index.ts";
-import type { MountOverlay } from "./canvas/stage/index.ts";
-import { RuleWatch } from "./rule-watch.ts";
+import type { MountOverlay } from "./graph/stage/index.ts";
+import { RuleWatch } from "./incidents/rule-watch.ts";
 import {
   type Session,
   type SimulationControls,

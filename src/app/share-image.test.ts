@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { encode } from "../core/stream/protocol/index.ts";
 import { createLayout } from "../core/picture/layout/index.ts";
-import { startLiveApp } from "./app-fixture.ts";
-import { captionOf, createImageComposer, graphSvg } from "./export/index.ts";
+import { startLiveApp } from "../../testing/app/app-fixture.ts";
+import { captionOf, createImageComposer, graphSvg } from "./share/files/index.ts";
 
 const NODES = ["a", "b", "c", "d", "e"].map((uuid) => ({ uuid, commonName: `node-${uuid}` }));
 

@@ -5,7 +5,7 @@ import {
   type MembershipChange,
   type RaftNode,
   changeMembers,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 
 type Deviation = "impossible change" | "stale read";
 

@@ -7,7 +7,7 @@ import {
   type NodeId,
   type RaftOptions,
   membershipOf,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Interaction } from "./interaction.ts";
 import type { Argument, Stanza } from "./stanzas.ts";

@@ -20,7 +20,7 @@ import {
   restartNode,
   stepWithoutApplying,
   termAt,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import { deviationOf } from "./deviations.ts";
 import { chooseMessages } from "./flight.ts";
 import { type NodeSummary, summaryOf } from "./node-summary.ts";

@@ -7,7 +7,7 @@ import {
   enterJoint,
   leaveJoint,
   membershipOf,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Stanza } from "./stanzas.ts";
 

@@ -6,7 +6,7 @@ import {
   type RaftMessage,
   type NodeId,
   type RaftOptions,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Counts } from "./counts.ts";
 import { deviationOf } from "./deviations.ts";

@@ -6,7 +6,7 @@ import {
   jointCommittedIndex,
   jointVoteResult,
   voteResult,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import type { Stanza } from "./stanzas.ts";
 
 const RESULTS = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" } as const;

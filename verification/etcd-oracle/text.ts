@@ -9,7 +9,7 @@ import {
   type NodeId,
   type RaftNode,
   type ReadAnswer,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import { type NodeSummary, summaryOf } from "./node-summary.ts";
 
 const LETTERS = { "add-voter": "v", "add-learner": "l", remove: "r", update: "u" } as const;

@@ -1,7 +1,7 @@
 /** Checks Raft in one random world. */
 
-import type { RaftRules } from "../../src/core/raft/index.ts";
-import { encodeRun, simplifyRun, randomRun } from "../../src/core/simulation/index.ts";
+import type { RaftRules } from "../../src/core/teach/raft/index.ts";
+import { encodeRun, simplifyRun, randomRun } from "../../src/core/teach/simulation/index.ts";
 
 export interface SeedResult {
   readonly seed: number;

@@ -1,6 +1,6 @@
 /** Searches small worlds completely, and checks the result. */
 
-import type { RaftRules } from "../../src/core/raft/index.ts";
+import type { RaftRules } from "../../src/core/teach/raft/index.ts";
 import { ALL_MILESTONES } from "../state-search/coverage.ts";
 import { LEAST_FIRST } from "../state-search/visit-order.ts";
 import { SMALL_SEARCHES, type SearchSize, type SmallSearch } from "../state-search/bounds.ts";

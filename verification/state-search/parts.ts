@@ -4,8 +4,8 @@
  */
 
 import { requireValue } from "../../src/core/base/index.ts";
-import type { RaftMessage } from "../../src/core/raft/index.ts";
-import type { CheckHistory, CheckedNode } from "../../src/core/invariants/index.ts";
+import type { RaftMessage } from "../../src/core/teach/raft/index.ts";
+import type { CheckHistory, CheckedNode } from "../../src/core/teach/invariants/index.ts";
 import { mirroredHistory, mirroredMessage, mirroredSeen } from "./symmetry-reduction.ts";
 
 /** Equal nodes are the same object, and have one number, counted from 0. */

@@ -14,13 +14,13 @@ import {
   type StepOutput,
   type RaftNode,
   optionsFor,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import {
   INVARIANTS,
   type Violation,
   hasBecomeLeader,
   checkStep,
-} from "../../src/core/invariants/index.ts";
+} from "../../src/core/teach/invariants/index.ts";
 import { ENDLESS_INFLIGHT, NEVER_TICKS, nodeOf } from "./timeless.ts";
 import type { SmallWorld } from "./small-shape.ts";
 import type { Transitions } from "./transitions.ts";

@@ -10,7 +10,7 @@ import {
   type RaftRole,
   lastIndex,
   termAt,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import type { SmallWorld } from "./small-shape.ts";
 import { nodeOf } from "./timeless.ts";
 

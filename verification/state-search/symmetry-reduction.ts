@@ -4,8 +4,8 @@
  */
 
 import { requireValue } from "../../src/core/base/index.ts";
-import type { Disk, RaftMessage, NodeId, RaftNode } from "../../src/core/raft/index.ts";
-import type { CheckHistory, CheckedNode } from "../../src/core/invariants/index.ts";
+import type { Disk, RaftMessage, NodeId, RaftNode } from "../../src/core/teach/raft/index.ts";
+import type { CheckHistory, CheckedNode } from "../../src/core/teach/invariants/index.ts";
 
 export function mirroredId(id: NodeId): NodeId {
   if (id === 2) return 3;

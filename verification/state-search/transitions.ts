@@ -14,14 +14,14 @@ import {
   restartNode,
   step,
   applyWrite,
-} from "../../src/core/raft/index.ts";
+} from "../../src/core/teach/raft/index.ts";
 import {
   type CheckedNode,
   type CheckedStep,
   copyHistory,
   emptyHistory,
   recordStep,
-} from "../../src/core/invariants/index.ts";
+} from "../../src/core/teach/invariants/index.ts";
 import { type NumberedHistory, type NumberedNode, InternedParts } from "./parts.ts";
 import { nodeOf, withoutTimers } from "./timeless.ts";
 

@@ -1,6 +1,6 @@
 /** Shows the page what the etcd bridge makes of its members' answers, also slow or stale ones. */
-import { type NodeId } from "../../src/core/raft/index.ts";
-import { type Host, type World, hostOf } from "../../src/core/simulation/index.ts";
+import { type NodeId } from "../../src/core/teach/raft/index.ts";
+import { type Host, type World, hostOf } from "../../src/core/teach/simulation/index.ts";
 import {
   type MemberReport,
   areMetricsDue,

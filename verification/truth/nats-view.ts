@@ -1,6 +1,6 @@
 /** Shows the page what the NATS bridge makes of its servers' answers; some ports are closed. */
-import { NOBODY, type NodeId } from "../../src/core/raft/index.ts";
-import { type World, hostOf } from "../../src/core/simulation/index.ts";
+import { NOBODY, type NodeId } from "../../src/core/teach/raft/index.ts";
+import { type World, hostOf } from "../../src/core/teach/simulation/index.ts";
 import { type NatsServer, createNatsCluster, peerOf } from "../../server/bridge/nats/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";

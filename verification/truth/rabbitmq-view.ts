@@ -1,6 +1,6 @@
 /** Shows the page what the RabbitMQ bridge makes of the answers of some nodes. */
-import type { NodeId } from "../../src/core/raft/index.ts";
-import { type World, hostOf } from "../../src/core/simulation/index.ts";
+import type { NodeId } from "../../src/core/teach/raft/index.ts";
+import { type World, hostOf } from "../../src/core/teach/simulation/index.ts";
 import {
   type QueueView,
   compareViews,

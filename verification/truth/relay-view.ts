@@ -1,5 +1,5 @@
 /** An exporter that sees every node, behind the real relay: its stream ends, and may restart. */
-import { type World, createReporter } from "../../src/core/simulation/index.ts";
+import { type World, createReporter } from "../../src/core/teach/simulation/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import {
   RelayFeed,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { createManualClock } from "../../testing/manual-clock.ts";
+import { createManualClock } from "../../../testing/server/manual-clock.ts";
 import { SILENT_AFTER_MS, createSingleRequest } from "./single-request.ts";
 
 it("has one question open at most, and is silent while its answer is late", async () => {

@@ -2,7 +2,13 @@ import { describe, expect, it } from "vitest";
 import { parseJson } from "../client/json.ts";
 import { decodeMessage } from "./etcd-messages.ts";
 import { NOT_ETCD, readMembers, readStatus, readVars } from "./etcd-responses.ts";
-import { LIST, NEWER_FIELDS, STATUS_OF, STATUS_TWICE, VARS_OF } from "./recorded-fixture.ts";
+import {
+  LIST,
+  NEWER_FIELDS,
+  STATUS_OF,
+  STATUS_TWICE,
+  VARS_OF,
+} from "../../../testing/bridge/etcd-recorded-fixture.ts";
 
 describe("/debug/vars", () => {
   it("gives a leader's role, term, vote, indexes and what it knows of the others", () => {

@@ -3,7 +3,15 @@ import { ok, requireValue } from "../../../src/core/base/index.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
 import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
-import { NOW, follows, leads, member, refuses, stands, statesOf } from "./member-report-fixture.ts";
+import {
+  NOW,
+  follows,
+  leads,
+  member,
+  refuses,
+  stands,
+  statesOf,
+} from "../../../testing/bridge/etcd-member-report-fixture.ts";
 import type { MemberReport } from "./member-report.ts";
 import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { NOT_NATS, readJsz, readRoutez, readVarz } from "./nats-responses.ts";
-import * as recorded from "./recorded-fixture.ts";
+import * as recorded from "../../../testing/bridge/nats-recorded-fixture.ts";
 
 describe("/varz", () => {
   it("tells who answers", () => {

@@ -1,7 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { answerAs, answerForStreams } from "./fake-nats.ts";
-import * as recorded from "./recorded-fixture.ts";
-import { NAMES, fakes, member, opened, stateOf, statesOf, watching } from "./group-fixture.ts";
+import { answerAs, answerForStreams } from "../../../testing/bridge/fake-nats.ts";
+import * as recorded from "../../../testing/bridge/nats-recorded-fixture.ts";
+import {
+  NAMES,
+  fakes,
+  member,
+  opened,
+  stateOf,
+  statesOf,
+  watching,
+} from "../../../testing/bridge/nats-group-fixture.ts";
 
 const NOT_ASKED = "not asked: its URL is not among those that answer";
 

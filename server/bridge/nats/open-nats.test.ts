@@ -7,10 +7,17 @@ import {
   answerForStreams,
   answerInOperatorMode,
   fakeNats,
-} from "./fake-nats.ts";
-import { NAMES, failed, fakes, member, opened, watching } from "./group-fixture.ts";
+} from "../../../testing/bridge/fake-nats.ts";
+import {
+  NAMES,
+  failed,
+  fakes,
+  member,
+  opened,
+  watching,
+} from "../../../testing/bridge/nats-group-fixture.ts";
 import { peerOf } from "./peer-id.ts";
-import * as recorded from "./recorded-fixture.ts";
+import * as recorded from "../../../testing/bridge/nats-recorded-fixture.ts";
 
 describe("the group of a stream", () => {
   const said = { account: "A", stream: "S", leader: "n2", names: NAMES };

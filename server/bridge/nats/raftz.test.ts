@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NOT_NATS } from "./nats-responses.ts";
 import { type RaftzGroup, readRaftz } from "./raftz.ts";
-import { RAFTZ_OF } from "./recorded-fixture.ts";
+import { RAFTZ_OF } from "../../../testing/bridge/nats-recorded-fixture.ts";
 
 const META = "_meta_";
 const NOW = 1_000_000;

@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { NOT_RABBITMQ, readOverview, readQueue } from "./rabbitmq-responses.ts";
-import { OVERVIEW, OVERVIEW_WITHOUT_NODES, QUEUE_OF } from "./recorded-fixture.ts";
+import {
+  OVERVIEW,
+  OVERVIEW_WITHOUT_NODES,
+  QUEUE_OF,
+} from "../../../testing/bridge/rabbitmq-recorded-fixture.ts";
 
 const MEMBERS = ["r1@localhost", "r2@localhost", "r3@localhost"];
 

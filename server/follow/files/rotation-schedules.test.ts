@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { ok, randomFrom } from "../../../src/core/base/index.ts";
-import { LogWriter } from "../../testing/log-writer.ts";
-import { RecordingSink } from "../../testing/recording-sink.ts";
-import { folderOf } from "../../testing/temporary.ts";
+import { LogWriter } from "../../../testing/server/log-writer.ts";
+import { RecordingSink } from "../../../testing/server/recording-sink.ts";
+import { folderOf } from "../../../testing/server/temporary.ts";
 import type { FileAccess } from "./file-access.ts";
 import { FileWatch } from "./file-watch.ts";
 import { localFiles } from "./local-files.ts";

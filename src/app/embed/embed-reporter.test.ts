@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fakePage } from "../store/fake-session.ts";
+import { fakePage } from "../../../testing/app/fake-session.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';

@@ -26,7 +26,7 @@ test("a key of the whole page does nothing else in any part of it", () => {
 });
 
 test("each key of the whole page has a component that acts", () => {
-  const folder = new URL("../ui/", import.meta.url);
+  const folder = new URL("../", import.meta.url);
   const components = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".tsx"))
     .map((path) => readFileSync(new URL(path, folder), "utf8"))

@@ -1,7 +1,7 @@
 /// <reference types="vite/client" />
 /** Caches the page for use without a network, or removes that: `?offline=off` in the address. */
 import { type Storages, readAddress, readStored, writeStored } from "../browser/index.ts";
-import { trustScript } from "../workers/open-worker.ts";
+import { trustScript } from "../parts/open-worker.ts";
 
 const SCRIPT = "sw.js";
 const POLICY = "raftglass-offline";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LOOPBACK, REMOTE, openLiveSource, retryDelay } from "./live-fixture.ts";
+import { LOOPBACK, REMOTE, openLiveSource, retryDelay } from "../../../testing/app/live-fixture.ts";
 
 const SECURE = { protocol: "https:", hostname: "raftglass.example" };
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { backoffDelays, connectLiveSource, retryDelay } from "./live-fixture.ts";
+import { backoffDelays, connectLiveSource, retryDelay } from "../../../testing/app/live-fixture.ts";
 
 describe("a connection that ends", () => {
   test.each([

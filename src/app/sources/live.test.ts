@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { FakeEnvironment } from "./fake-environment.ts";
-import { createFakeSink } from "./fake-sink.ts";
+import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
+import { createFakeSink } from "../../../testing/app/fake-sink.ts";
 import {
   LOOPBACK,
   REMOTE,
@@ -8,7 +8,7 @@ import {
   connectLiveSource,
   openLiveSource,
   retryDelay,
-} from "./live-fixture.ts";
+} from "../../../testing/app/live-fixture.ts";
 import { liveSource } from "./live.ts";
 
 describe("connecting", () => {

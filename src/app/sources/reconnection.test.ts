@@ -1,8 +1,8 @@
 /** Random lives of a live source: what must hold whatever the network, the user and chance do. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { FakeEnvironment } from "./fake-environment.ts";
-import { createFakeSink } from "./fake-sink.ts";
+import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
+import { createFakeSink } from "../../../testing/app/fake-sink.ts";
 import { liveSource } from "./live.ts";
 import type { OpenSource, SourceStatus } from "./source.ts";
 

@@ -1,7 +1,7 @@
 /** Everything that the page can do: panels and stage call these actions and nothing else. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
-import type { SetupOptions } from "../../core/simulation/index.ts";
+import type { SetupOptions } from "../../core/teach/simulation/index.ts";
 import type { Playhead } from "./time-view.ts";
 import type { LessonPlace, PanelTab, Theme, TimeFormat } from "./view-choices.ts";
 

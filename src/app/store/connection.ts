@@ -7,7 +7,7 @@ import {
 } from "../../core/stream/analysis/index.ts";
 import { type Duration, type Instant, duration, since } from "../../core/base/index.ts";
 import { type SourceStatus, hostOf } from "../sources/index.ts";
-import { connectionText as text } from "../text/connection.ts";
+import { connectionText as text } from "./connection.text.ts";
 import type { Connection } from "./connection-state.ts";
 import { blockedText, endedText, offlineText } from "./connection-text.ts";
 import type { Session, View } from "./view-state.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
-import { usedBytes } from "../../core/testing/index.ts";
+import { usedBytes } from "../../../testing/core/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
 import { Inbox, createViewStore } from "./index.ts";
 

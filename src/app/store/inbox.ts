@@ -18,7 +18,7 @@ import {
 } from "../../core/stream/protocol/index.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
-import { connectionText } from "../text/connection.ts";
+import { connectionText } from "./connection.text.ts";
 import { createAnnouncer } from "./announcer.ts";
 import type { SourceClock } from "./source-clock.ts";
 import type { ReceivedExplanation, View, ViewStore } from "./view-state.ts";

@@ -1,6 +1,6 @@
 /** Writes instants as the viewer wants them: as time of day, or since the source began. */
 import type { Instant } from "../../core/base/index.ts";
-import { formatElapsed, formatTimeOfDay, zoneName } from "../text/format.ts";
+import { formatElapsed, formatTimeOfDay, zoneName } from "../parts/format.text.ts";
 import type { View } from "./view-state.ts";
 
 export interface FormatInstant {

@@ -4,11 +4,11 @@ import { IncidentReader } from "../../core/history/incidents/index.ts";
 import { createNodeHistories } from "../../core/picture/diagram/index.ts";
 import { createTape } from "../../core/picture/tape/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
-import { FakeEnvironment } from "../sources/fake-environment.ts";
+import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
 import { liveSource } from "../sources/index.ts";
 import { describeConnection } from "./connection.ts";
 import type { Connection } from "./connection-state.ts";
-import { LIVE } from "./fake-session.ts";
+import { LIVE } from "../../../testing/app/fake-session.ts";
 import { Inbox, createViewStore } from "./index.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';

@@ -1,6 +1,6 @@
 /** The state of a simulated cluster as the page shows it, and everything that can be done to it. */
 import type { Duration, Instant, Result } from "../../core/base/index.ts";
-import type { FaultId, MembershipChange, NodeId, RaftRole } from "../../core/raft/index.ts";
+import type { FaultId, MembershipChange, NodeId, RaftRole } from "../../core/teach/raft/index.ts";
 import type {
   Action,
   FoundViolation,
@@ -8,9 +8,9 @@ import type {
   HostStatus,
   Microseconds,
   Setup,
-} from "../../core/simulation/index.ts";
+} from "../../core/teach/simulation/index.ts";
 import type { Close } from "../sources/index.ts";
-import type { Violation } from "../../core/invariants/index.ts";
+import type { Violation } from "../../core/teach/invariants/index.ts";
 
 /** The true state at an instant, updated a few times a second. Nodes have numbers; see `uuidOf`. */
 export interface SimulationState {

@@ -7,9 +7,9 @@ import {
   freshnessOf,
   isFromLogs,
 } from "../../core/stream/analysis/index.ts";
-import { connectionText } from "../text/connection.ts";
-import { formatColumnAge } from "../text/format.ts";
-import { headerText } from "../text/header.ts";
+import { connectionText } from "./connection.text.ts";
+import { formatColumnAge } from "../parts/format.text.ts";
+import { headerText } from "../header/header.text.ts";
 import type { Connection, ConnectionState } from "./connection-state.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type ViewHealth, lastConfirmation, viewHealth } from "./view-health.ts";

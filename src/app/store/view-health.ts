@@ -9,7 +9,7 @@ import {
   sourceFreshness,
 } from "../../core/stream/analysis/index.ts";
 import { type Cluster, lastKnownCluster } from "../../core/stream/cluster/index.ts";
-import { headerText } from "../text/header.ts";
+import { headerText } from "../header/header.text.ts";
 import { connectionOf } from "./connection.ts";
 import type { Session, SourceName, View } from "./view-state.ts";
 

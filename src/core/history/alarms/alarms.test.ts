@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import type { Incident } from "../incidents/index.ts";
-import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "../../testing/index.ts";
+import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "../../../../testing/core/index.ts";
 import { type Alarm, ALARMS_LIMIT, isUrgent } from "./alarm.ts";
 import { END_AFTER_MS } from "./alarm-fold.ts";
 import { learnedLeaderlessThreshold } from "./leaderless-threshold.ts";

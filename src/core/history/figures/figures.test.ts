@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { captureFrames } from "../../testing/index.ts";
+import { captureFrames } from "../../../../testing/core/index.ts";
 import { createTimeline } from "../../stream/timeline/index.ts";
 import { OTHER_KINDS, SPANS_LIMIT } from "./series.ts";
 import { edgeShares, kindShares } from "./shares.ts";
 import { tenureFigures } from "./tenures.ts";
-import { UUIDS, moves, naive, written } from "./written-fixture.ts";
+import { UUIDS, moves, naive, written } from "../../../../testing/core/written-fixture.ts";
 
 describe("messages and active nodes over time", () => {
   it("equals a plain count, for any timeline, however it is cut and read", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { CAPTURE, captureFrames, createClusterFixture } from "../../testing/index.ts";
+import { CAPTURE, captureFrames, createClusterFixture } from "../../../../testing/core/index.ts";
 import { incidentFigures } from "./incident-figures.ts";
 import { incidentSentence, incidentTitle } from "./incident-text.ts";
 

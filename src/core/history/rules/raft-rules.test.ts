@@ -8,7 +8,7 @@ import {
   createWorld,
   seconds,
   setupOf,
-} from "../../simulation/index.ts";
+} from "../../teach/simulation/index.ts";
 import { frameInLine } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { type Violation, evidenceText } from "../violations/index.ts";

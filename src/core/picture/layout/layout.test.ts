@@ -2,7 +2,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance, instant } from "../../base/index.ts";
 import { type Cluster, markStale, reduce } from "../../stream/cluster/index.ts";
-import { clusterOf, names, places, settle, settled, stateOf } from "./layout-fixture.ts";
+import {
+  clusterOf,
+  names,
+  places,
+  settle,
+  settled,
+  stateOf,
+} from "../../../../testing/core/layout-fixture.ts";
 import { createLayout } from "./layout.ts";
 
 type Step =

@@ -2,7 +2,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NODE_STATUSES } from "../theme/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
-import { edgesOf, createPictureFixture, effectsOf, nodesOf, packetsOf } from "./picture-fixture.ts";
+import {
+  edgesOf,
+  createPictureFixture,
+  effectsOf,
+  nodesOf,
+  packetsOf,
+} from "../../../../testing/core/picture-fixture.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
 const FIVE = ["a", "b", "c", "d", "e"];

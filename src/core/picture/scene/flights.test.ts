@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
 import type { Flight } from "./flights.ts";
-import { createPictureFixture } from "./picture-fixture.ts";
+import { createPictureFixture } from "../../../../testing/core/picture-fixture.ts";
 
 /** Where a packet is by its flight alone. */
 function placeOf({ startsAt, durationMs, from, to, radius }: Flight, at: number) {

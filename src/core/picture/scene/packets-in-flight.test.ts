@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
-import { createPictureFixture, packetsOf } from "./picture-fixture.ts";
+import { createPictureFixture, packetsOf } from "../../../../testing/core/picture-fixture.ts";
 
 /** A burst on one of the lanes, and how long it is until the next. */
 const burst = fc.record({

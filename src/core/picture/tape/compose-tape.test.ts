@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { decode } from "../../stream/protocol/index.ts";
-import { captureFrames } from "../../testing/index.ts";
+import { captureFrames } from "../../../../testing/core/index.ts";
 import { measureTape } from "./compose-tape.ts";
-import { SIZE, composed, read } from "./composed-fixture.ts";
-import { type TapeFixture, createTapeFixture } from "./tape-fixture.ts";
+import { SIZE, composed, read } from "../../../../testing/core/composed-fixture.ts";
+import { type TapeFixture, createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
 import { adjacentIncident, tapeIncidentsOf } from "./tape-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./tape-rows.ts";

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { assess, isTakingPart } from "../../stream/cluster/index.ts";
 import type { Message } from "../../stream/protocol/index.ts";
-import { SEED } from "../../testing/index.ts";
-import { read } from "./composed-fixture.ts";
+import { SEED } from "../../../../testing/core/index.ts";
+import { read } from "../../../../testing/core/composed-fixture.ts";
 import { instantText } from "./instant-text.ts";
-import { createTapeFixture } from "./tape-fixture.ts";
+import { createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
 
 const stateOf = (all: Readonly<Record<string, string>>): Message => ({
   type: "state",

@@ -9,8 +9,12 @@ import {
   reduce,
 } from "../../stream/cluster/index.ts";
 import { type Message, decode } from "../../stream/protocol/index.ts";
-import { anyMessage, captureFrames } from "../../testing/index.ts";
-import { type TapeFixture, type TapeEvent, createTapeFixture } from "./tape-fixture.ts";
+import { anyMessage, captureFrames } from "../../../../testing/core/index.ts";
+import {
+  type TapeFixture,
+  type TapeEvent,
+  createTapeFixture,
+} from "../../../../testing/core/tape-fixture.ts";
 import { type TapeLane, LEADERS } from "./tape-lane.ts";
 import { type Tape, createTape } from "./read-tape.ts";
 import { ABSENT, STATUS_BY_PRIORITY, statusCodeOf } from "./status-codes.ts";

@@ -6,7 +6,7 @@ import {
   prototypes,
   seededRandom,
   wireTexts,
-} from "../../testing/index.ts";
+} from "../../../../testing/core/index.ts";
 
 const FRAMES = 150_000;
 

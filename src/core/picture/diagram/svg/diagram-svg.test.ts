@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createDiagramFixture } from "../diagram-fixture.ts";
+import { createDiagramFixture } from "../../../../../testing/core/diagram-fixture.ts";
 import { diagramSvg } from "./diagram-svg.ts";
 
 interface Element {

@@ -1,0 +1,93 @@
+/** The whole page: the start page without a source, the workbench with one. */
+import { useEffect, useMemo, useState } from "react";
+import type { Stage } from "./graph/stage/index.ts";
+import { LECTURE_RUN } from "./browser/index.ts";
+import type { Actions, ViewStore } from "./store/index.ts";
+import { pageText } from "./parts/page.text.ts";
+import { Complaint } from "./parts/Complaint.tsx";
+import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
+import {
+  OpenFileLayer,
+  HelpDialog,
+  LessonDriver,
+  LessonPage,
+  StartPage,
+} from "./parts/lazy/page-parts.tsx";
+import { PageProvider, useActions, usePageKey, useView } from "./parts/page/index.ts";
+import { Workbench } from "./Workbench.tsx";
+
+export interface AppProps {
+  readonly view: ViewStore;
+  readonly actions: Actions;
+  /** Puts the picture into its element. Must be the same function on every render. */
+  readonly mountStage: (host: HTMLElement) => Stage;
+  readonly now: () => number;
+}
+
+export function App({ view, actions, mountStage, now }: AppProps) {
+  const page = useMemo(() => ({ view, actions, now }), [view, actions, now]);
+  return (
+    <PageProvider value={page}>
+      <PageContent mountStage={mountStage} />
+    </PageProvider>
+  );
+}
+
+function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
+  const actions = useActions();
+  const isOpen = useView((view) => view.session !== undefined);
+  const stageOnly = useView((view) => view.stageOnly);
+  const announcement = useView((view) => view.announcement);
+  const hasLesson = useView((view) => view.lesson !== undefined);
+  const isRun = useView((view) => view.lesson?.id === LECTURE_RUN);
+  const isLearning = hasLesson && !isRun && !stageOnly;
+  const [isHelpOpen, setHelpOpen] = useState(false);
+  useTheme();
+  usePageKey("openHelp", () => setHelpOpen(true));
+  usePageKey("toggleStageOnly", isOpen ? () => actions.setStageOnly(!stageOnly) : undefined);
+  usePageKey("leaveStageOnly", stageOnly ? () => actions.setStageOnly(false) : undefined);
+  return (
+    <>
+      <div
+        className="page"
+        // Otherwise the browser leaves the page and opens a dropped file itself.
+        onDragOver={preventDefault}
+        onDrop={preventDefault}
+      >
+        {isLearning ? (
+          <LessonPage />
+        ) : isOpen ? (
+          <Workbench mountStage={mountStage} onHelp={() => setHelpOpen(true)} />
+        ) : (
+          <StartPage onHelp={() => setHelpOpen(true)} />
+        )}
+      </div>
+      {hasLesson && <LessonDriver />}
+      {isHelpOpen && <HelpDialog onClose={() => setHelpOpen(false)} />}
+      <OpenFileLayer />
+      <PageComplaint isLearning={isLearning} />
+      <div className="hidden" role="status" aria-label={pageText.announcements}>
+        {announcement}
+      </div>
+    </>
+  );
+}
+
+function useTheme(): void {
+  const theme = useView((view) => view.theme);
+  useEffect(() => {
+    if (theme === "system") delete document.documentElement.dataset["theme"];
+    else document.documentElement.dataset["theme"] = theme;
+  }, [theme]);
+}
+
+/** The start page and the strip of time have a place of their own for it. */
+function PageComplaint({ isLearning }: { isLearning: boolean }) {
+  const isStart = useView((view) => view.session === undefined);
+  const hasStrip = !document.documentElement.matches(".embedded:not(.embedded-time)");
+  return !isLearning && (isStart || hasStrip) ? null : <Complaint returnFocus={passFocusOn} />;
+}
+
+function preventDefault(event: { preventDefault(): void }): void {
+  event.preventDefault();
+}

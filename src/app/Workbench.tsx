@@ -1,0 +1,96 @@
+/** The page with a source: header, picture, panel, and the strip of time below both. */
+import { Activity, useLayoutEffect, useState } from "react";
+import type { Stage } from "./graph/stage/index.ts";
+import { openedLogsOf } from "./logs/opened/index.ts";
+import { pageText } from "./parts/page.text.ts";
+import { Header } from "./header/Header.tsx";
+import {
+  EventsTab,
+  IncidentsTab,
+  InspectorSwitch,
+  InspectorTab,
+  LogsTab,
+  NodesTab,
+  Panel,
+  ProtocolTab,
+  LinkQuestionDialog,
+  SharePanel,
+  SimulationTab,
+  SourceDialog,
+  StageTools,
+  TimeStrip,
+  ViewSwitch,
+} from "./parts/lazy/page-parts.tsx";
+import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
+import { useConnection, useReturnFocus, useView } from "./parts/page/index.ts";
+import { StageView } from "./graph/StageView.tsx";
+
+export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
+  const isPanelOpen = useView((view) => view.panelOpen);
+  const stageOnly = useView((view) => view.stageOnly);
+  const isSimulation = useView((view) => view.session?.name.type === "simulation");
+  // The simulation tab stays chosen for the next simulation.
+  const tab = useView((view) => {
+    const isMissing =
+      (view.tab === "simulation" && !isSimulation) ||
+      (view.tab === "logs" && openedLogsOf(view.session?.name) === undefined);
+    return isMissing ? "incidents" : view.tab;
+  });
+  const urlToConfirm = useView((view) => view.urlToConfirm);
+  const { isStale } = useConnection();
+  const [stage, setStage] = useState<Stage | undefined>(undefined);
+  const [isChoosing, setChoosing] = useState(false);
+  const isSharing = useView((view) => view.isSharing) && !stageOnly;
+  useReturnFocus(isSharing, passFocusOn);
+  // On a phone, the button that opened this was further down.
+  useLayoutEffect(() => {
+    window.scrollTo(0, 0);
+  }, []);
+  const hasPanel = isPanelOpen || isSharing;
+  const shape = `${stageOnly ? " stage-only" : hasPanel ? "" : " panel-closed"}${
+    isSimulation ? " simulated" : ""
+  }`;
+  return (
+    <div className={`workbench${shape}${isStale ? " is-stale" : ""}`}>
+      <a className="skip" href="#graph" onClick={focusPicture}>
+        {pageText.skipToPicture}
+      </a>
+      <Header onSource={() => setChoosing(true)} onHelp={props.onHelp} />
+      <main className="main">
+        <StageView mountStage={props.mountStage} stage={stage} onStage={setStage} />
+        <ViewSwitch />
+        {isSimulation && <StageTools stage={stage} />}
+      </main>
+      {!stageOnly && isPanelOpen && (
+        // Hidden, so that it is the same afterwards: the button that opened the other one, too.
+        <Activity mode={isSharing ? "hidden" : "visible"}>
+          <Panel tab={tab}>
+            {tab === "simulation" && <SimulationTab />}
+            {tab === "incidents" && <IncidentsTab />}
+            {tab === "nodes" && <NodesTab />}
+            {tab === "events" && <EventsTab />}
+            {tab === "inspector" && <InspectorTab stage={stage} />}
+            {tab === "protocol" && <ProtocolTab />}
+            {tab === "logs" && <LogsTab />}
+            {(tab === "nodes" || tab === "inspector") && (
+              <InspectorSwitch isOpen={tab === "inspector"} />
+            )}
+          </Panel>
+        </Activity>
+      )}
+      {isSharing && <SharePanel stage={stage} />}
+      <div className="strip">
+        <TimeStrip />
+      </div>
+      {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
+      {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}
+    </div>
+  );
+}
+
+/** Follows the link without a change of the page's address, which holds the page's options. */
+function focusPicture(event: { preventDefault(): void }): void {
+  event.preventDefault();
+  // The diagram may take the graph's place: a hidden element ignores the focus.
+  for (const id of ["diagram", "graph"]) document.getElementById(id)?.focus();
+}

@@ -1,0 +1,20 @@
+/** Texts of what is saved of a live stream: a recording, and the last session. */
+import type { Duration } from "../../core/base/index.ts";
+import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { formatBytes, formatCount } from "../parts/format.text.ts";
+
+export const captureText = {
+  record: "Record",
+  recordHint: "Record to a file from now on",
+  stop: (time: string) => `Stop · ${time}`,
+  stopHint: "Stop recording and save the file",
+  saved: (frames: number, bytes: number, name: string) =>
+    `Saved ${formatCount(frames, "frame")}, ${formatBytes(bytes)}: ${name}`,
+  lastSession: {
+    title: "Your last session: ",
+    until: (lasted: Duration) => `, ${formatDuration(lasted)}, until `,
+    open: "Open",
+    forget: "Delete",
+    save: "Keep the last live session in this browser, so that I can reopen it",
+  },
+};

@@ -1,0 +1,59 @@
+/** Turns what a live source sends into the lines of a recording. */
+import { type Instant, START } from "../../../core/base/index.ts";
+import type { Refusal } from "../../../core/stream/protocol/index.ts";
+import { LINE, type LineKind } from "../../../core/stream/recording/index.ts";
+import type { SourceStatus, Tap } from "../../sources/index.ts";
+
+export interface RecordedLine {
+  readonly at: Instant;
+  readonly kind: LineKind;
+  readonly text: string;
+}
+
+/** A longer binary frame becomes a marker without its content. */
+const BINARY_LIMIT = 1_000_000;
+
+export function isLost(status: SourceStatus | undefined): boolean {
+  return status !== undefined && status.type !== "open" && status.type !== "ended";
+}
+
+/** `status`: that of the connection at the start. */
+export function createTap(
+  onLine: (line: RecordedLine) => void,
+  onEnd: () => void,
+  status: SourceStatus | undefined,
+): Tap {
+  let lost = isLost(status);
+  return {
+    onFrame: ({ at, wire }) => onLine({ at, kind: LINE.frame, text: wire }),
+    onRefusal(at: Instant, { sentence }: Refusal, _bytes: number, data?: ArrayBuffer) {
+      if (data === undefined || data.byteLength > BINARY_LIMIT) {
+        onLine({ at, kind: LINE.marker, text: sentence });
+      } else onLine({ at, kind: LINE.binary, text: base64(data) });
+    },
+    onStatus(next) {
+      if (next.type === "ended") onEnd();
+      // Failed attempts belong to the same gap.
+      if (isLost(next) === lost) return;
+      lost = !lost;
+      onLine({ at: next.at, kind: LINE.gap, text: lost ? "lost" : "open" });
+    },
+  };
+}
+
+/** The first lines of a recording: the cluster's state, and whether the connection was lost. */
+export function openingLines(
+  keyframe: string | undefined,
+  status: SourceStatus | undefined,
+): RecordedLine[] {
+  if (keyframe === undefined) return [];
+  const at = START;
+  const lost: RecordedLine[] = isLost(status) ? [{ at, kind: LINE.gap, text: "lost" }] : [];
+  return [{ at, kind: LINE.keyframe, text: keyframe }, ...lost];
+}
+
+function base64(data: ArrayBuffer): string {
+  let binary = "";
+  for (const byte of new Uint8Array(data)) binary += String.fromCharCode(byte);
+  return btoa(binary);
+}

@@ -1,0 +1,138 @@
+/** Saves the current session for the next visit, and offers the last one. */
+import { keyframeOf } from "../../../core/stream/recording/index.ts";
+import { readText } from "../../files/open/index.ts";
+import { readStored, writeStored } from "../../browser/index.ts";
+import { type BrowserEnvironment, hostOf } from "../../sources/index.ts";
+import type { Session } from "../../store/index.ts";
+import type { RecordedLine } from "./recorded-line.ts";
+import { activeSessionIds, lockSession, findLastSession, readSession } from "./last-session.ts";
+import { SessionWriter } from "./session-writer.ts";
+import type { SessionChunk, SavedSession, SessionStorage } from "./session-storage.ts";
+
+/** A crash may lose so much. */
+const WRITE_MS = 2_000;
+/**
+ * From so many characters on they are written sooner, so that packing them holds up no frame. With
+ * more than the second number they come too fast for that.
+ */
+const EARLY_LETTERS = [50_000, 400_000] as const;
+const EARLY_MS = 250;
+const CHUNK_LETTERS = 64_000_000;
+
+export type CaptureClock = Pick<BrowserEnvironment, "now" | "timer"> & {
+  wall(): number;
+};
+
+export class SavedSessions {
+  readonly #storage: SessionStorage;
+  readonly #clock: CaptureClock;
+  readonly #onFailure: () => void;
+  #writer: SessionWriter | undefined;
+  /** The ids of this page's sessions, the newest last; only two are kept. */
+  readonly #own: string[] = [];
+  #dropTimer = (): void => {};
+  #writtenAt = -Infinity;
+
+  /** `onFailure`: the browser's storage refuses, and saving has ended. */
+  constructor(storage: SessionStorage, clock: CaptureClock, onFailure: () => void) {
+    this.#storage = storage;
+    this.#clock = clock;
+    this.#onFailure = onFailure;
+  }
+
+  get isOn(): boolean {
+    const choice = readStored("keep");
+    // A browser that refuses this storage refuses the other one, too.
+    return choice !== "off" && choice !== undefined;
+  }
+
+  add(line: RecordedLine): void {
+    this.#writer?.add(line);
+    const waiting = this.#writer?.waiting ?? 0;
+    if (waiting < EARLY_LETTERS[0] || waiting > EARLY_LETTERS[1]) return;
+    if (this.#clock.now() - this.#writtenAt >= EARLY_MS) this.#write();
+  }
+
+  begin(session: Session | undefined): void {
+    this.#dropTimer();
+    void this.#writer?.write();
+    this.#writer = undefined;
+    if (session?.name.type !== "live" || !this.isOn) return;
+    const id = `${Math.round(this.#clock.wall())}-${Math.random().toString(36).slice(2)}`;
+    lockSession(id);
+    this.#own.push(id);
+    for (const old of this.#own.splice(0, this.#own.length - 2)) void this.forget(old);
+    this.#writer = new SessionWriter({
+      storage: this.#storage,
+      id,
+      source: session.name.url,
+      keyframe: () => keyframeOf(session.journal.observer.cluster),
+      now: () => session.liveTime(),
+      wall: () => this.#clock.wall(),
+      pack,
+      onFailure: () => this.#onFailure(),
+    });
+    this.#watch();
+  }
+
+  async last(): Promise<SavedSession | undefined> {
+    try {
+      return await findLastSession(this.#storage, await activeSessionIds());
+    } catch {
+      // The storage is missing or forbidden.
+      return undefined;
+    }
+  }
+
+  /** As a recording; undefined if it is gone. */
+  async read(session: SavedSession): Promise<{ title: string; text: string } | undefined> {
+    try {
+      const text = await readSession(this.#storage, session, unpack);
+      return { title: `last session of ${hostOf(session.source)}`, text };
+    } catch {
+      return undefined;
+    }
+  }
+
+  async forget(id: string): Promise<void> {
+    try {
+      await this.#storage.remove(id);
+    } catch {
+      // It is gone, or the storage is.
+    }
+  }
+
+  /** Switches saving on or off; off deletes everything saved. */
+  async choose(on: boolean, session: Session | undefined): Promise<void> {
+    writeStored("keep", on ? "on" : "off");
+    this.begin(session);
+    if (on) return;
+    try {
+      for (const { id } of await this.#storage.sessions()) await this.#storage.remove(id);
+    } catch {
+      // The storage is missing or forbidden.
+    }
+  }
+
+  #write(): void {
+    this.#writtenAt = this.#clock.now();
+    void this.#writer?.write();
+  }
+
+  #watch(): void {
+    this.#dropTimer = this.#clock.timer(WRITE_MS, () => {
+      this.#write();
+      this.#watch();
+    });
+  }
+}
+
+async function pack(text: string): Promise<Uint8Array<ArrayBuffer>> {
+  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream("gzip"));
+  return new Uint8Array(await new Response(packed).arrayBuffer());
+}
+
+async function unpack(packed: SessionChunk["packed"]): Promise<string | undefined> {
+  const read = await readText(new Blob([packed]).stream(), CHUNK_LETTERS);
+  return read.ok && !read.value.isTruncated ? read.value.text : undefined;
+}

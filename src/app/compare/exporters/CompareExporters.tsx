@@ -1,0 +1,91 @@
+/** Compares what other exporters report about the cluster; only for a live source. */
+import { type SubmitEvent, useEffect, useId, useState } from "react";
+import { useStore } from "zustand";
+import { useView } from "../../parts/page/index.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { hostOf } from "../../sources/index.ts";
+import { exportersText } from "../exporters.text.ts";
+import { ComparisonTable } from "./ComparisonTable.tsx";
+import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";
+import css from "./compare.css?inline";
+import { Button } from "../../parts/controls/index.ts";
+
+addStyles(css);
+const { link, form } = exportersText;
+
+export function CompareExporters() {
+  const url = useView(({ session }) =>
+    session?.name.type === "live" ? session.name.url : undefined,
+  );
+  const isPast = useView((view) => view.time !== undefined);
+  if (url === undefined) return null;
+  return <ComparisonSection key={url} url={url} isPast={isPast} />;
+}
+
+function ComparisonSection({ url, isPast }: { url: string; isPast: boolean }) {
+  const { urls, requested } = useStore(exporterChoice);
+  const [isOpen, setOpen] = useState(urls.length + requested.length > 0);
+  useEffect(() => setOwnExporter(url), [url]);
+  return (
+    <details
+      className="compare"
+      open={isOpen}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary>{exportersText.title}</summary>
+      {isOpen && (
+        <>
+          <p className="hint">{exportersText.introduction}</p>
+          {requested.length > 0 && <LinkRequest urls={requested} ownUrl={url} />}
+          {isPast && urls.length > 0 && <p className="hint">{exportersText.onlyLive}</p>}
+          {!isPast && urls.length > 0 && <ComparisonTable url={url} urls={urls} />}
+          <AddForm ownUrl={url} />
+        </>
+      )}
+    </details>
+  );
+}
+
+function LinkRequest({ urls, ownUrl }: { urls: readonly string[]; ownUrl: string }) {
+  return (
+    <div className="compare-asked" role="group" aria-label={link.name}>
+      <p>{link.question(urls.map(hostOf))}</p>
+      <Button onClick={() => setExporters(urls.filter((url) => url !== ownUrl))}>
+        {link.accept}
+      </Button>
+      <Button onClick={() => setExporters([])}>{link.decline}</Button>
+    </div>
+  );
+}
+
+function AddForm({ ownUrl }: { ownUrl: string }) {
+  const field = useId();
+  const [text, setText] = useState("");
+  const [complaint, setComplaint] = useState("");
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const added = addExporter(text, ownUrl);
+    setComplaint(added.ok ? "" : added.error);
+    if (added.ok) setText("");
+  };
+  return (
+    <form className="compare-add" onSubmit={submit}>
+      <label htmlFor={field}>{form.label}</label>
+      <input
+        id={field}
+        className="field mono"
+        value={text}
+        placeholder={form.example}
+        autoComplete="off"
+        spellCheck={false}
+        aria-invalid={complaint !== ""}
+        aria-describedby={`${field}-why`}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <Button type="submit">{form.add}</Button>
+      <p id={`${field}-why`} className="complaint" role="status">
+        {complaint}
+      </p>
+    </form>
+  );
+}

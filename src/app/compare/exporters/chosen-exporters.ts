@@ -1,0 +1,63 @@
+/**
+ * The exporters to compare with. They are in the page's address, so that a link opens the same
+ * comparison; the page connects to those of a link only after the viewer has agreed.
+ */
+import { createStore } from "zustand/vanilla";
+import { type Result, ok } from "../../../core/base/index.ts";
+import { readAddress, updateAddress } from "../../browser/index.ts";
+import { OTHER_EXPORTERS_LIMIT, withExporter } from "./other-exporters.ts";
+import { withoutToken } from "../../sources/index.ts";
+
+export interface ExporterChoice {
+  /** May contain a token. */
+  readonly urls: readonly string[];
+  /** From a link; the viewer has not agreed yet. */
+  readonly requested: readonly string[];
+  /** The exporter of the page's own source. */
+  readonly ownUrl: string | undefined;
+}
+
+/** A link may hold anything, of any length. */
+const MAX_LENGTH = 4_000;
+
+export const exporterChoice = createStore<ExporterChoice>()(() => ({
+  urls: [],
+  requested: requestedExporters(),
+  ownUrl: undefined,
+}));
+
+/** The exporters in the page's address, without those that are not valid. */
+function requestedExporters(): readonly string[] {
+  const text = readAddress().compare ?? "";
+  let urls: readonly string[] = [];
+  for (const one of text.slice(0, MAX_LENGTH).split(",").slice(0, OTHER_EXPORTERS_LIMIT)) {
+    const more = withExporter(urls, one, "");
+    if (more.ok) urls = more.value;
+  }
+  return urls;
+}
+
+/** Ends the comparison when the page's own source changes. */
+export function setOwnExporter(url: string): void {
+  const { ownUrl } = exporterChoice.getState();
+  if (ownUrl === url) return;
+  if (ownUrl !== undefined) setExporters([]);
+  exporterChoice.setState({ ownUrl: url });
+}
+
+export function addExporter(text: string, ownUrl: string): Result<void, string> {
+  const more = withExporter(exporterChoice.getState().urls, text, ownUrl);
+  if (!more.ok) return more;
+  setExporters(more.value);
+  return ok(undefined);
+}
+
+export function removeExporter(url: string): void {
+  setExporters(exporterChoice.getState().urls.filter((other) => other !== url));
+}
+
+/** Answers the link's question, too. */
+export function setExporters(urls: readonly string[]): void {
+  exporterChoice.setState({ urls, requested: [] });
+  updateAddress({ compare: urls.map(withoutToken).join(",") || undefined });
+}

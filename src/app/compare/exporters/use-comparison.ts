@@ -1,0 +1,92 @@
+/** Compares the clusters of several exporters a few times a second. */
+import { useEffect, useState } from "react";
+import { type Instant, START, instant } from "../../../core/base/index.ts";
+import type { Cluster } from "../../../core/stream/cluster/index.ts";
+import {
+  type ClusterComparison,
+  OngoingDifferences,
+  compareClusters,
+  hasCommonNodes,
+} from "../../../core/history/compare/index.ts";
+import type { OtherExporter } from "./other-exporter.ts";
+import { OtherExporters } from "./other-exporters.ts";
+import { browserEnvironment } from "../../sources/index.ts";
+import { type Connection, type View, connectionOf } from "../../store/index.ts";
+import { usePage } from "../../parts/page/index.ts";
+
+/** More nodes than these are only counted. */
+const NODES_LIMIT = 100;
+const COMPARE_EVERY_MS = 250;
+
+export interface ExporterColumn {
+  /** Empty for the exporter of the page's own source. */
+  readonly url: string;
+  readonly exporter: OtherExporter | undefined;
+  readonly connection: Connection;
+  /** Its reports are current, and about this cluster. */
+  readonly isLive: boolean;
+  /** None of its nodes is in the page's cluster. */
+  readonly isOtherCluster: boolean;
+}
+
+export interface ExporterComparison {
+  readonly columns: readonly ExporterColumn[];
+  readonly nodes: ClusterComparison;
+  readonly differences: OngoingDifferences;
+  readonly now: Instant;
+}
+
+export function useComparison(urls: readonly string[]): ExporterComparison {
+  const { view } = usePage();
+  const [exporters] = useState(() => new OtherExporters(browserEnvironment()));
+  const [comparison, setComparison] = useState<ExporterComparison>(() => ({
+    columns: [],
+    nodes: compareClusters([], NODES_LIMIT),
+    differences: new OngoingDifferences(),
+    now: START,
+  }));
+  const { differences } = comparison;
+  useEffect(() => {
+    const compare = (): void => setComparison(compareNow(view.getState(), exporters, differences));
+    exporters.connectTo(urls);
+    compare();
+    const timer = window.setInterval(() => document.hidden || compare(), COMPARE_EVERY_MS);
+    return () => window.clearInterval(timer);
+  }, [view, exporters, differences, urls]);
+  useEffect(() => () => exporters.close(), [exporters]);
+  return comparison;
+}
+
+function compareNow(
+  view: View,
+  { list }: OtherExporters,
+  differences: OngoingDifferences,
+): ExporterComparison {
+  const { cluster, session } = view;
+  const own = connectionOf(view, session?.playheadTime() ?? START);
+  const columns = [
+    columnOf("", undefined, own, false),
+    ...list.map((exporter) => {
+      const isOtherCluster = !hasCommonNodes(cluster, exporter.cluster);
+      return columnOf(exporter.url, exporter, exporter.connection(), isOtherCluster);
+    }),
+  ];
+  const clusters = columns.map(({ isLive, exporter }): Cluster | undefined =>
+    isLive ? (exporter?.cluster ?? cluster) : undefined,
+  );
+  const nodes = compareClusters(clusters, NODES_LIMIT);
+  const now = instant(performance.now());
+  differences.update(nodes, now);
+  return { columns, nodes, differences, now };
+}
+
+function columnOf(
+  url: string,
+  exporter: OtherExporter | undefined,
+  connection: Connection,
+  isOtherCluster: boolean,
+): ExporterColumn {
+  const { state, isStale } = connection;
+  const isLive = !isStale && !isOtherCluster && (state === "live" || state === "quiet");
+  return { url, exporter, connection, isLive, isOtherCluster };
+}

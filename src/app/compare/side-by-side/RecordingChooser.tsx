@@ -1,0 +1,60 @@
+/** Chooses the second recording; shown in its pane until there is one. */
+import { useMemo } from "react";
+import { useStore } from "zustand";
+import { displayText } from "../../../core/base/index.ts";
+import type { PaneApp } from "../../store/index.ts";
+import { sideBySideText } from "../side-by-side.text.ts";
+import { LoadingBar } from "../../files/drop/index.ts";
+import { PageProvider, usePage } from "../../parts/page/index.ts";
+import { ChoiceButton } from "../../parts/controls/index.ts";
+import { LinkQuestion, RecordingPicker } from "../../start/index.ts";
+import { PaneComplaint } from "./PaneComplaint.tsx";
+
+const TITLE_LENGTH = 80;
+/** The pane stays as it is: it shows the recording by itself. */
+const ignore = (): void => undefined;
+
+export function RecordingChooser({ pane }: { pane: PaneApp }) {
+  const { now } = usePage();
+  const { view, actions } = pane;
+  const url = useStore(view, (state) => state.urlToConfirm);
+  const page = useMemo(() => ({ view, actions, now }), [view, actions, now]);
+  return (
+    <section className="side-pane side-choose" aria-label={sideBySideText.recording("B")}>
+      <PageProvider value={page}>
+        {url === undefined ? <Choices pane={pane} /> : <LinkQuestion url={url} />}
+      </PageProvider>
+      <PaneComplaint pane={pane} />
+    </section>
+  );
+}
+
+function Choices({ pane }: { pane: PaneApp }) {
+  const loading = useStore(pane.view, (state) => state.loading);
+  if (loading !== undefined) {
+    return (
+      <div className="side-under-way">
+        <p role="status">
+          {sideBySideText.opening}{" "}
+          <bdi className="mono">{displayText(loading.title, TITLE_LENGTH)}</bdi>
+        </p>
+        <LoadingBar loading={loading} />
+      </div>
+    );
+  }
+  return (
+    <>
+      <h3 className="side-title">
+        <span className="side-letter">B</span> {sideBySideText.choose}
+      </h3>
+      <div className="choices">
+        <RecordingPicker onOpened={ignore} />
+        <ChoiceButton
+          icon="wave"
+          choice={sideBySideText.sample}
+          onClick={() => void pane.actions.openSample()}
+        />
+      </div>
+    </>
+  );
+}

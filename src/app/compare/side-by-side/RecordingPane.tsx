@@ -1,0 +1,124 @@
+/** One of the two recordings: its title, its own time, its leader and its graph. */
+import { useMemo } from "react";
+import { useStore } from "zustand";
+import { useShallow } from "zustand/react/shallow";
+import { displayText } from "../../../core/base/index.ts";
+import type { Health } from "../../../core/stream/analysis/index.ts";
+import type { RecordingPair } from "../pair/index.ts";
+import {
+  type PaneApp,
+  type View,
+  instantFormat,
+  leadershipSentence,
+  viewHealth,
+} from "../../store/index.ts";
+import { outOfRangeText, sideBySideText } from "../side-by-side.text.ts";
+import { LoadingBar } from "../../files/drop/index.ts";
+import { formatInstant, useView } from "../../parts/page/index.ts";
+import { Canvas, Icon, IconButton, MarkedText } from "../../parts/controls/index.ts";
+import { PaneComplaint } from "./PaneComplaint.tsx";
+import { PaneNodes } from "./PaneNodes.tsx";
+
+const TITLE_LENGTH = 80;
+const ignore = (): void => undefined;
+
+export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: RecordingPair }) {
+  const { letter, pane, pair } = props;
+  const name = useStore(pane.view, ({ session }) => session?.name);
+  const loading = useStore(pane.view, (view) => view.loading);
+  const outOfRange = useStore(pair.state, ({ spots }) =>
+    outOfRangeText(spots[letter === "A" ? 0 : 1]),
+  );
+  const title = name?.type === "recording" ? displayText(name.title, TITLE_LENGTH) : "";
+  return (
+    <section className="side-pane" aria-label={sideBySideText.recording(letter)}>
+      <div className="side-head line">
+        <h3 className="side-title">
+          <span className="side-letter">{letter}</span>{" "}
+          <bdi className="ellipsis" title={title}>
+            {title}
+          </bdi>
+        </h3>
+        <TimeOfDay letter={letter} pair={pair} pane={pane} />
+        <OwnClock letter={letter} pair={pair} />
+        {letter === "B" && (
+          <IconButton
+            icon="close"
+            label={sideBySideText.chooseAnother}
+            onClick={() => pane.actions.closeSource()}
+          />
+        )}
+      </div>
+      {loading?.hasFirstPart === true && <LoadingBar loading={loading} />}
+      <PaneHealth pane={pane} isOutOfRange={outOfRange !== ""} />
+      <div className={outOfRange === "" ? "side-picture" : "side-picture side-away"}>
+        <Canvas
+          className="stage-host"
+          aria-roledescription={sideBySideText.graphRole}
+          aria-label={sideBySideText.graph(letter)}
+          mount={pane.mountStage}
+          onMounted={ignore}
+        >
+          <MarkedText text={sideBySideText.keys} as="kbd" />
+        </Canvas>
+        <PaneNodes letter={letter} pane={pane} />
+        {outOfRange !== "" && <p className="side-note">{outOfRange}</p>}
+      </div>
+      <PaneComplaint pane={pane} />
+    </section>
+  );
+}
+
+/** The time of day, as in the servers' logs; nothing if the recording has none. */
+function TimeOfDay(props: { letter: "A" | "B"; pair: RecordingPair; pane: PaneApp }) {
+  const { letter, pair, pane } = props;
+  const at = useStore(pair.state, ({ spots }) => spots[letter === "A" ? 0 : 1].at);
+  const session = useStore(pane.view, (view) => view.session);
+  const timeFormat = useView((view) => view.timeFormat);
+  const format = useMemo(() => instantFormat({ session, timeFormat }), [session, timeFormat]);
+  if (format.dayShiftAt(at) === undefined) return null;
+  return (
+    <span className="side-clock">
+      {format(at, 1)} <small className="muted">{format.zone}</small>
+    </span>
+  );
+}
+
+/** The instant on the recording's own clock. */
+function OwnClock({ letter, pair }: { letter: "A" | "B"; pair: RecordingPair }) {
+  const at = useStore(pair.state, ({ spots }) => spots[letter === "A" ? 0 : 1].at);
+  return (
+    <output
+      className="side-clock mono muted"
+      aria-label={sideBySideText.clock(letter)}
+      aria-live="off"
+    >
+      {formatInstant(at)}
+    </output>
+  );
+}
+
+function PaneHealth({ pane, isOutOfRange }: { pane: PaneApp; isOutOfRange: boolean }) {
+  const greyed = useStore(pane.view, (view) => view.greyed);
+  const { level, text, lastKnown } = useStore(pane.view, useShallow(healthIn));
+  return (
+    <p className={`health line side-leads health-${greyed ? "past" : level}`}>
+      <Icon name={greyed ? "clock" : level} />
+      <bdi dir="ltr">{isOutOfRange ? text : (lastKnown ?? text)}</bdi>
+    </p>
+  );
+}
+
+function healthIn(view: View): {
+  readonly level: Health["level"];
+  readonly text: string;
+  readonly lastKnown?: string;
+} {
+  if (view.session === undefined) return { level: "unknown", text: "" };
+  const health = viewHealth(view, view.session.playheadTime());
+  const parts = [health.headline, health.quorum].filter((part) => part !== "");
+  const line = { level: health.level, text: parts.join(", ") };
+  if (view.status?.type === "offline")
+    return { ...line, lastKnown: sideBySideText.notConnected + line.text };
+  return health.age === "" ? line : { ...line, lastKnown: leadershipSentence(health) };
+}

@@ -1,0 +1,19 @@
+/** Opens recordings that are dropped or pasted, and shows a second one beside the first. */
+import { DropTarget, OpeningNotice } from "./drop/index.ts";
+import { lazyPart } from "../parts/lazy/lazy-part.tsx";
+import { useView } from "../parts/page/index.ts";
+
+const SideBySide = lazyPart(
+  async () => (await import("../compare/side-by-side/SideBySide.tsx")).SideBySide,
+);
+
+export function OpenFileLayer() {
+  const panes = useView(({ sideBySide }) => sideBySide?.panes);
+  return (
+    <>
+      <DropTarget />
+      <OpeningNotice />
+      {panes !== undefined && <SideBySide panes={panes} />}
+    </>
+  );
+}

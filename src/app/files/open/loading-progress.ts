@@ -1,0 +1,80 @@
+/** Shows the progress of a recording that is being loaded, and lets the viewer stop it. */
+import type { BrowserEnvironment } from "../../sources/index.ts";
+import type { LoadingState, ViewStore } from "../../store/index.ts";
+
+const UPDATE_MS = 200;
+
+export interface LoadingTask {
+  /** Aborted when the viewer stops loading, or loads something else. */
+  readonly signal: AbortSignal;
+  totalBytes: number | undefined;
+  readonly addBytes: (length: number) => void;
+  /** The first part is on the page. */
+  markFirstPart(): void;
+  /** Calling it twice is harmless. */
+  end(): void;
+}
+
+/** Stops an earlier recording of which nothing is on the page yet. */
+export function startLoading(
+  view: ViewStore,
+  clock: Pick<BrowserEnvironment, "timer">,
+  title: string,
+): LoadingTask {
+  const before = view.getState().loading;
+  if (before?.hasFirstPart === false) before.stop();
+  const control = new AbortController();
+  let loadedBytes = 0;
+  let totalBytes: number | undefined;
+  let isDue = true;
+  let published: LoadingState | undefined;
+  let isOver = false;
+  let hasFirstPart = false;
+  const show = (): void => {
+    const now = view.getState().loading;
+    // A newer recording replaces this one.
+    if (isOver || (published !== undefined && now !== undefined && now !== published)) return;
+    published = { title, loadedBytes, totalBytes, hasFirstPart, stop };
+    view.setState({ loading: published });
+  };
+  const showSoon = (): void => {
+    if (!isDue) return;
+    isDue = false;
+    clock.timer(UPDATE_MS, () => {
+      isDue = true;
+      show();
+    });
+  };
+  const addBytes = (length: number): void => {
+    loadedBytes += length;
+    showSoon();
+  };
+  const end = (): void => {
+    if (isOver) return;
+    isOver = true;
+    if (view.getState().loading === published) view.setState({ loading: undefined });
+  };
+  const stop = (): void => {
+    end();
+    control.abort();
+  };
+  const task: LoadingTask = {
+    signal: control.signal,
+    get totalBytes() {
+      return totalBytes;
+    },
+    set totalBytes(bytes) {
+      totalBytes = bytes;
+      show();
+    },
+    addBytes,
+    markFirstPart() {
+      hasFirstPart = true;
+      show();
+    },
+    end,
+  };
+  view.setState({ complaint: undefined });
+  show();
+  return task;
+}

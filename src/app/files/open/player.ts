@@ -1,0 +1,76 @@
+/** Plays a recording as the page's source, as soon as its first frame has been read. */
+import { type Instant, displayText, instant } from "../../../core/base/index.ts";
+import { setOpenedLogs } from "../../logs/opened/index.ts";
+import type { BrowserEnvironment, Source } from "../../sources/index.ts";
+import type { SourceName, ViewStore } from "../../store/index.ts";
+import { openPlayhead } from "../../time/playback/index.ts";
+import type { RecordingInput } from "./recording-input.ts";
+import { recordingSource } from "./recording-source.ts";
+import { setStoredRecording } from "./stored-recordings.ts";
+
+export interface RecordingPlayerDeps {
+  readonly view: ViewStore;
+  readonly environment: BrowserEnvironment;
+  readonly controller: {
+    open(name: SourceName, source: Source): void;
+  };
+}
+
+const TOO_LARGE =
+  "It needs more memory than this page uses for a recording: its beginning is not shown.";
+
+/** With a `start` it repeats from there on. False after a failure: `View.complaint` says why. */
+export type PlayRecording = (
+  title: string,
+  input: RecordingInput,
+  start?: number,
+) => Promise<boolean>;
+
+export function createRecordingPlayer({
+  view,
+  environment,
+  controller,
+}: RecordingPlayerDeps): PlayRecording {
+  const complain = (complaint: string): void => view.setState({ complaint });
+  return async (title, input, start) => {
+    const { entries, stored, loading, isWanted } = input;
+    const safeTitle = displayText(title, 80);
+    const firstFrame = await entries.begin();
+    if (!firstFrame.ok || !isWanted() || loading?.signal.aborted === true) {
+      entries.close();
+      loading?.end();
+      if (!firstFrame.ok && isWanted() && loading?.signal.aborted !== true) {
+        complain(`${safeTitle} ${firstFrame.error}`);
+      }
+      return false;
+    }
+    const isLogged = input.logs !== undefined && { isLogged: true };
+    const name: SourceName = { type: "recording", title, ...isLogged };
+    const source = recordingSource(() => entries, environment, {
+      startedAt: () => stored.startedAt,
+      onMarker: (marker) => view.setState(({ markers }) => ({ markers: [...markers, marker] })),
+      onEnd(ended) {
+        loading?.end();
+        const { skippedText } = entries;
+        const { session } = view.getState();
+        if (!ended || session?.name !== name) return;
+        const { fullTimeline } = session;
+        const lostText = fullTimeline.from > fullTimeline.begin ? TOO_LARGE : "";
+        const text = [skippedText, lostText].filter((sentence) => sentence !== "").join(" ");
+        if (text !== "") complain(`${safeTitle}: ${text}`);
+      },
+    });
+    setStoredRecording(name, stored);
+    if (input.logs !== undefined) setOpenedLogs(name, input.logs);
+    controller.open(name, source);
+    loading?.markFirstPart();
+    // The source is read ahead, so that playback starts at `start` and not at the newest instant.
+    const playhead = openPlayhead(view, environment);
+    if (start !== undefined) {
+      playhead?.setLoop({ from: instant(start), to: Infinity as Instant });
+    }
+    playhead?.seek(instant(start ?? 0));
+    playhead?.play();
+    return true;
+  };
+}

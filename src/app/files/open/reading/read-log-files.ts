@@ -1,0 +1,102 @@
+/** Reads logs and their history, and keeps the texts that tell of Raft, to show their lines. */
+import {
+  InputError,
+  type InputText,
+  type LogTexts,
+  readLogs,
+} from "../../../../core/inputs/index.ts";
+import {
+  type ReadLogs,
+  explanationsOf,
+  historyOf,
+  recordingText,
+} from "../../../../core/logs/index.ts";
+import type { HistoryChoice, ReadHistory } from "../../../logs/opened/index.ts";
+import type { OpenedFile } from "../../../store/index.ts";
+
+/** A history that can be played. */
+export interface PlayableHistory extends ReadHistory {
+  readonly type: "history";
+  /** The text of a recording. */
+  readonly recording: string;
+}
+
+/** What all logs together say. */
+export interface LogsRead extends Omit<PlayableHistory, "type"> {
+  readonly type: "logs";
+  /** The texts that say it, in UTF-8, named as in the history. */
+  readonly files: readonly OpenedFile[];
+  readonly notes: readonly string[];
+}
+
+export interface LogFilesReading {
+  readonly read: LogsRead;
+  /** The same logs with another choice. */
+  readonly choose: (choice: HistoryChoice) => PlayableHistory;
+}
+
+const BLOB_LETTERS = 4_000_000;
+
+/**
+ * Of packed and otherwise encoded files, texts that tell of Raft are kept as they read: in blobs,
+ * outside the memory of scripts.
+ */
+export async function readLogFiles(
+  opened: LogTexts,
+  files: readonly OpenedFile[],
+): Promise<LogFilesReading> {
+  const unpacked = new Map<string, TextCollector>();
+  const texts = async function* (): AsyncGenerator<InputText> {
+    for await (const text of opened.texts) {
+      const collector = text.isPlain ? undefined : new TextCollector();
+      if (collector !== undefined) unpacked.set(text.name, collector);
+      yield collector === undefined ? text : { ...text, parts: collector.collect(text.parts) };
+    }
+  };
+  const onRead = (name: string, isAboutRaft: boolean): void => {
+    if (!isAboutRaft) unpacked.delete(name);
+  };
+  const logs = await readLogs({ ...opened, texts: texts() }, new Date().getFullYear(), onRead);
+  if (!logs.ok) throw new InputError(files[0]?.name ?? "", logs.error);
+  const kept = [...unpacked].map(([name, { blob }]) => ({ name, data: blob }));
+  const plain = files.filter(({ name }) => !unpacked.has(name));
+  const choose = (choice: HistoryChoice): PlayableHistory => playable(logs.value, choice);
+  const read = { ...choose({}), files: [...plain, ...kept], notes: opened.notes };
+  return { read: { ...read, type: "logs" }, choose };
+}
+
+function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHistory {
+  const history = historyOf(logs, group, clocks);
+  const recording = recordingText(history, logs);
+  return {
+    type: "history",
+    history,
+    explanations: explanationsOf(history),
+    recording,
+    unread: logs.unread,
+    unreadCount: logs.unreadCount,
+  };
+}
+
+class TextCollector {
+  readonly #blobs: Blob[] = [];
+  #text = "";
+
+  async *collect(parts: AsyncIterable<string>): AsyncGenerator<string> {
+    for await (const part of parts) {
+      this.#text += part;
+      if (this.#text.length > BLOB_LETTERS) this.#pack();
+      yield part;
+    }
+  }
+
+  get blob(): Blob {
+    this.#pack();
+    return new Blob(this.#blobs);
+  }
+
+  #pack(): void {
+    this.#blobs.push(new Blob([this.#text]));
+    this.#text = "";
+  }
+}

@@ -1,0 +1,103 @@
+/** A recording as a source: read as fast as possible, while the playhead decides what is seen. */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
+import type { Close, BrowserEnvironment, OpenSource, Sink, Source } from "../../sources/index.ts";
+import type { TimeMarker } from "../../store/index.ts";
+import type { EntrySource } from "./reading/entry-reader.ts";
+
+/** Reading pauses after so long, so that the page can handle input. */
+export const SLICE_MS = 40;
+const CLOCK_CHECK_INTERVAL = 256;
+
+type RecordingClock = Pick<BrowserEnvironment, "now" | "timer">;
+
+export interface RecordingListeners {
+  readonly onMarker?: (marker: TimeMarker) => void;
+  /** `ended`: false if the recording was closed before its end. */
+  readonly onEnd?: (ended: boolean) => void;
+  /** The Unix time of the first frame, if the recording says it. */
+  readonly startedAt?: () => number | undefined;
+}
+
+export function recordingSource(
+  read: () => EntrySource,
+  clock: RecordingClock,
+  listeners: RecordingListeners = {},
+): Source {
+  return { open: (sink) => readInto(read(), clock, sink, listeners) };
+}
+
+function readInto(
+  entries: EntrySource,
+  clock: RecordingClock,
+  sink: Sink,
+  { onMarker, onEnd, startedAt }: RecordingListeners,
+): OpenSource {
+  /** The instant of the first frame, from which the page counts. */
+  let first: Instant | undefined;
+  let lastAt = instant(0);
+  let isClosed = false;
+  let isOver = false;
+  let until = 0;
+  let cancelTimer: Close = () => undefined;
+
+  const emit = (entry: RecordingEntry): void => {
+    if (!("at" in entry)) return;
+    if (entry.type === "frame") first ??= entry.at;
+    if (first === undefined) return;
+    const at = instant(entry.at - first);
+    if (entry.type === "marker") {
+      onMarker?.({ at, name: entry.text });
+      return;
+    }
+    lastAt = at;
+    if (entry.type === "frame") sink.onFrame({ at, wire: entry.text });
+    else if (entry.text === "open") sink.onStatus({ type: "open", at });
+    else sink.onStatus({ type: "offline", at, reason: "lost", attempt: 0 });
+  };
+
+  const scheduleSlice = (): void => {
+    cancelTimer = clock.timer(0, readSlice);
+  };
+  const readSlice = (): void => {
+    until = clock.now() + SLICE_MS;
+    readEntries();
+  };
+  const readEntries = (): void => {
+    for (let count = 1; ; count += 1) {
+      // The sink may have closed the recording.
+      if (isClosed) return;
+      const entry = entries.next();
+      if (entry !== undefined) emit(entry);
+      else if (entries.isOver) {
+        sink.onStatus({ type: "ended", at: lastAt });
+        isOver = true;
+        onEnd?.(true);
+        return;
+      } else {
+        // A chunk that is ready is read in the same slice.
+        void entries.loadMore().then(() => (clock.now() < until ? readEntries() : scheduleSlice()));
+        return;
+      }
+      if (count % CLOCK_CHECK_INTERVAL === 0 && clock.now() >= until) {
+        scheduleSlice();
+        return;
+      }
+    }
+  };
+
+  sink.onStatus({ type: "open", at: lastAt });
+  scheduleSlice();
+  return {
+    now: () => lastAt,
+    startedAt,
+    retry: () => undefined,
+    close: () => {
+      if (isClosed) return;
+      isClosed = true;
+      cancelTimer();
+      entries.close();
+      if (!isOver) onEnd?.(false);
+    },
+  };
+}

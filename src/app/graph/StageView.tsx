@@ -1,0 +1,119 @@
+/** The picture of the cluster, with its legend and zoom buttons. */
+import { useEffect, useMemo, useSyncExternalStore } from "react";
+import { displayText } from "../../core/base/index.ts";
+import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
+import { nameOf } from "../../core/stream/cluster/index.ts";
+import type { MountedStage, View, StageControls } from "../store/index.ts";
+import { pictureText } from "./picture.text.ts";
+import { setPointed } from "../parts/reading/reading-line.ts";
+import { usePage, useView, useConnection } from "../parts/page/index.ts";
+import { useFailure } from "../parts/status/index.ts";
+import { Button, Canvas, IconButton, MarkedText } from "../parts/controls/index.ts";
+import { ConnectionAdvice, LegendRow } from "../parts/lazy/page-parts.tsx";
+
+export function StageView<Mounted extends MountedStage>(props: {
+  mountStage: (host: HTMLElement) => Mounted;
+  stage: Mounted | undefined;
+  onStage: (stage: Mounted | undefined) => void;
+}) {
+  const { mountStage, onStage, stage } = props;
+  const stageOnly = useView((view) => view.stageOnly);
+  return (
+    <div className="stage">
+      <Canvas
+        id="graph"
+        className="stage-host"
+        aria-roledescription="graph"
+        aria-label={pictureText.name}
+        mount={mountStage}
+        onMounted={onStage}
+      >
+        <MarkedText text={pictureText.keys} as="kbd" />
+      </Canvas>
+      <SelectionAnnouncement />
+      {stage !== undefined && <PointedNode stage={stage} />}
+      <EmptyNote />
+      {!stageOnly && stage !== undefined && <LegendRow stage={stage} />}
+      {!stageOnly && stage !== undefined && <ZoomControls stage={stage} />}
+    </div>
+  );
+}
+
+/**
+ * Says which node is selected, for screen readers, which can't read the canvas. Only once for each
+ * selection: changes of the cluster are announced elsewhere.
+ */
+function SelectionAnnouncement() {
+  const { view } = usePage();
+  const uuid = useView(({ selected }) => selected);
+  const text = useMemo(() => selectionText(view.getState(), uuid), [view, uuid]);
+  return (
+    <p className="hidden" role="status" aria-label={pictureText.selection}>
+      {text}
+    </p>
+  );
+}
+
+/** Names the node under the pointer in full, in the line above the strip of time. */
+function PointedNode({ stage }: { stage: StageControls }) {
+  const { view } = usePage();
+  const uuid = useSyncExternalStore(
+    (listener) => stage.subscribe(listener),
+    () => stage.hovered,
+  );
+  const text = useView(({ cluster, isLastKnown }) => {
+    const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
+    if (node === undefined) return undefined;
+    const status = nodeStatusText(node, cluster, isLastKnown);
+    return [fullName(node), status, displayText(node.addr)].filter(Boolean).join(" · ");
+  });
+  useEffect(() => {
+    setPointed(view, text);
+    return () => setPointed(view, undefined);
+  }, [view, text]);
+  return null;
+}
+
+function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined): string {
+  const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
+  if (node === undefined) return "";
+  return pictureText.selected(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
+}
+
+const { zoom } = pictureText;
+const STEP = 1.3;
+
+function ZoomControls({ stage }: { stage: StageControls }) {
+  return (
+    <div className="zoom" role="group" aria-label={zoom.name}>
+      <IconButton icon="minus" label={zoom.out} onClick={() => stage.zoomBy(1 / STEP)} />
+      <IconButton icon="plus" label={zoom.in} onClick={() => stage.zoomBy(STEP)} />
+      <Button className="button quiet" title={zoom.allHint} onClick={() => stage.fit()}>
+        {zoom.all}
+      </Button>
+    </div>
+  );
+}
+
+/** A note in place of the picture while there is no node to draw. */
+function EmptyNote() {
+  const isEmpty = useView((view) => view.cluster.nodes.size === 0);
+  const isDescribed = useView((view) => view.cluster.isDescribed);
+  const { state, sentence, advice } = useConnection();
+  const isRetrying = useFailure() !== undefined;
+  if (!isEmpty) return null;
+  if (!isRetrying && (state === "connecting" || state === "playing")) {
+    return <Note title={sentence} text={advice} />;
+  }
+  if (state !== "live" && state !== "quiet") return <ConnectionAdvice className="empty-note" />;
+  return <Note {...(isDescribed ? pictureText.noNodes : pictureText.notDescribed)} />;
+}
+
+function Note({ title, text }: { title: string; text: string }) {
+  return (
+    <div className="empty-note muted wrap">
+      <p className="empty-title">{title}</p>
+      {text !== "" && <p>{text}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+/** The legend: kinds of message, which can be hidden, and statuses of nodes. */
+import { useEffect, useEffectEvent, useRef } from "react";
+import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
+import { pictureText } from "../picture.text.ts";
+import { useActions, useView, formatNumber } from "../../parts/page/index.ts";
+import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
+import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
+import { Button, DataSourceMark, IconButton, StatusGlyph } from "../../parts/controls/index.ts";
+import { type LegendRow, legendRows } from "./legend-rows.ts";
+
+const text = pictureText.legend;
+const HINDERED = { stroke: "var(--alarm)" };
+
+export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
+  const section = useRef<HTMLElement>(null);
+  const onKey = useEffectEvent((event: KeyboardEvent) => {
+    if (event.key !== "Escape") return;
+    event.stopPropagation();
+    onClose();
+  });
+  useEffect(() => {
+    const listening = new AbortController();
+    section.current?.addEventListener("keydown", onKey, { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
+  return (
+    <section ref={section} id={id} className="legend small" aria-label={text.name}>
+      <header className="legend-head">
+        <h2>{text.name}</h2>
+        <IconButton icon="close" label={text.close} onClick={onClose} />
+      </header>
+      <div className="legend-body">
+        <Kinds />
+        <Statuses />
+      </div>
+    </section>
+  );
+}
+
+function Kinds() {
+  const timeline = useView((view) => view.session?.timeline);
+  const hidden = useView((view) => view.hiddenKinds);
+  // The timeline grows in place: only its version changes.
+  useView((view) => view.version);
+  if (timeline === undefined || timeline.kinds.size === 0) {
+    return <p className="legend-none muted">{text.noMessage}</p>;
+  }
+  const rows = legendRows(timeline);
+  const more = timeline.kinds.size - rows.length;
+  return (
+    <>
+      <ul className="legend-kinds" aria-label={text.kinds}>
+        {rows.map((row) => (
+          <Kind key={row.kind} row={row} hidden={hidden.has(row.kind)} />
+        ))}
+      </ul>
+      {more > 0 && <p className="legend-none muted">{text.moreKinds(more)}</p>}
+    </>
+  );
+}
+
+function Kind({ row: { kind, count }, hidden }: { row: LegendRow; hidden: boolean }) {
+  const actions = useActions();
+  const label = kindLabel(kind);
+  return (
+    <li className={hidden ? "kind-row kind-off" : "kind-row"}>
+      <Button
+        className="kind-toggle line"
+        aria-pressed={!hidden}
+        title={hidden ? text.show(label) : text.hide(label)}
+        onClick={() => actions.toggleKind(kind)}
+      >
+        <KindSwatch kind={kind} />
+        <KindName kind={kind} />
+        <span className="muted">{formatNumber(count)}</span>
+      </Button>
+      <Button
+        className="kind-only muted"
+        aria-label={text.onlyThis(label)}
+        title={text.onlyHint(label)}
+        onClick={() => actions.onlyKind(kind)}
+      >
+        {text.only}
+      </Button>
+    </li>
+  );
+}
+
+function Statuses() {
+  return (
+    <ul className="legend-statuses muted" aria-label={text.statuses}>
+      {NODE_STATUSES.map((status) => (
+        <li key={status}>
+          <StatusGlyph status={status} />
+          {statusText(status)}
+        </li>
+      ))}
+      <li>
+        <svg className="glyph" viewBox="-10 -10 20 20" aria-hidden="true">
+          <circle r="8" fill="none" style={HINDERED} strokeWidth="2" strokeDasharray="4 3.2" />
+        </svg>
+        {text.hindered}
+      </li>
+      <li>
+        <DataSourceMark />
+        {text.exporter}
+      </li>
+    </ul>
+  );
+}

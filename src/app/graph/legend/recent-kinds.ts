@@ -1,0 +1,48 @@
+/** The kinds of message that flew just now, for the row of the legend. */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import { isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
+import { NO_EDGE, OUTCOME, RECORD, type Timeline } from "../../../core/stream/timeline/index.ts";
+
+export interface RecentKinds {
+  /** Elections first, then as the timeline first had them; each reply after its request. */
+  readonly kinds: readonly string[];
+  readonly hasLost: boolean;
+}
+
+/** Long enough that a kind which comes again and again stays. */
+const RECENT_MS = 10_000;
+const RECORDS_READ = 5_000;
+/** Of more kinds, those seen last are listed: they are in the picture. */
+const LISTED = 6;
+/** They explain the picture when it matters, and a phone has room for one kind. */
+const OF_ELECTIONS: ReadonlySet<string> = new Set(["request-vote", "timeout-now"]);
+
+export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
+  const { columns, kinds } = timeline;
+  const end = timeline.seqAt(instant(now + 0.001));
+  const begin = Math.max(timeline.seqAt(instant(now - RECENT_MS)), end - RECORDS_READ);
+  const seen = new Set<number>();
+  let hasLost = false;
+  for (let seq = end - 1; seq >= begin; seq--) {
+    const index = timeline.indexOf(seq);
+    if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
+    if (seen.size < LISTED) seen.add(columns.kind[index] ?? 0);
+    hasLost ||= columns.outcome[index] === OUTCOME.dropped;
+  }
+  const names = [...seen]
+    .toSorted((a, b) => a - b)
+    .map((kind) => kinds.textOf(kind))
+    // The first message of a stream may be a reply.
+    .toSorted((a, b) => Number(isReply(a)) - Number(isReply(b)));
+  const requests = [...new Set(names.map(requestKindOf))].toSorted(
+    (a, b) => Number(OF_ELECTIONS.has(b)) - Number(OF_ELECTIONS.has(a)),
+  );
+  return {
+    kinds: requests.flatMap((request) => names.filter((kind) => requestKindOf(kind) === request)),
+    hasLost,
+  };
+}
+
+export function isSameRecent(a: RecentKinds, b: RecentKinds): boolean {
+  return a.hasLost === b.hasLost && a.kinds.join("\n") === b.kinds.join("\n");
+}

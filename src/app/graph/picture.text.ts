@@ -1,0 +1,51 @@
+/** Texts of the graph, its legend and its notes. */
+import { ITS_REPLY } from "../../core/picture/theme/index.ts";
+import { formatNumber } from "../parts/format.text.ts";
+
+const nodesAppear = "Nodes appear here when the exporter reports them.";
+
+export const pictureText = {
+  name: "Cluster graph",
+  /** Keys are between backticks. */
+  keys: "`arrows` select a node `P` pins `+` `−` zoom `0` shows all",
+  selection: "Selection",
+  selected: (node: string, status: string) => `${node} selected, ${status}`,
+  noNodes: { title: "The cluster has no nodes", text: nodesAppear },
+  notDescribed: { title: "No node has been reported yet", text: nodesAppear },
+  zoom: {
+    name: "Zoom",
+    in: "Zoom in",
+    out: "Zoom out",
+    all: "Fit",
+    allHint: "Show the whole cluster",
+  },
+  packetsPerSymbol: (count: number) => `1 of ${count} messages shown`,
+  packetsHint: "Too many messages to follow. The width of a line shows how many there are.",
+  legend: {
+    name: "Legend",
+    open: "Full legend",
+    close: "Close the legend",
+    itsReply: ITS_REPLY,
+    lost: "lost",
+    hindered: "cut off, or no majority",
+    innerRing: "inner ring: voters",
+    outerRing: "outer ring: learners",
+    /** Undefined if the names in the graph are whole. */
+    names(prefix: string, suffix: string): string | undefined {
+      if (prefix === "" && suffix === "") return undefined;
+      if (suffix === "") return `All names begin with ${prefix}`;
+      if (prefix === "") return `All names end with ${suffix}`;
+      return `All names: ${prefix}…${suffix}`;
+    },
+    noMessage: "No message seen yet",
+    kinds: "Kinds of message",
+    moreKinds: (count: number) => `and ${formatNumber(count)} more`,
+    show: (kind: string) => `Show ${kind}`,
+    hide: (kind: string) => `Hide ${kind}`,
+    only: "only",
+    onlyThis: (kind: string) => `Only ${kind}`,
+    onlyHint: (kind: string) => `Only ${kind}; again for all`,
+    statuses: "Roles of nodes",
+    exporter: "data source",
+  },
+};

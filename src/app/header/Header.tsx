@@ -1,0 +1,61 @@
+/** The header of the page: what is going on now, the source, and buttons for the whole page. */
+import { useState } from "react";
+import { headerText } from "./header.text.ts";
+import { pageText } from "../parts/page.text.ts";
+import { AlarmSettingsDialog, LessonList, ModifiedMark } from "../parts/lazy/nested-parts.tsx";
+import { useActions, useView } from "../parts/page/index.ts";
+import { Button, Icon, Logo } from "../parts/controls/index.ts";
+import { MoreMenu } from "./MoreMenu.tsx";
+import { SourceMenu, SourceName } from "./SourceMenu.tsx";
+import { Status } from "./Status.tsx";
+
+export function Header(props: { onSource: () => void; onHelp: () => void }) {
+  const actions = useActions();
+  const stageOnly = useView((view) => view.stageOnly);
+  const isSharing = useView((view) => view.isSharing);
+  const isSimulation = useView((view) => view.simulation !== undefined);
+  const [dialog, setDialog] = useState<"lessons" | "alarms" | undefined>(undefined);
+  const close = (): void => setDialog(undefined);
+  return (
+    <header className={`header line${stageOnly ? " header-bare" : ""}`}>
+      <h1 className={stageOnly ? "hidden" : "brand line"}>
+        <Logo />
+        <span>{pageText.name}</span>
+      </h1>
+      <Status />
+      {isSimulation && <ModifiedMark />}
+      {stageOnly ? (
+        <div className="header-end line">
+          <span className="header-source line">
+            <SourceName />
+          </span>
+          <Button className="button" onClick={() => actions.setStageOnly(false)}>
+            <Icon name="shrink" />
+            {headerText.showPanels} <kbd>Esc</kbd>
+          </Button>
+        </div>
+      ) : (
+        <div className="header-end line">
+          <SourceMenu onSource={props.onSource} />
+          <Button className="button header-learn" onClick={() => setDialog("lessons")}>
+            {headerText.learn}
+          </Button>
+          <Button
+            className="button primary header-share"
+            aria-expanded={isSharing}
+            onClick={() => actions.setSharing(!isSharing)}
+          >
+            {headerText.share}
+          </Button>
+          <MoreMenu
+            onSource={props.onSource}
+            onHelp={props.onHelp}
+            onAlarms={() => setDialog("alarms")}
+          />
+        </div>
+      )}
+      {dialog === "lessons" && <LessonList onClose={close} />}
+      {dialog === "alarms" && <AlarmSettingsDialog onClose={close} />}
+    </header>
+  );
+}

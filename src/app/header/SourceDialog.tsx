@@ -1,0 +1,46 @@
+/** Changes to another source, compares with another recording, or closes the source. */
+import { startText } from "../start/start.text.ts";
+import { Dialog } from "../parts/Dialog.tsx";
+import { usePage, useView } from "../parts/page/index.ts";
+import { Button, ChoiceButton } from "../parts/controls/index.ts";
+import { SourceForm } from "../start/index.ts";
+
+const { change } = startText;
+
+export function SourceDialog({ onClose }: { onClose: () => void }) {
+  const { view, actions } = usePage();
+  const isRecording = useView(({ session }) => session?.name.type === "recording");
+  const canSimulate = useView(
+    ({ session, cluster }) => session?.name.type !== "simulation" && cluster.nodes.size > 0,
+  );
+  const closeAnd = (action: () => void) => (): void => {
+    onClose();
+    action();
+  };
+  return (
+    <Dialog className="source-dialog" title={change.title} onClose={onClose}>
+      <SourceForm onOpened={onClose} />
+      {isRecording && (
+        <ChoiceButton
+          icon="panel"
+          choice={change.compare}
+          onClick={closeAnd(() => view.setState({ sideBySide: {} }))}
+        />
+      )}
+      <div className="dialog-foot">
+        {canSimulate && (
+          <Button
+            className="button quiet"
+            title={change.sandboxHint}
+            onClick={closeAnd(() => void actions.continueInSandbox())}
+          >
+            {change.sandbox}
+          </Button>
+        )}
+        <Button className="button quiet" onClick={closeAnd(() => actions.closeSource())}>
+          {change.leave}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,58 @@
+/** The menu items of the source: choose another one, or leave it. */
+import { displayText } from "../../core/base/index.ts";
+import { hostOf } from "../sources/index.ts";
+import type { Actions, View } from "../store/index.ts";
+import { headerText } from "./header.text.ts";
+import type { MenuGroup } from "../parts/menu/MenuList.tsx";
+
+const text = headerText.source;
+const TITLE_LENGTH = 80;
+const ORIGIN_LENGTH = 40;
+const RECENT = 5;
+
+/** “pfsd-1:10100”, “Three crashes”. */
+export function sourceTitle({ session }: View): string {
+  const name = session?.name;
+  if (name === undefined) return "";
+  return displayText(name.type === "live" ? hostOf(name.url) : name.title, TITLE_LENGTH);
+}
+
+/** What the stream says of its own origin: a live one may be a simulation. */
+export function originKind({ session, cluster }: View): string {
+  const kind = session?.name.type === "simulation" ? undefined : cluster.origin?.kind;
+  if (kind === "recording" && session?.name.type === "live") return text.replayed;
+  return kind === undefined ? "" : displayText(kind, ORIGIN_LENGTH);
+}
+
+export function originTitle(view: View): string {
+  const { name, version } = view.cluster.origin ?? {};
+  return [sourceTitle(view), originKind(view), name, version]
+    .filter((part) => part !== undefined && part !== "")
+    .map((part) => displayText(part ?? "", TITLE_LENGTH))
+    .join(" · ");
+}
+
+export function sourceGroups(
+  view: View,
+  actions: Actions,
+  onSource: () => void,
+): readonly MenuGroup[] {
+  const { recent, session } = view;
+  const open = session?.name.type === "live" ? hostOf(session.name.url) : undefined;
+  const others = recent.filter((url) => hostOf(url) !== open).slice(0, RECENT);
+  const recentItems = others.map((url) => ({
+    id: url,
+    label: displayText(hostOf(url), TITLE_LENGTH),
+    onChoose: () => void actions.connect(url),
+  }));
+  return [
+    {
+      title: originTitle(view),
+      items: [
+        { id: "change", label: text.change, onChoose: onSource },
+        { id: "disconnect", label: text.disconnect, onChoose: () => actions.closeSource() },
+      ],
+    },
+    ...(recentItems.length === 0 ? [] : [{ title: text.recent, items: recentItems }]),
+  ];
+}

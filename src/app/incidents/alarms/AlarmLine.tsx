@@ -1,0 +1,99 @@
+/** The header's sentence with what only the history tells: the cause, its beginning, and alarms. */
+import { useRef, useState } from "react";
+import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alarms/index.ts";
+import type { StatusLine } from "../../store/index.ts";
+import { alarmsText } from "../alarms.text.ts";
+import { headerText } from "../../header/header.text.ts";
+import { jumpToStart } from "../jump-to-start.ts";
+import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
+import { Button, nodeLabel, withShortNames } from "../../parts/controls/index.ts";
+import { StatusSentence } from "../../parts/status/index.ts";
+import type { AlarmState } from "./alarm-monitor.ts";
+import { TROUBLE_OF, causeText, incidentOf, outageBegin } from "./trouble.ts";
+import { alarmKey, useAlarmText, useAlarms } from "./use-alarms.ts";
+
+const text = headerText.trouble;
+
+export function AlarmLine({ line }: { line: StatusLine }) {
+  const alarms = useAlarms();
+  const actions = useActions();
+  const textOf = useAlarmText();
+  const session = useView((view) => view.session);
+  const isNow = useView((view) => view.time === undefined);
+  const cluster = useView((view) => view.tableCluster);
+  const urgent = isNow ? attentionOf(alarms) : [];
+  const others = urgent.filter(({ type }) => TROUBLE_OF[type] !== line.trouble);
+  // What no single state of the cluster tells: it comes and goes.
+  const churn =
+    line.trouble === undefined
+      ? others.find(({ type }) => TROUBLE_OF[type] === undefined)
+      : undefined;
+  const incident =
+    session && line.trouble && incidentOf(session, line.trouble, session.playheadTime());
+  const jump = (): void => {
+    if (session === undefined) return;
+    const begin = incident === undefined ? churn?.begin : outageBegin(session, incident);
+    if (begin !== undefined) jumpToStart(actions, begin, session);
+  };
+  const lost = incident?.type === "leaderless" ? incident.lost : undefined;
+  const cause =
+    line.cause === "" && lost !== undefined
+      ? causeText(lost, (uuid) => nodeLabel(withShortNames(cluster), uuid))
+      : line.cause;
+  const warning = churn === undefined ? line.warning : textOf(churn, alarms).title;
+  const [first] = urgent;
+  const advice = first === undefined ? line.advice : textOf(first, alarms).advice;
+  const more = others.length - (churn === undefined ? 0 : 1);
+  return (
+    <>
+      <StatusSentence line={{ ...line, cause, warning, advice }} />
+      {first !== undefined && (
+        <AlarmAnnouncement key={alarmKey(first)} alarm={first} state={alarms} />
+      )}
+      {(incident ?? churn) !== undefined && <JumpButton onClick={jump} />}
+      {more > 0 && (
+        <Button
+          className="button quiet status-button"
+          title={text.moreHint}
+          onClick={() => {
+            actions.setTab("incidents");
+            actions.setPanelOpen(true);
+          }}
+        >
+          {text.more(more)}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** It goes when the past is in view. */
+function JumpButton({ onClick }: { onClick: () => void }) {
+  const button = useRef<HTMLButtonElement>(null);
+  usePassFocusOn(button);
+  return (
+    <Button ref={button} className="button status-button" title={text.jumpHint} onClick={onClick}>
+      {text.jump}
+    </Button>
+  );
+}
+
+/** Confirmed alarms that are worth a place in the header, the most urgent first. */
+function attentionOf({ active }: AlarmState): readonly Alarm[] {
+  return active
+    .filter((alarm) => alarm.type !== "connection-lost" && alarm.isUnconfirmed !== true)
+    .filter((alarm) => isUrgent(alarm) || alarm.type === "churn")
+    .toSorted(compareUrgency);
+}
+
+/** Read aloud once, with the first text: only the visible one changes while the alarm lasts. */
+function AlarmAnnouncement({ alarm, state }: { alarm: Alarm; state: AlarmState }) {
+  const { title, advice } = useAlarmText()(alarm, state);
+  const [first] = useState({ isUrgent: isUrgent(alarm), text: `${title}. ${advice}` });
+  return (
+    <p className="hidden" role={first.isUrgent ? "alert" : "status"}>
+      {alarmsText.announcement(first.text)}
+    </p>
+  );
+}

@@ -1,0 +1,64 @@
+/** The connection's problem, its cause, and what to do: on top of the incidents. */
+import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
+import { alarmsText } from "../alarms.text.ts";
+import { useActions, useConnection, useSampled, useView } from "../../parts/page/index.ts";
+import { Button } from "../../parts/controls/index.ts";
+import { useFailure } from "../../parts/status/index.ts";
+
+const text = alarmsText.connection;
+/** The header says enough of these. */
+const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
+  "live",
+  "connecting",
+  "playing",
+  "past",
+  "quiet",
+]);
+
+/** Nothing while there is nothing to say; or no node, for then it stands in the empty picture. */
+export function ConnectionCard() {
+  const isEmpty = useView((view) => view.cluster.nodes.size === 0);
+  return isEmpty ? null : <ConnectionAdvice className="connection-card" />;
+}
+
+export function ConnectionAdvice({ className }: { className: string }) {
+  const connection = useConnection();
+  const failure = useFailure();
+  const described = WITHOUT_ADVICE.has(connection.state) ? failure : connection;
+  if (described === undefined) return null;
+  const { sentence, advice, isStale } = described;
+  return (
+    <section
+      className={`${className}${isStale ? " connection-broken" : ""}`}
+      aria-label={text.name}
+    >
+      <h3 className="wrap">{sentence}</h3>
+      {advice !== "" && <p className="wrap">{advice}</p>}
+      <NextAttempt connection={described} isRetrying={described === failure} />
+    </section>
+  );
+}
+
+function NextAttempt(props: { connection: Connection; isRetrying: boolean }) {
+  const { canRetry, retryLabel } = props.connection;
+  const actions = useActions();
+  if (!canRetry) return null;
+  return (
+    <div className="buttons">
+      <Button className="button" onClick={() => actions.retry()}>
+        {retryLabel}
+      </Button>
+      {props.isRetrying ? <span className="muted">{text.isRetrying}</span> : <Countdown />}
+    </div>
+  );
+}
+
+/** Apart from the card, because it alone changes every second. */
+function Countdown() {
+  const seconds = useSampled((view, now) => {
+    const { countdownMs } = connectionOf(view, now);
+    return countdownMs === undefined ? undefined : Math.max(0, Math.ceil(countdownMs / 1_000));
+  });
+  if (seconds === undefined) return null;
+  return <span className="muted">{text.countdown(seconds)}</span>;
+}

@@ -1,0 +1,34 @@
+/** A trouble of now, while the past is in view: “Now: two leaders ›”. Choosing it goes there. */
+import { useRef } from "react";
+import { alarmsText } from "../alarms.text.ts";
+import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
+import { Button, Icon } from "../../parts/controls/index.ts";
+import type { LiveTrouble } from "./live-trouble.ts";
+import { useAlarms } from "./use-alarms.ts";
+
+export function NowChip() {
+  const { trouble } = useAlarms();
+  const isPast = useView((view) => view.time !== undefined);
+  return isPast && trouble !== undefined ? <Chip trouble={trouble} /> : null;
+}
+
+function Chip({ trouble: { text, begin } }: { trouble: LiveTrouble }) {
+  const actions = useActions();
+  const button = useRef<HTMLButtonElement>(null);
+  usePassFocusOn(button);
+  return (
+    <Button
+      ref={button}
+      className="button now-chip"
+      title={alarmsText.now.hint}
+      onClick={() => {
+        actions.goLive();
+        actions.openIncident(begin);
+      }}
+    >
+      <span className="ellipsis">{alarmsText.now.chip(text)}</span>
+      <Icon name="next" />
+    </Button>
+  );
+}

@@ -1,0 +1,191 @@
+/** Checks a live cluster for alarms once a second, in the past and in a hidden page, too. */
+import {
+  type Alarm,
+  AlarmFold,
+  type AlarmInput,
+  alarmText,
+  isUrgent,
+  learnedLeaderlessThreshold,
+} from "../../../core/history/alarms/index.ts";
+import { type Duration, type Instant, START, duration } from "../../../core/base/index.ts";
+import type { Timeline } from "../../../core/stream/timeline/index.ts";
+import {
+  type ConnectionState,
+  type Session,
+  type ViewStore,
+  describeConnection,
+} from "../../store/index.ts";
+import { alarmsText } from "../alarms.text.ts";
+import { sessionIncidents } from "../session-incidents.ts";
+import { nodeLabel } from "../../parts/controls/index.ts";
+import { type LiveTrouble, liveTroubleOf } from "./live-trouble.ts";
+import { notify, playAlarmSound } from "./notifications.ts";
+import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
+
+export interface AlarmState {
+  readonly session: Session | undefined;
+  readonly active: readonly Alarm[];
+  readonly ended: readonly Alarm[];
+  /** The worst thing now, whatever is in view. */
+  readonly trouble: LiveTrouble | undefined;
+  readonly now: Instant;
+  readonly lastMessageAt: Instant;
+  readonly learnedThreshold: Duration;
+  readonly settings: AlarmSettings;
+}
+
+const CHECK_EVERY_MS = 1_000;
+
+const monitors = new WeakMap<ViewStore, AlarmMonitor>();
+
+export function alarmMonitorOf(view: ViewStore): AlarmMonitor {
+  const monitor = monitors.get(view) ?? new AlarmMonitor(view);
+  monitors.set(view, monitor);
+  return monitor;
+}
+
+export class AlarmMonitor {
+  readonly #view: ViewStore;
+  readonly #folds = new WeakMap<Timeline, AlarmFold>();
+  readonly #listeners = new Set<() => void>();
+  #stopChecks: (() => void) | undefined;
+  #state: AlarmState;
+
+  constructor(view: ViewStore) {
+    this.#view = view;
+    this.#state = {
+      session: undefined,
+      active: [],
+      ended: [],
+      trouble: undefined,
+      now: START,
+      lastMessageAt: START,
+      learnedThreshold: duration(0),
+      settings: loadSettings(),
+    };
+  }
+
+  readonly get = (): AlarmState => this.#state;
+
+  /** Checks only while there are listeners. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    this.#stopChecks ??= checkSteadily(() => this.check());
+    return () => {
+      this.#listeners.delete(listener);
+      if (this.#listeners.size > 0) return;
+      this.#stopChecks?.();
+      this.#stopChecks = undefined;
+    };
+  };
+
+  changeSettings(part: Partial<AlarmSettings>): void {
+    const settings = { ...this.#state.settings, ...part };
+    saveSettings(settings);
+    this.#update({ settings });
+    this.check();
+  }
+
+  check(): void {
+    const { session } = this.#view.getState();
+    if (session?.name.type !== "live") {
+      if (this.#state.session !== undefined) {
+        this.#update({ session: undefined, active: [], ended: [], trouble: undefined });
+      }
+      return;
+    }
+    const fold = this.#folds.get(session.fullTimeline) ?? new AlarmFold(START);
+    this.#folds.set(session.fullTimeline, fold);
+    const { learnedThreshold, ...input } = this.#inputOf(session);
+    const update = fold.update(input);
+    const { active, ended } = fold;
+    const { now, lastMessageAt = now } = input;
+    const trouble = liveTroubleOf(session, active, input.connection === "stale");
+    const isOther = this.#state.session?.fullTimeline !== session.fullTimeline;
+    if (
+      isOther ||
+      active.length > 0 ||
+      update.ended.length > 0 ||
+      learnedThreshold !== this.#state.learnedThreshold ||
+      trouble?.text !== this.#state.trouble?.text
+    ) {
+      const times = { now, lastMessageAt, learnedThreshold };
+      this.#update({ session, active, ended: [...ended], trouble, ...times });
+    }
+    for (const { key } of update.raised) {
+      const alarm = active.find((one) => one.key === key);
+      if (alarm !== undefined && isUrgent(alarm)) {
+        this.#notify(session, alarm, alarm.isUnconfirmed ? lastMessageAt : now);
+      }
+    }
+  }
+
+  #inputOf(session: Session): AlarmInput & { learnedThreshold: Duration } {
+    const { observer } = session.journal;
+    const { status, lastFrameAt, openedAt, lastMessageAt, cluster } = observer;
+    const { usualPause } = observer.pace;
+    const now = session.liveTime();
+    const { list: incidents } = sessionIncidents(session);
+    // The view's own connection may be that of the past.
+    const live = { session, status, lastFrameAt, openedAt, lastMessageAt, usualPause };
+    const { state, isStale } = describeConnection({ ...this.#view.getState(), ...live }, now);
+    const connection =
+      lastFrameAt === undefined || state === "ended" ? "none" : connectionOf(state, isStale);
+    const timeouts: number[] = [];
+    for (const { raft } of cluster.nodes.values()) {
+      if (raft?.electionTimeoutMs !== undefined) timeouts.push(raft.electionTimeoutMs);
+    }
+    const learnedThreshold = learnedLeaderlessThreshold(incidents, timeouts, usualPause);
+    const leaderlessThreshold = duration(this.#state.settings.patienceMs ?? learnedThreshold);
+    return {
+      now,
+      incidents,
+      connection,
+      lastMessageAt: lastMessageAt ?? lastFrameAt,
+      leaderlessThreshold,
+      learnedThreshold,
+    };
+  }
+
+  #notify({ journal }: Session, alarm: Alarm, now: Instant): void {
+    // The view's own cluster may be that of the past, or of when the page was last visible.
+    const { cluster } = journal.observer;
+    const text = alarmText(alarm, now, (uuid) => nodeLabel(cluster, uuid));
+    const { settings } = this.#state;
+    const title = `${alarm.isUnconfirmed ? alarmsText.lastKnown : ""}${text.title}`;
+    if (settings.notify) notify({ ...text, title }, alarm.key);
+    if (settings.sound) playAlarmSound();
+  }
+
+  #update(part: Partial<AlarmState>): void {
+    this.#state = { ...this.#state, ...part };
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+function connectionOf(state: ConnectionState, isStale: boolean): AlarmInput["connection"] {
+  if (isStale) return "stale";
+  return state === "quiet" ? "quiet" : "live";
+}
+
+/**
+ * Checks in a hidden page too, where the page's own timers are slow. A page that replays, opened as
+ * a file, has no scripts for workers: there the usual timer goes on.
+ */
+function checkSteadily(check: () => void): () => void {
+  const timer = window.setInterval(check, CHECK_EVERY_MS);
+  let stop = (): void => window.clearInterval(timer);
+  let isStopped = false;
+  import("./steady-interval.ts").then(
+    ({ steadyInterval }) => {
+      if (isStopped) return;
+      stop();
+      stop = steadyInterval(CHECK_EVERY_MS, check);
+    },
+    () => undefined,
+  );
+  return () => {
+    isStopped = true;
+    stop();
+  };
+}

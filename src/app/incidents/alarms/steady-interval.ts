@@ -1,0 +1,31 @@
+/// <reference types="vite/client" />
+/**
+ * An interval that keeps its pace in a hidden page: there browsers run the page's own timers as
+ * seldom as once a minute, but not those of its workers
+ * (https://developer.chrome.com/blog/timer-throttling-in-chrome-88).
+ */
+import { default as workerUrl } from "./interval-worker.ts?worker&url";
+import { workerOpener } from "../../parts/open-worker.ts";
+
+const openWorker = workerOpener("raftglass-interval", workerUrl);
+
+/** Returns what ends it. Without a worker it is a usual interval. */
+export function steadyInterval(milliseconds: number, tick: () => void): () => void {
+  let stop: () => void;
+  const startTimer = (): void => {
+    const timer = setInterval(tick, milliseconds);
+    stop = () => clearInterval(timer);
+  };
+  try {
+    const worker = openWorker(() => {
+      worker.terminate();
+      startTimer();
+    });
+    stop = () => worker.terminate();
+    worker.addEventListener("message", tick);
+    worker.postMessage(milliseconds, []);
+  } catch {
+    startTimer();
+  }
+  return () => stop();
+}

@@ -1,0 +1,102 @@
+/** The cards of all incidents up to now, also while the past is shown: to go there. */
+import { useState } from "react";
+import type { NameOfUuid } from "../../../core/history/incidents/index.ts";
+import { type Session, type View, instantFormat, lastConfirmation } from "../../store/index.ts";
+import { incidentsText } from "../incidents.text.ts";
+import { jumpToStart } from "../jump-to-start.ts";
+import { sessionIncidents } from "../session-incidents.ts";
+import { useActions, useSampled, useView } from "../../parts/page/index.ts";
+import { Icon, shortLabel } from "../../parts/controls/index.ts";
+import { useStatusLine } from "../../parts/status/index.ts";
+import { CardView } from "./CardView.tsx";
+import { calmSince } from "./calm-since.ts";
+import {
+  type IncidentCard,
+  cardAt,
+  cardSentence,
+  incidentCards,
+  isOutage,
+} from "./incident-cards.ts";
+import { useRovingTabIndex } from "./use-roving-tab-index.ts";
+
+const LISTED = 200;
+/** Titles of what lasts count whole seconds. */
+const EVERY_MS = 1_000;
+
+export function CardList({ session }: { session: Session }) {
+  // Renders when messages arrive, also while the past is shown.
+  useView((view) => view.version);
+  useView((view) => view.time?.newMessages);
+  const cluster = useView((view) => view.tableCluster);
+  const format = useView(instantFormat);
+  const playheadTime = useSampled((_view, now) => now, Object.is, EVERY_MS, viewedSession);
+  const isLive = useView((view) => view.time === undefined);
+  // Of a silent source nobody knows whether it is well.
+  const isConfirmed = useSampled((view, now) => lastConfirmation(view, now) === undefined);
+  // Renders together with the header, so that both count the same seconds.
+  useStatusLine();
+  const nameOf: NameOfUuid = (uuid) => shortLabel(cluster, uuid);
+  const cards = incidentCards(session, nameOf);
+  const { opened, toggle } = useOpenCards(session, cards, isLive);
+  const listed = cards.slice(-LISTED).toReversed();
+  const buttonOf = useRovingTabIndex(listed.map(({ key }) => key));
+  const { from } = sessionIncidents(session);
+  const calm = isLive && isConfirmed ? calmSince(session, cards) : undefined;
+  return (
+    <>
+      {calm !== undefined && (
+        <p className="calm row">
+          <Icon name="good" />
+          {incidentsText.calm(format(calm))}
+        </p>
+      )}
+      {listed.length === 0 && <p className="hint">{incidentsText.none}</p>}
+      {listed.length > 0 && (
+        <ol className="card-list" aria-label={incidentsText.list}>
+          {listed.map((card) => (
+            <CardView
+              key={card.key}
+              card={card}
+              session={session}
+              sentence={cardSentence(session, card, nameOf)}
+              nameOf={nameOf}
+              isOpen={opened.includes(card)}
+              isLater={card.begin > playheadTime}
+              isNow={card.end === undefined && isOutage(card) && isLive}
+              onToggle={() => toggle(card)}
+              button={buttonOf(card.key)}
+            />
+          ))}
+        </ol>
+      )}
+      {cards.length > LISTED && <p className="hint">{incidentsText.onlyNewest(LISTED)}</p>}
+      {from > 0 && <p className="hint">{incidentsText.forgotten(format(from))}</p>}
+    </>
+  );
+}
+
+const viewedSession = ({ session, time }: View): unknown => time ?? session;
+
+/** The chosen card is open, and so is that of an outage now, unless the viewer closes it. */
+function useOpenCards(session: Session, cards: readonly IncidentCard[], isLive: boolean) {
+  const actions = useActions();
+  const incidentAt = useView((view) => view.incidentAt);
+  const chosen = incidentAt === undefined ? undefined : cardAt(cards, incidentAt);
+  /** The last outage that was seen while it lasted. */
+  const [followed, setFollowed] = useState<{ readonly key: string; readonly isOpen: boolean }>();
+  const last = cards.findLast(isOutage);
+  const isNew = last !== undefined && last.end === undefined && last.key !== followed?.key;
+  if (isLive && isNew) setFollowed({ key: last.key, isOpen: true });
+  const opened = cards.filter(
+    (card) => card === chosen || (isLive && followed?.isOpen === true && card.key === followed.key),
+  );
+  const toggle = (card: IncidentCard): void => {
+    const isOpen = opened.includes(card);
+    if (card.key === followed?.key) setFollowed({ key: card.key, isOpen: !isOpen });
+    if (isOpen) actions.openIncident(undefined);
+    else if (card.end === undefined && session.name.type !== "recording") {
+      actions.openIncident(card.begin);
+    } else jumpToStart(actions, card.begin, session);
+  };
+  return { opened, toggle };
+}

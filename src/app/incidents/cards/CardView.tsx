@@ -1,0 +1,140 @@
+/** A card: what happened, when and why; open, it has the steps, and ways to look closer. */
+import { type ComponentProps, useId, useRef } from "react";
+import type { IncidentStep, NameOfUuid } from "../../../core/history/incidents/index.ts";
+import { RAFT_PAPER } from "../../../core/history/violations/index.ts";
+import { openedLogsOf } from "../../logs/opened/index.ts";
+import { type Session, instantFormat } from "../../store/index.ts";
+import { keepUnits } from "../../parts/format.text.ts";
+import { brokenRuleText } from "../broken-rule.text.ts";
+import { formatOffset, incidentsText } from "../incidents.text.ts";
+import { LogTime } from "../../logs/time/LogTime.tsx";
+import { LogEvidence } from "../../parts/lazy/nested-parts.tsx";
+import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
+import { dayOf, useActions, useView } from "../../parts/page/index.ts";
+import { Button, StatusGlyph } from "../../parts/controls/index.ts";
+import { replay, showMessages } from "./card-actions.ts";
+import { type IncidentCard, cardSteps } from "./incident-cards.ts";
+
+export function CardView(props: {
+  card: IncidentCard;
+  session: Session;
+  sentence: string;
+  nameOf: NameOfUuid;
+  isOpen: boolean;
+  isLater: boolean;
+  isNow: boolean;
+  onToggle: () => void;
+  button: ComponentProps<"button">;
+}) {
+  const { card, sentence, isOpen, isLater, isNow } = props;
+  const { begin, since, title } = card;
+  const format = useView(instantFormat);
+  const id = useId();
+  const at = since ?? begin;
+  const time = `${dayOf(format, at, props.session)}${format(at)}`;
+  return (
+    <li className={`card${isOpen ? " open" : ""}${isNow ? " now" : ""}`}>
+      <header>
+        <h3>
+          <Button
+            className="card-button"
+            aria-expanded={isOpen}
+            aria-describedby={id}
+            onClick={props.onToggle}
+            {...props.button}
+          >
+            <bdi>{title}</bdi>
+          </Button>
+        </h3>
+        <time>
+          {since === undefined ? time : incidentsText.since(time)}
+          {isLater && <span className="hidden"> {incidentsText.later}</span>}
+        </time>
+      </header>
+      <p id={id}>
+        <bdi dir="ltr">{keepUnits(sentence)}</bdi>
+      </p>
+      {isOpen && <CardDetails {...props} />}
+    </li>
+  );
+}
+
+function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>) {
+  const actions = useActions();
+  const logs = openedLogsOf(session.name);
+  const { begin, end, group } = card;
+  const steps = cardSteps(session, card, nameOf);
+  const buttons = useRef<HTMLDivElement>(null);
+  usePassFocusOn(buttons);
+  const first = steps[0]?.at ?? begin;
+  let [asked, answered] = [0, 0];
+  for (const incident of group.incidents) {
+    if (incident.type !== "leaderless") continue;
+    asked += incident.votesAsked;
+    answered += incident.votesAnswered;
+  }
+  return (
+    <>
+      {card.election !== undefined && <LogEvidence logs={logs} incident={card.election} />}
+      {steps.length > 0 && (
+        <ol className="steps" aria-label={incidentsText.steps}>
+          {steps.map((step) => (
+            <Step
+              key={`${step.at} ${step.text}`}
+              step={step}
+              begin={first < begin ? first : begin}
+            />
+          ))}
+        </ol>
+      )}
+      {card.violation !== undefined && (
+        <p className="small">
+          <a className="link" href={RAFT_PAPER} target="_blank" rel="noreferrer noopener">
+            {brokenRuleText.paper(card.violation.section)}
+          </a>
+        </p>
+      )}
+      {asked > 0 && end !== undefined && (
+        <p className="small">{incidentsText.votes(asked, answered)}</p>
+      )}
+      <div ref={buttons} className="buttons">
+        {(end !== undefined || session.name.type === "recording") && (
+          <Button
+            className="button small primary"
+            onClick={() => void replay(session, actions, card)}
+          >
+            {incidentsText.replay}
+          </Button>
+        )}
+        <Button onClick={() => void showMessages(session, actions, card)}>
+          {incidentsText.showMessages}
+        </Button>
+        <Button
+          onClick={() => {
+            actions.openIncident(begin);
+            actions.setSharing(true);
+          }}
+        >
+          {incidentsText.share}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"] }) {
+  const { at, status, text, node } = step;
+  return (
+    <li>
+      {at === undefined ? (
+        <span className="muted small">{incidentsText.now}</span>
+      ) : (
+        <LogTime className="muted small" at={at} node={node}>
+          {formatOffset(begin, at)}
+        </LogTime>
+      )}
+      {status === undefined ? <span /> : <StatusGlyph status={status} />}
+      <bdi dir="ltr">{keepUnits(text)}</bdi>
+    </li>
+  );
+}

@@ -1,0 +1,29 @@
+/** The first panel: what happened and why, newest first, and how often. */
+import { openedLogsOf } from "../../logs/opened/index.ts";
+import type { Session } from "../../store/index.ts";
+import { incidentsText } from "../incidents.text.ts";
+import { ConnectionCard } from "../alarms/index.ts";
+import { GapNotes, LogGroups } from "../../parts/lazy/nested-parts.tsx";
+import { useView } from "../../parts/page/index.ts";
+import { CardList } from "./CardList.tsx";
+import { LeaderFigures } from "./LeaderFigures.tsx";
+
+export function IncidentsTab() {
+  const session = useView((view) => view.session);
+  return session === undefined ? null : <Incidents session={session} />;
+}
+
+function Incidents({ session }: { session: Session }) {
+  const logs = openedLogsOf(session.name);
+  return (
+    <>
+      <div className="pane cards" role="region" aria-label={incidentsText.title} tabIndex={0}>
+        {/* That logs end is no news. */}
+        {logs === undefined ? <ConnectionCard /> : <LogGroups logs={logs} />}
+        <CardList session={session} />
+        {logs !== undefined && <GapNotes logs={logs} />}
+      </div>
+      <LeaderFigures session={session} />
+    </>
+  );
+}

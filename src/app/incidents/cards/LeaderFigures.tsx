@@ -1,0 +1,56 @@
+/** Folded at the foot: how long there was a leader, who led, and what the messages were. */
+import { useState } from "react";
+import type { Instant } from "../../../core/base/index.ts";
+import { type Session, type View, lastConfirmation } from "../../store/index.ts";
+import { incidentsText } from "../incidents.text.ts";
+import { useSampled, useView } from "../../parts/page/index.ts";
+import { Icon } from "../../parts/controls/index.ts";
+import { summaryFigures } from "../session-incidents.ts";
+import { IncidentSummary } from "./IncidentSummary.tsx";
+import { useSettled } from "./use-settled.ts";
+
+const { figures: text } = incidentsText;
+/** The figures run with the clock. */
+const EVERY_MS = 1_000;
+
+export function LeaderFigures({ session }: { session: Session }) {
+  const [isOpen, setOpen] = useState(false);
+  const cluster = useView((view) => view.tableCluster);
+  const until = useView((view) => view.version);
+  const watched = useSampled(lastWatched, Object.is, EVERY_MS);
+  // Of the time in which a source is silent nobody knows who led.
+  const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
+  const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
+  const isSettled = useSettled(session);
+  const figures = summaryFigures(session.timeline, { cluster, until }, now, isSettled, watched);
+  const { ledPart } = figures;
+  return (
+    <details className="leader-figures" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>
+        <Icon name="down" />
+        {text.name}
+        {ledPart !== undefined && (
+          <span className="muted small">{text.withLeader(formatPercent(ledPart))}</span>
+        )}
+      </summary>
+      {isOpen && (
+        <IncidentSummary
+          figures={figures}
+          timeline={session.timeline}
+          cluster={cluster}
+          isSettled={isSettled}
+        />
+      )}
+    </details>
+  );
+}
+
+/** A source that has ended tells nothing of the time after it. */
+function lastWatched({ status }: View, now: Instant): Instant {
+  return status?.type === "ended" && status.at < now ? status.at : now;
+}
+
+/** Cut, not rounded: 100 only if nothing is missing. */
+function formatPercent(part: number): string {
+  return part >= 1 ? "100" : (Math.floor(part * 1_000) / 10).toFixed(1);
+}

@@ -1,0 +1,60 @@
+/** The titles of cards that last, while nothing comes. */
+import { expect, it } from "vitest";
+import { instant } from "../../../core/base/index.ts";
+import { encode } from "../../../core/stream/protocol/index.ts";
+import { fakePage } from "../../../../testing/app/fake-session.ts";
+import { incidentCards } from "./incident-cards.ts";
+
+const state = (...states: string[]): string =>
+  encode({
+    type: "state",
+    nodes: states.map((text, index) => ({ uuid: "abc".charAt(index), state: text })),
+  });
+const HEARTBEAT = encode({ type: "event", source: "a", target: "b", details: "heartbeat" });
+const LEADER_DOWN = state("inactive", "follower", "follower");
+
+it.each([
+  ["No leader for 2 s", 2_000, LEADER_DOWN],
+  ["No leader for 2 s or longer", 33_000, LEADER_DOWN],
+  ["1 of 3 voters down for 2 s or longer", 33_000, state("leader", "follower", "inactive")],
+  ["No connection for 27 s", 27_000, "lost"],
+])("a card says “%s” after %d ms without a message", (title, pauseMs, last) => {
+  const { live, advance } = fakePage();
+  advance(0, state("leader", "follower", "follower"));
+  for (let at = 1_000; at <= 5_000; at += 1_000) advance(at, HEARTBEAT);
+  advance(5_000, last);
+  advance(5_000 + pauseMs);
+  expect(incidentCards(live, String).map((card) => card.title)).toEqual([title]);
+});
+
+it("takes no source for silent because the clock goes on between two readings", () => {
+  const { live, advance } = fakePage();
+  advance(0, state("leader", "follower", "follower"));
+  for (let at = 1_000; at <= 4_000; at += 1_000) advance(at, LEADER_DOWN);
+  let now = 4_000;
+  const running = { ...live, liveTime: () => instant((now += 0.1)) };
+  expect(incidentCards(running, String).map(({ title }) => title)).toEqual(["No leader for 3 s"]);
+});
+
+const NO_MAJORITY = state("inactive", "inactive", "follower");
+
+it.each([
+  ["No leader for 25 s", 5_000, [LEADER_DOWN]],
+  ["No majority for 20 s", 10_000, [LEADER_DOWN, NO_MAJORITY]],
+  // The majority is back, and a leader is not.
+  [
+    "No majority for 15.0 s",
+    undefined,
+    [LEADER_DOWN, NO_MAJORITY, NO_MAJORITY, NO_MAJORITY, LEADER_DOWN],
+  ],
+  ["No majority for 20 s", undefined, [NO_MAJORITY, LEADER_DOWN, NO_MAJORITY]],
+])("“%s” has been true since %s", (title, since, states) => {
+  const { live, advance } = fakePage();
+  // Each holds for 5 s, and the last one to the end.
+  const all = [state("leader", "follower", "follower"), ...states];
+  for (let at = 0; at <= 30_000; at += 1_000)
+    advance(at, all[Math.floor(at / 5_000)] ?? all.at(-1));
+  expect(incidentCards(live, String)).toMatchObject([
+    { title, since, begin: 5_000, end: undefined },
+  ]);
+});

@@ -1,0 +1,51 @@
+/** The logs behind an open history: what they say, and their original lines. */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import type { LogHistory, ReadLogs } from "../../../core/logs/index.ts";
+import type { Explanation } from "../../../core/stream/protocol/index.ts";
+import type { SourceName } from "../../store/index.ts";
+
+export interface LogLine {
+  /** From 1 on, as `LinePlace` counts. */
+  readonly line: number;
+  readonly text: string;
+}
+
+/** The lines `from` to `to` of a file, named as in `LinePlace`. Fewer at the ends of the file. */
+export type ReadLines = (file: string, from: number, to: number) => Promise<readonly LogLine[]>;
+
+/** What the viewer chose: one of many Raft groups, and clocks corrected by hand. */
+export interface HistoryChoice {
+  readonly group?: string | undefined;
+  /** How far each member's clock was ahead, in milliseconds, by its name. */
+  readonly clocks?: ReadonlyMap<string, number> | undefined;
+}
+
+/** What the logs say about one Raft group. */
+export interface ReadHistory extends Pick<ReadLogs, "unread" | "unreadCount"> {
+  readonly history: LogHistory;
+  /** In the order of time. */
+  readonly explanations: readonly Explanation[];
+}
+
+export interface OpenedLogs extends ReadHistory {
+  readonly lines: ReadLines;
+  readonly choice: HistoryChoice;
+  /** Shows the same logs again, with another choice. */
+  readonly reopen: (choice: HistoryChoice) => Promise<void>;
+}
+
+const opened = new WeakMap<SourceName, OpenedLogs>();
+
+export function setOpenedLogs(name: SourceName, logs: OpenedLogs): void {
+  opened.set(name, logs);
+}
+
+/** Undefined if the source was not made of logs. */
+export function openedLogsOf(name: SourceName | undefined): OpenedLogs | undefined {
+  return name && opened.get(name);
+}
+
+/** The page's instant of a corrected time: a history begins with its first fact. */
+export function instantIn({ facts }: LogHistory, at: number): Instant {
+  return instant(at - (facts[0]?.at ?? 0));
+}

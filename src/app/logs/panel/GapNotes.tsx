@@ -1,0 +1,27 @@
+/** Says where the logs lack something of a member, and from whom it is known instead. */
+import { displayText } from "../../../core/base/index.ts";
+import { type OpenedLogs, logGapsOf } from "../opened/index.ts";
+import { instantFormat } from "../../store/index.ts";
+import { listOf } from "../../incidents/log-incidents.text.ts";
+import { logsText } from "../logs.text.ts";
+import { useView } from "../../parts/page/index.ts";
+
+const LENGTH = 400;
+
+export function GapNotes({ logs }: { logs: OpenedLogs }) {
+  const format = useView(instantFormat);
+  const gaps = logGapsOf(logs);
+  const vague = gaps.filter(({ why }) => why === "seconds").map(({ member }) => member);
+  return gaps.map((gap) => {
+    const { why, parts } = gap;
+    // One sentence for all of them.
+    if (why === "seconds" && gap.member !== vague[0]) return null;
+    const member = why === "seconds" ? listOf(vague) : gap.member;
+    const [begin, end] = [parts[0]?.begin, parts.at(-1)?.end].map((at) => (at ? format(at) : ""));
+    return (
+      <p key={`${member} ${why}`} className="hint">
+        {displayText(logsText.gap({ ...gap, member }, begin ?? "", end ?? ""), LENGTH)}
+      </p>
+    );
+  });
+}

@@ -1,0 +1,90 @@
+/** The lines that prove an incident's reason, or point to it. Each opens in its file. */
+import { displayText } from "../../../core/base/index.ts";
+import { addressOfLogLine } from "../../browser/index.ts";
+import type { LogIncident, OpenedLogs } from "../opened/index.ts";
+import { raftLinesOf } from "../lines/index.ts";
+import { logsText } from "../logs.text.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { useActions } from "../../parts/page/index.ts";
+import { Button } from "../../parts/controls/index.ts";
+import css from "./log-evidence.css?inline";
+import { isSameLine, openLine } from "./line-choice.ts";
+import { useMessages } from "./use-messages.ts";
+
+addStyles(css);
+
+type Place = LogIncident["evidence"][number];
+
+/** `logs`: absent where others have them, as of a live view or a shared recording. */
+export function LogEvidence({
+  logs,
+  incident,
+}: {
+  logs: OpenedLogs | undefined;
+  incident: LogIncident;
+}) {
+  const { evidence, confidence } = incident;
+  if (evidence.length === 0) return null;
+  const title = (confidence === "proven" ? logsText.evidence.proof : logsText.evidence.hints)(
+    evidence.length,
+  );
+  return (
+    <div className="log-evidence">
+      <h4 className="muted small">{title}</h4>
+      <ul>
+        {logs === undefined ? (
+          evidence.map((place) => (
+            <li key={`${place.line} ${place.file}`} className="small">
+              <LiveLine {...place} />
+            </li>
+          ))
+        ) : (
+          <Lines logs={logs} evidence={evidence} />
+        )}
+      </ul>
+    </div>
+  );
+}
+
+/** The log of a live view opens in a tab of its own: here it would take the view's place. */
+function LiveLine(place: Place) {
+  const address = addressOfLogLine(place.file, place.line);
+  if (address === undefined) return <PlaceName {...place} />;
+  return (
+    <a className="link" href={address} target="_blank" rel="noreferrer" title={logsText.openInTab}>
+      <PlaceName {...place} />
+    </a>
+  );
+}
+
+function Lines({ logs, evidence }: { logs: OpenedLogs; evidence: readonly Place[] }) {
+  const actions = useActions();
+  const messages = useMessages(logs, evidence);
+  return evidence.map((place, index) => (
+    <li key={`${place.line} ${place.file}`}>
+      <Button
+        className="link small"
+        onClick={() => {
+          const lines = raftLinesOf(logs.history);
+          openLine(
+            actions,
+            lines.find((line) => isSameLine(line, place)),
+          );
+        }}
+      >
+        <PlaceName {...place} />
+        <bdi dir="ltr" className="log-message">
+          {messages[index]}
+        </bdi>
+      </Button>
+    </li>
+  ));
+}
+
+function PlaceName({ file, line, isObject }: Place) {
+  return (
+    <strong>
+      <bdi>{logsText.place(displayText(file, 80), line, isObject)}</bdi>
+    </strong>
+  );
+}

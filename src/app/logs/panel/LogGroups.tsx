@@ -1,0 +1,50 @@
+/** The list of Raft groups: one of them is shown. */
+import { useState } from "react";
+import { displayText } from "../../../core/base/index.ts";
+import type { OpenedLogs } from "../opened/index.ts";
+import { logsText } from "../logs.text.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { Button, Icon, SearchField } from "../../parts/controls/index.ts";
+import css from "./log-groups.css?inline";
+
+addStyles(css);
+
+const text = logsText.groups;
+/** Nobody reads a longer list; one can search. */
+const LISTED = 100;
+const SEARCHED_FROM = 10;
+
+export function LogGroups({ logs }: { logs: OpenedLogs }) {
+  const [search, setSearch] = useState("");
+  const { groups, group: shown = "" } = logs.history;
+  const found = groups.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
+  if (groups.length < 2) return null;
+  return (
+    <details className="log-groups" open={logs.choice.group === undefined}>
+      <summary>
+        <Icon name="down" />
+        {text.title}
+        <bdi className="ellipsis">{displayText(shown, 200)}</bdi>
+        <span className="muted small">{text.count(groups.length)}</span>
+      </summary>
+      {groups.length > SEARCHED_FROM && (
+        <SearchField label={text.search} text={search} onText={setSearch} />
+      )}
+      <ul aria-label={text.list}>
+        {found.slice(0, LISTED).map(({ name, elections }) => (
+          <li key={name}>
+            <Button
+              className="line"
+              aria-current={name === shown}
+              onClick={() => void logs.reopen({ ...logs.choice, group: name })}
+            >
+              <bdi className="ellipsis">{displayText(name, 200)}</bdi>
+              <span className="muted small">{text.elections(elections)}</span>
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {found.length > LISTED && <p className="hint">{text.more(found.length - LISTED)}</p>}
+    </details>
+  );
+}

@@ -1,0 +1,70 @@
+/** The panel of the original log lines: searched, filtered, and in step with the playhead. */
+import { useEffect, useState } from "react";
+import { useStore } from "zustand";
+import { readAddress } from "../../browser/index.ts";
+import { raftLinesOf } from "../lines/index.ts";
+import { type OpenedLogs, openedLogsOf } from "../opened/index.ts";
+import { logsText } from "../logs.text.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
+import { SearchField, Select } from "../../parts/controls/index.ts";
+import { LineList } from "./LineList.tsx";
+import { LineReader } from "./LineReader.tsx";
+import { MemberLogs } from "./MemberLogs.tsx";
+import { chooseLine, lineChoice } from "./line-choice.ts";
+import css from "./logs.css?inline";
+import { useLines } from "./use-lines.ts";
+
+addStyles(css);
+
+/** The line in the address is shown once: the viewer goes on from there. */
+let isLinkFollowed = false;
+
+export function LogsTab() {
+  const logs = useView((view) => openedLogsOf(view.session?.name));
+  return logs === undefined ? null : <LogLines logs={logs} />;
+}
+
+function LogLines({ logs }: { logs: OpenedLogs }) {
+  const [text, setText] = useState("");
+  const [member, setMember] = useState("");
+  const { lines, search } = useLines(logs, text.trim(), member);
+  const chosen = useStore(lineChoice, ({ line }) => line);
+  const actions = useActions();
+  useEffect(() => {
+    if (isLinkFollowed) return;
+    const { line } = readAddress();
+    const linked = raftLinesOf(logs.history).find((each) => each.line === line);
+    if (linked === undefined) return;
+    isLinkFollowed = true;
+    chooseLine(actions, linked);
+  }, [actions, logs]);
+  const isOpen =
+    chosen !== undefined && logs.history.members.some(({ files }) => files.includes(chosen.file));
+  const names = logs.history.members
+    .filter(({ files }) => files.length > 0)
+    .map(({ name }) => name);
+  return (
+    <div className={`log-lines${isOpen ? " has-reader" : ""}`}>
+      <div className="log-filters">
+        <SearchField label={logsText.search} text={text} onText={setText} />
+        <Select
+          aria-label={logsText.member}
+          value={member}
+          onChoice={setMember}
+          options={[["", logsText.allMembers], ...names.map((name) => [name, name] as const)]}
+        />
+      </div>
+      <p className="log-state muted small" role="status">
+        {search === undefined
+          ? logsText.about(lines.length)
+          : !search.isDone
+            ? logsText.searching(search.searched)
+            : logsText.found(lines.length, search.isCut)}
+      </p>
+      <LineList logs={logs} lines={lines} chosen={chosen} isWhole={search?.isDone ?? true} />
+      {isOpen && <LineReader key={chosen.file} logs={logs} chosen={chosen} />}
+      <MemberLogs logs={logs} />
+    </div>
+  );
+}

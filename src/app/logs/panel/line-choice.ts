@@ -1,0 +1,30 @@
+/** The chosen log line, which cards and lists choose and the panel of log lines shows. */
+import { createStore } from "zustand";
+import type { LinePlace, LogHistory } from "../../../core/logs/index.ts";
+import { START, instant } from "../../../core/base/index.ts";
+import { type ShownFact, type TimedLine, lineOf } from "../lines/index.ts";
+import type { Actions } from "../../store/index.ts";
+
+export const lineChoice = createStore<{ readonly line?: LinePlace | undefined }>()(() => ({}));
+
+/** Opens the panel with the line that says what is shown. */
+export function showLineOf(actions: Actions, history: LogHistory, fact: ShownFact): void {
+  openLine(actions, lineOf(history, fact));
+}
+
+export function openLine(actions: Actions, line: TimedLine | undefined): void {
+  if (line !== undefined) chooseLine(actions, line);
+  // The button that opened it goes.
+  document.querySelector<HTMLElement>('[data-tab="logs"]')?.focus();
+  actions.setTab("logs");
+}
+
+/** Shows a line, the lines around it, and its time. */
+export function chooseLine(actions: Actions, line: TimedLine): void {
+  lineChoice.setState({ line });
+  void actions.seek(instant(Math.max(START, line.at)));
+}
+
+export function isSameLine(a: LinePlace | undefined, b: LinePlace | undefined): boolean {
+  return a !== undefined && a.file === b?.file && a.line === b.line;
+}

@@ -1,0 +1,63 @@
+/** The panel beside the picture, with its tabs. */
+import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
+import { openedLogsOf } from "../logs/opened/index.ts";
+import type { PanelTab } from "../store/index.ts";
+import { pageText } from "../parts/page.text.ts";
+import { useActions, useView } from "../parts/page/index.ts";
+import { Button } from "../parts/controls/index.ts";
+import { tabAfter } from "./tab-after.ts";
+
+const text = pageText.panels;
+const TABS = ["incidents", "nodes", "events", "protocol"] as const satisfies readonly PanelTab[];
+/** Logs have lines in place of a protocol. */
+const TABS_OF_LOGS = ["incidents", "nodes", "events", "logs"] as const;
+const TABS_OF_SIMULATION = ["simulation", ...TABS] as const;
+
+export function Panel(props: { tab: PanelTab; children: ReactNode }) {
+  // The inspector belongs to the nodes.
+  const tab = props.tab === "inspector" ? "nodes" : props.tab;
+  const isSimulation = useView((view) => view.session?.name.type === "simulation");
+  const hasLogs = useView((view) => openedLogsOf(view.session?.name) !== undefined);
+  const tabs = isSimulation ? TABS_OF_SIMULATION : hasLogs ? TABS_OF_LOGS : TABS;
+  const actions = useActions();
+  const prefix = useId();
+  const list = useRef<HTMLDivElement>(null);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const next = tabAfter(tabs, tab, event.key);
+    if (next === undefined) return;
+    event.preventDefault();
+    actions.setTab(next);
+    list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
+  };
+  return (
+    <aside className="panel" aria-label={text.name}>
+      <div ref={list} className="tabs" role="tablist" aria-label={text.name}>
+        {tabs.map((name) => (
+          <Button
+            key={name}
+            role="tab"
+            data-tab={name}
+            data-title={text.titles[name]}
+            id={`${prefix}-${name}`}
+            className="tab muted"
+            aria-selected={name === tab}
+            aria-controls={`${prefix}-panel`}
+            tabIndex={name === tab ? 0 : -1}
+            onClick={() => actions.setTab(name)}
+            onKeyDown={onKeyDown}
+          >
+            {text.titles[name]}
+          </Button>
+        ))}
+      </div>
+      <div
+        role="tabpanel"
+        id={`${prefix}-panel`}
+        className="tabpanel"
+        aria-labelledby={`${prefix}-${tab}`}
+      >
+        {props.children}
+      </div>
+    </aside>
+  );
+}

@@ -1,0 +1,115 @@
+/**
+ * The records that the events panel lists, as sequence numbers in a flat array. Each record is
+ * read once, when it arrives; only another filter reads them again.
+ */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import type { Loop } from "../../../core/history/playhead/index.ts";
+import { type Note, RECORD, type Timeline } from "../../../core/stream/timeline/index.ts";
+
+export interface FeedFilter {
+  /** `all`, the `notes` alone, or the events of one kind. */
+  readonly show: "all" | "notes" | { readonly kind: string };
+  /** Only messages to and from this node, and its changes. */
+  readonly node: string | undefined;
+  /** Only what happened from one instant to another. */
+  readonly stretch?: Loop | undefined;
+}
+
+export interface FeedIndex {
+  /** Reads new records, up to `until` while the list is paused. */
+  catchUp(until?: number): void;
+  readonly records: number;
+  /** All rows ever added: the difference says how far the list moved down. */
+  readonly added: number;
+  /** The sequence number at a row, the newest at row 0. */
+  seqAt(row: number): number | undefined;
+  /** How many rows are at that instant or later. */
+  rowsSince(at: Instant): number;
+}
+
+const FIRST_CAPACITY = 1_024;
+const NOTE = RECORD.note;
+
+export function createFeedIndex(timeline: Timeline, filter: FeedFilter): FeedIndex {
+  let slots = new Float64Array(FIRST_CAPACITY);
+  let head = 0;
+  let tail = 0;
+  let added = 0;
+  let read = 0;
+  let cuts = timeline.cuts;
+
+  const push = (seq: number): void => {
+    if (tail === slots.length) {
+      const listed = slots.subarray(head, tail);
+      const isFull = listed.length > slots.length / 2;
+      const next = isFull ? new Float64Array(slots.length * 2) : slots;
+      next.set(listed);
+      slots = next;
+      tail -= head;
+      head = 0;
+    }
+    slots[tail] = seq;
+    tail += 1;
+    added += 1;
+  };
+
+  const forget = (first: number): void => {
+    while (head < tail && (slots[head] ?? 0) < first) head += 1;
+  };
+
+  return {
+    get records() {
+      return tail - head;
+    },
+    get added() {
+      return added;
+    },
+    seqAt: (row) => (row < 0 || row >= tail - head ? undefined : slots[tail - 1 - row]),
+    rowsSince(at) {
+      const first = timeline.seqAt(at);
+      return tail - head - 1 - slots.subarray(head, tail).findLastIndex((seq) => seq < first);
+    },
+    catchUp(until = timeline.next) {
+      const { stretch } = filter;
+      const last = stretch && timeline.seqAt(instant(stretch.to + 0.001));
+      const end = Math.min(until, timeline.next, last ?? Infinity);
+      const addedBefore = added;
+      const isCut = timeline.cuts !== cuts;
+      if (isCut) {
+        // A simulation went back in time, and gives the numbers after the cut again.
+        cuts = timeline.cuts;
+        head = tail = read = 0;
+      }
+      const isListed = recordFilter(timeline, filter);
+      forget(timeline.first);
+      const first = stretch ? timeline.seqAt(stretch.from) : timeline.first;
+      for (read = Math.max(read, first); read < end; read += 1) {
+        if (isListed(read, timeline.indexOf(read))) push(read);
+      }
+      if (isCut) added = addedBefore;
+    },
+  };
+}
+
+/** Made again for each burst of messages: only now may the timeline know the kind or the node. */
+function recordFilter(timeline: Timeline, { show, node }: FeedFilter) {
+  const { kinds, uuids } = timeline;
+  const { record, kind: kindOf, source, target } = timeline.columns;
+  const kind = typeof show === "object" ? kinds.find(show.kind) : undefined;
+  const uuid = node === undefined ? undefined : uuids.find(node);
+  return (seq: number, index: number): boolean => {
+    if (record[index] === NOTE) {
+      if (typeof show === "object") return false;
+      return node === undefined || isAbout(timeline.noteAt(seq), node);
+    }
+    if (record[index] === RECORD.confirmation) return false;
+    if (show === "notes") return false;
+    if (typeof show === "object" && kindOf[index] !== kind) return false;
+    return node === undefined || source[index] === uuid || target[index] === uuid;
+  };
+}
+
+function isAbout(note: Note | undefined, uuid: string): boolean {
+  if (note?.type !== "change") return false;
+  return (note.change.after ?? note.change.before)?.uuid === uuid;
+}

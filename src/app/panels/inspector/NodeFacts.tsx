@@ -1,0 +1,76 @@
+/** The facts about a node, reported by the exporter or observed by Raftglass. */
+import { displayText, since } from "../../../core/base/index.ts";
+import type { ClusterNode } from "../../../core/stream/cluster/index.ts";
+import type { Timeline } from "../../../core/stream/timeline/index.ts";
+import { formatAge, useSampled, useView, formatNumber } from "../../parts/page/index.ts";
+import { instantFormat } from "../../store/index.ts";
+import { inspectorText } from "./inspector.text.ts";
+import { CopyButton } from "../../parts/copy/CopyButton.tsx";
+import { DataSourceMark, Fact } from "../../parts/controls/index.ts";
+
+const { facts } = inspectorText;
+const TEXT_LENGTH = 200;
+const WORD_LENGTH = 60;
+
+export function NodeFacts(props: { node: ClusterNode; timeline: Timeline | undefined }) {
+  const { node, timeline } = props;
+  // The timeline grows in place: only its version changes.
+  useView((view) => view.version);
+  const number = timeline?.uuids.find(node.uuid);
+  const countOf = (counts: readonly number[] | undefined): string =>
+    formatNumber((number === undefined ? 0 : counts?.[number]) ?? 0);
+  return (
+    <dl className="facts">
+      <Fact title={facts.address}>
+        <bdi className="mono wrap">
+          {node.addr === "" ? facts.noAddress : displayText(node.addr, TEXT_LENGTH)}
+        </bdi>
+      </Fact>
+      <Fact title={facts.uuid} wide>
+        <span className="with-copy">
+          <bdi className="mono wrap">{displayText(node.uuid, TEXT_LENGTH)}</bdi>
+          <CopyButton small label={facts.copyUuid} text={() => node.uuid} />
+        </span>
+      </Fact>
+      {node.isExporter && (
+        <Fact title={facts.exporter}>
+          <span className="with-mark">
+            <DataSourceMark />
+            {facts.isExporter}
+          </span>
+        </Fact>
+      )}
+      {node.otherWords.length > 0 && (
+        <Fact title={facts.otherWords}>
+          {node.otherWords.map((word) => (
+            <bdi key={word} className="word mono wrap">
+              {displayText(word, WORD_LENGTH)}
+            </bdi>
+          ))}
+        </Fact>
+      )}
+      <Fact title={facts.lastChange} observed>
+        <LastChange node={node} />
+      </Fact>
+      <Fact title={facts.received} observed>
+        {countOf(timeline?.traffic.received)}
+      </Fact>
+      <Fact title={facts.sent} observed>
+        {countOf(timeline?.traffic.sent)}
+      </Fact>
+    </dl>
+  );
+}
+
+function LastChange({ node }: { node: ClusterNode }) {
+  const { changedAt } = node;
+  const format = useView(instantFormat);
+  const text = useSampled((_, now) =>
+    changedAt === undefined ? facts.noChange : formatAge(since(changedAt, now)),
+  );
+  return (
+    <span title={changedAt === undefined ? undefined : facts.changedAt(format(changedAt, 3))}>
+      {text}
+    </span>
+  );
+}

@@ -1,0 +1,64 @@
+/** The last changes of a node's role and activity, newest first. */
+import { useMemo } from "react";
+import { displayText } from "../../../core/base/index.ts";
+import { statusOf } from "../../../core/stream/cluster/index.ts";
+import type { Note, Timeline } from "../../../core/stream/timeline/index.ts";
+import { instantFormat } from "../../store/index.ts";
+import { inspectorText } from "./inspector.text.ts";
+import { createFeedIndex } from "../events/index.ts";
+import { LogTime } from "../../logs/time/LogTime.tsx";
+import { useView } from "../../parts/page/index.ts";
+import { Icon, Observed, StatusGlyph } from "../../parts/controls/index.ts";
+
+const text = inspectorText.history;
+const LISTED = 12;
+const SENTENCE_LENGTH = 240;
+
+export function RoleHistory({ timeline, uuid }: { timeline: Timeline; uuid: string }) {
+  useView((view) => view.version);
+  const index = useMemo(
+    () => createFeedIndex(timeline, { show: "notes", node: uuid }),
+    [timeline, uuid],
+  );
+  index.catchUp();
+  const notes: { readonly seq: number; readonly note: Note }[] = [];
+  for (let row = 0; row < Math.min(index.records, LISTED); row += 1) {
+    const seq = index.seqAt(row);
+    const note = seq === undefined ? undefined : timeline.noteAt(seq);
+    if (seq !== undefined && note !== undefined) notes.push({ seq, note });
+  }
+  return (
+    <section className="section">
+      <h3>
+        {text.title} <Observed />
+      </h3>
+      {notes.length === 0 ? (
+        <p className="hint">{text.none}</p>
+      ) : (
+        <ol className="history">
+          {notes.map(({ seq, note }) => (
+            <HistoryLine key={seq} note={note} />
+          ))}
+        </ol>
+      )}
+      {index.records > LISTED && <p className="hint">{text.more(index.records - LISTED)}</p>}
+    </section>
+  );
+}
+
+function HistoryLine({ note }: { note: Note }) {
+  const format = useView(instantFormat);
+  if (note.type !== "change") return null;
+  const { after, at } = note.change;
+  return (
+    <li>
+      {after === undefined ? <Icon name="minus" /> : <StatusGlyph status={statusOf(after)} />}
+      <bdi dir="ltr" className="history-text wrap">
+        {displayText(note.sentence, SENTENCE_LENGTH)}
+      </bdi>
+      <LogTime at={at} node={after?.uuid}>
+        {format(at, 3)}
+      </LogTime>
+    </li>
+  );
+}

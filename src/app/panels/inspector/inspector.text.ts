@@ -1,0 +1,74 @@
+/** Texts of the inspector, which describes the selected node. */
+import type { RaftFacts } from "../../../core/stream/protocol/index.ts";
+import { formatNumber } from "../../parts/format.text.ts";
+
+export const inspectorText = {
+  /** Followed by the name of the selected node. */
+  open: "Details of",
+  allNodes: "All nodes",
+  noSelection: {
+    title: "No node is selected",
+    text:
+      "Click a node in the graph or a row of the table. By keyboard: go to the graph with Tab " +
+      "and walk the nodes with the arrow keys.",
+  },
+  nodeLeft: {
+    title: "The selected node left the cluster",
+    text: "Its messages are still listed under Messages, as long as they are stored.",
+  },
+  roleBefore: (role: string) => `, was ${role}`,
+  pin: "Pin",
+  pinHint: "Keep it where it is",
+  unpin: "Unpin",
+  unpinHint: "Let the layout move it again",
+  warnings: {
+    stale: "Not reported since the connection was lost. This is the last known state.",
+    notDescribed: "Mentioned in a message, but not described by the exporter.",
+    isolated: "It runs, but it is cut off from the others, so it counts as down.",
+    unreachable: "Whether it takes part in the cluster is not known.",
+    severalRoles: "Its state names more than one role. The most powerful one is shown.",
+  },
+  facts: {
+    address: "Address",
+    noAddress: "not reported",
+    uuid: "Uuid",
+    copyUuid: "Copy the uuid",
+    exporter: "Current",
+    isExporter: "You see the cluster as this node reports it.",
+    otherWords: "Other words",
+    lastChange: "Last change",
+    noChange: "none so far",
+    changedAt: (time: string) => `At ${time}`,
+    received: "Messages in",
+    sent: "Messages out",
+  },
+  raft: {
+    title: "Raft, as the node reports it",
+    facts: {
+      term: "Term",
+      commitIndex: "Commit index",
+      lastApplied: "Last applied",
+      lastLogIndex: "Last log index",
+      lastLogTerm: "Last log term",
+      matchIndex: "Replicated up to",
+      electionTimeoutMs: "Election timeout",
+      leaderChanges: "Leader changes seen",
+      lateHeartbeats: "Heartbeats sent late",
+      slowApplies: "Slow applies",
+      slowDiskWrites: "Slow disk writes",
+      votedFor: "Voted for",
+    } satisfies Readonly<Record<keyof RaftFacts, string>>,
+  },
+  history: {
+    title: "History",
+    none: "No change so far.",
+    more: (count: number) => `and ${count} earlier, under Messages`,
+  },
+  peers: {
+    title: "Traffic by peer",
+    peer: "Peer",
+    received: "From",
+    sent: "To",
+    more: (listed: number, all: number) => `The busiest ${listed} of ${formatNumber(all)} peers.`,
+  },
+};

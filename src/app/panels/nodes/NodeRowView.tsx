@@ -1,0 +1,63 @@
+/** A row of the node table. */
+import { type KeyboardEvent, memo } from "react";
+import { shallow } from "zustand/shallow";
+import { instantFormat } from "../../store/index.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
+import { NODE_COLUMNS, type NodeColumn, type NodeRowState, cellClass } from "./node-columns.tsx";
+import type { NodeRow } from "./node-rows.ts";
+
+interface NodeRowProps extends NodeRowState {
+  readonly row: NodeRow;
+  readonly rowIndex: number;
+  readonly columns: readonly NodeColumn[];
+}
+
+/** Renders when what it shows has changed: each message makes new rows of the same content. */
+export const NodeRowView = memo(
+  NodeTableRow,
+  ({ row: before, ...oldState }, { row, ...state }) =>
+    shallow(before, row) && shallow(oldState, state),
+);
+
+function NodeTableRow({ row, rowIndex, columns, ...state }: NodeRowProps) {
+  const { node } = row;
+  const { isSelected, isOld } = state;
+  const actions = useActions();
+  const format = useView(instantFormat);
+  const looks = `${isSelected ? " selected" : ""}${node.isStale ? " stale" : ""}`;
+  return (
+    <tr
+      role="row"
+      aria-rowindex={rowIndex}
+      aria-current={isSelected ? "true" : undefined}
+      className={`node-row${looks}${isOld ? " old" : ""}`}
+      onClick={() => actions.select(isSelected ? undefined : node.uuid)}
+      onKeyDown={walk}
+    >
+      {columns.map((name) => {
+        const { content, tooltip } = NODE_COLUMNS[name];
+        const cell = { className: cellClass(name), title: tooltip?.(row, format) };
+        return name === "name" ? (
+          <th key={name} role="rowheader" scope="row" {...cell}>
+            {content(row, state)}
+          </th>
+        ) : (
+          <td key={name} role="cell" {...cell}>
+            {content(row, state)}
+          </td>
+        );
+      })}
+    </tr>
+  );
+}
+
+/** Up and down go from node to node; Tab leaves the table. */
+function walk(event: KeyboardEvent<HTMLElement>): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const rows = event.currentTarget.closest("tbody");
+  if (step === undefined || rows === null) return;
+  const all = [...rows.querySelectorAll<HTMLElement>(".node-row")];
+  event.preventDefault();
+  const next = all[all.indexOf(event.currentTarget) + step];
+  next?.querySelector<HTMLElement>(".node-select")?.focus();
+}

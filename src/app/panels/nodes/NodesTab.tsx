@@ -1,0 +1,179 @@
+/** The picture as a table: everything that it shows, readable without seeing it. */
+import { type CSSProperties, useMemo, useRef, useState } from "react";
+import { type Instant, instant } from "../../../core/base/index.ts";
+import { nodesText } from "./nodes.text.ts";
+import { MenuButton } from "../../parts/menu/MenuButton.tsx";
+import { formatColumnAge, useRowWindow, useSampled, useView } from "../../parts/page/index.ts";
+import { Icon, SearchField } from "../../parts/controls/index.ts";
+import { ColumnHead } from "./ColumnHead.tsx";
+import { NodeRowView } from "./NodeRowView.tsx";
+import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, gridOf } from "./node-columns.tsx";
+import { captionOf } from "./node-groups.ts";
+import { type NodeOrder, nextOrder, sortedLines } from "./node-order.ts";
+import { nodeRates } from "./node-rates.ts";
+import { type NodeRow, foundRows, nodeRows, nodesByName } from "./node-rows.ts";
+import { useFittedTexts } from "./use-fitted-texts.ts";
+
+/** From this many nodes on there is a search. */
+const SEARCHED = 10;
+/** Above this, only the rows in view are in the page. */
+const WHOLE_LIMIT = 200;
+const USUAL = COLUMN_NAMES.filter((name) => NODE_COLUMNS[name].isExtra !== true);
+
+export function NodesTab() {
+  const [order, setOrder] = useState<NodeOrder | undefined>(undefined);
+  const [search, setSearch] = useState("");
+  const [columns, setColumns] = useState<readonly NodeColumn[]>(USUAL);
+  const now = useSampled(wholeSecond);
+  const rows = useNodeRows(now);
+  const hasSearch = rows.length >= SEARCHED;
+  const lines = useMemo(
+    () => sortedLines(foundRows(rows, hasSearch ? search : ""), order),
+    [rows, hasSearch, search, order],
+  );
+  if (rows.length === 0) return <p className="blank muted">{nodesText.none}</p>;
+  return (
+    <>
+      <div className="node-tools">
+        {hasSearch && <Search count={rows.length} text={search} onText={setSearch} />}
+        <ColumnMenu columns={columns} onColumns={setColumns} />
+      </div>
+      <NodeTable
+        {...{ lines, columns, order, now }}
+        caption={captionOf(rows)}
+        onOrder={(column) => setOrder(nextOrder(order, column))}
+      />
+      {lines.length === 0 && <p className="blank muted">{nodesText.notFound}</p>}
+    </>
+  );
+}
+
+function useNodeRows(now: Instant): readonly NodeRow[] {
+  const cluster = useView((view) => view.tableCluster);
+  const timeline = useView((view) => view.session?.timeline);
+  const version = useView((view) => view.version);
+  const nodes = useMemo(() => nodesByName(cluster), [cluster]);
+  // The timeline is filled in place: each version of it counts as another one.
+  const seen = useMemo(() => ({ timeline, version }), [timeline, version]);
+  return useMemo(() => {
+    const rates = seen.timeline && nodeRates(seen.timeline, now);
+    return nodeRows(cluster, nodes, seen.timeline, rates);
+  }, [nodes, cluster, seen, now]);
+}
+
+function Search(props: { count: number; text: string; onText: (text: string) => void }) {
+  const { count, text, onText } = props;
+  return (
+    <div className="node-search">
+      <Icon name="search" />
+      <SearchField label={nodesText.search(count)} text={text} onText={onText} />
+    </div>
+  );
+}
+
+function ColumnMenu(props: {
+  columns: readonly NodeColumn[];
+  onColumns: (columns: readonly NodeColumn[]) => void;
+}) {
+  const { columns, onColumns } = props;
+  const items = COLUMN_NAMES.filter((name) => name !== "name").map((name) => ({
+    id: name,
+    label: NODE_COLUMNS[name].title,
+    hint: NODE_COLUMNS[name].hint,
+    isChecked: columns.includes(name),
+    onChoose: () =>
+      onColumns(COLUMN_NAMES.filter((other) => columns.includes(other) !== (other === name))),
+  }));
+  return (
+    <MenuButton name={nodesText.columns} className="icon-button" groups={[{ items }]}>
+      <Icon name="more" />
+    </MenuButton>
+  );
+}
+
+function NodeTable(props: {
+  lines: ReturnType<typeof sortedLines>;
+  columns: readonly NodeColumn[];
+  order: NodeOrder | undefined;
+  now: Instant;
+  caption: string;
+  onOrder: (column: NodeColumn) => void;
+}) {
+  const { lines, columns, order, now, caption, onOrder } = props;
+  const selected = useView((view) => view.selected);
+  const isLastKnown = useView((view) => view.isLastKnown);
+  const scroller = useRef<HTMLDivElement>(null);
+  const part = useRowWindow(scroller, lines.length, "--node-row");
+  const fittedTexts = useFittedTexts(scroller, columns);
+  const all = lines.length <= WHOLE_LIMIT;
+  const { from, to } = all ? { from: 0, to: lines.length } : part;
+  const inView = lines.slice(from, to);
+  const uuids = inView.flatMap((line) => ("node" in line ? [line.node.uuid] : []));
+  const reachable = uuids.find((uuid) => uuid === selected) ?? uuids[0];
+  const grid = { "--node-columns": gridOf(columns) } as CSSProperties;
+  return (
+    <div ref={scroller} className="pane nodes" onScroll={part.measure}>
+      <table role="table" aria-rowcount={lines.length + 1} className="node-table" style={grid}>
+        <caption className="hidden">{caption}</caption>
+        <thead role="rowgroup">
+          <tr role="row" aria-rowindex={1}>
+            {columns.map((column) => (
+              <ColumnHead
+                key={column}
+                column={column}
+                order={order}
+                onOrder={() => onOrder(column)}
+              />
+            ))}
+          </tr>
+        </thead>
+        <tbody role="rowgroup">
+          <Gap rows={from} />
+          {inView.map((line, index) =>
+            "node" in line ? (
+              <NodeRowView
+                key={line.node.uuid}
+                row={line}
+                {...fittedTexts(line)}
+                rowIndex={from + index + 2}
+                columns={columns}
+                age={ageOf(line, now)}
+                isOld={isLastKnown || line.node.isStale}
+                isSelected={line.node.uuid === selected}
+                isReachable={line.node.uuid === reachable}
+              />
+            ) : (
+              <tr
+                key={line.group}
+                role="row"
+                className="node-group muted"
+                aria-rowindex={from + index + 2}
+              >
+                <td role="cell" colSpan={columns.length}>
+                  {line.title}
+                </td>
+              </tr>
+            ),
+          )}
+          <Gap rows={lines.length - to} />
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function ageOf({ changedAt }: NodeRow, now: Instant): string {
+  return changedAt === undefined ? "–" : formatColumnAge(changedAt, now);
+}
+
+/** Ages in a table are whole seconds: anything finer would flicker. */
+function wholeSecond(_view: unknown, now: Instant): Instant {
+  return instant(Math.floor(now / 1_000) * 1_000 + 999);
+}
+
+/** The place of the rows that are not in the page. */
+function Gap({ rows }: { rows: number }) {
+  if (rows <= 0) return null;
+  const height = `calc(var(--node-row) * ${rows})`;
+  return <tr className="node-gap" aria-hidden="true" style={{ height }} />;
+}

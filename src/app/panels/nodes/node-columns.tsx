@@ -1,0 +1,166 @@
+/** The columns of the node table. A new column is one entry here; its order is the table's. */
+import type { ReactNode } from "react";
+import { compareNames, displayText } from "../../../core/base/index.ts";
+import type { ClusterNode } from "../../../core/stream/cluster/index.ts";
+import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
+import type { FormatInstant } from "../../store/index.ts";
+import { nodesText } from "./nodes.text.ts";
+import { formatNumber, formatShortNumber } from "../../parts/page/index.ts";
+import { DataSourceMark, StatusGlyph } from "../../parts/controls/index.ts";
+import type { NodeRow } from "./node-rows.ts";
+
+const ADDRESS_LENGTH = 120;
+
+/** The state of a row beside the node itself. */
+export interface NodeRowState {
+  /** Cut to the width of their columns. */
+  readonly fittedName: string;
+  readonly fittedAddress: string;
+  /** How long ago the node's status changed. */
+  readonly age: string;
+  readonly isSelected: boolean;
+  /** One row of the table can be reached with Tab; the arrow keys lead to the others. */
+  readonly isReachable: boolean;
+  /** The row may be out of date. */
+  readonly isOld: boolean;
+}
+
+interface NodeTableColumn {
+  readonly title: string;
+  /** The head's tooltip, where the title alone is too short. */
+  readonly hint?: string;
+  readonly width: string;
+  /** Shown only if the viewer chooses it. */
+  readonly isExtra?: true;
+  /** Aligned to the end, and the largest come first: that is what one looks for. */
+  readonly isFigure?: true;
+  /** Absent for the name: the rows come in its order. */
+  readonly compare?: (a: NodeRow, b: NodeRow) => number;
+  readonly content: (row: NodeRow, state: NodeRowState) => ReactNode;
+  readonly tooltip?: (row: NodeRow, format: FormatInstant) => string;
+}
+
+const COLUMNS = {
+  name: {
+    title: "Node",
+    width: "minmax(5.25rem, 0.9fr)",
+    content: ({ node, name, fullName, status }, { isSelected, isReachable, fittedName }) => (
+      <>
+        <StatusGlyph status={status} />
+        <button
+          type="button"
+          className="node-select ellipsis"
+          aria-pressed={isSelected}
+          tabIndex={isReachable ? 0 : -1}
+          title={fullName}
+        >
+          <bdi className="name" aria-hidden={fittedName !== name}>
+            {fittedName}
+          </bdi>
+          {fittedName !== name && <bdi className="hidden">{name}</bdi>}
+        </button>
+        {node.isExporter && <DataSourceMark label={nodesText.isExporter} />}
+      </>
+    ),
+  },
+  role: {
+    title: "Role",
+    width: "4.25rem",
+    compare: (a, b) => NODE_STATUSES.indexOf(a.status) - NODE_STATUSES.indexOf(b.status),
+    content({ status, obstacle, changedAt }, { isOld, age }) {
+      if (isOld) return statusText(status, true);
+      if (obstacle !== undefined) return <span className="cell-bad cell-words">{obstacle}</span>;
+      if (status !== "inactive") return statusText(status);
+      const since = changedAt === undefined ? "" : ` ${age}`;
+      return <span className="cell-bad">{`${statusText(status)}${since}`}</span>;
+    },
+    tooltip: ({ node, status, obstacle }) =>
+      [statusText(status, node.isStale), ...(obstacle === undefined ? [] : [obstacle])].join(", "),
+  },
+  address: {
+    title: "Address",
+    width: "minmax(0, 1.1fr)",
+    compare: (a, b) => compareNames(a.node.addr.slice(0, 200), b.node.addr.slice(0, 200)),
+    content: ({ node }, { fittedAddress }) =>
+      node.addr === "" ? (
+        <span className="hidden">{nodesText.noAddress}</span>
+      ) : fittedAddress === addressOf(node) ? (
+        <bdi>{fittedAddress}</bdi>
+      ) : (
+        <>
+          <bdi aria-hidden="true">{fittedAddress}</bdi>
+          <span className="hidden">{addressOf(node)}</span>
+        </>
+      ),
+    tooltip: ({ node }) => addressOf(node),
+  },
+  receivedRate: {
+    title: "In/s",
+    hint: nodesText.receivedRate,
+    width: "1.875rem",
+    isFigure: true,
+    compare: (a, b) => a.receivedRate - b.receivedRate,
+    content: ({ receivedRate }) => rateText(receivedRate),
+  },
+  sentRate: {
+    title: "Out/s",
+    hint: nodesText.sentRate,
+    width: "2.25rem",
+    isFigure: true,
+    compare: (a, b) => a.sentRate - b.sentRate,
+    content: ({ sentRate }) => rateText(sentRate),
+  },
+  changed: {
+    title: "Changed",
+    isExtra: true,
+    hint: nodesText.changed,
+    width: "3.25rem",
+    isFigure: true,
+    // A node that never changed counts as the oldest change of all.
+    compare: (a, b) => (a.changedAt ?? -1) - (b.changedAt ?? -1),
+    content: (_, { age }) => age,
+    tooltip: ({ changedAt }, format) =>
+      changedAt === undefined ? nodesText.noChange : nodesText.changedAt(format(changedAt, 3)),
+  },
+  received: {
+    title: "In",
+    isExtra: true,
+    hint: nodesText.received,
+    width: "2.625rem",
+    isFigure: true,
+    compare: (a, b) => a.received - b.received,
+    content: ({ received }) => formatShortNumber(received),
+    tooltip: ({ received }) => formatNumber(received),
+  },
+  sent: {
+    title: "Out",
+    isExtra: true,
+    hint: nodesText.sent,
+    width: "2.625rem",
+    isFigure: true,
+    compare: (a, b) => a.sent - b.sent,
+    content: ({ sent }) => formatShortNumber(sent),
+    tooltip: ({ sent }) => formatNumber(sent),
+  },
+} satisfies Readonly<Record<string, NodeTableColumn>>;
+
+export type NodeColumn = keyof typeof COLUMNS;
+export const NODE_COLUMNS: Readonly<Record<NodeColumn, NodeTableColumn>> = COLUMNS;
+export const COLUMN_NAMES = Object.keys(COLUMNS) as readonly NodeColumn[];
+
+/** The columns of a row's grid, for the style sheet. */
+export function gridOf(columns: readonly NodeColumn[]): string {
+  return columns.map((name) => NODE_COLUMNS[name].width).join(" ");
+}
+
+export function addressOf({ addr }: ClusterNode): string {
+  return displayText(addr, ADDRESS_LENGTH);
+}
+
+function rateText(rate: number): string {
+  return rate === 0 ? "–" : formatShortNumber(rate);
+}
+
+export function cellClass(column: NodeColumn): string {
+  return `cell-${column}${NODE_COLUMNS[column].isFigure === true ? " cell-figure" : ""}`;
+}

@@ -1,0 +1,71 @@
+/** Cuts names and addresses to their columns: the browser would cut the end, where they differ. */
+import { type RefObject, useLayoutEffect, useMemo, useState } from "react";
+import { shallow } from "zustand/shallow";
+import { shortNamesOf } from "../../../core/picture/scene/index.ts";
+import { type CutName, lettersThatFit, nameCutter } from "../../../core/stream/cluster/index.ts";
+import { useView } from "../../parts/page/index.ts";
+import { type NodeColumn, type NodeRowState, addressOf } from "./node-columns.tsx";
+import type { NodeRow } from "./node-rows.ts";
+
+/** The status and the mark of the data source beside a name, with their gaps in nodes.css. */
+const ICON_EM = { status: 1.4, source: 1.5 };
+const CACHED_WIDTHS = 10_000;
+const widths = new Map<string, number>();
+let context: CanvasRenderingContext2D | null = null;
+
+export function useFittedTexts(
+  table: RefObject<HTMLElement | null>,
+  columns: readonly NodeColumn[],
+): (row: NodeRow) => Pick<NodeRowState, "fittedName" | "fittedAddress"> {
+  const cluster = useView((view) => view.tableCluster);
+  const [room, setRoom] = useState({ name: 0, address: 0, em: 0, family: "" });
+  useLayoutEffect(() => {
+    const heads = table.current?.querySelectorAll("thead th");
+    const [name, address] = [heads?.[0], heads?.[columns.indexOf("address")]];
+    if (name === undefined) return undefined;
+    const observer = new ResizeObserver(() => {
+      const { fontSize, fontFamily: family } = getComputedStyle(name);
+      const em = Number.parseFloat(fontSize);
+      const next = { name: name.clientWidth, address: address?.clientWidth ?? 0, em, family };
+      setRoom((old) => (shallow(old, next) ? old : next));
+    });
+    observer.observe(name);
+    if (address !== undefined) observer.observe(address);
+    return () => observer.disconnect();
+  }, [table, columns]);
+  const cutAddress = useMemo(
+    () =>
+      nameCutter(() => [...cluster.nodes.values()].map((node) => withoutScheme(addressOf(node)))),
+    [cluster],
+  );
+  const font = `${room.em}px ${room.family}`;
+  return ({ node, name }) => {
+    const icons = room.em * (ICON_EM.status + (node.isExporter ? ICON_EM.source : 0));
+    return {
+      fittedName: fitted(name, shortNamesOf(cluster).cut, `600 ${font}`, room.name - icons),
+      fittedAddress: fitted(withoutScheme(addressOf(node)), cutAddress, font, room.address - 0.5),
+    };
+  };
+}
+
+function withoutScheme(address: string): string {
+  return address.replace(/^https?:\/\//, "");
+}
+
+function fitted(text: string, cut: CutName, font: string, room: number): string {
+  if (room <= 0) return text;
+  const letters = lettersThatFit(text, cut, (short) => widthOf(short, font) <= room);
+  return cut(text, letters);
+}
+
+function widthOf(text: string, font: string): number {
+  const key = `${font} ${text}`;
+  const known = widths.get(key);
+  context ??= document.createElement("canvas").getContext("2d");
+  if (known !== undefined || context === null) return known ?? 0;
+  if (widths.size >= CACHED_WIDTHS) widths.clear();
+  context.font = font;
+  const { width } = context.measureText(text);
+  widths.set(key, width);
+  return width;
+}

@@ -1,0 +1,142 @@
+/** Counts of what the exporter sent, for people who write one. */
+import { protocolText } from "./protocol.text.ts";
+import { CompareExporters } from "../../compare/exporters/CompareExporters.tsx";
+import { formatBytes, formatRate, usePage, useView, formatNumber } from "../../parts/page/index.ts";
+import { CopyButton } from "../../parts/copy/CopyButton.tsx";
+import { Tile, Icon } from "../../parts/controls/index.ts";
+import { protocolReport } from "./protocol-report.ts";
+import { displayText } from "../../../core/base/index.ts";
+import { type NumberedRefusal, type ProtocolCounts, instantFormat } from "../../store/index.ts";
+
+export function ProtocolTab() {
+  const counts = useView((view) => view.counts);
+  const { view, now } = usePage();
+  return (
+    <div className="pane protocol">
+      <section className="section">
+        <div className="section-head row">
+          <h2>{protocolText.received}</h2>
+          <CopyButton
+            label={protocolText.copy}
+            text={() => protocolReport(view.getState(), now())}
+          />
+        </div>
+        <dl className="tiles">
+          <Tile title={protocolText.messageRate}>{formatRate(counts.rate)}</Tile>
+          <Tile title={protocolText.frames}>{formatNumber(counts.frames)}</Tile>
+          <Tile title={protocolText.bytes}>{formatBytes(counts.bytes)}</Tile>
+        </dl>
+        <dl className="facts">
+          <CountRow title="state" count={counts.messages.state} />
+          <CountRow title="nodechange" count={counts.messages.nodechange} />
+          <CountRow title="event" count={counts.messages.event} />
+          <CountRow plain title={protocolText.connections} count={counts.connections} />
+          <CountRow
+            plain
+            title={protocolText.contradictions}
+            count={counts.contradictions}
+            alarm={counts.contradictions > 0}
+          />
+        </dl>
+      </section>
+      <CompareExporters />
+      <TimelineMeter />
+      <Refusals counts={counts} />
+    </div>
+  );
+}
+
+function TimelineMeter() {
+  const timeline = useView((view) => view.session?.timeline);
+  useView((view) => view.version);
+  if (timeline === undefined) return null;
+  const text = protocolText.timeline;
+  const stored = timeline.next - timeline.first;
+  return (
+    <section className="section">
+      <h2>{text.title}</h2>
+      <meter
+        className="meter"
+        min={0}
+        max={timeline.capacity}
+        value={stored}
+        aria-label={text.meter}
+      />
+      <p className="hint">
+        {text.stored(stored, timeline.capacity)}
+        {timeline.first > 0 && text.dropped(timeline.first)}
+      </p>
+    </section>
+  );
+}
+
+const text = protocolText.refused;
+const EXCERPT_LENGTH = 2_000;
+const SENTENCE_LENGTH = 300;
+
+/** Refused frames: how many for which reason, and the last ones as they arrived. */
+function Refusals({ counts }: { counts: ProtocolCounts }) {
+  const { refused, refusedBy, refusals } = counts;
+  return (
+    <section className="section">
+      <h2>{text.title}</h2>
+      {refused === 0 ? (
+        <p className="all-good line muted">
+          <Icon name="good" />
+          {text.none}
+        </p>
+      ) : (
+        <>
+          <dl className="facts">
+            {[...refusedBy].map(([reason, count]) => (
+              <CountRow key={reason} title={reason} count={count} />
+            ))}
+          </dl>
+          <h3>
+            {refusals.length === refused
+              ? text.all(refused)
+              : text.newest(refusals.length, refused)}
+          </h3>
+          <ol className="refusals">
+            {refusals.map((refusal) => (
+              <li key={refusal.number}>
+                <RefusedFrame refusal={refusal} />
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+    </section>
+  );
+}
+
+function RefusedFrame({ refusal }: { refusal: NumberedRefusal }) {
+  const { at, reason, sentence, excerpt } = refusal;
+  const format = useView(instantFormat);
+  return (
+    <details className="refusal">
+      <summary>
+        <span className="refusal-head muted small">
+          <span className="mono">{reason}</span>
+          <time>{format(at, 3)}</time>
+        </span>
+        <bdi dir="ltr" className="wrap">
+          {displayText(sentence, SENTENCE_LENGTH)}
+        </bdi>
+      </summary>
+      <pre className="raw small wrap">
+        <bdi dir="ltr">{excerpt === "" ? text.empty : displayText(excerpt, EXCERPT_LENGTH)}</bdi>
+      </pre>
+    </details>
+  );
+}
+
+/** `plain`: the title is plain English, not a word of the protocol. */
+function CountRow(props: { title: string; count: number; plain?: boolean; alarm?: boolean }) {
+  return (
+    <div className={props.alarm === true ? "fact alarm" : "fact"}>
+      <dt className={props.plain === true ? "" : "mono"}>{props.title}</dt>
+      <dd className="number">{formatNumber(props.count)}</dd>
+    </div>
+  );
+}

@@ -1,0 +1,16 @@
+/** A node's name, safe to display, also of a node that has left the cluster. */
+import { displayText } from "../../../core/base/index.ts";
+import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
+import { pageText } from "../page.text.ts";
+
+const UUID_LENGTH = 8;
+
+export function nodeLabel(cluster: Cluster, uuid: string): string {
+  const node = cluster.nodes.get(uuid);
+  if (node !== undefined) return nameOf(node);
+  return uuid === "" ? pageText.noNode : displayText(uuid, UUID_LENGTH);
+}
+
+export function NodeName({ cluster, uuid }: { cluster: Cluster; uuid: string }) {
+  return <bdi className="name">{nodeLabel(cluster, uuid)}</bdi>;
+}

@@ -1,0 +1,27 @@
+/** Nodes as the picture calls them: without what all names share. Full names are in the table. */
+import { shortNamesOf } from "../../../core/picture/scene/index.ts";
+import { type Cluster, type ClusterNode, shortNames } from "../../../core/stream/cluster/index.ts";
+import { nodeLabel } from "./NodeName.tsx";
+
+export function shortLabel(cluster: Cluster, uuid: string): string {
+  return shortNamesOf(cluster).names.get(uuid) ?? nodeLabel(cluster, uuid);
+}
+
+/** The header has room for two of these, also on a phone. */
+const LONGEST_IN_HEADER = 12;
+const renamed = new WeakMap<Cluster["nodes"], Cluster["nodes"]>();
+
+/** The same cluster, for the header's sentences about its nodes. */
+export function withShortNames(cluster: Cluster): Cluster {
+  let nodes = renamed.get(cluster.nodes);
+  if (nodes === undefined) {
+    const { names } = shortNames(cluster.nodes.values(), LONGEST_IN_HEADER);
+    const rename = (node: ClusterNode): ClusterNode => ({
+      ...node,
+      commonName: names.get(node.uuid) ?? node.commonName,
+    });
+    nodes = new Map([...cluster.nodes].map(([uuid, node]) => [uuid, rename(node)]));
+    renamed.set(cluster.nodes, nodes);
+  }
+  return { ...cluster, nodes };
+}

@@ -1,0 +1,28 @@
+/** Parts loaded late that the header and other such parts show. */
+import { StatusSentence } from "../status/index.ts";
+import { lazyPart } from "./lazy-part.tsx";
+
+export const ExporterSteps = lazyPart(
+  async () => (await import("../../help/index.ts")).ExporterSteps,
+);
+export const Tableau = lazyPart(async () => (await import("../../graph/Tableau.tsx")).Tableau);
+export const ModifiedMark = lazyPart(
+  async () => (await import("../../teach/panel/index.ts")).ModifiedMark,
+);
+export const AlarmLine = lazyPart(
+  async () => (await import("../../incidents/alarms/index.ts")).AlarmLine,
+  StatusSentence,
+);
+export const AlarmSettingsDialog = lazyPart(
+  async () => (await import("../../incidents/alarms/index.ts")).AlarmSettingsDialog,
+);
+export const LessonList = lazyPart(
+  async () => (await import("../../teach/lessons/index.ts")).LessonList,
+);
+export const GapNotes = lazyPart(async () => (await import("../../logs/panel/index.ts")).GapNotes);
+export const LogEvidence = lazyPart(
+  async () => (await import("../../logs/panel/index.ts")).LogEvidence,
+);
+export const LogGroups = lazyPart(
+  async () => (await import("../../logs/panel/index.ts")).LogGroups,
+);

@@ -1,0 +1,42 @@
+/**
+ * What the reading line above the strip of time says: what the pointer is on, and messages of
+ * success. Nothing of the kind lies over the picture.
+ */
+import { type StoreApi, createStore } from "zustand/vanilla";
+import type { ViewStore } from "../../store/index.ts";
+
+export interface ReadingLineState {
+  /** What the pointer is on, in one sentence. */
+  readonly pointed: string | undefined;
+  /** A message of success: it leaves by itself. */
+  readonly notice: string | undefined;
+}
+
+const NOTICE_MS = 4_000;
+
+const lines = new WeakMap<ViewStore, StoreApi<ReadingLineState>>();
+const timers = new WeakMap<ViewStore, number>();
+
+/** The line of one page: two recordings side by side have one each. */
+export function readingLineOf(view: ViewStore): StoreApi<ReadingLineState> {
+  const line = lines.get(view) ?? createStore(() => ({ pointed: undefined, notice: undefined }));
+  lines.set(view, line);
+  return line;
+}
+
+/** `undefined` when the pointer has left. */
+export function setPointed(view: ViewStore, pointed: string | undefined): void {
+  const line = readingLineOf(view);
+  if (line.getState().pointed !== pointed) line.setState({ pointed });
+}
+
+/** Says that something was done: “Link copied”. Leaves after `NOTICE_MS`. */
+export function showNotice(view: ViewStore, notice: string): void {
+  const line = readingLineOf(view);
+  window.clearTimeout(timers.get(view));
+  line.setState({ notice });
+  timers.set(
+    view,
+    window.setTimeout(() => line.setState({ notice: undefined }), NOTICE_MS),
+  );
+}

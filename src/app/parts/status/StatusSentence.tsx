@@ -1,0 +1,19 @@
+/** The header's sentence. It alone is shortened where there is no room; its title has all of it. */
+import type { StatusLine } from "../../store/index.ts";
+
+export function StatusSentence({ line }: { line: StatusLine }) {
+  const { since, cause, sentence, warning, advice } = line;
+  const parts = [since, `${cause} ${sentence}`.trim(), warning].filter((part) => part !== "");
+  const whole = parts.join(" · ");
+  return (
+    <p className="status-sentence" title={advice === "" ? whole : `${whole}\n${advice}`}>
+      {since !== "" && <span className="status-since">{since} · </span>}
+      {cause !== "" && <bdi>{cause} </bdi>}
+      <span className="status-facts">
+        <bdi>{sentence}</bdi>
+        {sentence !== "" && warning !== "" && " · "}
+      </span>
+      {warning !== "" && <strong className="status-warning">{warning}</strong>}
+    </p>
+  );
+}

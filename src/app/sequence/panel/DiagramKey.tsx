@@ -1,0 +1,134 @@
+/** The full legend below the diagram: what colours, lines and arrows mean. */
+import type { CSSProperties, ReactNode } from "react";
+import { type LaneSegment, REPLY_DASH, lineStyleOf } from "../../../core/picture/diagram/index.ts";
+import {
+  NODE_STATUSES,
+  kindStyle,
+  statusCssColor,
+  statusText,
+} from "../../../core/picture/theme/index.ts";
+import { diagramKeyText } from "../diagram.text.ts";
+import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
+import { Button } from "../../parts/controls/index.ts";
+import css from "./key.css?inline";
+
+addStyles(css);
+
+/** The list beside the graph has the others. */
+const KIND_LIMIT = 12;
+const LINES = [...NODE_STATUSES, "blind"] as const;
+
+const HEAD = "M17 3.5 24 7 17 10.5Z";
+const ARROWS: readonly { text: string; path: string; dash?: string; mark?: ReactNode }[] = [
+  { text: diagramKeyText.request, path: HEAD },
+  { text: diagramKeyText.reply, path: HEAD, dash: REPLY_DASH.join(" ") },
+  { text: diagramKeyText.dropped, path: "", mark: <path d="M16 3l8 8M16 11l8-8" /> },
+  { text: diagramKeyText.refused, path: HEAD, mark: <path d="M13 2V12" /> },
+  {
+    text: diagramKeyText.latencyUnknown,
+    path: HEAD,
+    mark: <circle cx="6" cy="7" r="2.6" className="key-hollow" />,
+  },
+];
+
+export function DiagramKey({ id }: { id: string }) {
+  return (
+    <section id={id} className="key muted small" aria-label={diagramKeyText.label}>
+      <Kinds />
+      <ul aria-label={diagramKeyText.arrows}>
+        {ARROWS.map(({ text, path, dash, mark }) => (
+          <li key={text}>
+            <Sample>
+              <path d="M2 7H20" strokeDasharray={dash} />
+              <path d={path} className="key-full" />
+              {mark}
+            </Sample>
+            {text}
+          </li>
+        ))}
+      </ul>
+      <ul aria-label={diagramKeyText.lines}>
+        {LINES.map((status) => (
+          <li key={status}>
+            <LineSample status={status} />
+            {status === "blind" ? diagramKeyText.noConnection : statusText(status)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** The kinds of message; a click hides one in the graph and in the diagram. */
+function Kinds() {
+  const actions = useActions();
+  const timeline = useView((view) => view.session?.timeline);
+  const hidden = useView((view) => view.hiddenKinds);
+  // The timeline grows in place: only its version says so.
+  useView((view) => view.version);
+  if (timeline === undefined || timeline.kinds.size === 0) return null;
+  const { kinds } = timeline;
+  const listed = Array.from({ length: Math.min(kinds.size, KIND_LIMIT) }, (_, id) =>
+    kinds.textOf(id),
+  );
+  const more = kinds.size - listed.length;
+  return (
+    <ul aria-label={diagramKeyText.kinds}>
+      {listed.map((kind) => (
+        <li key={kind}>
+          <Button
+            className={hidden.has(kind) ? "key-kind key-off" : "key-kind"}
+            aria-pressed={!hidden.has(kind)}
+            title={
+              hidden.has(kind)
+                ? diagramKeyText.showKind(kindLabel(kind))
+                : diagramKeyText.hideKind(kindLabel(kind))
+            }
+            onClick={() => actions.toggleKind(kind)}
+          >
+            <KindSample kind={kind} />
+            <KindName kind={kind} />
+          </Button>
+        </li>
+      ))}
+      {more > 0 && <li>{diagramKeyText.moreKinds(more)}</li>}
+    </ul>
+  );
+}
+
+function KindSample({ kind }: { kind: string }) {
+  const { color, hollow } = kindStyle(kind);
+  const colors = { "--kind-light": color.light, "--kind-dark": color.dark } as CSSProperties;
+  return (
+    <Sample style={colors}>
+      <path d="M2 7H20" strokeDasharray={hollow ? REPLY_DASH.join(" ") : undefined} />
+      <path d={HEAD} className="key-full" />
+    </Sample>
+  );
+}
+
+function LineSample({ status }: { status: LaneSegment["status"] }) {
+  const { width, dash } = lineStyleOf(status);
+  const color = status === "blind" ? "var(--muted)" : statusCssColor(status);
+  return (
+    <Sample style={{ color }}>
+      <path d="M2 7H26" strokeWidth={width} strokeDasharray={dash.join(" ")} />
+    </Sample>
+  );
+}
+
+function Sample({ style, children }: { style?: CSSProperties; children: ReactNode }) {
+  return (
+    <svg
+      className="key-sample"
+      viewBox="0 0 28 14"
+      aria-hidden="true"
+      focusable="false"
+      style={style}
+    >
+      {children}
+    </svg>
+  );
+}

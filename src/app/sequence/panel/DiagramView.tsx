@@ -1,0 +1,103 @@
+/** The sequence diagram: a line for each node, an arrow for each message, and the search. */
+import { useCallback, useEffect, useId, useState } from "react";
+import { useStore } from "zustand";
+import { EMPTY_SEARCH, parseSearch } from "../../../core/picture/diagram/index.ts";
+import { diagramText } from "../diagram.text.ts";
+import { usePage, useView } from "../../parts/page/index.ts";
+import { Canvas } from "../../parts/controls/index.ts";
+import { setPointed } from "../../parts/reading/reading-line.ts";
+import { useDiagramSettings } from "./diagram-settings.ts";
+import { DiagramFoot } from "./DiagramFoot.tsx";
+import { DiagramKey } from "./DiagramKey.tsx";
+import { DiagramTools } from "./DiagramTools.tsx";
+import { diagramFile } from "./diagram-file.ts";
+import { MountedDiagram } from "./diagram-controller.ts";
+import { type DiagramSaver, diagramSaver } from "./diagram-saver.ts";
+
+const ASKS_FOR_TERM = /(?:^|\s)-?term:/iu;
+
+export function DiagramView() {
+  const { view, actions } = usePage();
+  const [diagram, setDiagram] = useState<MountedDiagram | undefined>(undefined);
+  const stageOnly = useView((state) => state.stageOnly);
+  const mount = useCallback(
+    (host: HTMLElement) => new MountedDiagram(host, view, actions),
+    [view, actions],
+  );
+  useEffect(() => {
+    if (diagram === undefined) return undefined;
+    const save: DiagramSaver = (format) => diagramFile(diagram, view.getState().session, format);
+    diagramSaver.setState({ save });
+    return () => diagramSaver.setState({ save: undefined });
+  }, [diagram, view]);
+  return (
+    <section className="diagram" aria-label={diagramText.label}>
+      <div className="diagram-place">
+        <Canvas
+          id="diagram"
+          className="diagram-host"
+          aria-roledescription={diagramText.canvasRole}
+          aria-label={diagramText.canvas}
+          mount={mount}
+          onMounted={setDiagram}
+          onFocus={({ target }) => {
+            if (target.matches(":focus-visible")) setPointed(view, diagramText.keys);
+          }}
+          onBlur={() => setPointed(view, undefined)}
+        >
+          {diagramText.keys}
+        </Canvas>
+      </div>
+      {diagram !== undefined && <Surroundings diagram={diagram} isBare={stageOnly} />}
+    </section>
+  );
+}
+
+/** `isBare`: only the picture is wanted. */
+function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: boolean }) {
+  const [isLegendOpen, setLegendOpen] = useState(false);
+  const legend = useId();
+  const problemId = useId();
+  const text = useProblem(diagram);
+  const problem = text === undefined ? undefined : { id: problemId, text };
+  return (
+    <>
+      {!isBare && <DiagramTools diagram={diagram} problemId={problem?.id} />}
+      {!isBare && isLegendOpen && <DiagramKey id={legend} />}
+      <DiagramFoot
+        diagram={diagram}
+        problem={problem}
+        legend={{ id: legend, isOpen: isLegendOpen }}
+        onLegend={() => setLegendOpen(!isLegendOpen)}
+        isBare={isBare}
+      />
+      <SelectedMessageAnnouncement diagram={diagram} />
+    </>
+  );
+}
+
+/** Passes a valid search on to the diagram, and answers what is wrong with an invalid one. */
+function useProblem(diagram: MountedDiagram): string | undefined {
+  const text = useDiagramSettings((settings) => settings.searchText);
+  const orientation = useDiagramSettings((settings) => settings.orientation);
+  const hasTerms = useStore(diagram.viewState, (state) => state.hasTerms);
+  const parsed = text.trim() === "" ? undefined : parseSearch(text);
+  useEffect(() => {
+    const search = parseSearch(text);
+    if (text.trim() === "") diagram.setSearch(EMPTY_SEARCH);
+    else if (search.ok) diagram.setSearch(search.value);
+  }, [diagram, text]);
+  useEffect(() => diagram.setOrientation(orientation), [diagram, orientation]);
+  if (parsed?.ok === false) return parsed.error;
+  return ASKS_FOR_TERM.test(text) && !hasTerms ? diagramText.noTerms : undefined;
+}
+
+/** Reads the selected message aloud, which a canvas can't. */
+function SelectedMessageAnnouncement({ diagram }: { diagram: MountedDiagram }) {
+  const text = useStore(diagram.viewState, ({ selected }) => selected?.text ?? "");
+  return (
+    <p className="hidden" role="status">
+      {text}
+    </p>
+  );
+}

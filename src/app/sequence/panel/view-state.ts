@@ -1,0 +1,117 @@
+/** The state of the diagram that the parts around its canvas show. */
+import type { Instant } from "../../../core/base/index.ts";
+import {
+  type DiagramInput,
+  type DiagramOrientation,
+  type DiagramScene,
+  arrowText,
+  lanesThatFit,
+  spanOf,
+} from "../../../core/picture/diagram/index.ts";
+import type { PaintedDiagram } from "../canvas/index.ts";
+import { createStore } from "zustand/vanilla";
+
+export interface DiagramViewState {
+  readonly isFollowing: boolean;
+  readonly orientation: DiagramOrientation;
+  readonly selected: SelectedArrow | undefined;
+  /** Events in view, and how many of them are not drawn. */
+  readonly events: number;
+  readonly leftOut: number;
+  /** How much time is in view, in milliseconds. */
+  readonly span: number;
+  readonly hasTerms: boolean;
+  /** How many nodes have a line, and how many of these are in view. */
+  readonly laneCount: number;
+  readonly lanesInView: number;
+}
+
+export interface SelectedArrow {
+  readonly text: string;
+  readonly seq: number;
+  readonly at: Instant;
+  /** The uuids of the sender and the receiver. */
+  readonly source: string;
+  readonly target: string;
+  readonly kind: string;
+  /** The sender's name. */
+  readonly from: string;
+  readonly repeats: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+/** Counts change at most this often, so that they can be read. */
+export const COUNT_EVERY_MS = 300;
+
+export function createDiagramViewStore() {
+  return createStore<DiagramViewState>()(() => ({
+    isFollowing: true,
+    orientation: "down",
+    selected: undefined,
+    events: 0,
+    leftOut: 0,
+    span: 0,
+    hasTerms: false,
+    laneCount: 0,
+    lanesInView: 0,
+  }));
+}
+
+/** Stores what was painted. Answers whether a changed count waits for `COUNT_EVERY_MS`. */
+export function viewStateUpdater(store: ReturnType<typeof createDiagramViewStore>) {
+  let countedAt = -Infinity;
+  return (
+    input: DiagramInput,
+    painted: PaintedDiagram,
+    isFollowing: boolean,
+    now: number,
+  ): boolean => {
+    const before = store.getState();
+    const { events, leftOut } = painted;
+    const next = selectedOf(input, painted);
+    const isSameArrow = next?.text === before.selected?.text && next?.seq === before.selected?.seq;
+    const state = {
+      isFollowing,
+      orientation: input.orientation,
+      hasTerms: input.matcher.hasTerms,
+      span: spanOf(input.window),
+      laneCount: input.order.length,
+      lanesInView: lanesInView(input, painted.scene.plot),
+      selected: isSameArrow ? before.selected : next,
+    };
+    const keys = Object.keys(state) as (keyof typeof state)[];
+    const hasChanged = keys.some((key) => state[key] !== before[key]);
+    const hasNewCounts = events !== before.events || leftOut !== before.leftOut;
+    const isDue = hasNewCounts && now - countedAt >= COUNT_EVERY_MS;
+    if (isDue) countedAt = now;
+    if (hasChanged || isDue) store.setState({ ...state, ...(isDue && { events, leftOut }) });
+    return hasNewCounts && !isDue;
+  };
+}
+
+function lanesInView({ order, orientation }: DiagramInput, plot: DiagramScene["plot"]): number {
+  const room = orientation === "across" ? plot.height : plot.width;
+  return lanesThatFit(order.length, room, orientation);
+}
+
+function selectedOf(
+  { timeline, selectedEvent: seq }: DiagramInput,
+  { scene, selected }: PaintedDiagram,
+): SelectedArrow | undefined {
+  const event = seq === undefined ? undefined : timeline.eventAt(seq);
+  if (selected === undefined || event === undefined || seq === undefined) return undefined;
+  const { arrows, arrow } = selected;
+  return {
+    text: arrowText(arrows, arrow, scene),
+    seq,
+    at: event.at,
+    source: event.source,
+    target: event.target,
+    kind: event.details,
+    from: scene.nameOf(arrows.source[arrow] ?? 0),
+    repeats: arrows.repeats[arrow] ?? 1,
+    first: arrows.first[arrow] ?? event.at,
+    last: arrows.last[arrow] ?? event.at,
+  };
+}

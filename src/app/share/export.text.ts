@@ -1,0 +1,69 @@
+/** Texts of the panel that shares a link, an image, a video, a replay file, or data. */
+import type { Duration } from "../../core/base/index.ts";
+import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { formatBytes } from "../parts/format.text.ts";
+
+export const shareText = {
+  title: "Share",
+  preview: "Preview of the image",
+  name: "Title",
+  stretch: {
+    name: "What to share",
+    titles: { marked: "Marked", incident: "Incident", recent: "Last 10 s", all: "All" },
+    range: (from: string, to: string, length: Duration) =>
+      `${from} to ${to} (${formatDuration(length)}). Drag its ends on the strip.`,
+    truncated: (from: string) => `Links and files begin at ${from}: older messages are gone.`,
+  },
+  link: {
+    copy: "Copy link",
+    copied: "Link copied",
+    refused: "Your browser refused to copy the link. Copy it from here:",
+    field: "Link",
+    tooLong: (bytes: number | undefined, limit: number) =>
+      `This stretch is too long for a link${
+        bytes === undefined ? "" : ` (${formatBytes(bytes)}; a link holds ${formatBytes(limit)})`
+      }. Mark a shorter one, or share the replay file.`,
+    impossible: "This page is a file on your disk. Share the file itself.",
+    runTooLong: "This run is too long for a link. Share the replay file.",
+    isLocal: "This link points to your own computer. For others, save the replay file.",
+    needsPage: (host: string) =>
+      `The link opens for anyone who can reach ${host}. For others, save the replay file.`,
+    holds: "Link and replay file contain names, addresses and messages.",
+    holdsRun: "The link replays this run from its beginning.",
+  },
+  image: {
+    title: "Image",
+    text: "PNG or SVG",
+    graphPng: "Graph, PNG",
+    graphSvg: "Graph, SVG",
+    diagramPng: "Sequence, PNG",
+    diagramSvg: "Sequence, SVG",
+  },
+  video: {
+    title: "Video",
+    text: (length: Duration) => `WebM, ${formatDuration(length)}`,
+    unsupported: "Not in this browser",
+    running: "Recording the video in real time…",
+    stop: "Stop and save",
+  },
+  replay: {
+    title: "Replay file",
+    text: "HTML, offline",
+    save: "Save replay file",
+    running: "Writing the replay file…",
+    noAnswer: (path: string) => `The page's server gives no answer for ${path}.`,
+  },
+  data: {
+    title: "Data",
+    text: "CSV or JSON",
+    csv: "Incidents, CSV",
+    json: "Incidents and figures, JSON",
+    recording: "Recording, NDJSON",
+    running: "Writing the recording…",
+  },
+  progress: "Progress",
+  stop: "Stop",
+  saved: (name: string, bytes: number) => `Saved ${name}, ${formatBytes(bytes)}`,
+  nothing: "There is nothing to share yet.",
+  failed: "It could not be saved.",
+};

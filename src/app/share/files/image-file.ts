@@ -1,0 +1,62 @@
+/** Images with a caption: the graph, or the diagram of messages, as canvas, PNG and SVG. */
+import {
+  CAPTION_WIDTH,
+  type Caption,
+  captionLayout,
+  pictureSvg,
+  withCaption,
+} from "../../../core/picture/svg/index.ts";
+import type { Scene } from "../../../core/picture/scene/index.ts";
+import type { ThemeName } from "../../../core/picture/theme/index.ts";
+import { createScenePainter } from "../../graph/paint/index.ts";
+import { type View, leadershipSentence, viewHealth } from "../../store/index.ts";
+import { captionOf, drawCaption } from "./caption.ts";
+import { sessionTitle } from "./session-title.ts";
+
+/** Pixels of the PNG per unit of the scene: sharp on a large screen. */
+export const PNG_RATIO = 6;
+
+/** Draws graph and caption; the canvas gets the size that they need. */
+export function drawGraphImage(
+  canvas: HTMLCanvasElement,
+  scene: Scene,
+  caption: Caption,
+  ratio: number,
+): void {
+  const graph = document.createElement("canvas");
+  const painter = createScenePainter(graph);
+  painter.resize(scene.size.width, scene.size.height, ratio);
+  painter.paint(scene, true);
+  drawCaptioned(canvas, graph, caption, scene.theme);
+}
+
+export function drawCaptioned(
+  canvas: HTMLCanvasElement,
+  image: HTMLCanvasElement | ImageBitmap,
+  caption: Caption,
+  theme: ThemeName,
+): void {
+  const layout = captionLayout(caption, theme);
+  canvas.width = image.width;
+  canvas.height = image.height + Math.ceil((layout.height * image.width) / CAPTION_WIDTH);
+  const context = canvas.getContext("2d");
+  if (context === null) return;
+  context.drawImage(image, 0, 0);
+  drawCaption(context, layout, image.height, theme);
+}
+
+/** Rejects if the picture is too large for the browser. */
+export async function canvasAsPng(canvas: HTMLCanvasElement): Promise<Blob> {
+  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/png"));
+  if (blob === null) throw new Error("Not enough memory for this image.");
+  return blob;
+}
+
+export function graphSvg(scene: Scene, view: View, title: string): string {
+  const { session } = view;
+  const status = session && viewHealth(view, session.playheadTime());
+  const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
+  const name = session === undefined ? "Raftglass" : sessionTitle(session);
+  const svg = pictureSvg(scene, name, description);
+  return withCaption({ svg, ...scene.size }, captionOf(view, title, scene), scene.theme);
+}

@@ -1,0 +1,134 @@
+/** Shares what is open: as a link, image, video, replay file, or data. In place of the panel. */
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import type { Stage } from "../../graph/stage/index.ts";
+import { createImageComposer } from "../files/index.ts";
+import type { Session } from "../../store/index.ts";
+import { shareText } from "../export.text.ts";
+import { pageText } from "../../parts/page.text.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { usePage, useView } from "../../parts/page/index.ts";
+import { Button, IconButton } from "../../parts/controls/index.ts";
+import { CopyLink } from "./CopyLink.tsx";
+import { FileButtons } from "./FileButtons.tsx";
+import { Preview } from "./Preview.tsx";
+import { StretchSwitch } from "./StretchSwitch.tsx";
+import { proposedTitle } from "./proposed-title.ts";
+import { type Shared, saveReplay } from "./save-files.ts";
+import css from "./share.css?inline";
+import { type Jobs, useJobs } from "./use-job.ts";
+import { useLink } from "./use-link.ts";
+import { usePictured } from "./use-pictured.ts";
+import { useStretch } from "./use-stretch.ts";
+import { useTheme } from "./use-theme.ts";
+
+addStyles(css);
+
+const TITLE_LENGTH = 200;
+
+export function SharePanel({ stage }: { stage: Stage | undefined }) {
+  const { actions } = usePage();
+  const session = useView((view) => view.session);
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const element = panel.current;
+    // For the keyboard: Esc closes the panel, Tab goes to what is in it.
+    element?.focus();
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isInMenu = event.target instanceof Element && event.target.closest("[role=menu]");
+      if (event.key !== "Escape" || isInMenu) return;
+      event.preventDefault();
+      event.stopPropagation();
+      actions.setSharing(false);
+    };
+    element?.addEventListener("keydown", onKeyDown);
+    return () => element?.removeEventListener("keydown", onKeyDown);
+  }, [actions]);
+  return (
+    <aside ref={panel} className="panel share" aria-label={shareText.title} tabIndex={-1}>
+      <div className="share-head">
+        <h2>{shareText.title}</h2>
+        <IconButton icon="close" label={pageText.close} onClick={() => actions.setSharing(false)} />
+      </div>
+      {session !== undefined && <ShareForm session={session} stage={stage} />}
+    </aside>
+  );
+}
+
+function ShareForm({ session, stage }: { session: Session; stage: Stage | undefined }) {
+  const { view, actions } = usePage();
+  const stretch = useStretch(session);
+  const { name } = stretch;
+  const range = stretch.stretch;
+  const pictured = usePictured(stretch);
+  // It stays while the stretch does: a title that changes by itself can't be edited.
+  const proposed = useMemo(
+    () => proposedTitle(pictured(), session, name, range),
+    [pictured, session, name, range],
+  );
+  const [typed, setTyped] = useState<string | undefined>(undefined);
+  const theme = useTheme();
+  const jobs = useJobs();
+  const title = typed ?? proposed;
+  const link = useLink(session, range, title, stretch.goesOn);
+  // It remembers what it has read of the timeline.
+  const pageLayout = useCallback(() => stage?.layout, [stage]);
+  const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
+  const shared = {
+    view,
+    actions,
+    pictured,
+    pageLayout,
+    composer,
+    session,
+    title,
+    theme,
+    name,
+    stretch: range,
+    goesOn: stretch.goesOn,
+  };
+  const saveReplayFile = (): void =>
+    jobs.run((control) => saveReplay(shared satisfies Shared, control), {
+      title: shareText.replay.running,
+    });
+  const isRun = session.controls !== undefined;
+  return (
+    <div className="share-body">
+      <Preview shared={shared} />
+      <input
+        className="field"
+        aria-label={shareText.name}
+        value={title}
+        maxLength={TITLE_LENGTH}
+        onChange={({ currentTarget }) => {
+          setTyped(currentTarget.value);
+          // What has a name is kept, however long the viewer types.
+          stretch.hold();
+        }}
+      />
+      <StretchSwitch shared={stretch} begins={link.type === "ready" ? link.from : undefined} />
+      <CopyLink link={link} isRun={isRun} onReplay={saveReplayFile} />
+      <FileButtons shared={shared} jobs={jobs} onVideo={stretch.hold} onReplay={saveReplayFile} />
+      <Progress jobs={jobs} />
+      <p className="small muted">{isRun ? shareText.link.holdsRun : shareText.link.holds}</p>
+    </div>
+  );
+}
+
+function Progress({ jobs: { running, failure } }: { jobs: Jobs }) {
+  return (
+    <>
+      {running !== undefined && (
+        <div className="share-progress small">
+          <p role="status">{running.title}</p>
+          <progress aria-label={shareText.progress} value={running.part} />
+          <Button onClick={running.stop}>{running.stopLabel}</Button>
+        </div>
+      )}
+      {failure !== undefined && (
+        <p className="problem small" role="alert">
+          {failure}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,125 @@
+/** Creates and downloads each kind of file. Each function returns a sentence about the result. */
+import { instant } from "../../../core/base/index.ts";
+import { reportCsv, reportJson } from "../../../core/history/report/report.ts";
+import type { Layout } from "../../../core/picture/layout/index.ts";
+import type { ThemeName } from "../../../core/picture/theme/index.ts";
+import { captureOf, download } from "../../capture/recorder/index.ts";
+import {
+  type ImageComposer,
+  createImageComposer,
+  type ReplayRecording,
+  type Stretch,
+  type StretchName,
+  createReplayPage,
+  reportOf,
+  startFilm,
+} from "../files/index.ts";
+import { StoredRecording, storedRecordingOf } from "../../files/open/index.ts";
+import type { Actions, Session, SimulationControls, View, ViewStore } from "../../store/index.ts";
+import { shareText } from "../export.text.ts";
+import type { JobControl } from "./use-job.ts";
+
+/** Everything that a file is made of. */
+export interface Shared {
+  readonly view: ViewStore;
+  readonly actions: Actions;
+  /** The view that an image shows. */
+  readonly pictured: () => View;
+  /** That of the picture on the page. */
+  readonly pageLayout: () => Layout | undefined;
+  readonly composer: ImageComposer;
+  readonly session: Session;
+  readonly title: string;
+  readonly theme: ThemeName;
+  readonly name: StretchName;
+  readonly stretch: Stretch;
+  /** It reaches up to now. */
+  readonly goesOn: boolean;
+}
+
+/** The page draws a stretch that goes on once a second; a file has all up to the click. */
+function stretchOf({ session, stretch, goesOn }: Shared): Stretch {
+  return goesOn ? { ...stretch, to: session.liveTime() } : stretch;
+}
+
+export function saveFile(name: string, content: string | Blob, type: string): string {
+  const file = typeof content === "string" ? new Blob([content], { type }) : content;
+  download(name, file);
+  return shareText.saved(name, file.size);
+}
+
+export function saveReport(shared: Shared, format: "csv" | "json"): string {
+  const report = reportOf(shared.session, stretchOf(shared));
+  if (format === "csv") return saveFile("raftglass-episodes.csv", reportCsv(report), "text/csv");
+  return saveFile("raftglass-episodes.json", reportJson(report), "application/json");
+}
+
+export async function saveVideo(shared: Shared, control: JobControl): Promise<string> {
+  const { view, actions, title, theme, stretch } = shared;
+  const { onProgress, signal } = control;
+  // One of its own: it has to see every change, while the preview goes on.
+  const composer = createImageComposer(shared.pageLayout);
+  const film = startFilm(stretch, { view, actions, title, theme, composer, onProgress });
+  signal.addEventListener("abort", () => film.stop());
+  return saveFile("raftglass.webm", await film.done, "video/webm");
+}
+
+export async function saveReplay(shared: Shared, control: JobControl): Promise<string | undefined> {
+  const recording = await recordingOf(shared, control, true);
+  if (recording === undefined || control.signal.aborted) return undefined;
+  const load = async (path: string): Promise<string> => {
+    const response = await fetch(path, { signal: control.signal }).catch(() => undefined);
+    if (response?.ok !== true) throw new Error(shareText.replay.noAnswer(path));
+    return response.text();
+  };
+  const page = await createReplayPage(recording, load);
+  return control.signal.aborted ? undefined : saveFile("raftglass-replay.html", page, "text/html");
+}
+
+export async function saveRecording(
+  shared: Shared,
+  control: JobControl,
+): Promise<string | undefined> {
+  const recording = await recordingOf(shared, control, false);
+  if (recording === undefined || control.signal.aborted) return undefined;
+  return saveFile("raftglass-stretch.ndjson", recording.text, "application/x-ndjson");
+}
+
+/** All of a recording or a run is saved as it is; of a live cluster, what is in memory. */
+async function recordingOf(
+  shared: Shared,
+  control: JobControl,
+  loops: boolean,
+): Promise<ReplayRecording | undefined> {
+  const { view, session, title, name } = shared;
+  const stretch = stretchOf(shared);
+  const run = session.controls && (await recordedRun(session.controls, control));
+  if (control.signal.aborted) return undefined;
+  const stored = run ?? storedRecordingOf(session.name);
+  if (name === "all" && stored !== undefined) return { title, text: await stored.text() };
+  const excerpt = await captureOf(view).excerpt({ ...stretch, title, loops }, run);
+  if (excerpt === undefined) throw new Error(shareText.nothing);
+  return excerpt;
+}
+
+function recordedRun(
+  controls: SimulationControls,
+  { signal, onProgress }: JobControl,
+): Promise<StoredRecording | undefined> {
+  return new Promise((resolve, reject) => {
+    const close = controls.record((event) => {
+      if (event.type === "done") {
+        const { file, from } = event.outcome;
+        const stored = new StoredRecording(() => file);
+        // A long run begins later in its file than on the page.
+        stored.first = instant(0 - from);
+        resolve(stored);
+      } else if (event.type === "failed") reject(new Error(event.sentence));
+      else onProgress(event.progress);
+    });
+    signal.addEventListener("abort", () => {
+      close();
+      resolve(undefined);
+    });
+  });
+}

@@ -1,0 +1,73 @@
+/** Draws and saves images of the graph and of the sequence diagram, each with its caption. */
+import { withCaption } from "../../../core/picture/svg/index.ts";
+import {
+  PNG_RATIO,
+  canvasAsPng,
+  captionOf,
+  drawCaptioned,
+  drawGraphImage,
+  graphSvg,
+} from "../files/index.ts";
+import type { View } from "../../store/index.ts";
+import { shareText } from "../export.text.ts";
+import { type DiagramFormat, diagramSaver } from "../../sequence/panel/index.ts";
+import { type Shared, saveFile } from "./save-files.ts";
+
+export type ImageKind = "graph" | "diagram";
+type ImageDeps = Pick<Shared, "view" | "pictured" | "composer" | "title" | "theme">;
+
+export async function saveImage(
+  shared: ImageDeps,
+  kind: ImageKind,
+  format: DiagramFormat,
+): Promise<string> {
+  const name = `raftglass${kind === "diagram" ? "-diagram" : ""}.${format}`;
+  if (format === "svg") return saveFile(name, await imageSvg(shared, kind), "image/svg+xml");
+  const canvas = document.createElement("canvas");
+  await drawImage(canvas, kind, shared, PNG_RATIO);
+  return saveFile(name, await canvasAsPng(canvas), "image/png");
+}
+
+/** The diagram is saved as the page shows it, so its caption is of the instant in view. */
+export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): View {
+  return kind === "diagram" ? view.getState() : pictured();
+}
+
+/** Rejects with a sentence where there is nothing to draw. */
+export async function drawImage(
+  canvas: HTMLCanvasElement,
+  kind: ImageKind,
+  shared: ImageDeps,
+  ratio: number,
+): Promise<void> {
+  const { composer, title, theme } = shared;
+  const state = viewOfImage(shared, kind);
+  if (kind === "diagram") {
+    const image = await createImageBitmap(await diagramFile("png"));
+    drawCaptioned(canvas, image, captionOf(state, title), theme);
+    return;
+  }
+  const scene = composer.compose(state, theme)?.scene;
+  if (scene === undefined) throw new Error(shareText.nothing);
+  drawGraphImage(canvas, scene, captionOf(state, title, scene), ratio);
+}
+
+async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
+  const { composer, title, theme } = shared;
+  const state = viewOfImage(shared, kind);
+  if (kind === "graph") {
+    const scene = composer.compose(state, theme)?.scene;
+    if (scene === undefined) throw new Error(shareText.nothing);
+    return graphSvg(scene, state, title);
+  }
+  const svg = await (await diagramFile("svg")).text();
+  const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
+  const size = { width: Number(width), height: Number(height) };
+  return withCaption({ svg, ...size }, captionOf(state, title), theme);
+}
+
+async function diagramFile(format: DiagramFormat): Promise<Blob> {
+  const diagram = await diagramSaver.getState().save?.(format);
+  if (diagram === undefined) throw new Error(shareText.nothing);
+  return diagram.file;
+}

@@ -1,0 +1,109 @@
+/** Connects to a host that the viewer enters, or to one of the last ones; helps who has none. */
+import { useId, useRef, useState } from "react";
+import { displayText } from "../../core/base/index.ts";
+import { startText } from "./start.text.ts";
+import { ExporterSteps } from "../parts/lazy/nested-parts.tsx";
+import { useActions, useView } from "../parts/page/index.ts";
+import { Button, IconButton } from "../parts/controls/index.ts";
+
+const text = startText.connect;
+const URL_LENGTH = 80;
+
+export function ConnectForm({ onConnected }: { onConnected: () => void }) {
+  const actions = useActions();
+  const [url, setUrl] = useState("");
+  const [problem, setProblem] = useState<string | undefined>(undefined);
+  const field = useId();
+  const hint = useId();
+  const connect = (to: string): void => {
+    const refusal = actions.connect(to);
+    setProblem(refusal);
+    if (refusal === undefined) onConnected();
+  };
+  return (
+    <div className="connect">
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          connect(url);
+        }}
+      >
+        <h3>
+          <label htmlFor={field}>{text.label}</label>
+        </h3>
+        <div className="connect-row">
+          <input
+            id={field}
+            className="field mono"
+            type="text"
+            inputMode="url"
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            placeholder={text.example}
+            aria-invalid={problem !== undefined}
+            aria-describedby={hint}
+            value={url}
+            onChange={(event) => {
+              setUrl(event.target.value);
+              setProblem(undefined);
+            }}
+          />
+          <Button type="submit" className="button primary">
+            {text.submit}
+          </Button>
+        </div>
+        <p id={hint} className="problem small" role="status">
+          {problem}
+        </p>
+      </form>
+      <RecentHosts onConnect={connect} />
+      <ExporterHelp />
+    </div>
+  );
+}
+
+function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
+  const recent = useView((view) => view.recent);
+  const actions = useActions();
+  const title = useId();
+  const list = useRef<HTMLUListElement>(null);
+  if (recent.length === 0) return null;
+  return (
+    <div className="recent">
+      <p id={title} className="muted small">
+        {text.recent}
+      </p>
+      <ul ref={list} aria-labelledby={title}>
+        {recent.map((url) => (
+          <li key={url}>
+            <Button className="recent-open mono" onClick={() => onConnect(url)}>
+              <bdi>{displayText(url, URL_LENGTH)}</bdi>
+            </Button>
+            <IconButton
+              icon="close"
+              label={text.forget(displayText(url, URL_LENGTH))}
+              onClick={() => {
+                // This button goes away: the field above keeps the keyboard's place.
+                list.current?.closest(".connect")?.querySelector("input")?.focus();
+                actions.forget(url);
+              }}
+            />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** Help for viewers who have no exporter yet. */
+function ExporterHelp() {
+  const [wasOpened, setOpened] = useState(false);
+  return (
+    <details className="exporter-help muted small" onToggle={() => setOpened(true)}>
+      <summary>{startText.exporter.question}</summary>
+      {wasOpened && <ExporterSteps />}
+    </details>
+  );
+}

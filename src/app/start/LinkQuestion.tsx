@@ -1,0 +1,45 @@
+/** Asks whether a link may open something from another server. */
+import { useEffect, useId, useRef } from "react";
+import { displayText } from "../../core/base/index.ts";
+import { startText } from "./start.text.ts";
+import { Dialog } from "../parts/Dialog.tsx";
+import { useActions } from "../parts/page/index.ts";
+import { Button } from "../parts/controls/index.ts";
+
+const { link } = startText;
+const URL_LENGTH = 200;
+
+/** While something is open. */
+export function LinkQuestionDialog({ url }: { url: string }) {
+  const actions = useActions();
+  return (
+    <Dialog title={link.dialog} onClose={() => actions.confirmUrl(false)}>
+      <LinkQuestion url={url} />
+    </Dialog>
+  );
+}
+
+export function LinkQuestion({ url }: { url: string }) {
+  const actions = useActions();
+  const title = useId();
+  const { action, warning, accept } = url.startsWith("http") ? link.recording : link.exporter;
+  const decline = useRef<HTMLButtonElement>(null);
+  // So that Enter, pressed by mistake, connects to nothing.
+  useEffect(() => decline.current?.focus(), []);
+  return (
+    <section className="question" aria-labelledby={title}>
+      <h2 id={title}>
+        {link.question} {action} <bdi className="mono">{displayText(url, URL_LENGTH)}</bdi>
+      </h2>
+      <p>{warning}</p>
+      <div className="buttons">
+        <Button className="button primary" onClick={() => actions.confirmUrl(true)}>
+          {accept}
+        </Button>
+        <Button ref={decline} className="button" onClick={() => actions.confirmUrl(false)}>
+          {link.decline}
+        </Button>
+      </div>
+    </section>
+  );
+}

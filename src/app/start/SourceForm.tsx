@@ -1,0 +1,97 @@
+/** Everything that can be opened: a cluster, a recording, a simulation, a lesson. */
+import { type ReactNode, useState } from "react";
+import { startText } from "./start.text.ts";
+import { lazyPart } from "../parts/lazy/lazy-part.tsx";
+import { LessonList } from "../parts/lazy/nested-parts.tsx";
+import { useActions } from "../parts/page/index.ts";
+import { Button, Icon, MarkedText } from "../parts/controls/index.ts";
+import { ConnectForm } from "./ConnectForm.tsx";
+import { RecordingPicker } from "./RecordingPicker.tsx";
+
+const LastSession = lazyPart(async () => (await import("../capture/buttons/index.ts")).LastSession);
+const { recording, simulation, lesson } = startText;
+
+export function SourceForm({ onOpened }: { onOpened: () => void }) {
+  const actions = useActions();
+  // The buttons stay enabled: a disabled one would lose the focus that the opened source gets.
+  const [isOpening, setOpening] = useState(false);
+  const [isListing, setListing] = useState(false);
+  const open = async (action: () => Promise<void>): Promise<void> => {
+    if (isOpening) return;
+    setOpening(true);
+    await action();
+    setOpening(false);
+    onOpened();
+  };
+  const openFirstLesson = (): void => {
+    if (isOpening) return;
+    actions.setLesson({ id: "election", step: "" });
+    onOpened();
+  };
+  const busy = { className: "button", "aria-busy": isOpening, "aria-disabled": isOpening };
+  return (
+    <div className="sources">
+      <div className="source-box wide">
+        <ConnectForm onConnected={onOpened} />
+      </div>
+      <SourceBox isWide choice={recording}>
+        <div className="drop-zone row">
+          <Icon name="drop" />
+          <p>
+            <strong>{recording.drop}</strong>
+            <span className="small muted">{recording.paste}</span>
+          </p>
+          <RecordingPicker onOpened={onOpened} />
+          <Button
+            {...busy}
+            title={recording.sampleHint}
+            onClick={() => void open(() => actions.openSample())}
+          >
+            {recording.sample}
+          </Button>
+        </div>
+        <p className="small muted files-stay">
+          <Icon name="lock" />
+          {recording.stays}
+          <span>
+            <MarkedText text={recording.terminal} as="code" />
+          </span>
+        </p>
+        <LastSession onOpened={onOpened} />
+      </SourceBox>
+      <SourceBox choice={simulation}>
+        <Button {...busy} onClick={() => void open(() => actions.openSimulation())}>
+          {simulation.start}
+        </Button>
+      </SourceBox>
+      <SourceBox choice={lesson}>
+        <div className="buttons">
+          <Button {...busy} onClick={openFirstLesson}>
+            {lesson.start}
+          </Button>
+          <Button className="button quiet" onClick={() => setListing(true)}>
+            {startText.lessons}
+          </Button>
+        </div>
+      </SourceBox>
+      {isListing && <LessonList onClose={() => setListing(false)} onChosen={onOpened} />}
+    </div>
+  );
+}
+
+function SourceBox(props: {
+  choice: { readonly title: string; readonly text: string };
+  isWide?: boolean;
+  children: ReactNode;
+}) {
+  const { choice, isWide = false, children } = props;
+  return (
+    <section className={`source-box${isWide ? " wide" : ""}`}>
+      <h3>{choice.title}</h3>
+      <p className="muted">
+        <MarkedText text={choice.text} as="code" />
+      </p>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,59 @@
+/** The page without a source: everything that can be opened, and an example of what it shows. */
+import { useRef } from "react";
+import { shortcutOf } from "../keys/key-table.ts";
+import { PAGE_KEYS } from "../keys/keys.ts";
+import { pageText } from "../parts/page.text.ts";
+import { startText } from "./start.text.ts";
+import { ThemeButton } from "../header/ThemeButton.tsx";
+import { Complaint } from "../parts/Complaint.tsx";
+import { Tableau } from "../parts/lazy/nested-parts.tsx";
+import { usePassFocusOn } from "../parts/lazy/pass-focus-on.ts";
+import { useView } from "../parts/page/index.ts";
+import { Button, Logo } from "../parts/controls/index.ts";
+import { LinkQuestion } from "./LinkQuestion.tsx";
+import { SourceForm } from "./SourceForm.tsx";
+
+/** The workbench replaces this page by itself once a source is open. */
+const doNothing = (): void => {};
+
+export function StartPage({ onHelp }: { onHelp: () => void }) {
+  const urlToConfirm = useView((view) => view.urlToConfirm);
+  const start = useRef<HTMLDivElement>(null);
+  usePassFocusOn(start);
+  return (
+    <div ref={start} className="start">
+      <header className="start-head line">
+        <h1 className="brand line">
+          <Logo />
+          {pageText.name}
+        </h1>
+        <Button
+          className="button quiet"
+          aria-keyshortcuts={shortcutOf(PAGE_KEYS, "openHelp")}
+          onClick={onHelp}
+        >
+          {pageText.help}
+        </Button>
+        <ThemeButton />
+      </header>
+      <main className="start-main">
+        <section className="start-intro">
+          <h2>{startText.headline}</h2>
+          <p className="muted">{startText.introduction}</p>
+          <Tableau />
+        </section>
+        <div className="start-choices">
+          <Complaint
+            className="here"
+            returnFocus={() => start.current?.querySelector("input")?.focus()}
+          />
+          {urlToConfirm === undefined ? (
+            <SourceForm onOpened={doNothing} />
+          ) : (
+            <LinkQuestion url={urlToConfirm} />
+          )}
+        </div>
+      </main>
+    </div>
+  );
+}

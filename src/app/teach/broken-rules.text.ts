@@ -1,0 +1,79 @@
+/** Texts of “Break a rule”, with the properties of Raft (Figure 3 of the paper, and more). */
+import type { Instant } from "../../core/base/index.ts";
+import { FAULTS, type FaultId, type RaftProperty } from "../../core/teach/raft/index.ts";
+import { formatInstant } from "../parts/format.text.ts";
+import type { Invariant } from "../../core/teach/invariants/index.ts";
+
+export const PROPERTY_TEXT: Readonly<Record<RaftProperty | Invariant, string>> = {
+  ElectionSafety: "Election Safety: at most one leader in a term",
+  LeaderAppendOnly: "Leader Append-Only: a leader never overwrites its own log",
+  LogMatching: "Log Matching: same index and term, same log up to there",
+  LeaderCompleteness: "Leader Completeness: a new leader has all that was committed",
+  StateMachineSafety: "State Machine Safety: no two nodes apply different entries at an index",
+  Linearizability: "Linearizability: a read gives what was written last",
+  Liveness: "Liveness: a leader is elected in the end",
+  MoreThanOneLeader: "More Than One Leader: no two lead the same term at once",
+  QuorumLog: "Quorum Log: what is committed is in a log of every majority",
+  MoreUpToDateCorrect: "More Up-To-Date: who may get a vote has what the voter has committed",
+  CommittedIsDurable: "Committed Is Durable: what is committed is on a disk of every majority",
+  TermsNeverAhead: "Terms Never Ahead: no message and no disk is ahead of its node",
+  PromisesAreDurable: "Promises Are Durable: what a message tells of is on its sender's disk",
+};
+
+export function propertyName(property: RaftProperty): string {
+  return PROPERTY_TEXT[property].split(":")[0] ?? property;
+}
+
+/** The titles of the rules that are switched off. */
+export function ruleTitles(broken: readonly FaultId[]): string {
+  const rules = FAULTS.filter(({ id }) => broken.includes(id));
+  return rules.map(({ title }) => title).join(", ");
+}
+
+export const brokenRulesText = {
+  title: "Break a rule",
+  introduction: [
+    "Switch off one rule of the algorithm. What then runs is",
+    "modified Raft",
+    ", and labelled so.",
+  ],
+  modified: "Modified Raft",
+  mark: "modified Raft",
+  switchedOff: (broken: readonly FaultId[]) => `Switched off: ${ruleTitles(broken)}`,
+  restore: "Back to Raft",
+  list: "Rules that can be switched off",
+  isOff: "switched off",
+  switchOff: "Switch it off here",
+  switchOn: "Switch it on again",
+  endangers: (property: RaftProperty) => `Endangers ${PROPERTY_TEXT[property]}.`,
+  requires: (options: readonly string[]) =>
+    ` It changes something only with ${options.join(" and ")}.`,
+  preVote: "PreVote",
+  checkQuorum: "CheckQuorum",
+  readsByLease: "reads by lease",
+
+  search: "Search for a run in which it goes wrong",
+  stopSearch: "Stop the search",
+  searchProgress: "Worlds tried",
+  searching: (rule: string, worlds: number) => `“${rule}”: tried ${worlds} worlds`,
+  shortening: (rule: string, world: number) =>
+    `“${rule}” goes wrong in world ${world}; the run is made shorter.`,
+  notFound: (rule: string, property: RaftProperty) =>
+    `In no world that was tried “${rule}” made ${propertyName(property)} fall.`,
+
+  violation: "What fell",
+  aboutToFall: "It is about to fall: ",
+  hasFallen: "It has fallen: ",
+  violationTime: (at: Instant, left: number) =>
+    `At ${formatInstant(at)}${left > 0 ? `, in ${left} ms of simulated time` : ""}.`,
+  playToViolation: "Play to the fall",
+  seekViolation: "Back to just before it",
+  earlierViolation: (
+    property: Invariant | RaftProperty,
+    sentence: string,
+    at: Instant,
+    isPast: boolean,
+  ) =>
+    `Before it, at ${formatInstant(at)}, another property ${isPast ? "fell" : "falls"}. ` +
+    `${PROPERTY_TEXT[property]}. ${sentence}`,
+};

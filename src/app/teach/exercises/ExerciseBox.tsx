@@ -1,0 +1,98 @@
+/** The task of the open exercise, whether the run has solved it, and the link to hand in. */
+import { useState } from "react";
+import { instant } from "../../../core/base/index.ts";
+import {
+  EXERCISES,
+  type Exercise,
+  type Judgement,
+  runTextUntil,
+} from "../../../core/teach/exercises/index.ts";
+import { inMilliseconds } from "../../../core/teach/simulation/index.ts";
+import { withRun } from "../../browser/index.ts";
+import { exerciseText } from "../exercises.text.ts";
+import { CopyButton } from "../../parts/copy/CopyButton.tsx";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
+import { Button, IconButton } from "../../parts/controls/index.ts";
+import css from "./exercises.css?inline";
+import { useJudgement } from "./use-judgement.ts";
+
+addStyles(css);
+
+export function ExerciseBox() {
+  const id = useView((view) => view.exercise);
+  const exercise = EXERCISES.find((known) => known.id === id);
+  return exercise === undefined ? null : <OpenExercise key={id} exercise={exercise} />;
+}
+
+function OpenExercise({ exercise }: { exercise: Exercise }) {
+  const { id, title, task, level, section, hints } = exercise;
+  const [shownHints, setShownHints] = useState(0);
+  const actions = useActions();
+  const runText = useView((view) => view.simulation?.runText);
+  const judgement = useJudgement(exercise, runText);
+  const isDone = judgement?.type === "done";
+  /** A solved run ends where it was solved, so that whoever opens the link sees that moment. */
+  const link = (): string => {
+    const text = runText ?? "";
+    const solved = isDone ? runTextUntil(text, judgement.at) : text;
+    return withRun(window.location.href, solved, id);
+  };
+  return (
+    <section className="exercise" aria-label={exerciseText.label}>
+      <div className="exercise-head">
+        <h2>{title}</h2>
+        <span className="muted small">{exerciseText.kind(level, section)}</span>
+        <IconButton
+          icon="close"
+          label={exerciseText.leave}
+          onClick={() => actions.leaveExercise()}
+        />
+      </div>
+      <p className="exercise-task">{task}</p>
+      <p className="exercise-banner" aria-hidden="true">
+        {task}
+      </p>
+      <Status judgement={judgement} />
+      {shownHints > 0 && (
+        <ol className="exercise-hints" aria-label={exerciseText.hints}>
+          {hints.slice(0, shownHints).map((hint) => (
+            <li key={hint}>{hint}</li>
+          ))}
+        </ol>
+      )}
+      <div className="buttons">
+        {shownHints < hints.length && (
+          <Button onClick={() => setShownHints(shownHints + 1)}>
+            {shownHints === 0 ? exerciseText.hint : exerciseText.nextHint}
+          </Button>
+        )}
+        <Button onClick={() => void actions.openExercise(id)}>{exerciseText.beginAgain}</Button>
+        {runText !== undefined && (
+          <CopyButton label={isDone ? exerciseText.handIn : exerciseText.copyLink} text={link} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Status({ judgement }: { judgement: Judgement | undefined }) {
+  if (judgement === undefined) return <p className="exercise-state">{exerciseText.judging}</p>;
+  if (judgement.type === "open") {
+    // Not a status for screen readers: what is missing may change ten times a second.
+    return (
+      <p className="exercise-state">
+        <strong>{exerciseText.notYet}</strong> {judgement.missing}
+      </p>
+    );
+  }
+  return judgement.type === "done" ? (
+    <p className="exercise-state done" role="status">
+      <strong>{exerciseText.done(instant(inMilliseconds(judgement.at)))}</strong>
+    </p>
+  ) : (
+    <p className="exercise-state does-not-count" role="status">
+      <strong>{exerciseText.refused}</strong> {judgement.reason}
+    </p>
+  );
+}

@@ -1,0 +1,41 @@
+/** All exercises, from easy to hard, with those that the viewer has solved. */
+import { EXERCISES } from "../../../core/teach/exercises/index.ts";
+import { exerciseText } from "../exercises.text.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { useActions } from "../../parts/page/index.ts";
+import { Button } from "../../parts/controls/index.ts";
+import css from "./exercises.css?inline";
+import { useSolvedExercises } from "./solved-exercises.ts";
+
+addStyles(css);
+
+/** `onChosen` runs before the exercise opens: a dialog closes itself there. */
+export function ExerciseList({ onChosen }: { onChosen?: () => void }) {
+  const actions = useActions();
+  const solved = useSolvedExercises();
+  return (
+    <section className="exercise-list" aria-label={exerciseText.list}>
+      <h2>{exerciseText.list}</h2>
+      <p className="muted">{exerciseText.listHint}</p>
+      <ul>
+        {EXERCISES.map(({ id, title, task, level }) => (
+          <li key={id}>
+            <Button
+              className="exercise-card"
+              onClick={() => {
+                onChosen?.();
+                void actions.openExercise(id);
+              }}
+            >
+              <b>{title}</b>{" "}
+              <small className={solved.includes(id) ? "exercise-solved" : "muted"}>
+                {solved.includes(id) ? exerciseText.solved : level}
+              </small>{" "}
+              <span className="muted">{task}</span>
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,142 @@
+/** Texts around the lessons; what a lesson itself says is in core/teach/lessons. */
+import { displayText } from "../../core/base/index.ts";
+import { NETWORK_CUT } from "./network-cut.text.ts";
+
+/** Enough of a wrong name to recognise it. */
+const NAME_LENGTH = 40;
+
+export const lessonText = {
+  label: "Lesson",
+  number: (lesson: number) => `Lesson ${lesson}`,
+  leave: "Leave the lesson, and take over its cluster from here",
+  step: "Step",
+  stepOf: (step: number, steps: number) => `${step} of ${steps}`,
+  projector: "Projector",
+  picture: "Picture",
+  logs: "Logs",
+  replay: "Watch again",
+  back: "Back",
+  onward: {
+    playing: "Skip ahead",
+    asking: "Show the answer",
+    chosen: "Check",
+    next: "Next",
+    nextLesson: "Next lesson",
+    finish: "Finish",
+  },
+  rightAnswer: "✓ correct",
+  wrongAnswer: "✗ your answer",
+
+  term: (term: number) => `term ${term}`,
+  termWord: "term",
+  roles: {
+    leader: "leader",
+    candidate: "candidate",
+    "pre-candidate": "asks first",
+    follower: "follower",
+    learner: "learner",
+    inactive: "crashed",
+  } as Readonly<Record<string, string>>,
+  votes: (granted: number, voters: number | undefined) =>
+    `${granted} ${granted === 1 ? "vote" : "votes"}${voters === undefined ? "" : ` of ${voters}`}`,
+  votesShort: (granted: number, voters: number | undefined) =>
+    voters === undefined ? `${granted}` : `${granted}/${voters}`,
+  members: {
+    all: "members",
+    old: "old members",
+    new: "new members",
+    newest: "newest",
+    entry: "entry",
+    votes: "votes",
+  },
+  client: "client",
+  clientAt: (server: string) => `client at ${server}:`,
+  noAnswer: "no answer yet",
+  networkCut: NETWORK_CUT,
+  index: "index",
+  vote: "vote",
+  snapshot: (until: number) => `snapshot: 1 to ${until}`,
+  onItsWay: "on its way",
+  figureParts: "The figure of the Raft paper so far",
+  now: "now",
+
+  /** Kinds of messages, in the order of the key. */
+  kinds: {
+    "pre-vote": "asks if it could win",
+    "request-vote": "asks for a vote",
+    "append-entries": "sends entries",
+    heartbeat: "heartbeat",
+    "install-snapshot": "sends a snapshot",
+    "write-request": "passes a write on",
+    "read-index": "asks how far to read",
+  },
+  signs: {
+    hollow: "hollow: the answer",
+    timer: "time left on the election timer",
+    number: "number: term of the entry",
+    committed: "committed",
+    open: "not committed",
+    marks: {
+      votes: "filled circle: vote given; crossed out: refused",
+      progress: "● last entry known to match, ▲ sent next",
+      "commit-index": "green bar: the server knows that all before it is committed",
+    },
+  },
+
+  introduction: {
+    bar: "Start here",
+    title: "Raft in one minute",
+    parts: [
+      {
+        title: "One server can fail",
+        text:
+          "A café keeps its prices on one server. If that server fails, nobody can sell " +
+          "anything, and the prices may be lost.",
+        picture: "A café asks for the price of tea. The only server has crashed.",
+      },
+      {
+        title: "So several keep a copy",
+        text:
+          "Now three servers have the prices, and one may fail. Each writes every change into a " +
+          "numbered list, its **log**. Same list, same prices.",
+        picture: "Three servers with the same three entries. One of them has crashed.",
+      },
+      {
+        title: "One of them leads",
+        text:
+          "The **leader** takes every change, adds it to its log and sends it to the others. So " +
+          "all write the same list, in the same order.",
+        picture: "The café sends a new price to the leader, which sends it to the two others.",
+      },
+      {
+        title: "New leader, new term",
+        text:
+          "If the leader fails, the others elect a new one. Every election starts a new " +
+          "**term**. Terms are numbered, so all can tell a new leader from an old one.",
+        picture: "The old leader has crashed. Another server leads term 2 and has added an entry.",
+      },
+    ],
+    summary:
+      "**Raft** is the set of rules for this: how servers choose a leader, and how their logs " +
+      "stay the same.",
+    start: "See an election",
+    cafe: "café",
+    question: "Price of tea?",
+    change: "pie = 5",
+    crashed: "server, crashed",
+    leader: "leader",
+    logs: "each server’s log:",
+  },
+
+  lecture: {
+    label: "Lecture",
+    run: (number: string) => `Run ${displayText(number, NAME_LENGTH)}`,
+    leave: "Leave the lecture, and keep this run",
+    noRun: (number: string) => `This lecture has no run ${displayText(number, NAME_LENGTH)}.`,
+  },
+  noLesson: (id: string, lessons: string) =>
+    `There is no lesson “${displayText(id, NAME_LENGTH)}”. There are: ${lessons}.`,
+  noStep: (id: string, lesson: string, steps: string) =>
+    `There is no step “${displayText(id, NAME_LENGTH)}” in the lesson ${lesson}. ` +
+    `There are: ${steps}.`,
+};

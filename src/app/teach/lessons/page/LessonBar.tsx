@@ -1,0 +1,113 @@
+/** The bar above a lesson: its title, all steps, the projector view, and the way out. */
+import { useState } from "react";
+import { readAddress, updateAddress } from "../../../browser/index.ts";
+import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
+import { shortcutOf } from "../../../keys/key-table.ts";
+import { lessonListText } from "../../lesson-list.text.ts";
+import { lessonSheetText } from "../../lesson-sheet.text.ts";
+import { lessonText } from "../../lessons.text.ts";
+import { pageText } from "../../../parts/page.text.ts";
+import type { LessonPlace } from "../../../store/index.ts";
+import { useActions, usePage } from "../../../parts/page/index.ts";
+import { Button, IconButton, Logo } from "../../../parts/controls/index.ts";
+import { type StepInLesson, lessonNumber, sheetPlaceOf, stepList } from "../lesson-plans.ts";
+import { useLessonProgress } from "../lesson-progress.ts";
+import { LessonList } from "../list/LessonList.tsx";
+
+export function LessonBar(props: { found: StepInLesson | undefined; onProject: () => void }) {
+  const { found, onProject } = props;
+  const { view } = usePage();
+  const actions = useActions();
+  const [isListed, setListed] = useState(false);
+  const lesson = found?.plan.lesson;
+  const leave = (): void => {
+    const { simulation, session } = view.getState();
+    const text = simulation?.runText;
+    actions.setLesson(undefined);
+    updateAddress({ lecture: undefined, run: undefined });
+    // Opened again up to here, the run no longer has the lesson's later actions.
+    if (simulation !== undefined && text !== undefined) {
+      session?.controls?.openRun(text, simulation.state.at);
+    }
+  };
+  return (
+    <header className="lesson-bar">
+      <Button
+        className="lesson-brand"
+        aria-label={`${pageText.name}: ${lessonListText.open}`}
+        onClick={() => setListed(true)}
+      >
+        <Logo />
+        <b>{pageText.name}</b>
+      </Button>
+      <h1 key={lesson?.id} ref={focusTitle} tabIndex={-1}>
+        {lesson === undefined ? (
+          lessonText.introduction.bar
+        ) : (
+          <>
+            <span className="muted">{lessonText.number(lessonNumber(lesson.id))}</span>{" "}
+            <b>{lesson.title}</b>
+          </>
+        )}
+      </h1>
+      {found !== undefined && <StepChoice found={found} />}
+      <span className="lesson-space" />
+      <Button className="button quiet lesson-project" onClick={onProject}>
+        {lessonText.projector} <kbd>{shortcutOf(LESSON_KEYS, "toggleProjector")}</kbd>
+      </Button>
+      {lesson !== undefined && (
+        <Button
+          className="button quiet lesson-all"
+          onClick={() => actions.setLesson(sheetPlaceOf(lesson.id))}
+        >
+          {lessonSheetText.open}
+        </Button>
+      )}
+      <Button className="button quiet lesson-all" onClick={() => setListed(true)}>
+        {lessonListText.open}
+      </Button>
+      <IconButton icon="close" label={lessonText.leave} onClick={leave} />
+      {isListed && <LessonList onClose={() => setListed(false)} />}
+    </header>
+  );
+}
+
+/** Called when a lesson opens: those who listen hear its title. */
+function focusTitle(title: HTMLHeadingElement | null): void {
+  title?.focus({ preventScroll: true });
+}
+
+/** The steps as a row of marks, over which lies the browser's own list of them. */
+function StepChoice({ found }: { found: StepInLesson }) {
+  const { steps, index } = stepList(found, readAddress().lecture);
+  const actions = useActions();
+  const finished = useLessonProgress((state) => state.finished);
+  const isFinished = ({ id, step }: LessonPlace): boolean => finished.includes(`${id}/${step}`);
+  return (
+    <label className="lesson-steps">
+      <span className="pips" aria-hidden="true">
+        {steps.map(({ place }, position) => (
+          <i
+            key={`${place.id}/${place.step}`}
+            className={position === index ? "now" : isFinished(place) ? "done" : ""}
+          />
+        ))}
+      </span>
+      <span aria-hidden="true">{lessonText.stepOf(index + 1, steps.length)}</span>
+      <select
+        aria-label={lessonText.step}
+        value={index}
+        onChange={(event) => {
+          const next = steps[Number(event.target.value)];
+          if (next !== undefined) actions.setLesson(next.place);
+        }}
+      >
+        {steps.map(({ place, title }, position) => (
+          <option key={`${place.id}/${place.step}`} value={position}>
+            {`${position + 1}. ${title}${isFinished(place) ? " ✓" : ""}`}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,109 @@
+/** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
+import { useState } from "react";
+import { brokenRulesText } from "../../broken-rules.text.ts";
+import { lessonText } from "../../lessons.text.ts";
+import type { LessonPlace } from "../../../store/index.ts";
+import { lazyPart } from "../../../parts/lazy/lazy-part.tsx";
+import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
+import { useView } from "../../../parts/page/index.ts";
+import { Button } from "../../../parts/controls/index.ts";
+import { Introduction } from "../introduction/Introduction.tsx";
+import { INTRODUCTION, type StepInLesson, findStep, isStill } from "../lesson-plans.ts";
+import { savePrediction } from "../lesson-progress.ts";
+import css from "../lessons.css?inline";
+import { LessonBar } from "./LessonBar.tsx";
+import { StepPicture } from "./StepPicture.tsx";
+import { StepWords } from "./StepWords.tsx";
+import { useIsPhone } from "./use-is-phone.ts";
+import { useLessonKeys } from "./use-lesson-keys.ts";
+import { type ProjectorView, useProjector } from "./use-projector.ts";
+import { useSwipe } from "./use-swipe.ts";
+import { useStep } from "./use-step.ts";
+
+addStyles(css);
+
+const LessonSheet = lazyPart(async () => (await import("../sheet/LessonSheet.tsx")).LessonSheet);
+
+export function LessonPage() {
+  const place = useView((view) => view.lesson);
+  const projector = useProjector();
+  if (place?.id === INTRODUCTION.id) {
+    return (
+      <main>
+        <Introduction projector={projector} />
+      </main>
+    );
+  }
+  if (place !== undefined && isStill(place)) return <LessonSheet lesson={place.id} />;
+  const found = place === undefined ? undefined : findStep(place);
+  if (place === undefined || found === undefined) return null;
+  return (
+    <main>
+      <Lesson place={place} found={found} projector={projector} />
+    </main>
+  );
+}
+
+function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: ProjectorView }) {
+  const { place, found, projector } = props;
+  const open = useStep(place, found, projector.isOn);
+  const toggleProjector = (): void => {
+    open.keepPlace();
+    projector.toggle();
+  };
+  const { view } = found.plan.lesson;
+  const { step } = found.planned;
+  /** The step in which the viewer has changed between picture and logs. */
+  const [swappedIn, setSwappedIn] = useState<string | undefined>(undefined);
+  const isSwapped = swappedIn === step.id;
+  const isOneAtATime = useIsPhone() || projector.isOn;
+  const firstView =
+    isOneAtATime && view === "both" ? (step.isAboutLogs ? "logs" : "picture") : view;
+  const swap = (): void => setSwappedIn(isSwapped ? undefined : step.id);
+  const swipe = useSwipe(swap);
+  const shownView = !isSwapped ? firstView : firstView === "logs" ? "picture" : "logs";
+  useLessonKeys({
+    goOn: open.goOn,
+    goBack: open.goBack,
+    replay: open.replay,
+    swap,
+    toggleProjector,
+    leaveProjector: projector.isOn ? toggleProjector : undefined,
+    blank: projector.isOn ? projector.blank : undefined,
+    choose(key) {
+      const choice = Number(key) - 1;
+      if (open.state !== "asking" || step.prediction?.choices[choice] === undefined) return;
+      savePrediction(`${place.id}/${step.id}`, choice);
+    },
+  });
+  const isModified = found.planned.world.setup.broken.length > 0;
+  return (
+    <section
+      className={`lesson ${projector.className}`}
+      data-view={shownView}
+      aria-label={lessonText.label}
+    >
+      <LessonBar found={found} onProject={toggleProjector} />
+      <div className="lesson-stage" {...swipe}>
+        {isModified && <strong className="modified-raft">{brokenRulesText.mark}</strong>}
+        <StepPicture found={found} open={open} view={shownView} />
+        {view === "both" && <Tabs isLogs={shownView === "logs"} onSwap={swap} />}
+      </div>
+      <StepWords found={found} open={open} />
+    </section>
+  );
+}
+
+/** On a phone, the picture and the logs share a place. */
+function Tabs({ isLogs, onSwap }: { isLogs: boolean; onSwap: () => void }) {
+  return (
+    <div className="lesson-tabs">
+      <Button aria-pressed={!isLogs} className="" onClick={isLogs ? onSwap : undefined}>
+        {lessonText.picture}
+      </Button>
+      <Button aria-pressed={isLogs} className="" onClick={isLogs ? undefined : onSwap}>
+        {lessonText.logs}
+      </Button>
+    </div>
+  );
+}

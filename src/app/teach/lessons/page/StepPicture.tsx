@@ -1,0 +1,56 @@
+/** The picture of a step: the servers in a ring, their logs, or both, with a key. */
+import type { LessonView } from "../../../../core/teach/lessons/index.ts";
+import { lessonText } from "../../lessons.text.ts";
+import { Button } from "../../../parts/controls/index.ts";
+import type { StepInLesson } from "../lesson-plans.ts";
+import { ClientLine } from "../picture/ClientLine.tsx";
+import { FigureParts } from "../picture/FigureParts.tsx";
+import { LogGrid } from "../picture/LogGrid.tsx";
+import { columnCount } from "../picture/log-cells.ts";
+import { MemberLists } from "../picture/MemberLists.tsx";
+import { PictureKey } from "../picture/PictureKey.tsx";
+import { requestsAt } from "../picture/requests-at.ts";
+import { RingPicture } from "../picture/RingPicture.tsx";
+import type { OpenStep } from "./use-step.ts";
+
+export function StepPicture(props: { found: StepInLesson; open: OpenStep; view: LessonView }) {
+  const { found, open, view } = props;
+  const { plan, planned, index } = found;
+  const { simulation } = open;
+  if (simulation === undefined) return <div className="ring-picture" />;
+  const hasPicture = view !== "logs";
+  const hasLogs = view !== "picture";
+  const { view: lessonView, hasCommands = false } = plan.lesson;
+  const requests = requestsAt(planned, open.at);
+  const hasTimers = lessonView === "picture";
+  return (
+    <>
+      {hasPicture && <RingPicture state={simulation} requests={requests} hasTimers={hasTimers} />}
+      {hasPicture && planned.step.hasMembers === true && <MemberLists state={simulation} />}
+      {hasLogs && (
+        <LogGrid
+          state={simulation}
+          planned={planned}
+          columns={columnCount(plan.steps)}
+          hasCommands={hasCommands}
+          isAsked={open.state !== "answered" && open.state !== "finished"}
+        />
+      )}
+      {view === "logs" && lessonView === "both" && (
+        <ClientLine state={simulation} request={requests.at(-1)} />
+      )}
+      <div className="lesson-under">
+        <PictureKey
+          planned={planned}
+          hasPicture={hasPicture}
+          hasLogs={hasLogs}
+          hasTimers={hasTimers}
+        />
+        <Button className="button lesson-replay" onClick={open.replay}>
+          ↺ {lessonText.replay}
+        </Button>
+      </div>
+      {hasLogs && !hasPicture && <FigureParts plan={plan} index={index} state={simulation} />}
+    </>
+  );
+}

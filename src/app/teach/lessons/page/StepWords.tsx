@@ -1,0 +1,82 @@
+/** The words of a step: what the picture has shown so far, the question, and the way on. */
+import { readAddress } from "../../../browser/index.ts";
+import { lessonText } from "../../lessons.text.ts";
+import { Button } from "../../../parts/controls/index.ts";
+import { type StepInLesson, partOf, placeAfter, stepList } from "../lesson-plans.ts";
+import { savePrediction, useLessonProgress } from "../lesson-progress.ts";
+import { RichText } from "./RichText.tsx";
+import { StepQuestion } from "./StepQuestion.tsx";
+import type { OpenStep } from "./use-step.ts";
+
+export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep }) {
+  const { plan, planned } = found;
+  const list = stepList(found, readAddress().lecture);
+  const { step } = planned;
+  const { state, paragraphs } = open;
+  const key = `${plan.lesson.id}/${step.id}`;
+  const chosen = useLessonProgress(({ predicted }) => predicted[key]);
+  const isAnswered =
+    state === "answered" || (state === "finished" && step.prediction !== undefined);
+  const isAsked = state === "asking" || isAnswered;
+  return (
+    <div className={`lesson-words${isAsked ? " is-asked" : ""}${isAnswered ? " is-answered" : ""}`}>
+      <div className="lesson-read">
+        <h2>{step.title}</h2>
+        {/* The reason takes the place of the text. */}
+        {!isAnswered && (
+          <div className="lesson-text" role="status">
+            {paragraphs.map((text) => (
+              <p key={text} data-part={partOf(planned)}>
+                <RichText text={text} />
+              </p>
+            ))}
+          </div>
+        )}
+        {isAsked && step.prediction !== undefined && (
+          <StepQuestion
+            prediction={step.prediction}
+            part={partOf(planned)}
+            chosen={chosen}
+            isAnswered={isAnswered}
+            onChoose={(choice) => savePrediction(key, choice)}
+          />
+        )}
+      </div>
+      <footer className="lesson-go">
+        <span className="lesson-count">{lessonText.stepOf(list.index + 1, list.steps.length)}</span>
+        <Button className="button lesson-back" aria-label={lessonText.back} onClick={open.goBack}>
+          ← <span>{lessonText.back}</span>
+        </Button>
+        <Button
+          className="button lesson-again"
+          aria-label={lessonText.replay}
+          onClick={open.replay}
+        >
+          ↺
+        </Button>
+        <Button
+          className={`button lesson-onward${isMain(open, chosen) ? " primary" : ""}`}
+          aria-busy={open.isOpening}
+          onClick={open.goOn}
+        >
+          {onwardText(found, open, chosen)} <kbd aria-hidden="true">→</kbd>
+        </Button>
+      </footer>
+    </div>
+  );
+}
+
+function isMain({ state }: OpenStep, chosen: number | undefined): boolean {
+  return state !== "playing" && !(state === "asking" && chosen === undefined);
+}
+
+function onwardText(found: StepInLesson, { state }: OpenStep, chosen: number | undefined): string {
+  const { onward } = lessonText;
+  if (state === "playing") return onward.playing;
+  if (state === "reading") return onward.next;
+  if (state === "asking") return chosen === undefined ? onward.asking : onward.chosen;
+  const { lecture } = readAddress();
+  const next = placeAfter(found, lecture);
+  if (next === undefined) return onward.finish;
+  return lecture.length > 0 || next.id === found.plan.lesson.id ? onward.next : onward.nextLesson;
+}

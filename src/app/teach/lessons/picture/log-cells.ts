@@ -1,0 +1,104 @@
+/** The logs of a lesson as cells: which entries are committed, asked about, new or on their way. */
+import type { EntryId, PlannedStep } from "../../../../core/teach/lessons/index.ts";
+import type { SimulatedEntry, SimulatedNode, SimulationState } from "../../../store/index.ts";
+
+export interface LogCell {
+  readonly index: number;
+  readonly term: number;
+  /** "x = red", "no-op". */
+  readonly text: string;
+  readonly state: "committed" | "open" | "asked";
+  /** The term of the entry that was here when the step began. */
+  readonly replaced: number | undefined;
+}
+
+export interface LogRow {
+  readonly node: SimulatedNode;
+  readonly cells: readonly LogCell[];
+  /** Indexes of entries on their way to this server; of a snapshot, the first one. */
+  readonly coming: readonly number[];
+}
+
+export function logRows(
+  state: SimulationState,
+  before: PlannedStep["before"],
+  about: readonly EntryId[],
+): readonly LogRow[] {
+  return state.nodes.map((node) => {
+    const earlier = before.hosts.find(({ id }) => id === node.id)?.raft.log.entries ?? [];
+    const cells = node.log.map((entry): LogCell => {
+      const { index, term, text } = entry;
+      const old = earlier.find((each) => each.index === index)?.term;
+      const isAsked = about.some((each) => each.index === index && each.term === term);
+      return {
+        index,
+        term,
+        text: text.replace("=", " = ").replaceAll("node-", "S"),
+        state: isAsked ? "asked" : isCommitted(entry, state.nodes) ? "committed" : "open",
+        replaced: old === term ? undefined : old,
+      };
+    });
+    const end = Math.max(node.snapshotIndex, node.log.at(-1)?.index ?? 0);
+    const isSnapshotComing = state.inFlight.some(
+      ({ to, kind }) => to === node.uuid && kind === "install-snapshot",
+    );
+    const coming = comingTo(node, state).filter((index) => index > end);
+    return { node, cells, coming: isSnapshotComing ? [end + 1] : coming };
+  });
+}
+
+/** Committed in the cluster: some server knows it, whether this one does or not. */
+function isCommitted(entry: SimulatedEntry, nodes: readonly SimulatedNode[]): boolean {
+  return nodes.some(({ commitIndex, log, snapshotIndex }) => {
+    if (commitIndex < entry.index) return false;
+    const own = log.find(({ index }) => index === entry.index);
+    return own === undefined ? snapshotIndex >= entry.index : own.term === entry.term;
+  });
+}
+
+function comingTo({ uuid }: SimulatedNode, { inFlight }: SimulationState): readonly number[] {
+  const texts = inFlight
+    .filter(({ to, kind }) => to === uuid && kind === "append-entries")
+    .map(({ fields }) => fields.find(({ name }) => name === "entries")?.value ?? "");
+  // "3: x=red, 4: x=blue"
+  const indexes = texts.flatMap((text) => [...text.matchAll(/(?:^|, )(\d+): /g)]);
+  return [...new Set(indexes.map(([, index]) => Number(index)))];
+}
+
+/** A frame around copies that lie next to each other, in rows and columns from 0. */
+export interface AskedFrame {
+  readonly top: number;
+  readonly bottom: number;
+  readonly left: number;
+  readonly right: number;
+}
+
+export function askedFrames(rows: readonly LogRow[]): readonly AskedFrame[] {
+  const frames: AskedFrame[] = [];
+  for (const [row, { cells }] of rows.entries()) {
+    for (const { index, state } of cells) {
+      if (state !== "asked") continue;
+      const at = { top: row, bottom: row, left: index, right: index };
+      const above = frames.findIndex(
+        (frame) => frame.left === index && frame.right === index && frame.bottom === row - 1,
+      );
+      const beside = frames.findIndex(
+        (frame) => frame.top === row && frame.bottom === row && frame.right === index - 1,
+      );
+      const found = above === -1 ? beside : above;
+      const frame = frames[found];
+      const isColumn = above !== -1;
+      if (frame === undefined) frames.push(at);
+      else frames[found] = { ...frame, [isColumn ? "bottom" : "right"]: isColumn ? row : index };
+    }
+  }
+  return frames;
+}
+
+/** So many columns do the logs of a lesson need, so that nothing moves from step to step. */
+export function columnCount(steps: readonly PlannedStep[]): number {
+  const ends = steps.flatMap(({ world }) =>
+    world.hosts.map(({ disk }) => disk.snapshot.index + disk.entries.length),
+  );
+  return Math.max(1, ...ends);
+}

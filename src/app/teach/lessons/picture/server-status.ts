@@ -1,0 +1,47 @@
+/** A server's status in the pictures of a lesson. */
+import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
+import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import { lessonText } from "../../lessons.text.ts";
+
+export function statusOfServer({ status, role }: SimulatedNode): NodeStatus {
+  return status === "running" ? role : "inactive";
+}
+
+export function roleText(node: SimulatedNode): string {
+  const role = node.status === "running" && node.isLearner ? "learner" : statusOfServer(node);
+  return lessonText.roles[role] ?? role;
+}
+
+/** A new server has no entry yet that makes it a learner: until then, its leader's list counts. */
+export function withNewLearners(state: SimulationState): SimulationState {
+  const isNewLearner = ({ id, uuid, log }: SimulatedNode): boolean =>
+    log.length === 0 &&
+    state.nodes.some(
+      ({ followers, members }) =>
+        followers.some((follower) => follower.uuid === uuid) &&
+        members?.voters.includes(id) === false,
+    );
+  const nodes = state.nodes.map((node) =>
+    isNewLearner(node) ? { ...node, isLearner: true } : node,
+  );
+  return { ...state, nodes };
+}
+
+/** The voters that this server knows. Undefined in a joint change: each list has its own count. */
+export function voterCount({ members }: SimulatedNode): number | undefined {
+  return members?.outgoing.length === 0 ? members.voters.length : undefined;
+}
+
+/** Servers with the same number can reach each other. */
+export function groupsOf({ nodes, groups, isolated }: SimulationState): readonly number[] {
+  return nodes.map(({ id }) => {
+    if (isolated.includes(id)) return -id;
+    const group = groups.findIndex((members) => members.includes(id));
+    return group === -1 ? groups.length : group;
+  });
+}
+
+/** The class with the colour of a term: there are eight, and term 9 has the first again. */
+export function termClass(term: number): string {
+  return `t${term === 0 ? 0 : ((term - 1) % 8) + 1}`;
+}

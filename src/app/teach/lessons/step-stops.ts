@@ -1,0 +1,34 @@
+/** Where a step waits for the clicker on a projector: at each paragraph, then at its question. */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import type { PlannedStep } from "../../../core/teach/lessons/index.ts";
+import { inMilliseconds } from "../../../core/teach/simulation/index.ts";
+import type { LessonPlace } from "../../store/index.ts";
+import { instantOf } from "./lesson-plans.ts";
+import { hasReached } from "./step-state.ts";
+
+export interface StopPlace extends LessonPlace {
+  /** Opens the step at this stop, from 0. It is not part of the address. */
+  readonly stop?: number;
+}
+
+/** The question; without one, the last paragraph, which stays until the step ends. */
+export function lastStop({ step, paragraphs }: PlannedStep): number {
+  return paragraphs.length - (step.prediction === undefined ? 1 : 0);
+}
+
+export function instantOfStop(planned: PlannedStep, stop: number): Instant {
+  const paragraph = stop < lastStop(planned) ? planned.paragraphs[stop] : undefined;
+  return instant(inMilliseconds(paragraph?.at ?? planned.pausesAt));
+}
+
+export function instantOfPlace(planned: PlannedStep, { part, stop }: StopPlace): Instant {
+  return stop === undefined ? instantOf(planned, part) : instantOfStop(planned, stop);
+}
+
+/** The paragraphs that have appeared on the way to a stop. */
+export function paragraphsAt(planned: PlannedStep, at: Instant, stop: number): readonly string[] {
+  return planned.paragraphs
+    .slice(0, stop + 1)
+    .filter((paragraph) => hasReached(at, instant(inMilliseconds(paragraph.at))))
+    .map(({ text }) => text);
+}

@@ -1,0 +1,13 @@
+/** Marks a simulation in which a rule of Raft is switched off, so that nobody takes it for Raft. */
+import { brokenRulesText } from "../../broken-rules.text.ts";
+import { useView } from "../../../parts/page/index.ts";
+
+export function ModifiedMark() {
+  const broken = useView((view) => view.simulation?.state.brokenRules);
+  if (broken === undefined || broken.length === 0) return null;
+  return (
+    <span className="modified-mark small" title={brokenRulesText.switchedOff(broken)}>
+      {brokenRulesText.mark}
+    </span>
+  );
+}

@@ -1,0 +1,29 @@
+/** The open simulation with its controls, and its selected node. */
+import type {
+  SimulationControls,
+  SimulationView,
+  SimulatedNode,
+  SimulationState,
+} from "../../store/index.ts";
+import { useView } from "../../parts/page/index.ts";
+
+export interface OpenSimulation {
+  readonly simulation: SimulationView;
+  readonly controls: SimulationControls;
+}
+
+/** Undefined while another source is open, or until the first state has arrived. */
+export function useSimulation(): OpenSimulation | undefined {
+  const simulation = useView((view) => view.simulation);
+  const controls = useView((view) => view.session?.controls);
+  return simulation === undefined || controls === undefined ? undefined : { simulation, controls };
+}
+
+export function useSelectedNode(state: SimulationState): SimulatedNode | undefined {
+  const selected = useView((view) => view.selected);
+  return existingNodes(state).find(({ uuid }) => uuid === selected);
+}
+
+export function existingNodes({ nodes }: Pick<SimulationState, "nodes">): readonly SimulatedNode[] {
+  return nodes.filter(({ status }) => status !== "removed");
+}

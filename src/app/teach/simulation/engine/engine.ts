@@ -1,0 +1,281 @@
+/**
+ * The simulation engine: advances a world at the page's request. It responds with the messages of
+ * an exporter, the true state, and explanations. It has no clock: each request names a time.
+ */
+import { encode } from "../../../../core/stream/protocol/index.ts";
+import {
+  type FactListener,
+  PropertyMonitor,
+  type Microseconds,
+  type ClusterReporter,
+  type Run,
+  type Setup,
+  checkSetup,
+  createReporter,
+  encodeRun,
+  explain,
+  hostOf,
+  setupOf,
+} from "../../../../core/teach/simulation/index.ts";
+import type { TimedExplanation } from "../../../store/index.ts";
+import type {
+  EngineResponse,
+  EngineStatus,
+  NumberedRequest,
+  EngineRequest,
+  TimedFrame,
+} from "../protocol/engine-protocol.ts";
+import { RunHistory } from "./run-history.ts";
+import { uuidOf } from "./simulated-node.ts";
+import { instantOf } from "../protocol/simulation-time.ts";
+import { simulationState } from "./simulation-state.ts";
+import type { Violation } from "../../../../core/teach/invariants/index.ts";
+
+const BUDGETS = {
+  /** Maximum number of events for one request, so that the response comes quickly. */
+  advance: 4_000,
+  seek: 40_000,
+  /** After a long seek forward, only the last events are reported, to protect the page. */
+  reported: 4_000,
+};
+/** Maximum number of messages in one response. */
+const MAX_FRAMES = 20_000;
+/** Longer text does not fit into the page's address. */
+const ADDRESS_LIMIT = 8_000;
+/** With more actions the text is certainly too long. */
+const ACTIONS_IN_ADDRESS = 400;
+
+export class Engine {
+  readonly #budgets: typeof BUDGETS;
+  #history = new RunHistory(setupOf());
+  #reporter: ClusterReporter = newReporter();
+  #frames: TimedFrame[] = [];
+  #explanations: TimedExplanation[] = [];
+  #discardAfter: Microseconds | undefined;
+  /** A seek that takes several requests. Events on the way are not reported. */
+  #longSeek: { readonly to: Microseconds; readonly isBack: boolean } | undefined;
+  /** Since this time, every message has been reported. */
+  #completeFrom: Microseconds = 0;
+  /** Checks Raft's properties while rules are switched off. */
+  #monitor: PropertyMonitor | undefined;
+  /** A violation from before the checkpoint that the engine returned to. */
+  #earlierViolation: Violation | undefined;
+  readonly #onFact: FactListener = (fact, world) => {
+    this.#monitor?.onFact(fact, world);
+    this.#reportFact(fact, world);
+  };
+  readonly #reportFact: FactListener = (fact, world) => {
+    this.#reporter.onFact(fact, world);
+    const why = explain(fact, (id) => hostOf(world, id)?.name ?? uuidOf(id));
+    for (const { kind, node, text } of why) {
+      this.#explanations.push({ at: instantOf(fact.at), kind, uuid: uuidOf(node), text });
+    }
+  };
+
+  constructor(budgets = BUDGETS) {
+    this.#budgets = budgets;
+  }
+
+  handle({ number, request }: NumberedRequest): EngineResponse {
+    this.#frames = [];
+    this.#explanations = [];
+    this.#discardAfter = undefined;
+    let refusal: string | undefined;
+    let isComplete = true;
+    const isQuery = request.type === "get-run" || request.type === "get-state";
+    if (request.type !== "seek" && !isQuery) this.#endLongSeek();
+    const run = this.#requestedRun(request);
+    if (isQuery) {
+      // These requests change nothing and report no events.
+    } else if (request.type === "act") refusal = this.#act(request);
+    else if (request.type === "step") refusal = this.#history.step(this.#onFact);
+    else if (request.type === "begin") refusal = this.#begin(request.setup);
+    else if (request.type === "begin-run") isComplete = this.#beginRun(request);
+    else if (request.type === "fork") this.#fork(request.at);
+    else if (request.type === "seek") isComplete = this.#seek(request.at);
+    else if (request.type === "stop-at") this.#moveTo(request.at, this.#budgets.seek);
+    else isComplete = this.#history.forward(request.until, this.#budgets.advance, this.#onFact);
+    if (this.#longSeek === undefined && !isQuery) this.#collectFrames();
+    const { world, nextAt } = this.#history;
+    const wantsStatus = request.type === "advance" ? request.wantsState : isComplete;
+    return {
+      number,
+      type: request.type,
+      at: world.now,
+      quietUntil: Math.max(world.now, nextAt - 1),
+      discardAfter: this.#discardAfter,
+      frames: this.#frames,
+      explanations: this.#explanations,
+      status: wantsStatus
+        ? this.#status(request.type === "get-state" ? this.#history.at(request.at) : this.#history)
+        : undefined,
+      refusal,
+      isComplete,
+      run,
+    };
+  }
+
+  /** Must run before the request replaces the run. */
+  #requestedRun(request: EngineRequest): Run | undefined {
+    const until =
+      request.type === "get-run"
+        ? request.until
+        : "saveRunUntil" in request
+          ? request.saveRunUntil
+          : undefined;
+    return until === undefined ? undefined : this.#history.runUntil(until);
+  }
+
+  #begin(setup: Setup): string | undefined {
+    const checked = checkSetup(setup);
+    if (!checked.ok) return checked.error;
+    this.#restart(new RunHistory(setup));
+    return undefined;
+  }
+
+  #beginRun({ run, at }: Extract<EngineRequest, { type: "begin-run" }>): boolean {
+    this.#restart(new RunHistory(run.setup, run.actions, run.until));
+    return at === 0 || this.#seek(at);
+  }
+
+  #restart(history: RunHistory): void {
+    this.#history = history;
+    this.#reporter = newReporter();
+    this.#longSeek = undefined;
+    this.#monitor = undefined;
+    this.#earlierViolation = undefined;
+    this.#monitorRules();
+    this.#discardAfter = -1;
+    this.#pushState();
+  }
+
+  #act({ at, action }: Extract<EngineRequest, { type: "act" }>): string | undefined {
+    if (at !== undefined) this.#moveTo(at, Infinity);
+    const refusal = this.#history.act(action, this.#onFact);
+    this.#monitorRules();
+    return refusal;
+  }
+
+  /** Returns to a time in the page's past, and drops everything after it. */
+  #fork(at: Microseconds): void {
+    this.#back(at);
+    this.#history.forward(at, Infinity, this.#monitor?.onFact);
+    this.#history.dropFuture();
+    this.#discardAfter = this.#history.world.now;
+    this.#pushState();
+  }
+
+  /**
+   * Moves to the time in view. What was simulated ahead of it was never shown and can be undone.
+   */
+  #moveTo(at: Microseconds, budget: number): void {
+    if (at >= this.#history.world.now) {
+      this.#history.forward(at, budget, this.#onFact);
+      return;
+    }
+    this.#back(at);
+    this.#history.forward(at, Infinity, this.#monitor?.onFact);
+    this.#pushState();
+  }
+
+  #seek(at: Microseconds): boolean {
+    if (this.#longSeek !== undefined && this.#longSeek.to !== at) this.#endLongSeek();
+    if (this.#longSeek === undefined) {
+      const isBack = at < this.#history.world.now;
+      if (isBack) this.#back(at);
+      else if (this.#history.forward(at, this.#budgets.reported, this.#onFact)) return true;
+      else this.#discardReports();
+      this.#longSeek = { to: at, isBack };
+    }
+    if (!this.#history.forward(at, this.#budgets.seek, this.#monitor?.onFact)) return false;
+    // Now that the end is reached, go back far enough to report the last events before it.
+    if (!this.#longSeek.isBack) this.#history.rewind(this.#budgets.reported);
+    this.#endLongSeek();
+    return this.#history.forward(at, Infinity, this.#reportFact);
+  }
+
+  /** Ends the seek where it is, and reports the state there. */
+  #endLongSeek(): void {
+    if (this.#longSeek === undefined) return;
+    const { now } = this.#history.world;
+    if (this.#longSeek.isBack) this.#discardAfter = now;
+    else {
+      // The events in between were not reported, so the page must discard its timeline.
+      this.#discardAfter = -1;
+      this.#frames = [];
+      this.#completeFrom = now;
+    }
+    this.#longSeek = undefined;
+    this.#pushState();
+  }
+
+  /** Drops everything collected since the last request. */
+  #discardReports(): void {
+    this.#reporter.takeMessages(this.#history.world);
+    this.#explanations = [];
+  }
+
+  /** Returns to a checkpoint, and drops what was not reported yet. */
+  #back(at: Microseconds): void {
+    this.#discardReports();
+    this.#frames = [];
+    const before = this.#monitor?.violation;
+    this.#history.back(at);
+    this.#monitor = undefined;
+    this.#earlierViolation = undefined;
+    this.#monitorRules();
+    const isPast = before?.at !== undefined && before.at <= this.#history.world.now;
+    if (isPast) this.#earlierViolation = before;
+  }
+
+  #monitorRules(): void {
+    const { world, hasBrokenRules } = this.#history;
+    if (hasBrokenRules) this.#monitor ??= new PropertyMonitor(world);
+  }
+
+  /** Adds a message with the state of the whole cluster. */
+  #pushState(): void {
+    const { world } = this.#history;
+    this.#completeFrom = Math.min(this.#completeFrom, world.now);
+    const { ts: _, ...message } = this.#reporter.state(world);
+    this.#frames.push({ at: world.now, wire: encode(message) });
+  }
+
+  #collectFrames(): void {
+    const { world } = this.#history;
+    const messages = this.#reporter.takeMessages(world);
+    const sent = messages.slice(-MAX_FRAMES);
+    for (const { ts = 0, ...message } of sent) {
+      this.#frames.push({ at: Math.round(ts * 1_000), wire: encode(message) });
+    }
+    if (sent.length === messages.length) return;
+    // The dropped messages may have reported changes of nodes.
+    this.#pushState();
+    this.#completeFrom = this.#frames[0]?.at ?? world.now;
+  }
+
+  /** `history`: the current run, or an earlier state of it. */
+  #status(history: RunHistory): EngineStatus {
+    const { world } = history;
+    const violation = this.#earlierViolation ?? this.#monitor?.violation;
+    return {
+      at: world.now,
+      state: simulationState(world),
+      end: this.#history.end,
+      completeFrom: this.#completeFrom,
+      runText: runTextOf(history),
+      violation: (violation?.at ?? 0) <= world.now ? violation?.sentence : undefined,
+    };
+  }
+}
+
+function runTextOf({ actionsDone, run }: RunHistory): string | undefined {
+  if (actionsDone > ACTIONS_IN_ADDRESS) return undefined;
+  const text = encodeRun(run);
+  return text.length > ADDRESS_LIMIT ? undefined : text;
+}
+
+/** `ts` has the simulated time. It is removed before sending: a simulation has no date. */
+function newReporter(): ClusterReporter {
+  return createReporter({ startedAt: 0 });
+}

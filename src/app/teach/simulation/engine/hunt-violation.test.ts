@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { FAULTS, type FaultId } from "../../../../core/teach/raft/index.ts";
+import { violationIn } from "../../../../core/teach/simulation/index.ts";
+import { requireValue } from "../../../../core/base/index.ts";
+import { HUNT_LIMITS, huntViolation } from "./hunt-violation.ts";
+
+function searched(id: FaultId, limits = HUNT_LIMITS) {
+  const fault = requireValue(
+    FAULTS.find((one) => one.id === id),
+    "the fault is known",
+  );
+  const search = huntViolation(fault, limits);
+  const steps = [];
+  for (;;) {
+    const next = search.next();
+    if (next.done === true) return { fault, steps, found: next.value };
+    steps.push(next.value);
+  }
+}
+
+test("a scripted run is found at once", () => {
+  const { found, steps, fault } = searched("keeps-leading", { ...HUNT_LIMITS, replays: 0 });
+  expect(found?.violation.invariant).toBe(fault.violates);
+  expect(found?.earlierViolation).toBeUndefined();
+  expect(steps.length).toBeLessThan(HUNT_LIMITS.worlds);
+});
+
+test("a random run is simplified, and still violates the same property", () => {
+  const long = searched("skips-consistency-check", { ...HUNT_LIMITS, replays: 0 }).found;
+  const { found, steps } = searched("skips-consistency-check", { ...HUNT_LIMITS, replays: 60 });
+  expect(long?.how).toBe("chance");
+  expect(found?.run.actions.length).toBeLessThan((long?.run.actions.length ?? 0) / 2);
+  expect(steps.at(-1)?.isShortening).toBe(true);
+  expect(found && violationIn(found.run)?.invariant).toBe("LogMatching");
+});
+
+test("a run is simplified even if another property is violated earlier", () => {
+  const long = searched("forgets-tail", { ...HUNT_LIMITS, replays: 0 }).found;
+  const { found } = searched("forgets-tail", { ...HUNT_LIMITS, replays: 40 });
+  expect(found?.run.actions.length).toBeLessThan(long?.run.actions.length ?? 0);
+  expect(found && violationIn(found.run)).toEqual(found?.earlierViolation);
+  expect(found?.earlierViolation?.invariant).toBe("QuorumLog");
+  expect(found?.earlierViolation?.at).toBeLessThan(found?.violation.at ?? 0);
+  expect(found && violationIn(found.run, ["LeaderCompleteness"])).toEqual(found?.violation);
+});
+
+test("a search without a result ends after the given number of worlds", () => {
+  const { found, steps } = searched("forgets-term", { worlds: 2, steps: 50, replays: 0 });
+  expect(found).toBeUndefined();
+  expect(steps.at(-1)).toEqual({ tried: 2, of: 2, isShortening: false });
+});

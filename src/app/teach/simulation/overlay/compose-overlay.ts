@@ -1,0 +1,100 @@
+/** Computes the overlay from the simulation's state at an instant. */
+import { type Instant, clamp } from "../../../../core/base/index.ts";
+import { NODE_FLAG, type NetworkCut, networkCut } from "../../../../core/picture/scene/index.ts";
+import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { PicturePositions } from "./message-positions.ts";
+import { NO_GROUP, type OverlayScene, VOTE, VOTES_DRAWN, ensureRoom } from "./overlay-scene.ts";
+
+/** Minimum distance between nodes, in CSS pixels, for showing the term beside each. */
+const TERM_SPACE = 74;
+/** On smaller nodes the term would cover the node. */
+const TERM_RADIUS = 20;
+
+interface OverlayInput extends PicturePositions {
+  readonly state: SimulationState;
+}
+
+export function composeOverlay(scene: OverlayScene, input: OverlayInput): void {
+  const { state, nodes, nodeIndexOf: placeOf } = input;
+  ensureRoom(scene, state.nodes.length);
+  scene.radius = nodes.radius;
+  scene.hasTerms = nodes.spacing >= TERM_SPACE && nodes.radius >= TERM_RADIUS;
+  let count = 0;
+  for (const node of state.nodes) {
+    const index = placeOf(node.uuid);
+    if (index === undefined || node.status === "removed") continue;
+    scene.x[count] = nodes.x[index] ?? 0;
+    scene.y[count] = nodes.y[index] ?? 0;
+    scene.below[count] = ((nodes.flags[index] ?? 0) & NODE_FLAG.labelAbove) === 0 ? 0 : 1;
+    scene.timer[count] = timerLeft(node, input.at);
+    scene.term[count] = node.term;
+    scene.isolated[count] = state.isolated.includes(node.id) ? 1 : 0;
+    scene.group[count] = groupOf(state, node);
+    setVotes(scene, count, node, state);
+    count++;
+  }
+  scene.count = count;
+  const isCut = state.groups.length + state.isolated.length > 0;
+  scene.networkCut = isCut ? networkCutOf(scene) : undefined;
+  setCuts(scene, input);
+}
+
+/** The share of the timeout that is left, so that the arc shrinks as the timeout approaches. */
+function timerLeft({ timer }: SimulatedNode, at: Instant): number {
+  if (timer === undefined) return -1;
+  const length = timer.expiresAt - timer.startedAt;
+  return length <= 0 ? 0 : clamp((timer.expiresAt - at) / length, 0, 1);
+}
+
+/** Nodes in no group form one more group. */
+function groupOf({ groups }: SimulationState, { id }: SimulatedNode): number {
+  if (groups.length === 0) return NO_GROUP;
+  const group = groups.findIndex((members) => members.includes(id));
+  return group === -1 ? groups.length : group;
+}
+
+/** An isolated node is a group of its own. */
+function networkCutOf({
+  count,
+  x,
+  y,
+  group,
+  isolated,
+  radius,
+}: OverlayScene): NetworkCut | undefined {
+  const nodes = Array.from({ length: count }, (_, i) => ({
+    x: x[i] ?? 0,
+    y: y[i] ?? 0,
+    group: isolated[i] === 1 ? -i - 1 : (group[i] ?? NO_GROUP),
+  }));
+  return networkCut(nodes, radius);
+}
+
+function setVotes(
+  scene: OverlayScene,
+  index: number,
+  node: SimulatedNode,
+  state: SimulationState,
+): void {
+  const { ballot: votes } = node;
+  let count = 0;
+  for (const voter of votes === undefined ? [] : state.nodes) {
+    if (!voter.isVoter || count === VOTES_DRAWN) continue;
+    let vote: number = VOTE.missing;
+    if (votes?.granted.includes(voter.uuid) === true) vote = VOTE.granted;
+    else if (votes?.refused.includes(voter.uuid) === true) vote = VOTE.refused;
+    scene.votes[index * VOTES_DRAWN + count] = vote;
+    count++;
+  }
+  scene.voteCount[index] = count;
+}
+
+function setCuts(scene: OverlayScene, { state, nodes, nodeIndexOf: placeOf }: OverlayInput): void {
+  scene.cuts.length = 0;
+  const uuidOf = new Map(state.nodes.map(({ id, uuid }) => [id, uuid]));
+  for (const { from, to } of state.cuts ?? []) {
+    const [start, end] = [placeOf(uuidOf.get(from) ?? ""), placeOf(uuidOf.get(to) ?? "")];
+    if (start === undefined || end === undefined) continue;
+    scene.cuts.push(nodes.x[start] ?? 0, nodes.y[start] ?? 0, nodes.x[end] ?? 0, nodes.y[end] ?? 0);
+  }
+}

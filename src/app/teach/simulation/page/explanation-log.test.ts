@@ -1,0 +1,89 @@
+import { expect, it } from "vitest";
+import { instant } from "../../../../core/base/index.ts";
+import {
+  type TimedAction,
+  encodeRun,
+  milliseconds,
+  setupOf,
+} from "../../../../core/teach/simulation/index.ts";
+import { FakeEnvironment } from "../../../../../testing/app/fake-environment.ts";
+import { createFakeSink } from "../../../../../testing/app/fake-sink.ts";
+import type { SimulationView, TimedExplanation } from "../../../store/index.ts";
+import { fakeJob } from "../../../../../testing/app/fake-job.ts";
+import { fakePort } from "../../../../../testing/app/fake-port.ts";
+import { createSimulation } from "./simulation-source.ts";
+import { ExplanationLog } from "./explanation-log.ts";
+
+function explanationsAt(...instants: readonly number[]): readonly TimedExplanation[] {
+  return instants.map((at) => {
+    return { at: instant(at), kind: "committed", uuid: "u-1", text: `at ${at}` };
+  });
+}
+
+it("reports until when explanations were dropped", () => {
+  const memory = new ExplanationLog(3);
+  memory.add(explanationsAt(1, 2, 3));
+  expect([memory.entries.length, memory.dropped]).toEqual([3, undefined]);
+  memory.add(explanationsAt(4, 5));
+  expect(memory.entries).toEqual(explanationsAt(3, 4, 5));
+  expect(memory.dropped).toEqual({ capacity: 3, until: 2 });
+});
+
+it("drops explanations that exceed the limit at once", () => {
+  const memory = new ExplanationLog(2);
+  memory.add(explanationsAt(1, 2, 3, 4, 5, 6));
+  expect([memory.entries, memory.dropped]).toEqual([
+    explanationsAt(5, 6),
+    { capacity: 2, until: 4 },
+  ]);
+});
+
+it("still reports dropped explanations after going back", () => {
+  const memory = new ExplanationLog(2);
+  memory.add(explanationsAt(1, 2, 3, 4));
+  memory.cut(instant(3));
+  expect([memory.entries, memory.dropped?.until]).toEqual([explanationsAt(3), 2]);
+  memory.cut(instant(1));
+  expect([memory.entries, memory.dropped?.until]).toEqual([[], 1]);
+});
+
+it("has dropped nothing after a run restarts", () => {
+  const memory = new ExplanationLog(2);
+  memory.add(explanationsAt(1, 2, 3));
+  memory.cut(instant(-1));
+  expect([memory.entries, memory.dropped]).toEqual([[], undefined]);
+});
+
+it("limits the explanations of a run with many elections", () => {
+  const environment = new FakeEnvironment();
+  const views: SimulationView[] = [];
+  const timer = (ms: number, fire: () => void) => environment.timer(ms, fire);
+  const setup = setupOf({ voters: 5 });
+  const { source, controls } = createSimulation(
+    { request: { type: "begin", setup }, isPlaying: false },
+    {
+      environment,
+      openPort: fakePort(timer),
+      openJob: fakeJob(timer),
+      onView: (view) => void views.push(view),
+    },
+  );
+  source.open(createFakeSink());
+  environment.pass(10);
+  expect(views.at(-1)?.droppedExplanations).toBeUndefined();
+  const actions = Array.from({ length: 150 }, (_, n): TimedAction => {
+    return { at: milliseconds(50 * n), action: { type: "time-out-now", node: 1 + (n % 5) } };
+  });
+  controls.openRun(encodeRun({ setup, actions, until: milliseconds(7_500) }));
+  for (let at = 1_500; at <= 7_500; at += 1_500) {
+    controls.seek(instant(at));
+    environment.pass(100);
+  }
+  const { explanations = [], droppedExplanations } = views.at(-1) ?? {};
+  expect([explanations.length, droppedExplanations?.capacity]).toEqual([500, 500]);
+  expect(droppedExplanations?.until).toBeGreaterThan(0);
+  expect(droppedExplanations?.until).toBeLessThanOrEqual(explanations[0]?.at ?? 0);
+  controls.restart(setup);
+  environment.pass(100);
+  expect(views.at(-1)?.droppedExplanations).toBeUndefined();
+});

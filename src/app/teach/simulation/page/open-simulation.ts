@@ -1,0 +1,105 @@
+/** Opens a simulation from a setup, from the text of a run, or from a cluster that is in view. */
+import { type Result, ok } from "../../../../core/base/index.ts";
+import type { Cluster } from "../../../../core/stream/cluster/index.ts";
+import { type SetupOptions, decodeRun } from "../../../../core/teach/simulation/index.ts";
+import type { BrowserEnvironment, Source } from "../../../sources/index.ts";
+import type { MountOverlay } from "../../../graph/stage/index.ts";
+import type { SimulationView, SourceName, ViewStore } from "../../../store/index.ts";
+import { forkOnAction } from "./fork-on-action.ts";
+import { overlayOf } from "../overlay/overlay.ts";
+import type { OpenPort } from "../protocol/engine-protocol.ts";
+import { jobInWorker, portToWorker } from "../protocol/port-to-worker.ts";
+import { type RunAddress, runAddress } from "./run-address.ts";
+import { classroomSetup, sandboxRun } from "./sandbox.ts";
+import type { FirstRequest } from "./simulation-deps.ts";
+import { type Simulation, createSimulation } from "./simulation-source.ts";
+
+/** A setup, the text of a run, or a cluster to copy. */
+export type SimulationStart =
+  | { readonly setup: SetupOptions | undefined }
+  | { readonly run: string }
+  | { readonly cluster: Cluster };
+
+export interface OpenSimulationDeps {
+  readonly environment: BrowserEnvironment;
+  readonly view: ViewStore;
+  readonly openPort?: OpenPort;
+  readonly setRunInAddress?: (text: string) => void;
+}
+
+export interface OpenedSimulation extends Simulation {
+  /** The title has the current number of nodes each time it is read. */
+  readonly name: SourceName;
+  readonly overlay: MountOverlay;
+}
+
+/** Returns a sentence when the text is not a valid run. */
+export function openSimulation(
+  start: SimulationStart,
+  deps: OpenSimulationDeps,
+): Result<OpenedSimulation, string> {
+  const { environment, view, openPort = portToWorker } = deps;
+  const first = firstRequestOf(start);
+  if (!first.ok) return first;
+  const address = runAddress(environment, (text) => deps.setRunInAddress?.(text));
+  const opened = createSimulation(first.value, {
+    environment,
+    openPort,
+    openJob: jobInWorker,
+    onView(simulation: SimulationView) {
+      view.setState({ simulation });
+      // The address keeps the live run, so that it survives reloading the page in the past.
+      if (view.getState().session?.playhead === undefined) address.update(simulation.runText);
+    },
+  });
+  const overlay = overlayOf(() => view.getState().simulation);
+  const name = nameOf(first.value, view);
+  const controls = forkOnAction(opened.controls, () => {
+    const { session } = view.getState();
+    return session?.name === name ? session : undefined;
+  });
+  return ok({ source: closingAddress(opened.source, address), controls, name, overlay });
+}
+
+function nameOf({ request }: FirstRequest, view: ViewStore): SourceName {
+  const { voters, learners } = request.type === "begin" ? request.setup : request.run.setup;
+  return {
+    type: "simulation",
+    get title() {
+      // Nodes can be added and removed while it runs.
+      const nodes = view.getState().simulation?.state.nodes;
+      const present = nodes?.filter(({ status }) => status !== "removed").length;
+      const count = present ?? voters + learners;
+      return count === 1 ? "1 node" : `${count} nodes`;
+    },
+  };
+}
+
+/** Stops updating the address when the source closes. */
+function closingAddress(source: Source, address: RunAddress): Source {
+  return {
+    open(sink) {
+      const opened = source.open(sink);
+      const close = (): void => {
+        address.close();
+        opened.close();
+      };
+      return { ...opened, close };
+    },
+  };
+}
+
+function firstRequestOf(start: SimulationStart): Result<FirstRequest, string> {
+  if ("cluster" in start) {
+    const request = { type: "begin-run", run: sandboxRun(start.cluster), at: 0 } as const;
+    return ok({ request, isPlaying: true });
+  }
+  if ("setup" in start) {
+    return ok({ request: { type: "begin", setup: classroomSetup(start.setup) }, isPlaying: true });
+  }
+  const run = decodeRun(start.run);
+  if (!run.ok) return { ok: false, error: `The link can't be opened. ${run.error}` };
+  // It is paused at its end, to show what the link was made for.
+  const request = { type: "begin-run", run: run.value, at: run.value.until } as const;
+  return ok({ request, isPlaying: false });
+}

@@ -1,0 +1,46 @@
+/**
+ * The true state at the past instant in view. Sends one request at a time; if the viewer moves on
+ * meanwhile, the next request is for the latest instant.
+ */
+import type { Microseconds } from "../../../../core/teach/simulation/index.ts";
+import type { PastView, TimedExplanation } from "../../../store/index.ts";
+import type { EngineStatus } from "../protocol/engine-protocol.ts";
+import { timeOf } from "../protocol/simulation-time.ts";
+
+export class PastState {
+  /** Undefined in the live view. */
+  view: PastView | undefined;
+  /** From the last response. */
+  status: EngineStatus | undefined;
+  readonly #request: (at: Microseconds) => void;
+  #isPending = false;
+
+  constructor(ask: (at: Microseconds) => void) {
+    this.#request = ask;
+  }
+
+  show(view: PastView): void {
+    this.view = view;
+    const at = timeOf(view.at);
+    if (this.#isPending || this.status?.at === at) return;
+    this.#isPending = true;
+    this.#request(at);
+  }
+
+  onResponse(status: EngineStatus | undefined): void {
+    this.#isPending = false;
+    if (this.view === undefined) return;
+    this.status = status;
+    this.show(this.view);
+  }
+
+  end(): void {
+    this.view = this.status = undefined;
+  }
+
+  /** The explanations up to the instant in view. */
+  explanationsOf(all: readonly TimedExplanation[]): readonly TimedExplanation[] {
+    const { view } = this;
+    return view === undefined ? all : all.filter(({ at }) => at <= view.at);
+  }
+}

@@ -1,0 +1,87 @@
+/** Requests from the page to the simulation engine and its responses, as data for a worker. */
+import type { Action, Microseconds, Run, Setup } from "../../../../core/teach/simulation/index.ts";
+import type { TimedExplanation, SimulationState } from "../../../store/index.ts";
+
+export type EngineRequest =
+  /** Starts a new cluster. */
+  | ({ readonly type: "begin"; readonly setup: Setup } & SavesReplacedRun)
+  /** Opens a recorded run at the given time. */
+  | ({
+      readonly type: "begin-run";
+      readonly run: Run;
+      readonly at: Microseconds;
+    } & SavesReplacedRun)
+  /** Lets time pass. `wantsState`: the response should include the true state. */
+  | { readonly type: "advance"; readonly until: Microseconds; readonly wantsState: boolean }
+  /** The page was paused at this time; drop anything simulated after it. */
+  | { readonly type: "stop-at"; readonly at: Microseconds }
+  /** Without a time, the action happens where the engine is. */
+  | { readonly type: "act"; readonly at: Microseconds | undefined; readonly action: Action }
+  | { readonly type: "step" }
+  /** Drops everything after that time. */
+  | ({ readonly type: "fork"; readonly at: Microseconds } & SavesReplacedRun)
+  /** Asks for the true state at that time, without changing anything. */
+  | { readonly type: "get-state"; readonly at: Microseconds }
+  /** Asks for the run up to that time, without changing anything. */
+  | { readonly type: "get-run"; readonly until: Microseconds }
+  | { readonly type: "seek"; readonly at: Microseconds };
+
+/** Asks for the run that is being replaced, up to that time. */
+interface SavesReplacedRun {
+  readonly saveRunUntil?: Microseconds;
+}
+
+export interface NumberedRequest {
+  readonly number: number;
+  readonly request: EngineRequest;
+}
+
+/** An exporter's message, with its time. */
+export interface TimedFrame {
+  readonly at: Microseconds;
+  readonly wire: string;
+}
+
+/** The state of the simulation at one time, shown beside the picture. */
+export interface EngineStatus {
+  readonly at: Microseconds;
+  readonly state: SimulationState;
+  readonly end: Microseconds;
+  /** Since this time, every message has been reported. */
+  readonly completeFrom: Microseconds;
+  readonly runText: string | undefined;
+  readonly violation: string | undefined;
+}
+
+export interface EngineResponse {
+  /** Number of the request. */
+  readonly number: number;
+  readonly type: EngineRequest["type"];
+  /** The engine's current time. */
+  readonly at: Microseconds;
+  /** Nothing happens before this time, so the page's clock may run up to it. */
+  readonly quietUntil: Microseconds;
+  /** The page must discard everything after this time; -1 for everything. */
+  readonly discardAfter: Microseconds | undefined;
+  readonly frames: readonly TimedFrame[];
+  readonly explanations: readonly TimedExplanation[];
+  readonly status: EngineStatus | undefined;
+  readonly refusal: string | undefined;
+  /** False when the request was too long. Send it again to continue. */
+  readonly isComplete: boolean;
+  /** Only when the request asked for it. */
+  readonly run: Run | undefined;
+}
+
+/** The connection to the engine: a worker in the page, a direct call in tests. */
+export interface EnginePort {
+  send(request: NumberedRequest): void;
+  /** No response arrives after this. */
+  close(): void;
+}
+
+export type OpenPort = (deps: {
+  readonly onResponse: (response: EngineResponse) => void;
+  /** The engine has crashed, with a sentence that says why. */
+  readonly onFailure: (sentence: string) => void;
+}) => EnginePort;

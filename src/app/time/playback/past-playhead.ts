@@ -1,0 +1,281 @@
+/** Shows the open source as of an earlier instant, until the viewer goes live again. */
+import type { Instant } from "../../../core/base/index.ts";
+import { isLeading } from "../../../core/stream/cluster/index.ts";
+import {
+  type Loop,
+  PlayheadClock,
+  type SeekableRange,
+  type StepUnit,
+  stepFrom,
+} from "../../../core/history/playhead/index.ts";
+import type { BrowserEnvironment } from "../../sources/index.ts";
+import {
+  type Playhead,
+  type Session,
+  type TimeView,
+  type View,
+  type ViewStore,
+  createAnnouncer,
+  outdatedAt,
+} from "../../store/index.ts";
+import { pastConnection } from "./past-text.ts";
+import { PlayheadState } from "./playhead-state.ts";
+import { PausedSimulation } from "./paused-simulation.ts";
+
+/** Tables are updated so often: people can't read faster. */
+const TABLE_UPDATE_MS = 200;
+/** While playing, the store is updated at least so often, for what only shows an age. */
+const AGE_MS = 50;
+/** After a jump, changes of leader in so many records are announced. */
+const ANNOUNCED_RECORDS = 1_000;
+
+/** The playhead of the open session; undefined where nothing is open. */
+export function openPlayhead(
+  view: ViewStore,
+  clock: Pick<BrowserEnvironment, "now">,
+): Playhead | undefined {
+  const { session } = view.getState();
+  if (session === undefined) return undefined;
+  return session.playhead ?? new PastPlayhead(view, session, () => clock.now());
+}
+
+class PastPlayhead implements Playhead {
+  readonly #view: ViewStore;
+  readonly #live: Session;
+  readonly #wall: () => number;
+  readonly #clock: PlayheadClock;
+  readonly #past: PlayheadState;
+  readonly #announcer = createAnnouncer();
+  /** The first record whose change of leader has not been announced. */
+  #announcedUntil = 0;
+  #at: Instant | undefined;
+  #tablesUpdatedAt = -Infinity;
+  #isDirty = false;
+  readonly #simulation: PausedSimulation;
+
+  /** `live`: the live session, which a session of the past replaces in the store. */
+  constructor(view: ViewStore, live: Session, wall: () => number) {
+    this.#view = view;
+    this.#live = live;
+    this.#wall = wall;
+    this.#clock = new PlayheadClock(live.liveTime());
+    this.#past = new PlayheadState(live);
+    this.#simulation = new PausedSimulation(live);
+    view.setState({
+      session: {
+        ...live,
+        timeline: this.#past.timeline,
+        playheadTime: () => this.#clock.at,
+        isPaused: () => !this.#clock.isPlaying,
+        retry: () => this.#replay(),
+        playhead: this,
+      },
+    });
+    this.#show();
+  }
+
+  play(): void {
+    const clock = this.#clock;
+    // A loop may end where the source ends.
+    if (clock.speed > 0 && clock.at >= this.#range.to && clock.loop === undefined) {
+      if (this.#hasLive) return this.#playOn();
+      clock.seek(this.#range.from);
+    }
+    clock.play(this.#wall());
+    this.#show();
+  }
+
+  pause(): void {
+    this.#advance();
+    this.#clock.pause();
+    this.#show();
+  }
+
+  seek(at: Instant): void {
+    // A simulation has to simulate its future first.
+    const { controls } = this.#live;
+    if (controls !== undefined && at > this.#live.liveTime()) return controls.seek(at);
+    this.#clock.pause();
+    this.#clock.seek(at);
+    this.#show();
+  }
+
+  setSpeed(speed: number): void {
+    this.#advance();
+    this.#clock.speed = speed;
+    this.#show();
+  }
+
+  step(by: 1 | -1, to: StepUnit): boolean {
+    const at = stepFrom(this.#live.fullTimeline, this.#clock.at, by, to);
+    if (at !== undefined) this.seek(at);
+    // After the last message a simulation can step on to its next event.
+    else if (by > 0 && to === "message" && this.#live.controls !== undefined) this.pauseLive();
+    else this.pause();
+    return at !== undefined;
+  }
+
+  setLoop(loop: Loop | undefined): void {
+    this.#clock.loop = loop;
+    const { at } = this.#clock;
+    if (loop !== undefined && (at < loop.from || at > loop.to)) this.#clock.seek(loop.from);
+    this.#show();
+  }
+
+  goLive(): void {
+    if (!this.#hasLive) return this.seek(this.#range.to);
+    this.#return(true);
+  }
+
+  pauseLive(): void {
+    this.#return(false);
+  }
+
+  fork(playsOn = this.#clock.isPlaying && this.#clock.speed > 0): void {
+    this.pause();
+    if (!this.#isOpen) return;
+    this.#simulation.fork(playsOn, this.#past.observer, () => this.pauseLive());
+  }
+
+  publish(wall: number): number {
+    this.#advance();
+    if (!this.#isOpen) return 0;
+    this.#update(wall, wall - this.#tablesUpdatedAt >= TABLE_UPDATE_MS);
+    const announced = this.#announcer.due(wall);
+    if (announced.text !== undefined) this.#view.setState({ announcement: announced.text });
+    const isCountOld = this.#past.newMessages !== this.#view.getState().time?.newMessages;
+    const list =
+      this.#isDirty || isCountOld ? TABLE_UPDATE_MS - (wall - this.#tablesUpdatedAt) : Infinity;
+    const age = this.#clock.isPlaying ? AGE_MS : Infinity;
+    return Math.max(0, Math.min(list, age, announced.nextMs));
+  }
+
+  /** Goes live, and plays a simulation even if it was paused there. */
+  #playOn(): void {
+    this.goLive();
+    this.#live.controls?.play();
+  }
+
+  #return(goesOn: boolean): void {
+    this.#clock.pause();
+    if (!this.#isOpen) return;
+    this.#view.setState({ session: this.#live, time: undefined });
+    this.#live.controls?.viewPast(undefined, goesOn);
+    this.#live.showLive();
+  }
+
+  get #isOpen(): boolean {
+    return this.#view.getState().session?.playhead === this;
+  }
+
+  /** False for a recording, which has an end instead. */
+  get #hasLive(): boolean {
+    return this.#live.name.type !== "recording";
+  }
+
+  get #range(): SeekableRange {
+    const { from } = this.#past;
+    if (this.#hasLive) return { from, to: this.#live.liveTime() };
+    return { from, to: this.#isRead ? this.#live.liveTime() : (Infinity as Instant) };
+  }
+
+  /** False while a recording is still being read. */
+  get #isRead(): boolean {
+    return this.#hasLive || this.#live.journal.observer.status?.type === "ended";
+  }
+
+  /** Keeps the playhead from running ahead of what has been read. */
+  #waitForReading(before: Instant): void {
+    const end = this.#live.liveTime();
+    if (this.#clock.at > end && this.#clock.at > before) {
+      this.#clock.seek(end > before ? end : before);
+    }
+  }
+
+  #advance(): void {
+    const before = this.#clock.at;
+    const end = this.#clock.advance(this.#wall(), this.#range);
+    if (!this.#isRead) this.#waitForReading(before);
+    if (end === "to" && this.#hasLive) this.goLive();
+    else if (end !== undefined) this.#clock.pause();
+  }
+
+  #replay(): void {
+    this.#clock.speed = 1;
+    this.play();
+  }
+
+  /** Updates everything at once. */
+  #show(): void {
+    this.#advance();
+    if (this.#isOpen) this.#update(this.#wall(), true);
+  }
+
+  #update(wall: number, isDue: boolean): void {
+    const { at } = this.#clock;
+    const past = this.#past;
+    past.moveTo(at);
+    const view = this.#view.getState();
+    const { observed } = past;
+    const hasChanged = hasDifference(observed, view);
+    // While a recording is being read, the instant in view may get more messages.
+    if (at !== this.#at || hasChanged || past.timeline.next !== view.version) this.#isDirty = true;
+    if (at !== this.#at) this.#announceLeaders();
+    this.#at = at;
+    const time = this.#timeNow(view, isDue);
+    const outdated = outdatedAt({ ...view, ...observed, time }, at);
+    const update: Partial<View> = {
+      ...(hasChanged && observed),
+      ...(isDue && this.#isDirty && past.tables),
+      ...(hasDifference(time, view.time) && { time }),
+      ...(hasDifference(outdated, view) && outdated),
+    };
+    if (isDue) {
+      this.#tablesUpdatedAt = wall;
+      this.#isDirty = false;
+    }
+    if (Object.keys(update).length > 0) this.#view.setState(update);
+    this.#simulation.showPast(at, time.playing);
+  }
+
+  #timeNow(view: View, isDue: boolean): TimeView {
+    const { isPlaying, speed, loop, at } = this.#clock;
+    const { from, to } = this.#range;
+    const then = this.#past.connection(view);
+    const isPlain = !this.#hasLive && ((isPlaying && speed === 1) || at >= to);
+    const next = isPlain ? then : pastConnection(then, isPlaying, speed);
+    const last = view.time?.connection;
+    return {
+      playing: isPlaying,
+      speed,
+      loop,
+      newMessages:
+        isDue || view.time === undefined ? this.#past.newMessages : view.time.newMessages,
+      from,
+      connection: hasDifference(next, last) ? next : (last ?? next),
+    };
+  }
+
+  /** Announces changes of leader to screen readers while playing forwards. */
+  #announceLeaders(): void {
+    const { timeline } = this.#past;
+    const { next } = timeline;
+    for (let seq = Math.max(this.#announcedUntil, next - ANNOUNCED_RECORDS); seq < next; seq += 1) {
+      const note = timeline.noteAt(seq);
+      if (note?.type !== "change" || note.sentence === "") continue;
+      const { before, after } = note.change;
+      const wasLeading = before !== undefined && isLeading(before);
+      if (wasLeading !== (after !== undefined && isLeading(after)))
+        this.#announcer.say(note.sentence);
+    }
+    this.#announcedUntil = next;
+  }
+}
+
+/** Whether any field of `next` has another value. */
+function hasDifference<T extends object>(next: T, last: T | undefined): boolean {
+  if (last === undefined) return true;
+  return Object.keys(next).some(
+    (key) => !Object.is(Reflect.get(next, key), Reflect.get(last, key)),
+  );
+}

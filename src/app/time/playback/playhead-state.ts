@@ -1,0 +1,74 @@
+/** Rebuilds the state that the store had at an earlier instant. */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import { PastObserver, createPastTimeline } from "../../../core/history/playhead/index.ts";
+import type { SourceStatus } from "../../sources/index.ts";
+import { type Session, type View, describeConnection } from "../../store/index.ts";
+
+/** The message rate is an average over so long. */
+const RATE_MS = 2_000;
+/** Over less time a rate would mean nothing. */
+const MIN_RATE_MS = 1_000;
+
+export type ObservedFields = Pick<
+  View,
+  "cluster" | "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause"
+>;
+
+export class PlayheadState {
+  readonly timeline;
+  readonly #live: Session;
+  readonly #past: PastObserver<SourceStatus>;
+  /** `RATE_MS` earlier: the messages in between give the rate. */
+  readonly #before: PastObserver<SourceStatus>;
+  #at = instant(0);
+
+  constructor(live: Session) {
+    this.#live = live;
+    this.timeline = createPastTimeline(live.fullTimeline);
+    this.#past = new PastObserver(live.journal);
+    this.#before = new PastObserver(live.journal);
+  }
+
+  /** The oldest instant of which everything is known. */
+  get from(): Instant {
+    return instant(Math.max(this.#live.fullTimeline.from, this.#past.from));
+  }
+
+  moveTo(at: Instant): void {
+    this.#at = at;
+    this.timeline.moveTo(at);
+  }
+
+  get observed(): ObservedFields {
+    const { cluster, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.observer;
+    return { cluster, status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
+  }
+
+  /** The fields that tables show, updated a few times a second. */
+  get tables(): Pick<View, "tableCluster" | "version" | "counts"> {
+    const { cluster, tally } = this.observer;
+    const since = instant(Math.max(this.from, this.#at - RATE_MS));
+    const received = tally.total - this.#before.at(since).tally.total;
+    const rate = (received * 1_000) / Math.max(MIN_RATE_MS, this.#at - since);
+    return {
+      tableCluster: cluster,
+      version: this.timeline.next,
+      counts: { ...tally.counts(this.#at, cluster.nodes.values()), rate },
+    };
+  }
+
+  /** Messages after this instant. */
+  get newMessages(): number {
+    return this.#live.journal.observer.tally.total - this.observer.tally.total;
+  }
+
+  /** Described as if this instant were live. */
+  connection(view: View): ReturnType<typeof describeConnection> {
+    return describeConnection({ ...view, ...this.observed }, this.#at);
+  }
+
+  /** Valid until the next move: copy it to keep it. */
+  get observer() {
+    return this.#past.at(this.#at);
+  }
+}

@@ -1,0 +1,62 @@
+/** Continues a simulation from an earlier instant, and reopens the run that this replaced. */
+import { duration, since } from "../../../core/base/index.ts";
+import type { SavedRun, View } from "../../store/index.ts";
+import { timeText } from "../time.text.ts";
+import type { MenuItem } from "../../parts/menu/MenuList.tsx";
+import { usePage, useView } from "../../parts/page/index.ts";
+import { OneTimeButton } from "./OneTimeButton.tsx";
+
+export function ForkButtons() {
+  const { view } = usePage();
+  const isPast = useView(({ time }) => time !== undefined);
+  const last = useLastSavedRun();
+  if (isPast) {
+    return (
+      <OneTimeButton
+        title={timeText.continueHint}
+        onClick={() => view.getState().session?.playhead?.fork(true)}
+      >
+        {timeText.continueHere}
+      </OneTimeButton>
+    );
+  }
+  if (last === undefined) return null;
+  return (
+    <OneTimeButton
+      title={timeText.reopenHint(replacedRun(last))}
+      onClick={() => view.getState().session?.controls?.openSavedRun(last.id)}
+    >
+      {timeText.reopenRun}
+    </OneTimeButton>
+  );
+}
+
+/** The same for a menu. */
+export function forkItems({ session, simulation, time }: View): readonly MenuItem[] {
+  const fork = (): void => session?.playhead?.fork(true);
+  if (simulation === undefined) return [];
+  if (time !== undefined) return [{ id: "fork", label: timeText.continueHere, onChoose: fork }];
+  const [last] = simulation.savedRuns;
+  if (last === undefined) return [];
+  const reopen = (): void => session?.controls?.openSavedRun(last.id);
+  return [{ id: "reopen", label: timeText.reopenRun, onChoose: reopen }];
+}
+
+/** Announces the run that was replaced last; visible only while live. */
+export function ForkNotice() {
+  const isPast = useView(({ time }) => time !== undefined);
+  const last = useLastSavedRun();
+  return (
+    <p className={isPast ? "hidden" : "time-behind muted small"} role="status">
+      {last && timeText.replacedRun(replacedRun(last))}
+    </p>
+  );
+}
+
+const useLastSavedRun = (): SavedRun | undefined =>
+  useView(({ simulation }) => simulation?.savedRuns[0]);
+
+function replacedRun({ forkedAt, until, actionCount }: SavedRun) {
+  const dropped = forkedAt === undefined ? duration(until) : since(forkedAt, until);
+  return { dropped, forkedAt, actions: actionCount };
+}

@@ -1,0 +1,145 @@
+/** Runs the tape's commands, which come from keys and buttons. */
+import { clamp } from "../../../../core/base/index.ts";
+import {
+  type TimeRange,
+  type TapeWindow,
+  adjacentIncident,
+  tapeWindowShowing,
+  fullTapeWindow,
+  tapeWindowAround,
+  zoomTapeWindow,
+} from "../../../../core/picture/tape/index.ts";
+import type { TapeCommand } from "./tape-keys.ts";
+import type { TapeSituation } from "./moving-window.ts";
+import { isSameRange, withEndAt } from "./stretch.ts";
+import { type TapeState, adjacentMarker, withMarker } from "./tape-state.ts";
+
+export interface CommandTarget {
+  readonly state: TapeState;
+  readonly window: TapeWindow;
+  readonly situation: TapeSituation;
+  /** The marked stretch, or that of the incident in view. */
+  readonly stretch: TimeRange | undefined;
+  /** The range that plays in a loop. */
+  readonly loop: TimeRange | undefined;
+  show(window: TapeWindow, showsAll?: boolean): void;
+  /** Moves the playhead; after the newest instant it goes live. */
+  seek(at: number): void;
+  goLive(): void;
+  setLoop(loop: TimeRange | undefined): unknown;
+  onChange(): void;
+}
+
+export function runCommand(command: TapeCommand, target: CommandTarget): void {
+  const { state, window, situation } = target;
+  const { bounds, liveTime, playheadTime = liveTime } = situation;
+  const at = clamp(playheadTime, bounds.from, bounds.to);
+  switch (command.type) {
+    case "move":
+      go(at + window.span * command.parts, target);
+      return;
+    case "zoom":
+      target.show(zoomTapeWindow(window, command.factor, inside(window, at), bounds));
+      return;
+    case "all":
+      target.show(fullTapeWindow(bounds), true);
+      return;
+    case "end":
+      if (command.which === "first") go(bounds.from, target);
+      else {
+        state.follows = true;
+        target.goLive();
+      }
+      return;
+    case "episode":
+      go(adjacentIncident(state.incidents, at, command.direction), target);
+      return;
+    case "marker": {
+      const marker = adjacentMarker(state.markers, at, command.direction);
+      if (marker === undefined) return;
+      state.chosen = marker.at;
+      state.isNaming = false;
+      go(marker.at, target);
+      target.onChange();
+      return;
+    }
+    case "mark":
+      state.markers = withMarker(state.markers, { at, name: nextName(state) });
+      state.chosen = at;
+      state.isNaming = true;
+      target.onChange();
+      return;
+    case "settle":
+      state.chosen = undefined;
+      target.onChange();
+      return;
+    case "edge":
+      moveEnd(command, target);
+      return;
+    case "stretch":
+      changeStretch(command.act, at, target);
+  }
+}
+
+/** Moves the playhead; undefined does nothing. */
+function go(to: number | undefined, target: CommandTarget): void {
+  if (to === undefined) return;
+  const { state, window, situation } = target;
+  const { bounds } = situation;
+  const at = clamp(to, bounds.from, bounds.to);
+  target.show(tapeWindowShowing(window, at, bounds));
+  if (state.anchor !== undefined) {
+    state.stretch = timeRangeOf(state.anchor, at);
+    target.onChange();
+  }
+  target.seek(to);
+}
+
+/** If the playhead is out of view, the zoom is around the middle. */
+function inside({ begin, span }: TapeWindow, at: number): number {
+  return at < begin || at > begin + span ? begin + span / 2 : at;
+}
+
+function timeRangeOf(a: number, b: number): TimeRange {
+  return { begin: Math.min(a, b), end: Math.max(a, b) };
+}
+
+/** The first number that is no marker's name yet. */
+function nextName({ markers }: TapeState): string {
+  for (let number = 1; ; number += 1) {
+    if (!markers.some(({ name }) => name === `${number}`)) return `${number}`;
+  }
+}
+
+/** Moves an end of the stretch. An incident's stretch becomes the viewer's own; a loop follows. */
+function moveEnd(command: Extract<TapeCommand, { type: "edge" }>, target: CommandTarget): void {
+  const { state, stretch, loop, window, situation } = target;
+  if (stretch === undefined) return;
+  const { end } = command;
+  const at = "at" in command ? command.at : stretch[end] + window.span * command.parts;
+  state.stretch = withEndAt(stretch, end, at, situation.bounds);
+  if (isSameRange(stretch, loop)) target.setLoop(state.stretch);
+  target.onChange();
+}
+
+type StretchAction = Extract<TapeCommand, { type: "stretch" }>["act"];
+
+function changeStretch(action: StretchAction, at: number, target: CommandTarget): void {
+  const { state, situation } = target;
+  const { stretch, anchor } = state;
+  const isMarked = stretch !== undefined && stretch.end > stretch.begin;
+  if (action === "edge") {
+    // By keys a selection goes from the anchor to the playhead.
+    state.stretch = anchor === undefined ? undefined : timeRangeOf(anchor, at);
+    state.anchor = anchor === undefined ? at : undefined;
+  } else if (action === "drop") {
+    if (!isMarked && anchor === undefined) target.setLoop(undefined);
+    state.stretch = undefined;
+    state.anchor = undefined;
+  } else if (isMarked) {
+    state.anchor = undefined;
+    if (action === "loop") target.setLoop(stretch);
+    else target.show(tapeWindowAround(stretch.begin, stretch.end, situation.bounds));
+  }
+  target.onChange();
+}

@@ -1,0 +1,68 @@
+/** The interface between the tape and the page. */
+import type { Instant } from "../../../../core/base/index.ts";
+import type { ThemeName } from "../../../../core/picture/theme/index.ts";
+import type { NodeGap, TimeRange, TapeWindow } from "../../../../core/picture/tape/index.ts";
+import type { StretchInView } from "./stretch.ts";
+import type { TapeCommand } from "./tape-keys.ts";
+import type { TapeState, TapeSource } from "./tape-state.ts";
+
+export interface TapeProps {
+  readonly source: TapeSource;
+  readonly theme: "system" | ThemeName;
+  /** The range that playback repeats. */
+  readonly loop: TimeRange | undefined;
+  /** The incident that the viewer looks at, with a little time around it. */
+  readonly incident?: TimeRange | undefined;
+  /** Where nodes say nothing themselves: their lanes are hatched. */
+  readonly gaps?: readonly NodeGap[] | undefined;
+}
+
+export interface TapeDeps {
+  seek(at: Instant): void;
+  goLive(): void;
+  setLoop(loop: TimeRange | undefined): void;
+  /** The markers or the selection have changed. */
+  onChange(): void;
+  /** Describes the instant under the pointer; undefined when the pointer has left. */
+  onHint(text: string | undefined): void;
+  /** Describes the instant in view; undefined while live. */
+  onDescribe(text: string | undefined): void;
+  /** The tape was drawn: plots below it follow. */
+  onDraw(tape: DrawnTape): void;
+}
+
+export interface DrawnTape {
+  readonly source: TapeSource;
+  readonly window: TapeWindow;
+  /** The beginning of the known history and the live time, in the source's milliseconds. */
+  readonly from: number;
+  readonly liveTime: number;
+  /** Undefined while live. */
+  readonly playheadTime: number | undefined;
+  readonly theme: ThemeName;
+  /** In CSS pixels: the tape's width, and where its time begins. */
+  readonly width: number;
+  readonly left: number;
+  /** The marked stretch, or the incident: what is in view of it, from the tape's left edge on. */
+  readonly stretch: StretchInView | undefined;
+}
+
+export interface TapeStage {
+  update(props: TapeProps): void;
+  /** Undefined while live. */
+  setPlayhead(playheadTime: Instant | undefined): void;
+  /** Tells that messages arrived; a sleeping tape wakes up soon. */
+  setVersion(version: number): void;
+  run(command: TapeCommand): void;
+  /** Moves the playhead, at most to an end of the tape. */
+  seek(at: number): void;
+  /** The instant at `x`, in CSS pixels from the tape's left edge. */
+  instantAt(x: number): number;
+  redraw(): void;
+  /** Renames the chosen marker; without a name it is deleted. */
+  rename(name: string | undefined): void;
+  readonly state: TapeState;
+  /** The number of frames drawn so far. */
+  readonly frames: number;
+  close(): void;
+}

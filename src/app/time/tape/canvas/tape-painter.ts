@@ -1,0 +1,147 @@
+/** Paints the tape: areas as pixels, then texts and thin lines with the canvas. */
+import {
+  type FillPattern,
+  PALETTES,
+  type Palette,
+  STATUS_STYLES,
+  type ThemeName,
+} from "../../../../core/picture/theme/index.ts";
+import {
+  type TapeStrip,
+  type TapeScene,
+  CUT_OFF,
+  STATUS_BY_PRIORITY,
+  withoutCutOff,
+} from "../../../../core/picture/tape/index.ts";
+import { mixPixels, pixelOf } from "../../../graph/paint/index.ts";
+import { type Area, type Pixels, fillArea } from "./pixels.ts";
+import { TAPE_COLORS, type TapeColors } from "./tape-colors.ts";
+import { writeTape } from "./text-painter.ts";
+
+export interface TapePainter {
+  /** Sizes in CSS pixels; `ratio` is device pixels per CSS pixel. */
+  resize(width: number, height: number, ratio: number): void;
+  paint(scene: TapeScene, theme: ThemeName): void;
+}
+
+export function createTapePainter(canvas: HTMLCanvasElement): TapePainter {
+  // Pixels written by script belong in memory, not on a graphics card.
+  const context = canvas.getContext("2d", { alpha: false, willReadFrequently: true });
+  let image = new ImageData(1, 1);
+  let pixels: Pixels = { data: new Uint32Array(1), width: 1, height: 1, unit: 1 };
+  let scale = 1;
+  return {
+    resize(width, height, ratio) {
+      const across = Math.max(1, Math.round(width * ratio));
+      const down = Math.max(1, Math.round(height * ratio));
+      scale = ratio;
+      if (across === pixels.width && down === pixels.height) return;
+      canvas.width = across;
+      canvas.height = down;
+      image = new ImageData(across, down);
+      const unit = Math.max(1, Math.round(ratio));
+      pixels = { data: new Uint32Array(image.data.buffer), width: across, height: down, unit };
+    },
+    paint(scene, theme) {
+      const palette = PALETTES[theme];
+      const colors = TAPE_COLORS[theme];
+      drawAll(pixels, scene, palette, colors, scale);
+      context?.putImageData(image, 0, 0);
+      if (context !== null) writeTape(context, scene, palette, colors, scale);
+    },
+  };
+}
+
+type FillStrip = (
+  x0: number,
+  x1: number,
+  strip: TapeStrip,
+  color: number,
+  pattern?: FillPattern,
+) => void;
+
+/** How high the bar of a leader is; the other roles are thinner, or have a pattern. */
+const LANE_PX = 8;
+/** The gold edges of the band: at the beginning of a leader's time, and below it. */
+const EDGE_PX = 4;
+const UNDERLINE_PX = 2;
+
+function drawAll(
+  pixels: Pixels,
+  scene: TapeScene,
+  palette: Palette,
+  colors: TapeColors,
+  scale: number,
+): void {
+  const surface = pixelOf(palette.surface);
+  pixels.data.fill(surface);
+  const { left, columns, lanes, memory } = scene;
+  const fill: FillStrip = (x0, x1, strip, color, pattern = "solid") => {
+    fillArea(pixels, areaOf(x0, x1, strip, scale), color, pattern);
+  };
+  const muted = mixPixels(pixelOf(palette.muted), surface, 0.45);
+  if (memory.text !== "") fill(left, Math.min(left + columns, memory.x), lanes, muted, "hatch");
+  for (const { x } of scene.ticks) {
+    const at = Math.round(x);
+    if (at >= left) fill(at, at + 1, lanes, pixelOf(colors.grid));
+  }
+  const tint = mixPixels(pixelOf(palette.selection), surface, 0.08);
+  for (const range of [scene.stretch, scene.loop]) {
+    if (range !== undefined) fill(range.x0, range.x1, lanes, tint);
+  }
+  for (const { x0, x1, row } of scene.gaps) {
+    const strip = scene.rows[row];
+    if (strip !== undefined) fill(x0, x1, strip, muted, "hatch");
+  }
+  drawLanes(fill, scene, palette);
+  drawBand(fill, scene, palette, colors);
+}
+
+function areaOf(x0: number, x1: number, { y, height }: TapeStrip, scale: number): Area {
+  return {
+    x0: Math.round(x0 * scale),
+    x1: Math.round(x1 * scale),
+    y0: Math.round(y * scale),
+    y1: Math.round((y + height) * scale),
+  };
+}
+
+function drawLanes(fill: FillStrip, { runs, rows }: TapeScene, palette: Palette): void {
+  const styles = STATUS_BY_PRIORITY.map((status) => ({
+    color: pixelOf(palette.status[status]),
+    pattern: STATUS_STYLES[status].tape?.pattern ?? "line",
+  }));
+  const alarm = mixPixels(pixelOf(palette.alarm), pixelOf(palette.surface), 0.6);
+  for (let n = 0; n < runs.count; n += 1) {
+    const row = rows[runs.row[n] ?? 0];
+    const code = runs.code[n] ?? 0;
+    const style = styles[withoutCutOff(code)];
+    if (row === undefined || style === undefined) continue;
+    if (code >= CUT_OFF) fill(runs.x0[n] ?? 0, runs.x1[n] ?? 0, row, alarm, "close-hatch");
+    const strip = { y: row.y + Math.floor((row.height - LANE_PX) / 2), height: LANE_PX };
+    fill(runs.x0[n] ?? 0, runs.x1[n] ?? 0, strip, style.color, style.pattern);
+  }
+}
+
+/** Only trouble is a solid block. */
+function drawBand(
+  fill: FillStrip,
+  { band, lanes, bars }: TapeScene,
+  palette: Palette,
+  colors: TapeColors,
+): void {
+  const leader = pixelOf(palette.status.leader);
+  const surface = pixelOf(palette.surface);
+  const bottom = { y: band.y + band.height - UNDERLINE_PX, height: UNDERLINE_PX };
+  for (const { type, x0, x1 } of bars) {
+    if (type === "leader") {
+      fill(x0, x1, band, pixelOf(colors.leaderTint));
+      fill(x0, Math.min(x1, x0 + EDGE_PX), band, leader);
+      fill(x0, x1, bottom, leader);
+    } else if (type === "gap") {
+      const whole = { y: band.y, height: lanes.y + lanes.height - band.y };
+      fill(x0, x1, whole, surface);
+      fill(x0, x1, whole, mixPixels(pixelOf(palette.muted), surface, 0.6), "close-hatch");
+    } else fill(x0, x1, band, pixelOf(palette.alarm));
+  }
+}

@@ -1,0 +1,300 @@
+/** The tape in the page: canvas, input and redraws. It sleeps while nothing moves by a pixel. */
+import { type Instant, clamp, instant } from "../../../../core/base/index.ts";
+import {
+  type TapeScene,
+  type TapeWindow,
+  type TimeRange,
+  composeTape,
+  createTapeScene,
+  panTapeWindow,
+  measureTape,
+  zoomTapeWindow,
+} from "../../../../core/picture/tape/index.ts";
+import { createTicker, watchPage } from "../../../graph/stage/index.ts";
+import { runCommand } from "./tape-commands.ts";
+import { describeInstant, updateSliderAria } from "./describe-instant.ts";
+import { type TapeGesture, createGestureRecognizer } from "./pointer-gestures.ts";
+import { type TapeCommand, commandOfKey } from "./tape-keys.ts";
+import { listenToTape } from "./dom-events.ts";
+import { type TapeSituation, MovingWindow } from "./moving-window.ts";
+import type { TapeDeps, TapeStage, TapeProps } from "./tape-interface.ts";
+import { LIVE_MS, RedrawInterval } from "./redraw-interval.ts";
+import { NodeNames } from "./node-names.ts";
+import { isSameRange, stretchInView } from "./stretch.ts";
+import { createTapePainter } from "./tape-painter.ts";
+import { gestureOfWheel } from "./wheel-delta.ts";
+import { type TapeState, tapeStateOf, renameChosenMarker } from "./tape-state.ts";
+
+/** A sleeping tape wakes up so long after messages arrived. */
+const WAKE_MS = 250;
+/** How often screen readers get a new description. */
+const ARIA_EVERY_MS = 1_000;
+/** The longest time between the clicks of a double click. */
+const DOUBLE_MS = 1_000;
+/** A click this close to a marker means the marker, in pixels. */
+const FLAG_REACH = 4;
+
+export function mountTape(host: HTMLElement, props: TapeProps, deps: TapeDeps): TapeStage {
+  return new MountedTape(host, props, deps);
+}
+
+class MountedTape implements TapeStage {
+  readonly #host: HTMLElement;
+  readonly #deps: TapeDeps;
+  readonly #canvas = document.createElement("canvas");
+  readonly #painter;
+  readonly #page;
+  readonly #ticker;
+  readonly #gestures = createGestureRecognizer();
+  readonly #scene: TapeScene = createTapeScene();
+  readonly #window = new MovingWindow(() => this.state);
+  readonly #unlisten: () => void;
+  /** The pointer's x. The instant under it changes while the tape moves. */
+  #hoverX: number | undefined;
+  /** When a click last left the live time. */
+  #leftAt = -Infinity;
+  readonly #redrawInterval = new RedrawInterval();
+  #props: TapeProps;
+  #version = -1;
+  #playheadTime: Instant | undefined;
+  #describedAt = -Infinity;
+  #isWakeScheduled = false;
+  readonly #names = new NodeNames();
+  frames = 0;
+
+  constructor(host: HTMLElement, props: TapeProps, deps: TapeDeps) {
+    this.#host = host;
+    this.#props = props;
+    this.#deps = deps;
+    host.append(this.#canvas);
+    this.#painter = createTapePainter(this.#canvas);
+    this.#ticker = createTicker((wall) => {
+      this.#frame(wall);
+      return false;
+    });
+    this.#page = watchPage(host, () => this.redraw());
+    this.#unlisten = listenToTape(host, () => this.#page.scale, {
+      left: () => measureTape(this.#page.size).left,
+      axisY: () => this.#scene.axis.y,
+      gestures: this.#gestures,
+      onGestures: (gestures) => this.#performAll(gestures),
+      onWheel: (delta, x) => this.#performAll([gestureOfWheel(delta, x)]),
+      onDoubleClick: () => this.#showAll(),
+      onFocus: () => this.redraw(),
+      onKey: (key, shift) => {
+        const command = commandOfKey(key, shift);
+        if (command !== undefined) this.run(command);
+        return command !== undefined;
+      },
+    });
+    this.redraw();
+  }
+
+  update(props: TapeProps): void {
+    const { incident } = props;
+    if (incident !== undefined && !isSameRange(incident, this.#props.incident))
+      this.#window.showRange(incident, this.#situation());
+    this.#props = props;
+    this.redraw();
+  }
+
+  setPlayhead(playheadTime: Instant | undefined): void {
+    if (playheadTime !== this.#playheadTime) this.redraw();
+    this.#playheadTime = playheadTime;
+  }
+
+  setVersion(version: number): void {
+    if (version === this.#version || this.#isWakeScheduled) return;
+    this.#version = version;
+    this.#wake(WAKE_MS);
+  }
+
+  run(command: TapeCommand): void {
+    const situation = this.#situation();
+    runCommand(command, {
+      state: this.state,
+      window: this.#windowNow(),
+      situation,
+      stretch: this.#stretch,
+      loop: this.#props.loop,
+      show: (window, showsAll) => this.#window.set(window, situation.liveTime, showsAll),
+      seek: (at) => this.seek(at),
+      goLive: () => this.#deps.goLive(),
+      setLoop: (loop) => loop !== this.#props.loop && this.#deps.setLoop(loop),
+      onChange: () => this.#deps.onChange(),
+    });
+    this.redraw();
+  }
+
+  rename(name: string | undefined): void {
+    renameChosenMarker(this.state, name);
+    this.#deps.onChange();
+    this.redraw();
+  }
+
+  instantAt(x: number): number {
+    return this.#atOf(x / this.#page.scale);
+  }
+
+  get #stretch(): TimeRange | undefined {
+    const isPast = this.#props.source.playheadTime() !== undefined;
+    return this.state.stretch ?? (isPast ? this.#props.incident : undefined);
+  }
+
+  close(): void {
+    this.#unlisten();
+    this.#ticker.close();
+    this.#page.close();
+    this.#canvas.remove();
+  }
+
+  redraw(): void {
+    this.#ticker.request();
+  }
+
+  get state(): TapeState {
+    const { timeline, marks } = this.#props.source;
+    return tapeStateOf(timeline, marks);
+  }
+
+  #situation(): TapeSituation {
+    const source = this.#props.source;
+    const liveTime = source.liveTime();
+    return {
+      liveTime,
+      playheadTime: source.playheadTime(),
+      bounds: { from: this.state.tape.from, to: Math.max(liveTime, source.end()) },
+      columns: measureTape(this.#page.size).columns,
+      hasNow: source.hasNow,
+    };
+  }
+
+  #windowNow(): TapeWindow {
+    return this.#window.at(this.#situation());
+  }
+
+  #atOf(x: number): number {
+    const { begin, span } = this.#windowNow();
+    const { left, columns } = measureTape(this.#page.size);
+    return begin + ((x - left) / columns) * span;
+  }
+
+  seek(at: number): void {
+    const { bounds } = this.#situation();
+    if (at >= bounds.to) this.#deps.goLive();
+    else this.#deps.seek(instant(Math.max(at, bounds.from)));
+  }
+
+  /** The first click of a double click left the live time: undo that. */
+  #showAll(): void {
+    if (performance.now() - this.#leftAt < DOUBLE_MS) this.#deps.goLive();
+    this.run({ type: "all" });
+  }
+
+  /** Seeks to a marker if the click was close to one. */
+  #seekNear(x: number): void {
+    const { state } = this;
+    if (this.#props.source.playheadTime() === undefined) this.#leftAt = performance.now();
+    const reach = this.#atOf(x + FLAG_REACH) - this.#atOf(x);
+    const at = this.#atOf(x);
+    const hit = state.markers.find((marker) => Math.abs(marker.at - at) <= reach);
+    state.chosen = hit?.at;
+    state.isNaming = false;
+    this.#deps.onChange();
+    this.seek(hit?.at ?? at);
+  }
+
+  #performAll(gestures: readonly TapeGesture[]): void {
+    for (const command of gestures) this.#perform(command);
+    this.redraw();
+  }
+
+  #perform(command: TapeGesture): void {
+    const { bounds, liveTime, columns } = this.#situation();
+    const window = this.#windowNow();
+    if (command.type === "seek") this.#seekNear(command.x);
+    else if (command.type === "hover") this.#hoverX = command.x;
+    else if (command.type === "zoom") {
+      const zoomed = zoomTapeWindow(window, command.factor, this.#atOf(command.x), bounds);
+      this.#window.set(zoomed, liveTime);
+    } else if (command.type === "pan") {
+      const by = (-command.by / columns) * window.span;
+      this.#window.set(panTapeWindow(window, by, bounds), liveTime);
+    } else {
+      const end = (x: number): number => clamp(this.#atOf(x), bounds.from, bounds.to);
+      const [begin, last] = [end(command.x0), end(command.x1)];
+      this.state.stretch = last > begin ? { begin, end: last } : undefined;
+      this.state.anchor = undefined;
+      if (command.isDone) this.#deps.onChange();
+    }
+  }
+
+  #frame(wall: number): void {
+    this.#isWakeScheduled = false;
+    const { size, pixelRatio, systemTheme, scale } = this.#page;
+    if (size.width < 1 || size.height < 1) return;
+    const state = this.state;
+    state.catchUp(this.#props.source);
+    const situation = this.#situation();
+    const window = this.#window.at(situation);
+    const { liveTime, playheadTime } = situation;
+    const { source, loop, gaps } = this.#props;
+    const stretch = this.#stretch;
+    const dayShift = source.dayShiftAt?.(instant(liveTime));
+    composeTape(this.#scene, {
+      tape: state.tape,
+      incidents: state.incidents,
+      window,
+      size,
+      liveTime,
+      confirmedTime: source.confirmedTime?.(),
+      hasNow: source.hasNow,
+      playhead: playheadTime,
+      markers: state.markers,
+      stretch,
+      loop,
+      gaps,
+      hover: this.#hoverX === undefined ? undefined : this.#atOf(this.#hoverX),
+      dayShift,
+      ...this.#names.of(source.cluster()),
+    });
+    const theme = this.#props.theme === "system" ? systemTheme : this.#props.theme;
+    this.#painter.resize(size.width, size.height, pixelRatio);
+    this.#painter.paint(this.#scene, theme);
+    this.frames += 1;
+    this.#deps.onDraw({
+      source,
+      window,
+      from: situation.bounds.from,
+      liveTime,
+      playheadTime,
+      theme,
+      width: size.width,
+      left: this.#scene.left,
+      stretch: stretchInView(stretch, this.#scene, scale),
+    });
+    const next = this.#redrawInterval.next(wall, window, situation);
+    // Live, it changes together with the seconds of the clock.
+    const clock = next === LIVE_MS ? liveTime + (dayShift ?? 0) : wall;
+    if (next !== undefined) this.#wake(next - (clock % next));
+    const x = this.#hoverX;
+    this.#deps.onHint(
+      x === undefined ? undefined : describeInstant(state, source, this.#atOf(x), liveTime),
+    );
+    // While time runs, the description changes rarely; a paused one is updated at once.
+    if (
+      playheadTime === undefined &&
+      next !== undefined &&
+      wall < this.#describedAt + ARIA_EVERY_MS
+    )
+      return;
+    this.#describedAt = wall;
+    const text = updateSliderAria(this.#host, state, source, situation);
+    this.#deps.onDescribe(playheadTime === undefined ? undefined : text);
+  }
+
+  #wake(inMs: number): void {
+    this.#isWakeScheduled = true;
+    this.#ticker.requestIn(inMs);
+  }
+}

@@ -1,0 +1,186 @@
+/** Paints the texts and thin lines of the tape. */
+import { lettersThatFit } from "../../../../core/stream/cluster/index.ts";
+import type { Palette } from "../../../../core/picture/theme/index.ts";
+import type { TapeScene, TapeStrip } from "../../../../core/picture/tape/index.ts";
+import type { TapeColors } from "./tape-colors.ts";
+
+type Context = CanvasRenderingContext2D;
+
+const FONT = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
+const SIZE = 12;
+/** Between a name and its lane. */
+const NAME_GAP = 12;
+/** Between two texts of the axis. */
+const TEXT_GAP = 6;
+
+export function writeTape(
+  context: Context,
+  scene: TapeScene,
+  palette: Palette,
+  colors: TapeColors,
+  scale: number,
+): void {
+  context.setTransform(scale, 0, 0, scale, 0, 0);
+  context.textBaseline = "middle";
+  writeNames(context, scene, palette);
+  writeBand(context, scene, palette, colors);
+  drawEnds(context, scene, palette);
+  drawLines(context, scene, palette, colors);
+  new AxisWriter(context, scene, palette, colors).write();
+  context.setTransform(1, 0, 0, 1, 0, 0);
+}
+
+function middle({ y, height }: TapeStrip): number {
+  return y + height / 2 + 0.5;
+}
+
+function font(context: Context, weight = 400): void {
+  context.font = `${weight} ${SIZE}px ${FONT}`;
+}
+
+/** A marker may be a sentence: its beginning says most. */
+function cutAtEnd(context: Context, text: string, most: number): string {
+  if (context.measureText(text).width <= most) return text;
+  const letters = Array.from(text);
+  for (let length = Math.min(letters.length - 1, Math.ceil(most / 3)); length > 1; length -= 1) {
+    const short = `${letters.slice(0, length).join("").trimEnd()}…`;
+    if (context.measureText(short).width <= most) return short;
+  }
+  return "…";
+}
+
+function writeNames(context: Context, scene: TapeScene, palette: Palette): void {
+  const right = scene.left - NAME_GAP;
+  context.textAlign = "end";
+  font(context);
+  context.fillStyle = palette.muted;
+  context.fillText("leader", right, middle(scene.band));
+  const fits = (text: string): boolean => context.measureText(text).width <= right;
+  for (const row of scene.rows) {
+    context.fillStyle = row.type === "node" ? palette.ink : palette.muted;
+    const letters = row.type === "node" ? lettersThatFit(row.label, scene.cutName, fits) : Infinity;
+    context.fillText(scene.cutName(row.label, letters), right, middle(row), right);
+  }
+}
+
+/** Writes leaders and incidents on the band. */
+function writeBand(context: Context, scene: TapeScene, palette: Palette, colors: TapeColors): void {
+  font(context, 600);
+  context.textAlign = "start";
+  for (const { type, x0, x1, texts } of scene.bars) {
+    const from = x0 + (type === "leader" ? 12 : 8);
+    const text = texts.find((each) => context.measureText(each).width <= x1 - from - 4);
+    if (text === undefined || text === "") continue;
+    if (type === "gap") {
+      context.fillStyle = palette.surface;
+      context.fillRect(from - 4, scene.band.y + 2, context.measureText(text).width + 8, 16);
+    }
+    const isOnInk = type === "leader" || type === "gap";
+    context.fillStyle = isOnInk ? palette.ink : colors.onAlarm;
+    context.fillText(text, from, middle(scene.band));
+  }
+}
+
+/** The ends of the marked stretch, and of what is repeated. */
+function drawEnds(context: Context, scene: TapeScene, palette: Palette): void {
+  const { lanes } = scene;
+  context.fillStyle = palette.selection;
+  for (const range of [scene.stretch, scene.loop]) {
+    if (range === undefined) continue;
+    context.fillRect(Math.round(range.x0), lanes.y - 4, 2, lanes.height + 4);
+    context.fillRect(Math.round(range.x1) - 2, lanes.y - 4, 2, lanes.height + 4);
+  }
+}
+
+/** The present is at the right edge, but for a rounding error. */
+function isInView({ left, columns }: TapeScene, x: number): boolean {
+  return x > left - 0.5 && x < left + columns + 0.5;
+}
+
+/** Draws lines for pointer, markers, now and playhead; the last one on top. */
+function drawLines(context: Context, scene: TapeScene, palette: Palette, colors: TapeColors): void {
+  const { left, columns, axis, lanes } = scene;
+  const line = (x: number | undefined, color: string, width: number, top = 0): void => {
+    if (x === undefined || !isInView(scene, x)) return;
+    context.fillStyle = color;
+    // At the right edge, too, all of it is seen.
+    context.fillRect(Math.min(Math.round(x), left + columns - width), top, width, axis.y + 4 - top);
+  };
+  line(scene.hoverX, palette.muted, 1);
+  for (const { x } of scene.markers) line(x, palette.ink, 1, lanes.y);
+  if (scene.hasNow) line(scene.liveX, colors.now, 2);
+  line(scene.playhead?.x, palette.ink, 2);
+}
+
+function fillRounded(
+  context: Context,
+  color: string,
+  box: readonly [x: number, y: number, width: number, height: number],
+  radius: number,
+): void {
+  context.fillStyle = color;
+  context.beginPath();
+  context.roundRect(...box, radius);
+  context.fill();
+}
+
+/** Writes the axis from the most important text on: whatever would touch another is left out. */
+class AxisWriter {
+  readonly #context: Context;
+  readonly #scene: TapeScene;
+  readonly #palette: Palette;
+  readonly #colors: TapeColors;
+  readonly #taken: [x0: number, x1: number][] = [];
+
+  constructor(context: Context, scene: TapeScene, palette: Palette, colors: TapeColors) {
+    this.#context = context;
+    this.#scene = scene;
+    this.#palette = palette;
+    this.#colors = colors;
+  }
+
+  write(): void {
+    const { playhead, memory, markers, ticks, liveX, hasNow } = this.#scene;
+    const { ink, surface, muted } = this.#palette;
+    font(this.#context, 600);
+    this.#context.textAlign = "center";
+    if (playhead !== undefined) this.#text(playhead.x, playhead.text, this.#colors.onAlarm, ink);
+    if (hasNow) this.#text(liveX, "now", this.#colors.now);
+    for (const { x, text } of markers) {
+      this.#text(x, cutAtEnd(this.#context, text, 120), ink, surface, ink);
+    }
+    font(this.#context);
+    this.#textNear(memory.x, memory.text, muted);
+    for (const { x, text } of ticks) this.#text(x, text, muted);
+  }
+
+  /** Below `at`, or beside the text that is there: the playhead often is where history begins. */
+  #textNear(at: number, text: string, color: string): void {
+    if (!isInView(this.#scene, at)) return;
+    const reach = this.#context.measureText(text).width / 2 + TEXT_GAP + 1;
+    const beside = this.#taken
+      .filter(([from, to]) => at > from - reach && at < to + reach)
+      .flatMap(([from, to]) => [from - reach, to + reach]);
+    for (const x of [at, ...beside]) if (this.#text(x, text, color)) return;
+  }
+
+  /** Centred below `at`, but within the tape. Returns whether there was room. */
+  #text(at: number, text: string, color: string, plate?: string, border?: string): boolean {
+    const { left, columns, axis } = this.#scene;
+    const context = this.#context;
+    const right = left + columns;
+    if (text === "" || !isInView(this.#scene, at)) return false;
+    const width = context.measureText(text).width + (plate === undefined ? 0 : 12);
+    const x0 = Math.round(Math.max(left, Math.min(right - width, at - width / 2)));
+    if (this.#taken.some(([from, to]) => x0 < to + TEXT_GAP && x0 + width > from - TEXT_GAP))
+      return false;
+    this.#taken.push([x0, x0 + width]);
+    if (plate !== undefined) {
+      fillRounded(context, border ?? plate, [x0, axis.y + 2, width, 18], 4);
+      fillRounded(context, plate, [x0 + 1, axis.y + 3, width - 2, 16], 3);
+    }
+    context.fillStyle = color;
+    context.fillText(text, x0 + width / 2, axis.y + 11.5);
+    return true;
+  }
+}

@@ -1,0 +1,71 @@
+/** The buttons that play and step, for the strip of time and for two recordings. */
+import type { StepUnit } from "../../../core/history/playhead/index.ts";
+import { type KeyAction, shortcutOf } from "../../keys/key-table.ts";
+import { TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { timeText } from "../time.text.ts";
+import { Button } from "../../parts/controls/index.ts";
+import type { TimeControls } from "./time-controls.ts";
+import { ToolButton, type ToolIcon, TransportIcon } from "./ToolButton.tsx";
+
+type StepKeyAction = Extract<KeyAction<typeof TIME_KEYS>, `${"previous" | "next"}${string}`>;
+
+const STEPS = {
+  previousChange: ["first", -1, "change"],
+  previousMessage: ["back", -1, "message"],
+  nextMessage: ["next", 1, "message"],
+  nextChange: ["last", 1, "change"],
+} as const satisfies Partial<Record<StepKeyAction, readonly [ToolIcon, 1 | -1, StepUnit]>>;
+
+export function TransportButtons(props: {
+  time: TimeControls;
+  isPlaying: boolean;
+  /** The buttons control a simulation itself, not its past. */
+  isLiveSimulation?: boolean;
+  /** Nothing has come after the instant in view. */
+  isNewest?: boolean;
+  /** There is room for the steps from message to message. */
+  hasMessageSteps?: boolean;
+}) {
+  const { time, isPlaying, isLiveSimulation = false, isNewest = false } = props;
+  const { hasMessageSteps = true } = props;
+  const play = isLiveSimulation ? timeText.playSimulation : timeText.play;
+  const pause = isLiveSimulation ? timeText.pauseSimulation : timeText.pause;
+  const step = (
+    action: keyof typeof STEPS,
+    label: string = timeText[action],
+    isDisabled = false,
+  ) => {
+    const [icon, by, unit] = STEPS[action];
+    return (
+      <ToolButton
+        icon={icon}
+        label={label}
+        keys={shortcutOf(TIME_KEYS, action)}
+        // Not `disabled`: it keeps the focus when the newest instant is reached.
+        aria-disabled={isDisabled}
+        onClick={() => !isDisabled && time.step(by, unit)}
+      />
+    );
+  };
+  return (
+    <div className="transport-buttons line">
+      {step("previousChange")}
+      {hasMessageSteps && step("previousMessage")}
+      <Button
+        className="button primary play"
+        aria-label={isPlaying ? pause : play}
+        aria-keyshortcuts={shortcutOf(TIME_KEYS, "toggle")}
+        title={`${isPlaying ? pause : play} (${shortcutOf(TIME_KEYS, "toggle")})`}
+        onClick={() => time.toggle()}
+      >
+        <TransportIcon icon={isPlaying ? "pause" : "play"} />
+        {isPlaying ? timeText.pause : timeText.play}
+      </Button>
+      {isLiveSimulation
+        ? step("nextMessage", timeText.stepSimulation)
+        : hasMessageSteps && step("nextMessage", timeText.nextMessage, isNewest)}
+      {/* A simulation has no next change yet: where there is little room, its next event stays. */}
+      {(hasMessageSteps || !isLiveSimulation) && step("nextChange", timeText.nextChange, isNewest)}
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+/**
+ * The keys of time, as in asciinema's player. With the focus on the strip all of them work, with
+ * the focus on a picture those that mean nothing else there.
+ */
+import { useEffect } from "react";
+import { type KeyAction, actionOf } from "../../keys/key-table.ts";
+import { STRIP_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
+import type { TimeControls } from "./time-controls.ts";
+
+const SKIP_MS = 5_000;
+const FAR_SKIP_MS = 30_000;
+
+/** Where the focus is, as far as the keys of time work there. */
+export type FocusAreaOf = (target: HTMLElement) => "picture" | "strip" | undefined;
+
+type TimeKeyActions<Table extends typeof TIME_KEYS | typeof STRIP_KEYS> = Readonly<
+  Record<KeyAction<Table>, (time: TimeControls, key: string) => void>
+>;
+
+const TIME_ACTIONS: TimeKeyActions<typeof TIME_KEYS> = {
+  toggle: (time) => time.toggle(),
+  previousMessage: (time) => time.step(-1, "message"),
+  nextMessage: (time) => time.step(1, "message"),
+  previousChange: (time) => time.step(-1, "change"),
+  nextChange: (time) => time.step(1, "change"),
+  slower: (time) => time.changeSpeed(-1),
+  faster: (time) => time.changeSpeed(1),
+  rewind: (time) => time.rewind(),
+  toggleLoop: (time) => time.toggleLoop(),
+  mark: (time) => time.mark(),
+  previousMarker: (time) => time.toMarker(-1),
+  nextMarker: (time) => time.toMarker(1),
+};
+
+const STRIP_ACTIONS: TimeKeyActions<typeof STRIP_KEYS> = {
+  skipBack: (time) => time.skip(-SKIP_MS),
+  skipForward: (time) => time.skip(SKIP_MS),
+  skipFarBack: (time) => time.skip(-FAR_SKIP_MS),
+  skipFarForward: (time) => time.skip(FAR_SKIP_MS),
+  seekTenth: (time, digit) => time.seekFraction(Number(digit) / 10),
+  seekBeginning: (time) => time.seekFraction(0),
+  goLive: (time) => time.goLive(),
+};
+
+/** Runs the action of another key, and answers whether there was one. */
+export type OnOtherKey = (event: KeyboardEvent) => boolean;
+const ignore: OnOtherKey = () => false;
+
+/** The functions must stay the same from render to render. */
+export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ignore): void {
+  useEffect(() => {
+    const act = (event: KeyboardEvent, area: "picture" | "strip"): boolean => {
+      const onStrip = area === "strip" ? actionOf(STRIP_KEYS, event) : undefined;
+      const anywhere = actionOf(TIME_KEYS, event);
+      if (onStrip !== undefined) STRIP_ACTIONS[onStrip](time, event.key);
+      else if (anywhere !== undefined) TIME_ACTIONS[anywhere](time, event.key);
+      else return onOther(event);
+      return true;
+    };
+    const pressed = (event: KeyboardEvent): void => {
+      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+      const { target } = event;
+      const area = target instanceof HTMLElement ? focus(target) : undefined;
+      if (area === undefined || isTakenBy(target, event.key) || !act(event, area)) return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    const listening = new AbortController();
+    // Before the stage, where the space bar inspects a node; but after elements with own keys.
+    for (const capture of [true, false]) {
+      const listener = (event: KeyboardEvent): void => {
+        if (hasOwnKeys(event.target) !== capture) pressed(event);
+      };
+      document.addEventListener("keydown", listener, { capture, signal: listening.signal });
+    }
+    return () => listening.abort();
+  }, [focus, time, onOther]);
+}
+
+/** The space bar presses a button, arrows move a slider, and letters go into a text field. */
+function isTakenBy(target: EventTarget | null, key: string): boolean {
+  if (!(target instanceof HTMLElement)) return false;
+  if (target.matches("button")) return key === " ";
+  // This slider is the playhead itself, which the keys move anyway.
+  if (target.matches("[data-seek]")) return false;
+  if (target.matches("input:not([type=range]), textarea")) return true;
+  return target.matches("input, select") && key.length > 1;
+}
+
+/** An element that handles keys by itself has this attribute. */
+function hasOwnKeys(target: EventTarget | null): boolean {
+  return target instanceof HTMLElement && target.matches("[data-own-keys]");
+}

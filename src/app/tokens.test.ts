@@ -1,0 +1,36 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { PALETTES } from "../core/picture/theme/index.ts";
+import { TAPE_COLORS } from "./time/tape/canvas/index.ts";
+
+const css = readFileSync(new URL("./styles/tokens.css", import.meta.url), "utf8");
+
+/** The colours of a token in the light and in the dark theme. */
+function token(name: string): readonly (string | undefined)[] {
+  const found = new RegExp(`--${name}: light-dark\\((#\\w+), (#\\w+)\\);`).exec(css);
+  return [found?.[1], found?.[2]];
+}
+
+test("the style sheet and the picture have the same colours, in both themes", () => {
+  const { status, text, ...rest } = PALETTES.light;
+  for (const name of Object.keys(rest) as (keyof typeof rest)[]) {
+    expect([name, ...token(name)]).toEqual([name, PALETTES.light[name], PALETTES.dark[name]]);
+  }
+  for (const name of ["leader", "follower"] as const) {
+    expect([name, ...token(name)]).toEqual([name, status[name], PALETTES.dark.status[name]]);
+  }
+  expect(token("leader-text")).toEqual([text.leader, PALETTES.dark.text.leader]);
+});
+
+test("the style sheet and the tape have the same colours, in both themes", () => {
+  const { light, dark } = TAPE_COLORS;
+  const names = {
+    leaderTint: "leader-soft",
+    now: "good",
+    grid: "line",
+    onAlarm: "on-alarm",
+  } as const;
+  for (const [key, name] of Object.entries(names) as [keyof typeof names, string][]) {
+    expect([name, ...token(name)]).toEqual([name, light[key], dark[key]]);
+  }
+});

@@ -1,0 +1,148 @@
+/**
+ * Plays a lesson in advance to find out when each step begins and ends, and when each action
+ * happens. The result is the same on every machine, so any step can be opened as a run.
+ */
+
+import { assert } from "../../base/index.ts";
+import {
+  type FactListener,
+  type Microseconds,
+  type Run,
+  type TimedAction,
+  type World,
+  act,
+  advance,
+  createWorld,
+  milliseconds,
+  nextEventAt,
+  seconds,
+  timedAction,
+} from "../simulation/index.ts";
+import { isMet } from "./condition.ts";
+import { type LessonEvent, collectEvents } from "./lesson-events.ts";
+import { type ClientRequest, withFact } from "./client-requests.ts";
+import type { Lesson, LessonStep } from "./lesson.ts";
+import { type Paragraph, TextSchedule } from "./lesson-text.ts";
+
+export interface LessonPlan {
+  readonly lesson: Lesson;
+  readonly steps: readonly PlannedStep[];
+}
+
+export interface PlannedStep {
+  readonly step: LessonStep;
+  /** Before anything in the step has happened. */
+  readonly startsAt: Microseconds;
+  /** After everything in the step has happened. */
+  readonly endsAt: Microseconds;
+  /** When the question is asked; without one, when the step ends. */
+  readonly pausesAt: Microseconds;
+  readonly paragraphs: readonly Paragraph[];
+  /** Kinds of messages in flight at some time of the step. */
+  readonly kinds: ReadonlySet<string>;
+  /** Of the whole run so far, oldest first. */
+  readonly requests: readonly ClientRequest[];
+  /** From the beginning of the lesson to the end of this step. */
+  readonly run: Run;
+  readonly events: readonly LessonEvent[];
+  /** The states at the beginning and at the end of the step. */
+  readonly before: World;
+  readonly world: World;
+}
+
+/** Steps and their actions start at multiples of this. */
+const GRID = milliseconds(10);
+/** A longer step waits for something that never happens. */
+const LONGEST_STEP = seconds(300);
+
+/** Where a step ends, and everything that was done until then. */
+export interface StepEnd {
+  readonly world: World;
+  readonly actions: readonly TimedAction[];
+  readonly requests: readonly ClientRequest[];
+}
+
+/** Computes when everything happens. A step that never ends is an error in the lesson. */
+export function planLesson(lesson: Lesson): LessonPlan {
+  const { setup } = lesson;
+  const points = new Map<string, StepEnd>();
+  let before: StepEnd = { world: createWorld(setup), actions: [], requests: [] };
+  const steps = lesson.steps.map((step): PlannedStep => {
+    const from = step.continuesFrom === undefined ? before : points.get(step.continuesFrom);
+    assert(from !== undefined, `${lesson.id}: ${step.id} goes on from a step before it`);
+    const { onFact, events } = collectEvents();
+    const text = new TextSchedule(step);
+    const kinds = new Set<string>();
+    const name = `${lesson.id}/${step.id}`;
+    const to = playStep(name, step, from, onFact, (world, time) => {
+      text.follow(world, time);
+      for (const { message } of world.network.inFlight) kinds.add(message.type);
+    });
+    points.set(step.id, to);
+    before = to;
+    const { world, actions, requests } = to;
+    return {
+      step,
+      startsAt: from.world.now,
+      endsAt: world.now,
+      pausesAt: text.pauseOf(name, world.now),
+      paragraphs: text.paragraphs,
+      kinds,
+      requests,
+      run: { setup, actions, until: world.now },
+      events,
+      before: from.world,
+      world,
+    };
+  });
+  return { lesson, steps };
+}
+
+type WorldListener = (
+  world: World,
+  time: { readonly since: Microseconds; readonly now: Microseconds },
+) => void;
+
+/** The part of a step that decides what happens. */
+export type PlayedStep = Pick<LessonStep, "actions" | "until">;
+
+/** Actions start after the step's first instant, so that the state before them can be shown. */
+export function playStep(
+  name: string,
+  step: PlayedStep,
+  from: StepEnd,
+  onStepFact?: FactListener,
+  onWorld?: WorldListener,
+): StepEnd {
+  const start = from.world.now;
+  const { actions: planned = [], until } = step;
+  const actions = [...from.actions];
+  let { world, requests } = from;
+  const onFact: FactListener = (fact, after) => {
+    onStepFact?.(fact, after);
+    requests = withFact(requests, fact);
+  };
+  let since = start;
+  let done = 0;
+  onWorld?.(world, { since, now: start });
+  for (let now = start + GRID; now <= start + LONGEST_STEP; now += GRID) {
+    if (nextEventAt(world) <= now) ({ world } = advance(world, now, { onFact }));
+    for (; done < planned.length; done++) {
+      const next = planned[done];
+      if (next === undefined) break;
+      if (next.when !== undefined && !isMet(next.when, world, { since, now })) break;
+      ({ world } = advance(world, now, { onFact }));
+      actions.push(timedAction(world, next.action));
+      const { world: after, refusal } = act(world, next.action, onFact);
+      const { type } = next.action;
+      assert(refusal === undefined, `${name}: ${type} was refused: ${refusal ?? ""}`);
+      world = after;
+      since = now;
+    }
+    onWorld?.(world, { since, now });
+    if (done === planned.length && isMet(until, world, { since, now })) {
+      return { world: advance(world, now, { onFact }).world, actions, requests };
+    }
+  }
+  throw new Error(`${name}: act ${done + 1} of ${planned.length}, or the end, never comes`);
+}

@@ -1,0 +1,62 @@
+import { describe, expect, it } from "vitest";
+import { FAULTS, type FaultId, type RaftRules } from "./index.ts";
+import { violationInRandomRun } from "../../../../testing/core/network-faults-fixture.ts";
+
+describe("with random failures", () => {
+  it.each(["paper", "etcd"] as const)("Raft keeps its properties by the rules of %s", (rules) => {
+    for (let seed = 1; seed <= 40; seed++) {
+      const options = { rules, preVote: seed % 3 === 0, checkQuorum: seed % 4 === 0 };
+      expect([seed, violationInRandomRun(seed, 1_000, [], options)]).toEqual([seed, undefined]);
+    }
+  });
+
+  /**
+   * Each with a seed that shows the violation quickly by the rules of etcd, and one by the paper's.
+   * faults.test.ts covers the others.
+   */
+  const SOON: readonly (readonly [FaultId, number, number])[] = [
+    ["votes-twice", 1, 1],
+    ["votes-for-outdated", 1, 1],
+    ["keeps-votes", 1, 1],
+    ["counts-refused-votes", 1, 1],
+    ["minority-elects", 1, 1],
+    ["keeps-leading", 1, 1],
+    ["pre-vote-elects", 1, 1],
+    ["forgets-tail", 1, 1],
+    ["forgets-term", 5, 143],
+    ["skips-consistency-check", 1, 1],
+    ["commits-on-receipt", 2, 1],
+    ["counts-sent", 1, 6],
+    ["counts-refused-appends", 1, 1],
+    ["overwrites-own-log", 1, 1],
+    ["learners-count", 2, 1],
+    ["snapshot-without-membership", 6, 10],
+    ["same-term-election", 61, 43],
+    ["transfer-votes-twice", 28, 63],
+    ["acknowledges-before-disk", 19, 11],
+    ["truncates-at-first", 79, 115],
+    ["heartbeat-commits-all", 13, 2],
+    ["accepts-old-terms", 19, 19],
+    ["snapshot-keeps-tail", 37, 34],
+    ["reads-without-quorum", 20, 7],
+    ["reads-before-commit", 31, 1],
+    ["many-changes-in-one-step", 15, 28],
+    ["new-voters-decide", 50, 84],
+  ];
+
+  it.each(SOON)("a modified Raft violates one: %s", (fault, inEtcd, inPaper) => {
+    const options = FAULTS.find(({ id }) => id === fault)?.requires;
+    const violationBy = (rules: RaftRules, seed: number): string | undefined =>
+      violationInRandomRun(seed, 3_000, [fault], { ...options, rules });
+    expect(violationBy("etcd", inEtcd)).toBeDefined();
+    expect(violationBy("paper", inPaper)).toBeDefined();
+  });
+});
+
+describe("the faults", () => {
+  it("are at least 25, each with a name of its own and a sentence", () => {
+    expect(new Set(FAULTS.map(({ id }) => id)).size).toBe(FAULTS.length);
+    expect(FAULTS.length).toBeGreaterThanOrEqual(25);
+    for (const { sentence } of FAULTS) expect(sentence).toMatch(/^[A-Z].*\.$/);
+  });
+});

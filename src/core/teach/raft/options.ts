@@ -1,0 +1,71 @@
+/** A node's configuration, and its defaults. */
+
+import { type Result, fail, ok } from "../../base/index.ts";
+import type { FaultId } from "./faults.ts";
+import { NOBODY, type NodeId } from "./types.ts";
+
+/** `paper`: the Raft paper and the dissertation. `etcd`: etcd 3.4, where it differs from them. */
+export type RaftRules = "paper" | "etcd";
+
+export interface RaftOptions {
+  readonly id: NodeId;
+  readonly rules: RaftRules;
+  /** Election timeouts are random, from `electionTicks` to `2 * electionTicks - 1`. */
+  readonly electionTicks: number;
+  readonly heartbeatTicks: number;
+  /** Check that an election could be won before starting it (dissertation, section 9.6). */
+  readonly preVote: boolean;
+  /** A leader steps down when it has heard from no quorum for an election timeout (section 6.2). */
+  readonly checkQuorum: boolean;
+  /** How a leader confirms its leadership before a read: by a round of heartbeats or a lease. */
+  readonly readOnly: "safe" | "lease";
+  /** Maximum number of append-entries messages in flight to one follower. */
+  readonly maxInflight: number;
+  readonly maxEntriesPerMessage: number;
+  /** Followers reject writes instead of forwarding them to the leader. */
+  readonly disableProposalForwarding: boolean;
+  /** Seed of the random election timeouts; a 32-bit integer. */
+  readonly seed: number;
+  /** The rules of Raft that are switched off; none in real Raft. */
+  readonly broken: readonly FaultId[];
+}
+
+/** Defaults: election timeouts of 10 to 19 ticks, and a heartbeat with every tick. */
+export function optionsFor(
+  id: NodeId,
+  changes: Partial<Omit<RaftOptions, "id">> = {},
+): RaftOptions {
+  return {
+    id,
+    rules: "paper",
+    electionTicks: 10,
+    heartbeatTicks: 1,
+    preVote: false,
+    checkQuorum: false,
+    readOnly: "safe",
+    maxInflight: 256,
+    maxEntriesPerMessage: 64,
+    disableProposalForwarding: false,
+    seed: id,
+    broken: [],
+    ...changes,
+  };
+}
+
+/** Returns the options, or a sentence that says what is wrong with them. */
+export function checkOptions(options: RaftOptions): Result<RaftOptions, string> {
+  const { id, electionTicks, heartbeatTicks, maxInflight, maxEntriesPerMessage } = options;
+  const numbers = { id, electionTicks, heartbeatTicks, maxInflight, maxEntriesPerMessage };
+  for (const [name, value] of Object.entries(numbers)) {
+    if (!Number.isSafeInteger(value) || value <= NOBODY) {
+      return fail(`${name} must be a positive integer, but is ${value}.`);
+    }
+  }
+  if (electionTicks <= heartbeatTicks) {
+    return fail("electionTicks must be more than heartbeatTicks, or every heartbeat is too late.");
+  }
+  if (options.readOnly === "lease" && !options.checkQuorum) {
+    return fail("A lease can only be read from with checkQuorum, which makes it end.");
+  }
+  return ok(options);
+}

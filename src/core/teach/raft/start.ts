@@ -1,0 +1,63 @@
+/** Starts a node: for the first time, or again from its disk after a crash. */
+
+import { assert } from "../../base/index.ts";
+import { applyCommitted } from "./log/apply.ts";
+import { type Disk, emptyDisk } from "./log/disk.ts";
+import { closeDraft, openDraft } from "./draft.ts";
+import type { StepOutput } from "./inputs.ts";
+import { type Log, lastIndex } from "./log/log.ts";
+import type { RaftNode } from "./node.ts";
+import { type RaftOptions, checkOptions } from "./options.ts";
+import { adoptLatestMembership } from "./log/membership-in-log.ts";
+import { restartElectionTimer } from "./roles/roles.ts";
+import { type Membership, NOBODY } from "./types.ts";
+
+/** A node of a new cluster with this membership. */
+export function startNode(options: RaftOptions, membership: Membership): RaftNode {
+  return restartNode(options, emptyDisk(membership)).node;
+}
+
+/**
+ * Starts a node from its disk. The state machine must be restored from the snapshot; committed
+ * entries after it are applied again.
+ */
+export function restartNode(options: RaftOptions, disk: Disk): StepOutput {
+  const checked = checkOptions(options);
+  assert(checked.ok, checked.ok ? "" : checked.error);
+  const { snapshot, term, vote, commitIndex } = disk;
+  const isForgetful = options.broken.includes("forgets-tail");
+  const entries = isForgetful ? disk.entries.slice(0, -1) : disk.entries;
+  const log: Log = { snapshot, entries };
+  const last = lastIndex(log);
+  const before: RaftNode = {
+    id: options.id,
+    options,
+    role: "follower",
+    term,
+    vote,
+    leader: NOBODY,
+    log,
+    // By the paper the leader tells it again. With broken rules, committed entries may be lost.
+    commitIndex: Math.max(snapshot.index, Math.min(commitIndex, last)),
+    applied: snapshot.index,
+    membership: snapshot.membership,
+    appliedMembership: snapshot.membership,
+    progress: [],
+    votes: [],
+    transferee: NOBODY,
+    pendingChangeIndex: 0,
+    electionElapsed: 0,
+    heartbeatElapsed: 0,
+    electionTimeout: options.electionTicks,
+    random: options.seed,
+    earlyReads: [],
+    pendingReads: [],
+    writtenTo: last,
+  };
+  const draft = openDraft(before);
+  restartElectionTimer(draft);
+  adoptLatestMembership(draft);
+  if (snapshot.index > 0) draft.restore = snapshot;
+  applyCommitted(draft);
+  return closeDraft(draft, before);
+}

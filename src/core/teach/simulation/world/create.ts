@@ -1,0 +1,121 @@
+/** Creates a world. All hosts start at the same time, with empty logs. */
+
+import { assert } from "../../../base/index.ts";
+import {
+  type Disk,
+  type Membership,
+  type NodeId,
+  type RaftOptions,
+  emptyDisk,
+  isMember,
+  membershipOf,
+  optionsFor,
+  startNode,
+} from "../../raft/index.ts";
+import { newAutopilot } from "./autopilot-state.ts";
+import { PER_THOUSAND, randomStateFor } from "./random-generator.ts";
+import { checkSetup } from "../run/check-setup.ts";
+import { newClients } from "../clients/clients.ts";
+import { tickLengthAt, timeoutOf } from "./clock.ts";
+import type { Host } from "./host.ts";
+import { EMPTY_MACHINE } from "./state-machine.ts";
+import type { Network } from "./network.ts";
+import { ticksOf } from "../run/pace.ts";
+import type { Setup } from "../run/setup.ts";
+import type { Microseconds } from "./time.ts";
+import type { World } from "./world.ts";
+
+const NETWORK_CHANCE = 1;
+const AUTOPILOT_CHANCE = 2;
+/** The viewer's clients are numbered from here, far from those of the setup. */
+const FIRST_VIEWER = 1_000;
+
+/** The setup must have passed `checkSetup`. */
+export function createWorld(setup: Setup): World {
+  const checked = checkSetup(setup);
+  assert(checked.ok, checked.ok ? "" : checked.error);
+  const ids = Array.from({ length: setup.voters + setup.learners }, (_, index) => index + 1);
+  const world: World = {
+    setup,
+    now: 0,
+    steps: 0,
+    randomState: randomStateFor(setup.seed, NETWORK_CHANCE),
+    hosts: ids.map((id) => newHost(setup, id, 0)),
+    network: newNetwork(setup),
+    clients: newClients(setup, 0),
+    nextClient: FIRST_VIEWER,
+  };
+  if (setup.autopilot === undefined) return world;
+  const randomState = randomStateFor(setup.seed, AUTOPILOT_CHANCE);
+  return { ...world, autopilot: newAutopilot(setup.autopilot, randomState) };
+}
+
+/** A host that starts now with an empty disk. */
+export function newHost(setup: Setup, id: NodeId, now: Microseconds): Host {
+  const membership = firstMembership(setup);
+  const raft = startNode(nodeOptions(setup, id, 1), membership);
+  const host: Host = {
+    id,
+    name: setup.names[id - 1] ?? `node-${id}`,
+    status: "running",
+    raft,
+    disk: emptyDisk(membership),
+    machine: EMPTY_MACHINE,
+    pendingWrite: undefined,
+    inbox: [],
+    reads: [],
+    clockSpeed: PER_THOUSAND,
+    tickLength: tickLengthAt(setup.pace, PER_THOUSAND),
+    tickedAt: now,
+    dueAt: now,
+    isMember: isMember(membership, id),
+    starts: 1,
+    wiped: false,
+  };
+  return { ...host, dueAt: timeoutOf(host) };
+}
+
+/** A disk that holds only the initial membership. */
+export function blankDisk(setup: Setup): Disk {
+  return emptyDisk(firstMembership(setup));
+}
+
+/** The options of a node. Each start gets other random election timeouts. */
+export function nodeOptions(setup: Setup, id: NodeId, starts: number): RaftOptions {
+  const { seed, rules, pace, preVote, checkQuorum, readOnly, broken, entriesPerMessage } = setup;
+  return optionsFor(id, {
+    rules,
+    electionTicks: ticksOf(pace, pace.election),
+    heartbeatTicks: ticksOf(pace, pace.heartbeat),
+    preVote,
+    checkQuorum,
+    readOnly,
+    broken,
+    ...(entriesPerMessage === undefined ? {} : { maxEntriesPerMessage: entriesPerMessage }),
+    seed: randomStateFor(randomStateFor(seed, starts), id),
+  });
+}
+
+/** The initial membership. Every log starts after it, including those of nodes that join later. */
+function firstMembership({ voters, learners }: Setup): Membership {
+  const numbers = (first: number, count: number): number[] =>
+    Array.from({ length: count }, (_, index) => first + index);
+  return membershipOf(numbers(1, voters), numbers(voters + 1, learners));
+}
+
+function newNetwork({ pace, loss, duplication, reordering }: Setup): Network {
+  const { latency, jitter } = pace;
+  return {
+    inFlight: [],
+    nextId: 1,
+    latency,
+    jitter,
+    loss,
+    duplication,
+    reordering,
+    groups: [],
+    isolated: [],
+    cuts: [],
+    slow: [],
+  };
+}

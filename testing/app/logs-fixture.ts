@@ -1,0 +1,31 @@
+/** Opened logs, for tests. */
+import { LogReader, explanationsOf, historyOf } from "../../src/core/logs/index.ts";
+import type { HistoryChoice, OpenedLogs } from "../../src/app/logs/opened/index.ts";
+import { readerOf } from "../../src/app/logs/lines/line-file.ts";
+
+/** `files`: their texts, by their names. */
+export function openTexts(
+  files: Readonly<Record<string, string>>,
+  choice: HistoryChoice = {},
+): OpenedLogs {
+  const reader = new LogReader(2026);
+  for (const [name, text] of Object.entries(files)) {
+    const file = reader.open(name);
+    file.add(text);
+    file.end();
+  }
+  const logs = reader.result;
+  const history = historyOf(logs, choice.group, choice.clocks);
+  const blobs = Object.entries(files).map(([name, text]) => ({ name, data: new Blob([text]) }));
+  const { unread, unreadCount } = logs;
+  const lines = readerOf(blobs);
+  const reopen = (): Promise<void> => Promise.resolve();
+  const explanations = explanationsOf(history);
+  return { history, explanations, unread, unreadCount, lines, choice, reopen };
+}
+
+/** A line of etcd 3.5; `at`: seconds after 10:00. */
+export function etcdLine(at: number, message: string): string {
+  const ts = new Date(Date.UTC(2026, 0, 5, 10) + at * 1_000).toISOString();
+  return `${JSON.stringify({ level: "info", ts, logger: "raft", msg: message })}\n`;
+}

@@ -1,0 +1,31 @@
+/** For tests: a fixture's tape, read and composed as the page does it. */
+import { instant } from "../../src/core/base/index.ts";
+import { IncidentReader } from "../../src/core/history/incidents/index.ts";
+import { type TapeInput, composeTape } from "../../src/core/picture/tape/compose-tape.ts";
+import { type Tape, createTape } from "../../src/core/picture/tape/read-tape.ts";
+import type { TapeFixture } from "./tape-fixture.ts";
+import { type TapeIncidents, tapeIncidentsOf } from "../../src/core/picture/tape/tape-incidents.ts";
+import { type TapeScene, createTapeScene } from "../../src/core/picture/tape/tape-scene.ts";
+import { fullTapeWindow } from "../../src/core/picture/tape/tape-window.ts";
+
+export const SIZE = { width: 1_248, height: 124 };
+
+export function read(fixture: TapeFixture, now: number): { tape: Tape; marks: TapeIncidents } {
+  const tape = createTape(fixture.timeline);
+  tape.catchUp(fixture.known);
+  const episodes = new IncidentReader(fixture.timeline);
+  episodes.catchUp(instant(now), tape.known);
+  return { tape, marks: tapeIncidentsOf(episodes.list) };
+}
+
+export function composed(
+  fixture: TapeFixture,
+  now: number,
+  more: Partial<TapeInput> = {},
+): TapeScene {
+  const scene = createTapeScene();
+  const { tape, marks: incidents } = read(fixture, now);
+  const window = fullTapeWindow({ from: tape.from, to: now });
+  composeTape(scene, { tape, incidents, window, size: SIZE, liveTime: now, markers: [], ...more });
+  return scene;
+}
