@@ -90,7 +90,7 @@ export const AROUND_THE_PAGE: Table = {
   },
   "server/bridge": {
     folders: rooms("core base logs", "stream protocol", "server http shared exporter commands"),
-    packages: ["commander", "@grpc/grpc-js", "protobufjs", "node:"],
+    packages: ["commander", "@grpc/grpc-js", "protobufjs", "valibot", "node:"],
   },
   "server/cli": {
     folders: rooms("server shared commands relay bridge"),
