@@ -35,7 +35,7 @@ export const TABLE: Table = {
 
   // Raft itself, and simulated clusters. What an observer knows of them is none of their business.
   "src/core/teach/raft": { folders: rooms("core base") },
-  "src/core/teach/invariants": { folders: rooms("teach raft") },
+  "src/core/teach/invariants": { folders: rooms("core base", "teach raft") },
   "src/core/teach/simulation": {
     folders: rooms("core base", "teach raft invariants", "stream protocol"),
     packages: ["@noble/hashes"],

@@ -1,4 +1,5 @@
 /** Polls the members of a cluster, for the bridges to etcd, NATS and RabbitMQ. */
+import { countOf } from "../../src/core/base/index.ts";
 import type { Clock } from "../shared/clock.ts";
 import type { Bridge } from "./bridge.ts";
 import { startPolling } from "./client/poll-loop.ts";
@@ -26,7 +27,7 @@ export function createPollingBridge(
   const { length } = facts.members;
   let stop = (): void => {};
   return {
-    ...describe(length, length === 1 ? "1 member" : `${length} members`),
+    ...describe(length, countOf(length, "member")),
     facts,
     watch(onFacts) {
       const onUpdate = (): void => onFacts(cluster.facts());

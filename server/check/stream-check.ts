@@ -1,5 +1,5 @@
 /** Looks for problems in a stream of frames, whether from a file or from a live exporter. */
-import { type Instant, START, instant, since } from "../../src/core/base/index.ts";
+import { type Instant, START, countOf, instant, since } from "../../src/core/base/index.ts";
 import {
   createMessagePace,
   freshnessOf,
@@ -216,7 +216,7 @@ export class StreamCheck {
     const missing = seq - last - 1;
     const sentence =
       missing > 0
-        ? `${missing === 1 ? "1 message is" : `${missing} messages are`} missing before seq ${seq}.`
+        ? `${countOf(missing, "message is", "messages are")} missing before seq ${seq}.`
         : `seq went back from ${last} to ${seq}: the exporter began again, or repeats itself.`;
     this.#addProblem("gap", at, sentence);
   }

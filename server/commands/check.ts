@@ -1,5 +1,5 @@
 /** `raftglass check`: finds problems in a recording, or in what an exporter sends now. */
-import { type Result, fail, instant, ok } from "../../src/core/base/index.ts";
+import { type Result, countOf, fail, instant, ok } from "../../src/core/base/index.ts";
 import { RAFT_PAPER } from "../../src/core/history/violations/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { type RecordingEntry, readRecording } from "../../src/core/stream/recording/index.ts";
@@ -118,10 +118,10 @@ function checkLive(url: string, seconds: number, io: Io): Promise<Result<CheckRe
 function linesOf(source: string, checked: CheckReport): readonly string[] {
   const { frames, lastAt, nodes, leaders, wrong, noted, findings } = checked;
   const parts = [
-    countText(frames, "frame"),
+    countOf(frames, "frame"),
     `${(lastAt / 1_000).toFixed(1)} s`,
-    countText(nodes, "node"),
-    countText(leaders, "leader"),
+    countOf(nodes, "node"),
+    countOf(leaders, "leader"),
   ];
   const unlisted = wrong + noted - findings.length;
   const hasSections = findings.some(({ section }) => section !== undefined);
@@ -132,12 +132,8 @@ function linesOf(source: string, checked: CheckReport): readonly string[] {
     ...findings.flatMap(findingLines),
     ...(unlisted > 0 ? [`… and ${unlisted} more like these.`] : []),
     ...(hasSections ? [`The Raft paper: ${RAFT_PAPER}`] : []),
-    wrong === 0 ? calm : `${wrong === 1 ? "1 thing is" : `${wrong} things are`} wrong.`,
+    wrong === 0 ? calm : `${countOf(wrong, "thing is", "things are")} wrong.`,
   ];
-}
-
-function countText(count: number, what: string): string {
-  return count === 1 ? `1 ${what}` : `${count} ${what}s`;
 }
 
 export function jsonOf(source: string, { findings, lastAt, ...checked }: CheckReport): string {

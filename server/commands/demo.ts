@@ -1,5 +1,5 @@
 /** `raftglass demo`: serves the page and a simulated cluster whose leader fails now and then. */
-import { ok } from "../../src/core/base/index.ts";
+import { countOf, ok } from "../../src/core/base/index.ts";
 import type { Installation } from "../shared/installation.ts";
 import type { ExitCode, Io } from "../shared/io.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
@@ -23,11 +23,6 @@ export function demo(
     const options = { world, schedule, speed, version, guard, listenOn };
     const opened = await openSimulationExporter(options);
     if (!opened.ok) return opened;
-    return ok({ ...opened.value, title: `a simulation, ${nodeCountText(nodes)}, seed ${seed}` });
+    return ok({ ...opened.value, title: `a simulation, ${countOf(nodes, "node")}, seed ${seed}` });
   });
-}
-
-/** "5 nodes". */
-export function nodeCountText(nodes: number): string {
-  return nodes === 1 ? "1 node" : `${nodes} nodes`;
 }

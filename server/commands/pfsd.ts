@@ -1,7 +1,7 @@
 /** `raftglass pfsd`: replaces pfsd, the daemon that defined the Export API, with its options. */
+import { countOf } from "../../src/core/base/index.ts";
 import { createWorld } from "../../src/core/teach/simulation/index.ts";
 import { announce } from "../shared/announce.ts";
-import { nodeCountText } from "./demo.ts";
 import { type ListenFlags, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
@@ -60,7 +60,8 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
     const nothing = (): void => {};
     const running = { world, speed: 1, schedule: [], clock: systemClock };
     const stop = runInRealTime({ ...running, onFact: nothing, onAdvance: nothing });
-    io.err(`pfsd runs ${nodeCountText(nodes)} and exports nothing. To watch them: -enable-export.`);
+    const cluster = countOf(nodes, "node");
+    io.err(`pfsd runs ${cluster} and exports nothing. To watch them: -enable-export.`);
     await untilStopped(io.stop);
     stop();
     return EXIT.done;
@@ -81,7 +82,7 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
   if (!opened.ok) return exitWith(io, opened.error);
   const { address } = opened.value;
   reportAccess(host, guard, address, io);
-  const title = `${nodeCountText(nodes)}, simulated with seed ${seed}`;
+  const title = `${countOf(nodes, "node")}, simulated with seed ${seed}`;
   const exporter = guard.linkTo(address);
   const sentence = `pfsd exports ${title}, at ${exporter}`;
   announce(io, flags.json === true, { exporter, title }, sentence);

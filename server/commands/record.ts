@@ -1,5 +1,5 @@
 /** `raftglass record`: records an exporter to a file. */
-import { type Result, ok } from "../../src/core/base/index.ts";
+import { type Result, countOf, ok } from "../../src/core/base/index.ts";
 import { connectToExporter, baseUrlOf } from "../exporter/exporter-client.ts";
 import {
   EXIT,
@@ -124,8 +124,8 @@ function reportRecording(
     if (how !== "failed") io.err("Nothing came that can be played. Try raftglass doctor.");
   } else if (sink.files.length > 0 || writeProblem(io.stdoutClosed?.reason) === undefined) {
     // Of what went to a stdout that failed, nobody knows how much was written.
-    const missed = gaps === 0 ? "" : `, with ${gaps} ${gaps === 1 ? "gap" : "gaps"}`;
-    const count = frames === 1 ? "1 frame" : `${frames} frames`;
+    const missed = gaps === 0 ? "" : `, with ${countOf(gaps, "gap")}`;
+    const count = countOf(frames, "frame");
     const names = sink.files.length > 1 ? sink.files.map(recordingName) : [fileName(flags)];
     io.err(`${count} in ${(lastAt / 1_000).toFixed(1)} s${missed}: ${names.join(", ")}`);
   }

@@ -1,7 +1,7 @@
 /** `raftglass sim`: simulates a cluster without a page, and checks Raft's properties. */
+import { countOf } from "../../src/core/base/index.ts";
 import { FAULTS, type RaftRules } from "../../src/core/teach/raft/index.ts";
 import { encodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
-import { nodeCountText } from "./demo.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type SimulationResult, runSimulation } from "../simulation/run-simulation.ts";
@@ -49,7 +49,7 @@ export async function sim(flags: SimFlags, io: Io): Promise<ExitCode> {
 
 function sizeOf({ steps, run, world }: SimulationResult): string {
   const seconds = (inMilliseconds(run.until) / 1_000).toFixed(1);
-  return `${nodeCountText(world.hosts.length)}, ${steps} events, ${seconds} s of virtual time`;
+  return `${countOf(world.hosts.length, "node")}, ${steps} events, ${seconds} s of virtual time`;
 }
 
 function verdictOf(violation: Violation | undefined): string {

@@ -1,6 +1,6 @@
 /** The doctor's steps over an open connection: the first frame and the dialect. */
 import { formatDuration } from "../../src/core/stream/analysis/index.ts";
-import { duration, displayText } from "../../src/core/base/index.ts";
+import { countOf, displayText, duration } from "../../src/core/base/index.ts";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import type { ExporterProbe } from "./exporter-probe.ts";
 import type { DoctorStep } from "./doctor-step.ts";
@@ -30,7 +30,7 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
     };
   }
   if (value.type === "state") {
-    const nodes = value.nodes.length === 1 ? "1 node" : `${value.nodes.length} nodes`;
+    const nodes = countOf(value.nodes.length, "node");
     const found = `A state with ${nodes}, after ${after}.`;
     return { step: "first frame", verdict: "good", found };
   }
@@ -74,7 +74,7 @@ export async function checkDialect(probe: ExporterProbe, waitMs: number): Promis
   const messages = decoded.flatMap((item) => (item.ok ? [item.value] : []));
   const refused = decoded.length - messages.length;
   const words = [styleOf(texts()), ...extrasOf(messages)].join(", ");
-  const count = messages.length === 1 ? "1 message" : `${messages.length} messages`;
+  const count = countOf(messages.length, "message");
   if (refused > 0) {
     const found = `${words}; ${refused} of ${decoded.length} messages can't be understood.`;
     const advice = "raftglass check tells which, and why.";

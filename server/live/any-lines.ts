@@ -1,4 +1,5 @@
 /** Lines of which it is not known yet whether a Raft program prints them or a log. */
+import { countOf } from "../../src/core/base/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { LiveLogs } from "./live-logs.ts";
 import type { LiveLines } from "./live-lines.ts";
@@ -43,7 +44,7 @@ export class AnyLines implements LiveLines {
   /** For the terminal, once no more lines come. */
   summary(): string {
     const { lineCount, messageCount } = this.printed;
-    const lines = `${lineCount} ${lineCount === 1 ? "line" : "lines"}`;
+    const lines = countOf(lineCount, "line");
     if (this.#isPrinted) return `There were ${messageCount} messages in ${lines}.`;
     const { systems } = this.#logs;
     if (systems.length > 0) return `These were ${lines} of ${systems.join(" and ")} logs.`;

@@ -1,7 +1,7 @@
 /** Reads a recording from a file or stdin without holding it in memory. */
 import type { Readable } from "node:stream";
 import { setImmediate as nextTask } from "node:timers/promises";
-import { type Result, fail, instant, ok } from "../../src/core/base/index.ts";
+import { type Result, countOf, fail, instant, ok } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import {
   type RecordingEntry,
@@ -145,7 +145,7 @@ class StoredFrames implements FrameList {
 /** Describes the recording's length. */
 export function recordingSizeText(frames: FrameList): string {
   const seconds = ((frames.at(-1)?.at ?? 0) / 1_000).toFixed(1);
-  return `${frames.length} ${frames.length === 1 ? "frame" : "frames"}, ${seconds} s`;
+  return `${countOf(frames.length, "frame")}, ${seconds} s`;
 }
 
 const LINE_END = 0x0a;

@@ -1,4 +1,5 @@
 /** Compares what the members of an etcd cluster report, so that each counts as what it is. */
+import { listOf, plural } from "../../../src/core/base/index.ts";
 import { CONNECTION_REFUSED } from "../client/failure-text.ts";
 import { definedFields } from "../client/json.ts";
 import type { MemberFacts, TrafficCounters } from "../cluster-facts.ts";
@@ -130,7 +131,8 @@ function factsFromOthers(
   );
   if (leadership?.id === id && leadership.term >= newestTerm) {
     const { term, names } = leadership;
-    const words = `${silent}, but ${listOf(names)} ${names.length === 1 ? "says" : "say"} it leads`;
+    const says = plural(names.length, "says", "say");
+    const words = `${silent}, but ${shortList(names)} ${says} it leads`;
     // Who leads a term has voted for itself.
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
@@ -142,7 +144,7 @@ function factsFromOthers(
   );
   if (inContact.length === 0) return {};
   const verb = inContact.length === 1 ? "is" : "are";
-  const words = `${silent}, but ${listOf(inContact.map(nameOf))} ${verb} in contact with it`;
+  const words = `${silent}, but ${shortList(inContact.map(nameOf))} ${verb} in contact with it`;
   return { condition: "running", silent: words };
 }
 
@@ -255,8 +257,7 @@ function leaderlessCondition(
 
 const NAMES_LIMIT = 3;
 
-function listOf(names: readonly string[]): string {
+function shortList(names: readonly string[]): string {
   const more = names.length - NAMES_LIMIT;
-  if (more > 0) return `${names.slice(0, NAMES_LIMIT).join(", ")} and ${more} more`;
-  return names.join(" and ");
+  return listOf(more > 0 ? [...names.slice(0, NAMES_LIMIT), `${more} more`] : names);
 }

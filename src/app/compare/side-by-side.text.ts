@@ -1,5 +1,5 @@
 /** Texts of two recordings side by side. */
-import { duration } from "../../core/base/index.ts";
+import { countOf, duration } from "../../core/base/index.ts";
 import type { LocatedInstant } from "../../core/history/compare/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
 import type { DivergenceView, PairView } from "./pair/index.ts";
@@ -40,7 +40,7 @@ export const sideBySideText = {
   alignAgain: "Align again",
 
   markers: "Markers",
-  markerCount: (count: number) => `${count} ${count === 1 ? "marker" : "markers"}`,
+  markerCount: (count: number) => countOf(count, "marker"),
   ownMarker: "Your marker",
   previousMarker: "Previous marker",
   previousMarkerHint: "The previous marker",

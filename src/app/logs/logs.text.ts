@@ -1,5 +1,5 @@
 /** Texts of the panel of log lines. */
-import { listOf } from "../incidents/log-incidents.text.ts";
+import { listOf } from "../../core/base/index.ts";
 import { formatCount, formatNumber } from "../parts/format.text.ts";
 
 interface Gap {

@@ -1,5 +1,5 @@
 /** Figures as the page writes them: ages, instants, counts and bytes. */
-import { type Duration, type Instant, since } from "../../core/base/index.ts";
+import { type Duration, type Instant, plural, since } from "../../core/base/index.ts";
 
 /** How long ago, no finer than an eye can follow: “0.4 s ago”, “12 s ago”, “3 min ago”. */
 export function formatAge(age: Duration): string {
@@ -87,7 +87,7 @@ export function formatShortNumber(value: number): string {
 
 /** The number and its noun: “1 message”, “1,241 messages”. */
 export function formatCount(value: number, noun: string): string {
-  return `${formatNumber(value)} ${noun}${value === 1 ? "" : "s"}`;
+  return `${formatNumber(value)} ${plural(value, noun)}`;
 }
 
 export function formatBytes(value: number): string {

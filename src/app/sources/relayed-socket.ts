@@ -1,5 +1,5 @@
 /** A connection to a relay in its own sub-protocol, which resumes where the last one ended. */
-import { displayText } from "../../core/base/index.ts";
+import { countOf, displayText } from "../../core/base/index.ts";
 import { EXCERPT_LENGTH, type Refusal } from "../../core/stream/protocol/index.ts";
 import {
   type ExporterLink,
@@ -140,7 +140,7 @@ export class RelayedSocket {
 
   #reportLeftOut({ why, dropped }: StatePacket, wire: string): void {
     if (why !== "slow") return;
-    const events = dropped === 1 ? "1 event" : `${dropped} events`;
+    const events = countOf(dropped, "event");
     const sentence = `The relay left out ${events}: this page was too slow, or a frame too long.`;
     this.#refuse("left-out", sentence, wire);
   }

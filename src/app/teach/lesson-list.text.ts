@@ -1,5 +1,5 @@
 /** Texts of the list of lessons. */
-import type { Instant } from "../../core/base/index.ts";
+import { type Instant, countOf } from "../../core/base/index.ts";
 import { formatCount, formatInstant } from "../parts/format.text.ts";
 
 export const lessonListText = {
@@ -16,8 +16,7 @@ export const lessonListText = {
   lecture: {
     make: "Make a lecture",
     hint: "Choose steps and runs in the order of your lecture. One link leads through them.",
-    chosen: (steps: number) =>
-      steps === 0 ? "No step chosen yet" : `${steps} ${steps === 1 ? "step" : "steps"}`,
+    chosen: (steps: number) => (steps === 0 ? "No step chosen yet" : countOf(steps, "step")),
     runs: {
       title: "Runs of simulations",
       run: (servers: number, length: Instant, actions: number) =>

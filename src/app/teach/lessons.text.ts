@@ -1,5 +1,5 @@
 /** Texts around the lessons; what a lesson itself says is in core/teach/lessons. */
-import { displayText } from "../../core/base/index.ts";
+import { countOf, displayText } from "../../core/base/index.ts";
 import { NETWORK_CUT } from "./network-cut.text.ts";
 
 /** Enough of a wrong name to recognise it. */
@@ -38,7 +38,7 @@ export const lessonText = {
     inactive: "crashed",
   } as Readonly<Record<string, string>>,
   votes: (granted: number, voters: number | undefined) =>
-    `${granted} ${granted === 1 ? "vote" : "votes"}${voters === undefined ? "" : ` of ${voters}`}`,
+    `${countOf(granted, "vote")}${voters === undefined ? "" : ` of ${voters}`}`,
   votesShort: (granted: number, voters: number | undefined) =>
     voters === undefined ? `${granted}` : `${granted}/${voters}`,
   members: {

@@ -13,3 +13,4 @@ export { terminalText, displayText } from "./text.ts";
 export { median } from "./median.ts";
 export { WallClock } from "./wall-clock.ts";
 export { groupBy } from "./group-by.ts";
+export { countOf, listOf, plural } from "./words.ts";

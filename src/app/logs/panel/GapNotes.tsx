@@ -1,8 +1,7 @@
 /** Says where the logs lack something of a member, and from whom it is known instead. */
-import { displayText } from "../../../core/base/index.ts";
+import { displayText, listOf } from "../../../core/base/index.ts";
 import { type OpenedLogs, logGapsOf } from "../opened/index.ts";
 import { instantFormat } from "../../store/index.ts";
-import { listOf } from "../../incidents/log-incidents.text.ts";
 import { logsText } from "../logs.text.ts";
 import { useView } from "../../parts/page/index.ts";
 

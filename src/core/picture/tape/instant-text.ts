@@ -1,6 +1,6 @@
 /** Describes the cluster at an instant in one line. All of it is *observed*. */
 import { type DayShift, clockOf } from "../axis/ticks.ts";
-import { duration } from "../../base/index.ts";
+import { countOf, duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import { type TapeIncidents, beginOfRangeAt, textOfRangeAt } from "./tape-incidents.ts";
 import type { Tape } from "./read-tape.ts";
@@ -77,9 +77,7 @@ function factsAt(tape: Tape, incidents: TapeIncidents, at: number): readonly str
     leaderText(withStatus(LEADER), leaderless, minority !== undefined),
     ...(minority === undefined ? [] : [minority]),
     // There may be members that nobody has named.
-    ...(troubles.length > 0
-      ? troubles
-      : [`${nodes.length} ${nodes.length === 1 ? "node" : "nodes"} up`]),
+    ...(troubles.length > 0 ? troubles : [`${countOf(nodes.length, "node")} up`]),
     ...(candidates.length > NAMES ? [`${candidates.length} candidates`] : candidates),
   ];
 }

@@ -2,7 +2,7 @@
  * Describes the cluster's health: who leads or what is wrong, how many voters are up, how many more
  * may fail. Computed by us: *observed*. What was not reported is called unknown.
  */
-import { type Duration, type Instant, duration, since } from "../../base/index.ts";
+import { type Duration, type Instant, countOf, duration, since } from "../../base/index.ts";
 import {
   type Assessment,
   type Cluster,
@@ -169,7 +169,7 @@ function votersText({ counts, nodes }: Cluster, isView: boolean): string {
     return up === 0 ? `No group has ${majority} voters` : `${up} of ${voters} voters connected`;
   }
   const where = isInReach ? "in reach" : "up";
-  return `${up} of ${voters} ${voters === 1 ? "voter" : "voters"} ${where}`;
+  return `${up} of ${countOf(voters, "voter")} ${where}`;
 }
 
 /** The voters that run, but reach no majority. */
@@ -181,7 +181,7 @@ function countCutOff(nodes: Cluster["nodes"]): number {
 function learnersText({ counts }: Cluster): string {
   const [learners, up] = [counts.members - counts.voters, counts.membersUp - counts.up];
   const isOneDown = counts.membersDown > counts.down;
-  return isOneDown ? `${up} of ${learners} ${learners === 1 ? "learner" : "learners"} up` : "";
+  return isOneDown ? `${up} of ${countOf(learners, "learner")} up` : "";
 }
 
 function toleranceText({ spare }: Assessment, { counts }: Cluster): string {

@@ -1,5 +1,6 @@
 /** The clusters that exercises begin with, and what their checks ask about them. */
 
+import { listOf } from "../../base/index.ts";
 import { type NodeId, majorityOf, votersOf } from "../raft/index.ts";
 import { type PlayedStep, SERVERS, all, committed, host } from "../lessons/index.ts";
 import {
@@ -91,7 +92,5 @@ export function nameIn({ hosts }: World, node: NodeId): string {
 
 /** "S1", "S1 and S2", "S1, S2 and S3". */
 export function namesOf(hosts: readonly Host[]): string {
-  const names = hosts.map(({ name }) => name);
-  const last = names.pop() ?? "";
-  return names.length === 0 ? last : `${names.join(", ")} and ${last}`;
+  return listOf(hosts.map(({ name }) => name));
 }

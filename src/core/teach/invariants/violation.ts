@@ -1,5 +1,6 @@
 /** A violated property: which one, where, and a sentence that explains it. */
 
+import { listOf } from "../../base/index.ts";
 import type { LogIndex, NodeId, RaftProperty } from "../raft/index.ts";
 
 /**
@@ -41,8 +42,5 @@ export function nameOf(node: NodeId): string {
 
 /** "node-1, node-3 and node-5"; "nobody" for an empty list. */
 export function namesOf(nodes: readonly NodeId[], name = nameOf): string {
-  const names = nodes.map((node) => name(node));
-  const last = names.pop();
-  if (last === undefined) return "nobody";
-  return names.length === 0 ? last : `${names.join(", ")} and ${last}`;
+  return nodes.length === 0 ? "nobody" : listOf(nodes.map((node) => name(node)));
 }

@@ -1,5 +1,5 @@
 /** Reads a recording entry by entry, while its text is still arriving. */
-import { type Result, fail, ok } from "../../../../core/base/index.ts";
+import { type Result, countOf, fail, ok } from "../../../../core/base/index.ts";
 import {
   RECORDING_LIMITS,
   type RecordingEntry,
@@ -121,7 +121,7 @@ export class EntryReader {
       if (this.#isStopped) return "";
       return breaks || "It is cut off in its last line; it plays up to there.";
     }
-    const lines = count === 1 ? "1 line was" : `${count} lines were`;
+    const lines = countOf(count, "line was", "lines were");
     const more = this.#problems.length > SKIPPED_LINES_NAMED ? " …" : "";
     const quoted = this.#problems.slice(0, SKIPPED_LINES_NAMED).join(". ");
     const skipped = `${lines} passed over. ${quoted}${more}`;

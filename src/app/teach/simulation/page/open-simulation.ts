@@ -1,5 +1,5 @@
 /** Opens a simulation from a setup, from the text of a run, or from a cluster that is in view. */
-import { type Result, ok } from "../../../../core/base/index.ts";
+import { type Result, countOf, ok } from "../../../../core/base/index.ts";
 import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import { type SetupOptions, decodeRun } from "../../../../core/teach/simulation/index.ts";
 import type { BrowserEnvironment, Source } from "../../../sources/index.ts";
@@ -70,7 +70,7 @@ function nameOf({ request }: FirstRequest, view: ViewStore): SourceName {
       const nodes = view.getState().simulation?.state.nodes;
       const present = nodes?.filter(({ status }) => status !== "removed").length;
       const count = present ?? voters + learners;
-      return count === 1 ? "1 node" : `${count} nodes`;
+      return countOf(count, "node");
     },
   };
 }

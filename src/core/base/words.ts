@@ -1,0 +1,17 @@
+/** English lists and plurals. */
+
+/** "a", "a and b", "a, b and c"; empty for no names. */
+export function listOf(names: readonly string[]): string {
+  const last = names.at(-1) ?? "";
+  return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
+}
+
+/** The form of a word that agrees with the count: "node" or "nodes", "is" or "are". */
+export function plural(count: number, one: string, many = `${one}s`): string {
+  return count === 1 ? one : many;
+}
+
+/** The count and its noun: "1 node", "3 nodes", "2 replies". */
+export function countOf(count: number, one: string, many?: string): string {
+  return `${count} ${plural(count, one, many)}`;
+}
