@@ -26,7 +26,7 @@ describe("raftglass --follow", () => {
     ["--follow -", "Leave out --follow"],
     ["--follow 127.0.0.1:10100", "127.0.0.1:10100 is an address"],
     ["--follow ws://127.0.0.1", "is an address"],
-    ["--follow 127.0.0.1:", "names no file"],
+    ["--follow 127.0.0.1:", "has no path"],
     ["--kubectl app=etcd x.log", "files or --kubectl, not both"],
     ["--kubectl=", "It can't be empty"],
     ["-n db", "--namespace needs --kubectl"],

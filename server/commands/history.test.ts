@@ -107,7 +107,9 @@ it("says why the second leader was elected, who voted, and which lines say so", 
     confidence: "probable",
     evidence: [{ line: 11 }, { line: 12 }],
   });
-  expect(second?.reason).toMatch(/^etcd-a probably stopped, so etcd-b started an election: /);
+  expect(second?.reason).toMatch(
+    /^etcd-a probably stopped \(.+\), so etcd-b started an election\.$/,
+  );
 });
 
 it("does not claim that a member led on while its log breaks off", async () => {
@@ -230,7 +232,7 @@ it("calls a slow disk the probable cause, not the proven one", async () => {
     line("21.000", `a1000000000000a1 ${vote} at term 3`),
   ].join("");
   const { out } = await runCommand(["history", "-"], { input: Readable.from([text]) });
-  expect(out).toMatch(/waited for its disk for 2\.6 s, which is probably why b2/);
+  expect(out).toMatch(/was blocked on its disk for 2\.6 s, which is probably why b2/);
 });
 
 it("reads stdin", async () => {

@@ -17,9 +17,9 @@ export interface ChildProgram {
 
 export const PATIENCE_MS = 15_000;
 const STDERR_KEPT = 4_096;
-/** A program that it started may hold its stderr open. */
+/** How long to wait for stderr after exit: a grandchild process may hold it open. */
 const LAST_WORDS_MS = 500;
-/** A session of its own has no terminal to prompt on, and ends with its proxies and plugins. */
+/** In its own session it has no terminal to prompt on, and is killed with its child processes. */
 const HAS_SESSIONS = process.platform !== "win32";
 
 export function startProgram(
@@ -75,7 +75,7 @@ export function startProgram(
       stop.throwIfAborted();
       if (failure === undefined && child.exitCode === 0) return undefined;
       const code = child.exitCode ?? child.signalCode;
-      throw failure ?? new ProgramError(lastLineOf(stderr) ?? `${name} ended with ${code}`);
+      throw failure ?? new ProgramError(lastLineOf(stderr) ?? `${name} exited with ${code}`);
     } finally {
       clearTimeout(timer);
     }

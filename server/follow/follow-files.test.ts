@@ -203,8 +203,8 @@ describe("following", () => {
     expect(sink.logs).toEqual({ [at("x.log")]: LINE });
     expect(sink.notes).toEqual([
       `Can't read ${at("loop")}: too many symbolic links encountered.`,
-      `Can't read ${at("raft.db")}: it is not a text file.`,
-      `Can't read ${at("x.log.1.gz")}: its gzip data is damaged.`,
+      `Can't read ${at("raft.db")}: not a text file.`,
+      `Can't read ${at("x.log.1.gz")}: corrupt gzip data.`,
     ]);
   });
 

@@ -12,10 +12,10 @@ import { SHELL_SETUP, remoteFiles } from "./ssh/remote-files.ts";
 import { SshShell } from "./ssh/ssh-shell.ts";
 
 type MachineOptions = Omit<FileWatchOptions, "files" | "changes" | "host">;
-/** Called when all that was written has been added, or can't be. Only the first call counts. */
+/** Called once the existing lines have been added, or can't be. Only the first call counts. */
 type OnStart = (result: Result<void, string>) => void;
 
-/** What ssh says where it would have asked a question. */
+/** What ssh prints when it would have had to prompt. */
 const NEEDS_ANSWER = /Permission denied \(|Host key verification failed/;
 
 /** `say` tells the user what is left out or waited for. */
@@ -59,7 +59,7 @@ async function followHere(options: MachineOptions, started: OnStart): Promise<vo
 async function followHost(host: string, options: MachineOptions, started: OnStart): Promise<void> {
   const { sink, stop, say } = options;
   let shell: SshShell;
-  // It outlives the connections, so each goes on where the last one ended.
+  // The watch outlives each connection, so a new connection resumes where the last one ended.
   const watch = new FileWatch({ ...options, host, files: remoteFiles((text) => shell.run(text)) });
   let [failures, hasAdvised] = [0, false];
   do {

@@ -14,11 +14,11 @@ const DRIVE = process.platform === "win32" ? /^[a-z]:/i : /^[a-z]:\\/i;
 
 export function followTargetOf(word: string): Result<FollowTarget, string> {
   const name = displayText(word, 200);
-  if (word === "") return fail("A path is empty.");
-  if (word === "-") return fail("Stdin is followed anyway. Leave out --follow.");
+  if (word === "") return fail("The path is empty.");
+  if (word === "-") return fail("Stdin is always followed. Leave out --follow.");
   const [, host, path = ""] = REMOTE.exec(word) ?? [];
   if (host === undefined || DRIVE.test(word) || existsSync(word)) return ok({ path: word });
-  if (path === "") return fail(`${name} names no file. Write HOST:PATH.`);
+  if (path === "") return fail(`${name} has no path. Write HOST:PATH.`);
   if (/^(?:\d+$|\/\/)/.test(path))
     return fail(`${name} is an address. Write HOST:PATH, or leave out --follow for an exporter.`);
   return ok({ host, path });

@@ -1,4 +1,4 @@
-/** What follows logs, wherever they are, and what takes their lines. */
+/** The interface between code that follows logs and code that consumes their lines. */
 import type { Result } from "../../src/core/base/index.ts";
 
 /** One log: a file with all its rotations, or a container with all its restarts. */

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { backoffDelay } from "../../src/core/base/index.ts";
 
-/** During an outage, every second in which a host is back and we are not is a second missed. */
+/** Kept short: during an outage, we should be reading again as soon as a host is back. */
 const RETRY_LIMIT_MS = 5_000;
 
 /** False if it was stopped. */

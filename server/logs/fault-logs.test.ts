@@ -16,14 +16,14 @@ it.each<readonly [string, ...string[]]>([
   ],
   [
     "etcd-follower-cut-off",
-    "11: etcd-a had no contact with etcd-c, which led on, so etcd-a started an election.",
-    "12: etcd-a had no contact with etcd-c, which led on, so etcd-a started an election.",
-    "13: etcd-a had no contact with etcd-c, which led on, so etcd-a started an election.",
-    "14: etcd-a had no contact with etcd-c, which led on, so etcd-a started an election.",
-    "15: etcd-a came back with term 14, before which etcd-c had to step down, " +
+    "11: etcd-a had no contact with etcd-c, which stayed leader, so etcd-a started an election.",
+    "12: etcd-a had no contact with etcd-c, which stayed leader, so etcd-a started an election.",
+    "13: etcd-a had no contact with etcd-c, which stayed leader, so etcd-a started an election.",
+    "14: etcd-a had no contact with etcd-c, which stayed leader, so etcd-a started an election.",
+    "15: etcd-a rejoined with term 14, forcing etcd-c to step down, " +
       "so etcd-a started an election.",
   ],
-  ["etcd-slow-disk", "6: etcd-c waited for its disk for 7.0 s, so etcd-b started an election."],
+  ["etcd-slow-disk", "6: etcd-c was blocked on its disk for 7.0 s, so etcd-b started an election."],
   ["etcd-stands-still", "5: etcd-a sent no heartbeats for 7.9 s, so etcd-b started an election."],
   ["etcd-leader-removed", "8: etcd-e was removed from the cluster, so etcd-b started an election."],
   [
@@ -34,7 +34,7 @@ it.each<readonly [string, ...string[]]>([
   ],
   [
     "ovsdb-killed",
-    "2: ovn-a stopped, so ovn-b started an election: its log breaks off until 01:54:13 UTC.",
+    "2: ovn-a stopped (its log is silent until 01:54:13 UTC), so ovn-b started an election.",
   ],
   ["rabbitmq-shut-down", "3: r3@localhost was shut down, so r2@localhost started an election."],
 ])("%s", (folder, ...reasons) => {

@@ -17,7 +17,7 @@ const INDENT = " ".repeat(14);
 
 const EVENTS: Readonly<Record<MemberEvent["type"], string>> = {
   started: "started",
-  restarted: "started again",
+  restarted: "restarted",
   "lost-contact": "probably had no contact with a majority",
   added: "was added",
   removed: "was removed",
@@ -41,11 +41,11 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
     for (const place of evidence) lines.push(`${INDENT}${placeText(history, place)}`);
     const granted = votes.filter((vote) => vote.granted && vote.for === winner);
     const from = granted.map((vote) => vote.from.name).join(", ");
-    const stood = candidates.map(({ name }) => name).join(", ");
+    const names = candidates.map(({ name }) => name).join(", ");
     const votesOf = from === "" ? "" : `, with the votes of ${from}`;
     const result =
       winner === undefined
-        ? `Nobody is known to have won${inTerm}: ${stood} stood.`
+        ? `No winner was logged${inTerm}. Candidates: ${names}.`
         : `${winner.name} won${inTerm}${votesOf}.`;
     lines.push(`${INDENT}${result}`);
   }
@@ -53,14 +53,14 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
   for (const reign of leaders) {
     const { leader, term, from, isAlone } = reign;
     const inTerm = term === undefined ? "" : `, term ${term}`;
-    const where = isAlone ? " of a cluster of its own" : "";
+    const where = isAlone ? " (in its own one-member cluster)" : "";
     lines.push(`  ${leader.name}${inTerm}${where}: ${time(from)} ${endText(reign, time)}`);
   }
   lines.push(...lastWords(history, time));
   const events = history.events.filter(({ type }) => type !== "started");
   if (events.length > 0) lines.push("", "Members:");
   for (const { type, member, at, until = at } of events) {
-    // When it stopped is not known: only that its log breaks off somewhere before.
+    // The time it stopped is unknown; we only know that its log went silent earlier.
     const begin = type === "restarted" ? until : at;
     const end = until > begin ? ` to ${time(until)}` : "";
     lines.push(`  ${member.name} ${EVENTS[type]}: ${time(begin)}${end}`);
@@ -69,14 +69,14 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
   lines.push(...clockLines(history, time));
   const missing = members.filter(({ files }) => files.length === 0).map(({ name }) => name);
   if (missing.length > 0)
-    lines.push(`No log of ${missing.join(", ")}: what is known comes from the others.`);
+    lines.push(`No log from ${missing.join(", ")}; using what the other members logged.`);
   lines.push(...history.mixedFiles.map(mixedLinesNote));
   if (otherGroups.length > 0) {
     const some = otherGroups.slice(0, GROUPS_SHOWN).join(", ");
     lines.push(`Other groups (${otherGroups.length}): ${some}. Choose one with --group.`);
   }
   if (logs.unreadCount > 0) {
-    lines.push(`Lines that look like Raft's and are not known (${logs.unreadCount}):`);
+    lines.push(`Unrecognised Raft lines (${logs.unreadCount}):`);
     for (const line of logs.unread.slice(0, UNREAD_LISTED))
       lines.push(`  ${placeText(history, line)}: ${displayText(line.text, 200)}`);
   }
@@ -88,12 +88,12 @@ function endText(
   time: (at: number) => string,
 ): string {
   if (until === undefined) return "to the end of the logs";
-  if (mayHaveLedOn) return `to ${time(until)}; these logs don't show whether it led on`;
+  if (mayHaveLedOn) return `to ${time(until)}; these logs don't show whether it stayed leader`;
   if (untilLatest === undefined) return `to ${time(until)}`;
-  return `to between ${time(until)} and ${time(untilLatest)}, where its log breaks off`;
+  return `to some time between ${time(until)} and ${time(untilLatest)}, while its log is silent`;
 }
 
-/** What is known where the logs end, if nobody is known to lead there. */
+/** Describes the end of the logs, if no leader is known at that point. */
 function lastWords(history: LogHistory, time: (at: number) => string): readonly string[] {
   const { leaders, statuses, members } = history;
   if (leaders.some(({ until }) => until === undefined) || members.length === 0) return [];
@@ -120,11 +120,11 @@ function clockLines(history: LogHistory, time: (at: number) => string): readonly
     const { offsetMs = 0, errorMs } = clocks.get(member) ?? {};
     const side = offsetMs > 0 ? "ahead" : "behind";
     const by = seconds(Math.abs(offsetMs));
-    const clock = `The clock of ${member.name}`;
+    const clock = `The clock on ${member.name}`;
     lines.push(
       errorMs === undefined
-        ? `${clock} was ${side}; its times are moved by ${by}, which is a guess.`
-        : `${clock} was ${by} (± ${seconds(errorMs)}) ${side}; its times are corrected.`,
+        ? `${clock} was ${side}; its timestamps were shifted by ${by}, which is a guess.`
+        : `${clock} was ${by} (± ${seconds(errorMs)}) ${side}; its timestamps were corrected.`,
     );
   }
   const unchecked = [...clocks].filter(
@@ -136,8 +136,8 @@ function clockLines(history: LogHistory, time: (at: number) => string): readonly
     );
   for (const { member, at, byMs } of history.clockJumps) {
     const by = `${(Math.abs(byMs) / 1_000).toFixed(1)} s`;
-    const how = byMs > 0 ? `back by ${by}` : `ahead by ${by}`;
-    lines.push(`The clock of ${member.name} was set ${how} at ${time(at)}; this is corrected.`);
+    const jumped = `jumped ${byMs > 0 ? "back" : "forward"} by ${by} at ${time(at)}`;
+    lines.push(`The clock on ${member.name} ${jumped}; its timestamps were corrected.`);
   }
   return lines;
 }
@@ -146,7 +146,7 @@ function seconds(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`;
 }
 
-/** As editors and terminals open it. */
+/** In the form that editors and terminals can open. */
 function placeText({ objectFiles }: LogHistory, { file, line }: LinePlace): string {
   return objectFiles.has(file) ? `${file}, object ${line}` : `${file}:${line}`;
 }

@@ -7,7 +7,7 @@ import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts
 export const STDIN = "-";
 const FILES_LIMIT = 10_000;
 
-/** The files that are meant: a folder stands for all files in it, and in its folders. */
+/** Expands each folder into all the files in it, recursively. */
 export async function findLogFiles(
   paths: readonly string[],
 ): Promise<Result<readonly string[], string>> {
@@ -21,7 +21,7 @@ export async function findLogFiles(
       return fail(`${name} can't be read: ${reasonOf(error)}`);
     }
     if (files.length > FILES_LIMIT)
-      return fail(`${name} has more than ${FILES_LIMIT} files. Name some of them.`);
+      return fail(`${name} has more than ${FILES_LIMIT} files. Name only the logs.`);
   }
   return ok(files);
 }
@@ -35,11 +35,11 @@ async function filesIn(folder: string): Promise<readonly string[]> {
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && "code" in error ? error.code : undefined;
   if (code === "ENOENT") return "there is no such file. Check the path.";
-  if (code === "EACCES") return "this user may not read it. Check its permissions.";
+  if (code === "EACCES") return "permission denied. Check who may read it.";
   return error instanceof Error ? error.message : "the reason is unknown.";
 }
 
-/** `etcd-a.log` could also be a host, but nobody calls one so. */
+/** `etcd-a.log` could also be a host name, but nobody names a host like that. */
 export function isFileName(target: string): boolean {
   return (
     /\.(?:log|txt|json|ndjson|jsonl|gz|tgz|tar|zip|har|out)$/i.test(target) ||

@@ -16,7 +16,9 @@ function historyIn(...names: readonly string[]): LogHistory {
 
 it("one member does not prove why others elected a leader while it was down", () => {
   const [, election] = historyIn("etcd-3.5-json/etcd-a.log").elections;
-  expect(election?.reason).toMatch(/^\S+ probably stopped, .* names the new leader only then\.$/);
+  expect(election?.reason).toMatch(
+    /^\S+ probably stopped \(.* when it first names the new leader\), so /,
+  );
   expect(election?.confidence).toBe("probable");
 });
 

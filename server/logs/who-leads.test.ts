@@ -116,7 +116,7 @@ it.each(["consul", "etcd-a", "nats-a", "nomad"])("%s: a dead leader does not lea
 it("one member that has lost its leader can't say that the others have none", () => {
   const { "m2.log.gz": own = [] } = byFile(linesOf("quorum-lost-leader-dead-etcd-a"));
   expect(textOf({ "m2.log": own })).toContain(
-    "to 02:12:32.882; these logs don't show whether it led on",
+    "to 02:12:32.882; these logs don't show whether it stayed leader",
   );
 });
 

@@ -16,10 +16,10 @@ export interface FolderEntry {
   readonly isFolder: boolean;
 }
 
-/** Any other error than a `FileError` means that the whole file system is out of reach. */
+/** Any error other than a `FileError` means that the whole file system is unreachable. */
 export interface FileAccess {
   readonly paths: PlatformPath;
-  /** The pause between two looks for new lines. */
+  /** The polling interval. */
   readonly pollMs: number;
   list(folder: string): Promise<readonly FolderEntry[]>;
   /** Follows links. */

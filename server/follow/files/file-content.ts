@@ -61,7 +61,7 @@ async function* gunzipped(raw: ReadAt): AsyncGenerator<Buffer> {
     yield* pipeline(blocksOf(raw), gunzip, () => {});
   } catch (error) {
     const isDamaged = error instanceof Error && "errno" in error;
-    throw isDamaged ? new FileError("Its gzip data is damaged") : error;
+    throw isDamaged ? new FileError("Corrupt gzip data") : error;
   }
 }
 

@@ -61,7 +61,7 @@ export class FileWatch {
     return ok(undefined);
   }
 
-  /** Polls until it is stopped, or the machine is out of reach. */
+  /** Polls until it is stopped or the machine becomes unreachable. */
   async keepUp(): Promise<void> {
     const { files, changes, targets, stop } = this.#options;
     let hasChanged = false;

@@ -1,4 +1,4 @@
-/** Finds the logs that paths stand for, again and again, and says what it leaves out. */
+/** Finds the logs under the given paths, repeatedly, and reports what it skips. */
 import { displayText } from "../../../src/core/base/index.ts";
 import { decodeText } from "../../../src/core/inputs/index.ts";
 import { looksLikeLog } from "../../../src/core/logs/index.ts";
@@ -22,7 +22,7 @@ export class LogFinder {
   readonly #prefix: string;
   readonly #say: (sentence: string) => void;
   readonly #logs = new Set<string>();
-  /** The stamps of the files that were no logs. They are examined again when they change. */
+  /** The stamps of the files that were not logs. They are examined again when they change. */
   readonly #skipped = new Map<string, string>();
   readonly #said = new Set<string>();
   #skipNotes = 0;

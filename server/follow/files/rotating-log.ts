@@ -29,18 +29,18 @@ interface LogFile extends FileStatus {
 
 /** If the files keep moving, the next poll tries again. */
 const ATTEMPTS = 10;
-/** Segments whose files are gone may still return compressed. */
+/** A segment whose file is gone may still reappear compressed. */
 const SPARE_SEGMENTS = 20;
 /**
  * A stamp's time may be in whole minutes, so for this long a file may be rewritten under the same
- * stamp. After that a deleted file is let go, which takes up disk space while it is open.
+ * stamp. After that a deleted file is closed, because it takes up disk space while it is open.
  */
 const SETTLED_MS = 62_000;
 const RECHECK_MS = 1_000;
 
 export class RotatingLog {
   readonly segments: LogSegment[] = [];
-  /** A file could not be read, which may be put right without a change to its stamp. */
+  /** A file could not be read. That may be fixed without its stamp changing. */
   hasFailed = false;
   /** Where its links led when it was last read. */
   realPath: string;
@@ -157,7 +157,7 @@ export class RotatingLog {
     const { files, stop, segments } = this.#around;
     const { head, read } = await contentOf(files, file.path);
     if (head.length === 0) return true;
-    if (isBinary(head)) throw new FileError("It is not a text file");
+    if (isBinary(head)) throw new FileError("Not a text file");
     const found = (segment: LogSegment): true => {
       if (file.role === "current") this.#current = { id: file.id, segment };
       return true;
@@ -173,7 +173,7 @@ export class RotatingLog {
       isPartialCopy ||= outcome === "shorter" && mayBeCopy;
     }
     if (isPartialCopy) return true;
-    // A new segment must wait for all before it, also for those of a rotation a moment ago.
+    // A new segment must wait for all earlier ones, including any that were just rotated.
     if (!(await this.#isStill(listed)) || !(await read(0, head.length)).equals(head)) return false;
     this.segments.at(-1)?.end();
     const output = (this.#output ??= this.#around.open(this.#path));

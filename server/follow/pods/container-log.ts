@@ -31,7 +31,7 @@ export class ContainerLog {
     stop: AbortSignal,
   ): Promise<void> {
     if (container.node !== this.#node) {
-      // Another node has other logs, and another clock.
+      // A different node has different logs and a different clock.
       [this.#node, this.#since, this.#restartsRead] = [container.node, -Infinity, 0];
       this.#recent.clear();
     }
@@ -42,7 +42,7 @@ export class ContainerLog {
       let fresh = lines.filter(isNew);
       if (!hasBegun) beginning.push(lines);
       if (!hasBegun && fresh.length > 0) {
-        // These may be lines of a new run, of which the pod's status knows nothing yet.
+        // These lines may come from a new run that the pod's status does not show yet.
         hasBegun = true;
         await this.#readPrevious(container, stop);
         isNew = this.#newLineTest();

@@ -56,7 +56,9 @@ class PodWatch {
     });
   }
 
-  /** Open streams go on while the API server fails: they may be all that shows why it does. */
+  /**
+   * Open streams are kept while the API server is failing: they may be the only evidence of why.
+   */
   async keepListing(): Promise<void> {
     let isFailing = false;
     while (await pause(LIST_MS, this.#stop)) {
@@ -113,7 +115,7 @@ class PodWatch {
         await log.read(listed, "follow", signal);
       } catch (error) {
         if (!(error instanceof ProgramError) && !signal.aborted) throw error;
-        // A stream that breaks is asked for again before anything is said.
+        // A broken stream is retried before anything is reported.
         if (error instanceof ProgramError && streamedFrom === Infinity)
           this.#report(pod, watched, error.message);
         started();

@@ -50,7 +50,8 @@ export async function listContainers(
     return containers.length > CONTAINERS_LIMIT ? fail(tooMany(query)) : ok(containers);
   } catch (error) {
     if (stop.aborted) return fail("Stopped before the pods were listed.");
-    if (!(error instanceof ProgramError)) return fail("kubectl's list of pods is not JSON.");
+    if (!(error instanceof ProgramError))
+      return fail("kubectl did not return the list of pods as JSON.");
     if (error.isNotInstalled) return fail("--kubectl needs kubectl, which is not in PATH.");
     const problem = `kubectl can't list the pods: ${error.message.replace(/ - did you .*/, "")}.`;
     if (!API_SERVER_DOWN.test(error.message)) return fail(problem);
@@ -61,7 +62,7 @@ export async function listContainers(
   }
 }
 
-/** As `listContainers`, but without any pod there is nothing to begin with. */
+/** Like `listContainers`, but fails if no pod matches. */
 export async function findContainers(
   query: PodQuery,
   stop: AbortSignal,
@@ -77,7 +78,7 @@ export async function findContainers(
   );
 }
 
-/** Whole lines, each after the time at which the node got it. Throws a `ProgramError`. */
+/** Whole lines, each prefixed with the time the node received it. Throws a `ProgramError`. */
 export async function* logLines(
   query: PodQuery,
   { pod, name }: PodContainer,

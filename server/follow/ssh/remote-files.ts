@@ -94,7 +94,7 @@ function statusIn(line: string): [operand: string, status: FileStatus][] {
   return [[operand, { kind, id, size: Number(size), stamp: `${id} ${size} ${date}` }]];
 }
 
-/** Programs say `ls: PATH: Permission denied`. Without a word, the file came back meanwhile. */
+/** Programs print `ls: PATH: Permission denied`. With no message, the file reappeared meanwhile. */
 function fileErrorIn(output: string): FileError {
   return new FileError(/: ([^:\n]+)\n?$/.exec(output.slice(-500))?.[1] ?? "No such file");
 }

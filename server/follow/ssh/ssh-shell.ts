@@ -27,7 +27,7 @@ export function shellWord(text: string): string {
 
 export class SshShell {
   readonly #ssh: ChildProgram;
-  /** Ends each reply, followed by `+` or `-`. No file has it. */
+  /** Ends each reply, followed by `+` or `-`. It is random, so no file contains it. */
   readonly #mark = randomUUID();
   #previous: Promise<unknown> = Promise.resolve();
 

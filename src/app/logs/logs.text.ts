@@ -16,22 +16,22 @@ export const logsText = {
   list: "Log lines",
   about: (count: number) => `${formatCount(count, "line")} about Raft`,
   found: (count: number, isCut: boolean) =>
-    `${formatCount(count, "line")}${isCut ? "; only the first of each log" : ""}`,
+    `${formatCount(count, "line")}${isCut ? "; only the first matches in each log" : ""}`,
   searching: (lines: number) => `Searching… ${formatCount(lines, "line")} so far`,
-  none: "No such line.",
+  none: "No matching lines.",
   /** `isObject`: its lines are JSON objects that follow each other without line ends. */
   place: (file: string, line: number, isObject = false) =>
     `${file}, ${isObject ? "object" : "line"} ${formatNumber(line)}`,
   copy: "Copy the line",
-  around: "The lines around it",
-  close: "Close the lines around it",
+  around: "Surrounding lines",
+  close: "Close the surrounding lines",
   earlier: "Earlier lines",
   later: "Later lines",
-  openInTab: "Show this line in the log so far, in a new tab",
+  openInTab: "Open the log at this line in a new tab",
   evidence: {
-    proof: (count: number) => `${count === 1 ? "The line that says" : "The lines that say"} so`,
+    proof: (count: number) => (count === 1 ? "Log line that proves it" : "Log lines that prove it"),
     hints: (count: number) =>
-      `${count === 1 ? "The line that points" : "The lines that point"} to it`,
+      count === 1 ? "Log line that suggests it" : "Log lines that suggest it",
   },
   members: {
     title: "Logs and clocks",
@@ -40,31 +40,31 @@ export const logsText = {
       return unchecked > 0 ? `${formatCount(unchecked, "clock")} not checked` : "all clocks agree";
     },
     noLog: "no log",
-    clock: (name: string) => `${name}: its clock was ahead by, in seconds`,
+    clock: (name: string) => `${name}: seconds its clock was ahead`,
     ahead: "Clock ahead by",
     error: (ms: number) => `± ${(ms / 1_000).toFixed(3)} s`,
     isFirst: "the reference",
-    unknownError: "error not known",
+    unknownError: "accuracy unknown",
     byHand: "set by hand",
     jump: (name: string, backMs: number, time: string) => {
       const by = `${(Math.abs(backMs) / 1_000).toFixed(1)} s`;
-      return `${time}: the clock of ${name} was set ${backMs > 0 ? "back" : "ahead"} by ${by}.`;
+      return `${time}: the clock on ${name} jumped ${backMs > 0 ? "back" : "forward"} by ${by}.`;
     },
-    reset: "Use the worked out clocks",
+    reset: "Use the estimated offsets",
     unread: (count: number) =>
-      `${formatCount(count, "line")} may be about Raft, but of a form that is not known.`,
+      `${formatCount(count, "line")} may be about Raft but could not be parsed.`,
   },
   gap: ({ member, why, others }: Gap, begin: string, end: string) => {
     const source =
       others.length === 0
-        ? "no other log tells of it"
-        : `what is shown of it comes from ${listOf(others)}`;
-    if (why === "no log") return `No log of ${member}: ${source}.`;
+        ? "no other log mentions it"
+        : `its state is based on what ${listOf(others)} logged`;
+    if (why === "no log") return `No log from ${member}: ${source}.`;
     if (why === "begins late")
       return `The log of ${member} begins at ${end}; before that, ${source}.`;
     if (why === "ends early")
       return `The log of ${member} ends at ${begin}; after that, ${source}.`;
-    return `Logged in whole seconds: ${member}. Their changes may be up to 1 s later.`;
+    return `Logged in whole seconds: ${member}. Changes may be up to 1 s later than shown.`;
   },
   groups: {
     title: "Raft group",
@@ -72,6 +72,6 @@ export const logsText = {
     count: (count: number) => `1 of ${formatNumber(count)}`,
     search: "Search the groups",
     elections: (count: number) => formatCount(count, "election"),
-    more: (count: number) => `${formatCount(count, "more group")}: search for it.`,
+    more: (count: number) => `${formatCount(count, "more group")}. Search to narrow the list.`,
   },
 };

@@ -1,15 +1,15 @@
-/** Completes the times of a file's lines: other lines tell the year and the zone that they lack. */
+/** Fills in the year and time zone that timestamps lack, from other lines of the same file. */
 import { type LogTime, ZONE_LIMIT_MS, readLogTime } from "./log-time.ts";
 import { type UnwrappedLine, unwrap, yearOf } from "./unwrap.ts";
 
 /** journald's first line. */
 const JOURNAL = /^-- (?:Logs begin|Journal begins) at \D*((\d{4})-.*)/;
-/** A banner, as a program prints it when it starts, has no more lines. */
+/** The longest banner that a program prints at startup. */
 const BANNER_LINES = 40;
 const NEAR_LETTERS = 8_000;
 
 export class FileTimes {
-  /** For times without one. */
+  /** The year for timestamps that have none. */
   year: number;
   /** How far times without a zone are ahead of UTC, once a line with both has shown it. */
   zoneMs: number | undefined;
@@ -38,7 +38,7 @@ export class FileTimes {
     return time === undefined || time === line.time ? line : { ...line, time };
   }
 
-  /** The end of these lines, if it is a banner that waits for the time of the next one. */
+  /** The end of these lines, if it is a banner whose time must come from the next line. */
   undatedBanner(lines: string): string {
     const end = lines.slice(-NEAR_LETTERS);
     if (!end.includes("==> ")) return "";
@@ -53,7 +53,7 @@ export class FileTimes {
     return { ...time, at: time.at - this.zoneMs, hasZone: true };
   }
 
-  /** Those of the file's first or last lines that have a time. */
+  /** The file's first or last lines, without those that have no timestamp. */
   timedLines(lines: string, edge: "first" | "last"): readonly (UnwrappedLine & { at: number })[] {
     return lines.split("\n").flatMap((text) => {
       const line = unwrap(text, edge === "first" ? this.#firstYear : this.year);

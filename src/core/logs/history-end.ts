@@ -4,7 +4,7 @@ import type { LogHistory } from "./log-history.ts";
 /** Logs that were collected together do not end together. */
 const TOLERANCE = { ms: 1_000, part: 0.01 };
 
-/** `at` is so much before `other` that a log lacks something. `span`: of the whole history. */
+/** Whether `at` is so far before `other` that a log is incomplete. `span`: the history's length. */
 export function isEarlier(at: number, other: number, span: number): boolean {
   return at < other - Math.max(TOLERANCE.ms, TOLERANCE.part * span);
 }

@@ -1,4 +1,4 @@
-/** Tells from the facts of logs who led when, and how each leader was elected. */
+/** Works out from the facts in logs who led when, and how each leader was elected. */
 import { clockRunsOf } from "./clocks/clock-runs.ts";
 import { JUMP_MS as OUT_OF_ORDER_MS } from "./clocks/clock-watch.ts";
 import { splitAtLeaps } from "./clocks/clock-leaps.ts";
@@ -23,8 +23,8 @@ import { tidyFacts } from "./history/tidy-facts.ts";
 import { systemNamed } from "./systems/index.ts";
 
 /**
- * `wanted`: one of many groups; without it the one with the most elections. `clocksByHand`: how far
- * members' clocks were ahead, by their names, where somebody knows better.
+ * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
+ * clock offsets that the user entered, by member name.
  */
 export function historyOf(
   read: ReadLogs,
@@ -34,12 +34,12 @@ export function historyOf(
   return historyIn(settingOf(read, wanted, clocksByHand), read);
 }
 
-/** What has to be known before a story can be told: whose each line is, and what its time. */
+/** What must be known before the history can be built: who wrote each line, and when. */
 export interface Setting extends Pick<LogHistory, "clocks" | "clockJumps" | "group" | "groups"> {
   readonly members: Members;
-  /** The group as its facts have it. */
+  /** The group's name as it appears in the facts. */
   readonly key: string | undefined;
-  /** Of all groups of these members, in the order of time. */
+  /** The facts of all groups of these members, sorted by time. */
   readonly facts: readonly TimedFact[];
   /** The order of events is not certain. */
   readonly isTimeGuessed: boolean;
@@ -79,7 +79,7 @@ export function settingOf(
   };
 }
 
-/** `unfetchedFiles`: those that can't be read at present. */
+/** `unfetchedFiles`: the files that can't be read at present. */
 export function historyIn(
   setting: Setting,
   logs: ReadLogs,
@@ -139,7 +139,9 @@ export function historyIn(
   };
 }
 
-/** A line that is not about Raft is a member's only if nobody else writes where it stands. */
+/**
+ * A line that is not about Raft counts for a member only if no other member writes to that source.
+ */
 function endsOf({ facts, clocks }: Setting, { ends }: ReadLogs): ReadonlyMap<LogMember, number> {
   const lastFacts = new Map<string, TimedFact | undefined>();
   const found = new Map<LogMember, number>();
@@ -157,7 +159,7 @@ function endsOf({ facts, clocks }: Setting, { ends }: ReadLogs): ReadonlyMap<Log
   return found;
 }
 
-/** Those until somebody set them. */
+/** Each member's clock before its first jump. */
 function firstClocks(clocks: RunClocks): Clocks {
   const first = [...clocks].filter(([{ jump }]) => jump === undefined);
   return new Map(first.map(([{ member }, clock]) => [member, clock]));
@@ -181,8 +183,8 @@ export function isOfGroup({ fact, group }: LoggedFact, { key }: Pick<Setting, "k
 }
 
 /**
- * The facts by one clock. `offsetOf`: how far the clock of each was ahead. Lines of one clock stay
- * in their order, if they are out of it by little.
+ * Puts all facts on one clock. `offsetOf`: how far each fact's clock was ahead. Lines from one
+ * clock keep their order if their timestamps are only slightly out of order.
  */
 export function timed(
   { facts }: Members,

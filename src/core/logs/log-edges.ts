@@ -1,9 +1,9 @@
-/** Finds when a log begins, and when each of its writers wrote last, by any line. */
+/** Finds when a log begins and when each of its writers last wrote, counting every line. */
 import { JUMP_MS, isNewestFirst } from "./clocks/clock-watch.ts";
 import type { FileTimes } from "./file-times.ts";
 import type { UnwrappedLine } from "./unwrap.ts";
 
-/** The first and the last line may have no time, as in a stack trace, but one near has. */
+/** The first or last line may have no timestamp, as in a stack trace, but a nearby one has. */
 const EDGE_LETTERS = 32_000;
 
 export interface LastLine extends Pick<UnwrappedLine, "host" | "program"> {
@@ -19,7 +19,7 @@ export class LogEdges {
   #head = "";
   #isHeadRead = false;
   #isNewestFirst = false;
-  /** How many letters have come since the last `read`. */
+  /** How many characters have arrived since the last `read`. */
   #unread = 0;
 
   constructor(times: FileTimes) {
@@ -34,7 +34,7 @@ export class LogEdges {
     this.#unread += lines.length;
   }
 
-  /** Lines are parsed only when this is asked: for a file once, at its end. */
+  /** Lines are parsed only on demand: for a file, once at its end. */
   get lastLines(): Iterable<LastLine> {
     if (this.#unread > 0) this.#read();
     return this.#lastLines.values();
@@ -52,13 +52,13 @@ export class LogEdges {
     for (const line of this.#isNewestFirst && head.length > 0 ? head.toReversed() : tail) {
       const key = `${line.host}\n${line.program}`;
       const stepBack = (this.#lastLines.get(key)?.at ?? 0) - line.at;
-      // Somebody may have set the clock: what counts is where the lines end.
+      // The clock may have jumped back, so the last line counts rather than the latest time.
       if (stepBack < 0 || stepBack > JUMP_MS) this.#lastLines.set(key, line);
     }
   }
 }
 
-/** Engines keep a long text in memory as long as any part of it that was cut out. */
+/** JavaScript engines keep a long string in memory for as long as any slice of it is alive. */
 export function copyOf(part: string): string {
   return ` ${part}`.slice(1);
 }

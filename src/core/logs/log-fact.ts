@@ -18,17 +18,17 @@ export type Trouble =
   | "shutdown"
   /** It was sealed, which stops its Raft while the process goes on. */
   | "sealed"
-  /** Its process got no processor time. */
+  /** Its process was frozen. */
   | "stood-still"
   /** Its clock is ahead of a member's. */
   | "clock-drift";
 
-/** How a connection was lost: the other end closed or refused it, or answered no more. */
+/** How a connection was lost: the other end closed or refused it, or stopped responding. */
 export type Loss = "closed" | "silent";
 
 export type LogFact =
   | { readonly type: "role"; readonly role: LogRole; readonly term?: number }
-  /** Whom it follows from now on; without a leader it knows of none. It followed `lost` before. */
+  /** Its leader from now on; if `leader` is absent, it knows of none. It followed `lost` before. */
   | {
       readonly type: "follows";
       readonly leader?: string;
@@ -57,7 +57,9 @@ export type LogFact =
   | { readonly type: "started"; readonly isLate?: true }
   /** Its Raft started, which may happen again within one process. */
   | { readonly type: "raft-started" }
-  /** It hands the lead over, to a member that the line may name; `isLikely`: it may mean more. */
+  /**
+   * It is transferring leadership, perhaps to a named member. `isLikely`: the line is ambiguous.
+   */
   | { readonly type: "transfer"; readonly to?: string; readonly isLikely?: true }
   /** It has handed the lead over. */
   | { readonly type: "transferred" }
@@ -70,14 +72,14 @@ export type LogFact =
   | ({ readonly type: "reconnected" | "pinged"; readonly other: string } & PeerAddress)
   /** It answered a request for a pre-vote. */
   | { readonly type: "pre-voted"; readonly other: string }
-  /** `isSole`: it has one such name at a time, and another only after a start. */
+  /** `isSole`: it has one such name at a time, which can change only when it restarts. */
   | { readonly type: "named"; readonly name: string; readonly isSole?: true }
-  /** The members as it knows them; `also` are other names of the same ones, in the same order. */
+  /** The members as it knows them; `also` has their other names, in the same order. */
   | {
       readonly type: "members";
       readonly names: readonly string[];
       readonly also?: readonly string[];
-      /** Present if the line lists all members: those of them that have no vote. */
+      /** The members without a vote. Present only if the line lists all members. */
       readonly learners?: readonly string[];
       /** They have a vote, whatever an earlier list has said. */
       readonly areVoters?: true;
@@ -93,7 +95,7 @@ export type LogFact =
     } & PeerAddress);
 
 interface PeerAddress {
-  /** `other` is an address whose port may be new: then only its host says whose it is. */
+  /** `other` is an address whose port may have changed, so only its host identifies the member. */
   readonly isAddress?: true;
 }
 
@@ -102,18 +104,18 @@ export function startsUp({ type }: LogFact): boolean {
   return type === "started" || type === "raft-started";
 }
 
-/** A fact, and whose it is where the line says so. */
+/** A fact, and the member that logged it if the line says so. */
 export interface OwnedFact {
   readonly fact: LogFact;
   readonly member?: string;
-  /** The Raft group, in logs of many: a stream, a queue. */
+  /** The Raft group, in logs that have many: a stream, a queue. */
   readonly group?: string;
 }
 
 /** One kind of line: a pattern, and what it means. */
 export interface LinePattern {
   readonly pattern: RegExp;
-  /** `found` begins with the whole message, and goes on with the groups of the pattern. */
+  /** `found` has the whole message, followed by the pattern's capture groups. */
   readonly read: (
     found: readonly string[],
     fields: Readonly<Record<string, unknown>>,
@@ -122,16 +124,16 @@ export interface LinePattern {
 
 export interface LogSystem {
   readonly name: string;
-  /** Patterns, as short and plain as can be: only lines that have one of them are read. */
+  /** Short, simple patterns for a prefilter: only lines that match one of them are parsed. */
   readonly words: readonly string[];
   readonly lines: readonly LinePattern[];
   /** Lines that look like this system's Raft; those that match no pattern are counted. */
   readonly looksLikeRaft: RegExp;
   /** Every follower logs each new leader. */
   readonly namesLeader?: true;
-  /** A running member writes a line at least this often. Absent if it may be quiet for ever. */
+  /** A running member logs at least this often. Absent if it may stay silent indefinitely. */
   readonly paceMs?: number;
-  /** A candidate that does not stand again within this time has silently found a leader. */
+  /** A candidate that does not campaign again within this time has silently found a leader. */
   readonly candidacyMs?: number;
 }
 

@@ -15,9 +15,9 @@ export type CauseKind =
   | "stopped"
   /** It was told to stop. */
   | "shutdown"
-  /** It stood still and went on: a paused machine, a process without processor time. */
+  /** It was frozen and then resumed: a paused machine, a process starved of CPU. */
   | "paused"
-  /** It had no contact with a leader that led on. */
+  /** It had no contact with a leader that stayed leader. */
   | "lost-contact"
   /** The others lost contact with it, and no line says why. */
   | "unreachable"
@@ -27,12 +27,12 @@ export type CauseKind =
   | "late-heartbeats"
   /** It took long to apply entries. */
   | "slow-apply"
-  /** Somebody set its clock. */
+  /** Its clock jumped. */
   | "clock-jump"
   | "transfer"
   | "added"
   | "removed"
-  /** It came back with a higher term, before which a leader steps down. */
+  /** It rejoined with a higher term, which forces a leader to step down. */
   | "returned";
 
 export interface Reason {
@@ -45,12 +45,12 @@ export interface Reason {
   readonly culprit?: string;
 }
 
-/** What happened to a member beside elections. */
+/** What happened to a member apart from elections. */
 export interface MemberEvent {
   readonly type: "started" | "restarted" | "lost-contact" | "added" | "removed";
   readonly member: LogMember;
   readonly at: number;
-  /** When it was back; for a restart, when its log goes on. */
+  /** When it was back; for a restart, when its log resumes. */
   readonly until?: number;
   readonly evidence: readonly LinePlace[];
 }
@@ -60,17 +60,17 @@ export interface TimeSpan {
   readonly to: number;
 }
 
-/** A time in which a member's own log says nothing exact. */
+/** A period that a member's own log does not cover exactly. */
 export interface MemberGap {
   readonly member: LogMember;
   /** `seconds`: its times have no fractions, so that each change may be later by nearly 1 s. */
   readonly why: "no log" | "begins late" | "ends early" | "seconds";
   readonly parts: readonly TimeSpan[];
-  /** The members whose logs tell of it meanwhile. */
+  /** The members whose logs cover that period. */
   readonly others: readonly LogMember[];
 }
 
-/** A fact at the time of the first member's clock. */
+/** A fact with its time converted to the first member's clock. */
 export interface TimedFact extends MemberFact {
   readonly at: number;
 }
@@ -81,17 +81,17 @@ export interface Reign {
   readonly from: number;
   /** Absent while it leads. */
   readonly until?: number;
-  /** Its log breaks off at `until`, and nobody else says more: it may have led up to here. */
+  /** Its log is silent from `until` on and no other log says more; it may have led until here. */
   readonly untilLatest?: number;
-  /** No witness vouches for it after `until`, but too few have lost it to be sure of its end. */
+  /** Nobody confirms it after `until`, but too few members lost it to be sure that it ended. */
   readonly mayHaveLedOn?: true;
-  /** It led a cluster of its own before it joined the others. */
+  /** It led its own one-member cluster before it joined the others. */
   readonly isAlone?: true;
-  /** Its followers had given it up, and came back to it without an election. */
+  /** Its followers had lost it, and returned to it without an election. */
   readonly isResumed?: true;
 }
 
-/** `stopped`: its connections were closed or its pings ended, and its own log breaks off. */
+/** `stopped`: its connections were closed or its pings ended, and its own log went silent. */
 export type HowDown = "shutdown" | "sealed" | "stopped";
 
 /** What the logs say of a member at some time. */
@@ -99,7 +99,7 @@ export interface MemberStatus {
   /** Absent if it is not known. */
   readonly role?: LogRole;
   readonly term?: number;
-  /** `up`: there is a recent sign of its life. `absent`: it is no member of the cluster. */
+  /** `up`: there is a recent sign of life. `absent`: it is not a member of the cluster. */
   readonly life: "up" | "down" | "unknown" | "absent";
   /** Why it is down, or why that is not known. */
   readonly why?: HowDown | "silent" | "no log" | "unfetched" | "lost" | "abandoned";
@@ -128,7 +128,7 @@ export interface LogElection extends Reason {
   readonly winner?: LogMember;
 }
 
-/** A Raft group that logs tell of: a cluster, a stream, a queue, a region. */
+/** A Raft group in the logs: a cluster, a stream, a queue, a region. */
 export interface LogGroup {
   readonly name: string;
   readonly elections: number;
@@ -137,7 +137,7 @@ export interface LogGroup {
 export interface LogHistory {
   readonly members: readonly LogMember[];
   readonly clocks: Clocks;
-  /** Where somebody set a member's clock: back by `byMs`, or ahead if that is negative. */
+  /** Where a member's clock jumped: back by `byMs`, or forward if that is negative. */
   readonly clockJumps: readonly {
     readonly member: LogMember;
     readonly at: number;
@@ -148,21 +148,21 @@ export interface LogHistory {
   readonly facts: readonly TimedFact[];
   readonly leaders: readonly Reign[];
   readonly elections: readonly LogElection[];
-  /** In the order of time. The last ones may lie after the end of the logs: they are due then. */
+  /** Sorted by time. The last ones may lie after the end of the logs, and take effect then. */
   readonly statuses: readonly StatusChange[];
   /** Some line names all members. Otherwise there may be others. */
   readonly areAllMembersKnown: boolean;
-  /** Files in which lines of several members are mixed that don't say whose they are. */
+  /** Files that mix lines of several members without saying who wrote them. */
   readonly mixedFiles: readonly string[];
-  /** When each member's own logs end: after that, only others tell of it. */
+  /** When each member's own logs end. After that, only other members' logs mention it. */
   readonly ends: ReadonlyMap<LogMember, number>;
-  /** Who was started again, cut off, added or removed. */
+  /** Who was restarted, cut off, added or removed. */
   readonly events: readonly MemberEvent[];
   readonly gaps: readonly MemberGap[];
   /** The Raft group that this is about, and the others, those with most elections first. */
   readonly group?: string;
   readonly otherGroups: readonly string[];
-  /** All of them, in that order. */
+  /** All groups, those with most elections first. */
   readonly groups: readonly LogGroup[];
   /** Files in which JSON objects follow each other without line ends, and count as lines. */
   readonly objectFiles: ReadonlySet<string>;

@@ -1,11 +1,11 @@
 /**
- * Cuts a log into blocks of whole lines with plain line ends, in which every line has the number
- * that editors count. JSON objects that follow each other without line ends are lines, too.
+ * Splits a log into blocks of whole lines with plain line ends, keeping the line numbers that an
+ * editor would show. JSON objects that follow each other without line ends count as lines too.
  */
 
-/** No line of a log is longer; the rest of one that is gets lost. */
+/** Anything beyond this length in a line is dropped. */
 const LINE_LIMIT = 1_000_000;
-/** Where an object follows another. Within a text in JSON its quotation mark would be escaped. */
+/** Where one object follows another. Inside a JSON string the quotation mark would be escaped. */
 const NEXT_OBJECT = String.raw`(?<=\})(?=\{"[\w@.-]{1,64}":)`;
 const NEXT_OBJECTS = new RegExp(NEXT_OBJECT, "g");
 /** Longer than what `NEXT_OBJECT` looks at. */
@@ -49,7 +49,7 @@ export class LineCutter {
   }
 }
 
-/** Behind the last line end, or the last object that another one follows. */
+/** The position after the last line end, or after the last object that another one follows. */
 function endOfLines(text: string): number {
   const end = text.lastIndexOf("\n") + 1;
   const object = text.lastIndexOf('}{"');
@@ -59,7 +59,7 @@ function endOfLines(text: string): number {
   return end > 0 ? end : text.slice(0, -1).lastIndexOf("\r") + 1;
 }
 
-/** Empty lines stand for the pieces that were joined to the first one. `begun` lacks its end. */
+/** Pieces joined to an earlier one leave empty lines behind. `begun` is an unfinished line. */
 function joinPieces(lines: string): { readonly whole: string; readonly begun: string } {
   const all = lines.split("\n");
   all.pop();

@@ -1,4 +1,4 @@
-/** Reads what log files say about Raft, line by line, and remembers where each fact stands. */
+/** Reads what log files say about Raft, line by line, and remembers where each fact was found. */
 import { ClockWatch, type TimeJump } from "./clocks/clock-watch.ts";
 import { FileTimes } from "./file-times.ts";
 import { LogEdges, copyOf } from "./log-edges.ts";
@@ -8,7 +8,7 @@ import type { LogTime } from "./log-time.ts";
 import { SYSTEMS } from "./systems/index.ts";
 import type { UnwrappedLine } from "./unwrap.ts";
 
-/** Where a line stands, from 1 on. */
+/** A line's file and number, counting from 1. */
 export interface LinePlace {
   readonly file: string;
   readonly line: number;
@@ -33,14 +33,14 @@ export interface ReadLogs {
   /** File by file, in the order of their lines. */
   readonly facts: readonly LoggedFact[];
   readonly systems: readonly string[];
-  /** The time of each file's first line, as it stands there. */
+  /** The timestamp of each file's first line, as written. */
   readonly begins: ReadonlyMap<string, number>;
-  /** The time of each writer's last line, as it stands there; by `writerOf`. */
+  /** The timestamp of each writer's last line, as written; keyed by `writerOf`. */
   readonly ends: ReadonlyMap<string, number>;
   /** Where the times of a file go back. */
   readonly timeJumps: ReadonlyMap<string, readonly TimeJump[]>;
   readonly lines: number;
-  /** Lines that look like Raft's and match no pattern, which a new version may have brought. */
+  /** Lines that look like Raft lines but match no pattern, perhaps from a newer version. */
   readonly unread: readonly (LinePlace & { readonly text: string })[];
   readonly unreadCount: number;
   /** Files in which JSON objects follow each other without line ends, and count as lines. */
@@ -58,7 +58,7 @@ export function writerOf(line: {
 const UNREAD_LISTED = 20;
 /** journald's first line, and a message that it wrote as an array of bytes. */
 const JOURNAL_WORDS = ["Logs begin", "Journal begins", String.raw`MESSAGE"[^\[]{0,3}\[`];
-/** Most lines have none of these: they are passed over before anything of them is parsed. */
+/** Most lines contain none of these words, and are skipped without being parsed. */
 const WORDS = [...new Set([...JOURNAL_WORDS, ...SYSTEMS.flatMap(({ words }) => words)])].join("|");
 
 /** What `tail` prints before the lines of each of several files. */
@@ -83,12 +83,12 @@ export class LogReader {
   readonly #unread: (LinePlace & { readonly text: string })[] = [];
   readonly #words = new RegExp(WORDS, "g");
   #lastSource = { file: "", host: "", source: "" };
-  /** All systems, the last one that was found first. */
+  /** All systems, with the most recently matched one first. */
   #likely = SYSTEMS;
   #unreadCount = 0;
   #lines = 0;
 
-  /** `year`: for times without one, unless the file tells it. */
+  /** `year`: used for timestamps without one, unless the file gives it. */
   constructor(year: number) {
     this.#year = year;
   }
@@ -133,7 +133,7 @@ export class LogReader {
     return this.#facts.length;
   }
 
-  /** Of all lines so far. */
+  /** The result for all lines so far. */
   get result(): ReadLogs {
     const [begins, ends] = [new Map<string, number>(), new Map<string, number>()];
     const timeJumps = new Map<string, readonly TimeJump[]>();
@@ -166,7 +166,7 @@ export class LogReader {
     return section;
   }
 
-  /** `before`: how many lines of the file came before these. Returns how many have come then. */
+  /** `before`: how many lines of the file came before these. Returns the new total. */
   #read(section: Section, lines: string, before: number): number {
     const { file, times, watch, edges } = section;
     const words = this.#words;
@@ -205,7 +205,7 @@ export class LogReader {
   ): void {
     const found = factsIn(unwrapped, this.#likely);
     if (found === undefined) return;
-    // The next line is mostly of the same system.
+    // The next line is usually from the same system.
     if (found.system !== this.#likely[0])
       this.#likely = [found.system, ...SYSTEMS.filter((system) => system !== found.system)];
     if (found.facts === undefined) {
@@ -225,7 +225,7 @@ export class LogReader {
     }
   }
 
-  /** The same text for all lines of a source. */
+  /** Reuses one string for all lines of a source. */
   #sourceOf(file: string, host = ""): string {
     const last = this.#lastSource;
     if (last.file === file && last.host === host) return last.source;
@@ -239,7 +239,7 @@ type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 
 interface Found {
   readonly system: LogSystem;
-  /** Absent if it looks like Raft's, and says nothing that we know. */
+  /** Absent if the line looks like a Raft line but matches no pattern. */
   readonly facts?: readonly OwnedFact[];
 }
 

@@ -6,9 +6,9 @@ import { type MemberFact, type Members, findMembers, othersIn } from "./members/
 import { SameNames } from "./members/same-names.ts";
 
 export interface RaftGroup {
-  /** Absent for the only one, if lines don't name it. */
+  /** Absent if there is only one group and the lines don't name it. */
   readonly name: string | undefined;
-  /** As its facts have it. */
+  /** The name as it appears in the facts. */
   readonly key: string | undefined;
   readonly elections: number;
   /** With the facts of all their groups. */
@@ -37,7 +37,7 @@ export function raftGroupsOf({ facts, begins }: ReadLogs): readonly RaftGroup[] 
     .toSorted((a, b) => b.elections - a.elections);
 }
 
-/** Any program may log that it shuts down. It counts only if it tells of roles or votes, too. */
+/** Any program may log a shutdown. It counts only if the program also logs roles or votes. */
 function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   const programs = new Map<string, Set<string | undefined>>();
   for (const { fact, system, program } of facts)
@@ -47,7 +47,7 @@ function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   return facts.filter(({ system, program }) => programs.get(system)?.has(program));
 }
 
-/** Members that speak of each other, and never of the rest, are a cluster of their own. */
+/** Members that mention each other but never the rest form a separate cluster. */
 function clustersOf(members: Members): readonly Members[] {
   const { all, facts, named } = members;
   if (facts.some(({ group }) => group !== undefined)) return [members];

@@ -14,12 +14,12 @@ export interface TimedMessage {
 const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
   shutdown: "it was shut down",
   sealed: "it is sealed",
-  stopped: "it does not answer, and its log breaks off",
+  stopped: "it does not respond, and its log is silent",
   silent: "no recent sign of life",
   "no log": "no log of its own",
   unfetched: "its log can't be fetched",
   lost: "it has lost contact with another member",
-  abandoned: "the others have given it up",
+  abandoned: "the others no longer follow it",
 };
 
 /**

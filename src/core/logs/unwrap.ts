@@ -1,6 +1,6 @@
 /**
- * Takes the original line out of what carries logs: kubectl, container runtimes, Docker, compose,
- * journald, syslog, and JSON around it.
+ * Extracts the original line from its wrappers: kubectl, container runtimes, Docker, compose,
+ * journald, syslog and JSON.
  */
 import { type JsonObject, isObject } from "../base/index.ts";
 import {
@@ -24,7 +24,7 @@ export interface UnwrappedLine {
   readonly pid?: number;
   /** How far the wrapper's time, which has no zone, is ahead of the program's, which has one. */
   readonly zoneMs?: number;
-  /** What was structured beside the message. */
+  /** The structured fields beside the message. */
   readonly fields: JsonObject;
 }
 
@@ -36,7 +36,7 @@ interface Unwrapping {
   pid: number | undefined;
   zoneMs: number | undefined;
   fields: JsonObject;
-  /** The message itself has begun: behind a level, or in JSON. */
+  /** The message itself has begun: after a level, or inside JSON. */
   isInside: boolean;
 }
 
@@ -80,10 +80,10 @@ const LAST_COLUMN = /\t([a-z][\w.-]*)$/;
 const MESSAGE_KEYS = ["msg", "@message", "message", "log", "MESSAGE", "Message", "_raw"] as const;
 const TIME_KEYS = ["ts", "@timestamp", "time", "timestamp", "Timestamp"] as const;
 const HOST_KEYS = ["_HOSTNAME", "hostname", "host", "pod", "container_name"] as const;
-/** Wrappers in wrappers; no real line has more. */
+/** No real line has more nested wrappers than this. */
 const DEPTH_LIMIT = 8;
 
-/** Without colours, and with the usual spaces where a web page had others. */
+/** Strips colour codes, and the non-breaking spaces of text copied from a web page. */
 function plain(text: string): string {
   return text.replace(COLOURS, "").replaceAll("\u{a0}", " ").replaceAll("\0", "").trim();
 }
@@ -138,7 +138,7 @@ function cutUnknownPrefix(state: Unwrapping, year: number): void {
 
 const MOST_OF_A_YEAR_MS = 300 * 86_400_000;
 
-/** The year of a line behind one of the time `latest`: New Year may be between them. */
+/** The year of a line that follows one at time `latest`: New Year may lie between them. */
 export function yearOf(line: UnwrappedLine, text: string, year: number, latest: number): number {
   const at = line.time?.at ?? latest;
   if (latest - at < MOST_OF_A_YEAR_MS) return year;

@@ -1,20 +1,20 @@
 /**
- * Finds where a clock was set ahead while it ran. Its log alone does not show it, but the votes
- * before and after disagree by how much it was apart from the others' clocks.
+ * Finds where a member's clock jumped forward. Its own log doesn't show that, but the votes before
+ * and after the jump imply different offsets from the other clocks.
  */
 import type { ClockRun } from "./clock-runs.ts";
 import type { Exchange } from "./exchanges.ts";
 import type { MemberFact, Members } from "../members/members.ts";
 
-/** Clocks drift apart by less during a log. */
+/** Clocks drift by less than this over the length of a log. */
 const LEAP_MS = 1_000;
 const LEAPS_LIMIT = 20;
 
 /** What one message says of two clocks. */
 interface Sign {
-  /** The places of its facts: that of `Pair.a`, and that of `Pair.b`. */
+  /** The indexes of its two facts: on `Pair.a`, and on `Pair.b`. */
   readonly place: readonly [number, number];
-  /** `b`'s clock less `a`'s lies between these. */
+  /** `b`'s clock minus `a`'s lies between these. */
   readonly from: number;
   readonly to: number;
 }
@@ -25,13 +25,13 @@ interface Pair {
   readonly signs: Sign[];
 }
 
-/** The last signs that agree with those before, and the first that does not. */
+/** The last sign that agrees with the earlier ones, and the first that does not. */
 interface Contradiction extends Pair {
   readonly agreed: Sign;
   readonly other: Sign;
 }
 
-/** `runs` with one more after each leap. If either of two clocks may have leapt, none has. */
+/** Splits `runs` at each jump. If it is unclear which of two clocks jumped, neither is split. */
 export function splitAtLeaps(
   { facts }: Members,
   exchanges: readonly Exchange[],
@@ -46,7 +46,7 @@ export function splitAtLeaps(
       2 * contradictions.filter(({ a, b }) => a === run || b === run).length;
     const clear = contradictions.find(({ a, b }) => agreements(a) !== agreements(b));
     if (clear === undefined) return split;
-    // The one has leapt that agrees with fewer others.
+    // The clock that agrees with fewer others is the one that jumped.
     const side = agreements(clear.a) < agreements(clear.b) ? 0 : 1;
     const [after, until] = [clear.agreed.place[side], clear.other.place[side]];
     split = splitRun(facts, split, [clear.a, clear.b][side], [after, until]);
@@ -86,7 +86,7 @@ function contradictionIn(pair: Pair): Contradiction | undefined {
   return undefined;
 }
 
-/** The clock was set in the longest pause between two votes. */
+/** Assumes that the clock jumped during the longest pause between two votes. */
 function splitRun(
   facts: readonly MemberFact[],
   runs: readonly ClockRun[],

@@ -1,13 +1,13 @@
 /**
- * Finds where a member's clock was set while it ran: its log goes back in time there. Between two
- * such jumps is a run, with an offset of its own.
+ * Finds where a member's clock jumped back, which shows as its log going back in time. The stretch
+ * between two jumps is a run, and has its own offset.
  */
 import { groupBy } from "../../base/index.ts";
 import { JUMP_MS, type TimeJump, isNewestFirst } from "./clock-watch.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../log-reader.ts";
 import type { LogMember, MemberFact } from "../members/members.ts";
 
-/** A stretch of a member's logs in which nobody set its clock. */
+/** A stretch of a member's logs in which its clock did not jump. */
 export interface ClockRun {
   readonly member: LogMember;
   /** Absent for the first. */
@@ -16,9 +16,9 @@ export interface ClockRun {
 
 export interface ClockJump {
   readonly before: ClockRun;
-  /** By how much it was set back, in milliseconds, if no time passed meanwhile. */
+  /** How far it jumped back, in milliseconds, assuming that no time passed meanwhile. */
   readonly byMs: number;
-  /** The first line by the new time, and the first fact from there on. */
+  /** The first line after the jump, and the first fact from there on. */
   readonly place: LinePlace;
   readonly first: MemberFact;
 }
@@ -53,7 +53,7 @@ export function clockRunsOf(
     const run = firstRuns.get(owner) ?? { member: owner };
     firstRuns.set(owner, run);
     const before = parts.get(keyOf(timed));
-    // Where one member's log follows another's, nobody knows whose the first lines are.
+    // Where one member's log follows another's, the first lines can't be attributed.
     if (before !== undefined && timed.member === undefined && shared.has(timed.source))
       return before.run;
     let part = before;
@@ -71,7 +71,7 @@ export function clockRunsOf(
   });
 }
 
-/** Between the last fact of a part and the next one. */
+/** The jump, if any, between the last fact of a part and the next fact. */
 function jumpBefore(
   timed: MemberFact,
   before: Part,
@@ -89,13 +89,13 @@ function jumpBefore(
   return { before, byMs, place: { file, line: found?.line ?? line }, first: timed };
 }
 
-/** Somebody put an older log behind a newer one. Terms never go back. */
+/** Whether an older log was appended to a newer one. Terms never go back. */
 function isOlder(rest: Rest | undefined, { first, term }: Part): boolean {
   if (rest === undefined) return false;
   return rest.term > 0 && term > 0 ? rest.term < term : rest.last <= first;
 }
 
-/** Those in which several members' lines are. */
+/** The sources that contain lines from several members. */
 function sharedSources(facts: readonly MemberFact[]): ReadonlySet<string> {
   const owners = new Map<string, LogMember>();
   const shared = new Set<string>();
@@ -111,7 +111,7 @@ function keyOf({ source, owner }: MemberFact): string {
   return `${source}\n${owner.name}`;
 }
 
-/** Groups have terms of their own, which can't be compared. */
+/** Each Raft group has its own terms, so they can't be compared. */
 function termOf({ fact, group }: MemberFact): number {
   return group === undefined && "term" in fact ? (fact.term ?? 0) : 0;
 }
@@ -130,7 +130,7 @@ function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
     .toReversed();
 }
 
-/** Facts of logs that begin with their newest line are turned round. */
+/** Reverses the facts of logs that begin with their newest line. */
 export function oldestFirst<Fact extends LoggedFact>(facts: readonly Fact[]): readonly Fact[] {
   return [...groupBy(facts, ({ file }) => file).values()].flatMap((own) =>
     isNewestFirst(own.map(({ time }) => time.at)) ? own.toSorted((a, b) => b.line - a.line) : own,

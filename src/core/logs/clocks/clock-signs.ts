@@ -1,4 +1,4 @@
-/** Finds what logs show of their clocks beside the votes that both ends logged. */
+/** Finds evidence of clock offsets other than votes that both ends logged. */
 import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import { startsUp } from "../log-fact.ts";
 import type { MemberFact, Members } from "../members/members.ts";
@@ -12,9 +12,9 @@ export interface ClockSign {
   readonly type: "together" | "drift" | "after";
   readonly first: ClockRun;
   readonly second: ClockRun;
-  /** The second's time less the first's; several if a line may mean several events. */
+  /** The second timestamp minus the first; several if a line may refer to several events. */
   readonly differences: readonly number[];
-  /** The second's time. */
+  /** The second timestamp. */
   readonly at: number;
   /** How exact the two times are, in milliseconds. */
   readonly precisionMs: number;
@@ -27,10 +27,10 @@ interface RunFact {
   readonly run: ClockRun;
 }
 
-/** A line without a term is compared with so many events before its time, and as many after. */
+/** A line without a term is compared with this many events before it, and as many after. */
 const NEAREST = 8;
 
-/** `runs`: of each fact, in the same order. */
+/** `runs`: the run of each fact, in the same order. */
 export function clockSignsOf(
   { facts, named }: Members,
   runs: readonly ClockRun[],
@@ -116,8 +116,8 @@ interface Candidacy {
 }
 
 /**
- * A leader asks for its votes after the one of an earlier term has won. As it wins, that one and
- * its rivals become followers.
+ * A leader requests votes after the leader of an earlier term has won. When it wins, the old leader
+ * and its rivals become followers.
  */
 function successions(facts: readonly RunFact[]): readonly ClockSign[] {
   return [...groupBy(facts, ({ logged }) => logged.group).values()].flatMap((own) => {
@@ -139,7 +139,7 @@ function successions(facts: readonly RunFact[]): readonly ClockSign[] {
   });
 }
 
-/** None if terms go back: somebody has set the cluster up anew. */
+/** Empty if terms go back, which means that the cluster was set up again. */
 function candidaciesIn(facts: readonly RunFact[]): readonly Candidacy[] {
   const all: Candidacy[] = [];
   const open = new Map<ClockRun, Candidacy>();

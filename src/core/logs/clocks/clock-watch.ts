@@ -1,17 +1,17 @@
-/** Notices where the times of a log go back, by a few of its lines: most are not about Raft. */
+/** Notices where a log's timestamps go back. It samples lines, since most are not about Raft. */
 import { type UnwrappedLine, unwrap, yearOf } from "../unwrap.ts";
 
 /** Lines that are written at the same time may be out of order, and some lack fractions. */
 export const JUMP_MS = 2_000;
-/** One line in so many letters is looked at. */
+/** One line is sampled per this many characters. */
 const SAMPLE_LETTERS = 8_192;
-/** A log with more of them begins with the newest line, or is of many clocks. */
+/** A log with more jumps than this is sorted newest first, or mixes many clocks. */
 const JUMPS_LIMIT = 100;
 
 export interface TimeJump {
   /** The machine or container, where lines name it. */
   readonly host: string | undefined;
-  /** The first line by the new time. */
+  /** The first line after the jump. */
   readonly line: number;
   readonly byMs: number;
 }
@@ -77,7 +77,7 @@ function lineEndsIn(lines: string, end: number): number {
   return count;
 }
 
-/** Some log stores save logs so. */
+/** Some log stores export the newest line first. */
 export function isNewestFirst(times: readonly number[]): boolean {
   const steps = times.map((time, index) => time - (times[index - 1] ?? time));
   return steps.filter((step) => step < 0).length > steps.filter((step) => step > 0).length;

@@ -10,11 +10,11 @@ import { type ClockSet, joinClocks } from "./join-clocks.ts";
 import type { Exchange } from "./exchanges.ts";
 import type { LogMember, MemberFact, Members } from "../members/members.ts";
 
-/** Of a member whose clock was set, the clock until then. */
+/** Each member's clock; if it jumped, the clock before the first jump. */
 export type Clocks = ReadonlyMap<LogMember, MemberClock>;
 export type RunClocks = ReadonlyMap<ClockRun, MemberClock>;
 
-/** `b`'s clock less `a`'s lies between these. */
+/** `b`'s clock minus `a`'s lies between these. */
 interface Bounds {
   from: number;
   to: number;
@@ -23,7 +23,7 @@ interface Bounds {
 /** A clock that may be right counts as right. */
 const RIGHT: MemberClock = { offsetMs: 0 };
 
-/** How far the clock was ahead that wrote a line: somebody may have set it since the first one. */
+/** The offset of the clock that wrote a line. It may have jumped since the first line. */
 export function clockOffsetAt(
   { owner, time, at }: MemberFact & { readonly at: number },
   clocks: Clocks,
@@ -32,7 +32,7 @@ export function clockOffsetAt(
   return Math.abs(then - first) > JUMP_MS ? then : first;
 }
 
-/** `runs`: of each fact, in the same order. */
+/** `runs`: the run of each fact, in the same order. */
 export function alignClocks(
   members: Members,
   exchanges: readonly Exchange[],
@@ -40,7 +40,7 @@ export function alignClocks(
   byHand?: ReadonlyMap<string, number>,
 ): RunClocks {
   const bounds = boundsOf(exchanges, runs);
-  // In the order of the members' names, and of each member's time.
+  // Sorted by member name, then by time.
   const all = [...new Set(runs)].toSorted(
     (a, b) => members.all.indexOf(a.member) - members.all.indexOf(b.member),
   );
@@ -62,7 +62,7 @@ export function alignClocks(
       shifts.set(member, chosen - (known?.offsetMs ?? 0));
       clocks.set(run, { offsetMs: chosen });
     } else if (known === undefined) {
-      // No message tells more than that time went on.
+      // No message constrains the offset, so assume that no time passed during the jump.
       const before = clocks.get(jump.before) ?? RIGHT;
       clocks.set(run, { offsetMs: before.offsetMs - jump.byMs });
     } else clocks.set(run, { ...known, offsetMs: known.offsetMs + (shifts.get(member) ?? 0) });
@@ -70,7 +70,7 @@ export function alignClocks(
   return clocks;
 }
 
-/** Goes on from member to member, over the narrowest bounds first. */
+/** Propagates offsets from member to member, using the narrowest bounds first. */
 function follow(
   start: ClockRun,
   bounds: ReadonlyMap<ClockRun, ReadonlyMap<ClockRun, Bounds>>,

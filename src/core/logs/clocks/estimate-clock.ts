@@ -1,15 +1,17 @@
-/** Estimates a clock that no votes align: by events, time zones, logged drift and order. */
+/**
+ * Estimates a clock offset without votes: from shared events, time zones, logged drift and order.
+ */
 import { ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
 import type { ClockSign } from "./clock-signs.ts";
 
 export interface MemberClock {
   /** How far it was ahead of the first member's clock, in milliseconds. */
   readonly offsetMs: number;
-  /** The offset may be wrong by so much; undefined if the logs don't tell. */
+  /** The maximum error of the offset; undefined if the logs don't show it. */
   readonly errorMs?: number;
 }
 
-/** A sign, for a clock beside one that is known. */
+/** Evidence of a clock's offset from one that is already known. */
 export interface OffsetSign extends Pick<ClockSign, "at" | "precisionMs" | "mayBeLocal"> {
   readonly type: "together" | "drift" | "at-least" | "at-most";
   readonly offsets: readonly number[];
@@ -17,9 +19,9 @@ export interface OffsetSign extends Pick<ClockSign, "at" | "precisionMs" | "mayB
 
 /** Members log the same event within that time, unless one was away. */
 const TOGETHER_MS = 250;
-/** Systems log no smaller drift. */
+/** Systems don't log drift smaller than this. */
 const DRIFT_MS = 1_000;
-/** A member that stood still logs all that it missed at once, equally late. */
+/** A member that was frozen logs everything it missed at once, all equally late. */
 const APART_MS = 5_000;
 const SIGNS_COMPARED = 50;
 const HOUR_MS = 3_600_000;
@@ -42,7 +44,7 @@ export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undef
   const drift = drifts[drifts.length >> 1];
   if (drift !== undefined) return { offsetMs: drift, errorMs: DRIFT_MS };
   if (isPossible(0) || low > high) return undefined;
-  // No more is known than the least that puts events into a possible order.
+  // Use the smallest offset that puts the events into a possible order.
   const least = low > 0 ? low + errorMs : high - errorMs;
   if (Math.abs(least) > ZONE_LIMIT_MS) return undefined;
   const hours = Math.sign(least) * Math.ceil(Math.abs(least) / HOUR_MS) * HOUR_MS;
@@ -50,7 +52,7 @@ export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undef
   return { offsetMs: isZone && isPossible(hours) ? hours : least };
 }
 
-/** The likeliest first. One event shows a right clock or a time zone; other offsets need two. */
+/** Most likely first. One event confirms a correct clock or a time zone; other offsets need two. */
 function agreedOffsets(
   signs: readonly OffsetSign[],
   errorMs: number,

@@ -1,12 +1,14 @@
-/** Requests for votes, and votes, that both ends logged: they tell how far clocks were apart. */
+/**
+ * Finds vote requests and votes that both ends logged. They bound the offset between two clocks.
+ */
 import type { MemberFact, Members } from "../members/members.ts";
 
-/** It can't have been received before it was sent. */
+/** A message, which can't have been received before it was sent. */
 export interface Exchange {
-  /** The places of both facts in the list of all. */
+  /** The indexes of both facts in the list of all facts. */
   readonly sent: number;
   readonly received: number;
-  /** The receiver's clock was ahead of the sender's by at most so much. */
+  /** The receiver's clock was ahead of the sender's by at most this much. */
   readonly mostMs: number;
 }
 
@@ -44,7 +46,7 @@ function receivedKeys({ fact, owner, group }: MemberFact, named: Named): readonl
   const key = (kind: string, from: string, term: number): string =>
     [kind, group, named(from).name, owner.name, term].join("\n");
   if (fact.type === "was-requested") return [key("request", fact.other, fact.term)];
-  // Who votes has received the request.
+  // A member that votes has received the request.
   if (fact.type === "voted" && fact.term !== undefined)
     return [key("request", fact.other, fact.term)];
   if (fact.type === "received-vote" && fact.term !== undefined)

@@ -1,10 +1,10 @@
-/** Joins sets of clocks that are aligned among themselves, and not with each other. */
+/** Joins sets of clocks that are aligned within each set but not with each other. */
 import { groupBy } from "../../base/index.ts";
 import type { ClockRun } from "./clock-runs.ts";
 import type { ClockSign } from "./clock-signs.ts";
 import { type MemberClock, type OffsetSign, estimateClock } from "./estimate-clock.ts";
 
-/** Offsets and errors count from its first clock. */
+/** Offsets and errors are relative to the first clock of the set. */
 export type ClockSet = Map<ClockRun, MemberClock>;
 
 interface Join {
@@ -13,7 +13,7 @@ interface Join {
   readonly shift: MemberClock;
 }
 
-/** All clocks, by the first one of the first set. Changes the sets. */
+/** All clocks, relative to the first clock of the first set. Mutates the sets. */
 export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[]): ClockSet {
   let open = sets;
   for (;;) {

@@ -1,9 +1,9 @@
-/** Drops lines that a file has twice, as after `kubectl logs >> file` again: no clock was set. */
+/** Drops duplicate lines, as left by a repeated `kubectl logs >> file`. They are no clock jump. */
 import { groupBy } from "../../base/index.ts";
 import type { LoggedFact, ReadLogs } from "../log-reader.ts";
 import { JUMP_MS, isNewestFirst } from "./clock-watch.ts";
 
-/** A log that goes back more often is of many clocks. */
+/** A log that goes back more often than this mixes many clocks. */
 const STEPS_LIMIT = 20;
 
 export function withoutRepeatedLines(logs: ReadLogs): ReadLogs {
@@ -15,7 +15,7 @@ export function withoutRepeatedLines(logs: ReadLogs): ReadLogs {
   return { ...logs, timeJumps, facts: logs.facts.filter((fact) => !repeated.has(fact)) };
 }
 
-/** The facts after a step back in time, as long as they were there before. */
+/** The facts after a step back in time, for as long as they repeat earlier ones. */
 function repeatedIn(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   if (isNewestFirst(facts.map(({ time }) => time.at))) return [];
   const keyOf = (each: LoggedFact | undefined): string =>

@@ -1,20 +1,20 @@
-/** Gathers candidacies without a term, and pre-votes: each says that a member has no leader. */
+/** Groups pre-votes and candidacies that log no term. Each shows that a member has no leader. */
 import type { Reign, TimedFact } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
 
-/** Where nobody wins, the next election comes within that time. */
+/** If nobody wins, the next election starts within this time. */
 export const AGAIN_MS = 30_000;
 /** A member that has just started, or missed some heartbeats, finds its leader within this time. */
 const BRIEF_MS = 10_000;
 
-/** Candidacies that follow each other, without a win in between. */
+/** Consecutive candidacies with no win in between. */
 export interface Campaign {
   readonly at: number;
   lastAt: number;
   readonly candidates: Set<LogMember>;
   /** The first reign that begins after it. */
   readonly next: Reign | undefined;
-  /** It had only pre-votes, and soon a leader again. */
+  /** There were only pre-votes, and the candidate soon had a leader again. */
   isBrief: boolean;
 }
 

@@ -12,21 +12,24 @@ export interface Cause {
   readonly culprit?: LogMember;
   /** The first half of the reason: "etcd-a was shut down". */
   readonly what: string;
-  /** `what` says already who started the election. */
+  /** `what` already names the member that started the election. */
   readonly isWhole?: true;
   /** The term of an election before this one that nobody won. */
   readonly failedTerm?: number;
-  /** More that is known, after a colon. */
+  /** What supports `what`; shown after it in brackets. */
   readonly detail?: string;
-  /** `what` says "probably" itself if it is not proven. */
   readonly isProven: boolean;
+  /** The event itself is uncertain, not only its link to the election. `what` says so. */
+  readonly isInferred?: boolean;
+  /** It would be proven, but the order of events rests on a guessed clock offset. */
+  readonly isOrderGuessed?: true;
   readonly evidence: readonly LinePlace[];
 }
 
 /** A leader that was lost, and the election that followed. */
 export interface LostLeader {
   readonly leader: LogMember;
-  /** From here on it is of interest what happened to it. */
+  /** What happened to the leader before this time is ignored. */
   readonly from: number;
   readonly electionAt: number;
   readonly candidates: readonly LogMember[];
@@ -35,19 +38,21 @@ export interface LostLeader {
   readonly writers: number;
 }
 
-/** A hand-over takes no longer. */
+/** A leadership transfer finishes within this time. */
 const TRANSFER_MS = 5_000;
-/** A line that says how long something took comes when it is over. */
+/** A stall is only logged once it is over, which may be this long after the election. */
 const STALL_MS = 120_000;
-/** Connections that answer no more are given up after some seconds. */
+/** A connection that stops responding is dropped within this time. */
 const NOTICED_MS = 10_000;
-/** A leader that is cut off steps down at about the time when the others give it up. */
+/** A leader that is cut off steps down at about the time its followers time out. */
 const STEP_DOWN_MS = 2_000;
 const ANSWER_MS = 500;
-/** Heartbeats later by less than that are no reason for an election. */
+/** A shorter heartbeat delay does not cause an election. */
 const LATE_MS = 300;
-/** A leader that sent nothing for so long has certainly lost its followers. */
+/** A leader that was silent for this long has certainly lost its followers. */
 const LONG_MS = 1_000;
+
+export const INFERRED = { isProven: false, isInferred: true } as const;
 
 export const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble[]): TimedFact[] =>
   facts.filter(({ fact }) => fact.type === "trouble" && kinds.includes(fact.trouble));
@@ -57,7 +62,7 @@ export function transferred(lost: LostLeader): Cause | undefined {
   const from = Math.max(lost.from, electionAt - TRANSFER_MS);
   const given = index.own(leader, from, electionAt + ANSWER_MS).filter(({ fact, at }) => {
     if (fact.type !== "transfer") return fact.type === "transferred";
-    // A hand-over to somebody else has failed.
+    // A transfer to any other member must have failed.
     const { to } = fact;
     const isTaken = to === undefined || candidates.some(({ names }) => names.includes(to));
     return isTaken && at <= electionAt + 1;
@@ -69,18 +74,18 @@ export function transferred(lost: LostLeader): Cause | undefined {
   if (evidence.length === 0) return undefined;
   const stops = troubles(index.own(leader, from - TRANSFER_MS, electionAt), "shutdown");
   const isProven = evidence.some(({ fact }) => !("isLikely" in fact));
-  const common = { culprit: leader, isWhole: true, isProven } as const;
+  const common = { culprit: leader, isWhole: true, isProven, isInferred: !isProven } as const;
   const to = candidates.map(({ name }) => name).join(" and ");
+  const handed = isProven ? "handed" : "probably handed";
   if (stops.length === 0) {
-    const what = `${leader.name} ${isProven ? "" : "probably "}handed the lead to ${to}`;
+    const what = `${leader.name} ${handed} the lead to ${to}`;
     return { ...common, cause: "transfer", what, evidence };
   }
-  const handed = isProven ? "handed" : "probably handed";
   const what = `${leader.name} was shut down and ${handed} the lead to ${to}`;
   return { ...common, cause: "shutdown", what, evidence: [...stops, ...evidence] };
 }
 
-/** Those after which it was not added again. */
+/** The removals that no later addition undid. */
 export function removalsIn(facts: readonly TimedFact[]): readonly TimedFact[] {
   const added = facts.findLastIndex(({ fact }) => fact.type === "added");
   return facts.slice(added + 1).filter(({ fact }) => fact.type === "removed");
@@ -109,7 +114,7 @@ export function sealed({ leader, from, electionAt, index }: LostLeader): Cause |
   return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
 }
 
-/** Its log breaks off and begins anew, or the others found nobody at its address. */
+/** The leader's log goes silent and then shows a restart, or its port refused connections. */
 export function stopped({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
   const closed = index
     .about(leader, from, electionAt + STARTING_MS)
@@ -123,20 +128,21 @@ export function stopped({ leader, from, electionAt, index }: LostLeader): Cause 
       .own(leader, electionAt, electionAt + 1)
       .some(({ fact }) => fact.type === "follows" && fact.leader !== undefined);
     const isLate = next.at <= electionAt && isNamedByIt;
-    const then = isLate ? ", and names the new leader only then" : "";
-    const detail = `its log breaks off until ${timeOfDay(next.at, next.time)}${then}`;
+    const then = isLate ? ", when it first names the new leader" : "";
+    const detail = `its log is silent until ${timeOfDay(next.at, next.time)}${then}`;
     const isProven = closed.length > 0 || (next.at <= electionAt && !isLate);
     const what = `${leader.name} ${isProven ? "" : "probably "}stopped`;
-    return { ...common, what, detail, isProven, evidence: [last, ...closed.slice(0, 2), next] };
+    const evidence = [last, ...closed.slice(0, 2), next];
+    return { ...common, what, detail, isProven, isInferred: !isProven, evidence };
   }
-  // A log that goes on is of a process that did.
+  // If its log continues, the process was still running.
   if (closed.length === 0 || index.next(leader, electionAt) !== undefined) return undefined;
   const what = `${leader.name} probably stopped`;
   const detail = "it closed or refused connections";
-  return { ...common, what, detail, isProven: false, evidence: closed };
+  return { ...common, ...INFERRED, what, detail, evidence: closed };
 }
 
-/** The last line of the leader before it started anew, and the first one after. */
+/** The leader's last line before it restarted, and its first line afterwards. */
 function restartOf(
   leader: LogMember,
   { from, electionAt, index }: Pick<LostLeader, "from" | "electionAt" | "index">,
@@ -152,7 +158,7 @@ function restartOf(
   return isStart && last !== undefined ? { last, next } : undefined;
 }
 
-/** A slow disk, late heartbeats, a process without processor time: lines say how long. */
+/** A slow disk, late heartbeats or a frozen process. The log lines give the duration. */
 export function stalled({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
   const own = index.own(leader, from, electionAt + STALL_MS);
   const stalls = troubles(own, "slow-disk", "late-heartbeat", "stood-still").filter(
@@ -168,18 +174,18 @@ export function stalled({ leader, from, electionAt, index }: LostLeader): Cause 
       ...troubles(stalls, ...kinds).map(({ fact }) => ("forMs" in fact ? (fact.forMs ?? 0) : 0)),
     );
   const silentMs = longest("late-heartbeat", "stood-still");
-  // If it was not over when the election began, no heartbeat can have come from it.
+  // If the stall outlasted the start of the election, the leader can't have sent heartbeats.
   const isProven = stalls.some(
     ({ fact, at }) => at >= electionAt && "forMs" in fact && (fact.forMs ?? 0) >= LONG_MS,
   );
   const common = { culprit: leader, isProven, evidence: stalls };
   const lasting = (ms: number): string => (ms > 0 ? ` for ${(ms / 1_000).toFixed(1)} s` : "");
   if (troubles(stalls, "stood-still").length > 0) {
-    const what = `${leader.name} stood still${lasting(longest("stood-still"))}`;
+    const what = `${leader.name} was frozen${lasting(longest("stood-still"))}`;
     return { ...common, cause: "paused", what };
   }
   if (troubles(stalls, "slow-disk").length > 0) {
-    const what = `${leader.name} waited for its disk${lasting(longest("slow-disk"))}`;
+    const what = `${leader.name} was blocked on its disk${lasting(longest("slow-disk"))}`;
     return { ...common, cause: "slow-disk", what };
   }
   const what = `${leader.name} sent no heartbeats${lasting(silentMs)}`;
@@ -209,18 +215,18 @@ export function unreachable({
   const by = new Set(silent.map(({ owner }) => owner));
   const isProven = by.size > 1 && 2 * by.size >= writers;
   const what = `The others ${isProven ? "" : "probably "}lost contact with ${leader.name}`;
-  return { cause: "unreachable", culprit: leader, what, isProven, evidence };
+  return { cause: "unreachable", culprit: leader, what, isProven, isInferred: !isProven, evidence };
 }
 
-/** The leader ran, and received the request for votes: its heartbeats alone were missing. */
+/** The leader was running and received the vote request, so only its heartbeats were lost. */
 export function unheard({ leader, electionAt, index }: LostLeader): Cause | undefined {
   const evidence = index
     .own(leader, electionAt, electionAt + ANSWER_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));
   if (evidence.length === 0) return undefined;
-  const what = `The heartbeats of ${leader.name} probably did not arrive`;
-  const detail = `${leader.name} itself ran, and received the request for votes`;
-  return { cause: "unreachable", culprit: leader, what, detail, isProven: false, evidence };
+  const what = `Heartbeats from ${leader.name} probably did not arrive`;
+  const detail = "it was running and received the vote request";
+  return { ...INFERRED, cause: "unreachable", culprit: leader, what, detail, evidence };
 }
 
 /** The leader refused a member its vote, and then heard of that member's higher term. */
@@ -236,9 +242,9 @@ export function disturbed(
     const culprit = named(fact.other);
     const refusal = refusals.get(culprit);
     if (refusal === undefined) continue;
-    const back = `${culprit.name} probably came back with a higher term`;
-    const what = `${back}, before which ${leader.name} had to step down`;
-    return { cause: "returned", culprit, what, isProven: false, evidence: [refusal, timed] };
+    const back = `${culprit.name} probably rejoined with a higher term`;
+    const what = `${back}, forcing ${leader.name} to step down`;
+    return { ...INFERRED, cause: "returned", culprit, what, evidence: [refusal, timed] };
   }
   return undefined;
 }

@@ -1,13 +1,13 @@
-/** Finds what else happened just before an election. It proves nothing, but fits. */
+/** Finds other events just before an election. They may explain it, but prove nothing. */
 import type { LogHistory } from "../log-history.ts";
 import { timeOfDay } from "../log-time.ts";
 import type { LogMember } from "../members/members.ts";
-import { type Cause, type LostLeader, troubles } from "./causes.ts";
+import { type Cause, INFERRED, type LostLeader, troubles } from "./causes.ts";
 import { firstFrom } from "./fact-index.ts";
 
-/** A line that says how long something took comes when it is over. */
+/** A slow apply is only logged once it is over, which may be this long after the election. */
 const OVER_MS = 60_000;
-/** A change disturbs a cluster within that time, if it does. */
+/** If a change triggers an election, it does so within this time. */
 const DISTURBS_MS = 5_000;
 
 export function circumstance(
@@ -34,7 +34,7 @@ export function circumstance(
     ({ member, at }) => [leader, ...candidates].includes(member) && at >= begin && at <= electionAt,
   );
   if (jump === undefined) return undefined;
-  const what = `The clock of ${jump.member.name} was set`;
+  const what = `The clock on ${jump.member.name} jumped`;
   return {
     cause: "clock-jump",
     culprit: jump.member,
@@ -44,7 +44,7 @@ export function circumstance(
   };
 }
 
-/** The candidate says that it lost a leader, and not which one. */
+/** The candidate logged that it lost its leader, without naming it. */
 export function disconnected({
   from,
   electionAt,
@@ -60,16 +60,16 @@ export function disconnected({
   return { cause: "unreachable", what, isProven: false, evidence };
 }
 
-/** Nobody says what became of the leader, and its own log ends before the election. */
+/** No log says what happened to the leader, and its own log ends before the election. */
 export function fellSilent(
   { leader, electionAt, index }: LostLeader,
   { ends, unfetched }: Pick<LogHistory, "ends"> & { readonly unfetched: ReadonlySet<LogMember> },
 ): Cause | undefined {
-  // A log that can't be fetched may well go on.
+  // A log that we can't fetch may well continue.
   if (unfetched.has(leader)) return undefined;
   const [end = Infinity, last] = [ends.get(leader), index.last(leader, electionAt)];
   if (end >= electionAt || last === undefined) return undefined;
   const what = `${leader.name} probably stopped or was cut off`;
   const detail = `its log ends at ${timeOfDay(end, last.time)}`;
-  return { cause: "unreachable", culprit: leader, what, detail, isProven: false, evidence: [last] };
+  return { ...INFERRED, cause: "unreachable", culprit: leader, what, detail, evidence: [last] };
 }

@@ -1,4 +1,4 @@
-/** Weighs what members say against a leader. One that has lost it may only be cut off itself. */
+/** Tracks which members have lost a leader. Such a member may just be cut off itself. */
 import type { LogSystem } from "../log-fact.ts";
 import type { LogMember } from "../members/members.ts";
 import { NOTICED_MS } from "./lives.ts";
@@ -6,11 +6,11 @@ import { NOTICED_MS } from "./lives.ts";
 interface Doubt {
   readonly at: number;
   lastAt: number;
-  /** It only lost a member that may be the leader. */
+  /** The member only lost a connection to a peer, which may or may not be the leader. */
   readonly isVague: boolean;
-  /** The hosts of those members. */
+  /** The hosts of those peers. */
   readonly hosts: Set<string>;
-  /** The leader lived on after it: this member was cut off. */
+  /** The leader was still alive afterwards, so it was this member that was cut off. */
   isRefuted: boolean;
 }
 
@@ -26,7 +26,7 @@ export class Doubts {
     return this.#doubts.size === 0;
   }
 
-  /** The member has given the leader up, or stands for election. */
+  /** The member has lost the leader or become a candidate. */
   add(member: LogMember, at: number, isVague = false): void {
     const known = this.#doubts.get(member);
     const isNew =
@@ -38,24 +38,27 @@ export class Doubts {
     else known.lastAt = at;
   }
 
-  /** It has lost a member at this address, which may be the leader. */
+  /** The member has lost its connection to this address, which may be the leader's. */
   suspect(member: LogMember, at: number, address: string): void {
     this.add(member, at, true);
     this.#doubts.get(member)?.hosts.add(hostOf(address));
   }
 
-  /** It has a connection to this address again. Without several, the leader may have given up. */
+  /**
+   * The member has reconnected to this address. If it had lost several peers, the doubt stays,
+   * because the leader may have stepped down meanwhile.
+   */
   reconnect(member: LogMember, address: string): void {
     const { isVague = false, hosts } = this.#doubts.get(member) ?? {};
     if (isVague && hosts?.size === 1 && hosts.has(hostOf(address))) this.#doubts.delete(member);
   }
 
-  /** It follows the leader again. */
+  /** The member follows the leader again. */
   withdraw(member: LogMember): void {
     this.#doubts.delete(member);
   }
 
-  /** The leader lived at that time. */
+  /** The leader was alive at that time. */
   refute(at: number): void {
     for (const doubt of this.#doubts.values()) doubt.isRefuted ||= doubt.at < at;
   }
@@ -64,13 +67,13 @@ export class Doubts {
     return this.#doubts.has(member);
   }
 
-  /** It is known not to follow the leader at that time. */
+  /** Whether the member is known not to follow the leader at that time. */
   opposes(member: LogMember, at: number): boolean {
     const doubt = this.#doubts.get(member);
     return doubt !== undefined && !doubt.isVague && this.#lasts(doubt, at);
   }
 
-  /** The earliest that nothing has refuted, from that time on; infinite if there is none. */
+  /** The time of the earliest unrefuted doubt at or after `from`; infinite if there is none. */
   first(from = -Infinity, countsVague = false): number {
     const times = [...this.#doubts.values()].flatMap(({ at, isVague, isRefuted }) =>
       isRefuted || at < from || (isVague && !countsVague) ? [] : at,
@@ -78,7 +81,9 @@ export class Doubts {
     return Math.min(...times);
   }
 
-  /** Where nobody logs that it follows again, only repeated candidacies say that it doesn't. */
+  /**
+   * If a system doesn't log finding a leader again, a doubt lasts only while candidacies repeat.
+   */
   #lasts({ lastAt }: Doubt, at: number): boolean {
     const { namesLeader, candidacyMs = namesLeader ? Infinity : NOTICED_MS } = this.#system;
     return at - lastAt <= candidacyMs;

@@ -1,4 +1,4 @@
-/** Gathers the elections that logs tell of: by their terms, or by the leaders that came of them. */
+/** Finds the elections in logs: by term, or by the leader that each one produced. */
 import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
@@ -7,10 +7,10 @@ import { firstFrom, justAfter } from "./fact-index.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
-/** Longer than election timeouts are. */
+/** Longer than any election timeout. */
 const PAUSE_MS = 10_000;
 const ANSWER_MS = 1_000;
-/** Clocks that were checked against each other may still differ by so much. */
+/** Aligned clocks may still differ by this much. */
 const CLOCK_ERROR_MS = 50;
 
 type Named = Members["named"];
@@ -54,7 +54,7 @@ export function findElections(
     explained.add(next);
     return { ...wonBy(next), at, candidates: [...new Set([...candidates, next.leader])] };
   });
-  // Where no candidacy is logged, each new leader is an election.
+  // If no candidacy was logged, each new leader counts as an election.
   const others = leaders.flatMap((reign) => (explained.has(reign) ? [] : wonBy(reign)));
   return [...sorted, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
 }
@@ -64,7 +64,7 @@ function wonBy({ leader, from, term }: Reign): PlainElection {
   return { at: from, ...inTerm, candidates: [leader], votes: [], winner: leader };
 }
 
-/** Where a member's term goes back, terms have started again: the same number is another term. */
+/** Finds where a member's term goes down. After that, the same number means a different term. */
 function termResets(facts: readonly TimedFact[]): readonly TimedFact[] {
   const terms = new Map<LogMember, number>();
   return facts.filter(({ fact, owner }) => {
@@ -111,7 +111,7 @@ function isLateVote({ fact, at, time }: TimedFact, won: Reign | undefined): bool
   return fact.granted && at > won.from + errorMs;
 }
 
-/** Followers may log the term of a request, and not that of the leader that comes of it. */
+/** Followers may log the term of a vote request but not the term of the resulting leader. */
 function reignWithoutTerm(
   facts: readonly TimedFact[],
   leaders: readonly Reign[],
@@ -124,7 +124,7 @@ function reignWithoutTerm(
   return isAtOnce && candidatesIn(facts, named).includes(next.leader) ? next : undefined;
 }
 
-/** A member may ask in vain for a term that another one wins days later, for another reason. */
+/** A member may fail to win a term that another member wins days later, for another reason. */
 function attemptsIn(
   facts: readonly TimedFact[],
   won: Reign | undefined,
@@ -156,7 +156,7 @@ function candidatesIn(facts: readonly TimedFact[], named: Members["named"]): rea
   ];
 }
 
-/** Each vote once, though both ends may have logged it. */
+/** Lists each vote once, even if both ends logged it. */
 function votesIn(
   facts: readonly TimedFact[],
   won: Reign | undefined,
@@ -179,7 +179,7 @@ function votesIn(
   return [...votes.values()];
 }
 
-/** Of many rounds in a row that have one cause, the first and the last say it all. */
+/** Keeps only the first and last of many consecutive rounds with the same cause. */
 export function withoutRepeats(elections: readonly LogElection[]): readonly LogElection[] {
   const repeats = (before: LogElection | undefined, next: LogElection | undefined): boolean =>
     before !== undefined &&

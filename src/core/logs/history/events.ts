@@ -1,4 +1,4 @@
-/** Tells from facts who was started again, cut off, added or removed. */
+/** Finds which members were restarted, cut off, added or removed. */
 import { cutsIn } from "./lost-contact.ts";
 import type { FactIndex } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
@@ -24,7 +24,7 @@ const placeOf = ({ file, line }: TimedFact): { readonly file: string; readonly l
   line,
 });
 
-/** Several lines say that a member starts: the first counts. */
+/** A start is logged on several lines; the first one counts. */
 function startsIn(facts: readonly TimedFact[], index: FactIndex): readonly MemberEvent[] {
   const latest = new Map<LogMember, number>();
   return facts.flatMap((timed): readonly MemberEvent[] => {
@@ -41,7 +41,7 @@ function startsIn(facts: readonly TimedFact[], index: FactIndex): readonly Membe
   });
 }
 
-/** Each member is added and removed once; a log that starts again repeats it. */
+/** Counts each addition and removal once, because a restarting member logs them again. */
 function changesIn(
   facts: readonly TimedFact[],
   named: Members["named"],
@@ -56,7 +56,7 @@ function changesIn(
     const key = `${fact.type}\n${member.name}`;
     if (known.has(key)) return [];
     known.add(key);
-    // The first members are no news, nor is what a member reads of the past as it starts.
+    // Ignore the founding members, and the changes that a member replays at startup.
     const isPast = starts.some(
       (start) => start.member === owner && Math.abs((start.until ?? start.at) - at) <= STARTING_MS,
     );

@@ -3,10 +3,10 @@ import { firstIndexWhere } from "../../base/index.ts";
 import type { TimedFact } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
 
-/** More facts than these say nothing new of one election. */
+/** More facts than this add nothing to the explanation of one election. */
 const LIMIT = 200;
 
-/** No log has finer times than microseconds. */
+/** No log has timestamps finer than a microsecond. */
 export function justAfter(at: number): number {
   return at + 0.001;
 }
@@ -25,23 +25,23 @@ export class FactIndex {
     }
   }
 
-  /** What a member logged between two times; of many the last ones. */
+  /** What a member logged between two times; only the last `LIMIT` facts if there are more. */
   own(member: LogMember, from: number, to: number): readonly TimedFact[] {
     return between(this.#own.get(member) ?? [], from, to);
   }
 
-  /** What lines say about a member, its own lines too. */
+  /** Facts that mention a member, including those in its own log. */
   about(member: LogMember, from: number, to: number): readonly TimedFact[] {
     return between(this.#about.get(member) ?? [], from, to);
   }
 
-  /** The last that it logged before that time. */
+  /** The member's last fact before that time. */
   last(member: LogMember, before: number): TimedFact | undefined {
     const facts = this.#own.get(member) ?? [];
     return facts[firstFrom(facts, before) - 1];
   }
 
-  /** The first that it logged from that time on. */
+  /** The member's first fact at or after that time. */
   next(member: LogMember, from: number): TimedFact | undefined {
     const facts = this.#own.get(member) ?? [];
     return facts[firstFrom(facts, from)];
@@ -59,7 +59,7 @@ function between(facts: readonly TimedFact[], from: number, to: number): readonl
   return facts.slice(Math.max(firstFrom(facts, from), end - LIMIT), end);
 }
 
-/** Where the first stands that is not before `time`, in what is in the order of time. */
+/** The index of the first item at or after `time`, in a list sorted by time. */
 export function firstFrom(sorted: readonly { readonly at: number }[], time: number): number {
   return firstIndexWhere(0, sorted.length, (index) => (sorted[index]?.at ?? time) >= time);
 }

@@ -1,7 +1,7 @@
-/** Puts the facts of all members into one order, also where times have only whole seconds. */
+/** Sorts the facts of all members, even when timestamps have only whole seconds. */
 import type { TimedFact } from "../log-history.ts";
 
-/** `facts`: each log's in the order of its lines, which stays. At the same time terms decide. */
+/** Each log's facts keep their order. Facts with equal timestamps are sorted by term. */
 export function inOrder(facts: readonly TimedFact[]): readonly TimedFact[] {
   const latest = new Map<TimedFact["owner"], { readonly at: number; readonly stage: number }>();
   return facts
@@ -17,7 +17,7 @@ export function inOrder(facts: readonly TimedFact[]): readonly TimedFact[] {
     .map(({ timed }) => timed);
 }
 
-/** In a term a candidate asks, the others answer, it leads, and they hear of that. */
+/** Within a term: a candidate asks, the others vote, it wins, and they learn of that. */
 function stageOf({ fact }: TimedFact): number {
   const term = 4 * (("term" in fact ? fact.term : undefined) ?? 0);
   if (fact.type === "follows") return term + (fact.leader === undefined ? 0 : 3);

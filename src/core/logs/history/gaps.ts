@@ -1,4 +1,4 @@
-/** Where a member's own log says nothing, and who speaks for it there. */
+/** Finds the periods that a member's own log doesn't cover, and whose logs fill in. */
 import { historyEnd, isEarlier } from "../history-end.ts";
 import type { LogHistory, MemberGap, TimeSpan } from "../log-history.ts";
 import type { ReadLogs } from "../log-reader.ts";

@@ -1,6 +1,6 @@
 /**
- * Knows when each member is known to have run, and when to have been down. A member's own lines
- * show that it runs; where they end, only what others say of it counts.
+ * Works out when each member was running and when it was down. A member's own lines show that it
+ * runs; after they end, only what others log about it counts.
  */
 import { groupBy } from "../../base/index.ts";
 import { startsUp } from "../log-fact.ts";
@@ -9,17 +9,17 @@ import type { LogMember, Members } from "../members/members.ts";
 import { systemNamed } from "../systems/index.ts";
 import { type FactIndex, firstFrom, justAfter } from "./fact-index.ts";
 
-/** Some lines come before the one that says that a member starts. */
+/** A process may log for this long before the line that announces its start. */
 export const STARTING_MS = 2_000;
-/** Followers give a leader up within that time. */
+/** Followers notice a lost leader within this time. */
 export const NOTICED_MS = 15_000;
-/** A sign of life counts for so long, unless its system has a pace. */
+/** A sign of life is valid for this long, unless the system has its own `paceMs`. */
 const FRESH_MS = 10_000;
-/** A process that is told to stop logs, and has connections, for up to so long. */
+/** A process that is shutting down may log and keep connections for this long. */
 const STOPPING_MS = 30_000;
-/** Members that die together may still log each other's end. */
+/** Members that die together may still log each other's failure. */
 const TOGETHER_MS = 500;
-/** Members that both run replace a closed connection within this time. */
+/** Two running members replace a closed connection within this time. */
 const RECONNECT_MS = 5_000;
 
 export interface Downtime {
@@ -35,7 +35,7 @@ export interface LifeSources {
   readonly index: FactIndex;
   /** When each member's own logs end. */
   readonly ends: ReadonlyMap<LogMember, number>;
-  /** Members whose logs can't be fetched: that those end says nothing. */
+  /** Members whose logs can't be fetched, so the end of their logs means nothing. */
   readonly unfetched: ReadonlySet<LogMember>;
 }
 
@@ -47,7 +47,7 @@ export class Lives {
   readonly #paceMs: number | undefined;
   readonly #starts: ReadonlyMap<LogMember, readonly TimedFact[]>;
   readonly #downtimes = new Map<LogMember, Downtime[]>();
-  /** Those in which the member's connections were closed. */
+  /** The downtimes during which the member's connections were closed. */
   readonly #exits = new Set<Downtime>();
   readonly #removed = new Set<LogMember>();
 
@@ -62,14 +62,14 @@ export class Lives {
     for (const timed of facts) this.#add(timed);
   }
 
-  /** The last line of the process that ran, or had run last, at that time. */
+  /** The time of the last line from the process that was running, or had last run, at that time. */
   lastLine(member: LogMember, at: number): number {
     const next = this.#nextStart(member, at);
     if (next === Infinity) return this.#sources.ends.get(member) ?? -Infinity;
     return this.#sources.index.last(member, next)?.at ?? -Infinity;
   }
 
-  /** Its log breaks off by that time, and later lines show that its process has ended. */
+  /** Whether its log is silent by that time, and later lines show that its process had exited. */
   hasBrokenOff(member: LogMember, at: number): boolean {
     const last = this.lastLine(member, at);
     if (last === -Infinity || last > at) return false;
@@ -97,7 +97,7 @@ export class Lives {
     return last !== undefined && at < last.until ? last : undefined;
   }
 
-  /** The first that begins at that time or later. */
+  /** The first downtime that begins at or after that time. */
   nextDowntime(member: LogMember, from: number): Downtime | undefined {
     const all = this.downtimes(member);
     return all[firstFrom(all, from)];
@@ -126,7 +126,7 @@ export class Lives {
     }
   }
 
-  /** A closed connection alone may be a firewall's work, and silence alone a healthy member. */
+  /** Needs both signs: a firewall can close a connection, and a healthy member can be silent. */
   #hasStopped(member: LogMember, { fact, at }: TimedFact): boolean {
     const last = this.lastLine(member, at);
     if (last === -Infinity || this.#lasting(member) !== undefined) return false;

@@ -1,4 +1,4 @@
-/** Finds when members had no contact with the others: cut off, or standing still. */
+/** Finds when members had no contact with the others, because they were cut off or frozen. */
 import { troubles } from "./causes.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
@@ -6,7 +6,7 @@ import type { LogMember, Members } from "../members/members.ts";
 
 /** Connections that were lost within that time belong together. */
 const TOGETHER_MS = 15_000;
-/** A leader that goes on for so long after a member gave it up was not what failed. */
+/** If a leader carries on for this long after a member lost it, the leader did not fail. */
 const LED_ON_MS = 2_000;
 /** Connections report a cut for a while after it is over. */
 const SAME_CUT_MS = 5_000;
@@ -24,7 +24,7 @@ export interface CutSources {
 export function cutsIn(facts: readonly TimedFact[], sources: CutSources): readonly MemberEvent[] {
   const cuts = [...lostConnections(facts, sources), ...withoutLeader(facts, sources)];
   const latest = new Map<LogMember, number>();
-  // The two ways to see it often see the same.
+  // Both methods often detect the same cut.
   return cuts
     .toSorted((a, b) => a.at - b.at)
     .filter(({ member, at, until = at }) => {
@@ -55,10 +55,12 @@ interface LostConnection {
   readonly by: LogMember;
 }
 
-/** A single log shows no majority, however few there are. */
+/** Assume at least this many members, so that a single log never counts as a majority. */
 const LEAST_MEMBERS = 3;
 
-/** A majority lost its connections to a member, or the member those to a majority. */
+/**
+ * A majority lost its connections to a member, or the member lost its connections to a majority.
+ */
 function lostConnections(
   facts: readonly TimedFact[],
   { named, writers }: CutSources,
@@ -107,7 +109,7 @@ function lostConnections(
   return cuts;
 }
 
-/** A member gave up a leader that led on, or a leader reached no majority. */
+/** A member lost a leader that stayed leader, or a leader could not reach a majority. */
 function withoutLeader(
   facts: readonly TimedFact[],
   { leaders, index }: CutSources,
@@ -134,7 +136,7 @@ function withoutLeader(
     if (lost === undefined || !isBack) continue;
     alone.delete(owner);
     const place = firstFrom(reigns, lost.at);
-    // Some systems don't log whom they follow: then nothing says when it was back.
+    // Some systems don't log whom they follow, so nothing shows when the member reconnected.
     const previous = reigns[firstFrom(reigns, at) - 1];
     const isUnsaid = isLeading(fact) && (previous?.leader ?? owner) !== owner;
     const isCut =

@@ -1,4 +1,4 @@
-/** Finds the leader that each election replaced, also if no log tells of its own election. */
+/** Finds the leader that each election replaced, even if its own election is not in the logs. */
 import type { Reign, TimedFact } from "../log-history.ts";
 import type { Members } from "../members/members.ts";
 import { AGAIN_MS } from "./campaigns.ts";
@@ -13,11 +13,11 @@ export interface LeaderSources {
   readonly members: Members;
 }
 
-/** A member logs whom it has lost as it starts an election. */
+/** A member logs which leader it lost within this time of starting an election. */
 const AT_ONCE_MS = 100;
 const LEADERS_ONLY = new Set(["late-heartbeat", "lost-majority"]);
 
-/** For each election; undefined if there was none, or if somebody may have led unseen. */
+/** One for each election; undefined if there was no leader, or one may have gone unlogged. */
 export function leadersBefore(
   elections: readonly PlainElection[],
   sources: LeaderSources,
@@ -47,7 +47,7 @@ export function leadersBefore(
         : [],
     );
     const isOver = until < at && (failed === undefined ? isSkipped && isLate : isSkipped || isLate);
-    // A member that was cut off may name a leader of the past.
+    // A member that was cut off may name an outdated leader.
     if (lost !== undefined && (isOver || (lost !== before?.leader && until < at)))
       before = { leader: lost, from: failed?.at ?? until, until: at };
     else if (isOver) before = undefined;
@@ -55,7 +55,7 @@ export function leadersBefore(
   });
 }
 
-/** Logs mostly begin after the election of their first leader. Whoever loses it names it. */
+/** Logs usually begin after their first leader was elected. A member names it on losing it. */
 function earlierReign({ facts, leaders, members }: LeaderSources): readonly Reign[] {
   const [first] = leaders;
   for (const { fact, owner, at } of facts) {

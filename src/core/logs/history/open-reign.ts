@@ -1,4 +1,6 @@
-/** One leadership while it lasts, and the ways in which it ends. A claim needs a living witness. */
+/**
+ * A leadership in progress, and the ways it can end. It lasts only while a live member confirms it.
+ */
 import type { LogSystem } from "../log-fact.ts";
 import type { Reign } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
@@ -7,7 +9,7 @@ import { type FactIndex, justAfter } from "./fact-index.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { Roster } from "./roster.ts";
 
-/** A leader that nobody doubts is believed for so long after the last line of any witness. */
+/** An unchallenged leader is believed for this long after the last line from any witness. */
 const UNWITNESSED_MS = 120_000;
 
 export interface ReignSources {
@@ -21,14 +23,14 @@ export class OpenReign {
   /** Changes until all facts are read. */
   readonly reign: { -readonly [Key in keyof Reign]: Reign[Key] };
   readonly doubts: Doubts;
-  /** The leader says so itself. */
+  /** The leader's own log confirms it. */
   isOwnWord = false;
-  /** It ended without a word of the leader's: its followers may come back to it. */
+  /** It ended without the leader logging so, and its followers may return to it. */
   isAbandoned = false;
   readonly #sources: ReignSources;
   /** The members that would log its loss. */
   readonly #witnesses = new Set<LogMember>();
-  /** The last line of those that no longer would. */
+  /** The time of the last line from former witnesses. */
   #witnessedAt: number;
 
   constructor(reign: Reign, sources: ReignSources) {
@@ -37,7 +39,7 @@ export class OpenReign {
     this.#sources = sources;
     this.#witnessedAt = reign.from;
     const { system, roster } = sources;
-    // Where followers don't name their leader, their silence only shows that they have some.
+    // If followers don't name their leader, their silence only shows that they have one.
     if (system.namesLeader || reign.leader.files.length === 0) return;
     for (const member of roster.present)
       if (!roster.learners.has(member)) this.#witnesses.add(member);
@@ -47,7 +49,9 @@ export class OpenReign {
     return this.reign.until === undefined;
   }
 
-  /** Ends it if its leader was down by then, or if too few are left that may follow it. */
+  /**
+   * Ends the reign if its leader was down by then, or too few members can still be following it.
+   */
   check(at: number): void {
     const { lives, roster } = this.#sources;
     const { leader, from } = this.reign;
@@ -73,7 +77,7 @@ export class OpenReign {
     this.#end(at);
   }
 
-  /** Its process has started again, without a word of its end. */
+  /** The leader's process restarted without logging a shutdown. */
   restart(at: number): void {
     const last = Math.max(this.reign.from, this.#sources.lives.lastLine(this.reign.leader, at - 1));
     const doubtedAt = this.doubts.first(last);
@@ -88,12 +92,12 @@ export class OpenReign {
     const first = this.doubts.first(-Infinity, true);
     const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
     if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
-    // A doubt of long before dates its end only if its own log has been silent since.
+    // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
     this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
   }
 
-  /** Another member leads that can't have replaced it: it goes on only if somebody vouches. */
+  /** A second leader appeared that can't have replaced this one, which now needs a witness. */
   meetRival(at: number, rival: LogMember): void {
     this.#dismiss(rival, at);
     const last = this.#lastWitnessed(at);
@@ -102,13 +106,13 @@ export class OpenReign {
       this.#endBetween(Math.min(last, this.doubts.first()), at);
   }
 
-  /** A member that starts again has not seen what happened meanwhile. */
+  /** A member that restarts has missed whatever happened while it was down. */
   loseWitness(member: LogMember, at: number): void {
     const { index, lives, system } = this.#sources;
     if (!this.#witnesses.has(member)) return;
     this.#dismiss(member, at);
     const last = this.#lastWitnessed(at);
-    // Some systems are connected again long before they say that they start.
+    // Some systems reconnect long before they log their start.
     const [gone, back] = index
       .about(member, lives.lastLine(member, at - 1) + STARTING_MS, at)
       .filter(({ owner }) => owner === this.reign.leader)
@@ -129,7 +133,7 @@ export class OpenReign {
     this.#witnesses.add(member);
   }
 
-  /** All facts are read. */
+  /** Call after the last fact. */
   finish(): void {
     const { lives } = this.#sources;
     this.check(lives.end);
@@ -138,7 +142,7 @@ export class OpenReign {
     this.#lapse(lives.end, Infinity);
   }
 
-  /** Ends it, as far as anybody knows, if no witness outlives a doubt before `before`. */
+  /** Ends the known part of the reign if no witness outlives a doubt raised before `before`. */
   #lapse(at: number, before: number): boolean {
     const { system } = this.#sources;
     const last = this.#lastWitnessed(at);
@@ -183,7 +187,7 @@ export class OpenReign {
     return Math.max(this.#witnessedAt, ...lines);
   }
 
-  /** The connections of a process close when it ends, before any election timer runs out. */
+  /** A process's connections close when it exits, before any election timer expires. */
   #closedAt(before: number): number {
     const { index, lives } = this.#sources;
     const { leader, from } = this.reign;

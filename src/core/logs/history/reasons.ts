@@ -1,6 +1,7 @@
-/** Says why each election began, as far as the logs tell, and which lines say so. */
+/** Explains why each election began, as far as the logs show, and cites the lines. */
 import {
   type Cause,
+  INFERRED,
   type LostLeader,
   disturbed,
   lostMajority,
@@ -23,12 +24,12 @@ import { AGAIN_MS } from "./campaigns.ts";
 import { type LeaderSources, leadersBefore } from "./lost-leaders.ts";
 import { STARTING_MS } from "./lives.ts";
 
-/** What happened so long before an election may have caused it. */
+/** Events up to this long before an election may have caused it. */
 const BEFORE_MS = 15_000;
 const TOGETHER_MS = 5_000;
 const EVIDENCE_LIMIT = 5;
 
-/** The surest kinds first. */
+/** The most certain causes come first. */
 const KINDS = [transferred, removed, shutDown, sealed, stopped, stalled, lostMajority];
 
 const FIRST: Reason = {
@@ -37,7 +38,7 @@ const FIRST: Reason = {
   evidence: [],
 };
 const ALONE: Reason = {
-  reason: "A new member probably led a cluster of its own before it joined the others.",
+  reason: "A new member probably led its own one-member cluster before it joined the others.",
   confidence: "probable",
   evidence: [],
   cause: "cluster-started",
@@ -52,9 +53,9 @@ export interface ReasonSources
   extends LeaderSources, Pick<LogHistory, "events" | "clockJumps" | "ends"> {
   /** The order of events is not certain, so it proves nothing. */
   readonly isTimeGuessed: boolean;
-  /** Those that wrote logs. */
+  /** The members whose logs we have. */
   readonly writers: readonly LogMember[];
-  /** Those whose logs can't be read at present. */
+  /** The members whose logs can't be read at present. */
   readonly unfetched: ReadonlySet<LogMember>;
 }
 
@@ -63,7 +64,7 @@ export function withReasons(
   all: readonly PlainElection[],
   sources: ReasonSources,
 ): readonly LogElection[] {
-  // A cluster of its own has replaced no leader of the others.
+  // A member that led its own one-member cluster replaced nobody.
   const alone = sources.leaders.filter(({ isAlone }) => isAlone);
   const isAlone = ({ winner, at }: PlainElection): boolean =>
     alone.some(({ leader, from }) => leader === winner && from >= at && from - at < AGAIN_MS);
@@ -92,9 +93,7 @@ export function withReasons(
 }
 
 function doubted(cause: Cause): Cause {
-  return cause.isProven
-    ? { ...cause, what: `${cause.what} (probably: a clock is guessed)`, isProven: false }
-    : cause;
+  return cause.isProven ? { ...cause, isProven: false, isOrderGuessed: true } : cause;
 }
 
 interface Explained {
@@ -138,7 +137,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   const isLed = leadsOn(before, election, index);
   for (const find of KINDS) {
     const cause = find(lost);
-    // Small troubles of a leader that led on are not to blame.
+    // Minor problems of a leader that stayed leader are not the cause.
     if (cause !== undefined && (cause.isProven || !isLed)) return cause;
   }
   if (isLed) return lonely(candidates, leader, { at, index });
@@ -156,7 +155,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   );
 }
 
-/** Nobody won, and the leader lived on: whoever started the election had no contact with it. */
+/** Nobody won and the leader stayed alive, so the candidate had lost contact with it. */
 function leadsOn(
   { leader, until = Infinity, untilLatest = until }: Reign,
   { at, winner }: PlainElection,
@@ -167,7 +166,7 @@ function leadsOn(
   return sign === undefined ? until === Infinity : sign.at <= until && sign.at < untilLatest;
 }
 
-/** The cluster began, or a majority with its leader started anew. */
+/** The cluster started, or a majority that included the leader restarted. */
 function allStarted(
   { election, before }: Situation,
   starts: readonly TimedFact[],
@@ -187,12 +186,10 @@ function allStarted(
     // A member that starts alone hears of a leader that was elected long before.
     const tookPart =
       election.votes.length > 0 || election.candidates.some((one) => owners.has(one));
-    return tookPart
-      ? { ...common, isProven: false, what: "The cluster probably started" }
-      : undefined;
+    return tookPart ? { ...common, ...INFERRED, what: "The cluster probably started" } : undefined;
   }
   if (!owners.has(before.leader) || owners.size < 2) return undefined;
-  return { ...common, what: "Most members had stopped and started again" };
+  return { ...common, what: "A majority of the members restarted" };
 }
 
 interface Moment {
@@ -210,7 +207,7 @@ function lonely(
   const near = [at - BEFORE_MS, at + BEFORE_MS] as const;
   const removals = removalsIn(index.about(candidate, 0, at));
   if (removals.length > 0) {
-    const what = `${candidate.name} had been removed from the cluster and did not know it`;
+    const what = `${candidate.name} did not know that it had been removed from the cluster`;
     return { cause: "removed", culprit: candidate, what, isProven: true, evidence: removals };
   }
   const [own, others] = [index.own(candidate, ...near), index.about(candidate, ...near)].map(
@@ -218,14 +215,15 @@ function lonely(
   );
   const evidence = [...(own ?? []).slice(0, 2), ...(others ?? []).slice(0, 2)];
   if (evidence.length === 0) return undefined;
-  // Both ends ran, and neither heard the other.
+  // Both ends were running, and neither heard from the other.
   const isProven = own?.length !== 0 && others?.length !== 0;
+  const isInferred = !isProven;
   const had = isProven ? "had" : "probably had";
-  const what = `${candidate.name} ${had} no contact with ${leader.name}, which led on`;
-  return { cause: "lost-contact", culprit: candidate, what, isProven, evidence };
+  const what = `${candidate.name} ${had} no contact with ${leader.name}, which stayed leader`;
+  return { cause: "lost-contact", culprit: candidate, what, isProven, isInferred, evidence };
 }
 
-/** A leader steps down before the higher term of a member that was alone and is back. */
+/** A leader steps down when a member that was cut off rejoins with a higher term. */
 function returnedOf(
   { candidates, term }: PlainElection,
   { leader, at, index }: Moment & { readonly leader: LogMember },
@@ -241,16 +239,17 @@ function returnedOf(
     ? signs
     : index.own(candidate, at - BEFORE_MS, at).filter((line) => isCandidate(line));
   const inTerm = term === undefined ? "a higher term" : `term ${term}`;
-  const back = `${candidate.name} ${isProven ? "" : "probably "}came back with ${inTerm}`;
-  const what = `${back}, before which ${leader.name} had to step down`;
-  return { cause: "returned", culprit: candidate, what, isProven, evidence };
+  const isInferred = !isProven;
+  const back = `${candidate.name} ${isProven ? "" : "probably "}rejoined with ${inTerm}`;
+  const what = `${back}, forcing ${leader.name} to step down`;
+  return { cause: "returned", culprit: candidate, what, isProven, isInferred, evidence };
 }
 
 function isCandidate({ fact }: TimedFact): boolean {
   return fact.type === "role" && fact.role.endsWith("candidate");
 }
 
-/** A member that stood still may ask for votes in the same term long after the others. */
+/** A member that was frozen may request votes in the same term long after the others. */
 function starters({ candidates, at }: PlainElection, index: FactIndex): readonly LogMember[] {
   return candidates.filter(
     (member, place) =>
@@ -263,17 +262,19 @@ function starters({ candidates, at }: PlainElection, index: FactIndex): readonly
 function reasonOf(found: Cause, candidates: readonly LogMember[]): Reason {
   const { cause, culprit, what, isWhole, failedTerm, detail, isProven, evidence } = found;
   const names = candidates.map(({ name }) => name);
-  const stands = [names.slice(0, -1).join(", "), ...names.slice(-1)].filter(Boolean).join(" and ");
-  const so = isProven || what.includes("probably") ? "so" : "which is probably why";
+  const who = [names.slice(0, -1).join(", "), ...names.slice(-1)].filter(Boolean).join(" and ");
+  const isLinkInDoubt = !isProven && found.isInferred !== true && found.isOrderGuessed !== true;
+  const so = isLinkInDoubt ? "which is probably why" : "so";
   const inTerm = failedTerm === 0 ? "" : ` in term ${failedTerm}`;
   const then =
     failedTerm !== undefined
-      ? `, and nobody won${inTerm}, so ${stands} started another election`
-      : isWhole === true || stands === ""
+      ? `, and nobody won${inTerm}, so ${who} started another election`
+      : isWhole === true || who === ""
         ? ""
-        : `, ${so} ${stands} started an election`;
+        : `, ${so} ${who} started an election`;
+  const caveat = found.isOrderGuessed ? " (probably: a clock offset is a guess)" : "";
   return {
-    reason: `${what}${then}${detail === undefined ? "" : `: ${detail}`}.`,
+    reason: `${what}${detail === undefined ? "" : ` (${detail})`}${then}${caveat}.`,
     confidence: isProven ? "proven" : "probable",
     evidence: evidence.slice(0, EVIDENCE_LIMIT).map(({ file, line }) => ({ file, line })),
     cause,

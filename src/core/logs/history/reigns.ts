@@ -1,6 +1,6 @@
 /**
- * Tells who led from when to when, by the leaders' own words and those of the others. It does not
- * rely on Raft's guarantees: terms can start again, and a forced cluster has a leader of its own.
+ * Works out who led from when to when, from the leaders' own logs and those of the others. It does
+ * not rely on Raft's guarantees: terms can be reset, and a forced cluster has its own leader.
  */
 import { startsUp } from "../log-fact.ts";
 import type { Reign, TimedFact } from "../log-history.ts";
@@ -10,7 +10,7 @@ import { OpenReign, type ReignSources } from "./open-reign.ts";
 
 /** With times in whole seconds, a candidacy may seem to follow the win that ended it. */
 const SAME_ELECTION_MS = 1_000;
-/** Somebody may hear late of one of so many last leaders. */
+/** A member may hear late of any of this many recent leaders. */
 const REMEMBERED = 50;
 
 /** `facts`: in the order of time. The reigns are in the order of their beginnings. */
@@ -33,7 +33,7 @@ interface MemberState {
   side: object;
   /** It has named another member, or another has named it. */
   isKnown: boolean;
-  /** It began as a cluster of its own, and has not joined the others yet. */
+  /** It began as a one-member cluster and has not joined the others yet. */
   isAlone: boolean;
   hasLed: boolean;
 }
@@ -102,7 +102,7 @@ class ReignReader {
       this.#open = this.#open.filter(({ isOpen }) => isOpen);
   }
 
-  /** A member's own word that it leads is never dropped. */
+  /** A member's own claim to lead is never dropped. */
   #win(leader: LogMember, at: number, said: number | undefined): void {
     const state = this.#stateOf(leader);
     // hashicorp/raft names the term only when somebody starts an election.
@@ -138,7 +138,7 @@ class ReignReader {
     state.isAlone = this.#stateOf(leader).isAlone = false;
   }
 
-  /** Undefined if the member hears late of a leader of the past. */
+  /** Undefined if the member is only hearing late of a former leader. */
   #newsOf(
     { owner, at }: Pick<TimedFact, "owner" | "at">,
     leader: LogMember,
@@ -200,14 +200,14 @@ class ReignReader {
     return open;
   }
 
-  /** The leader itself has another role or starts anew, or it lives. */
+  /** Handles a line from the leader: a new role, a restart, or just a sign of life. */
   #hearLeader(open: OpenReign, { fact, at }: TimedFact): void {
     const { from, term } = open.reign;
     if (fact.type === "started") {
       if (at > from) open.restart(at);
       return;
     }
-    // Where times are coarse, a follower may name it before its own lines of that election.
+    // With coarse timestamps, a follower may name the leader before its own election lines.
     if (!open.isOwnWord && at - from <= STARTING_MS) return;
     const isOver =
       fact.type === "role" ||
@@ -215,12 +215,12 @@ class ReignReader {
       (startsUp(fact) && at > from) ||
       // A leader votes for nobody in its own term.
       (fact.type === "voted" && fact.granted && (fact.term ?? 0) > (term ?? Infinity));
-    // A leader that was frozen says so late: its end is when the others gave it up.
+    // A frozen leader logs this late; its reign ended when the others timed out.
     if (isOver) open.replace(at);
     else if (fact.type !== "named") open.doubts.refute(at);
   }
 
-  /** A leader that is told to stop leads until it has handed over, if it does. */
+  /** A leader that is shutting down still leads until it has handed over, if it does. */
   #hearFormerLeader({ fact, owner, at }: TimedFact): void {
     const last = this.#all.at(-1);
     if (last?.reign.leader !== owner || last.isOpen) return;

@@ -1,10 +1,10 @@
-/** Follows who is a member of the cluster, and who has a vote. */
+/** Tracks who is a member of the cluster, and who has a vote. */
 import type { TimedFact } from "../log-history.ts";
 import { type LogMember, type Members, othersIn } from "../members/members.ts";
 
 /** A member that starts logs all its old configurations within this time. */
 const REPLAY_MS = 1_000;
-/** Fewer members that logs happen to name are no whole cluster. */
+/** Assume at least this many voters when no line lists all members. */
 const LEAST_VOTERS = 3;
 
 export class Roster {
@@ -13,7 +13,7 @@ export class Roster {
   readonly present: Set<LogMember>;
   readonly learners = new Set<LogMember>();
   readonly #named: Members["named"];
-  /** The lists of all members that were not replaced at once. */
+  /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
   readonly #terms = new Map<LogMember, number>();
@@ -35,7 +35,7 @@ export class Roster {
     const { fact, owner } = timed;
     const list = this.#lists.get(timed);
     if (fact.type === "role" && fact.term !== undefined) {
-      // Where terms start again, the cluster was set up anew.
+      // If terms were reset, the cluster was set up again.
       if (fact.term < (this.#terms.get(owner) ?? 0)) this.learners.clear();
       this.#terms.set(owner, fact.term);
     }
@@ -74,12 +74,12 @@ export class Roster {
       const count = isListed ? voters.length : Math.max(voters.length, LEAST_VOTERS);
       return 2 * (count - voters.filter(isOut).length) <= count;
     };
-    // The log that tells of a learner's promotion may be missing.
+    // The log that shows a learner's promotion may be missing.
     return areTooFew(members.filter((member) => !this.learners.has(member))) && areTooFew(members);
   }
 }
 
-/** A log that begins late may never say its writer's id, by which the others speak of it. */
+/** A log that begins late may never give its writer's id, which the other logs use for it. */
 function mayCountTwice(
   facts: readonly TimedFact[],
   { all, named }: Pick<Members, "all" | "named">,

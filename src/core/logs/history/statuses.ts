@@ -1,6 +1,6 @@
 /**
- * Tells each member's status over time. A member is up only by a recent sign of its own life: what
- * it logs, or what another logs of it. That the others' logs go on says nothing of it.
+ * Works out each member's status over time. A member is up only if it recently logged something or
+ * another member heard from it. Activity in the other logs alone says nothing about it.
  */
 import { startsUp } from "../log-fact.ts";
 import type { MemberStatus, Reign, StatusChange, TimedFact } from "../log-history.ts";
@@ -8,16 +8,16 @@ import type { LogMember, Members } from "../members/members.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
 
-/** A member that lives, and whose loss nobody logs again, is connected again after this time. */
+/** A live member counts as reconnected if nobody logs losing it again for this long. */
 const LOSS_MS = 60_000;
 /** A member that was not cut off hears of a new leader within this time. */
 const ELECTION_MS = 5_000;
-/** Only a member that runs causes these lines in another one's log. */
+/** Only a running member causes these lines in another member's log. */
 const SIGNS = new Set(["reconnected", "pinged", "received-vote", "was-requested", "outdated"]);
 
 /** What the lines so far say of a member. */
 interface Witnessed {
-  /** Its last own word, or what follows from the election of another. */
+  /** The role it last logged, or the one implied by another member's election. */
   role?: MemberStatus["role"];
   term?: number | undefined;
   /** When it last said that it has no leader; absent once it has one. */
@@ -26,7 +26,7 @@ interface Witnessed {
   heardAt: number;
   /** Another member has lost its connection to it. */
   lost?: { readonly by: LogMember; readonly at: number } | undefined;
-  /** Its status as it was last told. */
+  /** Its last reported status. */
   told: string;
 }
 
@@ -46,7 +46,7 @@ export function statusesOf(
   return reader.changes;
 }
 
-/** When a status may change. Signs of life grow old only while some log goes on. */
+/** The times at which a status may change. Signs of life expire only while some log continues. */
 function instantsOf(
   facts: readonly TimedFact[],
   leaders: readonly Reign[],
@@ -85,7 +85,7 @@ class StatusReader {
   #nextReign = 0;
   /** The reign that ended last. */
   #ended: Reign | undefined;
-  /** Members that lead, or have led, a cluster of their own, and have not joined yet. */
+  /** Members that lead or led their own one-member cluster and have not joined yet. */
   readonly #alone = new Set<LogMember>();
 
   constructor(leaders: readonly Reign[], members: Members, sources: ReignSources) {
@@ -110,7 +110,7 @@ class StatusReader {
     else if (fact.type === "role") {
       this.#become(own, fact.role, fact.term);
       if (fact.role.endsWith("candidate")) own.leaderlessAt = at;
-      // Those that log their leaders say so when they have one again.
+      // Systems that name their leader log it when they have one again.
       else if (fact.role === "leader" || !this.#sources.system.namesLeader)
         own.leaderlessAt = undefined;
     } else if (fact.type === "follows" && fact.leader === undefined) {
@@ -124,7 +124,7 @@ class StatusReader {
       if (leader !== owner) this.#hear(leader, at);
     } else if (fact.type === "trouble" && fact.trouble === "lost-connection") {
       const other = named(fact.other ?? "");
-      // If nobody knows whose the route was, it may be that of any member that is silent.
+      // If the route's owner is unknown, it may be any member that is silent.
       const isUnknown = fact.isRoute === true && !this.#known.has(other);
       for (const member of isUnknown ? this.#members.all : [other])
         if (member !== owner) this.#lose(member, timed, isUnknown);
@@ -155,7 +155,7 @@ class StatusReader {
       known.told = told;
       return { at, member, status };
     });
-    // Whoever applies them one by one never sees a leader too many.
+    // Leaders come last, so that applying the changes in order never shows an extra leader.
     const leads = ({ status }: StatusChange): number => (status.role === "leader" ? 1 : 0);
     this.changes.push(...changes.toSorted((a, b) => leads(a) - leads(b)));
   }
@@ -173,7 +173,7 @@ class StatusReader {
     known.lost = undefined;
   }
 
-  /** One that logs something at that time is lost only if its leader says so. */
+  /** A member that is logging at that time counts as lost only if its leader says so. */
   #lose(member: LogMember, { owner: by, at }: TimedFact, isGuess: boolean): void {
     // A member that was removed loses all its connections.
     const known = this.#sources.roster.present.has(by) ? this.#known.get(member) : undefined;
@@ -220,7 +220,7 @@ class StatusReader {
       return { role: "leader", ...term, ...(writes ? { life: "up" } : { life: "unknown", why }) };
     }
     const down = lives.downtimeAt(member, at);
-    // It may have been started again where nobody can read it.
+    // It may have restarted while we can't read its log.
     if (down !== undefined && !isUnfetched) return { life: "down", why: down.how };
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + LOSS_MS || last < lost.at + LOSS_MS);
@@ -235,7 +235,7 @@ class StatusReader {
     const term = known.term === undefined || role === undefined ? {} : { term: known.term };
     const [led] = this.#open;
     if (led === undefined) return { life: "up", ...(role && { role }), ...term };
-    // It stands against a leader that leads on, and so takes no part.
+    // It is campaigning against a leader that stays leader, so it is not taking part.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
     if (isCandidate && leadsOn && (known.leaderlessAt ?? 0) > led.from + STARTING_MS)
       return { life: "unknown", why: "lost", role, ...term };
@@ -251,7 +251,10 @@ class StatusReader {
     return known.role;
   }
 
-  /** Nobody can lead unseen: all may be asked, or too few are left to elect one. */
+  /**
+   * Whether it is certain that nobody leads: every member's role is known, or too few are left to
+   * elect a leader.
+   */
   #isLeaderless(statuses: ReadonlyMap<LogMember, MemberStatus>, at: number): boolean {
     if (this.#open.length > 0) return false;
     const { roster } = this.#sources;
@@ -274,7 +277,7 @@ class StatusReader {
       !(isJustOver && member === ended.leader) &&
       !this.#lives.hasBrokenOff(member, at);
     if (![...statuses].some(mayLead)) return roster.isWhole || isJustOver;
-    // The logs that tell of the next leader would have told of one in between.
+    // The logs that show the next leader would also have shown one in between.
     const next = this.#leaders[this.#nextReign];
     if (!isJustOver || next === undefined) return false;
     const withinMs = next.leader.files.length > 0 ? NOTICED_MS : ELECTION_MS;

@@ -1,10 +1,10 @@
-/** Puts right what a line seems to say by itself, and doesn't among the lines around it. */
+/** Corrects facts that mean something else in the context of the lines around them. */
 import type { LogFact } from "../log-fact.ts";
 import type { TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { STARTING_MS } from "./lives.ts";
 
-/** RabbitMQ says that it starts within this time after its Raft has. */
+/** RabbitMQ logs its start within this time after its Raft has started. */
 const BOOT_MS = 10_000;
 /** Two servers that connect to each other drop their spare routes within this time. */
 const SPARE_MS = 5_000;
@@ -16,10 +16,10 @@ export function tidyFacts(facts: readonly TimedFact[], members: Members): readon
   return withTruePeers(withProcessStarts(facts), members);
 }
 
-/** Afterwards `started` is each start of a process, and comes before its other facts. */
+/** Gives each process start exactly one `started` fact, before the other facts of that process. */
 function withProcessStarts(facts: readonly TimedFact[]): readonly TimedFact[] {
   const all: TimedFact[] = [];
-  /** Those whose process runs without its Raft. */
+  /** The members whose process is running while its Raft is not. */
   const waiting = new Set<LogMember>();
   const startedAt = new Map<LogMember, number>();
   for (const timed of facts) {
@@ -44,7 +44,7 @@ function withProcessStarts(facts: readonly TimedFact[]): readonly TimedFact[] {
   return all;
 }
 
-/** Where the facts begin that a new process logs before it says that it starts. */
+/** The index of the first fact that a new process logged before announcing its start. */
 function firstOfStart(
   before: readonly TimedFact[],
   { owner, at }: TimedFact,
@@ -63,10 +63,10 @@ function firstOfStart(
   return first;
 }
 
-/** Says whose each address is, and drops failures that say nothing of a member. */
+/** Resolves addresses to members, and drops failures that say nothing about a member. */
 function withTruePeers(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
   const ownerOf = addressOwners(members);
-  /** Of members that have a new address at each start. */
+  /** The current address of each member that gets a new one at every start. */
   const addresses = new Map<LogMember, string>();
   const connectedAt = new Map<LogMember, number>();
   return facts.flatMap((timed) => {
@@ -85,7 +85,7 @@ function withTruePeers(facts: readonly TimedFact[], members: Members): readonly 
   });
 }
 
-/** An address that no line has tied to a member is that of the only member on its host. */
+/** An address that no line ties to a member belongs to the only member on its host. */
 function addressOwners({ all }: Members): (address: string) => LogMember | undefined {
   const byName = new Map(all.flatMap((member) => member.names.map((name) => [name, member])));
   const byHost = new Map<string | undefined, LogMember | undefined>();

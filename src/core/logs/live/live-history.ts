@@ -1,6 +1,6 @@
 /**
- * The history of logs that are still written. It is always the one that reading them at once would
- * tell: where later lines show that it was otherwise, the messages since then are replaced.
+ * The history of logs that are still being written. It always equals the result of reading them in
+ * one go: if later lines contradict it, the messages from that point on are replaced.
  */
 import type { Explanation, Message, Origin } from "../../stream/protocol/index.ts";
 import { explanationsOf } from "../explanations.ts";
@@ -12,15 +12,15 @@ import type { ReadLogs } from "../log-reader.ts";
 import { type TimedMessage, messagesOf } from "../to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";
 
-/** Up to twice as many facts are read again for each new one. */
+/** Up to twice this many facts are processed again for each new one. */
 const KEPT_FACTS = 800;
 
 export interface HistoryChange {
-  /** So many messages are as they were; all later ones are new. */
+  /** This many messages are unchanged; all later ones are new. */
   readonly unchanged: number;
   /** The time of the first message that is no longer true, if there is one. */
   readonly wrongFrom: number | undefined;
-  /** Those that are new or changed, and the ids of those that later lines have refuted. */
+  /** New and changed explanations, and the ids of those that later lines have refuted. */
   readonly explanations: readonly (Explanation | { readonly id: string })[];
 }
 
@@ -29,12 +29,12 @@ export class LiveHistory {
   readonly messages: TimedMessage[] = [];
   /** In the order of time. */
   explanations: readonly Explanation[] = [];
-  /** Of the recent facts alone, once there are many. */
+  /** Covers only the recent facts once there are many. */
   #recent: LogHistory | undefined;
   #facts: RecentFacts | undefined;
   readonly #origin: (logs: ReadLogs) => Origin;
   readonly #kept: number;
-  /** The last change of each node before `#folded`, a place in `messages`. */
+  /** The last change of each node before `#folded`, an index into `messages`. */
   #nodes = new Map<string, Message>();
   #folded = 0;
 
@@ -58,7 +58,7 @@ export class LiveHistory {
     return this.#recent?.mixedFiles ?? [];
   }
 
-  /** When a status changes next after that time, though no line comes. */
+  /** The next time after `after` at which a status changes even if no line arrives. */
   nextDue(after: number): number {
     const statuses = this.#recent?.statuses ?? [];
     return statuses[firstFrom(statuses, after + 0.001)]?.at ?? Infinity;
@@ -76,7 +76,7 @@ export class LiveHistory {
     const history = (this.#recent = historyIn(setting, logs, unfetched));
     const told = history.facts.length === 0 ? [] : messagesOf(history, this.#origin(logs), present);
     const explanations = this.#replaceExplanations(from, explanationsOf(history));
-    // Now, so that the next line does not wait for it.
+    // Done now, so that the next line does not have to wait for it.
     this.#facts?.forget(history.leaders);
     return { ...this.#replaceMessages(from, told), explanations };
   }
@@ -100,7 +100,7 @@ export class LiveHistory {
     return { unchanged: settled + same, wrongFrom };
   }
 
-  /** What the settled messages lack of the cluster as the recent facts have it by then. */
+  /** The changes needed to bring the settled messages in line with the recent facts. */
   #seam(settled: number, before: readonly TimedMessage[]): readonly Message[] {
     if (settled < this.#folded) [this.#nodes, this.#folded] = [new Map<string, Message>(), 0];
     foldNodes(this.#nodes, this.messages.slice(this.#folded, settled));

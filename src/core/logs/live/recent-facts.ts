@@ -1,6 +1,6 @@
 /**
- * Keeps of logs that go on only what their newest lines need: the last facts, and of the older ones
- * the last of each kind. So a new line costs the same, however long the logs before it are.
+ * Keeps only what the newest lines of growing logs need: the recent facts, and the last older fact
+ * of each kind. A new line then costs the same however long the logs are.
  */
 import { JUMP_MS } from "../clocks/clock-watch.ts";
 import { clockOffsetAt } from "../clocks/clocks.ts";
@@ -11,27 +11,27 @@ import { type LoggedFact, type ReadLogs, writerOf } from "../log-reader.ts";
 import { anonymousSources } from "../members/anonymous-sources.ts";
 import { findMembers } from "../members/members.ts";
 
-/** What has ended a leadership happened within this time before. */
+/** Whatever ended a leadership happened at most this long before. */
 const CAUSE_MS = 15_000;
-/** Of a long outage, so many times more facts are kept. */
+/** During a long outage, up to this many times more facts are kept. */
 const OUTAGE_FACTOR = 4;
 
 export class RecentFacts {
-  /** From here on the recent facts tell what all facts would. */
+  /** From this time on, the recent facts give the same result as all facts would. */
   from = -Infinity;
   /** From here on no fact is left out. */
   begin = -Infinity;
   #setting: Setting;
   #facts: readonly TimedFact[];
-  /** How many of all facts are read. */
+  /** How many facts have been read in total. */
   #count: number;
   readonly #kept: number;
   /** The writers of the cluster, with their last facts. */
   readonly #writers = new Map<string, TimedFact>();
-  /** The kinds of line that have decided who belongs to it. */
+  /** The kinds of line that were used to decide who belongs to the cluster. */
   readonly #kinds: ReadonlySet<string>;
 
-  /** `setting`: of all of `logs`. `kept`: how many facts are always kept. */
+  /** `setting`: computed from all of `logs`. `kept`: how many facts are always kept. */
   constructor(setting: Setting, logs: ReadLogs, kept: number) {
     this.#setting = setting;
     this.#facts = setting.facts.filter((fact) => isOfGroup(fact, setting));
@@ -81,7 +81,9 @@ export class RecentFacts {
     return (this.#setting = { ...this.#setting, members, facts, clocks: new Map(sameClocks) });
   }
 
-  /** The older half of what is kept only leads up to the newer one. An outage is kept whole. */
+  /**
+   * The older half of the kept facts is only context for the newer half. An outage is kept whole.
+   */
   forget(leaders: readonly Reign[]): void {
     const facts = this.#facts;
     const from = facts.at(-(this.#kept >> 1))?.at ?? -Infinity;

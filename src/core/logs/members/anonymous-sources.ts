@@ -1,4 +1,4 @@
-/** Finds files in which the lines of several members are mixed, and don't say who wrote them. */
+/** Finds files that mix the lines of several members without saying who wrote them. */
 import { groupBy } from "../../base/index.ts";
 import { JUMP_MS } from "../clocks/clock-watch.ts";
 import type { LoggedFact } from "../log-reader.ts";
@@ -12,22 +12,22 @@ import {
 
 /** One member does not hear of one election twice within this time. */
 const AT_ONCE_MS = 20;
-/** What several members notice together, they have logged within this time. */
+/** Members log an event that they all notice within this time of each other. */
 const TOGETHER_MS = 1_000;
 const SOON_MS = 5_000;
-/** A process is compared with so many before it. */
+/** A process is compared with this many earlier ones. */
 const MEMBERS_LIMIT = 20;
 
 export function mixedLinesNote(file: string): string {
   return (
-    `${file === "-" ? "stdin" : file} mixes lines of several members that don't say whose they ` +
-    "are, so those are skipped. Give each member's log as a file of its own, or use --follow."
+    `${file === "-" ? "stdin" : file} mixes lines of several members without saying who wrote ` +
+    "them, so they were skipped. Pass each member's log as a separate file, or use --follow."
   );
 }
 
 /**
- * They have lines that one member can't have written: not in a log that repeats a part of itself
- * either, nor with a clock that was set back.
+ * The sources with lines that a single member can't have written, even allowing for repeated lines
+ * or a clock that jumped back.
  */
 export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<string> {
   const signs = [
@@ -48,7 +48,7 @@ export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<stri
   );
 }
 
-/** A line that changes a role says whose it is. */
+/** Whether the lines that log a role change name their writer. */
 function namesWriters(facts: readonly LoggedFact[]): boolean {
   return facts.some(({ fact, member, line }, index) => {
     const before = facts[index - 1];
@@ -75,7 +75,7 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
   for (const { fact, pid, line, time } of facts) {
     if (pid === undefined) continue;
     if (fact.type === "started") starting.add(pid);
-    // One that fails to start beside the running one says no more than this.
+    // A process that fails to start beside the running one logs no more than this.
     if (fact.type === "started" || fact.type === "named") continue;
     if (fact.type === "trouble" && fact.trouble === "shutdown") continue;
     const [{ at }, known, isStart] = [time, latest.get(pid), starting.delete(pid)];
@@ -113,7 +113,7 @@ function followsItself(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** One election is told twice, wherever the lines stand. At the very same time it is a copy. */
+/** One election is logged twice, anywhere in the file. An identical timestamp means a copy. */
 function hasTwoViews(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, number>();
   const views = facts.flatMap((logged) => {
@@ -159,8 +159,8 @@ function viewOf({ fact, system }: LoggedFact): View | undefined {
 }
 
 /**
- * What a member logs only every few seconds or once a minute stands there twice, again and again.
- * Once, it may be a peer that has started again, a repeated line, or a step of the clock.
+ * A line that a member logs only every few seconds or once a minute keeps appearing twice. A single
+ * duplicate may be a restarted peer, a repeated line or a clock jump.
  */
 function hasEchoes(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, { readonly at: number; readonly isFirst: boolean }>();
@@ -184,8 +184,8 @@ function hasEchoes(facts: readonly LoggedFact[]): boolean {
 }
 
 /**
- * Writers name themselves that are known to be different members. That does no harm if whole logs
- * follow each other: then times go back where one begins, and it begins with a start.
+ * The writers identify themselves as members that are known to be different. That is harmless if
+ * whole logs were concatenated: then time goes back where each log begins, with a start.
  */
 function hasTwoNames(facts: readonly LoggedFact[]): boolean {
   const runs = runsOf(facts, Infinity);

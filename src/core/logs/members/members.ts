@@ -8,9 +8,9 @@ import { type LogSource, namesOfSources } from "./source-names.ts";
 
 export interface LogMember {
   readonly name: string;
-  /** Everything that lines call it. */
+  /** Every name that log lines use for it. */
   readonly names: readonly string[];
-  /** Its own logs; none if only others speak of it. */
+  /** Its own logs; empty if it is only mentioned by others. */
   readonly files: readonly string[];
 }
 
@@ -23,9 +23,9 @@ export interface Members {
   /** In the order of their names. */
   readonly all: readonly LogMember[];
   readonly facts: readonly MemberFact[];
-  /** The member that a line calls so. */
+  /** The member that has this name. */
   readonly named: (name: string) => LogMember;
-  /** Facts from files in which several members' lines are mixed, and that don't say whose. */
+  /** Facts from files that mix several members' lines without saying who wrote them. */
   readonly unowned: readonly LoggedFact[];
 }
 
@@ -40,7 +40,7 @@ export interface MemberClues {
   readonly files?: readonly string[];
   /** Members that earlier lines of the same logs have shown. Those with logs keep their names. */
   readonly known?: readonly LogMember[];
-  /** The sources whose lines are nobody's, if the facts are too few to tell. */
+  /** The sources whose lines can't be attributed, for when the facts are too few to tell. */
   readonly anonymous?: ReadonlySet<string>;
 }
 
@@ -94,7 +94,7 @@ export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = 
   };
 }
 
-/** A restore gives every member a new id: in each log, one writer goes on where another ended. */
+/** A restore gives every member a new id, so in each log one writer takes over from another. */
 function joinRestored(facts: readonly NamedFact[], groups: SameNames): void {
   const successions = [...groupBy(facts, ({ source }) => source).values()].flatMap((own) => {
     const [{ owner: old }] = own;
@@ -106,11 +106,11 @@ function joinRestored(facts: readonly NamedFact[], groups: SameNames): void {
     const goesOn = own.slice(place).every(({ owner }) => names.has(owner));
     return goesOn && first.time.at > last.time.at ? [[old, first.owner] as const] : [];
   });
-  // In one file alone, that may be two members' logs.
+  // If it happens in only one file, that may be two members' logs concatenated.
   if (successions.length > 1) for (const [old, name] of successions) groups.join(old, name);
 }
 
-/** A name that somebody chose, before the file's; an address or a number only if need be. */
+/** Prefers a configured name, then the file's name; an address or an id is the last resort. */
 function bestName(
   given: readonly string[],
   fromSource: readonly string[],
@@ -120,7 +120,7 @@ function bestName(
   return given.find(isChosen) ?? inLines.find(isChosen) ?? fromSource[0] ?? given[0] ?? inLines[0];
 }
 
-/** By owner. A file or host with one member alone may lend it its name. */
+/** Names from files and hosts, by owner. One that holds a single member can give it its name. */
 function outsideNames(
   facts: readonly NamedFact[],
   groups: SameNames,

@@ -1,20 +1,20 @@
 /**
- * Reads pfsd's lines in their order, as if one member had written them. Where times go back, its
- * clock may have been set, but the member would have gone on where it was.
+ * Checks whether one pfsd member could have written these lines in this order. Where time goes back
+ * its clock may have jumped, but the member would have continued in the same state.
  */
 import { JUMP_MS } from "../clocks/clock-watch.ts";
 import type { LoggedFact } from "../log-reader.ts";
 
 /** Within this time every peer sends a ping. */
 export const PING_ROUND_MS = 90_000;
-/** No shorter log has a ping of every peer. */
+/** A shorter log need not have a ping from every peer. */
 const PING_MS = 60_000;
 /** A member that was told to stop is gone after this time. */
 const EXIT_MS = 10_000;
 
 type Run = readonly LoggedFact[];
 
-/** Without a start, it campaigns while it leads, its term goes back, or it outlives its end. */
+/** Without restarting, it campaigns while leading, its term goes back, or it logs after exiting. */
 export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
   return coursesOf(facts).some((runs) => {
     let [leads, term, stopped, stood] = [false, 0, Infinity, Infinity];
@@ -24,7 +24,7 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
         if (fact.type === "started") [leads, term, stopped] = [false, 0, Infinity];
         if (fact.type === "trouble" && fact.trouble === "shutdown") stopped = at;
         if (fact.type === "role" && fact.role === "follower") leads = false;
-        // A deposed leader may stand once before it logs that it has stopped leading.
+        // A deposed leader may campaign once before it logs that it has stopped leading.
         if (fact.type === "role" && fact.role === "candidate" && leads) {
           if (at > stood + JUMP_MS) return true;
           stood = at;
@@ -38,7 +38,7 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
   });
 }
 
-/** Where times go back, one peer is never heard of again, and a new one is there instead. */
+/** Where time goes back, one peer disappears for good and a new one takes its place. */
 export function changesPeers(facts: readonly LoggedFact[]): boolean {
   return coursesOf(facts).some((runs) =>
     runs.slice(1).some((later, index) => {
@@ -62,7 +62,7 @@ export function changesPeers(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** A clock is not set back twice over the same time, and so that a peer's pings coincide. */
+/** A clock does not jump back twice over the same period, with a peer's pings coinciding. */
 export function hasThreeLogs(facts: readonly LoggedFact[]): boolean {
   const pingsIn = (run: Run): ReadonlySet<string> =>
     new Set(run.flatMap(({ fact, time }) => (fact.type === "pinged" ? fact.other + time.at : [])));
@@ -75,7 +75,7 @@ export function hasThreeLogs(facts: readonly LoggedFact[]): boolean {
   );
 }
 
-/** Cut where times go back, or on by more than `gapMs`. */
+/** Splits the facts where time goes back, or forward by more than `gapMs`. */
 export function runsOf(facts: readonly LoggedFact[], gapMs: number): readonly Run[] {
   const runs: LoggedFact[][] = [];
   for (const logged of facts) {
@@ -89,7 +89,7 @@ export function runsOf(facts: readonly LoggedFact[], gapMs: number): readonly Ru
 
 /** The parts in which no line seems to be missing or repeated, each cut where times go back. */
 function coursesOf(facts: readonly LoggedFact[]): readonly (readonly Run[])[] {
-  // Without pings, somebody may have picked lines out.
+  // Without pings, the log may have been filtered.
   if (!facts.some(({ fact }) => fact.type === "pinged")) return [];
   const runs = runsOf(facts, PING_ROUND_MS);
   const courses: Run[][] = [];
@@ -100,7 +100,7 @@ function coursesOf(facts: readonly LoggedFact[]): readonly (readonly Run[])[] {
   return courses;
 }
 
-/** They tell of the same time, and not the same. */
+/** Whether two runs cover the same period with different lines. */
 function differ(one: Run, other: Run): boolean {
   const from = Math.max(beginOf(one), beginOf(other));
   const until = Math.min(endOf(one), endOf(other));

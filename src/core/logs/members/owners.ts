@@ -1,10 +1,10 @@
-/** Finds out who wrote each line: most lines don't say, and a file may have those of several. */
+/** Finds out who wrote each line. Most lines don't say, and a file may mix several members. */
 import { JUMP_MS } from "../clocks/clock-watch.ts";
 import { anonymousSources } from "./anonymous-sources.ts";
 import { startsUp } from "../log-fact.ts";
 import type { LoggedFact } from "../log-reader.ts";
 
-/** Lines about one thing follow each other so fast. */
+/** Lines about one event follow each other within this time. */
 const TOGETHER_MS = 10;
 
 /**
@@ -51,7 +51,7 @@ export function ownersOf(
   );
 }
 
-/** Given to the wrong member, it would blame that one. */
+/** Attributing such a fact to the wrong member would blame that member. */
 function isAboutWriter({ fact }: LoggedFact): boolean {
   if (fact.type === "trouble") return fact.other === undefined;
   if (fact.type === "follows") return fact.leader === undefined;
@@ -78,7 +78,7 @@ function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
   return several;
 }
 
-/** Those in which members take turns, unlike logs that follow each other. */
+/** The sources in which members' lines are interleaved rather than concatenated. */
 function mixedSources(
   facts: readonly LoggedFact[],
   said: readonly (string | undefined)[],

@@ -15,7 +15,7 @@ export interface LogSource {
 const ENDING = /(?:-json)?\.(?:log|txt|json|ndjson|gz)(?:[.-]\d[\d.:T_Z-]*)?$/i;
 /** Rotation adds a date or a word. */
 const ROTATED = /[-_.](?:previous|\d{8}|\d{4}-\d\d-\d\d)(?:\d*|[T_-][\d.:Z-]{6,})$/;
-/** The logs of any member may be called so. */
+/** File names that any member's log may have. */
 const GENERIC = new RegExp(
   String.raw`^(?:\d*|\.+|localhost|current|previous|rotated|logs?|var|messages|syslog|` +
     String.raw`stdout|stderr|~|pfsd|meta)(?:\.\d+)?$`,
@@ -28,8 +28,8 @@ const POD = /^[\w-]+_([\w.-]+)_[0-9a-f-]+$/;
 const REMOTE = /^(?:[^@/:]+@)?(\[[^\]]+\]|[^/\\:]{2,}(?<!T\d\d)):(?!\d+$)(.*)/;
 
 /**
- * A source is absent if nothing in its path tells it from those of other members. `files`: all that
- * were read, also those that say nothing of Raft so far.
+ * A source is left out if nothing in its path distinguishes it from other members' sources.
+ * `files`: all files read, including those with no Raft lines so far.
  */
 export function namesOfSources(
   sources: readonly LogSource[],
@@ -59,7 +59,7 @@ export function namesOfSources(
   return names;
 }
 
-/** What all paths have in common names nobody, unless all are one member's. */
+/** Parts that all paths share identify nobody, unless all paths belong to one member. */
 function sharedParts(sources: readonly LogSource[], files: readonly string[]): ReadonlySet<string> {
   const [first, second] = sources;
   const isOneMember =

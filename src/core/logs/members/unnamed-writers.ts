@@ -1,4 +1,4 @@
-/** Finds out whose a log is that never says so, by what the other logs say. */
+/** Uses the other logs to identify the writer of a log that never names itself. */
 import { groupBy } from "../../base/index.ts";
 import type { LogFact } from "../log-fact.ts";
 import type { SameNames } from "./same-names.ts";
@@ -14,7 +14,7 @@ interface WrittenFact {
 
 /** A member that starts logs all its old configurations within this time. */
 const REPLAY_MS = 1_000;
-/** Logs that are so near in time are of the same members. */
+/** Logs this close in time come from the same set of members. */
 const NEAR_MS = 60_000;
 
 /** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
@@ -65,7 +65,7 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
     for (const name of fact.names) listed.add(names.of(name));
     hasWholeList ||= fact.names.length > 1;
   }
-  // These have said who they are.
+  // These writers have already identified themselves.
   for (const writer of peers.keys()) if (listed.delete(writer)) peers.delete(writer);
   if (peers.size > listed.size) return;
   if (!hasWholeList && (peers.size < 2 || listed.size < 3)) return;
@@ -123,7 +123,7 @@ export function joinLateLogs(
   }
 }
 
-/** The log has a configuration, or a candidate's requests, and does not break off within them. */
+/** Whether the log has a complete configuration or a candidate's complete set of requests. */
 function namesAll(own: readonly WrittenFact[], end: number): boolean {
   let [stands, hasAsked] = [false, false];
   const list = own.findLast(({ fact }) => fact.type === "members");

@@ -129,7 +129,7 @@ const clockDrift = (peer: unknown, drift: unknown): readonly OwnedFact[] => {
 
 const SERVER: readonly LinePattern[] = [
   {
-    // Whichever comes first: no line of a new process may vouch for what the old one knew.
+    // Match the earliest startup line, so that no line of a new process confirms old state.
     pattern: line(
       "(?:recognized and used environment|Running:|Running http and grpc server|etcd Version: )",
     ),
@@ -213,7 +213,7 @@ const SERVER: readonly LinePattern[] = [
   },
 ];
 
-/** In a file with the lines of several members, only this field says whose a line is. */
+/** In a file that mixes several members, only this field says who wrote a line. */
 function withLocalMember({ pattern, read }: LinePattern): LinePattern {
   return {
     pattern,

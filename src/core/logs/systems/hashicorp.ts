@@ -93,7 +93,7 @@ const LINES: readonly LinePattern[] = [
     const role = state.toLowerCase() as LogRole;
     const change: LogFact = { type: "role", role, ...inTerm(term ?? valueOf("term")) };
     const name = /Node at (\S+) \[/.exec(`${whole} ${valueOf("node", "follower", "leader")}`)?.[1];
-    // In JSON no member says its own address, so that of a leader would be a stranger's.
+    // JSON logs never give a member's own address, so a leader's address would match nobody.
     if (name === undefined) return [change];
     const own: readonly LogFact[] = [{ type: "named", name, isSole: true }, change];
     const leader = /\(Leader: "(.*)"\)/.exec(whole)?.[1] ?? valueOf("leader-address", "leader");
@@ -155,7 +155,7 @@ const LINES: readonly LinePattern[] = [
   ),
   line(/^starting leadership transfer/, (_, valueOf) => {
     const to = valueOf("id", "address");
-    // Version 1.1 logs where the name is in its memory.
+    // Version 1.1 logs a pointer instead of the name.
     return [{ type: "transfer", ...(/^(?!0x|<nil>)./.test(to) && { to }) }];
   }),
   line(/^(?:core: )?stepping down from active operation/, () => [{ type: "transfer" }]),

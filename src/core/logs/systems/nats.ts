@@ -1,4 +1,4 @@
-/** The lines of nats-server 2.2 and newer. Without debug output they tell leaders alone. */
+/** The lines of nats-server 2.2 and newer. Without debug output they show only who leads. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import {

@@ -36,7 +36,7 @@ const LINES: readonly LinePattern[] = [
     read: ([, leader = "", term]) => one({ type: "follows", leader, term: Number(term) }),
   },
   {
-    // Who answers so has a higher term than the leader.
+    // The server that sent this reply has a higher term than the leader had.
     pattern: /^rejecting term \d+ < current term \d+ received in append_reply .* server (\w+)/,
     read: ([, other = ""]) => one({ type: "outdated", other }),
   },

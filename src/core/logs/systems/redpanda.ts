@@ -25,7 +25,7 @@ const LINES: readonly LinePattern[] = [
   line(`(?:becoming|became) the leader term: ?${TERM}`, ([term]) => [
     { type: "role", role: "leader", term: Number(term) },
   ]),
-  // The reply names whom it is for: the member that logs it.
+  // The reply names its recipient, which is the member that logs it.
   line(
     String.raw`(?:\[pre-vote: false\] )?vote reply from ${NODE} - \{term: ?${TERM}\}?, ` +
       String.raw`target_node(?:_id)?:? ?${NODE}, vote_granted: ?(\w+)`,

@@ -4,7 +4,7 @@ import type { LinePattern, LogFact, LogRole, LogSystem, OwnedFact } from "../log
 type Fields = Readonly<Record<string, unknown>>;
 
 const text = (value: unknown): string => (typeof value === "string" ? value : "");
-/** Members of a region have numbers, which are known beside the file. */
+/** The members of a region are identified by number. */
 const peer = (id: unknown): string => `peer:${text(id)}`;
 
 function line(
@@ -25,7 +25,7 @@ function line(
   };
 }
 
-/** A vote before the vote has the same words. */
+/** A pre-vote is logged in the same words as a vote. */
 const isReal = (fields: Fields): boolean =>
   !/PreVote/.test(text(fields["msg type"]) + text(fields["type"]));
 
