@@ -64,8 +64,8 @@ export const TABLE: Table = {
   },
   "src/core/history/report": { folders: rooms("core base", "history incidents figures") },
 
-  // The picture, as data: the graph, the strip of time, the diagram, and their SVG.
-  "src/core/picture/axis": { folders: [] },
+  // The picture, as data: the graph, the tape, the diagram, and their SVG.
+  "src/core/picture/axis": { folders: rooms("core base") },
   "src/core/picture/theme": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/picture/layout": {
     folders: rooms("core base", "stream cluster"),

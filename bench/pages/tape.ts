@@ -1,5 +1,5 @@
 /**
- * The strip of time over an hour of 50 nodes with a million records, zoomed; and beside it what
+ * The tape over an hour of 50 nodes with a million records, zoomed; and beside it what
  * anybody would write first: each change in the window a rectangle, each message counted.
  */
 import { instant, randomFrom } from "../../src/core/base/index.ts";
@@ -11,9 +11,9 @@ import {
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
 import { IncidentReader } from "../../src/core/history/incidents/index.ts";
+import { type TimeWindow, spanOf, windowWith } from "../../src/core/picture/axis/time-window.ts";
 import { PALETTES } from "../../src/core/picture/theme/index.ts";
 import {
-  type TapeWindow,
   composeTape,
   createTape,
   createTapeScene,
@@ -102,7 +102,7 @@ function settle(canvas: HTMLCanvasElement): void {
   canvas.getContext("2d")?.getImageData(0, 0, 1, 1);
 }
 
-function drawOurs(window: TapeWindow): void {
+function drawOurs(window: TimeWindow): void {
   composeTape(scene, {
     tape,
     incidents: marks,
@@ -116,7 +116,8 @@ function drawOurs(window: TapeWindow): void {
 }
 
 /** Without names, marks, axis and patterns. */
-function drawPlain({ begin, span }: TapeWindow): void {
+function drawPlain(window: TimeWindow): void {
+  const [begin, span] = [window.from, spanOf(window)];
   const { left, columns } = measureTape(SIZE);
   const context = plainContext;
   if (context === null) return;
@@ -177,7 +178,7 @@ window.tape = {
       const around = chance() * HOUR_MS;
       // Each frame a little nearer: no two are the same.
       const span = spanMs * (1 + (frames - n) / frames);
-      const window = { begin: Math.min(HOUR_MS - span / 2, around) - span / 2, span };
+      const window = windowWith(Math.min(HOUR_MS - span / 2, around), 0.5, span);
       const began = performance.now();
       if (isOurs) drawOurs(window);
       else drawPlain(window);

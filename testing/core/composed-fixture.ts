@@ -6,7 +6,7 @@ import { type Tape, createTape } from "../../src/core/picture/tape/read-tape.ts"
 import type { TapeFixture } from "./tape-fixture.ts";
 import { type TapeIncidents, tapeIncidentsOf } from "../../src/core/picture/tape/tape-incidents.ts";
 import { type TapeScene, createTapeScene } from "../../src/core/picture/tape/tape-scene.ts";
-import { fullTapeWindow } from "../../src/core/picture/tape/tape-window.ts";
+import { fullWindow } from "../../src/core/picture/axis/time-window.ts";
 
 export const SIZE = { width: 1_248, height: 124 };
 
@@ -25,7 +25,7 @@ export function composed(
 ): TapeScene {
   const scene = createTapeScene();
   const { tape, marks: incidents } = read(fixture, now);
-  const window = fullTapeWindow({ from: tape.from, to: now });
+  const window = fullWindow({ from: tape.from, to: now });
   composeTape(scene, { tape, incidents, window, size: SIZE, liveTime: now, markers: [], ...more });
   return scene;
 }

@@ -1,5 +1,5 @@
 export type { MountOverlay, Overlay, OverlayFrame } from "./overlay.ts";
 export { type Stage, mountStage } from "./stage.ts";
-export { listenToPointer } from "./pointer.ts";
+export { type PointerIntents, listenToPointer } from "./pointer.ts";
 export { watchPage } from "./page-environment.ts";
 export { type Ticker, createTicker } from "./ticker.ts";

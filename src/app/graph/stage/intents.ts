@@ -63,7 +63,7 @@ function createMoveIntents(deps: IntentDeps): MoveIntents {
       const world = staged()?.worldOf(at, size());
       if (uuid === undefined || place === undefined || world === undefined) return "ground";
       held = { uuid, offX: place.x - world.x, offY: place.y - world.y };
-      return "node";
+      return "item";
     },
     drag(to) {
       const world = staged()?.worldOf(to, size());

@@ -11,7 +11,7 @@ function stage(scale = 1) {
   const intents: PointerIntents = {
     grab(point) {
       calls.push(`grab ${at(point)}`);
-      return point.x < 400 ? "node" : "ground";
+      return point.x < 400 ? "item" : "ground";
     },
     drag: (to) => void calls.push(`drag ${at(to)}`),
     drop: () => void calls.push("drop"),
@@ -63,6 +63,15 @@ describe("one pointer", () => {
     host.act("pointermove", 515, 27);
     host.act("pointerup", 515, 27);
     expect(calls).toEqual(["grab 500,20", "pan 10,0", "pan 5,7"]);
+  });
+
+  it("may tremble more as a finger, and then pans all the way from where it was pressed", () => {
+    const { host, calls } = stage();
+    host.act("pointerdown", 500, 20, FINGER);
+    host.act("pointermove", 508, 20, FINGER);
+    expect(calls).toEqual([]);
+    host.act("pointermove", 512, 20, FINGER);
+    expect(calls).toEqual(["grab 500,20", "pan 12,0"]);
   });
 
   it("that is cancelled drops what it held, and clicks nothing", () => {
@@ -130,6 +139,15 @@ describe("two fingers", () => {
     expect(calls.filter((what) => what === "drop")).toHaveLength(1);
     expect(calls.slice(0, 3)).toEqual(["grab 10,20", "drag 30,20", "drop"]);
     expect(calls.slice(3).some((what) => /drag|click|grab/.test(what))).toBe(false);
+  });
+
+  it("click nothing, even if they do not move", () => {
+    const { host, calls } = stage();
+    host.act("pointerdown", 500, 100, FINGER);
+    host.act("pointerdown", 600, 100, SECOND);
+    host.act("pointerup", 500, 100, FINGER);
+    host.act("pointerup", 600, 100, SECOND);
+    expect(calls).toEqual([]);
   });
 
   it("leave a third one out", () => {

@@ -1,22 +1,34 @@
-/** Turns mouse, pen and touch events into intents, with positions in units of the picture. */
+/**
+ * Turns mouse, pen, touch and wheel events into intents, for the graph, the diagram and the tape.
+ * Positions are in units of the picture.
+ */
 import { type Point, distance } from "../../../core/base/index.ts";
 
+export interface PointerPress {
+  readonly isFinger: boolean;
+  readonly hasShift: boolean;
+}
+
 export interface PointerIntents {
-  /** Tells what is there: a node is dragged, the ground is panned. */
-  grab(at: Point): "node" | "ground";
-  drag(to: Point): void;
-  drop(): void;
+  /** Says what a drag from there does: an item is dragged, the ground (the default) is panned. */
+  grab?(at: Point, press: PointerPress): "item" | "ground";
+  drag?(to: Point): void;
+  drop?(): void;
   pan(byX: number, byY: number): void;
+  /** The wheel was turned sideways, or with Shift. Without this intent the wheel only zooms. */
+  scroll?(by: number): void;
   zoom(factor: number, around: Point): void;
   click(at: Point): void;
   doubleClick(at: Point): void;
   hover(at: Point | undefined): void;
 }
 
-/** A press that moves less than this is a click. */
+/** A press that moves less than this is a click. A finger is less steady than a mouse. */
 const DRAG_DISTANCE = 5;
+const FINGER_DRAG_DISTANCE = 10;
 const WHEEL_SPEED = 0.0016;
-const WHEEL_LINE = 18;
+/** Pixels for each unit of `deltaMode`: pixels, lines and pages. */
+const WHEEL_UNITS = [1, 18, 400];
 
 /** `scale`: CSS pixels for each unit of the picture. */
 export function listenToPointer(
@@ -38,7 +50,8 @@ export function listenToPointer(
   };
   on("pointerdown", (event) => {
     if (event.button !== 0 || !isGround(event)) return;
-    if (gesture.press(event.pointerId, pointOf(event))) host.setPointerCapture(event.pointerId);
+    const press = { isFinger: event.pointerType === "touch", hasShift: event.shiftKey };
+    if (gesture.press(event.pointerId, pointOf(event), press)) host.setPointerCapture(event.pointerId);
   });
   on("pointermove", (event) => {
     const at = pointOf(event);
@@ -54,8 +67,12 @@ export function listenToPointer(
   const onWheel = (event: WheelEvent): void => {
     if (!isGround(event)) return;
     event.preventDefault();
-    const distance = event.deltaMode === 1 ? event.deltaY * WHEEL_LINE : event.deltaY;
-    intents.zoom(Math.exp(-distance * WHEEL_SPEED), pointOf(event));
+    const { deltaX, deltaY, deltaMode, shiftKey } = event;
+    const unit = WHEEL_UNITS[deltaMode] ?? 1;
+    const isSideways = shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
+    // With Shift, some browsers report a sideways turn and others a vertical one.
+    if (isSideways && intents.scroll !== undefined) intents.scroll(-(deltaX || deltaY) * unit);
+    else intents.zoom(Math.exp(-deltaY * unit * WHEEL_SPEED), pointOf(event));
   };
   on("wheel", onWheel, false);
   return () => listening.abort();
@@ -72,7 +89,8 @@ class Gesture {
   readonly #down = new Map<number, Point>();
   /** Where the drag began; undefined when nothing can be dragged. */
   #start: Point | undefined;
-  #grabbed: "node" | "ground" = "ground";
+  #press: PointerPress = { isFinger: false, hasShift: false };
+  #grabbed: "item" | "ground" = "ground";
   #isDragging = false;
 
   constructor(intents: PointerIntents) {
@@ -84,15 +102,14 @@ class Gesture {
   }
 
   /** False for a third finger, which is ignored. */
-  press(id: number, at: Point): boolean {
+  press(id: number, at: Point, press: PointerPress): boolean {
     if (this.#down.size >= 2) return false;
     if (this.#down.size === 0) {
       this.#start = at;
-      this.#isDragging = false;
-    } else if (this.#isDragging && this.#grabbed === "node") {
-      this.#intents.drop();
-      this.#start = undefined;
-    }
+      this.#press = press;
+    } else if (this.#isDragging && this.#grabbed === "item") this.#intents.drop?.();
+    // Two fingers never click, even if they do not move.
+    this.#isDragging = this.#down.size > 0;
     this.#down.set(id, at);
     return true;
   }
@@ -100,10 +117,8 @@ class Gesture {
   move(id: number, to: Point): void {
     const from = this.#down.get(id);
     if (from === undefined) return;
-    if (this.#down.size === 2) {
-      this.#isDragging = true;
-      this.#pinch(id, from, to);
-    } else this.#drag(from, to);
+    if (this.#down.size === 2) this.#pinch(id, from, to);
+    else this.#drag(from, to);
     this.#down.set(id, to);
   }
 
@@ -116,7 +131,7 @@ class Gesture {
       this.#grabbed = "ground";
       return;
     }
-    if (this.#isDragging && this.#grabbed === "node") this.#intents.drop();
+    if (this.#isDragging && this.#grabbed === "item") this.#intents.drop?.();
     else if (!this.#isDragging && at !== undefined) this.#intents.click(at);
     this.#start = undefined;
     this.#isDragging = false;
@@ -124,11 +139,15 @@ class Gesture {
 
   #drag(from: Point, to: Point): void {
     if (this.#start === undefined) return;
-    if (!this.#isDragging && distance(to, this.#start) < DRAG_DISTANCE) return;
-    if (!this.#isDragging) this.#grabbed = this.#intents.grab(this.#start);
-    this.#isDragging = true;
-    if (this.#grabbed === "node") this.#intents.drag(to);
-    else this.#intents.pan(to.x - from.x, to.y - from.y);
+    // The first step of a drag includes the way that could still have been a click.
+    const last = this.#isDragging ? from : this.#start;
+    if (!this.#isDragging) {
+      if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE)) return;
+      this.#grabbed = this.#intents.grab?.(last, this.#press) ?? "ground";
+      this.#isDragging = true;
+    }
+    if (this.#grabbed === "item") this.#intents.drag?.(to);
+    else this.#intents.pan(to.x - last.x, to.y - last.y);
   }
 
   #pinch(id: number, from: Point, to: Point): void {

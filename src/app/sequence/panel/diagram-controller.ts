@@ -1,5 +1,6 @@
 /** Draws the diagram on its canvas; the loop sleeps while nothing moves and nothing arrives. */
-import { clamp, instant } from "../../../core/base/index.ts";
+import { clamp } from "../../../core/base/index.ts";
+import { type TimeBounds, windowWith } from "../../../core/picture/axis/time-window.ts";
 import {
   type DiagramComposer,
   type DiagramInput,
@@ -7,10 +8,9 @@ import {
   EMPTY_SEARCH,
   type DiagramSearch,
   createDiagramComposer,
-  windowShowing,
 } from "../../../core/picture/diagram/index.ts";
 import { type DiagramStyle, type DiagramPainter, createDiagramPainter } from "../canvas/index.ts";
-import { createTicker, listenToPointer, watchPage } from "../../graph/stage/index.ts";
+import { type PointerIntents, createTicker, listenToPointer, watchPage } from "../../graph/stage/index.ts";
 import {
   type Actions,
   type Session,
@@ -22,7 +22,6 @@ import { bindKeys } from "../../keys/key-table.ts";
 import { DIAGRAM_KEYS } from "../../keys/lazy-keys.ts";
 import { setPointed } from "../../parts/reading/reading-line.ts";
 import { DiagramLines } from "./diagram-lines.ts";
-import { listenToHorizontalWheel } from "./horizontal-wheel.ts";
 import { nextEvent } from "./message-step.ts";
 import {
   COUNT_EVERY_MS,
@@ -30,7 +29,7 @@ import {
   createDiagramViewStore,
   viewStateUpdater,
 } from "./view-state.ts";
-import { type TimeBounds, ViewWindow } from "./view-window.ts";
+import { ViewWindow, windowShowing } from "./view-window.ts";
 
 const DOUBLE_CLICK_ZOOM = 1.6;
 const KEY_ZOOM = 1.4;
@@ -73,10 +72,6 @@ export class MountedDiagram {
     const request = (): void => this.#ticker.request();
     this.#page = watchPage(host, request);
     this.#closers = [
-      // First, so that horizontal wheel events do not zoom.
-      listenToHorizontalWheel(host, (by) =>
-        this.#moveWindow((window, bounds) => window.panAlongTime(by, bounds)),
-      ),
       listenToPointer(host, this.#pointer(), () => this.#page.scale),
       bindKeys(host, DIAGRAM_KEYS, this.#keyActions()),
       view.subscribe(request),
@@ -111,8 +106,8 @@ export class MountedDiagram {
   /** Zooms in until every event of the arrow can be told apart. */
   zoomTo({ first, last }: SelectedArrow): void {
     const span = Math.max(last - first, 1) * 1.5;
-    const from = instant((first + last - span) / 2);
-    this.#moveWindow((window, bounds) => window.move({ from, to: instant(from + span) }, bounds));
+    const next = windowWith((first + last) / 2, 0.5, span);
+    this.#moveWindow((window, bounds) => window.move(next, bounds));
   }
 
   deselect(): void {
@@ -207,7 +202,7 @@ export class MountedDiagram {
     const { session } = this.#view.getState();
     if (session === undefined) return;
     const { beginning: from } = this.#diagramOf(session).lines;
-    move(this.#window, { from, liveTime: session.liveTime() });
+    move(this.#window, { from, to: Math.max(from, session.liveTime()) });
     this.#ticker.request();
   }
 
@@ -221,14 +216,12 @@ export class MountedDiagram {
     this.#ticker.request();
   }
 
-  #pointer(): Parameters<typeof listenToPointer>[1] {
+  #pointer(): PointerIntents {
     const zoom = (factor: number, at: { readonly x: number; readonly y: number }): void =>
       this.#moveWindow((window, bounds) => window.zoom(factor, window.shareOf(at), bounds));
     return {
-      grab: () => "ground",
-      drag: () => undefined,
-      drop: () => undefined,
       pan: (byX, byY) => this.#moveWindow((window, bounds) => window.pan(byX, byY, bounds)),
+      scroll: (by) => this.#moveWindow((window, bounds) => window.panAlongTime(by, bounds)),
       zoom,
       doubleClick: (at) => zoom(DOUBLE_CLICK_ZOOM, at),
       click: (at) => {

@@ -3,7 +3,7 @@ import { instant } from "../../../core/base/index.ts";
 import { plotOf, spanOf } from "../../../core/picture/diagram/index.ts";
 import { ViewWindow } from "./view-window.ts";
 
-const ENDS = { from: instant(0), liveTime: instant(100_000) };
+const ENDS = { from: 0, to: 100_000 };
 
 function windowOf(width = 1_000, height = 500) {
   const size = { width, height };
@@ -16,7 +16,7 @@ describe("the window of the diagram", () => {
   it("follows the present until somebody moves it, and while it is zoomed", () => {
     const { window } = windowOf();
     window.follow(instant(50_000), true, true, false);
-    expect(window.window.to).toBeGreaterThan(50_000);
+    expect(window.window).toEqual({ from: 44_240, to: 50_240 });
     window.zoom(4, 0.5, ENDS);
     expect(window.isFollowing).toBe(true);
     window.pan(100, 0, ENDS);
@@ -39,6 +39,8 @@ describe("the window of the diagram", () => {
     window.follow(instant(90_000), true, true, false);
     window.follow(instant(10_000), false, false, false);
     expect([window.window.from, window.window.to]).toEqual([7_000, 13_000]);
+    window.follow(instant(12_000), false, false, false);
+    expect(window.window.from).toBe(7_000);
     window.follow(instant(11_500), false, true, false);
     expect(window.window.from).toBeCloseTo(11_500 - 0.7 * 6_000);
   });

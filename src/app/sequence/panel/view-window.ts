@@ -1,34 +1,43 @@
 /** The part of the diagram in view: its time, its orientation, and how far it is scrolled. */
-import { type Instant, type Point, type Size, clamp, instant } from "../../../core/base/index.ts";
+import { type Instant, type Point, type Size, clamp } from "../../../core/base/index.ts";
+import {
+  type TimeBounds,
+  type TimeWindow,
+  WINDOW_MARGIN,
+  isInWindow,
+  keepInBounds,
+  panWindow,
+  spanOf,
+  windowHolding,
+  windowWith,
+  zoomWindow,
+} from "../../../core/picture/axis/time-window.ts";
 import {
   type DiagramOrientation,
-  type TimeWindow,
-  windowAround,
-  liveWindow,
   furthestScroll,
-  keepInView,
-  panWindow,
-  plotOf,
-  windowShowing,
   laneSpacing,
   lanesThatFit,
-  spanOf,
-  zoomWindow,
+  plotOf,
 } from "../../../core/picture/diagram/index.ts";
 
-/** From the beginning of the history to the newest instant. */
-export interface TimeBounds {
-  readonly from: Instant;
-  readonly liveTime: Instant;
-}
-
-/** The names of an election are apart, and its cause is in view. */
+/** Short enough to tell the messages of an election apart, long enough to show its cause. */
 const FIRST_SPAN_MS = 6_000;
 /** With reduced motion the window moves in steps of this length. */
 const REDUCED_MOTION_STEP_MS = 500;
+/** A live window leaves a little room for the messages to come. */
+const LIVE_SHARE = 1 - WINDOW_MARGIN;
+/** While playing, the playhead stays this share of the window away from both ends. */
+const PLAYING_MARGIN = 0.3;
+/** At least a tenth of the window shows history. */
+const OVERHANG = 0.9;
+
+/** Centres the window on an instant unless it is visible already, as it is when a viewer pauses. */
+export function windowShowing(window: TimeWindow, at: Instant): TimeWindow {
+  return isInWindow(window, at, WINDOW_MARGIN / 2) ? window : windowWith(at, 0.5, spanOf(window));
+}
 
 export class ViewWindow {
-  window: TimeWindow = liveWindow(instant(0), FIRST_SPAN_MS);
+  window: TimeWindow = windowWith(0, LIVE_SHARE, FIRST_SPAN_MS);
   isFollowing = true;
   scrolled = 0;
   orientation: DiagramOrientation = "down";
@@ -89,19 +98,19 @@ export class ViewWindow {
   follow(now: Instant, isLive: boolean, isRunning: boolean, inSteps: boolean): void {
     if (this.isFollowing && isLive) {
       const at = inSteps ? Math.ceil(now / REDUCED_MOTION_STEP_MS) * REDUCED_MOTION_STEP_MS : now;
-      this.window = liveWindow(instant(at), spanOf(this.window));
+      this.window = windowWith(at, LIVE_SHARE, spanOf(this.window));
     } else if (!isLive && this.#playheadTime !== now) {
       // A viewer who moves the playhead wants to see it.
       if (this.isFollowing || !isRunning) this.window = windowShowing(this.window, now);
-      if (this.isFollowing && isRunning) this.window = windowAround(this.window, now);
+      if (this.isFollowing && isRunning) this.window = windowHolding(this.window, now, PLAYING_MARGIN);
     }
     this.#playheadTime = now;
   }
 
   /** Ends following. */
-  move(window: TimeWindow, { from, liveTime }: TimeBounds): void {
+  move(window: TimeWindow, bounds: TimeBounds): void {
     this.isFollowing = false;
-    this.window = keepInView(window, from, liveTime);
+    this.window = keepInBounds(window, bounds, OVERHANG);
   }
 
   zoom(factor: number, share: number, bounds: TimeBounds): void {
@@ -124,18 +133,16 @@ export class ViewWindow {
 
   /** By a share of the window. */
   panTime(share: number, bounds: TimeBounds): void {
-    this.move(panWindow(this.window, share * spanOf(this.window)), bounds);
+    this.move(panWindow(this.window, share), bounds);
   }
 
   showAll(bounds: TimeBounds): void {
-    const span = Math.max(1_000, bounds.liveTime - bounds.from);
-    const [from, to] = [bounds.from - span * 0.02, bounds.from + span * 1.02];
-    this.move({ from: instant(from), to: instant(to) }, bounds);
+    const span = Math.max(1_000, bounds.to - bounds.from);
+    this.move(windowWith(bounds.from + span / 2, 0.5, span * (1 + WINDOW_MARGIN)), bounds);
   }
 
   showBeginning(bounds: TimeBounds): void {
-    const span = spanOf(this.window);
-    this.move({ from: bounds.from, to: instant(bounds.from + span) }, bounds);
+    this.move(windowWith(bounds.from, 0, spanOf(this.window)), bounds);
   }
 
   /** Where a point is along the window, from 0 to 1. */

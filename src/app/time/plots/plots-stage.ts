@@ -6,14 +6,13 @@ import {
   type ThemeName,
   kindStyle,
 } from "../../../core/picture/theme/index.ts";
+import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
 import type { PlotData } from "../../../core/history/figures/index.ts";
 
 export interface PlotsInput {
   readonly plotted: PlotData;
   readonly theme: ThemeName;
-  /** The tape's time window, in milliseconds since the source began. */
-  readonly begin: number;
-  readonly span: number;
+  readonly window: TimeWindow;
   /** In CSS pixels: the tape's width, and where its time begins. */
   readonly width: number;
   readonly left: number;
@@ -147,8 +146,7 @@ function plotIn(host: HTMLElement, { now, deps, height, lines, isFilled }: PlotO
 }
 
 function windowOf(input: PlotsInput | undefined): uPlot.Range.MinMax {
-  const { begin, span } = input ?? { begin: 0, span: 1 };
-  return [begin, begin + span];
+  return input === undefined ? [0, 1] : [input.window.from, input.window.to];
 }
 
 /** uPlot does not change the data, but its types allow it to. */

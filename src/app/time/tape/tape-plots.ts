@@ -12,9 +12,9 @@ const KINDS_PLOTTED = 3;
 
 export function drawPlots(draw: DrawPlots | null, drawn: DrawnTape): void {
   if (draw === null) return;
-  const { source, window, liveTime, ...rest } = drawn;
+  const { source, liveTime, ...rest } = drawn;
   const { timeline } = source;
   const known = { cluster: source.cluster(), until: timeline.next };
   const { series, from } = readFigures(timeline, known, instant(liveTime));
-  draw({ ...rest, ...window, plotted: plotDataOf(series, from, liveTime, KINDS_PLOTTED) });
+  draw({ ...rest, plotted: plotDataOf(series, from, liveTime, KINDS_PLOTTED) });
 }

@@ -10,7 +10,7 @@ import {
   type DiagramOrientation,
   ensureCapacity,
 } from "./diagram-scene.ts";
-import type { TimeWindow } from "./diagram-window.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
 
 /** The most arrows that are drawn at once; the page says how many events are left out. */
 export const MAX_ARROWS = 20_000;

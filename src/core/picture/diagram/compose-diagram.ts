@@ -17,7 +17,7 @@ import {
   type Rect,
   createArrows,
 } from "./diagram-scene.ts";
-import { type TimeWindow, spanOf } from "./diagram-window.ts";
+import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 
 export interface DiagramInput {
   readonly timeline: Timeline;

@@ -8,7 +8,7 @@ import {
   statusAt,
 } from "./lane-history.ts";
 import type { DiagramLane, LaneSegment } from "./diagram-scene.ts";
-import type { TimeWindow } from "./diagram-window.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
 
 /** The least and greatest distance between lanes: a name must fit. */
 const NARROWEST: Readonly<Record<"across" | "down", number>> = { across: 11, down: 72 };

@@ -6,7 +6,7 @@ import type { CutName } from "../../stream/cluster/index.ts";
 import type { Instant, Size } from "../../base/index.ts";
 import type { DayShift, Tick } from "../axis/ticks.ts";
 import type { LaneStatus } from "./lane-history.ts";
-import type { TimeWindow } from "./diagram-window.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
 
 /** `across`: time runs to the right; `down`: downwards. */
 export type DiagramOrientation = "across" | "down";

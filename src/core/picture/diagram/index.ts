@@ -39,15 +39,6 @@ export { REPLY_DASH, outcomeStrokes, loopCurve, footRing, arrowShape } from "./a
 export { diagramSvg } from "./svg/diagram-svg.ts";
 export { NodeTerms } from "./node-terms.ts";
 export { arrowText, laneText } from "./diagram-text.ts";
-export {
-  type TimeWindow,
-  windowAround,
-  liveWindow,
-  keepInView,
-  panWindow,
-  windowShowing,
-  spanOf,
-  zoomWindow,
-} from "./diagram-window.ts";
+export { type TimeWindow, spanOf } from "../axis/time-window.ts";
 export { element, linePath, textElement } from "./svg/xml.ts";
 export { type CutName, lettersThatFit } from "../../stream/cluster/index.ts";

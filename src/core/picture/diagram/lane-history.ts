@@ -9,7 +9,7 @@ import {
   TimelineCursor,
   type TimelineListener,
 } from "../../stream/timeline/index.ts";
-import type { TimeWindow } from "./diagram-window.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
 
 /** `absent`: not in the cluster. */
 export type LaneStatus = NodeStatus | "absent";

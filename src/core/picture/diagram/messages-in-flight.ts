@@ -3,7 +3,7 @@ import { type Instant, instant } from "../../base/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import { flightProgress, longestFlightMs } from "../scene/index.ts";
 import { ARROW_FLAG, type Arrows, type FlyingMessage } from "./diagram-scene.ts";
-import type { TimeWindow } from "./diagram-window.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
 
 const LIMIT = 500;
 /** A dropped message has an arrow of half the length. */

@@ -1,6 +1,7 @@
 /** Composes the tape. The cost depends on columns and nodes, not on how much happened. */
 import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
+import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 import type { Size } from "../../base/index.ts";
 import { composeBand } from "./compose-band.ts";
 import type { Tape } from "./read-tape.ts";
@@ -9,7 +10,6 @@ import { type TapeColumns, columnsOf, forEachRun, xOf } from "./tape-columns.ts"
 import type { TapeIncidents } from "./tape-incidents.ts";
 import { type ChosenRow, rowsOf } from "./tape-rows.ts";
 import { type LaneRuns, type PixelRange, type TapeScene, addRun } from "./tape-scene.ts";
-import type { TapeWindow } from "./tape-window.ts";
 
 /** An instant that the viewer named. */
 export interface TapeMarker {
@@ -30,7 +30,7 @@ export interface NodeGap extends TimeRange {
 export interface TapeInput {
   readonly tape: Tape;
   readonly incidents: TapeIncidents;
-  readonly window: TapeWindow;
+  readonly window: TimeWindow;
   readonly size: Size;
   readonly liveTime: number;
   /** Up to when the statuses are known, if the source is silent since. */
@@ -100,8 +100,8 @@ export function composeTape(scene: TapeScene, view: TapeInput): void {
       x1: left + bar.x1,
     }),
   );
-  const apart = (window.span / Math.max(1, count)) * TICKS_APART;
-  scene.ticks = ticksOf(window.begin, window.begin + window.span, apart, dayShift).map(
+  const apart = (spanOf(window) / Math.max(1, count)) * TICKS_APART;
+  scene.ticks = ticksOf(window.from, window.to, apart, dayShift).map(
     ({ at, label }) => ({ x: x(at), text: label }),
   );
   scene.memory = { x: x(tape.from), text: memoryText(tape, dayShift) };

@@ -17,13 +17,3 @@ export { instantText } from "./instant-text.ts";
 export { type Tape, createTape } from "./read-tape.ts";
 export { type BandBar, type TapeStrip, type TapeScene, createTapeScene } from "./tape-scene.ts";
 export { CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "./status-codes.ts";
-export {
-  type TapeBounds,
-  type TapeWindow,
-  liveTapeWindow,
-  panTapeWindow,
-  tapeWindowShowing,
-  fullTapeWindow,
-  tapeWindowAround,
-  zoomTapeWindow,
-} from "./tape-window.ts";

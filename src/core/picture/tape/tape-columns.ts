@@ -1,7 +1,7 @@
 /** Divides a time window into columns of one pixel, and finds the runs of one status in them. */
 import { firstCodeIn } from "./status-codes.ts";
 import type { Track } from "./track.ts";
-import type { TapeWindow } from "./tape-window.ts";
+import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 
 export interface TapeColumns {
   readonly begin: number;
@@ -14,12 +14,13 @@ export interface TapeColumns {
 }
 
 export function columnsOf(
-  { begin, span }: TapeWindow,
+  window: TimeWindow,
   count: number,
   from: number,
   liveTime: number,
 ): TapeColumns {
-  const step = span / Math.max(1, count);
+  const begin = window.from;
+  const step = spanOf(window) / Math.max(1, count);
   const inside = (x: number): number => Math.min(count, Math.max(0, x));
   const first = inside(Math.floor((from - begin) / step));
   const last = Math.max(first, inside(Math.ceil((liveTime - begin) / step)));

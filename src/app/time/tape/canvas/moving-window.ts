@@ -1,23 +1,29 @@
 /** Chooses the tape's time window: where the viewer put it, or following the live time. */
 import { clamp } from "../../../../core/base/index.ts";
 import {
-  type TapeBounds,
-  type TapeWindow,
-  type TimeRange,
-  fullTapeWindow,
-  liveTapeWindow,
-  tapeWindowAround,
-  tapeWindowShowing,
-} from "../../../../core/picture/tape/index.ts";
+  type TimeBounds,
+  type TimeWindow,
+  WINDOW_MARGIN,
+  fullWindow,
+  isInWindow,
+  keepInBounds,
+  spanOf,
+  windowHolding,
+  windowOver,
+  windowWith,
+  zoomWindow,
+} from "../../../../core/picture/axis/time-window.ts";
+import type { TimeRange } from "../../../../core/picture/tape/index.ts";
 import type { TapeState } from "./tape-state.ts";
 
 /** Until the viewer moves the window, it shows all of a young source, and then the last minute. */
 const [LEAST_SPAN_MS, LIVE_SPAN_MS] = [5_000, 60_000];
 /** A window that shows everything has this much spare space, before it is fitted again. */
 const ROOM = 0.1;
+const SHORTEST_MS = 5;
 
 export interface TapeSituation {
-  readonly bounds: TapeBounds;
+  readonly bounds: TimeBounds;
   readonly liveTime: number;
   readonly playheadTime: number | undefined;
   readonly columns: number;
@@ -34,7 +40,7 @@ export class MovingWindow {
   }
 
   /** The current window; repeated calls give the same. */
-  at(situation: TapeSituation): TapeWindow {
+  at(situation: TapeSituation): TimeWindow {
     const state = this.#state();
     const { bounds, playheadTime, hasNow } = situation;
     const last = this.#lastPlayheadTime;
@@ -43,7 +49,7 @@ export class MovingWindow {
     if (playheadTime === undefined && last !== undefined) state.follows = true;
     let window = state.window ?? followed(state, situation);
     // All of a recording, also while it is still being read.
-    if (!hasNow && !state.isPut) window = fullTapeWindow(bounds);
+    if (!hasNow && !state.isPut) window = fullWindow(bounds);
     else if (state.follows) {
       window = state.showsAll ? grown(window, situation) : followed(state, situation);
       state.follows = playheadTime === undefined;
@@ -56,39 +62,62 @@ export class MovingWindow {
   }
 
   /** Called when the viewer moves the window. */
-  set(window: TapeWindow, liveTime: number, showsAll = false): void {
+  set(window: TimeWindow, liveTime: number, showsAll = false): void {
     const state = this.#state();
     state.window = window;
     state.isPut = true;
     state.showsAll = showsAll;
-    const isInView = liveTime >= window.begin && liveTime <= window.begin + window.span;
-    state.follows = isInView && this.#lastPlayheadTime === undefined;
+    state.follows = isInWindow(window, liveTime) && this.#lastPlayheadTime === undefined;
   }
 
   /** Moves the window if a part of the range is out of view; makes it longer if it must. */
   showRange({ begin, end }: TimeRange, situation: TapeSituation): void {
     const state = this.#state();
-    const { begin: from, span } = this.at(situation);
-    if (begin >= from && end <= from + span) return;
+    const window = this.at(situation);
+    if (isInWindow(window, begin) && isInWindow(window, end)) return;
+    const span = spanOf(window);
     const { bounds } = situation;
     const middle = (begin + end) / 2;
     state.window =
       end - begin > span * 0.8
-        ? tapeWindowAround(begin, end, bounds)
-        : tapeWindowAround(middle - span * 0.46, middle + span * 0.46, bounds);
+        ? tapeWindowOver(begin, end, bounds)
+        : tapeWindowOver(middle - span * 0.46, middle + span * 0.46, bounds);
   }
 }
 
-function followed({ isPut, window }: TapeState, situation: TapeSituation): TapeWindow {
+/** A window that ends at the live time. It moves by whole columns, so that nothing flickers. */
+function followed({ isPut, window }: TapeState, situation: TapeSituation): TimeWindow {
   const { bounds, liveTime, columns } = situation;
   const age = clamp(liveTime - bounds.from, LEAST_SPAN_MS, LIVE_SPAN_MS);
-  return liveTapeWindow(isPut && window !== undefined ? window.span : age, liveTime, columns);
+  const span = isPut && window !== undefined ? spanOf(window) : age;
+  const column = span / Math.max(1, columns);
+  return windowWith(Math.ceil(liveTime / column) * column, 1, span);
 }
 
-function grown(window: TapeWindow, { bounds, liveTime }: TapeSituation): TapeWindow {
-  const whole = fullTapeWindow({ from: bounds.from, to: liveTime });
-  const isFull = whole.begin + whole.span > window.begin + window.span;
-  const isForgotten = bounds.from - window.begin > window.span * ROOM;
-  if (!isFull && !isForgotten) return window;
-  return fullTapeWindow({ from: bounds.from, to: liveTime + whole.span * ROOM });
+function grown(window: TimeWindow, { bounds, liveTime }: TapeSituation): TimeWindow {
+  const whole = fullWindow({ from: bounds.from, to: liveTime });
+  const isForgotten = bounds.from - window.from > spanOf(window) * ROOM;
+  if (whole.to <= window.to && !isForgotten) return window;
+  return fullWindow({ from: bounds.from, to: liveTime + spanOf(whole) * ROOM });
+}
+
+/** The tape zooms out no further than all of the history. */
+export function zoomTape(
+  window: TimeWindow,
+  factor: number,
+  share: number,
+  bounds: TimeBounds,
+): TimeWindow {
+  const limits = { shortest: SHORTEST_MS, longest: spanOf(fullWindow(bounds)) };
+  return keepInBounds(zoomWindow(window, factor, share, limits), bounds, WINDOW_MARGIN);
+}
+
+export function tapeWindowOver(from: number, to: number, bounds: TimeBounds): TimeWindow {
+  return keepInBounds(windowOver(from, to, SHORTEST_MS), bounds, WINDOW_MARGIN);
+}
+
+/** Moves the window just enough to show the instant. */
+export function tapeWindowShowing(window: TimeWindow, at: number, bounds: TimeBounds): TimeWindow {
+  if (isInWindow(window, at)) return window;
+  return keepInBounds(windowHolding(window, at, WINDOW_MARGIN), bounds, WINDOW_MARGIN);
 }

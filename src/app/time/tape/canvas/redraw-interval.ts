@@ -1,6 +1,6 @@
 /** Computes how long the tape may sleep. */
 import { clamp } from "../../../../core/base/index.ts";
-import type { TapeWindow } from "../../../../core/picture/tape/index.ts";
+import { type TimeWindow, spanOf } from "../../../../core/picture/axis/time-window.ts";
 import type { TapeSituation } from "./moving-window.ts";
 
 /** Live, it moves once a second: each redraw costs a frame of the page, all day long. */
@@ -15,7 +15,7 @@ export class RedrawInterval {
   #last: { readonly wall: number; readonly at: number; readonly liveTime: number } | undefined;
 
   /** Milliseconds until the next redraw; undefined if nothing visible moves. */
-  next(wall: number, window: TapeWindow, situation: TapeSituation): number | undefined {
+  next(wall: number, window: TimeWindow, situation: TapeSituation): number | undefined {
     const { liveTime, playheadTime, columns } = situation;
     const at = playheadTime ?? liveTime;
     const last = this.#last;
@@ -23,10 +23,10 @@ export class RedrawInterval {
     // The first call has nothing to compare with, so it asks for a second one.
     if (last === undefined) return LIVE_MS;
     const passed = Math.max(1, wall - last.wall);
-    const column = window.span / Math.max(1, columns);
+    const column = spanOf(window) / Math.max(1, columns);
     const pace = Math.abs(at - last.at) / passed;
     if (playheadTime !== undefined && pace > 0) return clamp(column / pace, QUICKEST_MS, LIVE_MS);
-    const isSeen = liveTime >= window.begin && liveTime <= window.begin + window.span + LIVE_MS;
+    const isSeen = liveTime >= window.from && liveTime <= window.to + LIVE_MS;
     if (!isSeen || liveTime === last.liveTime) return undefined;
     return pace <= REAL_TIME ? LIVE_MS : clamp(column / pace, QUICKEST_LIVE_MS, LIVE_MS);
   }

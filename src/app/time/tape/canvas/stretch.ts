@@ -1,6 +1,7 @@
 /** The marked stretch of time: its ends can be moved, and each has a grip in the page. */
 import { clamp } from "../../../../core/base/index.ts";
-import type { TapeBounds, TapeScene, TimeRange } from "../../../../core/picture/tape/index.ts";
+import type { TimeBounds } from "../../../../core/picture/axis/time-window.ts";
+import type { TapeScene, TimeRange } from "../../../../core/picture/tape/index.ts";
 
 export type StretchEnd = "begin" | "end";
 
@@ -19,7 +20,7 @@ export function withEndAt(
   stretch: TimeRange,
   end: StretchEnd,
   at: number,
-  { from, to }: TapeBounds,
+  { from, to }: TimeBounds,
 ): TimeRange {
   const wanted = end === "begin" ? Math.min(at, stretch.end - 1) : Math.max(at, stretch.begin + 1);
   return { ...stretch, [end]: clamp(wanted, from, to) };

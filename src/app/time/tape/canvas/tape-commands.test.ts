@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { TapeWindow } from "../../../../core/picture/tape/index.ts";
+import { spanOf, windowWith } from "../../../../core/picture/axis/time-window.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
 import { runCommand } from "./tape-commands.ts";
 import { commandOfKey } from "./tape-keys.ts";
@@ -10,7 +10,7 @@ function opened() {
   const state = tapeStateOf(createTimeline());
   const seeks: (number | "newest")[] = [];
   const loops: unknown[] = [];
-  let window: TapeWindow = { begin: 100_000, span: 100_000 };
+  let window = windowWith(100_000, 0, 100_000);
   let playheadTime: number | undefined = 150_000;
   const press = (key: string, shift = false): void => {
     const gesture = commandOfKey(key, shift);
@@ -52,19 +52,19 @@ describe("the keys", () => {
   it("keep the instant in sight", () => {
     const { press, window } = opened();
     for (let n = 0; n < 30; n += 1) press("ArrowRight", true);
-    expect(window().begin).toBeGreaterThan(350_000);
-    expect(window().span).toBe(100_000);
+    expect(window().from).toBeGreaterThan(350_000);
+    expect(spanOf(window())).toBeCloseTo(100_000, 6);
   });
 
   it("zoom around it, to the ends, and to all", () => {
     const { press, seeks, window } = opened();
     press("+");
-    expect(window().span).toBeCloseTo(66_666.7, 1);
-    expect((150_000 - window().begin) / window().span).toBeCloseTo(0.5);
+    expect(spanOf(window())).toBeCloseTo(66_666.7, 1);
+    expect((150_000 - window().from) / spanOf(window())).toBeCloseTo(0.5);
     press("-");
-    expect(window().span).toBeCloseTo(100_000);
+    expect(spanOf(window())).toBeCloseTo(100_000);
     press("*");
-    expect(window().span).toBeGreaterThan(600_000);
+    expect(spanOf(window())).toBeGreaterThan(600_000);
     press("Home");
     press("End");
     expect(seeks).toEqual([0, "newest"]);
@@ -100,8 +100,8 @@ describe("the keys", () => {
     press("l");
     press("Enter");
     expect(loops).toEqual([marked]);
-    expect(window().span).toBeLessThan(11_000);
-    expect(window().begin).toBeGreaterThan(145_000);
+    expect(spanOf(window())).toBeLessThan(11_000);
+    expect(window().from).toBeGreaterThan(145_000);
     // It is still marked: it can be shared.
     expect(state.stretch).toEqual(marked);
     press("Escape");

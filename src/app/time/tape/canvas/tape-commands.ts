@@ -1,28 +1,21 @@
 /** Runs the tape's commands, which come from keys and buttons. */
 import { clamp } from "../../../../core/base/index.ts";
-import {
-  type TimeRange,
-  type TapeWindow,
-  adjacentIncident,
-  tapeWindowShowing,
-  fullTapeWindow,
-  tapeWindowAround,
-  zoomTapeWindow,
-} from "../../../../core/picture/tape/index.ts";
+import { type TimeWindow, fullWindow, isInWindow, spanOf } from "../../../../core/picture/axis/time-window.ts";
+import { type TimeRange, adjacentIncident } from "../../../../core/picture/tape/index.ts";
 import type { TapeCommand } from "./tape-keys.ts";
-import type { TapeSituation } from "./moving-window.ts";
+import { type TapeSituation, tapeWindowOver, tapeWindowShowing, zoomTape } from "./moving-window.ts";
 import { isSameRange, withEndAt } from "./stretch.ts";
 import { type TapeState, adjacentMarker, withMarker } from "./tape-state.ts";
 
 export interface CommandTarget {
   readonly state: TapeState;
-  readonly window: TapeWindow;
+  readonly window: TimeWindow;
   readonly situation: TapeSituation;
   /** The marked stretch, or that of the incident in view. */
   readonly stretch: TimeRange | undefined;
   /** The range that plays in a loop. */
   readonly loop: TimeRange | undefined;
-  show(window: TapeWindow, showsAll?: boolean): void;
+  show(window: TimeWindow, showsAll?: boolean): void;
   /** Moves the playhead; after the newest instant it goes live. */
   seek(at: number): void;
   goLive(): void;
@@ -36,13 +29,13 @@ export function runCommand(command: TapeCommand, target: CommandTarget): void {
   const at = clamp(playheadTime, bounds.from, bounds.to);
   switch (command.type) {
     case "move":
-      go(at + window.span * command.parts, target);
+      go(at + spanOf(window) * command.parts, target);
       return;
     case "zoom":
-      target.show(zoomTapeWindow(window, command.factor, inside(window, at), bounds));
+      target.show(zoomTape(window, command.factor, zoomShare(window, at), bounds));
       return;
     case "all":
-      target.show(fullTapeWindow(bounds), true);
+      target.show(fullWindow(bounds), true);
       return;
     case "end":
       if (command.which === "first") go(bounds.from, target);
@@ -95,9 +88,9 @@ function go(to: number | undefined, target: CommandTarget): void {
   target.seek(to);
 }
 
-/** If the playhead is out of view, the zoom is around the middle. */
-function inside({ begin, span }: TapeWindow, at: number): number {
-  return at < begin || at > begin + span ? begin + span / 2 : at;
+/** The tape zooms around the playhead, or around the middle if the playhead is out of view. */
+function zoomShare(window: TimeWindow, at: number): number {
+  return isInWindow(window, at) ? (at - window.from) / spanOf(window) : 0.5;
 }
 
 function timeRangeOf(a: number, b: number): TimeRange {
@@ -116,7 +109,7 @@ function moveEnd(command: Extract<TapeCommand, { type: "edge" }>, target: Comman
   const { state, stretch, loop, window, situation } = target;
   if (stretch === undefined) return;
   const { end } = command;
-  const at = "at" in command ? command.at : stretch[end] + window.span * command.parts;
+  const at = "at" in command ? command.at : stretch[end] + spanOf(window) * command.parts;
   state.stretch = withEndAt(stretch, end, at, situation.bounds);
   if (isSameRange(stretch, loop)) target.setLoop(state.stretch);
   target.onChange();
@@ -139,7 +132,7 @@ function changeStretch(action: StretchAction, at: number, target: CommandTarget)
   } else if (isMarked) {
     state.anchor = undefined;
     if (action === "loop") target.setLoop(stretch);
-    else target.show(tapeWindowAround(stretch.begin, stretch.end, situation.bounds));
+    else target.show(tapeWindowOver(stretch.begin, stretch.end, situation.bounds));
   }
   target.onChange();
 }

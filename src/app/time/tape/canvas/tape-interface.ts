@@ -1,7 +1,8 @@
 /** The interface between the tape and the page. */
 import type { Instant } from "../../../../core/base/index.ts";
+import type { TimeWindow } from "../../../../core/picture/axis/time-window.ts";
 import type { ThemeName } from "../../../../core/picture/theme/index.ts";
-import type { NodeGap, TimeRange, TapeWindow } from "../../../../core/picture/tape/index.ts";
+import type { NodeGap, TimeRange } from "../../../../core/picture/tape/index.ts";
 import type { StretchInView } from "./stretch.ts";
 import type { TapeCommand } from "./tape-keys.ts";
 import type { TapeState, TapeSource } from "./tape-state.ts";
@@ -33,7 +34,7 @@ export interface TapeDeps {
 
 export interface DrawnTape {
   readonly source: TapeSource;
-  readonly window: TapeWindow;
+  readonly window: TimeWindow;
   /** The beginning of the known history and the live time, in the source's milliseconds. */
   readonly from: number;
   readonly liveTime: number;

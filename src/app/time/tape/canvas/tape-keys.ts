@@ -49,3 +49,16 @@ export function commandOfKey(key: string, shiftKey: boolean): TapeCommand | unde
   const action = actionOf(TAPE_KEYS, { key, shiftKey });
   return action && COMMANDS[action];
 }
+
+/** A key that is a command goes no further: the transport has other uses for some of them. */
+export function listenToTapeKeys(host: HTMLElement, run: (command: TapeCommand) => void): () => void {
+  const listener = (event: KeyboardEvent): void => {
+    const command = commandOfKey(event.key, event.shiftKey);
+    if (command === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    run(command);
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  host.addEventListener("keydown", listener);
+  return () => host.removeEventListener("keydown", listener);
+}

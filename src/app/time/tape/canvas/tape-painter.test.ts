@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { windowWith } from "../../../../core/picture/axis/time-window.ts";
 import { instant } from "../../../../core/base/index.ts";
 import {
   type ClusterChange,
@@ -51,7 +52,7 @@ function composed() {
     incidents: tapeIncidentsOf([
       { type: "two-leaders", seq: 0, begin: instant(30_000), leaders: [] },
     ]),
-    window: { begin: -10_000, span: 60_000 },
+    window: windowWith(-10_000, 0, 60_000),
     size: SIZE,
     liveTime: 40_000,
     markers: [],

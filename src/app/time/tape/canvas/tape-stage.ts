@@ -1,38 +1,30 @@
 /** The tape in the page: canvas, input and redraws. It sleeps while nothing moves by a pixel. */
-import { type Instant, clamp, instant } from "../../../../core/base/index.ts";
+import { type Instant, instant } from "../../../../core/base/index.ts";
+import { spanOf } from "../../../../core/picture/axis/time-window.ts";
 import {
   type TapeScene,
-  type TapeWindow,
   type TimeRange,
   composeTape,
   createTapeScene,
-  panTapeWindow,
   measureTape,
-  zoomTapeWindow,
 } from "../../../../core/picture/tape/index.ts";
-import { createTicker, watchPage } from "../../../graph/stage/index.ts";
-import { runCommand } from "./tape-commands.ts";
+import { createTicker, listenToPointer, watchPage } from "../../../graph/stage/index.ts";
+import { type CommandTarget, runCommand } from "./tape-commands.ts";
 import { describeInstant, updateSliderAria } from "./describe-instant.ts";
-import { type TapeGesture, createGestureRecognizer } from "./pointer-gestures.ts";
-import { type TapeCommand, commandOfKey } from "./tape-keys.ts";
-import { listenToTape } from "./dom-events.ts";
+import { type TapeCommand, listenToTapeKeys } from "./tape-keys.ts";
+import { tapeIntents } from "./tape-pointer.ts";
 import { type TapeSituation, MovingWindow } from "./moving-window.ts";
 import type { TapeDeps, TapeStage, TapeProps } from "./tape-interface.ts";
 import { LIVE_MS, RedrawInterval } from "./redraw-interval.ts";
 import { NodeNames } from "./node-names.ts";
 import { isSameRange, stretchInView } from "./stretch.ts";
 import { createTapePainter } from "./tape-painter.ts";
-import { gestureOfWheel } from "./wheel-delta.ts";
 import { type TapeState, tapeStateOf, renameChosenMarker } from "./tape-state.ts";
 
 /** A sleeping tape wakes up so long after messages arrived. */
 const WAKE_MS = 250;
 /** How often screen readers get a new description. */
 const ARIA_EVERY_MS = 1_000;
-/** The longest time between the clicks of a double click. */
-const DOUBLE_MS = 1_000;
-/** A click this close to a marker means the marker, in pixels. */
-const FLAG_REACH = 4;
 
 export function mountTape(host: HTMLElement, props: TapeProps, deps: TapeDeps): TapeStage {
   return new MountedTape(host, props, deps);
@@ -45,14 +37,11 @@ class MountedTape implements TapeStage {
   readonly #painter;
   readonly #page;
   readonly #ticker;
-  readonly #gestures = createGestureRecognizer();
   readonly #scene: TapeScene = createTapeScene();
   readonly #window = new MovingWindow(() => this.state);
-  readonly #unlisten: () => void;
+  readonly #closers: readonly (() => void)[];
   /** The pointer's x. The instant under it changes while the tape moves. */
   #hoverX: number | undefined;
-  /** When a click last left the live time. */
-  #leftAt = -Infinity;
   readonly #redrawInterval = new RedrawInterval();
   #props: TapeProps;
   #version = -1;
@@ -73,20 +62,21 @@ class MountedTape implements TapeStage {
       return false;
     });
     this.#page = watchPage(host, () => this.redraw());
-    this.#unlisten = listenToTape(host, () => this.#page.scale, {
-      left: () => measureTape(this.#page.size).left,
-      axisY: () => this.#scene.axis.y,
-      gestures: this.#gestures,
-      onGestures: (gestures) => this.#performAll(gestures),
-      onWheel: (delta, x) => this.#performAll([gestureOfWheel(delta, x)]),
-      onDoubleClick: () => this.#showAll(),
-      onFocus: () => this.redraw(),
-      onKey: (key, shift) => {
-        const command = commandOfKey(key, shift);
-        if (command !== undefined) this.run(command);
-        return command !== undefined;
+    const intents = tapeIntents({
+      scene: this.#scene,
+      act: (action) => this.#act(action),
+      hover: (x) => {
+        this.#hoverX = x;
+        this.redraw();
       },
     });
+    const redraw = (): void => this.redraw();
+    host.addEventListener("focus", redraw);
+    this.#closers = [
+      listenToPointer(host, intents, () => this.#page.scale),
+      listenToTapeKeys(host, (command) => this.run(command)),
+      () => host.removeEventListener("focus", redraw),
+    ];
     this.redraw();
   }
 
@@ -110,10 +100,14 @@ class MountedTape implements TapeStage {
   }
 
   run(command: TapeCommand): void {
+    this.#act((target) => runCommand(command, target));
+  }
+
+  #act(action: (target: CommandTarget) => void): void {
     const situation = this.#situation();
-    runCommand(command, {
+    action({
       state: this.state,
-      window: this.#windowNow(),
+      window: this.#window.at(situation),
       situation,
       stretch: this.#stretch,
       loop: this.#props.loop,
@@ -142,7 +136,7 @@ class MountedTape implements TapeStage {
   }
 
   close(): void {
-    this.#unlisten();
+    for (const close of this.#closers) close();
     this.#ticker.close();
     this.#page.close();
     this.#canvas.remove();
@@ -169,64 +163,16 @@ class MountedTape implements TapeStage {
     };
   }
 
-  #windowNow(): TapeWindow {
-    return this.#window.at(this.#situation());
-  }
-
   #atOf(x: number): number {
-    const { begin, span } = this.#windowNow();
+    const window = this.#window.at(this.#situation());
     const { left, columns } = measureTape(this.#page.size);
-    return begin + ((x - left) / columns) * span;
+    return window.from + ((x - left) / columns) * spanOf(window);
   }
 
   seek(at: number): void {
     const { bounds } = this.#situation();
     if (at >= bounds.to) this.#deps.goLive();
     else this.#deps.seek(instant(Math.max(at, bounds.from)));
-  }
-
-  /** The first click of a double click left the live time: undo that. */
-  #showAll(): void {
-    if (performance.now() - this.#leftAt < DOUBLE_MS) this.#deps.goLive();
-    this.run({ type: "all" });
-  }
-
-  /** Seeks to a marker if the click was close to one. */
-  #seekNear(x: number): void {
-    const { state } = this;
-    if (this.#props.source.playheadTime() === undefined) this.#leftAt = performance.now();
-    const reach = this.#atOf(x + FLAG_REACH) - this.#atOf(x);
-    const at = this.#atOf(x);
-    const hit = state.markers.find((marker) => Math.abs(marker.at - at) <= reach);
-    state.chosen = hit?.at;
-    state.isNaming = false;
-    this.#deps.onChange();
-    this.seek(hit?.at ?? at);
-  }
-
-  #performAll(gestures: readonly TapeGesture[]): void {
-    for (const command of gestures) this.#perform(command);
-    this.redraw();
-  }
-
-  #perform(command: TapeGesture): void {
-    const { bounds, liveTime, columns } = this.#situation();
-    const window = this.#windowNow();
-    if (command.type === "seek") this.#seekNear(command.x);
-    else if (command.type === "hover") this.#hoverX = command.x;
-    else if (command.type === "zoom") {
-      const zoomed = zoomTapeWindow(window, command.factor, this.#atOf(command.x), bounds);
-      this.#window.set(zoomed, liveTime);
-    } else if (command.type === "pan") {
-      const by = (-command.by / columns) * window.span;
-      this.#window.set(panTapeWindow(window, by, bounds), liveTime);
-    } else {
-      const end = (x: number): number => clamp(this.#atOf(x), bounds.from, bounds.to);
-      const [begin, last] = [end(command.x0), end(command.x1)];
-      this.state.stretch = last > begin ? { begin, end: last } : undefined;
-      this.state.anchor = undefined;
-      if (command.isDone) this.#deps.onChange();
-    }
   }
 
   #frame(wall: number): void {

@@ -12,10 +12,10 @@ import {
   NO_INCIDENTS,
   type TimeRange,
   type Tape,
-  type TapeWindow,
   createTape,
   tapeIncidentsOf,
 } from "../../../../core/picture/tape/index.ts";
+import type { TimeWindow } from "../../../../core/picture/axis/time-window.ts";
 import type { Timeline } from "../../../../core/stream/timeline/index.ts";
 
 export interface TapeSource {
@@ -53,7 +53,7 @@ export interface TapeState extends TapeMarks {
   readonly incidents: TapeIncidents;
   catchUp(source: TapeSource): void;
   /** Undefined before the first frame. */
-  window: TapeWindow | undefined;
+  window: TimeWindow | undefined;
   /** The viewer has moved the window. */
   isPut: boolean;
   /** The window follows the live time. */

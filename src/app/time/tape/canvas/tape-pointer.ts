@@ -1,0 +1,85 @@
+/**
+ * What the pointer does on the tape: a click seeks, a drag selects a time range, and a drag with
+ * Shift or on the axis pans. A finger always pans, because it is too broad to select.
+ */
+import { clamp } from "../../../../core/base/index.ts";
+import { WINDOW_MARGIN, keepInBounds, panWindow, spanOf } from "../../../../core/picture/axis/time-window.ts";
+import type { TapeScene } from "../../../../core/picture/tape/index.ts";
+import type { PointerIntents } from "../../../graph/stage/index.ts";
+import { zoomTape } from "./moving-window.ts";
+import { type CommandTarget, runCommand } from "./tape-commands.ts";
+
+export interface PointedTape {
+  /** The scene that was drawn last. */
+  readonly scene: Pick<TapeScene, "left" | "columns" | "axis">;
+  /** Acts on the tape as it is now, and redraws it. */
+  act(action: (target: CommandTarget) => void): void;
+  /** The pointer's x; undefined when it is not over the lanes. */
+  hover(x: number | undefined): void;
+}
+
+/** The longest time between the clicks of a double click. */
+const DOUBLE_CLICK_MS = 1_000;
+/** A click this close to a marker means the marker, in pixels. */
+const MARKER_REACH = 4;
+
+export function tapeIntents(tape: PointedTape): PointerIntents {
+  const { scene } = tape;
+  /** Where the selection began. */
+  let startX = 0;
+  /** When a click last left the live time. */
+  let leftLiveAt = -Infinity;
+  const shareOf = (x: number): number => (x - scene.left) / scene.columns;
+  const instantOf = (x: number, { window }: CommandTarget): number =>
+    window.from + shareOf(x) * spanOf(window);
+  const pan = (by: number): void =>
+    tape.act((target) => {
+      const moved = panWindow(target.window, -by / scene.columns);
+      target.show(keepInBounds(moved, target.situation.bounds, WINDOW_MARGIN));
+    });
+  return {
+    grab({ x, y }, { isFinger, hasShift }) {
+      startX = x;
+      return isFinger || hasShift || y >= scene.axis.y || x < scene.left ? "ground" : "item";
+    },
+    drag: ({ x }) => tape.act((target) => select(instantOf(startX, target), instantOf(x, target), target)),
+    drop: () => tape.act((target) => target.onChange()),
+    pan,
+    scroll: pan,
+    zoom: (factor, { x }) =>
+      tape.act((target) =>
+        target.show(zoomTape(target.window, factor, shareOf(x), target.situation.bounds)),
+      ),
+    click: ({ x }) =>
+      tape.act((target) => {
+        if (x < scene.left) return;
+        if (target.situation.playheadTime === undefined) leftLiveAt = performance.now();
+        const at = instantOf(x, target);
+        seekNear(at, instantOf(x + MARKER_REACH, target) - at, target);
+      }),
+    doubleClick() {
+      // If the first click left the live time, that is undone.
+      if (performance.now() - leftLiveAt < DOUBLE_CLICK_MS) tape.act((target) => target.goLive());
+      tape.act((target) => runCommand({ type: "all" }, target));
+    },
+    hover: (at) => tape.hover(at !== undefined && at.x >= scene.left ? at.x : undefined),
+  };
+}
+
+function select(one: number, other: number, { state, situation }: CommandTarget): void {
+  const { from, to } = situation.bounds;
+  const begin = clamp(Math.min(one, other), from, to);
+  const end = clamp(Math.max(one, other), from, to);
+  state.stretch = end > begin ? { begin, end } : undefined;
+  state.anchor = undefined;
+}
+
+/** Seeks to a marker if there is one within `reach` of the instant. */
+function seekNear(at: number, reach: number, target: CommandTarget): void {
+  const { state } = target;
+  const hit = state.markers.find((marker) => Math.abs(marker.at - at) <= reach);
+  state.chosen = hit?.at;
+  state.isNaming = false;
+  target.onChange();
+  target.seek(hit?.at ?? at);
+}

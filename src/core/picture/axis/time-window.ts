@@ -1,0 +1,82 @@
+/** The part of time that the tape or the diagram shows, and how it zooms and pans. */
+import { type Instant, clamp, instant } from "../../base/index.ts";
+
+export interface TimeWindow {
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+/** The instants that can be shown: from the beginning of the history to the newest one. */
+export interface TimeBounds {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The share of a window that stays empty at an end, so that the end is visible. */
+export const WINDOW_MARGIN = 0.04;
+/** Latencies have a precision of a microsecond at best. */
+const SHORTEST_MS = 1;
+const LONGEST_MS = 7 * 24 * 3_600_000;
+/** A new source is shown as if it had run for this long. */
+const SHORTEST_HISTORY_MS = 10_000;
+
+export function spanOf({ from, to }: TimeWindow): number {
+  return to - from;
+}
+
+/** A window of length `span` that has the instant at `share` of its length. */
+export function windowWith(at: number, share: number, span: number): TimeWindow {
+  const from = at - span * share;
+  return { from: instant(from), to: instant(from + span) };
+}
+
+/** `margin`: the share of the window at each end that does not count. */
+export function isInWindow(window: TimeWindow, at: number, margin = 0): boolean {
+  const edge = spanOf(window) * margin;
+  return at >= window.from + edge && at <= window.to - edge;
+}
+
+/** A time range with a margin at both ends. */
+export function windowOver(from: number, to: number, shortest = SHORTEST_MS): TimeWindow {
+  const span = Math.max(shortest, (to - from) / (1 - 2 * WINDOW_MARGIN));
+  return windowWith((from + to) / 2, 0.5, span);
+}
+
+/** All of the history. */
+export function fullWindow({ from, to }: TimeBounds): TimeWindow {
+  return windowOver(from, Math.max(to, from + SHORTEST_HISTORY_MS));
+}
+
+/** A `factor` above 1 zooms in; the instant at `share` of the window stays where it is. */
+export function zoomWindow(
+  window: TimeWindow,
+  factor: number,
+  share: number,
+  { shortest = SHORTEST_MS, longest = LONGEST_MS } = {},
+): TimeWindow {
+  const span = spanOf(window);
+  return windowWith(window.from + span * share, share, clamp(span / factor, shortest, longest));
+}
+
+/** Moves the window by a share of its length. */
+export function panWindow(window: TimeWindow, share: number): TimeWindow {
+  return windowWith(window.from, -share, spanOf(window));
+}
+
+/** Moves the window just enough to keep the instant `margin` away from both ends. */
+export function windowHolding(window: TimeWindow, at: number, margin: number): TimeWindow {
+  if (isInWindow(window, at, margin)) return window;
+  const span = spanOf(window);
+  return windowWith(at, at < window.from + span / 2 ? margin : 1 - margin, span);
+}
+
+/**
+ * Lets at most the share `overhang` of the window lie beyond either bound. A window that is longer
+ * than the history may also end where the history ends.
+ */
+export function keepInBounds(window: TimeWindow, bounds: TimeBounds, overhang: number): TimeWindow {
+  const span = spanOf(window);
+  const [first, last] = [bounds.from - span * overhang, bounds.to - span];
+  const from = clamp(window.from, Math.min(first, last), Math.max(first, last + span * overhang));
+  return from === window.from ? window : windowWith(from, 0, span);
+}
