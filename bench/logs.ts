@@ -45,7 +45,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   let most = memory;
   const sampling = setInterval(() => (most = Math.max(most, chromium.memoryMb())), SAMPLE_MS);
   await chooseFiles(page, files);
-  await page.until(() => document.querySelector('[aria-label="Tape"] canvas') !== null);
+  await page.until(() => document.querySelector('[aria-label="Timeline"] canvas') !== null);
   const opened = { wallMs: performance.now() - began, cpuMs: chromium.cpuMs() - cpu };
   await sleep(1_000);
   clearInterval(sampling);
@@ -81,7 +81,7 @@ function print(all: readonly Opened[]): boolean {
   const most = `≤ ${LIMITS.memoryMb.toFixed(0)} MB`;
   const rows = [
     ["processor time", seconds(cpuMs), `≤ ${seconds(LIMITS.cpuMs)}`, verdict(is.cpu)],
-    ["from choosing them to the strip of time", seconds(of(({ wallMs }) => wallMs)), "", ""],
+    ["from choosing them to the timeline", seconds(of(({ wallMs }) => wallMs)), "", ""],
     ["more memory than before", `${memoryMb.toFixed(0)} MB`, most, verdict(is.memory)],
     ["longest time without a frame", seconds(of(({ stillMs }) => stillMs)), "", ""],
   ];

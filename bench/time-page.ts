@@ -46,7 +46,7 @@ async function measure(site: string, path: string, count: number): Promise<Measu
 
 /** Clicks on the tape at places of chance; milliseconds to the frame that shows the instant. */
 async function seek(page: BenchPage, count: number): Promise<readonly number[]> {
-  const tape = '[aria-label="Tape"] canvas';
+  const tape = '[aria-label="Timeline"] canvas';
   await page.until((selector) => document.querySelector(selector) !== null, tape);
   await sleep(1_000);
   // A click seeks when it is let go.

@@ -15,7 +15,7 @@ export async function listenToBrush(page: Page): Promise<void> {
       prototype,
       "fillText",
       function listened(this: CanvasRenderingContext2D, ...all: unknown[]): void {
-        if (this.canvas.closest("[aria-label=Tape]") !== null) texts.push(String(all[0]));
+        if (this.canvas.closest("[aria-label=Timeline]") !== null) texts.push(String(all[0]));
         if (texts.length > MOST) texts.splice(0, MOST / 2);
         if (typeof write === "function") Reflect.apply(write, this, all);
       },

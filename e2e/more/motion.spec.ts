@@ -33,7 +33,7 @@ test("an idle page draws no frames: none in 5 s without messages", async ({
   const asked = await countAsked(page);
   await raftglass.show(exporter.address);
   // It comes late, and looks at the present for ten seconds more.
-  await expect(page.getByRole("slider", { name: "Tape" }).locator("canvas")).toBeVisible();
+  await expect(page.getByRole("slider", { name: "Timeline" }).locator("canvas")).toBeVisible();
   // After six seconds the labels say once that the roles are the last known.
   await page.clock.runFor(7_000);
   await raftglass.idle();
@@ -41,7 +41,7 @@ test("an idle page draws no frames: none in 5 s without messages", async ({
   await page.clock.runFor(5_000);
   expect(await raftglass.frames()).toBe(frames);
 
-  // The strip of time moves once a second.
+  // The tape moves once a second.
   const before = await asked();
   await page.clock.runFor(5_000);
   expect((await asked()) - before).toBeLessThanOrEqual(10);

@@ -81,11 +81,11 @@ function useTheme(): void {
   }, [theme]);
 }
 
-/** The start page and the strip of time have a place of their own for it. */
+/** The start page and the time bar have a place of their own for it. */
 function PageComplaint({ isLearning }: { isLearning: boolean }) {
   const isStart = useView((view) => view.session === undefined);
-  const hasStrip = !document.documentElement.matches(".embedded:not(.embedded-time)");
-  return !isLearning && (isStart || hasStrip) ? null : <Complaint returnFocus={passFocusOn} />;
+  const hasTimeBar = !document.documentElement.matches(".embedded:not(.embedded-time)");
+  return !isLearning && (isStart || hasTimeBar) ? null : <Complaint returnFocus={passFocusOn} />;
 }
 
 function preventDefault(event: { preventDefault(): void }): void {

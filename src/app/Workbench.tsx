@@ -1,4 +1,4 @@
-/** The page with a source: header, picture, panel, and the strip of time below both. */
+/** The page with a source: header, picture, panel, and the time bar below both. */
 import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "./graph/stage/index.ts";
 import { openedLogsOf } from "./logs/opened/index.ts";
@@ -18,7 +18,7 @@ import {
   SimulationTab,
   SourceDialog,
   StageTools,
-  TimeStrip,
+  TimeBar,
   ViewSwitch,
 } from "./parts/lazy/page-parts.tsx";
 import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
@@ -79,8 +79,8 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
         </Activity>
       )}
       {isSharing && <SharePanel stage={stage} />}
-      <div className="strip">
-        <TimeStrip />
+      <div className="time-bar">
+        <TimeBar />
       </div>
       {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
       {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}

@@ -17,7 +17,7 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
   // As the page will be, so that nothing moves when it comes.
   const workbench = add(add(root, "page"), "workbench");
   const main = add(workbench, "main");
-  add(workbench, "strip");
+  add(workbench, "time-bar");
   let first: ReturnType<RunningApp["mountStage"]> | undefined = app.mountStage(
     add(add(main, "stage"), "stage-host"),
   );

@@ -44,7 +44,7 @@ export function readAddress(href = window.location.href) {
     view: parameter("view"),
     find: parameter("find"),
     isEmbedded: parameter("embed") !== undefined,
-    /** Embedded, the page shows the strip of time only on request. */
+    /** Embedded, the page shows the time bar only on request. */
     hasTime: parameter("time") !== undefined,
     theme: parameter("theme"),
     offline: parameter("offline"),

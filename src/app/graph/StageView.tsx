@@ -54,7 +54,7 @@ function SelectionAnnouncement() {
   );
 }
 
-/** Names the node under the pointer in full, in the line above the strip of time. */
+/** Names the node under the pointer in full, in the line above the tape. */
 function PointedNode({ stage }: { stage: StageControls }) {
   const { view } = usePage();
   const uuid = useSyncExternalStore(

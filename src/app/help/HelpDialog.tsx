@@ -3,11 +3,11 @@ import type { KeyTable } from "../keys/key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "../keys/keys.ts";
 import {
   COMPARISON_KEYS,
-  COMPARISON_STRIP_KEYS,
+  COMPARISON_SEEK_KEYS,
   DIAGRAM_KEYS,
   LESSON_KEYS,
   SIMULATION_KEYS,
-  STRIP_KEYS,
+  SEEK_KEYS,
   TAPE_KEYS,
   TIME_KEYS,
 } from "../keys/lazy-keys.ts";
@@ -20,7 +20,7 @@ const PAGE_HELP: readonly KeyList[] = [
   [helpText.keys.graph, GRAPH_KEYS],
   [helpText.keys.diagram, DIAGRAM_KEYS],
   [helpText.keys.time, TIME_KEYS],
-  [helpText.keys.strip, STRIP_KEYS],
+  [helpText.keys.seek, SEEK_KEYS],
   [helpText.keys.simulation, SIMULATION_KEYS],
   [helpText.keys.tape, TAPE_KEYS],
   [helpText.keys.lesson, LESSON_KEYS],
@@ -28,7 +28,7 @@ const PAGE_HELP: readonly KeyList[] = [
 ];
 const COMPARISON_HELP: readonly KeyList[] = [
   [helpText.keys.comparison, [...COMPARISON_KEYS, ...TIME_KEYS]],
-  [helpText.keys.comparisonStrip, COMPARISON_STRIP_KEYS],
+  [helpText.keys.comparisonSeek, COMPARISON_SEEK_KEYS],
   [helpText.keys.comparisonGraph, GRAPH_KEYS],
 ];
 

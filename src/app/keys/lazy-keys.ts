@@ -1,7 +1,7 @@
 /** The keys of parts that are loaded on first use: time, tape, diagram, simulation, comparison. */
 import { type KeyTable, arrows } from "./key-table.ts";
 
-/** With the focus on the graph, the diagram or the strip of time. */
+/** With the focus on the graph, the diagram, the transport or the tape. */
 export const TIME_KEYS = [
   [["Space"], "Pause or play", { " ": "toggle" }],
   [[",", "."], "One message back or forward", { ",": "previousMessage", ".": "nextMessage" }],
@@ -27,8 +27,8 @@ const TENTHS = Object.fromEntries(
   Array.from({ length: 10 }, (_, digit) => [String(digit), "seekTenth"]),
 ) as Readonly<Record<string, "seekTenth">>;
 
-/** With the focus on the strip of time alone. */
-export const STRIP_KEYS = [
+/** With the focus on the transport or the tape, but not on a picture. */
+export const SEEK_KEYS = [
   [["←", "→"], "5 s back or forward; with Shift 30 s", SKIP],
   [["0", "…", "9"], "To that tenth of the history", TENTHS],
   [["Home"], "To the beginning of the history", { Home: "seekBeginning" }],
@@ -141,8 +141,8 @@ export const COMPARISON_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
-/** `STRIP_KEYS` in the words for two recordings; Esc is the dialog's own. */
-export const COMPARISON_STRIP_KEYS = [
+/** `SEEK_KEYS` in the words for two recordings; Esc is the dialog's own. */
+export const COMPARISON_SEEK_KEYS = [
   [["←", "→"], "5 s back or forward; with Shift 30 s", SKIP],
   [["0", "…", "9"], "To that tenth of both recordings", TENTHS],
   [["Home"], "To the earlier beginning", { Home: "seekBeginning" }],

@@ -11,7 +11,7 @@ export const shareText = {
     name: "What to share",
     titles: { marked: "Marked", incident: "Incident", recent: "Last 10 s", all: "All" },
     range: (from: string, to: string, length: Duration) =>
-      `${from} to ${to} (${formatDuration(length)}). Drag its ends on the strip.`,
+      `${from} to ${to} (${formatDuration(length)}). Drag its ends on the timeline.`,
     truncated: (from: string) => `Links and files begin at ${from}: older messages are gone.`,
   },
   link: {

@@ -76,7 +76,7 @@ export interface View {
   readonly time: TimeView | undefined;
   /** Sorted by time: the viewer's own, and those of a recording. */
   readonly markers: readonly TimeMarker[];
-  /** The stretch of time that the viewer has marked on the strip; its ends can be dragged. */
+  /** The stretch of time that the viewer has marked on the tape; its ends can be dragged. */
   readonly stretch: Loop | undefined;
   readonly cluster: Cluster;
   /** The same for tables, updated a few times a second together with `version`. */

@@ -1,4 +1,4 @@
-/** Texts of the strip of time, also where two recordings share one clock. */
+/** Texts of the transport and of the tape, which the page calls the timeline. */
 import type { Duration, Instant } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
 import {
@@ -79,13 +79,13 @@ export const timeText = {
 };
 
 export const tapeText = {
-  label: "Tape",
+  label: "Timeline",
   tools: "Zoom in time",
   zoomIn: "Zoom in on time",
   zoomOut: "Zoom out in time",
   showAll: "Fit all",
-  hint: "Point at the strip to read a moment. Drag to mark a stretch.",
-  fingerHint: "Tap the strip to show a moment. Drag to move it.",
+  hint: "Point at the timeline to read a moment. Drag to mark a stretch.",
+  fingerHint: "Tap the timeline to show a moment. Drag to move it.",
   plots: "Plots",
   selection: "Marked stretch",
   /** “14:31:46.2 to 14:31:52.0 · 5.8 s”. */

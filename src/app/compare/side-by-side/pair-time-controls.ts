@@ -46,7 +46,7 @@ export function usePairTimeControls(
       if (all.current?.closest("dialog")?.contains(target) !== true) return undefined;
       if (!pair.state.getState().hasBoth) return undefined;
       // In a graph the arrow keys select nodes.
-      return target.matches(".stage-host") ? "picture" : "strip";
+      return target.matches(".stage-host") ? "picture" : "controls";
     },
     [all, pair],
   );

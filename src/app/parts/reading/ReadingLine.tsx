@@ -1,4 +1,4 @@
-/** The line above the strip of time. Whatever the page has to say is there, and covers nothing. */
+/** The line above the tape. Whatever the page has to say is there, and covers nothing. */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { usePage, useView } from "../page/index.ts";

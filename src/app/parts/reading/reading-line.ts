@@ -1,5 +1,5 @@
 /**
- * What the reading line above the strip of time says: what the pointer is on, and messages of
+ * What the reading line above the tape says: what the pointer is on, and messages of
  * success. Nothing of the kind lies over the picture.
  */
 import { type StoreApi, createStore } from "zustand/vanilla";

@@ -1,6 +1,6 @@
 /**
- * The order of the diagram's lanes: by name. Where not all fit, those come first that the strip of
- * time would choose, too; the others can be scrolled to.
+ * Orders the diagram's lanes by name. If not all of them fit, the ones that the tape would show come
+ * first, and the viewer can scroll to the others.
  */
 import {
   type NodeHistories,

@@ -1,5 +1,5 @@
 /**
- * The stretch of time that is shared. While the panel is open it is marked on the strip, where its
+ * The stretch of time that is shared. While the panel is open it is marked on the tape, where its
  * ends can be dragged. What has no end yet, such as the last seconds, goes on with the live view.
  */
 import { useCallback, useLayoutEffect, useState } from "react";

@@ -29,7 +29,7 @@ export function SessionTape(props: Pick<MountedTapeProps, "enqueue" | "onStage">
   return <MountedTape {...props} session={session} source={source} format={format} />;
 }
 
-/** A finger that drags moves the strip, and marks nothing. */
+/** A finger that drags moves the tape, and marks nothing. */
 const hasFinger = (): boolean => window.matchMedia("(pointer: coarse)").matches;
 
 function MountedTape({ format, ...props }: MountedTapeProps & { format: FormatInstant }) {

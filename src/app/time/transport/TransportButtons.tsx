@@ -1,4 +1,4 @@
-/** The buttons that play and step, for the strip of time and for two recordings. */
+/** The buttons that play and step. */
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import { type KeyAction, shortcutOf } from "../../keys/key-table.ts";
 import { TIME_KEYS } from "../../keys/lazy-keys.ts";

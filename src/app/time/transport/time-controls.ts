@@ -1,4 +1,4 @@
-/** Moves through time: the commands of the strip's buttons and keys. */
+/** Moves through time: the commands of the transport's buttons and keys. */
 import { type Instant, clamp, instant } from "../../../core/base/index.ts";
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import type {

@@ -1,19 +1,19 @@
 /**
- * The keys of time, as in asciinema's player. With the focus on the strip all of them work, with
- * the focus on a picture those that mean nothing else there.
+ * The keys that move through time, as in asciinema's player. All of them work while the transport or
+ * the tape has the focus; on a picture, only those that have no other meaning there.
  */
 import { useEffect } from "react";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
-import { STRIP_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { SEEK_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
 import type { TimeControls } from "./time-controls.ts";
 
 const SKIP_MS = 5_000;
 const FAR_SKIP_MS = 30_000;
 
 /** Where the focus is, as far as the keys of time work there. */
-export type FocusAreaOf = (target: HTMLElement) => "picture" | "strip" | undefined;
+export type FocusAreaOf = (target: HTMLElement) => "picture" | "controls" | undefined;
 
-type TimeKeyActions<Table extends typeof TIME_KEYS | typeof STRIP_KEYS> = Readonly<
+type TimeKeyActions<Table extends typeof TIME_KEYS | typeof SEEK_KEYS> = Readonly<
   Record<KeyAction<Table>, (time: TimeControls, key: string) => void>
 >;
 
@@ -32,7 +32,7 @@ const TIME_ACTIONS: TimeKeyActions<typeof TIME_KEYS> = {
   nextMarker: (time) => time.toMarker(1),
 };
 
-const STRIP_ACTIONS: TimeKeyActions<typeof STRIP_KEYS> = {
+const SEEK_ACTIONS: TimeKeyActions<typeof SEEK_KEYS> = {
   skipBack: (time) => time.skip(-SKIP_MS),
   skipForward: (time) => time.skip(SKIP_MS),
   skipFarBack: (time) => time.skip(-FAR_SKIP_MS),
@@ -49,10 +49,10 @@ const ignore: OnOtherKey = () => false;
 /** The functions must stay the same from render to render. */
 export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ignore): void {
   useEffect(() => {
-    const act = (event: KeyboardEvent, area: "picture" | "strip"): boolean => {
-      const onStrip = area === "strip" ? actionOf(STRIP_KEYS, event) : undefined;
+    const act = (event: KeyboardEvent, area: "picture" | "controls"): boolean => {
+      const seek = area === "controls" ? actionOf(SEEK_KEYS, event) : undefined;
       const anywhere = actionOf(TIME_KEYS, event);
-      if (onStrip !== undefined) STRIP_ACTIONS[onStrip](time, event.key);
+      if (seek !== undefined) SEEK_ACTIONS[seek](time, event.key);
       else if (anywhere !== undefined) TIME_ACTIONS[anywhere](time, event.key);
       else return onOther(event);
       return true;

@@ -10,7 +10,7 @@ import { ABSENT } from "./status-codes.ts";
 
 /** As high as the text beside it. */
 export const ROW_PX = 16;
-/** Few rows may be higher, so that they fill the strip. */
+/** Few rows may be higher, so that they fill the tape. */
 const MAX_ROW_PX = 24;
 
 /** A lane, summed up for the visible window. */

@@ -11,7 +11,7 @@ import type { MenuGroup, MenuItem } from "../../parts/menu/MenuList.tsx";
 import { usePage } from "../../parts/page/index.ts";
 import { Icon } from "../../parts/controls/index.ts";
 import { togglePlots, usePlots } from "../tape/use-plots.ts";
-import { type SpeedProps, type TimeControls, speedGroups } from "../transport/index.ts";
+import { type SpeedProps, type TimeControls, speedGroups } from "./index.ts";
 import { forkItems } from "./Forks.tsx";
 import { historyItem } from "./history-limit.ts";
 import type { FittingControls } from "./use-room.ts";

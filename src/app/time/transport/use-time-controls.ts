@@ -8,7 +8,7 @@ import {
   type TimeSource,
   createCommandQueue,
   createTimeControls,
-} from "../transport/index.ts";
+} from "./index.ts";
 
 const MARKER_LIMIT = 100;
 

@@ -6,7 +6,7 @@ import { NowChip } from "../../incidents/alarms/index.ts";
 import { RecordButton } from "../../capture/buttons/index.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
-import { SpeedMenu, type TimeControls, TransportButtons } from "../transport/index.ts";
+import { SpeedMenu, type TimeControls, TransportButtons } from "./index.ts";
 import { Clock, Distance } from "./Clock.tsx";
 import { ForkButtons, ForkNotice } from "./Forks.tsx";
 import { MoreMenu } from "./MoreMenu.tsx";

@@ -10,7 +10,7 @@ import {
   createViewStore,
 } from "../../store/index.ts";
 import { fakeSession } from "../../../../testing/app/fake-session.ts";
-import { createCommandQueue, createTimeControls } from "../transport/index.ts";
+import { createCommandQueue, createTimeControls } from "./index.ts";
 import { pageTimeSource } from "./use-time-controls.ts";
 import { flushPromises, createDeferred } from "../../../../testing/app/fake-promise.ts";
 

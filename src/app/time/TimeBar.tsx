@@ -1,0 +1,27 @@
+/** The bar below the picture and the panel: the transport, and the tape below it. */
+import { useCallback, useRef, useState } from "react";
+import { timeText } from "./time.text.ts";
+import type { TapeStage } from "./tape/canvas/index.ts";
+import { useReceiveFocus } from "../parts/lazy/pass-focus-on.ts";
+import { SessionTape } from "./tape/SessionTape.tsx";
+import { useTimeKeys } from "./transport/index.ts";
+import { Transport } from "./transport/Transport.tsx";
+import { useTimeControls } from "./transport/use-time-controls.ts";
+
+export function TimeBar() {
+  const bar = useRef<HTMLElement>(null);
+  const [tape, setTape] = useState<TapeStage | undefined>(undefined);
+  const { controls, enqueue } = useTimeControls();
+  const focus = useCallback((target: HTMLElement) => {
+    if (target.id === "graph" || target.id === "diagram") return "picture";
+    return bar.current?.contains(target) === true ? "controls" : undefined;
+  }, []);
+  useTimeKeys(focus, controls);
+  useReceiveFocus();
+  return (
+    <section ref={bar} className="time" aria-label={timeText.label}>
+      <Transport controls={controls} tape={tape} />
+      <SessionTape enqueue={enqueue} onStage={setTape} />
+    </section>
+  );
+}
