@@ -4,7 +4,7 @@ import { timeText } from "./time.text.ts";
 import type { TapeStage } from "./tape/canvas/index.ts";
 import { useReceiveFocus } from "../parts/lazy/pass-focus-on.ts";
 import { SessionTape } from "./tape/SessionTape.tsx";
-import { useTimeKeys } from "./transport/index.ts";
+import { useTimeKeys } from "./transport/time-keys.ts";
 import { Transport } from "./transport/Transport.tsx";
 import { useTimeControls } from "./transport/use-time-controls.ts";
 

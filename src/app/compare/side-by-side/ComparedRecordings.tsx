@@ -10,7 +10,7 @@ import { RecordingPane } from "./RecordingPane.tsx";
 import { PairMarkers } from "./PairMarkers.tsx";
 import { PairTransport } from "./PairTransport.tsx";
 import { DivergenceButtons } from "./DivergenceButtons.tsx";
-import type { TimeControls } from "../../time/transport/index.ts";
+import type { TimeControls } from "../../time/transport/time-controls.ts";
 
 export function ComparedRecordings(props: {
   pair: RecordingPair;

@@ -6,7 +6,7 @@ import type { RecordingPair, PairView, PaneMarker } from "../pair/index.ts";
 import { sideBySideText } from "../side-by-side.text.ts";
 import { tapeText } from "../../time/time.text.ts";
 import { IconButton } from "../../parts/controls/index.ts";
-import type { TimeControls } from "../../time/transport/index.ts";
+import type { TimeControls } from "../../time/transport/time-controls.ts";
 import { StepButton } from "./StepButton.tsx";
 
 const NAME_LENGTH = 80;

@@ -10,7 +10,9 @@ import { sideBySideText } from "../side-by-side.text.ts";
 import { timeText } from "../../time/time.text.ts";
 import { formatInstant } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
-import { SpeedMenu, type TimeControls, TransportButtons } from "../../time/transport/index.ts";
+import { SpeedMenu } from "../../time/transport/SpeedMenu.tsx";
+import type { TimeControls } from "../../time/transport/time-controls.ts";
+import { TransportButtons } from "../../time/transport/TransportButtons.tsx";
 import { MarkerTicks } from "./PairMarkers.tsx";
 
 export function PairTransport({ pair, time }: { pair: RecordingPair; time: TimeControls }) {

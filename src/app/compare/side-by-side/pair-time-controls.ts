@@ -3,12 +3,8 @@ import { type RefObject, useCallback, useMemo } from "react";
 import { actionOf } from "../../keys/key-table.ts";
 import { COMPARISON_KEYS } from "../../keys/lazy-keys.ts";
 import type { RecordingPair } from "../pair/index.ts";
-import {
-  type OnOtherKey,
-  type TimeControls,
-  createTimeControls,
-  useTimeKeys,
-} from "../../time/transport/index.ts";
+import { type OnOtherKey, useTimeKeys } from "../../time/transport/time-keys.ts";
+import { type TimeControls, createTimeControls } from "../../time/transport/time-controls.ts";
 
 export function pairTimeControls(pair: RecordingPair): TimeControls {
   const state = () => pair.state.getState();

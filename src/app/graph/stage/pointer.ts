@@ -51,7 +51,8 @@ export function listenToPointer(
   on("pointerdown", (event) => {
     if (event.button !== 0 || !isGround(event)) return;
     const press = { isFinger: event.pointerType === "touch", hasShift: event.shiftKey };
-    if (gesture.press(event.pointerId, pointOf(event), press)) host.setPointerCapture(event.pointerId);
+    if (gesture.press(event.pointerId, pointOf(event), press))
+      host.setPointerCapture(event.pointerId);
   });
   on("pointermove", (event) => {
     const at = pointOf(event);
@@ -142,7 +143,8 @@ class Gesture {
     // The first step of a drag includes the way that could still have been a click.
     const last = this.#isDragging ? from : this.#start;
     if (!this.#isDragging) {
-      if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE)) return;
+      if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE))
+        return;
       this.#grabbed = this.#intents.grab?.(last, this.#press) ?? "ground";
       this.#isDragging = true;
     }

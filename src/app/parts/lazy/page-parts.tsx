@@ -30,9 +30,7 @@ export const SimulationTab = lazyPart(
 export const StageTools = lazyPart(
   async () => (await import("../../teach/panel/index.ts")).StageTools,
 );
-export const TimeBar = lazyPart(
-  async () => (await import("../../time/TimeBar.tsx")).TimeBar,
-);
+export const TimeBar = lazyPart(async () => (await import("../../time/TimeBar.tsx")).TimeBar);
 export const ViewSwitch = lazyPart(
   async () => (await import("../../sequence/panel/index.ts")).ViewSwitch,
 );

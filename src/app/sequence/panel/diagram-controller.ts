@@ -10,7 +10,12 @@ import {
   createDiagramComposer,
 } from "../../../core/picture/diagram/index.ts";
 import { type DiagramStyle, type DiagramPainter, createDiagramPainter } from "../canvas/index.ts";
-import { type PointerIntents, createTicker, listenToPointer, watchPage } from "../../graph/stage/index.ts";
+import {
+  type PointerIntents,
+  createTicker,
+  listenToPointer,
+  watchPage,
+} from "../../graph/stage/index.ts";
 import {
   type Actions,
   type Session,

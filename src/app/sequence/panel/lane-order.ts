@@ -1,6 +1,6 @@
 /**
- * Orders the diagram's lanes by name. If not all of them fit, the ones that the tape would show come
- * first, and the viewer can scroll to the others.
+ * Orders the diagram's lanes by name. If not all of them fit, the ones that the tape would show
+ * come first, and the viewer can scroll to the others.
  */
 import {
   type NodeHistories,

@@ -102,7 +102,8 @@ export class ViewWindow {
     } else if (!isLive && this.#playheadTime !== now) {
       // A viewer who moves the playhead wants to see it.
       if (this.isFollowing || !isRunning) this.window = windowShowing(this.window, now);
-      if (this.isFollowing && isRunning) this.window = windowHolding(this.window, now, PLAYING_MARGIN);
+      if (this.isFollowing && isRunning)
+        this.window = windowHolding(this.window, now, PLAYING_MARGIN);
     }
     this.#playheadTime = now;
   }

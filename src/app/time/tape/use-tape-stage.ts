@@ -8,7 +8,7 @@ import type { Session } from "../../store/index.ts";
 import { useActions, usePage, useSampled, useView } from "../../parts/page/index.ts";
 import { setPointed } from "../../parts/reading/reading-line.ts";
 import type { DrawPlots } from "../plots/Plots.tsx";
-import type { Enqueue } from "../transport/index.ts";
+import type { Enqueue } from "../transport/command-queue.ts";
 import { drawPlots } from "./tape-plots.ts";
 import { incidentRange, setLoop } from "./tape-source.ts";
 

@@ -1,6 +1,6 @@
 /**
- * The keys that move through time, as in asciinema's player. All of them work while the transport or
- * the tape has the focus; on a picture, only those that have no other meaning there.
+ * The keys that move through time, as in asciinema's player. All of them work while the transport
+ * or the tape has the focus; on a picture, only those that have no other meaning there.
  */
 import { useEffect } from "react";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";

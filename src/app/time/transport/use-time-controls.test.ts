@@ -10,7 +10,8 @@ import {
   createViewStore,
 } from "../../store/index.ts";
 import { fakeSession } from "../../../../testing/app/fake-session.ts";
-import { createCommandQueue, createTimeControls } from "./index.ts";
+import { createCommandQueue } from "./command-queue.ts";
+import { createTimeControls } from "./time-controls.ts";
 import { pageTimeSource } from "./use-time-controls.ts";
 import { flushPromises, createDeferred } from "../../../../testing/app/fake-promise.ts";
 

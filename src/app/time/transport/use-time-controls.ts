@@ -2,13 +2,8 @@
 import { useMemo } from "react";
 import type { Actions, ViewStore } from "../../store/index.ts";
 import { usePage } from "../../parts/page/index.ts";
-import {
-  type Enqueue,
-  type TimeControls,
-  type TimeSource,
-  createCommandQueue,
-  createTimeControls,
-} from "./index.ts";
+import { type Enqueue, createCommandQueue } from "./command-queue.ts";
+import { type TimeControls, type TimeSource, createTimeControls } from "./time-controls.ts";
 
 const MARKER_LIMIT = 100;
 

@@ -101,9 +101,10 @@ export function composeTape(scene: TapeScene, view: TapeInput): void {
     }),
   );
   const apart = (spanOf(window) / Math.max(1, count)) * TICKS_APART;
-  scene.ticks = ticksOf(window.from, window.to, apart, dayShift).map(
-    ({ at, label }) => ({ x: x(at), text: label }),
-  );
+  scene.ticks = ticksOf(window.from, window.to, apart, dayShift).map(({ at, label }) => ({
+    x: x(at),
+    text: label,
+  }));
   scene.memory = { x: x(tape.from), text: memoryText(tape, dayShift) };
   scene.liveX = x(liveTime);
   scene.hasNow = view.hasNow ?? true;

@@ -7,7 +7,7 @@ import { encodeRun, inMilliseconds } from "../../../../core/teach/simulation/ind
 import type { HuntResult, HuntProgress, SimulationControls } from "../../../store/index.ts";
 import { classroom } from "../classroom.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
-import { speedAfter } from "../../../time/transport/index.ts";
+import { speedAfter } from "../../../time/transport/speed-scale.ts";
 
 export type Hunt =
   | {

@@ -1,9 +1,19 @@
 /** Runs the tape's commands, which come from keys and buttons. */
 import { clamp } from "../../../../core/base/index.ts";
-import { type TimeWindow, fullWindow, isInWindow, spanOf } from "../../../../core/picture/axis/time-window.ts";
+import {
+  type TimeWindow,
+  fullWindow,
+  isInWindow,
+  spanOf,
+} from "../../../../core/picture/axis/time-window.ts";
 import { type TimeRange, adjacentIncident } from "../../../../core/picture/tape/index.ts";
 import type { TapeCommand } from "./tape-keys.ts";
-import { type TapeSituation, tapeWindowOver, tapeWindowShowing, zoomTape } from "./moving-window.ts";
+import {
+  type TapeSituation,
+  tapeWindowOver,
+  tapeWindowShowing,
+  zoomTape,
+} from "./moving-window.ts";
 import { isSameRange, withEndAt } from "./stretch.ts";
 import { type TapeState, adjacentMarker, withMarker } from "./tape-state.ts";
 

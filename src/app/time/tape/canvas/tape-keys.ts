@@ -51,7 +51,10 @@ export function commandOfKey(key: string, shiftKey: boolean): TapeCommand | unde
 }
 
 /** A key that is a command goes no further: the transport has other uses for some of them. */
-export function listenToTapeKeys(host: HTMLElement, run: (command: TapeCommand) => void): () => void {
+export function listenToTapeKeys(
+  host: HTMLElement,
+  run: (command: TapeCommand) => void,
+): () => void {
   const listener = (event: KeyboardEvent): void => {
     const command = commandOfKey(event.key, event.shiftKey);
     if (command === undefined || event.ctrlKey || event.metaKey || event.altKey) return;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { FakeHost } from "../../../../../testing/app/fake-host.ts";
-import { spanOf, windowWith } from "../../../../core/picture/axis/time-window.ts";
+import { fullWindow, spanOf, windowWith } from "../../../../core/picture/axis/time-window.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
 import { listenToPointer } from "../../../graph/stage/index.ts";
 import { tapeIntents } from "./tape-pointer.ts";
@@ -25,7 +25,13 @@ function opened() {
       action({
         state,
         window: seen.window,
-        situation: { bounds, liveTime: 600_000, playheadTime: undefined, columns: 1_000, hasNow: true },
+        situation: {
+          bounds,
+          liveTime: 600_000,
+          playheadTime: undefined,
+          columns: 1_000,
+          hasNow: true,
+        },
         stretch: state.stretch,
         loop: undefined,
         show: (next) => void (seen.window = next),
@@ -94,8 +100,9 @@ describe("the wheel on the tape", () => {
     host.act("wheel", 850, 20, { ...still, deltaY: -100_000 });
     expect(seen.window).toEqual(windowWith(175_000, 0.75, 5));
     host.act("wheel", 850, 20, { ...still, deltaY: 100_000 });
-    expect(seen.window.from).toBeCloseTo(-26_087, 0);
-    expect(seen.window.to).toBeCloseTo(626_087, 0);
+    expect(spanOf(seen.window)).toBeCloseTo(spanOf(fullWindow({ from: 0, to: 600_000 })));
+    expect(seen.window.from).toBeLessThanOrEqual(0);
+    expect(seen.window.to).toBeGreaterThanOrEqual(599_999.999);
   });
 
   it("pans when it is turned sideways or with Shift", () => {

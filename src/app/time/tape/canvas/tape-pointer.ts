@@ -3,7 +3,12 @@
  * Shift or on the axis pans. A finger always pans, because it is too broad to select.
  */
 import { clamp } from "../../../../core/base/index.ts";
-import { WINDOW_MARGIN, keepInBounds, panWindow, spanOf } from "../../../../core/picture/axis/time-window.ts";
+import {
+  WINDOW_MARGIN,
+  keepInBounds,
+  panWindow,
+  spanOf,
+} from "../../../../core/picture/axis/time-window.ts";
 import type { TapeScene } from "../../../../core/picture/tape/index.ts";
 import type { PointerIntents } from "../../../graph/stage/index.ts";
 import { zoomTape } from "./moving-window.ts";
@@ -42,7 +47,8 @@ export function tapeIntents(tape: PointedTape): PointerIntents {
       startX = x;
       return isFinger || hasShift || y >= scene.axis.y || x < scene.left ? "ground" : "item";
     },
-    drag: ({ x }) => tape.act((target) => select(instantOf(startX, target), instantOf(x, target), target)),
+    drag: ({ x }) =>
+      tape.act((target) => select(instantOf(startX, target), instantOf(x, target), target)),
     drop: () => tape.act((target) => target.onChange()),
     pan,
     scroll: pan,
