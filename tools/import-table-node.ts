@@ -7,7 +7,7 @@ export const WATCHING = rooms(
   "history playhead incidents rules violations figures alarms compare report",
   "picture axis theme layout labels scene tape diagram svg",
 );
-export const TEACHING = rooms("teach raft invariants simulation lessons exercises");
+const TEACHING = rooms("teach raft invariants simulation lessons exercises");
 export const CORE = [...WATCHING, ...TEACHING];
 
 export const AROUND_THE_PAGE: Table = {

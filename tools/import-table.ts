@@ -5,7 +5,7 @@
  * oxc-parser reads the imports: dependency-cruiser needs an API that TypeScript 7 does not have.
  */
 import { type Table, rooms } from "./import-row.ts";
-import { AROUND_THE_PAGE, CORE, TEACHING, WATCHING } from "./import-table-node.ts";
+import { AROUND_THE_PAGE, CORE, WATCHING } from "./import-table-node.ts";
 
 export const TABLE: Table = {
   // PURE: no DOM, no clock, no chance. The compiler keeps the rest of that promise.
@@ -105,18 +105,13 @@ export const TABLE: Table = {
       "stream protocol cluster timeline analysis observer",
       "app sources",
     ),
-    // The state of a simulation is declared here, and computed where that is loaded.
-    types: rooms(
-      "teach raft invariants simulation",
-      "history playhead violations",
-      "picture scene theme",
-    ),
+    types: rooms("history playhead violations", "picture scene theme"),
     packages: ["zustand"],
   },
   "src/app/browser": { folders: rooms("core base", "app sources"), types: rooms("app store") },
   "src/app": {
     folders: [...WATCHING, ...rooms("app keys sources store browser")],
-    later: [...TEACHING, "src/app/teach"],
+    later: rooms("app teach"),
     packages: ["react", "react-dom", "zustand", "uplot"],
   },
   "src/app/teach": {

@@ -1,10 +1,9 @@
 /** Puts the app together without React, so that tests can run all of it; main.ts adds React. */
-import { displayText } from "../core/base/index.ts";
 import { viewActionsOf } from "./view-actions.ts";
 import type { RecordingOpener } from "./files/open/index.ts";
 import { type Preferences, RECENT_LIMIT } from "./browser/index.ts";
 import { SessionController } from "./session-controller.ts";
-import type { SimulationStart, OpenPort } from "./teach/simulation/index.ts";
+import type { SimulationOpener } from "./teach/simulation/index.ts";
 import {
   type BrowserEnvironment,
   hasPast,
@@ -42,7 +41,6 @@ export interface AppDeps {
   readonly exercise?: { readonly id: string; readonly run: string | undefined } | undefined;
   /** Puts the open run into the address; not called for one that is too long. */
   readonly setRunInAddress?: (text: string) => void;
-  readonly openPort?: OpenPort;
   readonly capacity?: number | undefined;
 }
 
@@ -159,46 +157,31 @@ function sourceActionsOf(app: AppContext) {
   } satisfies Partial<Actions>;
 }
 
+/** Each of these loads its code from `teach` on first use. */
 function simulationActionsOf(app: AppContext) {
-  const { view, controller } = app;
-  const simulate = (start: SimulationStart, exercise?: string): Promise<void> =>
+  const { view } = app;
+  const load = (open: (opener: SimulationOpener) => void): Promise<void> =>
     whenLoaded(
       view,
       import("./teach/simulation/index.ts"),
-      ({ openSimulation }) => {
-        const opened = openSimulation(start, app);
-        if (!opened.ok) return view.setState({ complaint: opened.error });
-        const { name, source, ...parts } = opened.value;
-        app.showInAddress(undefined);
-        view.setState({ tab: "simulation" });
-        controller.open(name, source, parts);
-        view.setState({ exercise, ...(exercise !== undefined && { panelOpen: true }) });
-      },
+      ({ createSimulationOpener }) => open(createSimulationOpener(app)),
       "The simulation can't be loaded",
     );
   return {
-    openSimulation: (setup) => simulate({ setup }),
-    openRun: (run) => simulate({ run }),
+    openSimulation: (setup) => load((opener) => opener.open({ setup })),
+    openRun: (run) => load((opener) => opener.open({ run })),
+    restartSimulation: () => load((opener) => opener.restart()),
+    continueInSandbox() {
+      const { cluster } = view.getState();
+      return load((opener) => opener.open({ cluster }));
+    },
     openExercise: (id, run) =>
       whenLoaded(
         view,
-        import("../core/teach/exercises/index.ts"),
-        ({ EXERCISES, startTextOf }) => {
-          const exercise = EXERCISES.find((known) => known.id === id);
-          if (exercise !== undefined) {
-            view.setState({ lesson: undefined });
-            return simulate({ run: run ?? startTextOf(exercise) }, id);
-          }
-          return view.setState({ complaint: `There is no exercise "${displayText(id)}".` });
-        },
+        import("./teach/open-exercise.ts"),
+        ({ openExercise }) => openExercise(app, id, run),
         "The exercise can't be loaded",
       ),
-    leaveExercise() {
-      view.setState({ exercise: undefined });
-      const { simulation } = view.getState();
-      if (simulation?.runText !== undefined) app.setRunInAddress?.(simulation.runText);
-    },
-    continueInSandbox: () => simulate({ cluster: view.getState().cluster }),
   } satisfies Partial<Actions>;
 }
 

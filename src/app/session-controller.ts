@@ -12,7 +12,7 @@ import type { MountOverlay } from "./graph/stage/index.ts";
 import { RuleWatch } from "./incidents/rule-watch.ts";
 import {
   type Session,
-  type SimulationControls,
+  type PlaybackControls,
   type SourceName,
   type ViewStore,
   outdatedAt,
@@ -29,7 +29,7 @@ const MAX_CAPACITY = 4_194_304;
 const RECORDING_CAPACITY = 16_777_216;
 
 export interface SimulationParts {
-  readonly controls: SimulationControls;
+  readonly controls: PlaybackControls;
   readonly overlay: MountOverlay;
 }
 

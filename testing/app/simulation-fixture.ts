@@ -1,7 +1,11 @@
 /** For tests: the true state of a simulated cluster, written by hand. */
 import { START, instant } from "../../src/core/base/index.ts";
 import { setupOf } from "../../src/core/teach/simulation/index.ts";
-import type { SimulatedEntry, SimulatedNode, SimulationState } from "../../src/app/store/index.ts";
+import type {
+  SimulatedEntry,
+  SimulatedNode,
+  SimulationState,
+} from "../../src/app/teach/simulation-view.ts";
 
 export function entry(
   index: number,

@@ -2,7 +2,7 @@
 import { setupOf } from "../../src/core/teach/simulation/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 import { createFakeSink } from "./fake-sink.ts";
-import type { SimulationView } from "../../src/app/store/index.ts";
+import type { SimulationView } from "../../src/app/teach/simulation-view.ts";
 import { fakeJob } from "./fake-job.ts";
 import { fakePort } from "./fake-port.ts";
 import { createSimulation } from "../../src/app/teach/simulation/page/simulation-source.ts";

@@ -1,7 +1,6 @@
 /** Everything that the page can do: panels and stage call these actions and nothing else. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
-import type { SetupOptions } from "../../core/teach/simulation/index.ts";
 import type { Playhead } from "./time-view.ts";
 import type { LessonPlace, PanelTab, Theme, TimeFormat } from "./view-choices.ts";
 
@@ -20,13 +19,13 @@ export interface Actions {
   openAddress(href: string): Promise<void>;
   openSample(): Promise<void>;
   /** Opens a simulated cluster; what the setup leaves out is as in a classroom. */
-  openSimulation(setup?: SetupOptions): Promise<void>;
+  openSimulation(setup?: { readonly voters?: number; readonly seed?: number }): Promise<void>;
   /** Opens the end of a run from its text; complains about an invalid one. */
   openRun(text: string): Promise<void>;
   /** Opens an exercise at its beginning, or the run that was handed in for it. */
   openExercise(id: string, run?: string): Promise<void>;
-  /** Puts the task away, and keeps its cluster. */
-  leaveExercise(): void;
+  /** Starts the open simulation again, with the setup in view. */
+  restartSimulation(): Promise<void>;
   /** Simulates the cluster in view, with its nodes' names and leader, but empty logs. */
   continueInSandbox(): Promise<void>;
   closeSource(): void;

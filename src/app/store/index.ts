@@ -22,26 +22,13 @@ export {
   REFUSALS_LIMIT,
 } from "../../core/stream/observer/index.ts";
 export type {
-  VoteCount,
-  ElectionTimer,
-  FollowerProgress,
-  DroppedExplanations,
-  HuntResult,
-  JobListener,
-  HuntProgress,
-  NetworkConditions,
   JobEvent,
-  SavedRun,
+  JobListener,
   PastView,
-  SimulationControls,
-  SimulationView,
-  TimedExplanation,
-  RunHash,
-  SimulatedEntry,
-  SimulatedMessage,
-  SimulatedNode,
-  SimulationState,
+  PlaybackControls,
   RunRecording,
+  SavedRun,
+  SimulationPlayback,
 } from "./simulation-view.ts";
 export type { TimeMarker, Playhead, TimeView } from "./time-view.ts";
 export {

@@ -16,7 +16,7 @@ import {
 } from "../../core/stream/observer/index.ts";
 import type { Actions, MountedStage } from "./actions.ts";
 import type { LessonPlace, PanelTab, Theme, TimeFormat } from "./view-choices.ts";
-import type { SimulationControls, SimulationView } from "./simulation-view.ts";
+import type { PlaybackControls, SimulationPlayback } from "./simulation-view.ts";
 import type { TimeMarker, Playhead, TimeView } from "./time-view.ts";
 import { createStore } from "zustand/vanilla";
 
@@ -65,13 +65,13 @@ export interface Session {
   /** The clock is stopped: nothing moves until somebody acts. */
   isPaused?(): boolean;
   retry(): void;
-  readonly controls?: SimulationControls;
+  readonly controls?: PlaybackControls;
 }
 
 export interface View {
   readonly session: Session | undefined;
   readonly status: SourceStatus | undefined;
-  readonly simulation: SimulationView | undefined;
+  readonly simulation: SimulationPlayback | undefined;
   /** Undefined while the picture is live. */
   readonly time: TimeView | undefined;
   /** Sorted by time: the viewer's own, and those of a recording. */

@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { controlsOf, simulationOf } from "./simulation-view.ts";
 import { instant } from "../../core/base/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import {
@@ -49,8 +50,9 @@ function opened(begun: SimulationStart) {
   settle();
   const session = () => {
     const { session: open } = view.getState();
-    if (open?.controls === undefined) throw new Error("nothing is open");
-    return { ...open, controls: open.controls };
+    const controls = controlsOf(open);
+    if (open === undefined || controls === undefined) throw new Error("nothing is open");
+    return { ...open, controls };
   };
   const playhead = () => {
     const found = openPlayhead(view, environment);
@@ -82,7 +84,7 @@ function seen({ view, session }: Page) {
   const open = session();
   const { timeline } = open;
   const at = open.playheadTime();
-  const { simulation } = view.getState();
+  const simulation = simulationOf(view.getState());
   const {
     observed,
     version: _,
@@ -250,7 +252,8 @@ describe("a run that is opened far from its beginning", () => {
   };
   /** What the picture says of each node, and what is true of it. */
   const both = ({ view }: Page) => {
-    const { cluster, simulation } = view.getState();
+    const { cluster } = view.getState();
+    const simulation = simulationOf(view.getState());
     const pictured = [...cluster.nodes.values()].map(({ role }) => role);
     const truth = simulation?.state.nodes.map(({ role, status }) =>
       status === "running" ? role : "unknown",

@@ -15,7 +15,7 @@ import {
   startFilm,
 } from "../files/index.ts";
 import { StoredRecording, storedRecordingOf } from "../../files/open/index.ts";
-import type { Actions, Session, SimulationControls, View, ViewStore } from "../../store/index.ts";
+import type { Actions, Session, PlaybackControls, View, ViewStore } from "../../store/index.ts";
 import { shareText } from "../export.text.ts";
 import type { JobControl } from "./use-job.ts";
 
@@ -103,7 +103,7 @@ async function recordingOf(
 }
 
 function recordedRun(
-  controls: SimulationControls,
+  controls: PlaybackControls,
   { signal, onProgress }: JobControl,
 ): Promise<StoredRecording | undefined> {
   return new Promise((resolve, reject) => {

@@ -8,11 +8,11 @@ import {
   runTextUntil,
 } from "../../../core/teach/exercises/index.ts";
 import { inMilliseconds } from "../../../core/teach/simulation/index.ts";
-import { withRun } from "../../browser/index.ts";
+import { setHash, withRun } from "../../browser/index.ts";
 import { exerciseText } from "../exercises.text.ts";
 import { CopyButton } from "../../parts/copy/CopyButton.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
+import { usePage, useView } from "../../parts/page/index.ts";
 import { Button, IconButton } from "../../parts/controls/index.ts";
 import css from "./exercises.css?inline";
 import { useJudgement } from "./use-judgement.ts";
@@ -28,8 +28,8 @@ export function ExerciseBox() {
 function OpenExercise({ exercise }: { exercise: Exercise }) {
   const { id, title, task, level, section, hints } = exercise;
   const [shownHints, setShownHints] = useState(0);
-  const actions = useActions();
-  const runText = useView((view) => view.simulation?.runText);
+  const { view, actions } = usePage();
+  const runText = useView(({ simulation }) => simulation?.runText);
   const judgement = useJudgement(exercise, runText);
   const isDone = judgement?.type === "done";
   /** A solved run ends where it was solved, so that whoever opens the link sees that moment. */
@@ -38,16 +38,18 @@ function OpenExercise({ exercise }: { exercise: Exercise }) {
     const solved = isDone ? runTextUntil(text, judgement.at) : text;
     return withRun(window.location.href, solved, id);
   };
+  /** Puts the task away and keeps its cluster. */
+  const leave = (): void => {
+    view.setState({ exercise: undefined });
+    if (runText !== undefined) setHash({ run: runText });
+  };
+
   return (
     <section className="exercise" aria-label={exerciseText.label}>
       <div className="exercise-head">
         <h2>{title}</h2>
         <span className="muted small">{exerciseText.kind(level, section)}</span>
-        <IconButton
-          icon="close"
-          label={exerciseText.leave}
-          onClick={() => actions.leaveExercise()}
-        />
+        <IconButton icon="close" label={exerciseText.leave} onClick={leave} />
       </div>
       <p className="exercise-task">{task}</p>
       <p className="exercise-banner" aria-hidden="true">

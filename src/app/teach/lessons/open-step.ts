@@ -4,7 +4,8 @@ import { createStore } from "zustand/vanilla";
 import { START, duration } from "../../../core/base/index.ts";
 import { decodeRun, encodeRun, inMilliseconds } from "../../../core/teach/simulation/index.ts";
 import { LECTURE_RUN, readAddress } from "../../browser/index.ts";
-import type { LessonPlace, Session, SimulationState, View } from "../../store/index.ts";
+import type { LessonPlace, Session, View } from "../../store/index.ts";
+import { type SimulationState, controlsOf, simulationOf } from "../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { PageContextValue } from "../../parts/page/index.ts";
 import { type StepInLesson, findStep, missingStepText } from "./lesson-plans.ts";
@@ -66,9 +67,9 @@ export async function openStep(requested: LessonPlace, page: PageContextValue): 
   if (openStepState.getState().requested !== requested) return true;
   // Leaves the past first: else the live state that this brings back would pass for the step.
   view.getState().session?.playhead?.pauseLive();
-  openStepState.setState({ previousState: view.getState().simulation?.state });
+  openStepState.setState({ previousState: simulationOf(view.getState())?.state });
   const { run, step } = found.planned;
-  const controls = view.getState().session?.controls;
+  const controls = controlsOf(view.getState().session);
   controls?.setSpeed(step.speed ?? 1);
   controls?.openRun(encodeRun(run), instantOfPlace(found.planned, requested));
   // The lesson's page plays it.
@@ -99,17 +100,21 @@ async function openLectureRun(
   // The viewer may have gone on meanwhile.
   const isWanted = (): boolean => openStepState.getState().requested === requested;
   if (!isWanted()) return true;
-  if (session?.controls === undefined) return false;
+  const controls = controlsOf(session);
+  if (controls === undefined) return false;
   openStepState.setState({ session });
   actions.setPanelOpen(true);
   await waitUntil(view, (state) => state.session !== session || state.simulation !== undefined);
   if (!isWanted() || view.getState().session !== session) return true;
-  session.controls.openRun(text, START);
-  session.controls.pause();
-  const before = view.getState().simulation?.state;
-  await waitUntil(view, (state) => state.session !== session || state.simulation?.state !== before);
+  controls.openRun(text, START);
+  controls.pause();
+  const before = simulationOf(view.getState())?.state;
+  await waitUntil(
+    view,
+    (state) => state.session !== session || simulationOf(state)?.state !== before,
+  );
   if (isWanted() && view.getState().session === session)
-    session.controls.playFor(duration(inMilliseconds(until)));
+    controls.playFor(duration(inMilliseconds(until)));
   return true;
 }
 

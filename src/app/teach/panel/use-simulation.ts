@@ -1,10 +1,12 @@
 /** The open simulation with its controls, and its selected node. */
-import type {
-  SimulationControls,
-  SimulationView,
-  SimulatedNode,
-  SimulationState,
-} from "../../store/index.ts";
+import {
+  type SimulatedNode,
+  type SimulationControls,
+  type SimulationState,
+  type SimulationView,
+  controlsOf,
+  simulationOf,
+} from "../simulation-view.ts";
 import { useView } from "../../parts/page/index.ts";
 
 export interface OpenSimulation {
@@ -14,8 +16,8 @@ export interface OpenSimulation {
 
 /** Undefined while another source is open, or until the first state has arrived. */
 export function useSimulation(): OpenSimulation | undefined {
-  const simulation = useView((view) => view.simulation);
-  const controls = useView((view) => view.session?.controls);
+  const simulation = useView(simulationOf);
+  const controls = useView((view) => controlsOf(view.session));
   return simulation === undefined || controls === undefined ? undefined : { simulation, controls };
 }
 

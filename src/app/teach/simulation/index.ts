@@ -1,3 +1,8 @@
-export type { OpenPort } from "./protocol/engine-protocol.ts";
 export { simulationState } from "./engine/simulation-state.ts";
-export { type SimulationStart, openSimulation } from "./page/open-simulation.ts";
+export {
+  type SimulationHost,
+  type SimulationOpener,
+  type SimulationStart,
+  createSimulationOpener,
+  openSimulation,
+} from "./page/open-simulation.ts";

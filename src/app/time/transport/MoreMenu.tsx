@@ -27,7 +27,7 @@ interface TimeMenuProps {
 }
 
 export function MoreMenu(props: TimeMenuProps) {
-  const { view } = usePage();
+  const { view, actions } = usePage();
   const capture = captureOf(view);
   const isRecording = useStore(capture.state, ({ recorder }) => recorder !== undefined);
   const hasPlots = usePlots();
@@ -73,7 +73,7 @@ export function MoreMenu(props: TimeMenuProps) {
                 {
                   id: "restart",
                   label: timeText.restart,
-                  onChoose: () => session?.controls?.restart(simulation.state.setup),
+                  onChoose: () => void actions.restartSimulation(),
                 },
               ]),
           ...(session === undefined ? [] : [historyItem(session)]),

@@ -4,8 +4,8 @@ import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import type {
   TimeMarker,
   Playhead,
-  SimulationControls,
-  SimulationView,
+  PlaybackControls,
+  SimulationPlayback,
   TimeView,
 } from "../../store/index.ts";
 import type { Enqueue } from "./command-queue.ts";
@@ -47,8 +47,8 @@ export interface TimeSource {
   liveSimulation(): LiveSimulation | undefined;
 }
 
-interface LiveSimulation extends Pick<SimulationView, "playing" | "speed"> {
-  readonly controls: Pick<SimulationControls, "play" | "pause" | "step" | "setSpeed">;
+interface LiveSimulation extends Pick<SimulationPlayback, "playing" | "speed"> {
+  readonly controls: Pick<PlaybackControls, "play" | "pause" | "step" | "setSpeed">;
 }
 
 /** The controls as functions that may answer with a promise, for the queue to wait for. */

@@ -4,8 +4,8 @@ import { instant } from "../../../core/base/index.ts";
 import {
   type Playhead,
   type Session,
-  type SimulationControls,
-  type SimulationView,
+  type PlaybackControls,
+  type SimulationPlayback,
   type TimeView,
   createViewStore,
 } from "../../store/index.ts";
@@ -23,9 +23,9 @@ function liveSimulation() {
     pause: () => calls.push("halt"),
     step: () => calls.push("event"),
     setSpeed: (speed: number) => calls.push(`own speed ${speed}`),
-  } as unknown as SimulationControls;
+  } as unknown as PlaybackControls;
   const session: Session = { ...fakeSession(() => instant(9_000)), controls };
-  const simulation = { playing: true, speed: 5 } as SimulationView;
+  const simulation = { playing: true, speed: 5 } as SimulationPlayback;
   const view = createViewStore({ session, simulation });
   const time = (change: Partial<TimeView>): void => {
     const before = view.getState().time ?? ({ playing: false, speed: 1, from: 0 } as TimeView);

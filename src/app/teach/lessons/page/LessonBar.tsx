@@ -1,5 +1,6 @@
 /** The bar above a lesson: its title, all steps, the projector view, and the way out. */
 import { useState } from "react";
+import { simulationOf, controlsOf } from "../../simulation-view.ts";
 import { readAddress, updateAddress } from "../../../browser/index.ts";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import { shortcutOf } from "../../../keys/key-table.ts";
@@ -21,13 +22,14 @@ export function LessonBar(props: { found: StepInLesson | undefined; onProject: (
   const [isListed, setListed] = useState(false);
   const lesson = found?.plan.lesson;
   const leave = (): void => {
-    const { simulation, session } = view.getState();
+    const simulation = simulationOf(view.getState());
+    const controls = controlsOf(view.getState().session);
     const text = simulation?.runText;
     actions.setLesson(undefined);
     updateAddress({ lecture: undefined, run: undefined });
-    // Opened again up to here, the run no longer has the lesson's later actions.
+    // Reopening the run at this instant drops the actions that the lesson had yet to perform.
     if (simulation !== undefined && text !== undefined) {
-      session?.controls?.openRun(text, simulation.state.at);
+      controls?.openRun(text, simulation.state.at);
     }
   };
   return (

@@ -2,7 +2,8 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import { type Instant, duration, since } from "../../../../core/base/index.ts";
 import { readAddress, setHash } from "../../../browser/index.ts";
-import type { LessonPlace, SimulationState } from "../../../store/index.ts";
+import type { LessonPlace } from "../../../store/index.ts";
+import { type SimulationState, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { useActions, usePage, useView } from "../../../parts/page/index.ts";
 import { type StepInLesson, instantOf, placeAfter, placeBefore } from "../lesson-plans.ts";
 import { markFinished } from "../lesson-progress.ts";
@@ -36,7 +37,7 @@ export function useStep(place: StopPlace, found: StepInLesson, isProjected: bool
   const { planned } = found;
   const { view } = usePage();
   const actions = useActions();
-  const simulation = useView((view) => view.simulation?.state);
+  const simulation = useView((view) => simulationOf(view)?.state);
   const isOpen = useIsStepOpen(place, simulation);
   const [answered, setAnswered] = useState<LessonPlace | undefined>(undefined);
   const isAnswered = place.part === "end" || answered === place;
@@ -51,9 +52,9 @@ export function useStep(place: StopPlace, found: StepInLesson, isProjected: bool
   const key = `${place.id}/${planned.step.id}`;
 
   const playTo = (end: Instant): void => {
-    const { simulation: now, session } = view.getState();
+    const now = simulationOf(view.getState());
     const left = now === undefined ? 0 : since(now.state.at, end);
-    if (left > 0) session?.controls?.playFor(duration(left));
+    if (left > 0) controlsOf(view.getState().session)?.playFor(duration(left));
   };
   const playOn = useEffectEvent((end: Instant): void => {
     if (place.part === undefined) playTo(end);

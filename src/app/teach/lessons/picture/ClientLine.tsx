@@ -1,6 +1,6 @@
 /** The newest request of a client and its answer, below logs that take the picture's place. */
 import type { ClientRequest } from "../../../../core/teach/lessons/index.ts";
-import type { SimulationState } from "../../../store/index.ts";
+import type { SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
 
 export function ClientLine(props: { state: SimulationState; request: ClientRequest | undefined }) {

@@ -1,6 +1,6 @@
 /** The parts of the paper's figure that a lesson has shown so far; those to come are empty. */
 import type { LessonPlan, PlannedStep } from "../../../../core/teach/lessons/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { useActions } from "../../../parts/page/index.ts";
 import { Button } from "../../../parts/controls/index.ts";

@@ -1,7 +1,7 @@
 /** The logs of a lesson: a row for each server, a column for each index. */
 import type { CSSProperties } from "react";
 import type { LogMarks, PlannedStep } from "../../../../core/teach/lessons/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { type LogCell, type LogRow, askedFrames, logRows } from "./log-cells.ts";
 import { ServerIcon } from "./ServerShape.tsx";
@@ -156,7 +156,7 @@ function Vote(props: { node: SimulatedNode; state: SimulationState; style: CSSPr
   );
   const isGiven = node.term === newest && node.votedFor === asking?.uuid;
   const isRefused = asking?.ballot?.refused.includes(node.uuid) === true;
-  const answer = isGiven ? "given" : isRefused || asking?.role === "leader" ? "refused" : "asked";
+  const answer = isGiven ? "given" : isRefused || asking?.role === "leader" ? "denied" : "asked";
   return <span className={`log-vote ${answer}`} style={style} />;
 }
 

@@ -1,7 +1,7 @@
 /** The moving parts of a lesson's picture: messages, and the time left on the election timers. */
 import { type Instant, clamp } from "../../../../core/base/index.ts";
 import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
-import type { SimulatedMessage, SimulationState } from "../../../store/index.ts";
+import type { SimulatedMessage, SimulationState } from "../../simulation-view.ts";
 import type { RingLayout } from "./ring-layout.ts";
 import { groupsOf } from "./server-status.ts";
 import { usePlayheadTime } from "./use-playhead-time.ts";

@@ -3,7 +3,7 @@ import { useRef } from "react";
 import type { Instant } from "../../../../core/base/index.ts";
 import type { ClientRequest } from "../../../../core/teach/lessons/index.ts";
 import { networkCut } from "../../../../core/picture/scene/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { ClientBox } from "./ClientBox.tsx";
 import { ElectionTimers, Messages } from "./MovingParts.tsx";

@@ -1,6 +1,6 @@
 /** Name, role, term and votes of a server in the picture of a lesson. */
 import type { Point } from "../../../../core/base/index.ts";
-import type { SimulatedNode } from "../../../store/index.ts";
+import type { SimulatedNode } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
 import type { RingLayout } from "./ring-layout.ts";
 import { roleText, statusOfServer, termClass, voterCount } from "./server-status.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { START, requireValue } from "../../../../core/base/index.ts";
 import { setupOf } from "../../../../core/teach/simulation/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { findStep } from "../lesson-plans.ts";
 import { askedFrames, columnCount, logRows } from "./log-cells.ts";
 import { roleText, voterCount, withNewLearners } from "./server-status.ts";

@@ -1,6 +1,6 @@
 /** The logs of a lesson as cells: which entries are committed, asked about, new or on their way. */
 import type { EntryId, PlannedStep } from "../../../../core/teach/lessons/index.ts";
-import type { SimulatedEntry, SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedEntry, SimulatedNode, SimulationState } from "../../simulation-view.ts";
 
 export interface LogCell {
   readonly index: number;

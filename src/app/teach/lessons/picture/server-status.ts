@@ -1,6 +1,6 @@
 /** A server's status in the pictures of a lesson. */
 import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
 
 export function statusOfServer({ status, role }: SimulatedNode): NodeStatus {

@@ -1,5 +1,6 @@
 /** The instant in view, new in each animation frame while the simulation plays. */
 import { useEffect, useState } from "react";
+import { simulationOf } from "../../simulation-view.ts";
 import { type Instant, instant } from "../../../../core/base/index.ts";
 import { usePage, useView } from "../../../parts/page/index.ts";
 
@@ -7,7 +8,7 @@ import { usePage, useView } from "../../../parts/page/index.ts";
 export function usePlayheadTime(fixed?: Instant): Instant {
   const { view } = usePage();
   const isPlaying = useView(({ simulation }) => simulation?.playing === true);
-  const stoppedAt = useView(({ simulation }) => simulation?.state.at ?? instant(0));
+  const stoppedAt = useView((state) => simulationOf(state)?.state.at ?? instant(0));
   const [now, setNow] = useState<Instant>(stoppedAt);
   useEffect(() => {
     if (!isPlaying) return undefined;

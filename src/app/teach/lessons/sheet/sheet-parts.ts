@@ -7,7 +7,7 @@ import {
 } from "../../../../core/teach/lessons/index.ts";
 import { replay } from "../../../../core/teach/simulation/index.ts";
 import { simulationState } from "../../simulation/index.ts";
-import type { SimulationState } from "../../../store/index.ts";
+import type { SimulationState } from "../../simulation-view.ts";
 
 export interface SheetPart {
   readonly planned: PlannedStep;

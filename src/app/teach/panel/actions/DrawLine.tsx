@@ -2,7 +2,8 @@
 import { actionsText } from "../../simulation.text.ts";
 import { type PointerEvent, useEffect, useEffectEvent, useRef, useState } from "react";
 import type { Point } from "../../../../core/base/index.ts";
-import type { StageControls, SimulationState } from "../../../store/index.ts";
+import type { StageControls } from "../../../store/index.ts";
+import type { SimulationState } from "../../simulation-view.ts";
 import { existingNodes } from "../use-simulation.ts";
 import {
   type DrawnLine,

@@ -2,7 +2,7 @@
 import { actionsText } from "../../simulation.text.ts";
 import { useId, useState } from "react";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import type { NetworkConditions } from "../../../store/index.ts";
+import type { NetworkConditions } from "../../simulation-view.ts";
 import type { OpenSimulation } from "../use-simulation.ts";
 
 /** Lost messages of a thousand. */

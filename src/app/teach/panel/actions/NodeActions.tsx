@@ -2,7 +2,7 @@
 import { actionsText } from "../../simulation.text.ts";
 import { useId, Fragment, useState } from "react";
 import { statusOf } from "../../../../core/stream/cluster/index.ts";
-import type { SimulationControls, SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationControls, SimulationState } from "../../simulation-view.ts";
 import { useActions, useView } from "../../../parts/page/index.ts";
 import { Button, MarkedText, Select, StatusGlyph } from "../../../parts/controls/index.ts";
 import { nodeActions, nextValue } from "./node-actions.ts";

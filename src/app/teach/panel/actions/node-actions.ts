@@ -1,7 +1,7 @@
 /** The actions for one node, for its buttons and its menu. */
 import { actionsText, nodeActionText } from "../../simulation.text.ts";
 import type { Action } from "../../../../core/teach/simulation/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 
 export interface NodeActionItem {
   readonly id: string;

@@ -1,9 +1,10 @@
 /** Marks a simulation in which a rule of Raft is switched off, so that nobody takes it for Raft. */
+import { simulationOf } from "../../simulation-view.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { useView } from "../../../parts/page/index.ts";
 
 export function ModifiedMark() {
-  const broken = useView((view) => view.simulation?.state.brokenRules);
+  const broken = useView((view) => simulationOf(view)?.state.brokenRules);
   if (broken === undefined || broken.length === 0) return null;
   return (
     <span className="modified-mark small" title={brokenRulesText.switchedOff(broken)}>

@@ -4,7 +4,7 @@ import { createStore } from "zustand/vanilla";
 import { instant } from "../../../../core/base/index.ts";
 import type { Fault } from "../../../../core/teach/raft/index.ts";
 import { encodeRun, inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import type { HuntResult, HuntProgress, SimulationControls } from "../../../store/index.ts";
+import type { HuntProgress, HuntResult, SimulationControls } from "../../simulation-view.ts";
 import { classroom } from "../classroom.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { speedAfter } from "../../../time/transport/speed-scale.ts";

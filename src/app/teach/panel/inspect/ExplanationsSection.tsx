@@ -2,7 +2,7 @@
 import { explanationsText } from "../../simulation.text.ts";
 import { memo, useState } from "react";
 import type { ExplainedKind } from "../../../../core/teach/simulation/index.ts";
-import type { TimedExplanation } from "../../../store/index.ts";
+import type { TimedExplanation } from "../../simulation-view.ts";
 import { formatInstant, useActions, useView } from "../../../parts/page/index.ts";
 import { Button, Select, nodeLabel } from "../../../parts/controls/index.ts";
 import type { OpenSimulation } from "../use-simulation.ts";

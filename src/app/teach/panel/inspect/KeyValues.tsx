@@ -1,7 +1,7 @@
 /** The keys and values in the selected node's state machine. */
 import { actionsText, logsText } from "../../simulation.text.ts";
 import { displayText } from "../../../../core/base/index.ts";
-import type { SimulationState } from "../../../store/index.ts";
+import type { SimulationState } from "../../simulation-view.ts";
 import { useSelectedNode } from "../use-simulation.ts";
 
 const KEY_LIMIT = 50;

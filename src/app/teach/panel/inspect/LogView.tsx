@@ -2,7 +2,7 @@
 import { logsText } from "../../simulation.text.ts";
 import { memo, useEffect, useRef, useState } from "react";
 import { displayText } from "../../../../core/base/index.ts";
-import type { SimulationState } from "../../../store/index.ts";
+import type { SimulationState } from "../../simulation-view.ts";
 import { useActions, useView } from "../../../parts/page/index.ts";
 import { type LogCell, type LogRow, entryText, logTable } from "./log-table.ts";
 import { Button } from "../../../parts/controls/index.ts";

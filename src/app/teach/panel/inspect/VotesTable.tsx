@@ -1,6 +1,6 @@
 /** A table of terms, votes and commit indexes. */
 import { logsText } from "../../simulation.text.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { useActions, useView } from "../../../parts/page/index.ts";
 import { Button, NodeName } from "../../../parts/controls/index.ts";
 import { existingNodes } from "../use-simulation.ts";

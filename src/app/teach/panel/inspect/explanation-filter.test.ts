@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
-import type { TimedExplanation } from "../../../store/index.ts";
+import type { TimedExplanation } from "../../simulation-view.ts";
 import { NO_FILTER, filterExplanations } from "./explanation-filter.ts";
 
 const explanation = (

@@ -1,6 +1,6 @@
 /** Filters the explanations of a run by kind and node. */
 import type { ExplainedKind } from "../../../../core/teach/simulation/index.ts";
-import type { TimedExplanation } from "../../../store/index.ts";
+import type { TimedExplanation } from "../../simulation-view.ts";
 
 export interface ExplanationFilter {
   /** Undefined for all. */

@@ -1,6 +1,6 @@
 /** Computes the table of logs: a row for each node, a column for each index. */
 import { logsText } from "../../simulation.text.ts";
-import type { SimulatedEntry, SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedEntry, SimulatedNode, SimulationState } from "../../simulation-view.ts";
 
 export interface LogRow {
   readonly node: SimulatedNode;

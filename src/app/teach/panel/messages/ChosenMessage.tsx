@@ -3,7 +3,7 @@ import { messageText } from "../../simulation.text.ts";
 import { useId, useState } from "react";
 import { type Instant, displayText, since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import type { SimulatedMessage } from "../../../store/index.ts";
+import type { SimulatedMessage } from "../../simulation-view.ts";
 import { formatInstant, useView } from "../../../parts/page/index.ts";
 import { KindName } from "../../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../../parts/kinds/KindSwatch.tsx";

@@ -9,7 +9,7 @@ import { ProjectorMode } from "../stage/ProjectorMode.tsx";
 import { NewCluster } from "./NewCluster.tsx";
 import { RunTrace } from "./RunTrace.tsx";
 import { SaveRun } from "./SaveRun.tsx";
-import type { SimulationView } from "../../../store/index.ts";
+import type { SimulationView } from "../../simulation-view.ts";
 import type { OpenSimulation } from "../use-simulation.ts";
 import { Button } from "../../../parts/controls/index.ts";
 

@@ -3,7 +3,7 @@ import { runText as text } from "../../simulation.text.ts";
 import { useEffect, useRef, useState } from "react";
 import type { Result } from "../../../../core/base/index.ts";
 import { decodeRun, encodeRun } from "../../../../core/teach/simulation/index.ts";
-import type { RunHash } from "../../../store/index.ts";
+import type { RunHash } from "../../simulation-view.ts";
 import { CopyButton } from "../../../parts/copy/CopyButton.tsx";
 import type { OpenSimulation } from "../use-simulation.ts";
 import { Button } from "../../../parts/controls/index.ts";

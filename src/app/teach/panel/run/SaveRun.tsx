@@ -1,7 +1,7 @@
 /** Saves the run as a recording, and shows the progress. */
 import { runText } from "../../simulation.text.ts";
 import { type SaveStatus, saveRun, useSaveStatus } from "./save-run.ts";
-import type { SimulationControls } from "../../../store/index.ts";
+import type { SimulationControls } from "../../simulation-view.ts";
 import { Button } from "../../../parts/controls/index.ts";
 
 export function SaveRun({ controls }: { controls: SimulationControls }) {

@@ -2,7 +2,8 @@
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { download } from "../../../capture/recorder/index.ts";
-import type { SimulationControls, RunRecording } from "../../../store/index.ts";
+import type { RunRecording } from "../../../store/index.ts";
+import type { SimulationControls } from "../../simulation-view.ts";
 
 export type SaveStatus =
   /** `part`: 0 to 1. */

@@ -3,7 +3,7 @@ import { actionsText } from "../../simulation.text.ts";
 import { useState } from "react";
 import type { Point } from "../../../../core/base/index.ts";
 import type { Action } from "../../../../core/teach/simulation/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { MenuList } from "../../../parts/menu/MenuList.tsx";
 import { nodeActions, quickActions } from "../actions/node-actions.ts";
 

@@ -1,5 +1,6 @@
 /** Opens a node's menu: by a right click, the menu key, Shift+F10 or a long press on the stage. */
 import { useEffect } from "react";
+import { simulationOf } from "../../simulation-view.ts";
 import { type Point, distance } from "../../../../core/base/index.ts";
 import type { MountedStage, ViewStore } from "../../../store/index.ts";
 import { actionOf } from "../../../keys/key-table.ts";
@@ -93,7 +94,7 @@ function nodeAt(
   const here = { x: at.x - box.left, y: at.y - box.top };
   let found: string | undefined;
   let nearest = REACH;
-  for (const { uuid } of view.getState().simulation?.state.nodes ?? []) {
+  for (const { uuid } of simulationOf(view.getState())?.state.nodes ?? []) {
     const position = stage.positionOf(uuid);
     const away = position === undefined ? Infinity : distance(here, position);
     if (away <= nearest) [found, nearest] = [uuid, away];

@@ -17,7 +17,7 @@ import {
   hostOf,
   setupOf,
 } from "../../../../core/teach/simulation/index.ts";
-import type { TimedExplanation } from "../../../store/index.ts";
+import type { TimedExplanation } from "../../simulation-view.ts";
 import type {
   EngineResponse,
   EngineStatus,

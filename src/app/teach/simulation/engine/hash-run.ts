@@ -7,7 +7,7 @@ import {
   replay,
 } from "../../../../core/teach/simulation/index.ts";
 import type { Close } from "../../../sources/index.ts";
-import type { RunHash } from "../../../store/index.ts";
+import type { RunHash } from "../../simulation-view.ts";
 import type { OpenJob } from "../protocol/job.ts";
 import { instantOf } from "../protocol/simulation-time.ts";
 

@@ -10,7 +10,7 @@ import {
   simplifySteps,
   violationIn,
 } from "../../../../core/teach/simulation/index.ts";
-import type { HuntResult, HuntProgress } from "../../../store/index.ts";
+import type { HuntProgress, HuntResult } from "../../simulation-view.ts";
 import type { Violation } from "../../../../core/teach/invariants/index.ts";
 
 type HuntProcess = Generator<HuntProgress, HuntResult | undefined>;

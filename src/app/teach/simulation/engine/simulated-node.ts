@@ -12,11 +12,11 @@ import {
 } from "../../../../core/teach/raft/index.ts";
 import { type Host, inMilliseconds } from "../../../../core/teach/simulation/index.ts";
 import type {
-  VoteCount,
   ElectionTimer,
   SimulatedEntry,
   SimulatedNode,
-} from "../../../store/index.ts";
+  VoteCount,
+} from "../../simulation-view.ts";
 import { entryText } from "./entry-text.ts";
 import type { ExpectedTerm } from "./expected-terms.ts";
 

@@ -1,7 +1,7 @@
 /** The true state of a world, as the panels and the picture show it. */
 import type { RaftMessage } from "../../../../core/teach/raft/index.ts";
 import type { NetworkPacket, World } from "../../../../core/teach/simulation/index.ts";
-import type { SimulatedMessage, SimulationState } from "../../../store/index.ts";
+import type { SimulatedMessage, SimulationState } from "../../simulation-view.ts";
 import { entryText, fieldValueText } from "./entry-text.ts";
 import { simulatedNode, uuidOf } from "./simulated-node.ts";
 import { expectedTerms } from "./expected-terms.ts";

@@ -1,7 +1,7 @@
 /** Computes the overlay from the simulation's state at an instant. */
 import { type Instant, clamp } from "../../../../core/base/index.ts";
 import { NODE_FLAG, type NetworkCut, networkCut } from "../../../../core/picture/scene/index.ts";
-import type { SimulatedNode, SimulationState } from "../../../store/index.ts";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import type { PicturePositions } from "./message-positions.ts";
 import { NO_GROUP, type OverlayScene, VOTE, VOTES_DRAWN, ensureRoom } from "./overlay-scene.ts";
 

@@ -6,7 +6,7 @@ import {
   flightMsOf,
   updatePacketPaths,
 } from "../../../../core/picture/scene/index.ts";
-import type { SimulatedMessage } from "../../../store/index.ts";
+import type { SimulatedMessage } from "../../simulation-view.ts";
 
 /** Larger than the symbol, for fingers. */
 const REACH = 12;

@@ -2,7 +2,7 @@
 import { type Instant, type Point, instant } from "../../../../core/base/index.ts";
 import type { SceneNodes } from "../../../../core/picture/scene/index.ts";
 import type { MountOverlay, Overlay, OverlayFrame } from "../../../graph/stage/index.ts";
-import type { SimulationView } from "../../../store/index.ts";
+import type { SimulationView } from "../../simulation-view.ts";
 import { composeOverlay } from "./compose-overlay.ts";
 import { drawOverlay } from "./draw-overlay.ts";
 import { createOverlayScene } from "./overlay-scene.ts";

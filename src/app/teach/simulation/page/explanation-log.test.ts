@@ -8,7 +8,7 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import { FakeEnvironment } from "../../../../../testing/app/fake-environment.ts";
 import { createFakeSink } from "../../../../../testing/app/fake-sink.ts";
-import type { SimulationView, TimedExplanation } from "../../../store/index.ts";
+import type { SimulationView, TimedExplanation } from "../../simulation-view.ts";
 import { fakeJob } from "../../../../../testing/app/fake-job.ts";
 import { fakePort } from "../../../../../testing/app/fake-port.ts";
 import { createSimulation } from "./simulation-source.ts";

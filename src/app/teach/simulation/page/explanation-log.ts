@@ -1,6 +1,6 @@
 /** The latest explanations, and until when older ones were dropped. */
 import { type Instant, instant } from "../../../../core/base/index.ts";
-import type { DroppedExplanations, TimedExplanation } from "../../../store/index.ts";
+import type { DroppedExplanations, TimedExplanation } from "../../simulation-view.ts";
 
 const EXPLANATION_LIMIT = 500;
 

@@ -4,7 +4,8 @@
  * simulation first.
  */
 import { type Duration, duration, later, since } from "../../../../core/base/index.ts";
-import type { Session, SimulationControls } from "../../../store/index.ts";
+import type { Session } from "../../../store/index.ts";
+import type { SimulationControls } from "../../simulation-view.ts";
 
 /** `session`: that of this simulation; undefined once another source is open. */
 export function forkOnAction(

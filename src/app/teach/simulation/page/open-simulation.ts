@@ -4,7 +4,9 @@ import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import { type SetupOptions, decodeRun } from "../../../../core/teach/simulation/index.ts";
 import type { BrowserEnvironment, Source } from "../../../sources/index.ts";
 import type { MountOverlay } from "../../../graph/stage/index.ts";
-import type { SimulationView, SourceName, ViewStore } from "../../../store/index.ts";
+import type { SourceName, ViewStore } from "../../../store/index.ts";
+import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
+import type { SessionController } from "../../../session-controller.ts";
 import { forkOnAction } from "./fork-on-action.ts";
 import { overlayOf } from "../overlay/overlay.ts";
 import type { OpenPort } from "../protocol/engine-protocol.ts";
@@ -33,6 +35,34 @@ export interface OpenedSimulation extends Simulation {
   readonly overlay: MountOverlay;
 }
 
+/** The page that shows a simulation. */
+export interface SimulationHost extends OpenSimulationDeps {
+  readonly controller: SessionController;
+  showInAddress(url: undefined): void;
+}
+
+export type SimulationOpener = ReturnType<typeof createSimulationOpener>;
+
+export function createSimulationOpener(host: SimulationHost) {
+  const { view, controller } = host;
+  return {
+    /** Replaces the open source. `exercise`: the id of the one that the simulation belongs to. */
+    open(start: SimulationStart, exercise?: string): void {
+      const opened = openSimulation(start, host);
+      if (!opened.ok) return view.setState({ complaint: opened.error });
+      const { name, source, ...parts } = opened.value;
+      host.showInAddress(undefined);
+      view.setState({ tab: "simulation" });
+      controller.open(name, source, parts);
+      view.setState({ exercise, ...(exercise !== undefined && { panelOpen: true }) });
+    },
+    restart(): void {
+      const setup = simulationOf(view.getState())?.state.setup;
+      if (setup !== undefined) controlsOf(view.getState().session)?.restart(setup);
+    },
+  };
+}
+
 /** Returns a sentence when the text is not a valid run. */
 export function openSimulation(
   start: SimulationStart,
@@ -52,7 +82,7 @@ export function openSimulation(
       if (view.getState().session?.playhead === undefined) address.update(simulation.runText);
     },
   });
-  const overlay = overlayOf(() => view.getState().simulation);
+  const overlay = overlayOf(() => simulationOf(view.getState()));
   const name = nameOf(first.value, view);
   const controls = forkOnAction(opened.controls, () => {
     const { session } = view.getState();
@@ -67,7 +97,7 @@ function nameOf({ request }: FirstRequest, view: ViewStore): SourceName {
     type: "simulation",
     get title() {
       // Nodes can be added and removed while it runs.
-      const nodes = view.getState().simulation?.state.nodes;
+      const nodes = simulationOf(view.getState())?.state.nodes;
       const present = nodes?.filter(({ status }) => status !== "removed").length;
       const count = present ?? voters + learners;
       return countOf(count, "node");

@@ -3,7 +3,8 @@
  * meanwhile, the next request is for the latest instant.
  */
 import type { Microseconds } from "../../../../core/teach/simulation/index.ts";
-import type { PastView, TimedExplanation } from "../../../store/index.ts";
+import type { PastView } from "../../../store/index.ts";
+import type { TimedExplanation } from "../../simulation-view.ts";
 import type { EngineStatus } from "../protocol/engine-protocol.ts";
 import { timeOf } from "../protocol/simulation-time.ts";
 

@@ -5,7 +5,7 @@
 import type { Instant } from "../../../../core/base/index.ts";
 import type { Microseconds } from "../../../../core/teach/simulation/index.ts";
 import type { Sink } from "../../../sources/index.ts";
-import type { TimedExplanation } from "../../../store/index.ts";
+import type { TimedExplanation } from "../../simulation-view.ts";
 import type { EngineResponse, EngineStatus, TimedFrame } from "../protocol/engine-protocol.ts";
 import { instantOf } from "../protocol/simulation-time.ts";
 import { ExplanationLog } from "./explanation-log.ts";

@@ -1,6 +1,6 @@
 /** The dependencies of a simulation, and its first request. */
 import type { BrowserEnvironment } from "../../../sources/index.ts";
-import type { SimulationView } from "../../../store/index.ts";
+import type { SimulationView } from "../../simulation-view.ts";
 import type { OpenJob } from "../protocol/job.ts";
 import type { EngineRequest, OpenPort } from "../protocol/engine-protocol.ts";
 

@@ -18,7 +18,7 @@ import {
   inMilliseconds,
 } from "../../../../core/teach/simulation/index.ts";
 import type { Close, Sink } from "../../../sources/index.ts";
-import type { PastView, SimulationView } from "../../../store/index.ts";
+import type { PastView } from "../../../store/index.ts";
 import { SimulationClock } from "./simulation-clock.ts";
 import type { EngineResponse, EngineRequest } from "../protocol/engine-protocol.ts";
 import { PastState } from "./past-state.ts";
@@ -295,6 +295,6 @@ export class SimulationPlayer {
       chosenMessage: this.#chosenMessage,
       completeFrom: instantOf(completeFrom),
       savedRuns: this.replaced.list,
-    } satisfies SimulationView);
+    });
   }
 }

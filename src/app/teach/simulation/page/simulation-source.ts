@@ -2,7 +2,7 @@
 import { clamp, instant } from "../../../../core/base/index.ts";
 import { decodeRun } from "../../../../core/teach/simulation/index.ts";
 import type { Close, Source } from "../../../sources/index.ts";
-import type { SimulationControls } from "../../../store/index.ts";
+import type { SimulationControls } from "../../simulation-view.ts";
 import type { Job, JobEventOf } from "../protocol/job.ts";
 import type { FirstRequest, SimulationDeps } from "./simulation-deps.ts";
 import { SimulationPlayer } from "./simulation-player.ts";

@@ -1,6 +1,6 @@
 /** Requests from the page to the simulation engine and its responses, as data for a worker. */
 import type { Action, Microseconds, Run, Setup } from "../../../../core/teach/simulation/index.ts";
-import type { TimedExplanation, SimulationState } from "../../../store/index.ts";
+import type { SimulationState, TimedExplanation } from "../../simulation-view.ts";
 
 export type EngineRequest =
   /** Starts a new cluster. */

@@ -5,13 +5,8 @@
 import type { FaultId } from "../../../../core/teach/raft/index.ts";
 import type { Run } from "../../../../core/teach/simulation/index.ts";
 import type { Close } from "../../../sources/index.ts";
-import type {
-  HuntResult,
-  HuntProgress,
-  JobEvent,
-  RunHash,
-  RunRecording,
-} from "../../../store/index.ts";
+import type { JobEvent, RunRecording } from "../../../store/index.ts";
+import type { HuntProgress, HuntResult, RunHash } from "../../simulation-view.ts";
 
 export type Job =
   | { readonly type: "write"; readonly run: Run }

@@ -1,0 +1,14 @@
+/** Opens an exercise. Loaded on its own, because a plain simulation needs no exercises. */
+import { displayText } from "../../core/base/index.ts";
+import { EXERCISES, startTextOf } from "../../core/teach/exercises/index.ts";
+import { type SimulationHost, createSimulationOpener } from "./simulation/index.ts";
+
+/** At its beginning, or at the end of the `run` that was handed in for it. */
+export function openExercise(host: SimulationHost, id: string, run: string | undefined): void {
+  const exercise = EXERCISES.find((known) => known.id === id);
+  if (exercise === undefined) {
+    return host.view.setState({ complaint: `There is no exercise "${displayText(id)}".` });
+  }
+  host.view.setState({ lesson: undefined });
+  createSimulationOpener(host).open({ run: run ?? startTextOf(exercise) }, id);
+}

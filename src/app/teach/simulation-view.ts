@@ -1,0 +1,184 @@
+/** The state of a simulated cluster as the page shows it, and everything that can be done to it. */
+import type { Duration, Instant, Result } from "../../core/base/index.ts";
+import type { FaultId, NodeId, RaftRole } from "../../core/teach/raft/index.ts";
+import type {
+  Action,
+  FoundViolation,
+  ExplainedKind,
+  HostStatus,
+  Microseconds,
+  Setup,
+} from "../../core/teach/simulation/index.ts";
+import type { Close } from "../sources/index.ts";
+import type {
+  JobListener,
+  PlaybackControls,
+  Session,
+  SimulationPlayback,
+  View,
+} from "../store/index.ts";
+import type { Violation } from "../../core/teach/invariants/index.ts";
+
+/** The true state at an instant, updated a few times a second. Nodes have numbers; see `uuidOf`. */
+export interface SimulationState {
+  readonly at: Instant;
+  readonly setup: Setup;
+  readonly nodes: readonly SimulatedNode[];
+  /** Messages in flight, the next to arrive first; at most 500. */
+  readonly inFlight: readonly SimulatedMessage[];
+  /** The groups of a partition; empty without one. */
+  readonly groups: readonly (readonly NodeId[])[];
+  readonly isolated: readonly NodeId[];
+  /** Links that are cut, each in one direction. */
+  readonly cuts?: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  /** For every link without conditions of its own. */
+  readonly network: NetworkConditions;
+  readonly brokenRules: readonly FaultId[];
+  readonly autopilot: boolean;
+}
+
+export interface NetworkConditions {
+  readonly latency: Microseconds;
+  /** The most that is added to the latency, at random. */
+  readonly jitter: Microseconds;
+  readonly loss: number;
+}
+
+export interface SimulatedNode {
+  readonly id: NodeId;
+  readonly uuid: string;
+  readonly name: string;
+  readonly status: HostStatus;
+  readonly role: RaftRole;
+  readonly term: number;
+  /** The uuid of the candidate that it voted for in this term. */
+  readonly votedFor: string | undefined;
+  readonly timer: ElectionTimer | undefined;
+  /** Only for a candidate; its own vote counts as granted. */
+  readonly ballot: VoteCount | undefined;
+  readonly commitIndex: number;
+  readonly applied: number;
+  /** Index of the last entry in the snapshot; 0 without one. */
+  readonly snapshotIndex: number;
+  readonly log: readonly SimulatedEntry[];
+  /** Only for a leader: the progress of each other node. */
+  readonly followers: readonly FollowerProgress[];
+  readonly isVoter: boolean;
+  readonly isLearner: boolean;
+  /** As this node knows them; during a joint change the old voters count, too. */
+  readonly members?: { readonly voters: readonly NodeId[]; readonly outgoing: readonly NodeId[] };
+  readonly keys: readonly { readonly key: string; readonly value: string }[];
+  /** In thousandths of real speed. */
+  readonly clockSpeed: number;
+  readonly wiped: boolean;
+}
+
+/** The timer of a running follower or candidate; messages from a leader restart it. */
+export interface ElectionTimer {
+  readonly startedAt: Instant;
+  readonly expiresAt: Instant;
+}
+
+export interface VoteCount {
+  readonly granted: readonly string[];
+  readonly refused: readonly string[];
+  readonly needed: number;
+}
+
+export interface SimulatedEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly text: string;
+  readonly committed: boolean;
+  /** A leader, or a running node's committed log, has an entry of another term at this index. */
+  readonly conflicting: boolean;
+}
+
+export interface FollowerProgress {
+  readonly uuid: string;
+  readonly matchIndex: number;
+  readonly nextIndex: number;
+  readonly state: "probe" | "replicate" | "snapshot";
+}
+
+export interface SimulatedMessage {
+  readonly id: number;
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  readonly term: number;
+  readonly sentAt: Instant;
+  readonly arrivesAt: Instant;
+  readonly fields: readonly { readonly name: string; readonly value: string }[];
+}
+
+export interface TimedExplanation {
+  readonly at: Instant;
+  readonly kind: ExplainedKind;
+  readonly uuid: string;
+  readonly text: string;
+}
+
+/** Only the last `capacity` explanations are kept: up to `until`, some or all are missing. */
+export interface DroppedExplanations {
+  readonly capacity: number;
+  readonly until: Instant;
+}
+
+/** The hash of a run: two runs with the same hash had the same events. */
+export interface RunHash {
+  /** SHA-256 of everything that happened, as 64 hexadecimal digits. */
+  readonly hash: string;
+  readonly events: number;
+  readonly until: Instant;
+}
+
+export interface SimulationView extends SimulationPlayback {
+  readonly state: SimulationState;
+  readonly explanations: readonly TimedExplanation[];
+  /** Undefined while all explanations are kept. */
+  readonly droppedExplanations: DroppedExplanations | undefined;
+  readonly refusal: string | undefined;
+  /** The id of the message that the viewer selected. */
+  readonly chosenMessage: number | undefined;
+  /** Describes the property that was violated, once a rule of Raft has been switched off. */
+  readonly violation: string | undefined;
+}
+
+export interface HuntProgress {
+  /** Worlds tried, and the most that will be. */
+  readonly tried: number;
+  readonly of: number;
+  /** A run has been found and is being shortened. */
+  readonly isShortening: boolean;
+}
+
+export interface HuntResult extends FoundViolation {
+  /** Another property that it violates first. */
+  readonly earlierViolation: Violation | undefined;
+}
+
+export interface SimulationControls extends PlaybackControls {
+  act(action: Action): void;
+  restart(setup: Setup): void;
+  /** Plays a run from its beginning or from `from`; returns a sentence if the text is invalid. */
+  openRun(text: string, from?: Instant): string | undefined;
+  playFor(duration: Duration): void;
+  /** Computes the hash of a run; returns a function that cancels it. */
+  trace(runText: string, done: (result: Result<RunHash, string>) => void): () => void;
+  /** Searches for a run that violates the property of a rule that is switched off. */
+  hunt(fault: FaultId, listener: JobListener<HuntProgress, HuntResult | undefined>): Close;
+}
+
+/**
+ * The store declares only what the rest of the page reads of a simulation. `openSimulation` is its
+ * only writer and puts the whole view there, so that both change in one update.
+ */
+export function simulationOf({ simulation }: View): SimulationView | undefined {
+  return simulation as SimulationView | undefined;
+}
+
+/** All controls of a simulated session, of which the store likewise declares a part. */
+export function controlsOf(session: Session | undefined): SimulationControls | undefined {
+  return session?.controls as SimulationControls | undefined;
+}
