@@ -1,6 +1,10 @@
 /** For tests: runs jobs without a worker. Their events arrive later, one by one. */
 import type { BrowserEnvironment } from "../../src/app/sources/index.ts";
-import type { Job, JobEventOf, OpenJob } from "../../src/app/teach/simulation/protocol/job.ts";
+import type {
+  Job,
+  JobEventOf,
+  OpenJob,
+} from "../../src/app/teach/simulation/protocol/engine-protocol.ts";
 import { runJob } from "../../src/app/teach/simulation/engine/job-events.ts";
 
 export function fakeJob(timer: BrowserEnvironment["timer"]): OpenJob {

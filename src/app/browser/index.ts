@@ -2,6 +2,7 @@ export {
   LECTURE_RUN,
   type LectureItem,
   addressOfLecture,
+  addressOfLogLine,
   addressOfRecording,
   asksForRecording,
   readAddress,
@@ -19,5 +20,4 @@ export {
   announcesAlarms,
   createPreferences,
 } from "./preferences.ts";
-export { addressOfLogLine } from "./served-log.ts";
 export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";

@@ -21,7 +21,7 @@ type Parameter =
 /** In a lecture, the place of a run has this in the place of a lesson. */
 export const LECTURE_RUN = "run";
 
-export type PageAddress = ReturnType<typeof readAddress>;
+type PageAddress = ReturnType<typeof readAddress>;
 
 /** The texts in an address: a link may hold anything. */
 export function readAddress(href = window.location.href) {
@@ -184,4 +184,18 @@ export function withRun(href: string, runText: string, exercise?: string): strin
 function hashOfRun(runText: string, exercise?: string): string {
   const start = exercise === undefined ? "#run=" : `#exercise=${exercise}/`;
   return `${start}${runText.replace(/\*$/, "e")}`;
+}
+
+/**
+ * The page that shows a line of the log behind a live view, which the page's server keeps.
+ * Undefined if there is no such log, or the page shows another exporter.
+ */
+export function addressOfLogLine(file: string, line: number): string | undefined {
+  const path = document.querySelector<HTMLMetaElement>('meta[name="raftglass-log"]')?.content;
+  if (path === undefined || readAddress().exporter !== undefined) return undefined;
+  const address = new URL(".", document.baseURI);
+  // The address of several logs ends with a slash.
+  const log = path.endsWith("/") ? encodeURIComponent(path + encodeURIComponent(file)) : path;
+  address.search = `?recording=${log}&line=${line}`;
+  return address.href;
 }

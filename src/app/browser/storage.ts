@@ -38,7 +38,7 @@ export function readStored(key: StorageKey, storages?: Storages): string | null 
   }
 }
 
-/** `null` for what is missing or no JSON. Anybody can write there: check what it holds. */
+/** `null` for what is missing or not JSON. Anybody can write there: check what it holds. */
 export function readStoredJson(key: StorageKey, storages?: Storages): unknown {
   try {
     return JSON.parse(readStored(key, storages) ?? "null");

@@ -55,7 +55,7 @@ const ARROWS: Readonly<Record<string, readonly [dx: number, dy: number]>> = {
 
 /**
  * Runs the actions of a table while `host` itself has the focus. An arrow key also says its
- * direction. Answers how to stop.
+ * direction. Returns a function that removes the listener.
  */
 export function bindKeys<Table extends KeyTable>(
   host: HTMLElement,

@@ -49,7 +49,7 @@ export function formatTimeOfDay(unixTime: number, isUtc: boolean, decimals: Deci
   return `${parts.map(twoDigits).join(":")}${fraction(ms, decimals)}`;
 }
 
-/** “UTC”, “UTC+1”, “UTC−3:30”; of no time of day: “since start”. */
+/** “UTC”, “UTC+1”, “UTC−3:30”; “since start” if the time of day is unknown. */
 export function zoneName(unixTime: number | undefined, isUtc: boolean): string {
   if (unixTime === undefined) return "since start";
   const minutes = isUtc ? 0 : -new Date(unixTime).getTimezoneOffset();
@@ -70,7 +70,7 @@ function fraction(ms: number, decimals: Decimals): string {
     .slice(0, decimals)}`;
 }
 
-/** A whole number with thin groups of three: “262,144”. */
+/** A whole number with thousands separators: “262,144”. */
 export function formatNumber(value: number): string {
   return Math.round(value)
     .toString()
@@ -101,7 +101,7 @@ export function formatRate(rate: number): string {
   return rate > 0 && rate < 10 ? rate.toFixed(1) : formatNumber(rate);
 }
 
-/** No line ends between a number and its unit, or a term and its number. */
+/** Prevents line breaks between a number and its unit, and between “term” and its number. */
 export function keepUnits(text: string): string {
   return text.replaceAll(/(?<=\d) (?=(?:ms|s|min|h)\b)|(?<=\bterm) (?=\d)/g, "\u00A0");
 }

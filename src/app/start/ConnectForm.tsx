@@ -1,10 +1,9 @@
-/** Connects to a host that the viewer enters, or to one of the last ones; helps who has none. */
+/** Connects to a host that the viewer enters, or to a recent one; says how to start an exporter. */
 import { useId, useRef, useState } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { startText } from "./start.text.ts";
-import { ExporterSteps } from "../parts/lazy/nested-parts.tsx";
 import { useActions, useView } from "../parts/page/index.ts";
-import { Button, IconButton } from "../parts/controls/index.ts";
+import { Button, IconButton, MarkedText } from "../parts/controls/index.ts";
 
 const text = startText.connect;
 const URL_LENGTH = 80;
@@ -85,7 +84,7 @@ function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
               icon="close"
               label={text.forget(displayText(url, URL_LENGTH))}
               onClick={() => {
-                // This button goes away: the field above keeps the keyboard's place.
+                // This button is about to disappear, so the field above gets the focus.
                 list.current?.closest(".connect")?.querySelector("input")?.focus();
                 actions.forget(url);
               }}
@@ -99,11 +98,14 @@ function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
 
 /** Help for viewers who have no exporter yet. */
 function ExporterHelp() {
-  const [wasOpened, setOpened] = useState(false);
   return (
-    <details className="exporter-help muted small" onToggle={() => setOpened(true)}>
+    <details className="exporter-help muted small">
       <summary>{startText.exporter.question}</summary>
-      {wasOpened && <ExporterSteps />}
+      {startText.exporter.steps.map((step) => (
+        <p key={step}>
+          <MarkedText text={step} as="code" />
+        </p>
+      ))}
     </details>
   );
 }

@@ -1,12 +1,14 @@
 /** Everything that can be opened: a cluster, a recording, a simulation, a lesson. */
-import { type ReactNode, useState } from "react";
-import { startText } from "./start.text.ts";
+import { type ReactNode, useRef, useState } from "react";
+import { openedFiles } from "../files/drop/index.ts";
+import { openFileText } from "../files/open-file.text.ts";
+import { Button, Icon, MarkedText } from "../parts/controls/index.ts";
 import { lazyPart } from "../parts/lazy/lazy-part.tsx";
 import { LessonList } from "../parts/lazy/nested-parts.tsx";
 import { useActions } from "../parts/page/index.ts";
-import { Button, Icon, MarkedText } from "../parts/controls/index.ts";
+import type { OpenedFile } from "../store/index.ts";
 import { ConnectForm } from "./ConnectForm.tsx";
-import { RecordingPicker } from "./RecordingPicker.tsx";
+import { startText } from "./start.text.ts";
 
 const LastSession = lazyPart(async () => (await import("../capture/buttons/index.ts")).LastSession);
 const { recording, simulation, lesson } = startText;
@@ -93,5 +95,36 @@ function SourceBox(props: {
       </p>
       {children}
     </section>
+  );
+}
+
+/** Opens the files that the viewer chooses, whatever their names end in. */
+export function RecordingPicker({ onOpened }: { onOpened: () => void }) {
+  const input = useRef<HTMLInputElement>(null);
+  const actions = useActions();
+  const open = async (files: readonly OpenedFile[]): Promise<void> => {
+    const [first] = files;
+    if (first === undefined) return;
+    await actions.openRecording(openFileText.titleOf(first.name, files.length), files);
+    onOpened();
+  };
+  return (
+    <>
+      <Button className="button" onClick={() => input.current?.click()}>
+        {startText.recording.choose}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        multiple
+        hidden
+        aria-label={startText.recording.input}
+        onChange={(event) => {
+          void open(openedFiles(event.target.files ?? []));
+          // Otherwise choosing the same file again would be no change.
+          event.target.value = "";
+        }}
+      />
+    </>
   );
 }

@@ -1,4 +1,3 @@
 export { LinkQuestion, LinkQuestionDialog } from "./LinkQuestion.tsx";
-export { RecordingPicker } from "./RecordingPicker.tsx";
-export { SourceForm } from "./SourceForm.tsx";
+export { RecordingPicker, SourceForm } from "./SourceForm.tsx";
 export { StartPage } from "./StartPage.tsx";

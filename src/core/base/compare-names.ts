@@ -11,8 +11,8 @@ export function compareNames(a: string, b: string): number {
 const DIGITS = /^\d{1,15}$/;
 
 /**
- * Most names of one cluster differ only there. That needs no collator, whose making would hold up
- * the first picture.
+ * Most names in a cluster differ only in a number at the end. Comparing those needs no collator,
+ * which is slow to create and would delay the first picture.
  */
 function numbersAtEnd(a: string, b: string): readonly [number, number] | undefined {
   const isNumber = (text = ""): boolean => DIGITS.test(text);

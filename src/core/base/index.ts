@@ -1,7 +1,6 @@
 export { type Duration, type Instant, START, duration, instant, later, since } from "./instant.ts";
-export { type Result, fail, ok } from "./result.ts";
+export { type Result, assert, fail, ok, requireValue } from "./result.ts";
 export { type JsonObject, isObject } from "./is-object.ts";
-export { assert, requireValue } from "./assert.ts";
 export { hashOf, nextRandom, randomFrom } from "./random.ts";
 export { backoffDelay } from "./backoff.ts";
 export { type NodePosition, type Point, type Size, clamp, distance } from "./geometry.ts";
@@ -10,7 +9,6 @@ export { firstIndexWhere } from "./binary-search.ts";
 export { compareNames } from "./compare-names.ts";
 export { copyRing, ringLength } from "./ring.ts";
 export { terminalText, displayText } from "./text.ts";
-export { median } from "./median.ts";
+export { groupBy, median } from "./lists.ts";
 export { WallClock } from "./wall-clock.ts";
-export { groupBy } from "./group-by.ts";
 export { countOf, listOf, plural } from "./words.ts";

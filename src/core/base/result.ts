@@ -1,7 +1,6 @@
-/**
- * A value or an error: the result of an operation that can fail because of input from outside. For
- * our own mistakes there is `assert`.
- */
+/** Two ways to fail: a `Result` for bad input from outside, an assertion for our own mistakes. */
+
+/** A value or an error. */
 export type Result<T, E> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: E };
@@ -12,4 +11,14 @@ export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
 
 export function fail<E>(error: E): { readonly ok: false; readonly error: E } {
   return { ok: false, error };
+}
+
+export function assert(condition: unknown, message: string): asserts condition {
+  if (!condition) throw new Error(`Assertion failed: ${message}`);
+}
+
+/** Returns the value where the surrounding code guarantees that there is one. */
+export function requireValue<T>(value: T | undefined, message: string): T {
+  assert(value !== undefined, message);
+  return value;
 }

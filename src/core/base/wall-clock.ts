@@ -1,7 +1,7 @@
 /** Maps a source's instants to the time of day, also across corrections of the machine's clock. */
 import type { Instant } from "./instant.ts";
 
-/** Smaller steps come from measuring, and would move every time shown. */
+/** Smaller differences are measuring noise, and would shift every time shown. */
 const TOLERANCE_MS = 100;
 const CORRECTIONS_LIMIT = 1_000;
 
@@ -20,7 +20,7 @@ export class WallClock {
     const start = unixTime - now;
     const last = this.#corrections.at(-1);
     if (last !== undefined && Math.abs(last.start - start) < TOLERANCE_MS) return;
-    // A clock that never rests is not worth more memory.
+    // Bounds the memory for a clock that keeps being corrected.
     if (this.#corrections.length >= CORRECTIONS_LIMIT) this.#corrections.pop();
     this.#corrections.push({ from: now, start });
   }

@@ -19,7 +19,7 @@ import css from "./side.css?inline";
 addStyles(css);
 addStyles(timeCss);
 
-const HelpDialog = lazyPart(async () => (await import("../../help/index.ts")).HelpDialog);
+const HelpDialog = lazyPart(async () => (await import("../../help/HelpDialog.tsx")).HelpDialog);
 
 export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   const { view, actions } = usePage();

@@ -1,14 +1,23 @@
 /** The panel of messages: filters, a list, and a way to pause it. */
 import { useMemo, useReducer } from "react";
+import { compareNames } from "../../../core/base/index.ts";
+import { nameOf } from "../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { type Session, instantFormat } from "../../store/index.ts";
-import { eventsText } from "./events.text.ts";
+import { Button, Icon, Select, nodeLabel } from "../../parts/controls/index.ts";
+import { kindLabel } from "../../parts/kinds/KindName.tsx";
 import { useView } from "../../parts/page/index.ts";
-import { Button, Icon } from "../../parts/controls/index.ts";
-import { FeedFilters } from "./FeedFilters.tsx";
+import { type Session, instantFormat } from "../../store/index.ts";
 import { FeedList } from "./FeedList.tsx";
+import { eventsText } from "./events.text.ts";
+import {
+  type FeedChoice,
+  SELECTED_NODE,
+  nodeFromOption,
+  nodeToOption,
+  showFromOption,
+  showToOption,
+} from "./feed-choice.ts";
 import { type FeedFilter, createFeedIndex } from "./feed-index.ts";
-import { SELECTED_NODE } from "./feed-choice.ts";
 import { type FeedViewState, feedViewOf } from "./feed-view.ts";
 
 export function EventsTab() {
@@ -50,7 +59,7 @@ function Messages(props: MessagesProps) {
     const filter: FeedFilter = { show, node, stretch };
     return createFeedIndex(timeline, filter);
   }, [timeline, show, node, stretch]);
-  // Reading twice gives the same, so it may be done while rendering.
+  // This is idempotent, so it is safe to call while rendering.
   index.catchUp(pausedAt);
   return (
     <>
@@ -119,4 +128,63 @@ function SkippedNote() {
   const format = useView(instantFormat);
   if (from === undefined || from === 0) return null;
   return <p className="hint feed-memory">{eventsText.skipped(format(from))}</p>;
+}
+
+const { filters } = eventsText;
+/** A longer list would be useless; any node can still be selected in the picture. */
+const OPTIONS_LIMIT = 200;
+
+type Option = readonly [value: string, text: string];
+
+/** The filters of the events panel. */
+function FeedFilters(props: {
+  timeline: Timeline;
+  choice: FeedChoice;
+  onChoice: (choice: FeedChoice) => void;
+}) {
+  const { timeline, choice, onChoice } = props;
+  const nodes = useNodeOptions(choice.node);
+  return (
+    <div className="feed-filters">
+      <Select
+        aria-label={filters.kind}
+        value={showToOption(choice.show)}
+        onChoice={(value) => onChoice({ ...choice, show: showFromOption(value) })}
+        options={[["a", filters.allKinds], ["n", filters.changesOnly], ...kindOptions(timeline)]}
+      />
+      <Select
+        aria-label={filters.node}
+        value={nodeToOption(choice.node)}
+        onChoice={(value) => onChoice({ ...choice, node: nodeFromOption(value) })}
+        options={[
+          ["a", filters.allNodes],
+          [nodeToOption(SELECTED_NODE), filters.selectedNode],
+          ...nodes,
+        ]}
+      />
+    </div>
+  );
+}
+
+function kindOptions({ kinds }: Timeline): readonly Option[] {
+  return Array.from({ length: Math.min(kinds.size, OPTIONS_LIMIT) }, (_, number) => {
+    const kind = kinds.textOf(number);
+    return [showToOption({ kind }), kindLabel(kind)];
+  });
+}
+
+function useNodeOptions(chosen: FeedChoice["node"]): readonly Option[] {
+  const cluster = useView((view) => view.cluster);
+  const options = useMemo(
+    () =>
+      [...cluster.nodes.values()]
+        .slice(0, OPTIONS_LIMIT)
+        .map((node): Option => [nodeToOption(node.uuid), nameOf(node)])
+        .toSorted(([, a], [, b]) => compareNames(a, b)),
+    [cluster],
+  );
+  // A node that left the cluster stays chosen: its messages are still listed.
+  const isGone =
+    typeof chosen === "string" && !options.some(([value]) => value === nodeToOption(chosen));
+  return isGone ? [[nodeToOption(chosen), nodeLabel(cluster, chosen)], ...options] : options;
 }

@@ -1,12 +1,13 @@
 /** The inspector: everything that is known about the selected node. */
+import { nameOf } from "../../../core/stream/cluster/index.ts";
+import { Button, Icon } from "../../parts/controls/index.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
 import type { MountedStage } from "../../store/index.ts";
-import { inspectorText } from "./inspector.text.ts";
-import { useView } from "../../parts/page/index.ts";
-import { NodeFacts } from "./NodeFacts.tsx";
+import { NodeFacts, RaftSection } from "./NodeFacts.tsx";
 import { NodeHead } from "./NodeHead.tsx";
 import { Peers } from "./Peers.tsx";
-import { RaftSection } from "./RaftSection.tsx";
 import { RoleHistory } from "./RoleHistory.tsx";
+import { inspectorText } from "./inspector.text.ts";
 
 export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
   const selected = useView((view) => view.selected);
@@ -26,7 +27,7 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
     <div className="pane inspector">
       <NodeHead node={node} stage={stage} />
       <NodeFacts node={node} timeline={timeline} />
-      {node.raft !== undefined && <RaftSection facts={node.raft} cluster={cluster} />}
+      {node.raft !== undefined && <RaftSection raft={node.raft} cluster={cluster} />}
       {timeline !== undefined && (
         <>
           <RoleHistory key={`history ${node.uuid}`} timeline={timeline} uuid={node.uuid} />
@@ -34,5 +35,27 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
         </>
       )}
     </div>
+  );
+}
+
+/** Opens the inspector of the selected node below the table, and goes back to the table. */
+export function InspectorSwitch({ isOpen }: { isOpen: boolean }) {
+  const actions = useActions();
+  const name = useView(({ selected, cluster }) => {
+    const node = selected === undefined ? undefined : cluster.nodes.get(selected);
+    return node && nameOf(node);
+  });
+  if (!isOpen && name === undefined) return null;
+  return (
+    // One button for both ways: so it keeps the focus.
+    <Button
+      className={`inspector-switch line${isOpen ? " back" : ""}`}
+      onClick={() => actions.setTab(isOpen ? "nodes" : "inspector")}
+    >
+      <Icon name="down" />
+      <span className="ellipsis">
+        {isOpen ? inspectorText.allNodes : inspectorText.open} <bdi>{isOpen ? "" : name}</bdi>
+      </span>
+    </Button>
   );
 }

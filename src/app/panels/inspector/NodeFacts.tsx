@@ -1,12 +1,13 @@
 /** The facts about a node, reported by the exporter or observed by Raftglass. */
 import { displayText, since } from "../../../core/base/index.ts";
-import type { ClusterNode } from "../../../core/stream/cluster/index.ts";
+import type { Cluster, ClusterNode } from "../../../core/stream/cluster/index.ts";
+import { RAFT_NUMBERS, type RaftFacts } from "../../../core/stream/protocol/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { formatAge, useSampled, useView, formatNumber } from "../../parts/page/index.ts";
+import { DataSourceMark, Fact, NodeName } from "../../parts/controls/index.ts";
+import { CopyButton } from "../../parts/copy/CopyButton.tsx";
+import { formatAge, formatNumber, useSampled, useView } from "../../parts/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
-import { CopyButton } from "../../parts/copy/CopyButton.tsx";
-import { DataSourceMark, Fact } from "../../parts/controls/index.ts";
 
 const { facts } = inspectorText;
 const TEXT_LENGTH = 200;
@@ -72,5 +73,30 @@ function LastChange({ node }: { node: ClusterNode }) {
     <span title={changedAt === undefined ? undefined : facts.changedAt(format(changedAt, 3))}>
       {text}
     </span>
+  );
+}
+
+/** The Raft state that the node reports about itself, if it does. */
+export function RaftSection({ raft, cluster }: { raft: RaftFacts; cluster: Cluster }) {
+  return (
+    <section className="section">
+      <h3>{inspectorText.raft.title}</h3>
+      <dl className="facts">
+        {RAFT_NUMBERS.map((name) => {
+          const value = raft[name];
+          if (value === undefined) return null;
+          return (
+            <Fact key={name} title={inspectorText.raft.facts[name]}>
+              {name === "electionTimeoutMs" ? `${value} ms` : String(value)}
+            </Fact>
+          );
+        })}
+        {raft.votedFor !== undefined && (
+          <Fact title={inspectorText.raft.facts.votedFor}>
+            <NodeName cluster={cluster} uuid={raft.votedFor} />
+          </Fact>
+        )}
+      </dl>
+    </section>
   );
 }

@@ -1,10 +1,9 @@
 /** A table of the messages that the node exchanged with each other node. */
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { inspectorText } from "./inspector.text.ts";
-import { useActions, useView, formatNumber } from "../../parts/page/index.ts";
 import { Button, NodeName, Observed } from "../../parts/controls/index.ts";
-import { peersOf } from "./peers.ts";
+import { formatNumber, useActions, useView } from "../../parts/page/index.ts";
+import { inspectorText } from "./inspector.text.ts";
 
 const text = inspectorText.peers;
 const LISTED = 8;
@@ -52,4 +51,36 @@ export function Peers(props: { timeline: Timeline; uuid: string; cluster: Cluste
       {peers.length > LISTED && <p className="hint">{text.more(LISTED, peers.length)}</p>}
     </section>
   );
+}
+
+interface Peer {
+  readonly uuid: string;
+  /** From the node to this peer. */
+  readonly sent: number;
+  /** From this peer to the node. */
+  readonly received: number;
+}
+
+/**
+ * How many messages a node exchanged with each other node. The busiest first. A node that sends to
+ * itself is its own peer.
+ */
+export function peersOf({ uuids, traffic }: Timeline, uuid: string): readonly Peer[] {
+  const number = uuids.find(uuid);
+  const peers = new Map<number, Peer>();
+  const add = (peer: number, sent: number, received: number): void => {
+    const before = peers.get(peer) ?? { uuid: uuids.textOf(peer), sent: 0, received: 0 };
+    peers.set(peer, {
+      ...before,
+      sent: before.sent + sent,
+      received: before.received + received,
+    });
+  };
+  const { source, target, count } = traffic.edges;
+  for (const [edge, from] of source.entries()) {
+    const to = target[edge] ?? 0;
+    if (from === number) add(to, count[edge] ?? 0, 0);
+    if (to === number) add(from, 0, count[edge] ?? 0);
+  }
+  return [...peers.values()].toSorted((a, b) => b.sent + b.received - (a.sent + a.received));
 }

@@ -35,7 +35,7 @@ export const inspectorText = {
     copyUuid: "Copy the uuid",
     exporter: "Current",
     isExporter: "You see the cluster as this node reports it.",
-    otherWords: "Other words",
+    otherWords: "Remarks",
     lastChange: "Last change",
     noChange: "none so far",
     changedAt: (time: string) => `At ${time}`,

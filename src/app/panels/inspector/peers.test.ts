@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
-import { peersOf } from "./peers.ts";
+import { peersOf } from "./Peers.tsx";
 
 function seen(...pairs: readonly (readonly [string, string])[]) {
   const timeline = createTimeline();

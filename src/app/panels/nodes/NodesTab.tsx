@@ -1,17 +1,14 @@
 /** The picture as a table: everything that it shows, readable without seeing it. */
 import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { nodesText } from "./nodes.text.ts";
+import { Button, Icon, SearchField } from "../../parts/controls/index.ts";
 import { MenuButton } from "../../parts/menu/MenuButton.tsx";
 import { formatColumnAge, useRowWindow, useSampled, useView } from "../../parts/page/index.ts";
-import { Icon, SearchField } from "../../parts/controls/index.ts";
-import { ColumnHead } from "./ColumnHead.tsx";
 import { NodeRowView } from "./NodeRowView.tsx";
-import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, gridOf } from "./node-columns.tsx";
-import { captionOf } from "./node-groups.ts";
-import { type NodeOrder, nextOrder, sortedLines } from "./node-order.ts";
-import { nodeRates } from "./node-rates.ts";
-import { type NodeRow, foundRows, nodeRows, nodesByName } from "./node-rows.ts";
+import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";
+import { type NodeOrder, captionOf, nextOrder, sortedLines } from "./node-order.ts";
+import { type NodeRow, foundRows, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
+import { nodesText } from "./nodes.text.ts";
 import { useFittedTexts } from "./use-fitted-texts.ts";
 
 /** From this many nodes on there is a search. */
@@ -176,4 +173,33 @@ function Gap({ rows }: { rows: number }) {
   if (rows <= 0) return null;
   const height = `calc(var(--node-row) * ${rows})`;
   return <tr className="node-gap" aria-hidden="true" style={{ height }} />;
+}
+
+/** The head of a column of the node table; a click sorts by it. */
+function ColumnHead(props: {
+  column: NodeColumn;
+  order: NodeOrder | undefined;
+  onOrder: () => void;
+}) {
+  const { column, order, onOrder } = props;
+  const { title, hint } = NODE_COLUMNS[column];
+  const isSorted = order?.column === column;
+  const direction = order?.descending === true ? "descending" : "ascending";
+  return (
+    <th
+      role="columnheader"
+      scope="col"
+      className={cellClass(column)}
+      aria-sort={isSorted ? direction : "none"}
+    >
+      <Button
+        className={isSorted ? `sort small muted sort-${direction}` : "sort small muted"}
+        title={hint ?? nodesText.sortBy(title)}
+        onClick={onOrder}
+      >
+        {title}
+        {isSorted && <Icon name="down" />}
+      </Button>
+    </th>
+  );
 }

@@ -1,7 +1,13 @@
 /** The order of the node table: in groups, or by a column. */
+import {
+  isCutOff,
+  isLeading,
+  isLearner,
+  isTakingPart,
+} from "../../../core/stream/cluster/index.ts";
 import { NODE_COLUMNS, type NodeColumn } from "./node-columns.tsx";
-import { type TableLine, groupedLines } from "./node-groups.ts";
 import type { NodeRow } from "./node-rows.ts";
+import { nodesText } from "./nodes.text.ts";
 
 export interface NodeOrder {
   readonly column: NodeColumn;
@@ -25,4 +31,53 @@ export function sortedLines(
   const { compare } = NODE_COLUMNS[column];
   if (compare === undefined) return descending ? rows.toReversed() : rows;
   return rows.toSorted((a, b) => (descending ? compare(b, a) : compare(a, b)));
+}
+
+/** In the order of the table: nodes that need attention come first. */
+type NodeGroup = "down" | "cutOff" | "voters" | "learners" | "undescribed";
+interface GroupHead {
+  readonly group: NodeGroup;
+  readonly title: string;
+}
+type TableLine = NodeRow | GroupHead;
+
+const ORDER = [
+  "down",
+  "cutOff",
+  "voters",
+  "learners",
+  "undescribed",
+] as const satisfies readonly NodeGroup[];
+
+/** The rows come by name, and stay so in each group. Few nodes that are all well need no groups. */
+function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
+  const groups = new Map<NodeGroup, NodeRow[]>(ORDER.map((group) => [group, []]));
+  for (const row of rows) groups.get(groupOf(row))?.push(row);
+  const voters = groups.get("voters") ?? [];
+  groups.set(
+    "voters",
+    voters.toSorted((a, b) => Number(isLed(b)) - Number(isLed(a))),
+  );
+  const used = ORDER.filter((group) => groups.get(group)?.length !== 0);
+  return used.flatMap((group) => {
+    const members = groups.get(group) ?? [];
+    const head = { group, title: nodesText.groups[group](members.length) };
+    return used.length === 1 ? members : [head, ...members];
+  });
+}
+
+/** “2 nodes, and 1 not described”: a node that only events mention may not be a member. */
+export function captionOf(rows: readonly NodeRow[]): string {
+  const described = rows.filter(({ node }) => node.isDescribed).length;
+  return nodesText.caption(described, rows.length - described);
+}
+
+function isLed({ node }: NodeRow): boolean {
+  return isLeading(node);
+}
+
+function groupOf({ node }: NodeRow): NodeGroup {
+  if (!node.isDescribed) return "undescribed";
+  if (isTakingPart(node) === "no") return isCutOff(node) ? "cutOff" : "down";
+  return isLearner(node) ? "learners" : "voters";
 }

@@ -2,10 +2,8 @@ import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
-import { captionOf } from "./node-groups.ts";
-import { type NodeOrder, nextOrder, sortedLines } from "./node-order.ts";
-import { nodeRates } from "./node-rates.ts";
-import { foundRows, nodeRows, nodesByName } from "./node-rows.ts";
+import { type NodeOrder, captionOf, nextOrder, sortedLines } from "./node-order.ts";
+import { foundRows, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
 
 const cluster = reduce(
   EMPTY_CLUSTER,

@@ -1,7 +1,8 @@
-/** A fact with its name, in a list of several. */
+/** Named facts and figures, and the mark of those that Raftglass derived itself. */
 import type { ReactNode } from "react";
-import { Observed } from "./Observed.tsx";
+import { pageText } from "../page.text.ts";
 
+/** A fact with its name, in a list of several. */
 export function Fact(props: {
   title: string;
   observed?: boolean;
@@ -17,5 +18,24 @@ export function Fact(props: {
       </dt>
       <dd>{props.children}</dd>
     </div>
+  );
+}
+
+/** A large figure with its name, in a list of several. */
+export function Tile({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <div className="tile">
+      <dt>{title}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+/** Marks a figure that Raftglass derived itself, and no exporter reported. */
+export function Observed({ why = pageText.observedHint }) {
+  return (
+    <span className="observed" title={why}>
+      {pageText.observed}
+    </span>
   );
 }

@@ -1,4 +1,4 @@
-/** Nodes as the picture calls them: without what all names share. Full names are in the table. */
+/** Short names of nodes, without the part that all names share. The table has the full ones. */
 import { shortNamesOf } from "../../../core/picture/scene/index.ts";
 import { type Cluster, type ClusterNode, shortNames } from "../../../core/stream/cluster/index.ts";
 import { nodeLabel } from "./NodeName.tsx";

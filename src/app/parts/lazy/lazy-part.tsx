@@ -1,7 +1,7 @@
 /**
- * Loads a component when it is first shown, so that the first picture needs little script. Not with
- * React's Suspense, which shows what has come only when nothing else changes: a slow machine with a
- * busy cluster never gets there.
+ * Loads a component when it is first shown, so that the first picture needs little script.
+ * React's Suspense would show the loaded part only once no other update is pending, which never
+ * happens on a slow machine with a busy cluster.
  */
 import { Component, type ComponentType, type ReactNode, useEffect, useState } from "react";
 import { pageText } from "../page.text.ts";

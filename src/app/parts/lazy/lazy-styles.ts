@@ -1,6 +1,6 @@
 /**
  * Adds the styles of a part that is loaded late. The content security policy allows it, because a
- * constructed style sheet is no inline style.
+ * constructed style sheet is not an inline style.
  */
 const added = new Set<string>();
 

@@ -2,9 +2,6 @@
 import { StatusSentence } from "../status/index.ts";
 import { lazyPart } from "./lazy-part.tsx";
 
-export const ExporterSteps = lazyPart(
-  async () => (await import("../../help/index.ts")).ExporterSteps,
-);
 export const Tableau = lazyPart(async () => (await import("../../graph/Tableau.tsx")).Tableau);
 export const ModifiedMark = lazyPart(
   async () => (await import("../../teach/panel/index.ts")).ModifiedMark,

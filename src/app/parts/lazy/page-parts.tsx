@@ -8,10 +8,10 @@ export const IncidentsTab = lazyPart(
   async () => (await import("../../incidents/cards/index.ts")).IncidentsTab,
 );
 export const InspectorSwitch = lazyPart(
-  async () => (await import("../../panels/inspector/index.ts")).InspectorSwitch,
+  async () => (await import("../../panels/inspector/InspectorTab.tsx")).InspectorSwitch,
 );
 export const InspectorTab = lazyPart(
-  async () => (await import("../../panels/inspector/index.ts")).InspectorTab,
+  async () => (await import("../../panels/inspector/InspectorTab.tsx")).InspectorTab,
 );
 export const LogsTab = lazyPart(async () => (await import("../../logs/panel/index.ts")).LogsTab);
 export const NodesTab = lazyPart(
@@ -56,4 +56,6 @@ export const ConnectionAdvice = lazyPart(
 export const OpenFileLayer = lazyPart(
   async () => (await import("../../files/OpenFileLayer.tsx")).OpenFileLayer,
 );
-export const HelpDialog = lazyPart(async () => (await import("../../help/index.ts")).HelpDialog);
+export const HelpDialog = lazyPart(
+  async () => (await import("../../help/HelpDialog.tsx")).HelpDialog,
+);

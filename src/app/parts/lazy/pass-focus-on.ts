@@ -1,6 +1,6 @@
 /**
- * When a part disappears that has the focus, the play button gets it. Otherwise it would fall to
- * the body, where the keys of time do nothing.
+ * When a focused part disappears, the play button gets the focus. Otherwise it would fall to the
+ * body, where the playback keys do nothing.
  */
 import { type RefObject, useEffect, useLayoutEffect } from "react";
 

@@ -4,7 +4,7 @@ import type { Point } from "../../../core/base/index.ts";
 import { GAP, type MenuGroup, MenuList } from "./MenuList.tsx";
 
 export function MenuButton(props: {
-  /** What the button is called, and the menu: needed where `children` are no words. */
+  /** The accessible name of the button and its menu, since `children` may be only an icon. */
   name: string;
   /** A function is called only while the menu is open. */
   groups: readonly MenuGroup[] | (() => readonly MenuGroup[]);

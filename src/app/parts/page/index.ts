@@ -16,8 +16,7 @@ export {
   useView,
 } from "./page-context.ts";
 export { dayOf } from "./day-of.ts";
-export { useConnection } from "./use-connection.ts";
+export { useConnection, useSampled } from "./use-sampled.ts";
 export { usePageKey } from "./use-page-key.ts";
 export { useReturnFocus } from "./use-return-focus.ts";
-export { useSampled } from "./use-sampled.ts";
 export { useRowWindow } from "./use-row-window.ts";

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from "react";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
 
-/** While `run` is undefined, others may have the key. */
+/** While `run` is undefined, the key is left to other listeners. */
 export function usePageKey(action: KeyAction<typeof PAGE_KEYS>, run: (() => void) | undefined) {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (run === undefined || actionOf(PAGE_KEYS, event) !== action) return;

@@ -11,7 +11,7 @@ export function useReturnFocus(isOpen: boolean, fallback: () => void): void {
     }
     const button = opener.current;
     opener.current = null;
-    // Who closed it by a button elsewhere goes on from there.
+    // If it was closed with a button elsewhere, the focus stays there.
     if (button === null || document.activeElement !== document.body) return;
     if (button instanceof HTMLElement) button.focus();
     if (document.activeElement === document.body) fallback();

@@ -3,7 +3,6 @@
  * not measured: a list of 262,144 rows costs as much as one of 30.
  */
 import { type RefObject, useCallback, useLayoutEffect, useState } from "react";
-import { visibleRows } from "./visible-rows.ts";
 
 /** Before the first measurement: more rows than most screens show. */
 const INITIAL = { from: 0, to: 40, rowPx: 24 };
@@ -49,4 +48,23 @@ function rowPixels(element: Element, rowHeight: string): number {
   const pixels = rems * rem;
   // Without the style sheet there is no height, and the list would be endless.
   return pixels > 0 ? pixels : INITIAL.rowPx;
+}
+
+interface RowRange {
+  readonly from: number;
+  /** The first row after the range. */
+  readonly to: number;
+}
+
+/** More rows at each end, so that a flick of the wheel shows no gap. */
+const MARGIN = 8;
+/** Ranges begin at multiples of this, so that scrolling by a pixel renders nothing. */
+const STRIDE = 4;
+
+/** Computes which rows of a list are in view, when all have the same height. */
+export function visibleRows(scrollTop: number, height: number, rowPx: number): RowRange {
+  const first = Math.floor(Math.max(0, scrollTop) / rowPx);
+  const from = Math.max(0, Math.floor((first - MARGIN) / STRIDE) * STRIDE);
+  const rows = Math.ceil(height / rowPx) + 2 * MARGIN + STRIDE;
+  return { from, to: from + rows };
 }

@@ -4,7 +4,7 @@
  */
 import { useCallback, useRef, useSyncExternalStore } from "react";
 import { type Instant, START } from "../../../core/base/index.ts";
-import type { View } from "../../store/index.ts";
+import { type Connection, type View, connectionOf } from "../../store/index.ts";
 import { usePage } from "./page-context.ts";
 
 /** Each tick wakes the page, all day long. */
@@ -93,4 +93,21 @@ interface Sample<T> {
   /** Undefined after a tick: the value has to be computed again. */
   read: unknown;
   readonly source: unknown;
+}
+
+/** The connection's status in words. Renders only when they change. */
+export function useConnection(): Connection {
+  return useSampled(connectionOf, isSameText);
+}
+
+function isSameText(a: Connection, b: Connection): boolean {
+  return (
+    a.state === b.state &&
+    a.badge === b.badge &&
+    a.sentence === b.sentence &&
+    a.advice === b.advice &&
+    a.canRetry === b.canRetry &&
+    a.isStale === b.isStale &&
+    (a.countdownMs === undefined) === (b.countdownMs === undefined)
+  );
 }

@@ -1,3 +1,2 @@
 export { StatusSentence } from "./StatusSentence.tsx";
-export { useFailure } from "./use-failure.ts";
-export { useStatusLine } from "./use-status-line.ts";
+export { useFailure, useStatusLine } from "./use-status-line.ts";

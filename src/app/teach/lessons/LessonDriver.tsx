@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { isStill } from "./lesson-plans.ts";
-import { useLectureRunKeys } from "./page/lecture-run.ts";
+import { useLectureRunKeys } from "./page/LectureRun.tsx";
 import { openStep, forgetSession, wasReplaced } from "./open-step.ts";
 
 export function LessonDriver() {

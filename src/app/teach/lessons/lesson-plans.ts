@@ -61,7 +61,7 @@ export function missingStepText({ id, step }: LessonPlace): string {
   return lessonText.noStep(step, id, idsOf(lesson.steps));
 }
 
-/** The next step of the lecture, if this one is in it; else of the lesson, or the next lesson. */
+/** The next step of the lecture if this step is part of one, otherwise of the lessons. */
 export function placeAfter(
   { plan, index }: StepInLesson,
   lecture: readonly LessonPlace[] = [],
@@ -75,7 +75,7 @@ export function placeAfter(
   return following === undefined ? undefined : firstPlaceOf(following.id);
 }
 
-/** The end of the step before; before the first one, that of the lesson before. */
+/** The end of the previous step, which may be in the previous lesson. */
 export function placeBefore(
   { plan, index }: StepInLesson,
   lecture: readonly LessonPlace[] = [],
@@ -95,7 +95,7 @@ export function placeBefore(
 
 export interface StepList {
   readonly steps: readonly { readonly place: LessonPlace; readonly title: string }[];
-  /** Of the open step, from 0. */
+  /** The index of the open step. */
   readonly index: number;
 }
 

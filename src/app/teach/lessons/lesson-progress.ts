@@ -77,7 +77,7 @@ export function storedProgress({ finished, predicted }: LessonProgress): unknown
   return { finished, predicted: Object.fromEntries(texts) };
 }
 
-/** Drops whatever is no step and no choice: anybody can write into the storage. */
+/** Drops unknown steps and choices: anybody can write into the storage. */
 export function parseProgress(json: unknown): LessonProgress {
   if (typeof json !== "object" || json === null) return NONE;
   const { finished, predicted } = json as Readonly<Record<string, unknown>>;

@@ -17,7 +17,7 @@ import {
   placeToGoOn,
   storedProgress,
 } from "./lesson-progress.ts";
-import { stepStateOf } from "./step-state.ts";
+import { stepStateOf } from "./step-stops.ts";
 
 function stepOf(id: string, step: string) {
   return requireValue(findStep({ id, step }), `${id}/${step}`);

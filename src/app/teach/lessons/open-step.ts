@@ -48,11 +48,11 @@ export function forgetSession(): void {
   openStepState.setState(CLOSED);
 }
 
-/** Answers false when the step could not be opened. */
+/** Returns false when the step could not be opened. */
 export async function openStep(requested: LessonPlace, page: PageContextValue): Promise<boolean> {
   const { view } = page;
   const isRun = requested.id === LECTURE_RUN;
-  // For the last row, a run is the picture alone.
+  // On a projector a run shows only the picture, so that the back row can see it.
   if (readAddress().isProjected) page.actions.setStageOnly(isRun);
   if (isRun) return openLectureRun(requested, page);
   const found = findStep(requested);
@@ -65,7 +65,7 @@ export async function openStep(requested: LessonPlace, page: PageContextValue): 
   openStepState.setState({ requested, previousState: "unknown" });
   if (!isOpen && !(await openSimulation(found, page))) return false;
   if (openStepState.getState().requested !== requested) return true;
-  // Leaves the past first: else the live state that this brings back would pass for the step.
+  // Leave the past first, or the live state that returns would be mistaken for the step's.
   view.getState().session?.playhead?.pauseLive();
   openStepState.setState({ previousState: simulationOf(view.getState())?.state });
   const { run, step } = found.planned;
@@ -93,7 +93,7 @@ async function openLectureRun(
     return false;
   }
   openStepState.setState({ ...CLOSED, requested });
-  // At the beginning of its cluster: the run takes its place there, and plays on from it.
+  // Open the cluster without any actions first; the run then replaces it and plays from the start.
   const { setup, until } = run.value;
   await actions.openRun(encodeRun({ setup, actions: [], until: 0 }));
   const { session } = view.getState();

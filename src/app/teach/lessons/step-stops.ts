@@ -1,10 +1,28 @@
-/** Where a step waits for the clicker on a projector: at each paragraph, then at its question. */
+/** The states of a lesson's step, and where it waits for the clicker on a projector. */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { PlannedStep } from "../../../core/teach/lessons/index.ts";
 import { inMilliseconds } from "../../../core/teach/simulation/index.ts";
 import type { LessonPlace } from "../../store/index.ts";
 import { instantOf } from "./lesson-plans.ts";
-import { hasReached } from "./step-state.ts";
+
+/** "reading": in projector view, it waits at a paragraph. */
+export type StepState = "playing" | "reading" | "asking" | "answered" | "finished";
+
+/** Instants have fractions of a millisecond. */
+const CLOSE_MS = 0.5;
+
+export function hasReached(at: Instant, goal: Instant): boolean {
+  return at >= goal - CLOSE_MS;
+}
+
+export function stepStateOf(planned: PlannedStep, at: Instant, isAnswered: boolean): StepState {
+  const hasQuestion = planned.step.prediction !== undefined;
+  if (hasQuestion && !isAnswered) {
+    return hasReached(at, instantOf(planned, "question")) ? "asking" : "playing";
+  }
+  if (hasReached(at, instantOf(planned, "end"))) return "finished";
+  return hasQuestion ? "answered" : "playing";
+}
 
 export interface StopPlace extends LessonPlace {
   /** Opens the step at this stop, from 0. It is not part of the address. */

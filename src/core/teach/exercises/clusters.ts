@@ -53,7 +53,7 @@ export function leadersOf({ hosts }: World): readonly Host[] {
   return hosts.filter((host) => runs(host) && host.raft.role === "leader");
 }
 
-/** The voters by the newest list that the server knows. */
+/** The voters in the newest configuration that the server knows. */
 export function votersIn(host: Host | undefined): readonly NodeId[] {
   return host === undefined ? [] : votersOf(host.raft.membership);
 }
@@ -65,7 +65,7 @@ export function leadingText(world: World): string {
   return `${namesOf(leaders)} ${leaders.length === 1 ? "leads" : "lead"}`;
 }
 
-/** Says who leads; undefined if nobody does. A leader leads on when it has lost its majority. */
+/** Says who leads; undefined if nobody does. A leader stays leader when it loses its majority. */
 export function remainingLeader(world: World): string | undefined {
   const leaders = leadersOf(world);
   const [only] = leaders;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { type PlayedStep, act, after, host } from "../lessons/index.ts";
 import { type Run, seconds } from "../simulation/index.ts";
 import { Judge, judge } from "./judge.ts";
-import { NO_LEADER } from "./no-leader.ts";
+import { NO_LEADER } from "./elections.ts";
 import { solve, startOf } from "./exercise-runs.ts";
 
 const SOLVED = solve(NO_LEADER);

@@ -14,8 +14,7 @@ import {
   encodeRun,
   nextEventAt,
 } from "../simulation/index.ts";
-import type { Exercise } from "./exercise.ts";
-import type { Goal } from "./goal.ts";
+import type { Exercise, Goal } from "./exercise.ts";
 import { startOf } from "./exercise-runs.ts";
 
 export type Judgement =
@@ -39,7 +38,7 @@ export class Judge {
   /** The actions performed so far. */
   #done: Run["actions"] = [];
   #watch: ReturnType<Goal>;
-  /** What clients have asked, and do not wait for any more. */
+  /** Client operations that were answered or given up. */
   #ended: Operation[] = [];
   readonly #onFact: FactListener = (fact) => {
     if (fact.type === "returned" || fact.type === "given-up") this.#ended.push(fact.operation);
@@ -105,7 +104,7 @@ export class Judge {
     this.#judgement = undefined;
   }
 
-  /** One event after the other, and then to `until`, if there are not more than `lastStep`. */
+  /** Advances to `until` one event at a time, but stops after event number `lastStep`. */
   #advance(until: Microseconds, lastStep: number): void {
     while (this.#world.steps < lastStep && !this.#isDecided()) {
       const quietUntil = Math.min(nextEventAt(this.#world), until);
@@ -138,7 +137,7 @@ export class Judge {
   }
 }
 
-/** Raft promises nothing without its rules and its disks, so that anything could be done. */
+/** Without its rules or its disks Raft promises nothing, and any exercise would be trivial. */
 function refusalOf(action: Action): string | undefined {
   if (action.type === "wipe-disk") return "A disk was wiped. Raft promises nothing after that.";
   if (action.type !== "break-rules" || action.faults.length === 0) return undefined;

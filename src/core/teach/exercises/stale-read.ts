@@ -3,8 +3,7 @@
 import { after, all, committed, host, leads, read, act, write } from "../lessons/index.ts";
 import { type Operation, linearizabilityViolation } from "../simulation/index.ts";
 import { briskCluster, ledByS1 } from "./clusters.ts";
-import type { Exercise } from "./exercise.ts";
-import { type WorldCheck, reached } from "./goal.ts";
+import { type Exercise, type WorldCheck, reached } from "./exercise.ts";
 
 /** A read is stale if no order of all that clients did explains its answer. */
 function answeredStale(): WorldCheck {

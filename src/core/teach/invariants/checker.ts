@@ -2,11 +2,18 @@
  * Observes a cluster step by step and reports when a property is violated. It reads nodes and
  * disks, keeps its own history, and shares no code with the algorithm's decisions.
  */
-
-import type { Disk, NodeId, StepOutput, RaftNode } from "../raft/index.ts";
-import { type CheckHistory, emptyHistory, recordStep } from "./history.ts";
-import { checkStep } from "./check-step.ts";
+import type { Disk, NodeId, RaftNode, StepOutput } from "../raft/index.ts";
 import type { CheckedNode, CheckedStep } from "./checked-step.ts";
+import { committedIsDurable, moreUpToDateCorrect, quorumLog } from "./committed-entries.ts";
+import { type CheckHistory, emptyHistory, recordStep } from "./history.ts";
+import {
+  electionSafety,
+  leaderAppendOnly,
+  leaderCompleteness,
+  moreThanOneLeader,
+} from "./leaders.ts";
+import { logMatching, stateMachineSafety } from "./logs.ts";
+import { promisesAreDurable, termsNeverAhead } from "./promises.ts";
 import { INVARIANTS, type Invariant, type Violation, namesOf } from "./violation.ts";
 
 type MutableNode = { -readonly [Key in keyof CheckedNode]: CheckedNode[Key] };
@@ -103,4 +110,33 @@ function isQuiet(before: RaftNode, output: StepOutput | undefined): boolean {
     before.commitIndex === after.commitIndex &&
     before.membership === after.membership
   );
+}
+
+type Check = (step: CheckedStep, history: CheckHistory) => Violation | undefined;
+
+const CHECKS: Readonly<Record<Invariant, Check>> = {
+  ElectionSafety: electionSafety,
+  LeaderAppendOnly: leaderAppendOnly,
+  LogMatching: logMatching,
+  LeaderCompleteness: leaderCompleteness,
+  StateMachineSafety: stateMachineSafety,
+  MoreThanOneLeader: moreThanOneLeader,
+  QuorumLog: quorumLog,
+  MoreUpToDateCorrect: moreUpToDateCorrect,
+  CommittedIsDurable: committedIsDurable,
+  TermsNeverAhead: termsNeverAhead,
+  PromisesAreDurable: promisesAreDurable,
+};
+
+/** The first of these properties that the step violates, given the history before it. */
+export function checkStep(
+  step: CheckedStep,
+  history: CheckHistory,
+  invariants: readonly Invariant[],
+): Violation | undefined {
+  for (const invariant of invariants) {
+    const violation = CHECKS[invariant](step, history);
+    if (violation !== undefined) return violation;
+  }
+  return undefined;
 }

@@ -14,12 +14,12 @@ export {
   write,
 } from "./builders.ts";
 export { LESSONS } from "./catalogue.ts";
-export type { ClientRequest } from "./client-requests.ts";
+export type { ClientRequest } from "./lesson-events.ts";
 export { termsOf } from "./condition.ts";
 export type { EntryId, Lesson, LessonStep, LessonView, LogMarks, Prediction } from "./lesson.ts";
-export type { Paragraph } from "./lesson-text.ts";
 export {
   type LessonPlan,
+  type Paragraph,
   type PlannedStep,
   type PlayedStep,
   type StepEnd,

@@ -27,7 +27,7 @@ export interface LessonStep {
   readonly marks?: LogMarks;
   /** Where picture and logs share one place, the logs come first. */
   readonly isAboutLogs?: true;
-  /** Show who agrees with leaders and candidates, by the lists of members that they know. */
+  /** Shows which members of its configuration agree with each leader or candidate. */
   readonly hasMembers?: true;
   /** Simulated time per real time; 1 by default. */
   readonly speed?: number;
@@ -63,9 +63,9 @@ export interface TimedText {
 /** A question in the middle of a step: the picture pauses, and plays on after the answer. */
 export interface Prediction {
   readonly question: string;
-  /** After the last paragraph. Without a condition the question comes together with that. */
+  /** When to ask, after the last paragraph. By default the question appears with that paragraph. */
   readonly asked?: LessonCondition;
-  /** The logs don't show if these are committed until the question is answered. */
+  /** Until the question is answered, the logs hide whether these entries are committed. */
   readonly about?: readonly EntryId[];
   readonly choices: readonly string[];
   /** Index of the correct choice. */

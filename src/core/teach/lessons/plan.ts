@@ -2,7 +2,6 @@
  * Plays a lesson in advance to find out when each step begins and ends, and when each action
  * happens. The result is the same on every machine, so any step can be opened as a run.
  */
-
 import { assert } from "../../base/index.ts";
 import {
   type FactListener,
@@ -18,11 +17,9 @@ import {
   seconds,
   timedAction,
 } from "../simulation/index.ts";
+import { type ClientRequest, type LessonEvent, collectEvents, withFact } from "./lesson-events.ts";
 import { isMet } from "./condition.ts";
-import { type LessonEvent, collectEvents } from "./lesson-events.ts";
-import { type ClientRequest, withFact } from "./client-requests.ts";
 import type { Lesson, LessonStep } from "./lesson.ts";
-import { type Paragraph, TextSchedule } from "./lesson-text.ts";
 
 export interface LessonPlan {
   readonly lesson: Lesson;
@@ -145,4 +142,46 @@ export function playStep(
     }
   }
   throw new Error(`${name}: act ${done + 1} of ${planned.length}, or the end, never comes`);
+}
+
+export interface Paragraph {
+  readonly at: Microseconds;
+  readonly text: string;
+}
+
+/** Finds out when each paragraph of a step appears, and when its question is asked. */
+class TextSchedule {
+  readonly paragraphs: Paragraph[] = [];
+  #askedAt: Microseconds | undefined;
+  readonly #step: LessonStep;
+
+  constructor(step: LessonStep) {
+    this.#step = step;
+  }
+
+  /** Called again and again as time goes by; `since` is the instant of the last action. */
+  follow(world: World, time: { readonly since: Microseconds; readonly now: Microseconds }): void {
+    const { text, prediction } = this.#step;
+    while (this.paragraphs.length < text.length) {
+      const next = text[this.paragraphs.length] ?? "";
+      if (typeof next !== "string" && !isMet(next.when, world, time)) return;
+      this.paragraphs.push({ at: time.now, text: typeof next === "string" ? next : next.text });
+    }
+    if (prediction === undefined || this.#askedAt !== undefined) return;
+    const { asked } = prediction;
+    if (asked === undefined || isMet(asked, world, time)) this.#askedAt = time.now;
+  }
+
+  /** When the question is asked; without one, when the step ends. */
+  pauseOf(name: string, endsAt: Microseconds): Microseconds {
+    const { text, prediction } = this.#step;
+    const missing = text[this.paragraphs.length];
+    assert(missing === undefined, `${name}: the step ends before its text: ${textOf(missing)}`);
+    assert(prediction === undefined || this.#askedAt !== undefined, `${name}: never asks`);
+    return this.#askedAt ?? endsAt;
+  }
+}
+
+function textOf(paragraph: LessonStep["text"][number] | undefined): string {
+  return typeof paragraph === "object" ? paragraph.text : (paragraph ?? "");
 }

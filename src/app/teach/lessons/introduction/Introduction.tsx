@@ -1,15 +1,16 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
+import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
 import { LESSONS } from "../../../../core/teach/lessons/index.ts";
-import { lessonText } from "../../lessons.text.ts";
-import { useActions } from "../../../parts/page/index.ts";
 import { Button } from "../../../parts/controls/index.ts";
+import { useActions } from "../../../parts/page/index.ts";
+import { lessonText } from "../../lessons.text.ts";
 import { firstPlaceOf } from "../lesson-plans.ts";
 import { LessonBar } from "../page/LessonBar.tsx";
 import { RichText } from "../page/RichText.tsx";
 import { useLessonKeys } from "../page/use-lesson-keys.ts";
 import type { ProjectorView } from "../page/use-projector.ts";
-import { CopiesPicture, FailurePicture, LeaderPicture, TermPicture } from "./pictures.tsx";
+import { ServerShape } from "../picture/ServerShape.tsx";
 
 const text = lessonText.introduction;
 const PICTURES = [FailurePicture, CopiesPicture, LeaderPicture, TermPicture];
@@ -68,5 +69,128 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
         </footer>
       </div>
     </section>
+  );
+}
+
+const PRICES = ["tea 3", "pie 2", "tea 4"];
+/** Distance of two rows, and of two entries. */
+const ROW = 60;
+const ENTRY = 53;
+
+// Each picture is 258 units wide and 248 high.
+
+function FailurePicture() {
+  return (
+    <>
+      <Cafe x={59} width={140} words={text.question} />
+      <path className="client-line" strokeDasharray="6 5" d="M129 56v38" />
+      <path className="introduction-cross" d="M120 98l18 18m0-18-18 18" />
+      <g transform="translate(129 172)">
+        <ServerShape status="inactive" radius={38} />
+      </g>
+      <text x={129} y={236} textAnchor="middle">
+        {text.crashed}
+      </text>
+    </>
+  );
+}
+
+function CopiesPicture() {
+  return (
+    <>
+      <text y={40}>{text.logs}</text>
+      <Indexes count={3} />
+      <Row row={0} status="follower" entries={PRICES} />
+      <Row row={1} status="follower" entries={PRICES} />
+      <Row row={2} status="inactive" entries={PRICES} />
+    </>
+  );
+}
+
+function LeaderPicture() {
+  return (
+    <>
+      <Cafe x={44} width={103} words={text.change} />
+      <path className="client-line" d="M42 28H18V70" />
+      <path className="client-tip" d="M18 80l-7-11h14z" />
+      <text x={44} y={76} fontWeight={700} className="role-leader">
+        {text.leader}
+      </text>
+      <Row row={0} status="leader" entries={[...PRICES, "pie 5"]} />
+      <Row row={1} status="follower" entries={PRICES} />
+      <Row row={2} status="follower" entries={PRICES} />
+      <path className="introduction-entry" d="M228 126V224M221 157h14v14h-14zM221 217h14v14h-14z" />
+    </>
+  );
+}
+
+function TermPicture() {
+  return (
+    <>
+      <Term term={1} x={44} width={156} />
+      <Term term={2} x={202} width={52} />
+      <Indexes count={4} />
+      <Row row={0} status="inactive" entries={PRICES} />
+      <Row row={1} status="leader" entries={[...PRICES, "tea 5"]} newest={2} />
+      <Row row={2} status="follower" entries={[...PRICES, "tea 5"]} newest={2} />
+    </>
+  );
+}
+
+function Cafe({ x, width, words }: { x: number; width: number; words: string }) {
+  return (
+    <g className="client" textAnchor="middle">
+      <rect x={x} y={4} width={width} height={48} rx={6} />
+      <text x={x + width / 2} y={23}>
+        {text.cafe}
+      </text>
+      <text x={x + width / 2} y={41} fontWeight={700}>
+        {words}
+      </text>
+    </g>
+  );
+}
+
+function Indexes({ count }: { count: number }) {
+  return Array.from({ length: count }, (_, index) => (
+    <text key={index} className="muted" x={69 + index * ENTRY} y={74} textAnchor="middle">
+      {index + 1}
+    </text>
+  ));
+}
+
+/** `newest`: the term of the fourth entry. */
+function Row(props: {
+  row: number;
+  status: NodeStatus;
+  entries: readonly string[];
+  newest?: number;
+}) {
+  const { row, status, entries, newest = 1 } = props;
+  return (
+    <g transform={`translate(0 ${104 + row * ROW})`}>
+      <g transform="translate(18 0)">
+        <ServerShape status={status} radius={status === "leader" ? 12 : 15.5} />
+      </g>
+      {entries.map((entry, index) => (
+        <g key={entry} className={`term-chip t${index === 3 ? newest : 1}`} textAnchor="middle">
+          <rect x={44 + index * ENTRY} y={-20} width={50} height={40} rx={5} />
+          <text x={69 + index * ENTRY} y={5}>
+            {entry}
+          </text>
+        </g>
+      ))}
+    </g>
+  );
+}
+
+function Term({ term, x, width }: { term: number; x: number; width: number }) {
+  return (
+    <g className={`term-chip t${term}`} textAnchor="middle">
+      <rect x={x} y={24} width={width} height={24} rx={4} />
+      <text x={x + width / 2} y={41} fontSize={13}>
+        {lessonText.term(term)}
+      </text>
+    </g>
   );
 }

@@ -1,20 +1,26 @@
 /** All lessons with the viewer's progress, in the whole window. */
 import { useState } from "react";
-import { LESSONS } from "../../../../core/teach/lessons/index.ts";
+import { LESSONS, type Lesson } from "../../../../core/teach/lessons/index.ts";
+import { Dialog } from "../../../parts/Dialog.tsx";
+import { Button, Logo } from "../../../parts/controls/index.ts";
+import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
+import { pageText } from "../../../parts/page.text.ts";
+import { useActions } from "../../../parts/page/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
+import { ExerciseList } from "../../exercises/index.ts";
 import { lessonListText } from "../../lesson-list.text.ts";
 import { lessonSheetText } from "../../lesson-sheet.text.ts";
-import { pageText } from "../../../parts/page.text.ts";
-import { Dialog } from "../../../parts/Dialog.tsx";
-import { ExerciseList } from "../../exercises/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { useActions } from "../../../parts/page/index.ts";
-import { Button, Logo } from "../../../parts/controls/index.ts";
 import { INTRODUCTION, lessonNumber, sheetPlaceOf } from "../lesson-plans.ts";
-import { placeToGoOn, stepToGoOn, useLessonProgress } from "../lesson-progress.ts";
-import css from "../lessons.css?inline";
+import {
+  countFinished,
+  countRight,
+  placeToGoOn,
+  stepToGoOn,
+  useLessonProgress,
+} from "../lesson-progress.ts";
 import { LectureMaker } from "./LectureMaker.tsx";
-import { LessonCard } from "./LessonCard.tsx";
+import { LessonSign } from "./LessonSign.tsx";
+import css from "../lessons.css?inline";
 
 addStyles(css);
 
@@ -96,5 +102,45 @@ function GoOn(props: {
       <b>{lessonListText[isFirst ? "start" : "goOn"](number)}</b>{" "}
       <span>{lessonListText.place(lesson.title, step, lesson.steps.length)}</span>
     </Button>
+  );
+}
+
+/** A lesson in the list: its sign, what it is about, and how far the viewer has come. */
+function LessonCard({ lesson, onChoose }: { lesson: Lesson; onChoose: () => void }) {
+  const { id, title, summary, steps } = lesson;
+  const progress = useLessonProgress((state) => state);
+  const done = countFinished(progress, id);
+  const state = done === 0 ? "" : done === steps.length ? "done" : "begun";
+  return (
+    <li>
+      <Button className={`lesson-card ${state}`} onClick={onChoose}>
+        <LessonSign lesson={id} />
+        <span className="lesson-what">
+          <b>{`${lessonNumber(id)}. ${title}`}</b> <span>{summary}</span>
+        </span>{" "}
+        <span className="lesson-far">
+          <span>{progressText(lesson, done, countRight(progress, lesson))}</span>
+          <span className="pips" aria-hidden="true">
+            {steps.map((step) => (
+              <i
+                key={step.id}
+                className={progress.finished.includes(`${id}/${step.id}`) ? "done" : ""}
+              />
+            ))}
+          </span>
+        </span>
+      </Button>
+    </li>
+  );
+}
+
+function progressText({ minutes, steps }: Lesson, done: number, right: number) {
+  if (done === 0) return lessonListText.length(minutes, steps.length);
+  if (done < steps.length) return <b>{lessonListText.progress(done, steps.length)}</b>;
+  const questions = steps.filter(({ prediction }) => prediction !== undefined).length;
+  return (
+    <>
+      <b>{lessonListText.finished}</b> {lessonListText.right(right, questions)}
+    </>
   );
 }

@@ -74,12 +74,12 @@ export function LessonBar(props: { found: StepInLesson | undefined; onProject: (
   );
 }
 
-/** Called when a lesson opens: those who listen hear its title. */
+/** Called when a lesson opens, so that screen readers announce its title. */
 function focusTitle(title: HTMLHeadingElement | null): void {
   title?.focus({ preventScroll: true });
 }
 
-/** The steps as a row of marks, over which lies the browser's own list of them. */
+/** The steps as a row of marks, with an invisible `select` on top. */
 function StepChoice({ found }: { found: StepInLesson }) {
   const { steps, index } = stepList(found, readAddress().lecture);
   const actions = useActions();

@@ -1,24 +1,22 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
-import { useState } from "react";
-import { brokenRulesText } from "../../broken-rules.text.ts";
-import { lessonText } from "../../lessons.text.ts";
-import type { LessonPlace } from "../../../store/index.ts";
+import { type TouchEvent, useRef, useState, useSyncExternalStore } from "react";
+import { Button } from "../../../parts/controls/index.ts";
 import { lazyPart } from "../../../parts/lazy/lazy-part.tsx";
 import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
 import { useView } from "../../../parts/page/index.ts";
-import { Button } from "../../../parts/controls/index.ts";
+import type { LessonPlace } from "../../../store/index.ts";
+import { brokenRulesText } from "../../broken-rules.text.ts";
+import { lessonText } from "../../lessons.text.ts";
 import { Introduction } from "../introduction/Introduction.tsx";
 import { INTRODUCTION, type StepInLesson, findStep, isStill } from "../lesson-plans.ts";
 import { savePrediction } from "../lesson-progress.ts";
-import css from "../lessons.css?inline";
 import { LessonBar } from "./LessonBar.tsx";
 import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
-import { useIsPhone } from "./use-is-phone.ts";
 import { useLessonKeys } from "./use-lesson-keys.ts";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
-import { useSwipe } from "./use-swipe.ts";
 import { useStep } from "./use-step.ts";
+import css from "../lessons.css?inline";
 
 addStyles(css);
 
@@ -106,4 +104,37 @@ function Tabs({ isLogs, onSwap }: { isLogs: boolean; onSwap: () => void }) {
       </Button>
     </div>
   );
+}
+
+const PHONE = "(max-width: 599px)";
+
+/** Whether the window is so narrow that picture and logs share a place, as in phone.css. */
+function useIsPhone(): boolean {
+  return useSyncExternalStore(onPhoneChange, () => window.matchMedia(PHONE).matches);
+}
+
+function onPhoneChange(onChange: () => void): () => void {
+  const query = window.matchMedia(PHONE);
+  query.addEventListener("change", onChange);
+  return () => query.removeEventListener("change", onChange);
+}
+
+const SHORTEST_SWIPE = 48;
+
+/** Touch handlers that detect a horizontal swipe. */
+function useSwipe(onSwipe: () => void) {
+  const start = useRef<{ readonly x: number; readonly y: number } | undefined>(undefined);
+  return {
+    onTouchStart({ touches }: TouchEvent): void {
+      const touch = touches[0];
+      start.current = touch && { x: touch.clientX, y: touch.clientY };
+    },
+    onTouchEnd({ changedTouches }: TouchEvent): void {
+      const touch = changedTouches[0];
+      const from = start.current;
+      if (touch === undefined || from === undefined) return;
+      const across = Math.abs(touch.clientX - from.x);
+      if (across > SHORTEST_SWIPE && across > 2 * Math.abs(touch.clientY - from.y)) onSwipe();
+    },
+  };
 }

@@ -3,13 +3,12 @@ import type { LessonView } from "../../../../core/teach/lessons/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { Button } from "../../../parts/controls/index.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
-import { ClientLine } from "../picture/ClientLine.tsx";
+import { ClientLine, requestsAt } from "../picture/Clients.tsx";
 import { FigureParts } from "../picture/FigureParts.tsx";
 import { LogGrid } from "../picture/LogGrid.tsx";
 import { columnCount } from "../picture/log-cells.ts";
 import { MemberLists } from "../picture/MemberLists.tsx";
-import { PictureKey } from "../picture/PictureKey.tsx";
-import { requestsAt } from "../picture/requests-at.ts";
+import { Legend, stepLegend } from "../picture/Legend.tsx";
 import { RingPicture } from "../picture/RingPicture.tsx";
 import type { OpenStep } from "./use-step.ts";
 
@@ -40,11 +39,9 @@ export function StepPicture(props: { found: StepInLesson; open: OpenStep; view: 
         <ClientLine state={simulation} request={requests.at(-1)} />
       )}
       <div className="lesson-under">
-        <PictureKey
-          planned={planned}
-          hasPicture={hasPicture}
-          hasLogs={hasLogs}
-          hasTimers={hasTimers}
+        <Legend
+          className="picture-key"
+          items={stepLegend(planned, { hasPicture, hasLogs, hasTimers })}
         />
         <Button className="button lesson-replay" onClick={open.replay}>
           ↺ {lessonText.replay}

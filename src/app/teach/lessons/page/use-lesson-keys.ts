@@ -1,4 +1,4 @@
-/** The keys of a lesson, wherever the focus is: those of clickers lead through the steps. */
+/** The keys of a lesson, wherever the focus is. A presenter's clicker moves through the steps. */
 import { useEffectEvent, useLayoutEffect } from "react";
 import { type KeyAction, actionOf } from "../../../keys/key-table.ts";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";

@@ -4,21 +4,16 @@ import { readAddress, updateAddress } from "../../../browser/index.ts";
 
 const POINTER_MS = 2_000;
 
-export interface ProjectorView {
-  readonly isOn: boolean;
-  readonly className: string;
-  readonly toggle: () => void;
-  readonly blank: () => void;
-}
+export type ProjectorView = ReturnType<typeof useProjector>;
 
-export function useProjector(): ProjectorView {
+export function useProjector() {
   const [isOn, setOn] = useState(() => readAddress().isProjected);
   const [isBlank, setBlank] = useState(false);
   useEffect(() => (isOn ? hideIdlePointer() : undefined), [isOn]);
   return {
     isOn,
     className: isOn ? `projected${isBlank ? " blank" : ""}` : "",
-    toggle() {
+    toggle: () => {
       updateAddress({ projector: isOn ? undefined : "" });
       setOn(!isOn);
       setBlank(false);

@@ -8,13 +8,15 @@ import { useActions, usePage, useView } from "../../../parts/page/index.ts";
 import { type StepInLesson, instantOf, placeAfter, placeBefore } from "../lesson-plans.ts";
 import { markFinished } from "../lesson-progress.ts";
 import { useIsStepOpen } from "../open-step.ts";
-import { type StepState, hasReached, stepStateOf } from "../step-state.ts";
 import {
+  type StepState,
   type StopPlace,
+  hasReached,
   instantOfPlace,
   instantOfStop,
   lastStop,
   paragraphsAt,
+  stepStateOf,
 } from "../step-stops.ts";
 
 export interface OpenStep {

@@ -1,10 +1,15 @@
 /** The moving parts of a lesson's picture: messages, and the time left on the election timers. */
-import { type Instant, clamp } from "../../../../core/base/index.ts";
+import { useEffect, useState } from "react";
+import { type Instant, clamp, instant } from "../../../../core/base/index.ts";
 import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
-import type { SimulatedMessage, SimulationState } from "../../simulation-view.ts";
+import { usePage, useView } from "../../../parts/page/index.ts";
+import {
+  type SimulatedMessage,
+  type SimulationState,
+  simulationOf,
+} from "../../simulation-view.ts";
 import type { RingLayout } from "./ring-layout.ts";
 import { groupsOf } from "./server-status.ts";
-import { usePlayheadTime } from "./use-playhead-time.ts";
 
 interface MovingPartsProps {
   readonly state: SimulationState;
@@ -74,4 +79,26 @@ export function ElectionTimers({ state, layout }: MovingPartsProps) {
       </g>
     );
   });
+}
+
+/**
+ * The instant in view, new in each animation frame while the simulation plays. `fixed`: the instant
+ * of a picture that never moves.
+ */
+function usePlayheadTime(fixed?: Instant): Instant {
+  const { view } = usePage();
+  const isPlaying = useView(({ simulation }) => simulation?.playing === true);
+  const stoppedAt = useView((state) => simulationOf(state)?.state.at ?? instant(0));
+  const [now, setNow] = useState<Instant>(stoppedAt);
+  useEffect(() => {
+    if (!isPlaying) return undefined;
+    let frame = 0;
+    const draw = (): void => {
+      setNow(view.getState().session?.playheadTime() ?? instant(0));
+      frame = requestAnimationFrame(draw);
+    };
+    draw();
+    return () => cancelAnimationFrame(frame);
+  }, [isPlaying, view]);
+  return fixed ?? (isPlaying ? now : stoppedAt);
 }

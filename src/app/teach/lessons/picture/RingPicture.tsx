@@ -1,17 +1,16 @@
 /** The servers of a lesson in a ring, with their messages, clients, and cuts in the network. */
-import { useRef } from "react";
-import type { Instant } from "../../../../core/base/index.ts";
-import type { ClientRequest } from "../../../../core/teach/lessons/index.ts";
+import { type RefObject, useLayoutEffect, useRef, useState } from "react";
+import type { Instant, Size } from "../../../../core/base/index.ts";
 import { networkCut } from "../../../../core/picture/scene/index.ts";
-import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
+import type { ClientRequest } from "../../../../core/teach/lessons/index.ts";
 import { lessonText } from "../../lessons.text.ts";
-import { ClientBox } from "./ClientBox.tsx";
+import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
+import { ClientBox } from "./Clients.tsx";
 import { ElectionTimers, Messages } from "./MovingParts.tsx";
-import { type RingLayout, ringLayout } from "./ring-layout.ts";
 import { ServerLabel } from "./ServerLabel.tsx";
 import { ServerShape } from "./ServerShape.tsx";
+import { type RingLayout, ringLayout } from "./ring-layout.ts";
 import { groupsOf, roleText, statusOfServer, withNewLearners } from "./server-status.ts";
-import { useSize } from "./use-size.ts";
 
 /** How far a cut reaches out of the ring. */
 const BEYOND_RING = 16;
@@ -120,4 +119,23 @@ function Cuts({ state, layout }: { state: SimulationState; layout: RingLayout })
       </text>
     </g>
   );
+}
+
+/** The size of an element, in sixteenths of its font size. */
+function useSize(element: RefObject<Element | null>): Size | undefined {
+  const [size, setSize] = useState<Size | undefined>(undefined);
+  useLayoutEffect(() => {
+    const host = element.current;
+    if (host === null) return undefined;
+    const measure = (): void => {
+      const unit = Number.parseFloat(getComputedStyle(host).fontSize) / 16;
+      const { width, height } = host.getBoundingClientRect();
+      setSize({ width: width / unit, height: height / unit });
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(host);
+    measure();
+    return () => observer.disconnect();
+  }, [element]);
+  return size;
 }

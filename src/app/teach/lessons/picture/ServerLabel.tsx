@@ -46,7 +46,7 @@ function WideLabel({ node, at, layout }: ServerLabelProps) {
   );
 }
 
-/** Where the server has no lines: above, below, or beside the one at the top. */
+/** Placed clear of the wires: above or below the server, or beside the one at the top. */
 function CompactLabel({ node, at, layout, hasTopClient }: ServerLabelProps) {
   const { radius, textSize: size } = layout;
   const isTop = isAtTop(at, layout);

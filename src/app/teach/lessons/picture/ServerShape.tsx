@@ -32,7 +32,7 @@ export function ServerShape({ status, radius }: { status: NodeStatus; radius: nu
     ));
 }
 
-/** The same as a picture of its own, at the head of a log. */
+/** The same shape as a standalone icon, at the head of a log. */
 export function ServerIcon({ status }: { status: NodeStatus }) {
   return (
     <svg className="server-icon" viewBox="-22 -22 44 44" aria-hidden="true" focusable="false">

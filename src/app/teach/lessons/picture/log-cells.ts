@@ -65,7 +65,7 @@ function comingTo({ uuid }: SimulatedNode, { inFlight }: SimulationState): reado
   return [...new Set(indexes.map(([, index]) => Number(index)))];
 }
 
-/** A frame around copies that lie next to each other, in rows and columns from 0. */
+/** A frame around adjacent entries that a question is about: rows from 0, and log indexes. */
 export interface AskedFrame {
   readonly top: number;
   readonly bottom: number;
@@ -95,7 +95,7 @@ export function askedFrames(rows: readonly LogRow[]): readonly AskedFrame[] {
   return frames;
 }
 
-/** So many columns do the logs of a lesson need, so that nothing moves from step to step. */
+/** The number of columns for the whole lesson, so that nothing moves from step to step. */
 export function columnCount(steps: readonly PlannedStep[]): number {
   const ends = steps.flatMap(({ world }) =>
     world.hosts.map(({ disk }) => disk.snapshot.index + disk.entries.length),

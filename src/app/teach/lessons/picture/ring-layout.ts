@@ -1,4 +1,4 @@
-/** Where the servers of a lesson stand, in units of which 16 are the height of a letter's line. */
+/** The positions of the servers of a lesson, in sixteenths of the font size. */
 import type { Point } from "../../../../core/base/index.ts";
 
 export interface RingLayout {

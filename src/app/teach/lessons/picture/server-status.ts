@@ -12,7 +12,7 @@ export function roleText(node: SimulatedNode): string {
   return lessonText.roles[role] ?? role;
 }
 
-/** A new server has no entry yet that makes it a learner: until then, its leader's list counts. */
+/** A new server's log is still empty, so the leader's configuration says that it is a learner. */
 export function withNewLearners(state: SimulationState): SimulationState {
   const isNewLearner = ({ id, uuid, log }: SimulatedNode): boolean =>
     log.length === 0 &&

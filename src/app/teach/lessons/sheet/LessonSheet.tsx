@@ -1,19 +1,22 @@
 /** A lesson on paper: pictures and questions, and the answers on a page of their own. */
+import { useEffect } from "react";
+import { NODE_STATUSES } from "../../../../core/picture/theme/index.ts";
 import { LESSONS } from "../../../../core/teach/lessons/index.ts";
-import { lessonSheetText } from "../../lesson-sheet.text.ts";
-import { pageText } from "../../../parts/page.text.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { useActions } from "../../../parts/page/index.ts";
 import { Button, IconButton, Logo, Select } from "../../../parts/controls/index.ts";
-import { columnCount } from "../picture/log-cells.ts";
-import { RichText } from "../page/RichText.tsx";
+import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
+import { pageText } from "../../../parts/page.text.ts";
+import { useActions } from "../../../parts/page/index.ts";
+import { lessonSheetText } from "../../lesson-sheet.text.ts";
+import { lessonText } from "../../lessons.text.ts";
 import { lessonNumber, planOf, sheetPlaceOf } from "../lesson-plans.ts";
 import { stepToGoOn } from "../lesson-progress.ts";
-import { SheetKey } from "./SheetKey.tsx";
-import { SheetQuestion } from "./SheetQuestion.tsx";
-import { sheetParts } from "./sheet-parts.ts";
+import { RichText } from "../page/RichText.tsx";
+import { ENTRY_LEGEND, Legend, type LegendItem } from "../picture/Legend.tsx";
+import { ServerIcon } from "../picture/ServerShape.tsx";
+import { columnCount } from "../picture/log-cells.ts";
+import { statusOfServer } from "../picture/server-status.ts";
+import { type SheetPart, SheetQuestion, sheetParts } from "./SheetQuestion.tsx";
 import css from "./sheet.css?inline";
-import { usePageFooter } from "./use-page-footer.ts";
 
 addStyles(css);
 
@@ -34,7 +37,7 @@ export function LessonSheet({ lesson: id }: { lesson: string }) {
           <span className="sheet-student">{lessonSheetText.student}</span>
         </header>
         <p>{summary}.</p>
-        <SheetKey parts={parts} />
+        <Legend className="sheet-key" items={sheetLegend(parts)} />
         <ol>
           {parts.map((part, index) => (
             <SheetQuestion
@@ -88,4 +91,36 @@ function SheetBar({ lesson: id }: { lesson: string }) {
       <IconButton icon="close" label={lessonSheetText.leave} onClick={leave} />
     </nav>
   );
+}
+
+/** The symbols that appear in the pictures of a sheet. */
+function sheetLegend(parts: readonly SheetPart[]): readonly LegendItem[] {
+  const shown = new Set<string>(parts.flatMap(({ state }) => state.nodes.map(statusOfServer)));
+  const items = NODE_STATUSES.filter((status) => shown.has(status)).map((status): LegendItem => [
+    lessonText.roles[status] ?? status,
+    <ServerIcon key={status} status={status} />,
+  ]);
+  if (parts.some(({ view }) => view === "logs")) items.push(...ENTRY_LEGEND);
+  if (parts.some(({ prediction }) => prediction.about !== undefined)) {
+    items.push([lessonSheetText.youDecide, <i key="asked" className="sheet-asked" />]);
+  }
+  return items;
+}
+
+/** Prints a text and the number of the page below each page, in browsers that can. */
+function usePageFooter(text: string): void {
+  useEffect(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(`@page {
+      margin: 12mm 14mm 16mm;
+      @bottom-left { content: ${JSON.stringify(text)}; font: 9pt sans-serif; color: #5d6470 }
+      @bottom-right {
+        content: counter(page) " of " counter(pages); font: 9pt sans-serif; color: #5d6470
+      }
+    }`);
+    document.adoptedStyleSheets.push(sheet);
+    return () => {
+      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((other) => other !== sheet);
+    };
+  }, [text]);
 }

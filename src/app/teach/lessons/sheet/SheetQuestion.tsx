@@ -1,12 +1,40 @@
-/** A question on paper: the picture beside the text, boxes to tick, and lines to say why. */
-import type { Prediction } from "../../../../core/teach/lessons/index.ts";
+/** The questions of a lesson's sheet. */
+import type {
+  LessonPlan,
+  LessonView,
+  PlannedStep,
+  Prediction,
+} from "../../../../core/teach/lessons/index.ts";
+import { replay } from "../../../../core/teach/simulation/index.ts";
 import { lessonSheetText } from "../../lesson-sheet.text.ts";
+import type { SimulationState } from "../../simulation-view.ts";
+import { simulationState } from "../../simulation/index.ts";
+import { RichText } from "../page/RichText.tsx";
+import { requestsAt } from "../picture/Clients.tsx";
 import { LogGrid } from "../picture/LogGrid.tsx";
 import { RingPicture } from "../picture/RingPicture.tsx";
-import { requestsAt } from "../picture/requests-at.ts";
-import { RichText } from "../page/RichText.tsx";
-import type { SheetPart } from "./sheet-parts.ts";
 
+export interface SheetPart {
+  readonly planned: PlannedStep;
+  readonly prediction: Prediction;
+  readonly state: SimulationState;
+  /** On paper there is room for one of the two. */
+  readonly view: Exclude<LessonView, "both">;
+}
+
+/** The parts of a lesson's sheet: each step with a question, as it stands when that is asked. */
+export function sheetParts({ lesson, steps }: LessonPlan): readonly SheetPart[] {
+  return steps.flatMap((planned) => {
+    const { step, run, pausesAt } = planned;
+    if (step.prediction === undefined) return [];
+    const actions = run.actions.filter(({ at }) => at <= pausesAt);
+    const { world } = replay({ ...run, actions, until: pausesAt });
+    const view = lesson.view === "both" ? (step.isAboutLogs ? "logs" : "picture") : lesson.view;
+    return [{ planned, prediction: step.prediction, state: simulationState(world), view }];
+  });
+}
+
+/** A question on paper: the picture beside the text, boxes to tick, and lines to say why. */
 export function SheetQuestion(props: {
   part: SheetPart;
   number: number;

@@ -26,9 +26,8 @@ import type {
   TimedFrame,
 } from "../protocol/engine-protocol.ts";
 import { RunHistory } from "./run-history.ts";
-import { uuidOf } from "./simulated-node.ts";
+import { simulationState, uuidOf } from "./simulation-state.ts";
 import { instantOf } from "../protocol/simulation-time.ts";
-import { simulationState } from "./simulation-state.ts";
 import type { Violation } from "../../../../core/teach/invariants/index.ts";
 
 const BUDGETS = {

@@ -1,10 +1,12 @@
 /** Runs a job, and reports its progress and result. */
+import { instantOf } from "../protocol/simulation-time.ts";
+import { type RunHash } from "../../simulation-view.ts";
+import { type Run, createTrace, replay } from "../../../../core/teach/simulation/index.ts";
 import { requireValue } from "../../../../core/base/index.ts";
 import { FAULTS } from "../../../../core/teach/raft/index.ts";
 import type { JobEvent } from "../../../store/index.ts";
 import { huntViolation } from "./hunt-violation.ts";
-import type { Job, JobEventOf } from "../protocol/job.ts";
-import { hashRun } from "./hash-run.ts";
+import type { Job, JobEventOf } from "../protocol/engine-protocol.ts";
 import { recordRun } from "./recorded-run.ts";
 
 /** Yields the events of a job as they happen, for the worker. */
@@ -28,4 +30,10 @@ function* jobEvents<Progress, Outcome>(
     }
     yield { type: "progress", progress: value };
   }
+}
+
+function hashRun(run: Run): RunHash {
+  const trace = createTrace();
+  const { steps } = replay(run, { onFact: trace.onFact });
+  return { hash: trace.hash(), events: steps, until: instantOf(run.until) };
 }

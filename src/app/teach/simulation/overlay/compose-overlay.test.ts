@@ -9,8 +9,13 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import { type SceneNodes, createScene } from "../../../../core/picture/scene/index.ts";
 import { simulationState } from "../engine/simulation-state.ts";
-import { composeOverlay } from "./compose-overlay.ts";
-import { NO_GROUP, VOTE, VOTES_DRAWN, createOverlayScene } from "./overlay-scene.ts";
+import {
+  NO_GROUP,
+  VOTE,
+  VOTES_DRAWN,
+  composeOverlay,
+  createOverlayScene,
+} from "./compose-overlay.ts";
 import { messageAt, messagePosition } from "./message-positions.ts";
 
 const BEGUN = createWorld(setupOf({ pace: "classroom", seed: 3 }));

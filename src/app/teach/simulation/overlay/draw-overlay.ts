@@ -2,7 +2,7 @@
 import type { NetworkCut } from "../../../../core/picture/scene/index.ts";
 import { PALETTES, type Palette, type ThemeName } from "../../../../core/picture/theme/index.ts";
 import { NETWORK_CUT } from "../../network-cut.text.ts";
-import { NO_GROUP, type OverlayScene, VOTE, VOTES_DRAWN } from "./overlay-scene.ts";
+import { NO_GROUP, type OverlayScene, VOTE, VOTES_DRAWN } from "./compose-overlay.ts";
 
 const FULL_CIRCLE = 2 * Math.PI;
 const TOP = -FULL_CIRCLE / 4;

@@ -3,9 +3,8 @@ import { type Instant, type Point, instant } from "../../../../core/base/index.t
 import type { SceneNodes } from "../../../../core/picture/scene/index.ts";
 import type { MountOverlay, Overlay, OverlayFrame } from "../../../graph/stage/index.ts";
 import type { SimulationView } from "../../simulation-view.ts";
-import { composeOverlay } from "./compose-overlay.ts";
+import { composeOverlay, createOverlayScene } from "./compose-overlay.ts";
 import { drawOverlay } from "./draw-overlay.ts";
-import { createOverlayScene } from "./overlay-scene.ts";
 import { messageAt, messagePosition } from "./message-positions.ts";
 
 /** `view` returns the current state of the simulation. */

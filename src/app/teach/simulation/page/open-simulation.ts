@@ -1,13 +1,25 @@
 /** Opens a simulation from a setup, from the text of a run, or from a cluster that is in view. */
-import { type Result, countOf, ok } from "../../../../core/base/index.ts";
+import {
+  type Duration,
+  type Result,
+  countOf,
+  duration,
+  later,
+  ok,
+  since,
+} from "../../../../core/base/index.ts";
 import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import { type SetupOptions, decodeRun } from "../../../../core/teach/simulation/index.ts";
-import type { BrowserEnvironment, Source } from "../../../sources/index.ts";
 import type { MountOverlay } from "../../../graph/stage/index.ts";
-import type { SourceName, ViewStore } from "../../../store/index.ts";
-import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import type { SessionController } from "../../../session-controller.ts";
-import { forkOnAction } from "./fork-on-action.ts";
+import type { BrowserEnvironment, Source } from "../../../sources/index.ts";
+import type { Session, SourceName, ViewStore } from "../../../store/index.ts";
+import {
+  type SimulationControls,
+  type SimulationView,
+  controlsOf,
+  simulationOf,
+} from "../../simulation-view.ts";
 import { overlayOf } from "../overlay/overlay.ts";
 import type { OpenPort } from "../protocol/engine-protocol.ts";
 import { jobInWorker, portToWorker } from "../protocol/port-to-worker.ts";
@@ -22,14 +34,14 @@ export type SimulationStart =
   | { readonly run: string }
   | { readonly cluster: Cluster };
 
-export interface OpenSimulationDeps {
+interface OpenSimulationDeps {
   readonly environment: BrowserEnvironment;
   readonly view: ViewStore;
   readonly openPort?: OpenPort;
   readonly setRunInAddress?: (text: string) => void;
 }
 
-export interface OpenedSimulation extends Simulation {
+interface OpenedSimulation extends Simulation {
   /** The title has the current number of nodes each time it is read. */
   readonly name: SourceName;
   readonly overlay: MountOverlay;
@@ -132,4 +144,51 @@ function firstRequestOf(start: SimulationStart): Result<FirstRequest, string> {
   // It is paused at its end, to show what the link was made for.
   const request = { type: "begin-run", run: run.value, at: run.value.until } as const;
   return ok({ request, isPlaying: false });
+}
+
+/**
+ * The controls of a simulation while its past is in view. An action forks the run: it happens at
+ * the instant in view, and everything after that is replaced. All other commands return to the live
+ * simulation first. `session`: that of this simulation; undefined once another source is open.
+ */
+function forkOnAction(
+  present: SimulationControls,
+  session: () => Session | undefined,
+): SimulationControls {
+  const past = () => session()?.playhead;
+  const leaving =
+    <Args extends readonly unknown[], T>(act: (...args: Args) => T) =>
+    (...args: Args): T => {
+      past()?.pauseLive();
+      return act(...args);
+    };
+  return {
+    ...present,
+    act(action) {
+      past()?.fork();
+      present.act(action);
+    },
+    play: () => (past() ?? present).play(),
+    pause() {
+      past()?.pause();
+      // It may be about to continue from there.
+      present.pause();
+    },
+    step: () => void (past()?.step(1, "message") ?? present.step()),
+    seek: leaving((at) => present.seek(at)),
+    restart: leaving((setup) => present.restart(setup)),
+    openRun: leaving((text, from) => present.openRun(text, from)),
+    openSavedRun: leaving((id) => present.openSavedRun(id)),
+    playFor: (length) => playFor(length, present, session()),
+  };
+}
+
+/** Plays up to the same end as seen from the past, if that is still ahead. */
+function playFor(length: Duration, present: SimulationControls, session?: Session): void {
+  if (session?.playhead === undefined) return present.playFor(length);
+  const until = later(session.playheadTime(), length);
+  session.playhead.pauseLive();
+  const left = since(session.liveTime(), until);
+  if (left > 0) present.playFor(duration(left));
+  return undefined;
 }

@@ -4,16 +4,12 @@ import type { Close, BrowserEnvironment } from "../../../sources/index.ts";
 /** Browsers allow about a hundred changes of the address in 30 s. */
 const EVERY_MS = 400;
 
-export interface RunAddress {
-  /** The new text of the run; undefined when it is too long. */
-  update(text: string | undefined): void;
-  close(): void;
-}
+export type RunAddress = ReturnType<typeof runAddress>;
 
 export function runAddress(
   environment: Pick<BrowserEnvironment, "now" | "timer">,
   writeRun: (text: string) => void,
-): RunAddress {
+) {
   let latest: string | undefined;
   let written: string | undefined;
   let writtenAt = -Infinity;
@@ -28,13 +24,14 @@ export function runAddress(
   };
 
   return {
-    update(text) {
+    /** The new text of the run; undefined when it is too long. */
+    update(text: string | undefined): void {
       latest = text;
       const left = writtenAt + EVERY_MS - environment.now();
       if (left <= 0) show();
       else dropTimer ??= environment.timer(left, show);
     },
-    close() {
+    close(): void {
       dropTimer?.();
       latest = undefined;
     },

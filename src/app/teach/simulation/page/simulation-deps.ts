@@ -1,8 +1,7 @@
 /** The dependencies of a simulation, and its first request. */
 import type { BrowserEnvironment } from "../../../sources/index.ts";
 import type { SimulationView } from "../../simulation-view.ts";
-import type { OpenJob } from "../protocol/job.ts";
-import type { EngineRequest, OpenPort } from "../protocol/engine-protocol.ts";
+import type { EngineRequest, OpenJob, OpenPort } from "../protocol/engine-protocol.ts";
 
 export interface SimulationDeps {
   readonly environment: Pick<BrowserEnvironment, "now" | "timer">;

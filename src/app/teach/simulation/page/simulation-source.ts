@@ -1,13 +1,12 @@
 /** A simulated cluster as a source: its messages reach the page like those of a live cluster. */
-import { clamp, instant } from "../../../../core/base/index.ts";
+import { type Result, clamp, fail, instant, ok } from "../../../../core/base/index.ts";
 import { decodeRun } from "../../../../core/teach/simulation/index.ts";
 import type { Close, Source } from "../../../sources/index.ts";
-import type { SimulationControls } from "../../simulation-view.ts";
-import type { Job, JobEventOf } from "../protocol/job.ts";
+import { type RunHash, type SimulationControls } from "../../simulation-view.ts";
+import { type Job, type JobEventOf, type OpenJob } from "../protocol/engine-protocol.ts";
 import type { FirstRequest, SimulationDeps } from "./simulation-deps.ts";
 import { SimulationPlayer } from "./simulation-player.ts";
 import { timeOf } from "../protocol/simulation-time.ts";
-import { hashInWorker } from "../engine/hash-run.ts";
 
 export interface Simulation {
   readonly source: Source;
@@ -96,4 +95,21 @@ function runControls(
       open()?.begin({ request: { type: "begin-run", run, at: run.until }, isPlaying: false }, true);
     },
   };
+}
+
+/** Calls `onResult` once, unless it is closed before. */
+function hashInWorker(
+  runText: string,
+  openJob: OpenJob,
+  onResult: (result: Result<RunHash, string>) => void,
+): Close {
+  const run = decodeRun(runText);
+  if (!run.ok) {
+    onResult(run);
+    return () => undefined;
+  }
+  return openJob({ type: "trace", run: run.value }, (event) => {
+    if (event.type === "done") onResult(ok(event.outcome));
+    else if (event.type === "failed") onResult(fail(event.sentence));
+  });
 }

@@ -7,7 +7,7 @@ import {
   type FieldChecks,
   flag,
   integer,
-  listOf,
+  list,
   object,
   oneOf,
   problemIn,
@@ -18,7 +18,7 @@ import { seconds } from "../world/time.ts";
 const NODE = integer(1, 9_999);
 const SPAN = integer(0, seconds(600));
 const PACKET = integer(1, Number.MAX_SAFE_INTEGER);
-/** A key must not contain "=" or a space, which end it in the text of a command (command.ts). */
+/** A key must not contain "=" or a space, which end it in the text of a command (`commandText`). */
 const KEY = text(32, /[=\s]/);
 const VALUE = text(64);
 
@@ -29,7 +29,7 @@ const NONE: FieldChecks = {};
 
 const CHANGE = object({
   transition: oneOf(["auto", "implicit", "explicit"]),
-  changes: listOf(
+  changes: list(
     object({ type: oneOf(["add-voter", "add-learner", "remove", "update"]), node: NODE }),
     MAX_NODES,
   ),
@@ -50,7 +50,7 @@ export const ACTION_FIELDS: Readonly<Record<ActionType, FieldChecks>> = {
   write: { node: NODE, key: KEY, value: VALUE },
   read: { node: NODE, key: KEY },
   "clock-speed": { node: NODE, speed: integer(10, 100_000) },
-  partition: { groups: listOf(listOf(NODE, MAX_NODES), MAX_NODES) },
+  partition: { groups: list(list(NODE, MAX_NODES), MAX_NODES) },
   cut: { from: NODE, to: NODE },
   "slow-path": { from: NODE, to: NODE, latency: SPAN, jitter: SPAN },
   latency: { latency: SPAN, jitter: SPAN },

@@ -3,11 +3,11 @@
 import { type NodeId, restartNode, applyWrite } from "../../raft/index.ts";
 import type { Action, ActionType } from "./action.ts";
 import { blankDisk, nodeOptions } from "../world/create.ts";
-import { tickLengthAt, timeoutOf } from "../world/clock.ts";
+import { tickLengthAt, timeoutOf } from "../world/host.ts";
 import { type WorldDraft, hostAt, hostIndex, emitFact } from "../world/draft.ts";
 import type { StatusCause } from "../world/fact.ts";
 import { EMPTY_MACHINE, machineFrom, machineText } from "../world/state-machine.ts";
-import { ticksOf } from "../run/pace.ts";
+import { ticksOf } from "../run/setup.ts";
 import { releaseOutput } from "../world/release-output.ts";
 import { deliverInput, wake } from "../world/process.ts";
 import { NEVER } from "../world/time.ts";

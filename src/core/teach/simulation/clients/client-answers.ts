@@ -2,10 +2,9 @@
 
 import type { NodeId } from "../../raft/index.ts";
 import { RandomGenerator } from "../world/random-generator.ts";
-import type { Command } from "./command.ts";
+import type { Client, Command, Operation } from "./operation.ts";
 import { type WorldDraft, hostAt, replaceClient, emitFact } from "../world/draft.ts";
 import { valueOf } from "../world/state-machine.ts";
-import type { Client, Operation } from "./operation.ts";
 
 /** Identifies one attempt of a read. A late answer to an earlier attempt could be stale. */
 export function readContext({ id, sequence, attempts }: Client): string {

@@ -3,9 +3,8 @@
 import type { StepInput, NodeId } from "../../raft/index.ts";
 import { finish, readContext } from "./client-answers.ts";
 import { RandomGenerator, randomStateFor } from "../world/random-generator.ts";
-import { commandText } from "./command.ts";
+import { type Client, type Operation, commandText } from "./operation.ts";
 import { type WorldDraft, hostIndex, replaceClient, emitFact } from "../world/draft.ts";
-import type { Client, Operation } from "./operation.ts";
 import { deliverInput } from "../world/process.ts";
 import type { Setup } from "../run/setup.ts";
 import type { Microseconds } from "../world/time.ts";

@@ -1,5 +1,4 @@
 /** The operations of clients and their results: the history that linearizability is checked on. */
-
 import type { NodeId } from "../../raft/index.ts";
 import type { Microseconds } from "../world/time.ts";
 
@@ -33,4 +32,31 @@ export interface Client {
   readonly attempts: number;
   /** The viewer's clients have a single operation without retries, and are removed after it. */
   readonly isOneOff: boolean;
+}
+
+/**
+ * A client's write as the readable text of a log entry: `4.17 x=blue` is command 17 of client 4,
+ * and sets x to blue.
+ */
+export interface Command {
+  readonly client: number;
+  readonly sequence: number;
+  readonly key: string;
+  readonly value: string;
+}
+
+export function commandText({ client, sequence, key, value }: Command): string {
+  return `${client}.${sequence} ${key}=${value}`;
+}
+
+/** Undefined for any other text, which is applied without effect. */
+export function parseCommand(text: string): Command | undefined {
+  const dot = text.indexOf(".");
+  const space = text.indexOf(" ");
+  const equals = text.indexOf("=");
+  if (dot < 1 || space < dot || equals < space) return undefined;
+  const client = Number(text.slice(0, dot));
+  const sequence = Number(text.slice(dot + 1, space));
+  if (!Number.isSafeInteger(client) || !Number.isSafeInteger(sequence)) return undefined;
+  return { client, sequence, key: text.slice(space + 1, equals), value: text.slice(equals + 1) };
 }

@@ -1,8 +1,7 @@
 import fc from "fast-check";
 import { expect, it, test } from "vitest";
 import type { Operation } from "../clients/operation.ts";
-import { findOrder } from "./register.ts";
-import { linearizabilityViolation } from "./check.ts";
+import { findOrder, linearizabilityViolation } from "./linearizability.ts";
 
 let sequence = 0;
 

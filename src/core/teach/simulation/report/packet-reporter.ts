@@ -1,10 +1,8 @@
 /** Reports the messages of the cluster as events, and which of them were lost. */
-
-import type { EventMessage, DeliveryOutcome } from "../../../stream/protocol/index.ts";
-import type { NodeId } from "../../raft/index.ts";
+import type { DeliveryOutcome, EventMessage } from "../../../stream/protocol/index.ts";
+import type { LogEntry, NodeId, RaftMessage } from "../../raft/index.ts";
 import type { LossReason, NetworkPacket } from "../world/network.ts";
 import { type Microseconds, inMilliseconds } from "../world/time.ts";
-import { payloadOf } from "./payload.ts";
 
 type EmitEvent = (event: EventMessage, at: Microseconds) => void;
 
@@ -59,4 +57,22 @@ export class PacketReporter {
 /** Hosts that are not running refuse messages. All others are lost on the way. */
 function outcomeOf(reason: LossReason): DeliveryOutcome {
   return reason === "stopped" || reason === "nobody" ? "refused" : "dropped";
+}
+
+/** The fields of a Raft message, as an exporter publishes them for inspection. */
+function payloadOf(message: RaftMessage): Readonly<Record<string, unknown>> {
+  const { type: _type, from: _from, to: _to, ...fields } = message;
+  if ("entries" in fields) return { ...fields, entries: fields.entries.map(entryPayload) };
+  if ("snapshot" in fields) {
+    // The state machine's data can be long, and the node's details already show it.
+    const { data: _data, ...snapshot } = fields.snapshot;
+    return { ...fields, snapshot };
+  }
+  return fields;
+}
+
+function entryPayload({ index, term, data }: LogEntry): Readonly<Record<string, unknown>> {
+  if (data.type === "normal") return { index, term, value: data.value };
+  if (data.type === "no-op") return { index, term, value: "" };
+  return { index, term, change: data.change };
 }

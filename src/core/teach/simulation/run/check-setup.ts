@@ -6,14 +6,13 @@ import {
   type FieldChecks,
   flag,
   integer,
-  listOf,
+  list,
   object,
   oneOf,
   problemIn,
   text,
 } from "./value-checks.ts";
-import { ticksOf } from "./pace.ts";
-import type { Setup } from "./setup.ts";
+import { type Setup, ticksOf } from "./setup.ts";
 import { seconds } from "../world/time.ts";
 
 /** Voters and learners together. */
@@ -25,7 +24,7 @@ const SPAN = integer(0, seconds(600));
 const TIMEOUT = integer(1, seconds(600));
 export const PERMILLE = integer(0, 1_000);
 const ENTRIES = integer(1, 1_000);
-export const FAULT_IDS = listOf(oneOf(FAULTS.map(({ id }) => id)), FAULTS.length);
+export const FAULT_IDS = list(oneOf(FAULTS.map(({ id }) => id)), FAULTS.length);
 
 const AUTOPILOT = object({ every: TIMEOUT, longestOutage: TIMEOUT });
 
@@ -34,7 +33,7 @@ const FIELDS: FieldChecks = {
   rules: oneOf(["paper", "etcd"]),
   voters: integer(1, MAX_VOTERS),
   learners: integer(0, MAX_NODES - 1),
-  names: listOf(text(64), MAX_NODES),
+  names: list(text(64), MAX_NODES),
   pace: object({
     tick: integer(100, seconds(10)),
     heartbeat: TIMEOUT,

@@ -34,7 +34,7 @@ export function oneOf(choices: readonly string[]): ValueCheck {
       : `must be one of ${choices.slice(0, 12).join(", ")}${choices.length > 12 ? ", …" : ""}`;
 }
 
-export function listOf(kind: ValueCheck, max: number): ValueCheck {
+export function list(kind: ValueCheck, max: number): ValueCheck {
   return (value) => {
     if (!Array.isArray(value) || value.length > max) return `must be a list of at most ${max}`;
     return firstOf(value, (item) => kind(item));

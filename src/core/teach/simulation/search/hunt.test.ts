@@ -2,9 +2,8 @@ import { describe, expect, test } from "vitest";
 import { FAULTS } from "../../raft/index.ts";
 import { decodeRun, encodeRun } from "../run/run-text.ts";
 import { INVARIANTS } from "../../invariants/index.ts";
-import { hunt, scriptsFor } from "./hunt.ts";
+import { hunt, scriptsFor, simplifyRun, violationIn } from "./hunt.ts";
 import { playScript } from "./script.ts";
-import { simplifyRun, violationIn } from "./violation-in-run.ts";
 import { randomRun } from "./random-run.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };

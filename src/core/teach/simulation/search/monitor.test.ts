@@ -9,7 +9,7 @@ import { milliseconds, seconds } from "../world/time.ts";
 import { hostOf } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
 import { SCRIPT_PACE } from "./script.ts";
-import { violationIn } from "./violation-in-run.ts";
+import { violationIn } from "./hunt.ts";
 
 function runOf(voters: number, until: number, scenes: readonly (readonly [number, Action])[]): Run {
   return {

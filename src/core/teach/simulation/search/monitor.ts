@@ -9,7 +9,7 @@ import {
   type Invariant,
   type Violation,
 } from "../../invariants/index.ts";
-import { linearizabilityViolation } from "../linearizability/check.ts";
+import { linearizabilityViolation } from "../linearizability/linearizability.ts";
 import type { Host } from "../world/host.ts";
 import type { Operation } from "../clients/operation.ts";
 import type { Run } from "../run/run.ts";

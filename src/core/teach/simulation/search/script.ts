@@ -6,18 +6,17 @@ import { act } from "../actions/perform.ts";
 import { advance } from "../world/advance.ts";
 import { createWorld } from "../world/create.ts";
 import type { Invariant, Violation } from "../../invariants/index.ts";
-import type { ClusterPace } from "../run/pace.ts";
+import { type ClusterPace, type SetupOptions, setupOf } from "../run/setup.ts";
 import { type Run, type TimedAction, timedAction } from "../run/run.ts";
-import { type SetupOptions, setupOf } from "../run/setup.ts";
 import { milliseconds } from "../world/time.ts";
 import type { World } from "../world/world.ts";
 import { PropertyMonitor } from "./monitor.ts";
 
 export interface FailureScript {
   readonly faults: readonly FaultId[];
-  /** The only rules by which it leads there; absent where both do. */
+  /** Set if the script leads to a violation under only one of the two sets of rules. */
   readonly rules?: RaftRules;
-  /** Beside three voters and SCRIPT_PACE. */
+  /** Changes to the default: three voters at SCRIPT_PACE. */
   readonly setup?: SetupOptions;
   readonly actions: readonly ScriptedAction[];
   /** The end of the run, in milliseconds. */

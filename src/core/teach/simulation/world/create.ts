@@ -16,12 +16,10 @@ import { newAutopilot } from "./autopilot-state.ts";
 import { PER_THOUSAND, randomStateFor } from "./random-generator.ts";
 import { checkSetup } from "../run/check-setup.ts";
 import { newClients } from "../clients/clients.ts";
-import { tickLengthAt, timeoutOf } from "./clock.ts";
-import type { Host } from "./host.ts";
+import { type Host, tickLengthAt, timeoutOf } from "./host.ts";
 import { EMPTY_MACHINE } from "./state-machine.ts";
 import type { Network } from "./network.ts";
-import { ticksOf } from "../run/pace.ts";
-import type { Setup } from "../run/setup.ts";
+import { type Setup, ticksOf } from "../run/setup.ts";
 import type { Microseconds } from "./time.ts";
 import type { World } from "./world.ts";
 

@@ -1,16 +1,18 @@
 /** A host: the process that runs a node, with its disk, clock and state machine. */
-
-import type {
-  Disk,
-  StepInput,
-  NodeId,
-  RaftNode,
-  ReadAnswer,
-  StepOutput,
-  DiskWrite,
+import {
+  type Disk,
+  type DiskWrite,
+  type NodeId,
+  type RaftNode,
+  type ReadAnswer,
+  type StepInput,
+  type StepOutput,
+  ticksUntilDue,
 } from "../../raft/index.ts";
+import type { ClusterPace } from "../run/setup.ts";
+import { PER_THOUSAND } from "./random-generator.ts";
 import type { StateMachine } from "./state-machine.ts";
-import type { Microseconds } from "./time.ts";
+import { type Microseconds, NEVER } from "./time.ts";
 
 /** A paused process keeps its memory and does nothing. A removed one never returns. */
 export type HostStatus = "running" | "paused" | "stopped" | "removed";
@@ -47,7 +49,7 @@ export interface Host {
 }
 
 /** A step that waits for the disk, with everything that has to follow it. */
-export interface PendingWrite extends Omit<StepOutput, "node" | "write" | "refusal"> {
+interface PendingWrite extends Omit<StepOutput, "node" | "write" | "refusal"> {
   readonly write: DiskWrite;
   /** From this time on, the write survives a crash. */
   readonly onDiskAt: Microseconds;
@@ -57,3 +59,19 @@ export interface PendingWrite extends Omit<StepOutput, "node" | "write" | "refus
 
 /** Further inputs are dropped, like in the full buffers of a process that does not read. */
 export const INBOX_CAPACITY = 500;
+
+/** The real length of a tick; `clockSpeed` in thousandths of real speed. */
+export function tickLengthAt(pace: ClusterPace, clockSpeed: number): Microseconds {
+  return Math.max(1, Math.floor((pace.tick * PER_THOUSAND) / clockSpeed));
+}
+
+/** The number of full ticks that the node has not processed yet. */
+export function ticksElapsed({ tickedAt, tickLength }: Host, now: Microseconds): number {
+  return Math.floor((now - tickedAt) / tickLength);
+}
+
+/** When the node acts by itself; never for one that only reacts. */
+export function timeoutOf({ raft, tickedAt, tickLength }: Host): Microseconds {
+  const ticks = ticksUntilDue(raft);
+  return Number.isSafeInteger(ticks) ? tickedAt + ticks * tickLength : NEVER;
+}

@@ -12,9 +12,8 @@ import {
   ticksUntilDue,
   applyWrite,
 } from "../../raft/index.ts";
-import { ticksElapsed, timeoutOf } from "./clock.ts";
+import { type Host, INBOX_CAPACITY, ticksElapsed, timeoutOf } from "./host.ts";
 import { type WorldDraft, type HostDraft, hostAt, emitFact } from "./draft.ts";
-import { type Host, INBOX_CAPACITY } from "./host.ts";
 import { machineText } from "./state-machine.ts";
 import { releaseOutput } from "./release-output.ts";
 import { NEVER } from "./time.ts";

@@ -4,7 +4,7 @@ import { type LogEntry, type NodeId, type StepOutput, isMember } from "../../raf
 import { answerReads, answerWrite } from "../clients/client-answers.ts";
 import { type WorldDraft, hostAt, hostIndex, emitFact } from "./draft.ts";
 import { applyEntry, machineFrom } from "./state-machine.ts";
-import { parseCommand } from "../clients/command.ts";
+import { parseCommand } from "../clients/operation.ts";
 import { send } from "./send.ts";
 import { NEVER } from "./time.ts";
 

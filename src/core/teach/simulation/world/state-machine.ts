@@ -4,7 +4,7 @@
  */
 
 import type { LogEntry, LogIndex, Snapshot } from "../../raft/index.ts";
-import { type Command, parseCommand } from "../clients/command.ts";
+import { type Command, parseCommand } from "../clients/operation.ts";
 
 export interface StateMachine {
   /** The last entry that was applied. */

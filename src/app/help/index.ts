@@ -1,2 +1,0 @@
-export { ExporterSteps } from "./ExporterSteps.tsx";
-export { HelpDialog } from "./HelpDialog.tsx";

@@ -1,2 +1,0 @@
-export { InspectorSwitch } from "./InspectorSwitch.tsx";
-export { InspectorTab } from "./InspectorTab.tsx";

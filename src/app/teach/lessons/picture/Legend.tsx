@@ -1,0 +1,68 @@
+/** The legend of a lesson's pictures, on the screen and on paper. */
+import type { ReactNode } from "react";
+import type { PlannedStep } from "../../../../core/teach/lessons/index.ts";
+import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
+import { lessonText } from "../../lessons.text.ts";
+
+const { signs } = lessonText;
+
+export type LegendItem = readonly [text: string, symbol?: ReactNode];
+
+export function Legend({ className, items }: { className: string; items: readonly LegendItem[] }) {
+  return (
+    <p className={className}>
+      {items.map(([text, symbol]) => (
+        <span key={text}>
+          {symbol} {text}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+export const ENTRY_LEGEND: readonly LegendItem[] = [
+  [signs.number],
+  [signs.committed, <i key="committed" className="entry-cell committed t1" />],
+  [signs.open, <i key="open" className="entry-cell open t1" />],
+];
+
+const TIMER = (
+  <svg viewBox="-12 -12 24 24" aria-hidden="true">
+    <g className="timer">
+      <circle r="9" />
+      <path className="timer-left" d="M0-9a9 9 0 0 1 0 18" />
+    </g>
+  </svg>
+);
+
+/** The symbols that appear in a step. */
+export function stepLegend(
+  { kinds, step }: PlannedStep,
+  shows: { hasPicture: boolean; hasTimers: boolean; hasLogs: boolean },
+): readonly LegendItem[] {
+  const items: LegendItem[] = [];
+  if (shows.hasPicture) {
+    for (const [kind, text] of Object.entries(lessonText.kinds)) {
+      if (kinds.has(kind)) items.push([text, messageSign(kind)]);
+    }
+    if ([...kinds].some((kind) => kind.endsWith("-reply"))) items.push([signs.hollow]);
+    if (shows.hasTimers) items.push([signs.timer, TIMER]);
+  }
+  if (shows.hasLogs) {
+    items.push(...ENTRY_LEGEND);
+    if (!shows.hasPicture && kinds.has("append-entries")) {
+      items.push([lessonText.onItsWay, messageSign("append-entries")]);
+    }
+    if (step.marks !== undefined) items.push([signs.marks[step.marks]]);
+  }
+  return items;
+}
+
+function messageSign(kind: string) {
+  const { shape, color } = kindStyle(kind);
+  return (
+    <svg viewBox="-12 -12 24 24" aria-hidden="true">
+      <path d={packetPath(shape, 8)} fill={`light-dark(${color.light}, ${color.dark})`} />
+    </svg>
+  );
+}

@@ -1,0 +1,152 @@
+/** The properties of etcd's TLA+ specification that say where committed entries must be. */
+import {
+  type Log,
+  type NodeId,
+  type RaftNode,
+  lastIndex,
+  lastTerm,
+  termAt,
+} from "../raft/index.ts";
+import {
+  type CheckedNode,
+  type CheckedStep,
+  entryAt,
+  entryText,
+  holds,
+  logOf,
+} from "./checked-step.ts";
+import type { CheckHistory } from "./history.ts";
+import { type Violation, nameOf, namesOf } from "./violation.ts";
+
+/**
+ * QuorumLog of etcd's TLA+ specification: "all committed entries are contained in the log of at
+ * least one server in every quorum"; and CommittedIsDurable, which checks the same for the disks.
+ *
+ * Quorums are those of the membership in force for the node. A node that lost its disk counts
+ * as if it still had everything, because Raft does not promise to survive that.
+ */
+export function quorumLog(step: CheckedStep): Violation | undefined {
+  return inEveryQuorum(step, "QuorumLog", logOf);
+}
+
+export function committedIsDurable(step: CheckedStep): Violation | undefined {
+  return inEveryQuorum(step, "CommittedIsDurable", ({ disk }) => disk);
+}
+
+function inEveryQuorum(
+  { before, after, nodes }: CheckedStep,
+  invariant: "QuorumLog" | "CommittedIsDurable",
+  read: (checked: CheckedNode) => Log,
+): Violation | undefined {
+  const isChanged =
+    before === undefined ||
+    after.commitIndex !== before.commitIndex ||
+    after.membership !== before.membership;
+  if (isChanged) {
+    const violation = committedOf(after, nodes, invariant, read);
+    if (violation !== undefined) return violation;
+  }
+  // A log that only grew cannot break a quorum of another node.
+  if (before !== undefined && !hasLost(before.log, after.log)) return undefined;
+  for (const { node } of nodes) {
+    if (node === undefined || node.id === after.id) continue;
+    const violation = committedOf(node, nodes, invariant, read);
+    if (violation !== undefined) return violation;
+  }
+  return undefined;
+}
+
+function hasLost(before: Log, after: Log): boolean {
+  if (before === after || before.entries === after.entries) return false;
+  const last = before.entries.at(-1);
+  return last !== undefined && !holds(after, last.index, last.term);
+}
+
+function committedOf(
+  node: RaftNode,
+  nodes: readonly CheckedNode[],
+  invariant: "QuorumLog" | "CommittedIsDurable",
+  read: (checked: CheckedNode) => Log,
+): Violation | undefined {
+  const index = Math.min(node.commitIndex, lastIndex(node.log));
+  const term = termAt(node.log, index);
+  if (index === 0 || term === undefined) return undefined;
+  const { voters, outgoing } = node.membership;
+  const missing = (list: readonly NodeId[]): readonly NodeId[] =>
+    list.filter((voter) => {
+      const checked = nodes.find(({ id }) => id === voter);
+      return !checked || !(checked.hasLostDisk || holds(read(checked), index, term));
+    });
+  const without = missing(voters);
+  if (2 * without.length <= voters.length) return undefined;
+  const withoutToo = missing(outgoing);
+  if (outgoing.length > 0 && 2 * withoutToo.length <= outgoing.length) return undefined;
+  const entry = entryAt(node.log, index);
+  const what = entry === undefined ? `entry ${index} of term ${term}` : entryText(entry);
+  const where = invariant === "QuorumLog" ? "do not have it" : "do not have it on disk";
+  const lacking = [...new Set([...without, ...withoutToo])].toSorted((a, b) => a - b);
+  return {
+    invariant,
+    sentence:
+      `${nameOf(node.id)} takes ${what} for committed, ` +
+      `but ${namesOf(lacking)} ${lacking.length === 1 ? where.replace("do ", "does ") : where}: ` +
+      `a majority without it.`,
+    nodes: [node.id, ...lacking.filter((id) => id !== node.id)],
+    index,
+  };
+}
+
+/**
+ * MoreUpToDateCorrect of etcd's TLA+ specification: a candidate whose log is at least as up-to-date
+ * as a voter's has every entry that the voter considers committed.
+ *
+ * As published this does not always hold. Of five nodes, one can hold an uncommitted entry of term
+ * 2, while another learns from the leader of term 3 that its entries of term 1 are committed,
+ * before it gets any entry of term 3. The first log is more up-to-date and lacks them. We check the
+ * statement for entries that were committed in a term that the voter's log has reached, where it
+ * does hold.
+ */
+export function moreUpToDateCorrect(
+  step: CheckedStep,
+  history: CheckHistory,
+): Violation | undefined {
+  const { before, after, nodes } = step;
+  if (before?.log === after.log && before.commitIndex === after.commitIndex) return undefined;
+  for (const { id, node, disk, hasLostDisk } of nodes) {
+    if (id === after.id || hasLostDisk) continue;
+    const other = node ?? { id, log: disk, commitIndex: disk.commitIndex };
+    const violation =
+      candidateAndVoter(after, other, history) ?? candidateAndVoter(other, after, history);
+    if (violation !== undefined) return violation;
+  }
+  return undefined;
+}
+
+type LogOwner = Pick<RaftNode, "id" | "log" | "commitIndex">;
+
+function candidateAndVoter(
+  candidate: LogOwner,
+  voter: LogOwner,
+  history: CheckHistory,
+): Violation | undefined {
+  const reached = lastTerm(voter.log);
+  const own = lastTerm(candidate.log);
+  if (own < reached || (own === reached && lastIndex(candidate.log) < lastIndex(voter.log))) {
+    return undefined;
+  }
+  let index = Math.min(voter.commitIndex, lastIndex(voter.log), history.lastCommitted);
+  let committed = history.committed.get(index);
+  while (committed !== undefined && committed.inTerm > reached) {
+    committed = history.committed.get(--index);
+  }
+  if (committed === undefined || index <= candidate.log.snapshot.index) return undefined;
+  if (holds(candidate.log, index, committed.entry.term)) return undefined;
+  return {
+    invariant: "MoreUpToDateCorrect",
+    sentence:
+      `${nameOf(candidate.id)}'s log counts as up-to-date for ${nameOf(voter.id)}, ` +
+      `but lacks ${entryText(committed.entry)}, which ${nameOf(voter.id)} takes for committed.`,
+    nodes: [candidate.id, voter.id],
+    index,
+  };
+}
