@@ -53,6 +53,8 @@ export default defineConfig({
         outDir: "dist/page",
         manifest: true,
         rolldownOptions: {
+          // Playing a plain recording must not load the unpackers that the same index.ts exports.
+          treeshake: { moduleSideEffects: [{ test: /src\/core\/inputs\//, sideEffects: false }] },
           output: {
             // What the page imports statically is one script: it compresses better than several.
             // The service worker is a script of its own.

@@ -7,10 +7,11 @@ import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { instant } from "../src/core/base/index.ts";
+import { openPlainRecording } from "../src/core/inputs/index.ts";
 import { createLayout } from "../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/index.ts";
 import { createTimeline } from "../src/core/stream/timeline/index.ts";
-import { EntryReader, TextChunks, recordingSource, streamOf } from "../src/app/files/open/index.ts";
+import { EntryReader, blobBytes, recordingSource } from "../src/app/files/open/index.ts";
 import { type Session, Inbox, createViewStore } from "../src/app/store/index.ts";
 import { openPlayhead } from "../src/app/time/playback/index.ts";
 import { HOUR_MS, MESSAGES, recordingOf } from "./million.ts";
@@ -48,7 +49,10 @@ async function opened(file: Blob) {
   const began = performance.now();
   let firstMs = 0;
   const open = await new Promise<ReturnType<ReturnType<typeof recordingSource>["open"]>>((done) => {
-    const source = recordingSource(() => new EntryReader(new TextChunks(streamOf(file))), clock);
+    const source = recordingSource(
+      () => new EntryReader(openPlainRecording(blobBytes(file))),
+      clock,
+    );
     const begun = source.open({
       onFrame(frame) {
         if (firstMs === 0) firstMs = performance.now() - began;

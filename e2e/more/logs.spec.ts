@@ -98,7 +98,7 @@ test("a file that is no recording and tells of no Raft is refused by name", asyn
   const line = "2026-01-05 10:00:00 all is well\n";
   const file = { name: "notes.log", mimeType: "text/plain", buffer: Buffer.from(line) };
   await page.getByLabel(startText.recording.input).setInputFiles(file);
-  await expect(page.getByText("no line of it tells of Raft")).toBeVisible();
+  await expect(page.getByText("no line mentions Raft")).toBeVisible();
 });
 
 test("in a live view of logs, a click shows the line that says why", async ({ page, context }) => {

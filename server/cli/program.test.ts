@@ -275,8 +275,8 @@ describe("raftglass play", () => {
   it.each([
     ["missing.ndjson", "there is no such file"],
     ["empty.ndjson", "This file is empty"],
-    ["rubbish.ndjson", "It is no recording"],
-    [".", "It is no recording"],
+    ["rubbish.ndjson", "It is not a recording"],
+    [".", "It is not a recording"],
   ])("says in a sentence why %s can't be played", async (name, why) => {
     const folder = await folderOf({ "empty.ndjson": "", "rubbish.ndjson": "rubbish" });
     const { code, out, err } = await runCommand(["play", join(folder, name)]);

@@ -15,7 +15,7 @@ export async function checkAll(
   const [only = ""] = targets;
   if (targets.length === 1) return check(only, flags, io);
   const width = Math.min(WIDTH_LIMIT, Math.max(...targets.map(({ length }) => length)));
-  // Notes on how a file was read would stand between the lines.
+  // Notes on how a file was read would appear between the lines.
   const quiet = { ...io, err: (): void => {} };
   let code: ExitCode = EXIT.done;
   const errors: string[] = [];
@@ -24,9 +24,9 @@ export async function checkAll(
     const checked = await checkFile(target, quiet);
     const name = displayText(target, 200).padEnd(width);
     if (!checked.ok) {
-      const { error } = checked;
+      const { sentence: error, reason } = checked.error;
       if (flags.json === true) io.out(JSON.stringify({ source: target, error }));
-      else io.out(`${name}  not checked: ${reasonIn(error)}`);
+      else io.out(`${name}  not checked: ${reason === undefined ? error : firstSentence(reason)}`);
       errors.push(error);
       code = EXIT.failed;
       continue;
@@ -39,9 +39,9 @@ export async function checkAll(
   return code;
 }
 
-/** The sentence that says why, without the advice that follows it. */
-function reasonIn(error: string): string {
-  return /can't be opened\. (.*?\.)(?: |$)/.exec(error)?.[1] ?? error;
+/** A row has no room for the advice that follows. */
+function firstSentence(text: string): string {
+  return /^.*?\.(?= |$)/.exec(text)?.[0] ?? text;
 }
 
 /** The kinds of what is wrong, and the rules of Raft that are only noted. */

@@ -9,9 +9,8 @@ import { type CheckReport, StreamCheck } from "../check/stream-check.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { connectToExporter, baseUrlOf } from "../exporter/exporter-client.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
-import { STDIN } from "../logs/log-files.ts";
-import { recordingName } from "../recording/recording-name.ts";
-import { openBytes } from "../recording/open-bytes.ts";
+import { STDIN, recordingName } from "../logs/log-files.ts";
+import { type OpenFailure, openBytes } from "../recording/open-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import { systemClock } from "../shared/clock.ts";
 
@@ -29,25 +28,29 @@ export async function check(target: string, flags: CheckFlags, io: Io): Promise<
   const checked = await (live === undefined
     ? checkFile(target, io)
     : checkLive(live.value, flags.for, io));
-  if (!checked.ok) return exitWith(io, checked.error);
+  if (!checked.ok) return exitWith(io, checked.error.sentence);
   if (flags.json === true) io.out(jsonOf(source, checked.value));
   else for (const line of linesOf(source, checked.value)) io.out(line);
   return checked.value.wrong > 0 ? EXIT.wrong : EXIT.done;
 }
 
-export async function checkFile(path: string, io: Io): Promise<Result<CheckReport, string>> {
+export async function checkFile(path: string, io: Io): Promise<Result<CheckReport, OpenFailure>> {
   if (path === STDIN) io.err("Reading the recording from stdin until it ends.");
-  const opened = await openBytes(path, io.input, io.stop);
+  const opened = await openBytes(path, io);
   if (!opened.ok) {
     const url = exporterUrl(path);
     const isPlace = url.ok && /:[0-9]+$/.test(path);
-    return isPlace ? fail(`${opened.error} For an exporter write ${url.value}.`) : opened;
+    return isPlace
+      ? fail({ sentence: `${opened.error.sentence} For an exporter write ${url.value}.` })
+      : opened;
   }
   for (const note of opened.value.notes) io.err(note);
   const check = new RecordingCheck();
-  const read = await readEntries(path, opened.value, io.stop, (entry) => check.add(entry));
-  opened.value.close();
-  return read.ok ? ok(check.finish()) : read;
+  const read = await readEntries(path, opened.value.recording, io.stop, (entry) =>
+    check.add(entry),
+  );
+  opened.value.recording.close();
+  return read.ok ? ok(check.finish()) : fail({ sentence: read.error });
 }
 
 /** Checks the entries of a recording in their order. */
@@ -81,7 +84,11 @@ export function checkText(text: string): Result<CheckReport, string> {
   return ok(check.finish());
 }
 
-function checkLive(url: string, seconds: number, io: Io): Promise<Result<CheckReport, string>> {
+function checkLive(
+  url: string,
+  seconds: number,
+  io: Io,
+): Promise<Result<CheckReport, OpenFailure>> {
   io.err(`Listening to ${baseUrlOf(url)} for ${seconds} s. Ctrl-C ends it earlier.`);
   return new Promise((resolve) => {
     const check = new StreamCheck();
@@ -90,7 +97,9 @@ function checkLive(url: string, seconds: number, io: Io): Promise<Result<CheckRe
     const end = (): void => {
       undo();
       hangUp();
-      resolve(opened ? ok(check.finish(now())) : fail("It was stopped before it was connected."));
+      resolve(
+        opened ? ok(check.finish(now())) : fail({ sentence: "Stopped before it connected." }),
+      );
     };
     const hangUp = connectToExporter(url, {
       onOpen: () => {
@@ -103,7 +112,7 @@ function checkLive(url: string, seconds: number, io: Io): Promise<Result<CheckRe
       onClose: ({ code, problem }) => {
         if (!opened) {
           undo();
-          resolve(fail(`${problem.found} ${problem.advice}`));
+          resolve(fail({ sentence: `${problem.found} ${problem.advice}` }));
           return;
         }
         if (code !== NORMAL_CLOSURE) check.onConnectionLost(now());

@@ -236,7 +236,7 @@ describe("logs", () => {
     writeFileSync(join(folder, name), bytes);
     const { code, out, err } = await runCommand(["history", folder]);
     expect([code, out]).toEqual([0, clean.out]);
-    expect(err).toContain(`${name} is passed over.`);
+    expect(err).toContain(`${name} was skipped.`);
     expect((await runCommand(["history", join(folder, name)])).code).toBe(1);
   });
 

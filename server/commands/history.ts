@@ -5,7 +5,6 @@ import { createGzip } from "node:zlib";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
 import { type ReadLogs, historyOf, recordingText } from "../../src/core/logs/index.ts";
 import { exporterAmong, listen } from "../history/listen.ts";
-import { openFiles } from "../history/open-files.ts";
 import { openPods } from "../history/open-pods.ts";
 import { streamElections } from "../history/stream-elections.ts";
 import { streamJson, streamLines } from "../history/stream-output.ts";
@@ -13,6 +12,7 @@ import { StreamReader } from "../history/stream-reader.ts";
 import { historyJson } from "../logs/history-json.ts";
 import { historyLines } from "../logs/history-text.ts";
 import { reasonOf } from "../logs/log-files.ts";
+import { openFiles } from "../recording/open-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import type { StoredBytes } from "../recording/stored-bytes.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
@@ -57,7 +57,8 @@ export async function history(
     : url === undefined
       ? openFiles(targets, io)
       : listen(url.value, flags.for, io));
-  if (!opened.ok) return exitWith(io, opened.error);
+  if (!opened.ok) return exitWith(io, opened.error.sentence);
+  for (const note of opened.value.notes) io.err(note);
   if ("logs" in opened.value) return print(ofLogs(opened.value.logs, group), flags, io);
   const { recording } = opened.value;
   try {
@@ -98,8 +99,7 @@ async function ofRecording(
   io: Io,
 ): Promise<Result<HistoryForms, string>> {
   const stream = new StreamReader();
-  const bytes = { notes: [], blocks: () => stored.blocks(), close: () => stored.close() };
-  const read = await readEntries(name, bytes, stop, (entry) => stream.add(entry));
+  const read = await readEntries(name, stored, stop, (entry) => stream.add(entry));
   if (!read.ok) return read;
   if (stream.messages === 0) return fail("No message can be read. raftglass check says why.");
   const { incidents, isComplete } = stream.finish();
@@ -109,7 +109,7 @@ async function ofRecording(
   return ok({
     lines: () => streamLines(stream, elections),
     json: () => streamJson(stream, elections),
-    recording: bytes.blocks,
+    recording: () => stored.blocks(),
   });
 }
 

@@ -17,6 +17,6 @@ describe("raftglass play -", () => {
     await running.firstError;
     running.stop();
     expect(await running.code).toBe(1);
-    expect(running.err.at(-1)).toBe("It was stopped before stdin had ended.");
+    expect(running.err.at(-1)).toBe("Stopped while reading stdin.");
   });
 });

@@ -1,20 +1,15 @@
 /** Records an exporter for some seconds into a temporary file. */
 import { existsSync } from "node:fs";
-import { type Result, fail, instant, ok } from "../../src/core/base/index.ts";
-import {
-  LINE,
-  type LineKind,
-  createLineWriter,
-  headerLine,
-} from "../../src/core/stream/recording/index.ts";
-import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
+import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import { baseUrlOf, connectToExporter } from "../exporter/exporter-client.ts";
 import { exporterUrl } from "../http/address.ts";
-import { STDIN, isFileName, reasonOf } from "../logs/log-files.ts";
+import { STDIN, isFileName } from "../logs/log-files.ts";
+import type { OpenFailure, OpenedBytes } from "../recording/open-files.ts";
+import { createLineSink } from "../recording/recording-writer.ts";
 import { createTemporary } from "../recording/stored-bytes.ts";
+import { StreamRecorder } from "../recording/stream-recorder.ts";
 import { systemClock } from "../shared/clock.ts";
 import { type Io, untilStopped } from "../shared/io.ts";
-import type { HistoryInput } from "./open-files.ts";
 
 /** Undefined if the words name files. */
 export function exporterAmong([only = STDIN, ...more]: readonly string[]):
@@ -29,49 +24,23 @@ export async function listen(
   url: string,
   seconds: number,
   io: Io,
-): Promise<Result<HistoryInput, string>> {
+): Promise<Result<OpenedBytes, OpenFailure>> {
   const source = baseUrlOf(url);
   io.err(`Listening to ${source} for ${seconds} s. Ctrl-C ends it earlier.`);
   const recording = createTemporary();
-  const [lineOf, begin] = [createLineWriter(), systemClock.now()];
-  let header = headerLine({ source, start: Date.now() });
-  const failure = await new Promise<string | undefined>((resolve) => {
-    let isOpen = false;
-    let hasFrames = false;
-    const end = (why = hasFrames ? undefined : `No message came from ${source}.`): void => {
-      undo();
-      hangUp();
-      resolve(why);
-    };
-    const write = (kind: LineKind, text: string): void => {
-      try {
-        recording.write(
-          Buffer.from(header + lineOf(instant(systemClock.now() - begin), kind, text)),
-        );
-        header = "";
-      } catch (error) {
-        end(`The messages can't be stored: ${reasonOf(error)}`);
-      }
-    };
-    const hangUp = connectToExporter(url, {
-      onOpen: () => {
-        isOpen = true;
-      },
-      onText: (wire) => {
-        hasFrames = true;
-        write(LINE.frame, wire);
-      },
-      onBinary: () => {},
-      onTooLong: (bytes) => io.err(`A frame of ${bytes} bytes is too long, and passed over.`),
-      onClose: ({ code, problem }) => {
-        if (isOpen && code !== NORMAL_CLOSURE) write(LINE.gap, "lost");
-        end(isOpen ? undefined : `${problem.found} ${problem.advice}`);
-      },
-    });
-    const undo = systemClock.after(seconds * 1_000, () => end());
-    void untilStopped(io.stop).then(() => end());
+  const recorder = new StreamRecorder({
+    connect: (handlers) => connectToExporter(url, handlers),
+    endsAtClose: true,
+    sink: createLineSink((line) => recording.write(Buffer.from(`${line}\n`))),
+    header: (age) => ({ source, start: Math.round(Date.now() - age) }),
+    clock: systemClock,
+    say: (sentence) => io.err(sentence),
   });
-  if (failure === undefined) return ok({ recording });
+  const cancelTimer = systemClock.after(seconds * 1_000, () => recorder.stop());
+  void untilStopped(io.stop).then(() => recorder.stop());
+  const { sentence, frames } = await recorder.done;
+  cancelTimer();
+  if (sentence === undefined && frames > 0) return ok({ recording, notes: [] });
   recording.close();
-  return fail(failure);
+  return fail({ sentence: sentence ?? `No message came from ${source}.` });
 }

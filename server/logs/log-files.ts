@@ -1,6 +1,6 @@
-/** Finds the files that a user names. */
+/** Finds the files that a user names, and says why one can't be read. */
 import { readdir, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
 
 /** Stands for stdin in place of a file. */
@@ -45,4 +45,9 @@ export function isFileName(target: string): boolean {
     /\.(?:log|txt|json|ndjson|jsonl|gz|tgz|tar|zip|har|out)$/i.test(target) ||
     (/[\\/]/.test(target) && !target.includes("://"))
   );
+}
+
+/** How a file is named in a sentence. */
+export function recordingName(path: string): string {
+  return path === STDIN ? "stdin" : displayText(basename(path), 200);
 }

@@ -2,14 +2,16 @@
 import type { Readable } from "node:stream";
 import { setImmediate as nextTask } from "node:timers/promises";
 import { type Result, countOf, fail, instant, ok } from "../../src/core/base/index.ts";
+import { LineCutter } from "../../src/core/inputs/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import {
   type RecordingEntry,
   RecordingReader,
   linesOf,
 } from "../../src/core/stream/recording/index.ts";
-import { recordingName } from "./recording-name.ts";
-import { type RecordingBytes, openBytes } from "./open-bytes.ts";
+import { recordingName } from "../logs/log-files.ts";
+import { openBytes } from "./open-files.ts";
+import type { StoredBytes } from "./stored-bytes.ts";
 
 /** Frames in their order, like an array. */
 export interface FrameList {
@@ -23,7 +25,7 @@ export interface OpenRecording {
   readonly frames: FrameList;
   /** One sentence for each skipped line, and for what was converted. */
   readonly complaints: readonly string[];
-  /** The lines as they stand in the file. */
+  /** The lines as they are in the file. */
   lines(): Iterable<string>;
   close(): void;
 }
@@ -32,12 +34,12 @@ export interface OpenRecording {
 const ENTRIES_A_TASK = 20_000;
 
 /**
- * Calls `onEntry` for each entry of a recording. Fails with a sentence if it is no recording, or if
- * `stop` comes first.
+ * Calls `onEntry` for each entry of a recording. Fails with a sentence if it is not a recording, or
+ * if `stop` comes first.
  */
 export async function readEntries(
   path: string,
-  bytes: RecordingBytes,
+  bytes: StoredBytes,
   stop: AbortSignal | undefined,
   onEntry: (entry: RecordingEntry) => void,
 ): Promise<Result<undefined, string>> {
@@ -49,14 +51,14 @@ export async function readEntries(
     count += 1;
     if (count % ENTRIES_A_TASK !== 0) continue;
     await nextTask();
-    if (stop?.aborted === true) return fail(`It was stopped while it read ${recordingName(path)}.`);
+    if (stop?.aborted === true) return fail(`Stopped while reading ${recordingName(path)}.`);
   }
   return ok(undefined);
 }
 
-function* entriesOf(bytes: RecordingBytes): Generator<RecordingEntry> {
+function* entriesOf(bytes: StoredBytes): Generator<RecordingEntry> {
   const reader = new RecordingReader();
-  for (const part of partsOf(bytes.blocks())) {
+  for (const part of partsOf(bytes)) {
     reader.feed(part);
     for (let entry = reader.next(); entry !== undefined; entry = reader.next()) yield entry;
     if (reader.isDone) break;
@@ -71,10 +73,10 @@ export async function openRecording(
   input?: Readable,
   stop?: AbortSignal,
 ): Promise<Result<OpenRecording, string>> {
-  const opened = await openBytes(path, input, stop);
-  if (!opened.ok) return opened;
-  const bytes = opened.value;
-  const complaints = [...bytes.notes];
+  const opened = await openBytes(path, { input, stop });
+  if (!opened.ok) return fail(opened.error.sentence);
+  const bytes = opened.value.recording;
+  const complaints = [...opened.value.notes];
   let length = 0;
   const ends: { first?: Frame; last?: Frame } = {};
   const read = await readEntries(path, bytes, stop, (entry) => {
@@ -93,7 +95,7 @@ export async function openRecording(
     frames: new StoredFrames(bytes, length, first, last),
     complaints,
     *lines() {
-      for (const part of partsOf(bytes.blocks())) yield* linesOf(part);
+      for (const part of partsOf(bytes)) yield* linesOf(part);
     },
     close: () => bytes.close(),
   });
@@ -102,14 +104,14 @@ export async function openRecording(
 /** Reads frames again when they are needed. That is quick in their order, and slow backwards. */
 class StoredFrames implements FrameList {
   readonly length: number;
-  readonly #bytes: RecordingBytes;
+  readonly #bytes: StoredBytes;
   readonly #start: number;
   readonly #last: Frame;
   #entries: Generator<RecordingEntry>;
   #index = -1;
   #frame: Frame | undefined;
 
-  constructor(bytes: RecordingBytes, length: number, first: Frame, last: Frame) {
+  constructor(bytes: StoredBytes, length: number, first: Frame, last: Frame) {
     this.length = length;
     this.#bytes = bytes;
     this.#start = first.at;
@@ -148,23 +150,9 @@ export function recordingSizeText(frames: FrameList): string {
   return `${countOf(frames.length, "frame")}, ${seconds} s`;
 }
 
-const LINE_END = 0x0a;
-/** Only the beginning and the end of a longer line are read. No frame is that long. */
-const LINE_LIMIT = 268_435_456;
-
 /** The bytes as texts of whole lines; only the last may lack its end. */
-function* partsOf(blocks: Iterable<Buffer>): Generator<string> {
-  let rest: Buffer[] = [];
-  let length = 0;
-  for (const block of blocks) {
-    const end = block.lastIndexOf(LINE_END) + 1;
-    if (end > 0) {
-      yield Buffer.concat([...rest, block.subarray(0, end)]).toString("utf8");
-      [rest, length] = [[], 0];
-    }
-    rest.push(block.subarray(end));
-    length += block.length - end;
-    if (length > LINE_LIMIT) [rest, length] = [rest.slice(0, 1), 0];
-  }
-  if (length > 0) yield Buffer.concat(rest).toString("utf8");
+function* partsOf(bytes: StoredBytes): Generator<string> {
+  const cutter = new LineCutter();
+  for (const block of bytes.blocks()) for (const { lines } of cutter.add(block)) yield lines;
+  for (const { lines } of cutter.end()) yield lines;
 }

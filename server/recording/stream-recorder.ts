@@ -4,7 +4,7 @@ import { LINE, type LineKind, readRecordingLine } from "../../src/core/stream/re
 import { type ExporterHandlers, type ConnectionEnd } from "../exporter/exporter-client.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { RecordingFiles, type RecordingFilesOptions } from "./recording-files.ts";
-import { recordingName } from "./recording-name.ts";
+import { recordingName } from "../logs/log-files.ts";
 import type { Clock } from "../shared/clock.ts";
 
 /** Connects, and returns a function that disconnects. */
@@ -23,6 +23,8 @@ export interface RecordingResult {
 
 export interface StreamRecorderOptions extends Omit<RecordingFilesOptions, "onNextFile"> {
   readonly connect: ConnectSource;
+  /** Ends with the first connection, instead of reconnecting. */
+  readonly endsAtClose?: boolean;
   readonly clock: Clock;
   /** Prints a sentence for the user. */
   readonly say: (sentence: string) => void;
@@ -118,12 +120,15 @@ export class StreamRecorder implements ExporterHandlers {
   }
 
   onClose({ code, isGoodbye, problem }: ConnectionEnd): void {
-    // After this code it may have said all that it has to say: the waits keep growing.
+    // After a normal closure the exporter may have nothing more to send: keep backing off.
     if (this.#hasSpoken && code !== NORMAL_CLOSURE) this.#retryDelayMs = MIN_RETRY_MS;
     this.#hasSpoken = false;
     if (this.#startedAt === undefined) this.#end("failed", `${problem.found} ${problem.advice}`);
     else if (isGoodbye) this.#end("over");
-    else if (this.#copiesLines) this.#end("failed", `${problem.found} The recording ends there.`);
+    else if (this.#options.endsAtClose === true) {
+      if (code !== NORMAL_CLOSURE) this.#writeEntry(LINE.gap, "lost");
+      this.#end("over");
+    } else if (this.#copiesLines) this.#end("failed", `${problem.found} The recording ends there.`);
     else this.#retryLater(problem.found);
   }
 

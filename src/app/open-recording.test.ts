@@ -9,10 +9,10 @@ import { startApp } from "../../testing/app/app-fixture.ts";
 
 describe("a recording", () => {
   it.each([
-    ["[0,{}]\nnot a line\n[1,{}]\n", "1 line was passed over. Line 2 is no frame: not a line"],
-    ["[0,{}]\nx\ny\n", "2 lines were passed over. Line 2 is no frame: x. Line 3 is no frame: y"],
+    ["[0,{}]\nnot a line\n[1,{}]\n", "1 line was skipped. Line 2 is no frame: not a line"],
+    ["[0,{}]\nx\ny\n", "2 lines were skipped. Line 2 is no frame: x. Line 3 is no frame: y"],
     ["[0,{}]\n[1,{", "It is cut off in its last line; it plays up to there."],
-  ])("tells which lines of %j were passed over", async (text, sentence) => {
+  ])("tells which lines of %j were skipped", async (text, sentence) => {
     const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
     await app.actions.openRecording("a.ndjson", text);
     environment.pass(300);

@@ -1,18 +1,17 @@
-export type {
-  InputText,
-  LogTexts,
-  NamedBytes,
-  OpenedInput,
-  OpenedRecording,
-  RecordingPart,
-  RefusedInput,
+export {
+  InputError,
+  type InputText,
+  type LogTexts,
+  type NamedBytes,
+  type OpenedInput,
+  type OpenedRecording,
+  type RecordingPart,
 } from "./input-types.ts";
 export { openInputs } from "./open-inputs.ts";
-export { GROWTH_CHECKED_BYTES, GROWTH_LIMIT } from "./unpack/inflate.ts";
-export { InputError } from "./unpack/input-error.ts";
+export { noRaftText, readLogs } from "./read-logs.ts";
+export { LineCutter, isPlainRecording, openPlainRecording } from "./recording-parts.ts";
 export { binaryRefusal } from "./refusals.ts";
-export { readLogs } from "./read-logs.ts";
-export { wholeLines } from "./whole-lines.ts";
-export { UNPACK_LIMITS, isArchive } from "./unpack/unpack.ts";
-export { readTexts } from "./texts-in.ts";
+export { decoded } from "./texts-in.ts";
 export { decodeText, encodingOf } from "./unpack/encoding.ts";
+export { GROWTH_CHECKED_BYTES, GROWTH_LIMIT } from "./unpack/inflate.ts";
+export { isArchive } from "./unpack/unpack.ts";

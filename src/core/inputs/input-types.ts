@@ -1,24 +1,24 @@
-/** The types of files before and after they are opened. */
+/** Files before and after they are opened, and the error of one that can't be. */
 
-/** A file, or whatever else gives bytes. Each iteration begins again at the first byte. */
+/** A file or any other source of bytes. Each iteration starts at the first byte. */
 export interface NamedBytes {
   readonly name: string;
   readonly bytes: AsyncIterable<Uint8Array>;
 }
 
-/** A text file, perhaps in an archive. Read it before you ask for the next one, or pass it over. */
+/** A text file, perhaps in an archive. Read or skip it before asking for the next one. */
 export interface InputText {
   /** With the archives around it: `must-gather.tar.gz/namespaces/…/current.log`. */
   readonly name: string;
   readonly parts: AsyncIterable<string>;
-  /** A file that holds this very text, in UTF-8. */
+  /** The file holds exactly this text, in UTF-8. */
   readonly isPlain: boolean;
 }
 
 /** Whole lines of a recording; only the last part may lack its line end. */
 export interface RecordingPart {
   readonly lines: string;
-  /** Where they begin in the file. Absent if the file does not hold these very lines. */
+  /** Where they begin in the file. Absent if the file does not hold exactly these lines. */
   readonly byteOffset?: number;
 }
 
@@ -29,7 +29,7 @@ interface WithNotes {
 
 export interface OpenedRecording extends WithNotes {
   readonly type: "recording";
-  /** It breaks off before its end. Known when everything is read. */
+  /** The file is truncated. Known when everything is read. */
   readonly isCutOff: boolean;
   readonly parts: AsyncIterable<RecordingPart>;
 }
@@ -49,3 +49,23 @@ export interface RefusedInput {
 
 /** Reading the parts and texts can still fail with an `InputError`. */
 export type OpenedInput = OpenedRecording | LogTexts | RefusedInput;
+
+/**
+ * `cut-off`: what came before can be used. `unreadable`: others in the same archive can be read.
+ * `limit`: nothing more is read.
+ */
+type InputFault = "cut-off" | "unreadable" | "limit";
+
+/** Why a file can't be read, or not to its end. */
+export class InputError extends Error {
+  readonly fault: InputFault;
+  /** The file that it is about, with the archives around it. */
+  readonly file: string;
+
+  /** `sentence`: for the user; its subject is `file`. */
+  constructor(file: string, sentence: string, fault: InputFault = "unreadable") {
+    super(sentence);
+    this.file = file;
+    this.fault = fault;
+  }
+}

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../base/index.ts";
 import { createLineWriter, headerLine, parseRecording } from "../stream/recording/index.ts";
 import { fileOf, readInputs, sampleFile, zipOf } from "../../../testing/core/index.ts";
-import { NO_TIMES } from "./convert/without-times.ts";
+import { NO_TIMES } from "./convert/printed.ts";
 
 const CLEAN = new TextDecoder().decode(
   execFileSync("gunzip", { input: sampleFile("headed.ndjson.gz") }),
@@ -36,7 +36,7 @@ describe("what a Raft program printed opens", () => {
   it("with its times, among other output, which is counted", async () => {
     const dated = ELECTION.replace("5000", "1798020005000").replace("5020", "1798020005020");
     const read = await readInputs(fileOf("out.txt", dated));
-    expect(read.notes).toEqual(["2 other lines were passed over."]);
+    expect(read.notes).toEqual(["2 other lines were skipped."]);
     expect(framesOf(read.text).map(([at]) => at)).toEqual([0, 0, 20]);
     expect(read.text).toContain('"start":1798020005000');
   });
@@ -186,7 +186,7 @@ describe("several recordings", () => {
     );
     const recording = parseRecording(read.text ?? "");
     expect(recording.ok && recording.value.gaps.map(({ at }) => at)).toEqual([10, 60_000]);
-    expect(read.notes).toEqual(["Before c, 60.0 s are missing."]);
+    expect(read.notes).toEqual(["60.0 s are missing before c."]);
   });
 
   it("of different clusters are refused, and so is a recording with a log", async () => {
@@ -204,7 +204,7 @@ describe("several recordings", () => {
 describe("refused, with what it looks like, is", () => {
   it.each([
     ["a picture", Buffer.from("\x89PNG\r\n\x1a\n\0\0", "latin1"), "This is a picture (PNG)."],
-    ["a heap dump", "JAVA PROFILE 1.0.2\0\0\0\0", "This is a heap dump of Java."],
+    ["a heap dump", "JAVA PROFILE 1.0.2\0\0\0\0", "This is a Java heap dump."],
     [
       "a spreadsheet",
       zipOf({ "[Content_Types].xml": "<x/>" }),
@@ -218,7 +218,11 @@ describe("refused, with what it looks like, is", () => {
       zipOf({ "a.log": LOG }, { flags: 1 }),
       "It is protected by a password.",
     ],
-    ["bytes of no kind", Uint8Array.from({ length: 900 }, (_, at) => at % 7), "This is no text."],
+    [
+      "bytes of no kind",
+      Uint8Array.from({ length: 900 }, (_, at) => at % 7),
+      "This is not a text file.",
+    ],
     [
       "a network log without messages",
       '{"log":{"version":"1.2","entries":[]}}',

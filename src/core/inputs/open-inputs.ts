@@ -1,17 +1,23 @@
 /** Opens files together: as one recording, or as the logs of a cluster's members. */
 import { displayText } from "../base/index.ts";
 import type { RecordingHeader } from "../stream/recording/index.ts";
-import { InputError } from "./unpack/input-error.ts";
-import type { InputText, LogTexts, NamedBytes, OpenedInput, RefusedInput } from "./input-types.ts";
+import {
+  InputError,
+  type InputText,
+  type LogTexts,
+  type NamedBytes,
+  type OpenedInput,
+  type RefusedInput,
+} from "./input-types.ts";
 import { Notes } from "./notes.ts";
 import { type FoundRecording, openRecordings } from "./open-recordings.ts";
 import { decoded, textsIn } from "./texts-in.ts";
 
-/** Of an archive that begins with other texts. */
+/** How many texts of an archive are searched for a log or a recording. */
 const TEXTS_LOOKED_AT = 1_000;
 const NOTHING_IN_IT = "It holds no text. Open a recording, or the logs of a cluster's members.";
 const SEVERAL_RECORDINGS =
-  "Several recordings open together only if each goes on where another ended. " +
+  "Several recordings open together only if each continues where another ended. " +
   "Open one, then put another beside it with Compare.";
 
 interface Survey {
@@ -20,7 +26,7 @@ interface Survey {
   readonly recordings: readonly FoundRecording[];
 }
 
-/** Reads the beginnings, and the rest when it is asked for. */
+/** Reads only the beginning of each file; the rest is read on demand. */
 export async function openInputs(files: readonly NamedBytes[]): Promise<OpenedInput> {
   const notes = new Notes();
   const surveys: Survey[] = [];
@@ -31,7 +37,7 @@ export async function openInputs(files: readonly NamedBytes[]): Promise<OpenedIn
     } catch (error) {
       const refusal = refusalOf(error);
       refused ??= refusal;
-      notes.passOver(refusal.name, refusal.sentence);
+      notes.skip(refusal.name, refusal.sentence);
     }
   }
   const withLogs = surveys.find(({ type }) => type === "logs");
@@ -44,7 +50,7 @@ export async function openInputs(files: readonly NamedBytes[]): Promise<OpenedIn
   const parts = partsInOrder(recordings);
   if (parts === undefined)
     return { type: "refused", name: first.name, sentence: SEVERAL_RECORDINGS };
-  for (const { file, type } of surveys) if (type === "others") notes.passOver(file.name);
+  for (const { file, type } of surveys) if (type === "others") notes.skip(file.name);
   try {
     return await openRecordings(parts, notes);
   } catch (error) {
@@ -52,7 +58,7 @@ export async function openInputs(files: readonly NamedBytes[]): Promise<OpenedIn
   }
 }
 
-/** Other errors are not the files' own: a disk, a connection. */
+/** Rethrows errors that are not about a file's content, such as those of a disk. */
 function refusalOf(error: unknown): RefusedInput {
   if (!(error instanceof InputError)) throw error;
   return { type: "refused", name: error.file, sentence: error.message };
@@ -104,10 +110,10 @@ function logTexts(surveys: readonly Survey[], notes: Notes): LogTexts {
 }
 
 async function* textsOf(surveys: readonly Survey[], notes: Notes): AsyncGenerator<InputText> {
-  const onFault = ({ file, message }: InputError): void => notes.passOver(file, message);
+  const onFault = ({ file, message }: InputError): void => notes.skip(file, message);
   for (const { file } of surveys) {
     for await (const { name, kind, content, start } of textsIn(file, onFault)) {
-      if (kind.type === "messages") notes.passOver(name, "It is a recording.");
+      if (kind.type === "messages") notes.skip(name, "It is a recording.");
       else {
         const parts = notes.untilCutOff(decoded(content.pieces()), name);
         yield { name, parts, isPlain: start !== undefined };

@@ -1,13 +1,12 @@
 /** Reads the parts of a recording one after the other, as the lines of one recording. */
 import { displayText, instant } from "../base/index.ts";
-import { LINE, RECORDING_LIMITS, createLineWriter } from "../stream/recording/index.ts";
+import { LINE, createLineWriter } from "../stream/recording/index.ts";
 import type { NamedBytes, OpenedRecording, RecordingPart } from "./input-types.ts";
-import { LineClock } from "./convert/line-clock.ts";
 import type { Notes } from "./notes.ts";
 import type { TextKind } from "./text-kind.ts";
 import { type FoundText, decoded, textsIn } from "./texts-in.ts";
 import { CONVERTERS } from "./convert/to-recording.ts";
-import { wholeLines } from "./whole-lines.ts";
+import { limited, recordingOf, wholeLines } from "./recording-parts.ts";
 
 export interface FoundRecording {
   readonly file: NamedBytes;
@@ -25,22 +24,14 @@ export async function openRecordings(
   const [first, ...more] = found;
   const lines =
     first === undefined || more.length > 0 ? joined(found, notes) : linesOf(first, notes);
-  const parts = notes.untilCutOff(upToLimit(lines, notes));
+  const parts = limited(lines, notes);
   const begun = await parts.next();
-  return {
-    type: "recording",
-    parts: (async function* () {
-      if (begun.done === true) return;
-      yield begun.value;
-      yield* parts;
-    })(),
-    get notes() {
-      return notes.sentences;
-    },
-    get isCutOff() {
-      return notes.isCutOff;
-    },
-  };
+  async function* all(): RecordingParts {
+    if (begun.done === true) return;
+    yield begun.value;
+    yield* parts;
+  }
+  return recordingOf(all(), notes);
 }
 
 async function* linesOf({ file, name }: FoundRecording, notes: Notes): RecordingParts {
@@ -63,19 +54,7 @@ async function* recordingLines(
   }
 }
 
-async function* upToLimit(parts: RecordingParts, notes: Notes): RecordingParts {
-  let length = 0;
-  for await (const part of parts) {
-    length += part.lines.length;
-    if (length > RECORDING_LIMITS.bytes) {
-      notes.add(`It has more than ${RECORDING_LIMITS.bytes / 1e6} MB; it plays up to there.`);
-      return;
-    }
-    yield part;
-  }
-}
-
-/** Between two parts, in milliseconds: the clock may have been set meanwhile. */
+/** The gap or overlap that two parts may have: the clock may have been adjusted in between. */
 const TOLERANCE_MS = 2_000;
 
 async function* joined(found: readonly FoundRecording[], notes: Notes): RecordingParts {
@@ -84,7 +63,7 @@ async function* joined(found: readonly FoundRecording[], notes: Notes): Recordin
     const start = recording.kind.header?.start ?? 0;
     const missing = end === undefined ? 0 : start - end;
     if (missing < -TOLERANCE_MS) {
-      notes.passOver(recording.name, "It begins before the one before it ends.");
+      notes.skip(recording.name, "It starts before the previous part ends.");
       continue;
     }
     const clock = new LineClock();
@@ -98,17 +77,37 @@ async function* joined(found: readonly FoundRecording[], notes: Notes): Recordin
     end = start + clock.ms;
     if (missing <= TOLERANCE_MS) continue;
     const seconds = (missing / 1_000).toFixed(1);
-    notes.add(`Before ${displayText(recording.name, 200)}, ${seconds} s are missing.`);
+    notes.add(`${seconds} s are missing before ${displayText(recording.name, 200)}.`);
   }
 }
 
 const KEYFRAME = `"${LINE.keyframe}"`;
 
-/** Without the header; after a gap, the keyframe is what a viewer who connects again gets. */
+/** Without the header; after a gap, the keyframe is what a viewer gets on reconnecting. */
 function continuedLines(lines: string, missing: number): string {
   const own = lines.slice(lines.indexOf("\n") + 1);
   if (missing <= TOLERANCE_MS) return own;
   const write = createLineWriter();
   const gap = write(instant(0), LINE.gap, "lost") + write(instant(missing), LINE.gap, "open");
   return gap + own.replace(KEYFRAME, `"${LINE.frame}"`);
+}
+
+/** Adds up the intervals in the lines of a recording, without parsing the lines. */
+class LineClock {
+  #micros = 0;
+
+  get ms(): number {
+    return this.#micros / 1_000;
+  }
+
+  /** Whole lines. */
+  add(lines: string): void {
+    for (let at = 0; at < lines.length;) {
+      const comma = lines.indexOf(",", at);
+      const since = comma === -1 ? Number.NaN : Number(lines.slice(at + 1, comma));
+      if (since >= 0) this.#micros += Math.round(since * 1_000);
+      const end = lines.indexOf("\n", at);
+      at = end === -1 ? lines.length : end + 1;
+    }
+  }
 }

@@ -1,26 +1,54 @@
 /** Reads what logs say about Raft, or says that they say nothing. */
-import { type Result, fail, ok } from "../base/index.ts";
+import { displayText } from "../base/index.ts";
 import { LogReader, type ReadLogs } from "../logs/index.ts";
-import type { LogTexts } from "./input-types.ts";
+import { InputError, type InputText } from "./input-types.ts";
 
-const NO_RAFT =
-  "It is no recording, and no line of it tells of Raft. Logs of etcd, Consul, Nomad, Vault, " +
-  "rqlite, NATS, RabbitMQ, TiKV, Kafka, Redpanda and OVSDB can be opened.";
+type NamedText = Pick<InputText, "name" | "parts">;
 
-/** `year`: for times without one. `onRead` is called behind each text. */
+const SUPPORTED =
+  "Supported logs: etcd, Consul, Nomad, Vault, rqlite, NATS, RabbitMQ, TiKV, Kafka, Redpanda, " +
+  "OVSDB and pfsd.";
+
+/**
+ * `year`: for times without one. `onRead` is called after each text. A text that can't be read to
+ * its end costs a note; if no text mentions Raft, that `InputError` is thrown instead.
+ */
 export async function readLogs(
-  { texts }: LogTexts,
+  opened: {
+    readonly texts: AsyncIterable<NamedText> | Iterable<NamedText>;
+    readonly notes: readonly string[];
+  },
   year: number,
   onRead?: (name: string, isAboutRaft: boolean) => void,
-): Promise<Result<ReadLogs, string>> {
+): Promise<{ readonly logs: ReadLogs; readonly notes: readonly string[] }> {
   const reader = new LogReader(year);
-  for await (const { name, parts } of texts) {
+  const errors: InputError[] = [];
+  for await (const { name, parts } of opened.texts) {
     const before = reader.result.facts.length;
     const file = reader.open(name);
-    for await (const part of parts) file.add(part);
+    try {
+      for await (const part of parts) file.add(part);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      errors.push(error);
+    }
     file.end();
     onRead?.(name, reader.result.facts.length > before);
   }
   const logs = reader.result;
-  return logs.facts.length > 0 ? ok(logs) : fail(NO_RAFT);
+  if (logs.facts.length === 0 && errors[0] !== undefined) throw errors[0];
+  const skipped = errors.map(
+    ({ file, message }) => `The rest of ${displayText(file, 200)} was skipped. ${message}`,
+  );
+  return { logs, notes: [...skipped, ...opened.notes] };
+}
+
+/** Why logs without any fact about Raft are refused. */
+export function noRaftText(
+  { unreadCount }: ReadLogs,
+  finding = "It is not a recording, and no line mentions Raft.",
+): string {
+  const lines = unreadCount === 1 ? "1 line looks" : `${unreadCount} lines look`;
+  const unknown = unreadCount > 0 ? ` ${lines} like Raft's, but in an unknown format.` : "";
+  return `${finding}${unknown} ${SUPPORTED}`;
 }

@@ -1,4 +1,4 @@
-/** Says what a file looks like that can't be opened, and what to do. */
+/** Says what kind of file it is that can't be opened, and what to do instead. */
 // oxlint-disable no-control-regex -- binary files begin with them
 
 interface KnownFile {
@@ -12,7 +12,7 @@ const OFFICE = "This is a document or a spreadsheet. Save the lines of the log a
 const PICTURE = (kind: string): string =>
   `This is a picture (${kind}). Open the log or the recording itself.`;
 const PACKED = (program: string): string =>
-  `This is packed with ${program}, which can't be read here. Unpack it, and open what was in it.`;
+  `This is compressed with ${program}, which is not supported. Unpack it first.`;
 
 const BINARY: readonly KnownFile[] = [
   { begins: /^\x89PNG/, sentence: PICTURE("PNG") },
@@ -21,7 +21,7 @@ const BINARY: readonly KnownFile[] = [
   { begins: /^RIFF....WEBP/s, sentence: PICTURE("WebP") },
   { begins: /^%PDF/, sentence: "This is a PDF document. Save the lines of the log as text (TXT)." },
   { begins: /^\xd0\xcf\x11\xe0/, sentence: OFFICE },
-  { begins: /^JAVA PROFILE/, sentence: "This is a heap dump of Java. Open the program's log." },
+  { begins: /^JAVA PROFILE/, sentence: "This is a Java heap dump. Open the program's log." },
   { begins: /^\{"snapshot":\{/, sentence: "This is a heap dump. Open the program's log." },
   { begins: /^\x7fELF.{12}\x04/s, sentence: "This is a core dump. Open the program's log." },
   { begins: /^(?:\x7fELF|MZ|\xcf\xfa\xed\xfe)/, sentence: PROGRAM },
@@ -32,7 +32,7 @@ const BINARY: readonly KnownFile[] = [
   },
   {
     begins: /^LPKSHHRH/,
-    sentence: "This is a journal of systemd. Write it as text: journalctl --file FILE > log.txt",
+    sentence: "This is a systemd journal. Convert it to text: journalctl --file FILE > log.txt",
   },
   {
     begins: /^(?:\xd4\xc3\xb2\xa1|\xa1\xb2\xc3\xd4|\x0a\x0d\x0d\x0a)/,
@@ -45,12 +45,12 @@ const BINARY: readonly KnownFile[] = [
   { begins: /^Rar!/, sentence: PACKED("RAR") },
 ];
 
-const EMPTY = "This file is empty. Was it saved to its end?";
+const EMPTY = "This file is empty. Was it saved completely?";
 const WEB_PAGE =
   "This is a web page (HTML), perhaps a login page in place of the file. " +
   "Sign in there, and download the file again.";
-const UNKNOWN = "This is no text. Open a recording, or the logs of a cluster's members.";
-/** Controls that no text has; a log may have colours, tabs and form feeds. */
+const UNKNOWN = "This is not a text file. Open a recording, or the logs of a cluster's members.";
+/** Control characters that no text has; a log may have colours, tabs and form feeds. */
 const CONTROLS = /[\0-\x06\x0e-\x1a]/g;
 const CONTROLS_SHARE = 0.02;
 
@@ -69,7 +69,7 @@ export function officeRefusal(firstFile: string): string | undefined {
   return /^(?:\[Content_Types\]\.xml|_rels\/|mimetype$)/.test(firstFile) ? OFFICE : undefined;
 }
 
-/** Of a text that is no recording and no log. */
+/** For a text that is neither a recording nor a log. */
 export function textRefusal(beginning: string): string | undefined {
   if (beginning.trim() === "") return EMPTY;
   return /^\s*(?:<!--.*?-->\s*)?<(?:!doctype html|html|head)\b/is.test(beginning)

@@ -1,9 +1,10 @@
-/** Recognises by its beginning what a text is. */
+/** Recognises a text by its beginning. */
 import { isObject } from "../base/index.ts";
 import { looksLikeLog } from "../logs/index.ts";
 import { frameInLine } from "../stream/printed/index.ts";
 import { LINE, type RecordingHeader, readRecordingLine } from "../stream/recording/index.ts";
 import { JsonCutter } from "./convert/json-cutter.ts";
+import { BEGINNING } from "./recording-parts.ts";
 import { textRefusal } from "./refusals.ts";
 
 /** How a text holds what an exporter sent. */
@@ -26,17 +27,16 @@ export type TextKind =
       readonly type: "messages";
       readonly form: MessageForm;
       readonly header?: RecordingHeader;
-      /** It goes on where another recording ended. */
+      /** It continues where another recording ended. */
       readonly isContinuation?: boolean;
     }
   | { readonly type: "log" | "other" }
   | { readonly type: "refused"; readonly sentence: string };
 
-const LINES = 20;
-const REPLAY_PAGE = /<title>[^<]*\bRaftglass<\/title>/;
+const REPLAY_PAGE = /^\s*<[^]*?<title>[^<]*\bRaftglass<\/title>/;
 const HAR = /^\s*\{\s*"log"\s*:\s*\{/;
 const EVENT = /^data: ?([[{].*)$/m;
-/** A message whose end is beyond the beginning. */
+/** A message that is longer than the beginning. */
 const LONG_MESSAGE = /^\s*\[?\s*\{[^]{0,200}?"type"\s*:\s*"(?:state|nodechange|event)"/;
 const LONG_LINE = /^\[\s*[\d.]+\s*,\s*(?:"[a-z]"\s*,\s*"|[[{])/;
 
@@ -45,7 +45,7 @@ export function textKindOf(beginning: string): TextKind {
   const sentence = textRefusal(beginning);
   if (sentence !== undefined) return { type: "refused", sentence };
   if (HAR.test(beginning)) return { type: "messages", form: "har" };
-  const lines = beginning.split("\n", LINES);
+  const lines = beginning.split("\n", BEGINNING.lines);
   const [read, next] = lines.map(readRecordingLine).filter((line) => line !== undefined);
   if (read?.type === "header") {
     const isContinuation = next?.type === LINE.keyframe;
@@ -72,7 +72,7 @@ export function isMessage(text: string): boolean {
   return isObject(first) && /^(?:state|nodechange|event)$/.test(String(first["type"]));
 }
 
-/** A line of a recording that was printed over several. */
+/** A line of a recording that was pretty-printed over several lines. */
 function isRecordingValue(text: string): boolean {
   return readRecordingLine(JSON.stringify(parsed(text)) ?? "") !== undefined;
 }

@@ -1,6 +1,6 @@
 /** Saves the current session for the next visit, and offers the last one. */
 import { keyframeOf } from "../../../core/stream/recording/index.ts";
-import { readText } from "../../files/open/index.ts";
+import { deflateText, inflateText } from "../../files/open/index.ts";
 import { readStored, writeStored } from "../../browser/index.ts";
 import { type BrowserEnvironment, hostOf } from "../../sources/index.ts";
 import type { Session } from "../../store/index.ts";
@@ -17,7 +17,7 @@ const WRITE_MS = 2_000;
  */
 const EARLY_LETTERS = [50_000, 400_000] as const;
 const EARLY_MS = 250;
-const CHUNK_LETTERS = 64_000_000;
+const CHUNK_BYTES = 64_000_000;
 
 export type CaptureClock = Pick<BrowserEnvironment, "now" | "timer"> & {
   wall(): number;
@@ -69,7 +69,7 @@ export class SavedSessions {
       keyframe: () => keyframeOf(session.journal.observer.cluster),
       now: () => session.liveTime(),
       wall: () => this.#clock.wall(),
-      pack,
+      pack: (text) => deflateText(text, "gzip"),
       onFailure: () => this.#onFailure(),
     });
     this.#watch();
@@ -127,12 +127,7 @@ export class SavedSessions {
   }
 }
 
-async function pack(text: string): Promise<Uint8Array<ArrayBuffer>> {
-  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream("gzip"));
-  return new Uint8Array(await new Response(packed).arrayBuffer());
-}
-
 async function unpack(packed: SessionChunk["packed"]): Promise<string | undefined> {
-  const read = await readText(new Blob([packed]).stream(), CHUNK_LETTERS);
-  return read.ok && !read.value.isTruncated ? read.value.text : undefined;
+  const read = await inflateText(packed, "gzip", CHUNK_BYTES);
+  return read.ok ? read.value : undefined;
 }

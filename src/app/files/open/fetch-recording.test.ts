@@ -19,7 +19,7 @@ describe("an address of a recording", () => {
     ["data:text/plain,x", "only http:// and https:// can"],
     ["file:///etc/passwd", "can't read the file"],
     ["http://me:secret@host/", "can't carry a user name or password"],
-    ["http://[", "is no address"],
+    ["http://[", "is not a valid address"],
     ["x".repeat(3_000), "longer than 2000 characters"],
   ])("may not be %s", (given, sentence) => {
     const url = parseRecordingUrl(given, PAGE);
@@ -60,7 +60,7 @@ describe("a recording that is fetched", () => {
   it("is asked for without a cookie or an address of ours", async () => {
     const { fetch, read } = fetched(() => Promise.resolve(new Response("[0,{}]")));
     const given = await read;
-    expect(given.ok && (await new Response(given.value.bytes).text())).toBe("[0,{}]");
+    expect(given.ok && (await given.value.beginning())).toBe("[0,{}]");
     const options = { credentials: "same-origin", referrerPolicy: "no-referrer" };
     expect(fetch).toHaveBeenCalledWith(url, expect.objectContaining(options));
   });

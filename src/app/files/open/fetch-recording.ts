@@ -3,6 +3,8 @@ import { type Result, fail, ok, displayText } from "../../../core/base/index.ts"
 
 const URL_LENGTH = 2_000;
 const STALL_MS = 20_000;
+const BEGINNING_BYTES = 65_536;
+const BLOB_BYTES = 4_000_000;
 
 /** `text`: from the address, relative to the page. An error is a complete sentence. */
 export function parseRecordingUrl(text: string, page: string): Result<URL, string> {
@@ -11,7 +13,7 @@ export function parseRecordingUrl(text: string, page: string): Result<URL, strin
     return fail(`The address of the recording is longer than ${URL_LENGTH} characters.`);
   }
   const url = URL.canParse(text, page) ? new URL(text, page) : undefined;
-  if (url === undefined) return fail(`“${displayUrl}” is no address of a recording.`);
+  if (url === undefined) return fail(`“${displayUrl}” is not a valid address.`);
   if (url.protocol === "file:") {
     return fail(`A page can't read the file ${displayUrl} by itself. Drop it on the page.`);
   }
@@ -23,7 +25,7 @@ export function parseRecordingUrl(text: string, page: string): Result<URL, strin
   }
   if (url.protocol === "http:" && new URL(page).protocol === "https:" && !isThisMachine(url)) {
     return fail(
-      `This page came over https, and from such a page the browser does not fetch ${displayUrl}. ` +
+      `This page was loaded over https, so the browser refuses to fetch ${displayUrl}. ` +
         "Download the file and drop it here.",
     );
   }
@@ -46,18 +48,13 @@ export function titleOfUrl({ pathname, host }: URL): string {
 
 export type HttpProbe = (url: string, answer: (answered: boolean) => void) => void;
 
-export interface RecordingResponse {
-  readonly bytes: ReadableStream<Uint8Array<ArrayBuffer>>;
-  readonly totalBytes: number | undefined;
-}
-
 /** `signal`: cancels the request. An error is a complete sentence. */
 export async function fetchRecording(
   url: URL,
   page: string,
   probe: HttpProbe,
   signal: AbortSignal,
-): Promise<Result<RecordingResponse, string>> {
+): Promise<Result<Download, string>> {
   const displayUrl = displayText(url.href, 200);
   const control = new AbortController();
   signal.addEventListener("abort", () => control.abort());
@@ -77,13 +74,10 @@ export async function fetchRecording(
       );
     }
     if (answer.body === null) return fail(`${displayUrl} is empty.`);
-    return ok({
-      bytes: abortWhenStalled(answer.body, control),
-      totalBytes: lengthOf(answer.headers),
-    });
+    return ok(new Download(answer.body, answer.headers, control));
   } catch {
     if (control.signal.aborted) {
-      return fail(`${displayUrl} gives no answer within ${STALL_MS / 1_000} s.`);
+      return fail(`${displayUrl} did not respond within ${STALL_MS / 1_000} s.`);
     }
     return fail(await fetchFailureText(url, page, probe));
   }
@@ -95,20 +89,80 @@ function lengthOf(headers: Headers): number | undefined {
   return headers.has("content-encoding") || !(length > 0) ? undefined : length;
 }
 
-/** Breaks off when no byte arrives for `STALL_MS`; a slow reader does not count. */
-function abortWhenStalled(
-  body: ReadableStream<Uint8Array<ArrayBuffer>>,
-  control: AbortController,
-): ReadableStream<Uint8Array<ArrayBuffer>> {
-  const reader = body.getReader();
-  return new ReadableStream({
-    async pull(next) {
-      const { done, value } = await withStallLimit(control, () => reader.read());
-      if (done) next.close();
-      else next.enqueue(value);
-    },
-    cancel: (reason) => reader.cancel(reason),
-  });
+/** The body of a response. What has been read stays available, in blobs outside the heap. */
+export class Download {
+  readonly totalBytes: number | undefined;
+  /** The connection failed or stalled before the end, or the download was cancelled. */
+  #isBroken = false;
+  readonly #reader: ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>>;
+  readonly #control: AbortController;
+  readonly #blobs: Blob[] = [];
+  #waiting: Uint8Array<ArrayBuffer>[] = [];
+  #waitingBytes = 0;
+  /** Read by `beginning()`, and not yet by `pieces()`. */
+  readonly #early: Uint8Array[] = [];
+
+  constructor(body: NonNullable<Response["body"]>, headers: Headers, control: AbortController) {
+    this.totalBytes = lengthOf(headers);
+    this.#reader = body.getReader();
+    this.#control = control;
+  }
+
+  /** At least the first line, or `BEGINNING_BYTES`, or all that there is. */
+  async beginning(): Promise<string> {
+    const decoder = new TextDecoder();
+    let text = "";
+    for (let length = 0; length < BEGINNING_BYTES && !text.includes("\n");) {
+      const piece = await this.#read();
+      if (piece === undefined) break;
+      this.#early.push(piece);
+      length += piece.length;
+      text += decoder.decode(piece, { stream: true });
+    }
+    return text;
+  }
+
+  /** All bytes, once. Throws after the last one if the download is broken. */
+  async *pieces(onBytes: (length: number) => void): AsyncGenerator<Uint8Array> {
+    for (;;) {
+      const piece = this.#early.shift() ?? (await this.#read());
+      if (piece === undefined) break;
+      onBytes(piece.length);
+      yield piece;
+    }
+    if (this.#isBroken) throw new Error("The download is incomplete.");
+  }
+
+  /** What has been read so far. */
+  get blob(): Blob {
+    this.#pack();
+    return new Blob(this.#blobs);
+  }
+
+  cancel(): void {
+    this.#control.abort();
+  }
+
+  /** Gives up when no byte arrives for `STALL_MS`; a slow caller does not count. */
+  async #read(): Promise<Uint8Array | undefined> {
+    try {
+      const { value } = await withStallLimit(this.#control, () => this.#reader.read());
+      if (value === undefined) return undefined;
+      this.#waiting.push(value);
+      this.#waitingBytes += value.length;
+      if (this.#waitingBytes >= BLOB_BYTES) this.#pack();
+      return value;
+    } catch {
+      this.#isBroken = true;
+      return undefined;
+    }
+  }
+
+  #pack(): void {
+    if (this.#waitingBytes > 0) this.#blobs.push(new Blob(this.#waiting));
+    this.#waiting = [];
+    this.#waitingBytes = 0;
+  }
 }
 
 async function withStallLimit<T>(control: AbortController, wait: () => Promise<T>): Promise<T> {

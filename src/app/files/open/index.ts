@@ -4,9 +4,8 @@ export {
   createRecordingOpener,
 } from "./open-recording.ts";
 export { EntryReader } from "./reading/entry-reader.ts";
-export { LINK_BYTES, deflateText, toBase64Url, inflateLink } from "./link-encoding.ts";
-export { TextChunks, streamOf } from "./reading/text-chunks.ts";
-export { readText } from "./reading/read-text.ts";
+export { LINK_BYTES, deflateText, toBase64Url, inflateLink, inflateText } from "./link-encoding.ts";
+export { blobBytes } from "./reading/blob-bytes.ts";
 export { recordingSource } from "./recording-source.ts";
 export {
   StoredRecording,

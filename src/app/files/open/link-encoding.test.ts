@@ -38,7 +38,7 @@ test("a few bytes that stand for gigabytes are not unpacked", async () => {
   const bomb = deflateRawSync(Buffer.alloc(30_000_000));
   expect(bomb.length).toBeLessThan(40_000);
   const read = await inflateLink(toBase64Url(bomb));
-  expect(read).toEqual({ ok: false, error: "has more than 8 MB, and no more can be opened." });
+  expect(read).toEqual({ ok: false, error: "is larger than the limit of 8 MB." });
 });
 
 test("a link that is too long is not even looked at", async () => {

@@ -1,15 +1,41 @@
-/** Packs a short recording into a link and unpacks it: deflated, as base64url. */
+/** Compresses texts with the browser's own code. In a link, a recording is deflated base64url. */
 import { type Result, fail, ok } from "../../../core/base/index.ts";
-import { UNREADABLE, readText } from "./reading/read-text.ts";
 
 export const LINK_BYTES = 8_000;
 /** The most that we accept from others' links, in characters and unpacked. */
 const PACKED_LIMIT = 64_000;
 const TEXT_LIMIT = 8_000_000;
 
-export async function deflateText(text: string): Promise<Uint8Array> {
-  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+export async function deflateText(
+  text: string,
+  format: CompressionFormat = "deflate-raw",
+): Promise<Uint8Array<ArrayBuffer>> {
+  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(format));
   return new Uint8Array(await new Response(packed).arrayBuffer());
+}
+
+/** `limit`: in bytes, because a few bytes can unpack to gigabytes. */
+export async function inflateText(
+  packed: Uint8Array<ArrayBuffer>,
+  format: CompressionFormat,
+  limit: number,
+): Promise<Result<string, "damaged" | "too-long">> {
+  const bytes = new Blob([packed]).stream().pipeThrough(new DecompressionStream(format));
+  const reader = bytes.getReader();
+  const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  let text = "";
+  try {
+    for (let length = 0; length <= limit;) {
+      const { value } = await reader.read();
+      if (value === undefined) return ok(text + decoder.decode());
+      length += value.length;
+      text += decoder.decode(value, { stream: true });
+    }
+  } catch {
+    return fail("damaged");
+  }
+  await reader.cancel().catch(() => undefined);
+  return fail("too-long");
 }
 
 export function toBase64Url(bytes: Uint8Array): string {
@@ -23,13 +49,12 @@ export async function inflateLink(packed: string): Promise<Result<string, string
   if (packed.length > PACKED_LIMIT) return fail("is too long for a link.");
   const bytes = fromBase64Url(packed);
   if (bytes === undefined) return fail(NOT_WHOLE);
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  // A few bytes can unpack to gigabytes, so that the text is limited.
-  const read = await readText(stream, TEXT_LIMIT);
-  if (!read.ok) return fail(read.error === UNREADABLE ? NOT_WHOLE : read.error);
-  return read.value.isTruncated ? fail(NOT_WHOLE) : ok(read.value.text);
+  const read = await inflateText(bytes, "deflate-raw", TEXT_LIMIT);
+  if (read.ok) return read;
+  return fail(read.error === "damaged" ? NOT_WHOLE : TOO_LONG);
 }
 
+const TOO_LONG = `is larger than the limit of ${TEXT_LIMIT / 1e6} MB.`;
 const NOT_WHOLE = "is not whole: the link was cut or changed on its way. Ask for it again.";
 
 function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | undefined {

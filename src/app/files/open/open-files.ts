@@ -1,12 +1,19 @@
 /** Opens files of any kind: a recording plays, and logs become a history. */
-import { displayText } from "../../../core/base/index.ts";
+import { displayText, instant } from "../../../core/base/index.ts";
 import { startLoading } from "./loading-progress.ts";
-import { playLogs } from "./log-player.ts";
-import type { RecordingPlayerDeps } from "./player.ts";
+import { type RecordingInput, type RecordingPlayerDeps, inputFromText } from "./player.ts";
 import type { OpenedFile } from "../../store/index.ts";
-import { readFiles } from "./reading/read-files.ts";
-import type { RecordingInput } from "./recording-input.ts";
-import { StoredRecording } from "./stored-recordings.ts";
+import { type OpenLogs, readFiles } from "./reading/read-files.ts";
+import { historyEnd } from "../../../core/logs/index.ts";
+import { readerOf } from "../../logs/lines/index.ts";
+import {
+  type HistoryChoice,
+  type OpenedLogs,
+  type ReadHistory,
+  instantIn,
+  openedLogsOf,
+} from "../../logs/opened/index.ts";
+import { openPlayhead } from "../../time/playback/index.ts";
 
 export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "environment"> {
   readonly play: (title: string, input: RecordingInput) => Promise<void>;
@@ -14,7 +21,7 @@ export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "envi
   readonly isWanted: () => boolean;
 }
 
-/** They belong together. What they can't be is said in `View.complaint`. */
+/** The files belong together. If they can't be opened, `View.complaint` says why. */
 export async function openFiles(
   { view, environment, play, isWanted }: FileOpenerDeps,
   title: string,
@@ -23,16 +30,11 @@ export async function openFiles(
   const files = withOwnNames(given);
   const loading = startLoading(view, environment, title);
   loading.totalBytes = files.reduce((sum, { data }) => sum + data.size, 0);
-  const stored = new StoredRecording(() => files);
-  const read = await readFiles(files, stored, loading);
-  if (read?.type === "recording") {
-    const { entries } = read;
-    loading.signal.addEventListener("abort", () => entries.stop());
-    return play(title, { entries, stored, loading, isWanted });
-  }
+  const read = await readFiles(files, loading);
+  if (read?.type === "recording") return play(title, { ...read, loading, isWanted });
   const isStopped = loading.signal.aborted;
   loading.end();
-  if (read?.type === "logs" && (isStopped || !isWanted())) read.histories.close();
+  if (read?.type === "logs" && (isStopped || !isWanted())) read.reading.close();
   if (read === undefined || isStopped || !isWanted()) return;
   if (read.type === "refused") return view.setState({ complaint: read.sentence });
   const { notes } = read;
@@ -41,12 +43,67 @@ export async function openFiles(
     view.setState({ complaint: `${displayText(title, 80)}: ${notes.join(" ")}` });
 }
 
-/** Files of one name would be taken for one member's. */
+/** Files with the same name would be mistaken for one member's log. */
 function withOwnNames(files: readonly OpenedFile[]): readonly OpenedFile[] {
   const counts = new Map<string, number>();
   return files.map(({ name, data }) => {
     const count = (counts.get(name) ?? 0) + 1;
     counts.set(name, count);
     return { name: count === 1 ? name : `${name} (${count})`, data };
+  });
+}
+
+/**
+ * Plays the history of logs, and again whenever the viewer chooses another group or clock. It opens
+ * at the end, with the last leader; after a change of clocks it stays at the time in view.
+ */
+async function playLogs(
+  { view, environment, play, isWanted }: FileOpenerDeps,
+  title: string,
+  { reading, files, ...first }: OpenLogs,
+): Promise<void> {
+  const lines = readerOf(files, first.history.objectFiles);
+  const show = async (
+    { recording, ...read }: ReadHistory & Pick<OpenLogs, "recording">,
+    choice: HistoryChoice,
+    isStillWanted: () => boolean,
+  ): Promise<void> => {
+    const { session } = view.getState();
+    const { history, explanations, unread, unreadCount } = read;
+    const before = openedLogsOf(session?.name);
+    const isSameGroup = before?.lines === lines && before.history.group === history.group;
+    const shown = isSameGroup ? session?.unixTimeAt?.(session.playheadTime()) : undefined;
+    const logs: OpenedLogs = {
+      history,
+      explanations,
+      unread,
+      unreadCount,
+      lines,
+      choice,
+      reopen,
+    };
+    await play(title, { ...inputFromText(recording, isStillWanted), logs });
+    const at = instantIn(history, shown ?? historyEnd(history));
+    openPlayhead(view, environment)?.seek(instant(Math.max(0, at)));
+  };
+  const reopen = async (choice: HistoryChoice): Promise<void> => {
+    const name = view.getState().session?.name;
+    const isStillWanted = (): boolean => view.getState().session?.name === name;
+    const read = await reading.ask({ type: "choose", choice });
+    if (!isStillWanted()) return;
+    if (read !== undefined) return show(read, choice, isStillWanted);
+    view.setState({ complaint: `${displayText(title, 80)} must be opened again to change that.` });
+  };
+  await show(first, {}, isWanted);
+  const isShown = (): boolean => openedLogsOf(view.getState().session?.name)?.lines === lines;
+  if (!isShown()) return reading.close();
+  const stop = view.subscribe(() => {
+    if (isShown()) return;
+    // Between two sources there is none for a moment.
+    queueMicrotask(() => {
+      if (isShown()) return;
+      stop();
+      reading.close();
+    });
   });
 }

@@ -1,13 +1,20 @@
 /** Opens recordings from a file, a text, a URL, a link that holds one, or the page's sample. */
-import { type RecordingHeader, readRecordingLine } from "../../../core/stream/recording/index.ts";
+import { isPlainRecording, openPlainRecording } from "../../../core/inputs/index.ts";
+import { readRecordingLine } from "../../../core/stream/recording/index.ts";
 import { readAddress } from "../../browser/index.ts";
 import type { OpenedFile, ViewStore } from "../../store/index.ts";
-import { parseRecordingUrl } from "./fetch-recording.ts";
-import { type RecordingInput, inputFromText, isRecordingText } from "./recording-input.ts";
+import { fetchRecording, parseRecordingUrl, titleOfUrl } from "./fetch-recording.ts";
 import { inflateLink } from "./link-encoding.ts";
-import { type RecordingPlayerDeps, createRecordingPlayer } from "./player.ts";
+import {
+  type RecordingInput,
+  type RecordingPlayerDeps,
+  createRecordingPlayer,
+  inputFromText,
+} from "./player.ts";
 import { type FileOpenerDeps, openFiles } from "./open-files.ts";
-import { openUrls } from "./open-urls.ts";
+import { startLoading } from "./loading-progress.ts";
+import { EntryReader } from "./reading/entry-reader.ts";
+import { StoredRecording } from "./stored-recordings.ts";
 
 /** Starts after the first election, so that new viewers see a cluster at work. */
 const SAMPLE = { title: "five nodes, three crashes", start: 7_000 };
@@ -52,14 +59,11 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
 
   return {
     async openFile(title, opened) {
-      const isWanted = wantedCheck(view);
-      if (typeof opened === "string" && isRecordingText(opened)) {
-        const start = loopStartOf(headerOf(opened));
-        return playFrom(title, inputFromText(opened, isWanted), start);
-      }
-      const files = filesOf(title, opened);
-      if (files.length === 0) return;
-      await openFiles({ view, environment, play: playFrom, isWanted }, title, files);
+      await openData(
+        { view, environment, play: playFrom, isWanted: wantedCheck(view) },
+        title,
+        opened,
+      );
     },
     async openSample() {
       const isWanted = wantedCheck(view);
@@ -73,10 +77,7 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
         const read = await inflateLink(packedRecording);
         if (!isWanted()) return;
         if (!read.ok) return complain(`The recording in the link ${read.error}`);
-        const header = headerOf(read.value);
-        const title = header.title ?? "a recording in a link";
-        await play(title, inputFromText(read.value, isWanted), loopStartOf(header));
-        return;
+        return openData(addressDeps(), titleIn(read.value) ?? "a recording in a link", read.value);
       }
       const parsed = recordings.map((text) => parseRecordingUrl(text, document.baseURI));
       const wrong = parsed.find((url) => !url.ok);
@@ -100,9 +101,13 @@ function textOf(urls: readonly URL[]): string {
   return urls.map(({ href }) => href).join(" ");
 }
 
-function filesOf(title: string, opened: OpenedData): readonly OpenedFile[] {
-  if (typeof opened === "string") return [{ name: title, data: new Blob([opened]) }];
-  return opened instanceof Blob ? [{ name: title, data: opened }] : opened;
+async function openData(deps: FileOpenerDeps, title: string, data: OpenedData): Promise<void> {
+  // Such a text needs neither the worker nor the code that unpacks and converts.
+  if (typeof data === "string" && isPlainRecording(data))
+    return deps.play(title, inputFromText(data, deps.isWanted));
+  const given = typeof data === "string" ? new Blob([data]) : data;
+  const files = given instanceof Blob ? [{ name: title, data: given }] : given;
+  if (files.length > 0) await openFiles(deps, title, files);
 }
 
 /** Returns a check that fails once the viewer has opened something else. */
@@ -123,11 +128,57 @@ function mayFetchUnasked(urls: readonly URL[], approved: string | undefined): bo
   return urls.every((url) => url.origin === origin) || textOf(urls) === approved;
 }
 
-function headerOf(text: string): RecordingHeader {
+function titleIn(text: string): string | undefined {
   const first = readRecordingLine(text.slice(0, Math.max(0, text.indexOf("\n"))));
-  return first?.type === "header" ? first.header : {};
+  return first?.type === "header" ? first.header.title : undefined;
 }
 
-function loopStartOf({ loop }: RecordingHeader): number | undefined {
-  return loop === true ? 0 : undefined;
+/** A single plain recording plays while it arrives; anything else opens once it is downloaded. */
+async function openUrls(deps: FileOpenerDeps, urls: readonly URL[]): Promise<void> {
+  const { view, environment, play, isWanted } = deps;
+  const titles = urls.map(titleOfUrl);
+  const [first = ""] = titles;
+  const title = urls.length > 1 ? `${first} and ${urls.length - 1} more` : first;
+  const loading = startLoading(view, environment, title);
+  const files: OpenedFile[] = [];
+  for (const [at, url] of urls.entries()) {
+    const read = await fetchRecording(
+      url,
+      document.baseURI,
+      (href, answer) => void environment.probe(href, answer),
+      loading.signal,
+    );
+    if (!read.ok || !isWanted() || loading.signal.aborted) {
+      const isUnwanted = loading.signal.aborted || !isWanted();
+      loading.end();
+      if (read.ok) read.value.cancel();
+      else if (!isUnwanted) view.setState({ complaint: read.error });
+      return;
+    }
+    const download = read.value;
+    const bytes = download.pieces(loading.addBytes);
+    if (urls.length === 1) loading.totalBytes = download.totalBytes;
+    if (urls.length === 1 && isPlainRecording(await download.beginning())) {
+      const stored = new StoredRecording(() => download.blob);
+      const entries = new EntryReader(openPlainRecording(bytes), stored, () => download.cancel());
+      return play(title, { entries, stored, loading, isWanted });
+    }
+    const isWhole = await readToEnd(bytes);
+    if (!isWhole && !loading.signal.aborted)
+      view.setState({ complaint: `${titles[at] ?? ""} was not fully downloaded. Try again.` });
+    if (!isWhole || !isWanted()) return loading.end();
+    files.push({ name: titles[at] ?? "", data: download.blob });
+  }
+  loading.end();
+  await openFiles(deps, title, files);
+}
+
+/** False if reading fails before the end. */
+async function readToEnd(bytes: AsyncIterator<Uint8Array>): Promise<boolean> {
+  try {
+    while ((await bytes.next()).done !== true);
+    return true;
+  } catch {
+    return false;
+  }
 }

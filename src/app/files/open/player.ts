@@ -1,12 +1,13 @@
 /** Plays a recording as the page's source, as soon as its first frame has been read. */
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
-import { setOpenedLogs } from "../../logs/opened/index.ts";
+import { type OpenedLogs, setOpenedLogs } from "../../logs/opened/index.ts";
 import type { BrowserEnvironment, Source } from "../../sources/index.ts";
 import type { SourceName, ViewStore } from "../../store/index.ts";
 import { openPlayhead } from "../../time/playback/index.ts";
-import type { RecordingInput } from "./recording-input.ts";
+import type { LoadingTask } from "./loading-progress.ts";
+import { EntryReader, type EntrySource } from "./reading/entry-reader.ts";
 import { recordingSource } from "./recording-source.ts";
-import { setStoredRecording } from "./stored-recordings.ts";
+import { StoredRecording, setStoredRecording } from "./stored-recordings.ts";
 
 export interface RecordingPlayerDeps {
   readonly view: ViewStore;
@@ -14,6 +15,23 @@ export interface RecordingPlayerDeps {
   readonly controller: {
     open(name: SourceName, source: Source): void;
   };
+}
+
+export interface RecordingInput {
+  readonly entries: EntrySource;
+  readonly stored: StoredRecording;
+  /** Absent for a text, which is complete. */
+  readonly loading?: LoadingTask;
+  /** The log files that it was made of. */
+  readonly logs?: OpenedLogs;
+  /** False once the viewer has opened something else. */
+  readonly isWanted: () => boolean;
+}
+
+export function inputFromText(text: string, isWanted: () => boolean): RecordingInput {
+  const blob = new Blob([text]);
+  const stored = new StoredRecording(() => blob);
+  return { entries: new EntryReader(text, stored), stored, isWanted };
 }
 
 const TOO_LARGE =
@@ -35,6 +53,8 @@ export function createRecordingPlayer({
   return async (title, input, start) => {
     const { entries, stored, loading, isWanted } = input;
     const safeTitle = displayText(title, 80);
+    loading?.signal.addEventListener("abort", () => entries.stop());
+    if (loading?.signal.aborted === true) entries.close();
     const firstFrame = await entries.begin();
     if (!firstFrame.ok || !isWanted() || loading?.signal.aborted === true) {
       entries.close();
@@ -66,8 +86,8 @@ export function createRecordingPlayer({
     loading?.markFirstPart();
     // The source is read ahead, so that playback starts at `start` and not at the newest instant.
     const playhead = openPlayhead(view, environment);
-    if (start !== undefined) {
-      playhead?.setLoop({ from: instant(start), to: Infinity as Instant });
+    if (start !== undefined || stored.loops) {
+      playhead?.setLoop({ from: instant(start ?? 0), to: Infinity as Instant });
     }
     playhead?.seek(instant(start ?? 0));
     playhead?.play();

@@ -1,15 +1,16 @@
 /** Reads parts of an open recording again: the page keeps only the blob that holds its text. */
 import { type Instant, instant } from "../../../core/base/index.ts";
+import { type RecordingPart, openPlainRecording } from "../../../core/inputs/index.ts";
 import {
   type RecordingEntry,
   type RecordingPosition,
   RecordingReader,
 } from "../../../core/stream/recording/index.ts";
-import type { OpenedFile, SourceName } from "../../store/index.ts";
-import { TEXT_LIMIT } from "./reading/read-text.ts";
-import type { LineSource } from "./reading/line-source.ts";
-import { TextChunks, streamOf } from "./reading/text-chunks.ts";
+import type { SourceName } from "../../store/index.ts";
+import { blobBytes } from "./reading/blob-bytes.ts";
 
+/** The longest text that the page holds in one piece. */
+const TEXT_LIMIT = 256_000_000;
 const RESUME_POINT_DISTANCE = 1_000_000;
 const TOO_LONG = `The recording has more than ${TEXT_LIMIT / 1e6} MB, too much for one page.`;
 /** The range of `Date`, in milliseconds. */
@@ -24,12 +25,16 @@ export class StoredRecording {
   first: Instant | undefined;
   /** The Unix time of the recording's instant 0, from its header. */
   start: number | undefined;
-  readonly #source: () => Blob | readonly OpenedFile[];
+  /** Its header asks to repeat it. */
+  loops = false;
+  readonly #blob: () => Blob;
+  readonly #convert: (() => AsyncIterable<RecordingPart>) | undefined;
   readonly #resumePoints: ResumePoint[] = [];
 
-  /** `source`: a recording, or the files that it was made of. */
-  constructor(source: () => Blob | readonly OpenedFile[]) {
-    this.#source = source;
+  /** `convert`: reads it from the start, if `blob` may be packed or in another format. */
+  constructor(blob: () => Blob, convert?: () => AsyncIterable<RecordingPart>) {
+    this.#blob = blob;
+    this.#convert = convert;
   }
 
   addResumePoint(point: ResumePoint): void {
@@ -46,12 +51,8 @@ export class StoredRecording {
   /** Fails if it is too long for one text. */
   async text(): Promise<string> {
     let text = "";
-    const chunks = await this.#open();
-    for await (const { lines } of chunksOf(chunks)) {
-      if (text.length + lines.length > TEXT_LIMIT) {
-        chunks.close();
-        throw new Error(TOO_LONG);
-      }
+    for await (const { lines } of this.#parts()) {
+      if (text.length + lines.length > TEXT_LIMIT) throw new Error(TOO_LONG);
       text += lines;
     }
     return text;
@@ -62,41 +63,27 @@ export class StoredRecording {
     const first = this.first ?? instant(0);
     const point = this.#resumePoints.findLast(({ micros }) => micros / 1_000 <= first + from);
     const reader = new RecordingReader(point);
-    const chunks = await this.#open(point?.byteOffset);
     const entries: StoredEntry[] = [];
-    for await (const { lines } of chunksOf(chunks)) {
+    for await (const { lines } of this.#parts(point?.byteOffset)) {
       reader.feed(lines);
       for (let entry = reader.next(); entry !== undefined; entry = reader.next()) {
         if (!("at" in entry)) continue;
         const at = instant(entry.at - first);
-        if (at > to) {
-          chunks.close();
-          return entries;
-        }
+        if (at > to) return entries;
         if (at > from) entries.push({ ...entry, at });
       }
     }
     return entries;
   }
 
-  /** Only a plain recording, which needs no conversion, is read from another place on. */
-  async #open(byteOffset?: number): Promise<LineSource> {
-    const source = this.#source();
-    if (source instanceof Blob) return new TextChunks(streamOf(source, byteOffset));
-    const [file] = source;
-    if (byteOffset !== undefined && file !== undefined)
-      return new TextChunks(streamOf(file.data, byteOffset));
-    const { openLines } = await import("./reading/recording-lines.ts");
-    return openLines(source);
+  /** Only a plain recording has resume points, and so an offset. */
+  #parts(byteOffset?: number): AsyncIterable<RecordingPart> {
+    if (byteOffset === undefined && this.#convert !== undefined) return this.#convert();
+    return openPlainRecording(blobBytes(this.#blob(), byteOffset)).parts;
   }
 }
 
 export type StoredEntry = Extract<RecordingEntry, { readonly at: Instant }>;
-
-async function* chunksOf(chunks: LineSource): AsyncGenerator<{ readonly lines: string }> {
-  for (let chunk = await chunks.next(); chunk !== undefined; chunk = await chunks.next())
-    yield chunk;
-}
 
 const stored = new WeakMap<SourceName, StoredRecording>();
 

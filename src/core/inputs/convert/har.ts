@@ -1,12 +1,12 @@
 /** Reads the WebSocket messages in a browser's network log (HAR), with their times. */
 import { instant, isObject } from "../../base/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
-import { InputError } from "../unpack/input-error.ts";
+import { InputError } from "../input-types.ts";
 import { JsonCutter } from "./json-cutter.ts";
 import { isMessage, parsed } from "../text-kind.ts";
 
 const MESSAGES = /"_webSocketMessages"\s*:\s*\[/g;
-/** The longest text that may be the beginning of the above. */
+/** The longest text that can be an incomplete match of `MESSAGES`. */
 const MESSAGES_LENGTH = 64;
 const TEXT_FRAME = 1;
 const NO_MESSAGES =

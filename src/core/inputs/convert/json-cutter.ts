@@ -1,6 +1,6 @@
 /**
  * Cuts JSON into its values while it arrives: one a line, printed over many lines, or in one list.
- * Of a list it gives the elements, but `[0,"f","…"]` is one value: a line of a recording.
+ * A list yields its elements, but `[0,"f","…"]` is one value: a line of a recording.
  */
 
 const QUOTE = 0x22;
@@ -11,7 +11,7 @@ const CLOSING = new Set([0x5d, 0x7d]);
 const LIST = /\[\s*(?=[[{])/y;
 /** A list of lists or objects; what comes next is not here yet. */
 const UNDECIDED = /\[\s*$/y;
-/** A longer value is no message, and is passed over. */
+/** A longer value is not a message, and is skipped. */
 const VALUE_LIMIT = 67_108_864;
 
 export class JsonCutter {
@@ -68,7 +68,7 @@ export class JsonCutter {
     this.#start = undefined;
   }
 
-  /** False if it goes on in the next part. */
+  /** False if it continues in the next part. */
   #skipString(): boolean {
     for (; this.#at < this.#text.length; this.#at += 1) {
       const sign = this.#text.charCodeAt(this.#at);
@@ -78,7 +78,7 @@ export class JsonCutter {
         return true;
       }
       if (sign === BACKSLASH) {
-        // What it stands before may come in the next part.
+        // The escaped character may come in the next part.
         if (this.#at + 1 >= this.#text.length) return false;
         this.#at += 1;
       } else if (sign === LINE_END) {

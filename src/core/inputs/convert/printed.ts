@@ -3,11 +3,14 @@ import { instant } from "../../base/index.ts";
 import { ORIGIN_FRAME, PrintedLineReader } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
-import { NO_TIMES, STEP_MS } from "./without-times.ts";
 
-/** Times before the year 2000 count from the program's start, and are no time of day. */
+/** The interval between messages without timestamps. */
+export const STEP_MS = 100;
+export const NO_TIMES = `Its messages have no times: they are shown ${STEP_MS} ms apart.`;
+
+/** Times before the year 2000 count from the program's start, and are not a time of day. */
 const EARLIEST_DATE = 946_684_800_000;
-/** So many messages may come before the first one that says its time. */
+/** The most messages that may come before the first one with a timestamp. */
 const EARLY_LIMIT = 1_000;
 
 export async function* messagesInOutput(
@@ -15,9 +18,9 @@ export async function* messagesInOutput(
   note: (sentence: string) => void,
 ): AsyncGenerator<string> {
   const write = createLineWriter();
-  /** The first time that a message says; "none" if none does. */
+  /** The first timestamp; "none" if no message has one. */
   let start: number | "none" | undefined;
-  /** The messages before it, and the one that says it. */
+  /** The messages before it, and the one that has it. */
   const early: string[] = [];
   let at = 0;
   let others = 0;
@@ -40,7 +43,7 @@ export async function* messagesInOutput(
       early.push(frame);
       return time === undefined && early.length < EARLY_LIMIT ? "" : begin(time);
     }
-    // One that lacks its time came right after the one before.
+    // A message without a timestamp came right after the previous one.
     at = start === "none" ? at + STEP_MS : Math.max(at, (time ?? 0) - start);
     return write(instant(at), LINE.frame, frame);
   };
@@ -57,5 +60,5 @@ export async function* messagesInOutput(
   }
   yield take(rest) + reader.flush().map(place).join("");
   if (start === undefined && early.length > 0) yield begin(undefined);
-  if (others > 0) note(`${others} other lines were passed over.`);
+  if (others > 0) note(`${others} other lines were skipped.`);
 }

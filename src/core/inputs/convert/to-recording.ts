@@ -1,10 +1,9 @@
-/** Writes what holds an exporter's messages in another form as the lines of a recording. */
+/** Converts an exporter's messages from other formats into the lines of a recording. */
 import { instant } from "../../base/index.ts";
 import { LINE, createLineWriter, readRecordingLine } from "../../stream/recording/index.ts";
 import { messagesInHar } from "./har.ts";
 import { JsonCutter } from "./json-cutter.ts";
-import { messagesInOutput } from "./printed.ts";
-import { NO_TIMES, STEP_MS } from "./without-times.ts";
+import { NO_TIMES, STEP_MS, messagesInOutput } from "./printed.ts";
 import { type MessageForm, isMessage, parsed } from "../text-kind.ts";
 
 type Texts = AsyncIterable<string>;
@@ -46,7 +45,7 @@ async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
     rest = events.pop() ?? "";
     yield events.map((event) => frameOf(event, frame)).join("");
   }
-  // Where curl was stopped, the last event may lack its end.
+  // If curl was stopped, the last event may lack its end.
   if (isMessage(dataOf(rest))) yield frameOf(rest, frame);
 }
 

@@ -1,4 +1,4 @@
-/** Turns a text's bytes into UTF-8 without a mark, whatever encoding it has. */
+/** Turns a text's bytes into UTF-8 without a byte-order mark, whatever encoding it has. */
 import type { ByteReader } from "./byte-reader.ts";
 
 export type TextEncodingName = "utf-8" | "utf-16le" | "utf-16be";
@@ -7,11 +7,11 @@ const MARK_BYTES = 3;
 
 export interface Utf8Text {
   readonly bytes: AsyncIterable<Uint8Array>;
-  /** Where the text begins, behind a mark; undefined if it had another encoding. */
+  /** Where the text begins, after any byte-order mark; undefined if it had another encoding. */
   readonly start: number | undefined;
 }
 
-/** By its mark. Without one, every second byte of a UTF-16 text in Latin letters is 0. */
+/** By its byte-order mark, or else by the zeros in every second byte of Latin UTF-16. */
 export function encodingOf(head: Uint8Array): TextEncodingName {
   const [a, b] = head;
   if (a === 0xff && b === 0xfe) return "utf-16le";

@@ -9,12 +9,12 @@ import {
   zlibInflateInit2,
 } from "pako";
 import type { ByteReader } from "./byte-reader.ts";
-import { InputError } from "./input-error.ts";
+import { InputError } from "../input-types.ts";
 
 /** zlib's numbers for these two forms. */
 const WINDOW_BITS = { gzip: 31, deflate: -15 } as const;
 const PIECE_BYTES = 262_144;
-/** No log and no recording shrinks so much. Small files may: one line that repeats. */
+/** No large log or recording compresses this well. A small one may, if one line repeats. */
 export const GROWTH_LIMIT = 200;
 export const GROWTH_CHECKED_BYTES = 64_000_000;
 
@@ -22,7 +22,7 @@ export function isGzip([a, b, method]: Uint8Array): boolean {
   return a === 0x1f && b === 0x8b && method === 8;
 }
 
-/** Several packed files may stand one behind the other. `name`: for the sentences. */
+/** Several gzip streams may be concatenated. `name`: for error messages. */
 export async function* gunzip(packed: ByteReader, name: string): AsyncGenerator<Uint8Array> {
   do yield* inflate(packed, "gzip", name);
   while (isGzip(await packed.peek(3)));
@@ -54,7 +54,7 @@ export async function* inflate(
         packed.unread(piece.subarray(stream.next_in));
         return;
       }
-      // Without room or bytes there is nothing to do, which is no error.
+      // Without room or bytes there is nothing to do, which is not an error.
       if (status !== Z_OK && status !== Z_BUF_ERROR)
         throw new InputError(name, "It is damaged, and can't be unpacked to its end.", "cut-off");
       checkGrowth(stream, name);
@@ -68,7 +68,7 @@ function checkGrowth({ total_in: packed, total_out: unpacked }: ZStream, name: s
   throw new InputError(
     name,
     `It grows to more than ${GROWTH_LIMIT} times its size when it is unpacked. ` +
-      "No log or recording does, so it is not opened.",
+      "No log or recording compresses that well.",
     "limit",
   );
 }

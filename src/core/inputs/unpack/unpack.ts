@@ -1,8 +1,7 @@
-/** Finds the files within a file: unpacked, and taken out of archives that lie in archives. */
+/** Finds the files within a file: unpacked, and taken out of nested archives. */
 import { ByteReader } from "./byte-reader.ts";
 import { gunzip, isGzip } from "./inflate.ts";
-import { InputError } from "./input-error.ts";
-import type { NamedBytes } from "../input-types.ts";
+import { InputError, type NamedBytes } from "../input-types.ts";
 import { officeRefusal } from "../refusals.ts";
 import { TAR_HEADER_BYTES, isTar, tarFiles } from "./tar.ts";
 import { type ArchivedFile, isZip, zipFiles } from "./zip.ts";
@@ -22,7 +21,7 @@ export interface UnpackedFile {
   readonly isInArchive: boolean;
 }
 
-/** Hears of files in archives that can't be read. */
+/** Called for files in archives that can't be read. */
 export type OnFault = (error: InputError) => void;
 
 /** Each file can be read until the next one is asked for. Fails with an `InputError`. */
@@ -59,7 +58,11 @@ async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): Unpa
     const inner = { ...around, depth: around.depth + 1 };
     // An archive can hold a copy of itself.
     if (inner.depth > around.limits.depth)
-      throw new InputError(name, `It lies in ${around.depth} archives. Unpack some.`, "limit");
+      throw new InputError(
+        name,
+        `It is nested in ${around.depth} archives. Unpack some of them.`,
+        "limit",
+      );
     if (isGzip(head))
       yield* filesIn({ name, bytes: counted(gunzip(content, name), around) }, inner);
     else if (isZip(head)) yield* filesOf(zipFiles(content, name), name, inner);

@@ -4,7 +4,7 @@
  */
 import type { ByteReader } from "./byte-reader.ts";
 import { inflate } from "./inflate.ts";
-import { InputError } from "./input-error.ts";
+import { InputError } from "../input-types.ts";
 
 export interface ArchivedFile {
   readonly name: string;
@@ -14,7 +14,7 @@ export interface ArchivedFile {
 
 const HEADER_BYTES = 30;
 const FILE = 0x04034b50;
-/** The list of all files, or its end, stands behind the files. */
+/** The signatures of the central directory, which follows the files. */
 const LIST = new Set([0x02014b50, 0x08064b50, 0x06054b50]);
 const ENCRYPTED = 1;
 /** The sizes follow the file, because they were not known before. */
@@ -27,9 +27,8 @@ const SIZES_BYTES = [16, 24, 12, 20];
 
 const CUT_OFF = "It is cut off.";
 const DAMAGED = "It is damaged: what follows can't be read.";
-const PASSWORD = "It is protected by a password. Unpack it, and open the files that were in it.";
-const OTHER_METHOD =
-  "It is packed in a way that can't be read here. Unpack it, and open the files that were in it.";
+const PASSWORD = "It is protected by a password. Unpack it first.";
+const OTHER_METHOD = "Its compression method is not supported. Unpack it first.";
 
 /** An empty archive begins with its end. */
 export function isZip([p, k, a, b]: Uint8Array): boolean {
@@ -59,7 +58,7 @@ export async function* zipFiles(zip: ByteReader, archive: string): AsyncGenerato
   }
 }
 
-/** In large archives the size stands behind the name. */
+/** In large archives the size is in an extra field after the name. */
 function sizeOf(size: number, extra: Uint8Array): number {
   if (size !== ZIP64) return size;
   const view = viewOf(extra);

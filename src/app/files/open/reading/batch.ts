@@ -1,16 +1,17 @@
-/** Packs many entries of a recording into typed arrays, for the way from the worker to the page. */
+/** Packs the entries of a recording into typed arrays, which the worker sends to the page. */
 import { instant } from "../../../../core/base/index.ts";
 import type { RecordingEntry } from "../../../../core/stream/recording/index.ts";
 import type { ResumePoint } from "../stored-recordings.ts";
 
 export interface EntryBatch {
+  readonly type: "batch";
   /** The instant of each entry in milliseconds; 0 for entries without one. */
   readonly at: Float64Array<ArrayBuffer>;
-  /** For each entry the index of its text in `texts`, or `OTHER` if it is no frame. */
+  /** For each entry the index of its text in `texts`, or `OTHER` if it is not a frame. */
   readonly text: Uint32Array<ArrayBuffer>;
   /** Each different text of the batch once. */
   readonly texts: readonly string[];
-  /** The entries that are no frames, in order. */
+  /** The entries that are not frames, in order. */
   readonly others: readonly RecordingEntry[];
   readonly resumePoints: readonly ResumePoint[];
   /** Sentences about everything skipped so far. */
@@ -49,7 +50,8 @@ export class BatchWriter {
   }
 
   batch(info: BatchInfo): EntryBatch {
-    const batch = {
+    const batch: EntryBatch = {
+      type: "batch",
       at: Float64Array.from(this.#at),
       text: Uint32Array.from(this.#text),
       texts: [...this.#places.keys()],

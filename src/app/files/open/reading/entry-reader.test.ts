@@ -1,6 +1,8 @@
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { fileOf } from "../../../../../testing/core/index.ts";
+import { openPlainRecording } from "../../../../core/inputs/index.ts";
 import { instant } from "../../../../core/base/index.ts";
 import {
   type RecordingEntry,
@@ -8,29 +10,28 @@ import {
   headerLine,
   readRecording,
 } from "../../../../core/stream/recording/index.ts";
-import { EntryReader } from "./entry-reader.ts";
-import { TextChunks, streamOf } from "./text-chunks.ts";
-import { StoredRecording } from "../stored-recordings.ts";
+import { EntryReader, type EntrySource } from "./entry-reader.ts";
+import { readFiles } from "./read-files.ts";
+import type { StoredRecording } from "../stored-recordings.ts";
 
-/** The bytes in parts of that length, and then its end: `error` for one that breaks. */
-function streamed(
-  bytes: Uint8Array,
-  length: number,
-  error?: Error,
-): ReadableStream<Uint8Array<ArrayBuffer>> {
-  let place = 0;
-  return new ReadableStream({
-    pull(control) {
-      const part = Uint8Array.from(bytes.subarray(place, place + length));
-      if (part.length > 0) control.enqueue(part);
-      else if (error === undefined) control.close();
-      else control.error(error);
-      place += length;
-    },
-  });
+/** A reader of the bytes in parts of that length. With an `error`, they end with it. */
+function readerOf(bytes: Uint8Array, length: number, error?: Error): EntryReader {
+  async function* pieces(): AsyncGenerator<Uint8Array> {
+    yield* fileOf("a", bytes, length).bytes;
+    if (error !== undefined) throw error;
+  }
+  return new EntryReader(openPlainRecording(pieces()));
 }
 
-async function all(entries: EntryReader): Promise<readonly RecordingEntry[]> {
+async function storedOf(data: Blob): Promise<StoredRecording> {
+  const task = { addBytes: () => undefined, signal: new AbortController().signal };
+  const read = await readFiles([{ name: "a", data }], task);
+  if (read?.type !== "recording") throw new Error("this is a recording");
+  await all(read.entries);
+  return read.stored;
+}
+
+async function all(entries: EntrySource): Promise<readonly RecordingEntry[]> {
   const read: RecordingEntry[] = [];
   while (!entries.isOver) {
     const entry = entries.next();
@@ -68,14 +69,13 @@ describe("the entries of a recording", () => {
     await fc.assert(
       fc.asyncProperty(
         LINES,
-        fc.boolean(),
         fc.integer({ min: 1, max: 200 }),
         fc.nat(),
-        async (lines, packed, length, cut) => {
+        async (lines, length, cut) => {
           const text = written(lines);
           const cutText = text.slice(0, text.length - (cut % 20));
-          const bytes = packed ? gzipSync(cutText) : encoder.encode(cutText);
-          const entries = new EntryReader(new TextChunks(streamed(bytes, length)));
+          const bytes = encoder.encode(cutText);
+          const entries = readerOf(bytes, length);
           expect(await all(entries)).toEqual([...readRecording(Buffer.from(cutText).toString())]);
         },
       ),
@@ -85,15 +85,15 @@ describe("the entries of a recording", () => {
 
   it("are those before the bytes broke off, which is reported", async () => {
     const bytes = encoder.encode('[0,{}]\n[1,{"a');
-    const entries = new EntryReader(new TextChunks(streamed(bytes, 4, new Error("lost"))));
+    const entries = readerOf(bytes, 4, new Error("lost"));
     const read = await all(entries);
     expect(read.filter(({ type }) => type === "frame")).toHaveLength(1);
-    expect(entries.skippedText).toBe("It breaks off before its end; it plays up to there.");
+    expect(entries.skippedText).toBe("It is cut off before its end; it plays up to there.");
   });
 
   it("end where the viewer stops, without a word", async () => {
     const bytes = encoder.encode(written([{ after: 1, text: "a" }]) + '[1,"f","b"]\n'.repeat(50));
-    const entries = new EntryReader(new TextChunks(streamed(bytes, 10)));
+    const entries = readerOf(bytes, 10);
     expect(await entries.begin()).toEqual({ ok: true, value: undefined });
     entries.stop();
     expect((await all(entries)).filter(({ type }) => type === "frame").length).toBeLessThan(3);
@@ -105,7 +105,7 @@ describe("the entries of a recording", () => {
     [encoder.encode("once upon\na time\n"), undefined, /^can't be played\. No line is a frame/],
     [new Uint8Array(), new Error("no"), /^can't be read\.$/],
   ])("begin with a sentence where there is none: %#", async (bytes, error, sentence) => {
-    const begun = await new EntryReader(new TextChunks(streamed(bytes, 5, error))).begin();
+    const begun = await readerOf(bytes, 5, error).begin();
     expect(begun.ok ? "" : begun.error).toMatch(sentence);
   });
 });
@@ -115,20 +115,12 @@ describe("a recording that is open", () => {
   const text = written(
     Array.from({ length: LENGTH }, (_, n) => ({ after: 10, text: `é ${n} ${"x".repeat(100)}` })),
   );
-  const of = async (bytes: Uint8Array<ArrayBuffer>): Promise<StoredRecording> => {
-    const blob = new Blob([bytes]);
-    const stored = new StoredRecording(() => blob);
-    const entries = new EntryReader(new TextChunks(streamOf(blob)), stored);
-    await entries.begin();
-    await all(entries);
-    return stored;
-  };
 
   it.each([
     ["plain", encoder.encode(text)],
     ["gzipped", new Uint8Array(gzipSync(text))],
   ])("gives back every text as it came, from any stretch of it, %s", async (_how, bytes) => {
-    const stored = await of(bytes);
+    const stored = await storedOf(new Blob([bytes]));
     expect(await stored.text()).toBe(text);
     for (const first of [1, 20_000, LENGTH - 3]) {
       const from = instant((first - 1) * 10);
@@ -149,10 +141,7 @@ describe("a recording that is open", () => {
       read += (to ?? blob.size) - (from ?? 0);
       return slice(from, to);
     };
-    const stored = new StoredRecording(() => blob);
-    const entries = new EntryReader(new TextChunks(streamOf(blob)), stored);
-    await entries.begin();
-    await all(entries);
+    const stored = await storedOf(blob);
     read = 0;
     await stored.between(instant(395_000), instant(395_100));
     expect(read).toBeLessThan(blob.size / 2);

@@ -10,28 +10,15 @@ import {
 import { instant } from "../../../../core/base/index.ts";
 import { type EntrySource, EntryReader } from "./entry-reader.ts";
 import { readFiles } from "./read-files.ts";
-import { TextChunks, streamOf } from "./text-chunks.ts";
-import { type ReadingEvent, type FileReading, readAhead } from "./read-ahead.ts";
-import type { OpenReadingPort } from "./reading-port.ts";
+import { type OpenReadingPort, type ReadingEvent, openHere } from "./file-reader.ts";
 import { StoredRecording } from "../stored-recordings.ts";
 
-/** The worker's work in this thread; what goes to and fro is copied, as between threads. */
-const besideUs: OpenReadingPort = ({ onEvent }) => {
-  let reading: FileReading | undefined;
-  let isClosed = false;
-  return {
-    send(order) {
-      if (order.type !== "read") reading?.onRequest(order);
-      else {
-        reading = readAhead(order.files, (events) => {
-          const copy = structuredClone(events);
-          if (!isClosed) queueMicrotask(() => onEvent(copy));
-        });
-      }
-    },
-    close: () => (isClosed = true),
-  };
-};
+/** The worker's work in this thread; its answers are copied, as between threads. */
+const besideUs: OpenReadingPort = (onEvent, onFailure) =>
+  openHere((event) => {
+    const copy = structuredClone(event);
+    queueMicrotask(() => onEvent(copy));
+  }, onFailure);
 
 function progressOf(signal = new AbortController().signal) {
   return { addBytes: vi.fn<(length: number) => void>(), signal };
@@ -48,10 +35,8 @@ async function all(entries: EntrySource): Promise<readonly RecordingEntry[]> {
 }
 
 async function opened(file: Blob, open: OpenReadingPort = besideUs, progress = progressOf()) {
-  const stored = new StoredRecording(() => file);
-  const files = [{ name: "a", data: file }];
-  const read = await readFiles(files, stored, progress, Promise.resolve(open));
-  return { stored, progress, there: read?.type === "recording" ? read : undefined, read };
+  const read = await readFiles([{ name: "a", data: file }], progress, Promise.resolve(open));
+  return { progress, there: read?.type === "recording" ? read : undefined, read };
 }
 
 function recordingOf(count: number): string {
@@ -80,16 +65,16 @@ describe("a file that a worker reads", () => {
       fc.asyncProperty(TEXTS, fc.boolean(), async (lines, isPacked) => {
         const blob = file(lines.join("\n"), isPacked);
         const here = new StoredRecording(() => blob);
-        const entries = new EntryReader(new TextChunks(streamOf(blob)), here);
+        const entries = new EntryReader(lines.join("\n"), here);
         const begun = await entries.begin();
-        const { there, stored } = await opened(blob);
+        const { there } = await opened(blob);
         expect(there !== undefined || !begun.ok).toBe(true);
         if (there === undefined) return;
         expect(await there.entries.begin()).toEqual(begun);
         if (!begun.ok) return;
         expect(await all(there.entries)).toEqual(await all(entries));
         expect(there.entries.skippedText).toBe(entries.skippedText);
-        expect([stored.first, stored.start]).toEqual([here.first, here.start]);
+        expect([there.stored.first, there.stored.start]).toEqual([here.first, here.start]);
       }),
     );
   });
@@ -97,45 +82,53 @@ describe("a file that a worker reads", () => {
   it("comes in many batches, counted, and can be read again from the middle", async () => {
     const text = recordingOf(150_000);
     const file = new Blob([text]);
-    const { there, stored, progress } = await opened(file);
+    const { there, progress } = await opened(file);
     await there?.entries.begin();
     const read = there === undefined ? [] : await all(there.entries);
     expect(read.filter(({ type }) => type === "frame")).toHaveLength(150_000);
     expect(read.filter(({ type }) => type === "marker")).toHaveLength(150);
-    expect(there?.entries.skippedText).toMatch(/^150 lines were passed over\./);
+    expect(there?.entries.skippedText).toMatch(/^150 lines were skipped\./);
     expect(progress.addBytes.mock.calls.reduce((sum, [length]) => sum + length, 0)).toBe(file.size);
     expect(progress.addBytes.mock.calls.length).toBeGreaterThan(1);
-    const late = await stored.between(instant(290_100), instant(290_110));
-    expect(late.map(({ at, text: events }) => [at, events])).toEqual(
+    const late = await there?.stored.between(instant(290_100), instant(290_110));
+    expect(late?.map(({ at, text: events }) => [at, events])).toEqual(
       [1, 2, 3, 4, 5].map((n) => [290_100 + n * 2, `{"n":${n % 50}}`]),
     );
   });
 
   it("waits while nobody takes it", async () => {
     const file = new Blob([recordingOf(500_000)]);
-    const batches = (events: readonly ReadingEvent[]): number =>
-      events.filter(({ type }) => type === "batch").length;
-    const waiting: ReadingEvent[] = [];
-    const files = [{ name: "a", data: file }];
-    const waits = readAhead(files, (read) => waiting.push(read));
-    // Another one, from which all is taken, is long over by then.
-    const taken: ReadingEvent[] = [];
-    const takes = readAhead(files, (read) => {
-      taken.push(read);
-      if (read.type === "batch") queueMicrotask(() => takes.onRequest({ type: "taken" }));
-    });
-    await takes.finished;
-    expect(batches(taken)).toBeGreaterThan(6);
-    expect(batches(waiting)).toBe(3);
-    waits.onRequest({ type: "taken" });
-    await vi.waitFor(() => expect(batches(waiting)).toBe(4));
+    const counted = async () => {
+      const batches: ReadingEvent[] = [];
+      const { there } = await opened(file, (onEvent, onFailure) =>
+        openHere((event) => {
+          if (event.type === "batch") batches.push(event);
+          onEvent(event);
+        }, onFailure),
+      );
+      if (there === undefined) throw new Error("this is a recording");
+      return { batches, entries: there.entries };
+    };
+    const [waits, takes] = [await counted(), await counted()];
+    await all(takes.entries);
+    expect(takes.batches.length).toBeGreaterThan(6);
+    expect(waits.batches).toHaveLength(3);
+    await waits.entries.loadMore();
+    await vi.waitFor(() => expect(waits.batches).toHaveLength(4));
+  });
+
+  it("is not read if the viewer stops it while the worker loads", async () => {
+    const file = new Blob([recordingOf(10)]);
+    const slice = vi.spyOn(file, "slice");
+    expect((await opened(file, besideUs, progressOf(AbortSignal.abort()))).read).toBeUndefined();
+    expect(slice).not.toHaveBeenCalled();
   });
 
   it("is refused when nothing in it is known, and counted all the same", async () => {
     const { read, progress } = await opened(new Blob(["no line\n".repeat(90_000)]));
     expect(read).toMatchObject({
       type: "refused",
-      sentence: expect.stringMatching(/^a can't be opened\. It is no recording/) as unknown,
+      sentence: expect.stringMatching(/^a can't be opened\. It is not a recording/) as unknown,
     });
     expect(progress.addBytes.mock.calls.reduce((sum, [length]) => sum + length, 0)).toBe(720_000);
   });
@@ -155,8 +148,8 @@ describe("a file that a worker reads", () => {
     const refused: OpenReadingPort = () => {
       throw new TypeError("refused by the policy");
     };
-    const broken: OpenReadingPort = (events) => ({
-      send: () => queueMicrotask(() => events.onFailure("no script")),
+    const broken: OpenReadingPort = (_onEvent, onFailure) => ({
+      send: () => queueMicrotask(() => onFailure("no script")),
       close: () => undefined,
     });
     for (const open of [refused, broken]) {
@@ -176,9 +169,9 @@ describe("a file that a worker reads", () => {
 
   it("plays up to where the worker broke, and says so", async () => {
     let say: (reason: string) => void = () => undefined;
-    const breaking: OpenReadingPort = (events) => {
-      say = events.onFailure;
-      return besideUs(events);
+    const breaking: OpenReadingPort = (onEvent, onFailure) => {
+      say = onFailure;
+      return besideUs(onEvent, onFailure);
     };
     const { there } = await opened(new Blob([recordingOf(300_000)]), breaking);
     await there?.entries.begin();
@@ -187,7 +180,7 @@ describe("a file that a worker reads", () => {
     const read = there === undefined ? [] : await all(there.entries);
     expect(read.length).toBeGreaterThan(100);
     expect(there?.entries.skippedText).toContain(
-      "It is read no further, by a mistake of ours: out of memory.",
+      "Reading stopped because of an internal error: out of memory.",
     );
   });
 });

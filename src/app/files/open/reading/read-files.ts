@@ -1,88 +1,47 @@
 /** Reads files in a worker, and gives the page the entries of a recording batch by batch. */
 import type { Result } from "../../../../core/base/index.ts";
 import type { RecordingEntry } from "../../../../core/stream/recording/index.ts";
-import { type EntryBatch, BatchReader } from "./batch.ts";
-import type { EntrySource } from "./entry-reader.ts";
 import type { OpenedFile } from "../../../store/index.ts";
-import type { FilesRefused, ReadingStart } from "./read-ahead.ts";
-import { LogHistories } from "./log-histories.ts";
-import type { LogsRead } from "./read-log-files.ts";
-import type { OpenReadingPort, ReadingListeners, ReadingPort } from "./reading-port.ts";
-import type { StoredRecording } from "../stored-recordings.ts";
 import type { LoadingTask } from "../loading-progress.ts";
+import { StoredRecording } from "../stored-recordings.ts";
+import { BatchReader, type EntryBatch } from "./batch.ts";
+import type { EntrySource } from "./entry-reader.ts";
+import type {
+  FilesRefused,
+  OpenReadingPort,
+  ReadingAnswers,
+  ReadingEvent,
+  ReadingPort,
+  ReadingRequest,
+} from "./file-reader.ts";
+import type { LogsRead } from "./read-log-files.ts";
 
-/** Logs that were read, and whoever can tell more of them. */
+/** The batches that the worker reads ahead of the page. */
+const AHEAD = 3;
+
+/** Logs that were read. `reading` gives their history for another Raft group or clock. */
 export interface OpenLogs extends LogsRead {
-  readonly histories: LogHistories;
+  readonly reading: Reading;
 }
 
-/** What the files hold. A recording comes batch by batch. */
 export type FilesRead =
-  | { readonly type: "recording"; readonly entries: EntrySource }
+  | { readonly type: "recording"; readonly entries: EntrySource; readonly stored: StoredRecording }
   | OpenLogs
   | FilesRefused;
+
+type Progress = Pick<LoadingTask, "addBytes" | "signal">;
 
 /** Undefined once the viewer has stopped loading. */
 export async function readFiles(
   files: readonly OpenedFile[],
-  stored: StoredRecording,
-  task: Pick<LoadingTask, "addBytes" | "signal">,
+  task: Progress,
   open: Promise<OpenReadingPort | undefined> = loadReadingWorker(),
 ): Promise<FilesRead | undefined> {
   const openWorker = await open;
-  const read = openWorker && (await readThrough(openWorker, files, stored, task));
-  if (read !== "failed" && read !== undefined) return read;
-  if (task.signal.aborted) return undefined;
+  const read = openWorker && (await readThrough(openWorker, files, task));
+  if (read !== undefined || task.signal.aborted) return read;
   // Without a worker the page reads them itself.
-  const { openHere } = await import("./read-here.ts");
-  const readHere = await readThrough(openHere, files, stored, task);
-  return readHere === "failed" ? undefined : readHere;
-}
-
-/** "failed" if the worker does not start. */
-function readThrough(
-  open: OpenReadingPort,
-  files: readonly OpenedFile[],
-  stored: StoredRecording,
-  task: Pick<LoadingTask, "addBytes" | "signal">,
-): Promise<FilesRead | "failed" | undefined> {
-  return new Promise((resolve) => {
-    let entries: BatchedEntries | undefined;
-    let histories: LogHistories | undefined;
-    const finish = (read: FilesRead | "failed" | undefined): void => {
-      task.signal.removeEventListener("abort", stop);
-      if (entries === undefined && histories === undefined) port?.close();
-      resolve(read);
-    };
-    const stop = (): void => finish(undefined);
-    const begin = ({ result, start, first }: ReadingStart): void => {
-      if (port === undefined) return;
-      entries = new BatchedEntries(result, port, stored);
-      stored.start = start;
-      stored.first = first;
-      finish({ type: "recording", entries });
-    };
-    const port = tryOpen(open, {
-      onEvent(event) {
-        if (event.type === "came") task.addBytes(event.length);
-        else if (event.type === "begun") begin(event);
-        else if (event.type === "batch") entries?.take(event.batch);
-        else if (event.type === "history") histories?.take(event);
-        else if (event.type === "logs" && port !== undefined)
-          finish({ ...event, histories: (histories = new LogHistories(port)) });
-        else if (event.type === "refused") finish(event);
-      },
-      onFailure(reason) {
-        entries?.break(reason);
-        histories?.close();
-        if (entries === undefined && histories === undefined) finish("failed");
-      },
-    });
-    if (port === undefined) return finish("failed");
-    if (task.signal.aborted) return stop();
-    task.signal.addEventListener("abort", stop);
-    port.send({ type: "read", files });
-  });
+  return readThrough((await import("./file-reader.ts")).openHere, files, task);
 }
 
 /** Loaded on its own, because the worker's script has no address in a page without workers. */
@@ -94,86 +53,127 @@ function loadReadingWorker(): Promise<OpenReadingPort | undefined> {
   );
 }
 
-function tryOpen(open: OpenReadingPort, listeners: ReadingListeners): ReadingPort | undefined {
-  try {
-    return open(listeners);
-  } catch {
-    return undefined;
+/** Undefined if the viewer stops loading, or the worker does not start. */
+async function readThrough(
+  open: OpenReadingPort,
+  files: readonly OpenedFile[],
+  { addBytes, signal }: Progress,
+): Promise<FilesRead | undefined> {
+  if (signal.aborted) return undefined;
+  const reading = new Reading(open, addBytes);
+  const stop = (): void => reading.close();
+  signal.addEventListener("abort", stop);
+  const found = await reading.ask({ type: "open", files });
+  signal.removeEventListener("abort", stop);
+  if (found?.type === "logs") return { ...found, reading };
+  if (found?.type !== "recording") {
+    reading.close();
+    return found;
+  }
+  const stored = new StoredRecording(
+    () => files[0]?.data ?? new Blob(),
+    async function* () {
+      yield* (await import("./file-reader.ts")).readAgain(files);
+    },
+  );
+  stored.start = found.start;
+  stored.loops = found.loops;
+  stored.first = found.first;
+  return { type: "recording", entries: new BatchedEntries(found.result, reading, stored), stored };
+}
+
+/** The page's end of the connection to a `FilesReader`. */
+class Reading {
+  /** Why the reader crashed, in the browser's words. */
+  failure: string | undefined;
+  #port: ReadingPort | undefined;
+  readonly #waiting: ((answer: ReadingEvent | undefined) => void)[] = [];
+
+  constructor(open: OpenReadingPort, onBytes: (length: number) => void) {
+    const onEvent = (event: ReadingEvent): void =>
+      event.type === "progress" ? onBytes(event.length) : this.#waiting.shift()?.(event);
+    try {
+      this.#port = open(onEvent, (reason) => {
+        if (this.#port !== undefined) this.failure = reason;
+        this.close();
+      });
+    } catch {
+      // The page's policy forbids the worker: no request gets an answer.
+    }
+  }
+
+  /** Undefined if the reader has crashed, or is closed before it answers. */
+  ask<Request extends ReadingRequest>(
+    request: Request,
+  ): Promise<ReadingAnswers[Request["type"]] | undefined> {
+    return new Promise((resolve) => {
+      if (this.#port === undefined) return resolve(undefined);
+      this.#waiting.push((answer) => resolve(answer as ReadingAnswers[Request["type"]]));
+      this.#port.send(request);
+    });
+  }
+
+  close(): void {
+    this.#port?.close();
+    this.#port = undefined;
+    for (const resolve of this.#waiting.splice(0)) resolve(undefined);
   }
 }
 
 class BatchedEntries implements EntrySource {
   isOver = false;
   readonly #firstFrame: Result<void, string>;
-  readonly #port: ReadingPort;
+  readonly #reading: Reading;
   readonly #stored: StoredRecording;
-  readonly #waiting: EntryBatch[] = [];
+  readonly #requested: Promise<EntryBatch | undefined>[] = [];
   #batch: BatchReader | undefined;
   #skippedText = "";
-  #failureText = "";
-  #isEnded = false;
-  #resume: (() => void) | undefined;
+  #hasMore = true;
 
-  constructor(firstFrame: Result<void, string>, port: ReadingPort, stored: StoredRecording) {
+  constructor(firstFrame: Result<void, string>, reading: Reading, stored: StoredRecording) {
     this.#firstFrame = firstFrame;
-    this.#port = port;
+    this.#reading = reading;
     this.#stored = stored;
+    if (!firstFrame.ok) this.close();
+    while (this.#requested.length < AHEAD) this.#requested.push(reading.ask({ type: "batch" }));
   }
 
   get skippedText(): string {
-    return [this.#skippedText, this.#failureText].filter((text) => text !== "").join(" ");
+    const { failure } = this.#reading;
+    if (failure === undefined) return this.#skippedText;
+    return `${this.#skippedText} Reading stopped because of an internal error: ${failure}.`.trim();
   }
 
   async begin(): Promise<Result<void, string>> {
-    if (!this.#firstFrame.ok) this.close();
     return this.#firstFrame;
   }
 
   next(): RecordingEntry | undefined {
-    if (this.isOver) return undefined;
     const entry = this.#batch?.next();
-    if (entry === undefined) this.isOver = this.#isEnded && this.#waiting.length === 0;
+    if (entry === undefined) this.isOver = !this.#hasMore;
     return entry;
   }
 
   async loadMore(): Promise<void> {
-    if (this.#waiting.length === 0 && !this.#isEnded) {
-      await new Promise<void>((resolve) => (this.#resume = resolve));
-    }
-    const batch = this.#waiting.shift();
+    const batch = await this.#requested.shift();
+    this.#hasMore &&= batch?.isOver === false;
     if (batch === undefined || this.isOver) return;
     this.#batch = new BatchReader(batch);
     this.#skippedText = batch.skippedText;
     for (const point of batch.resumePoints) this.#stored.addResumePoint(point);
-    if (!this.#isEnded) this.#port.send({ type: "taken" });
-  }
-
-  take(batch: EntryBatch): void {
-    this.#waiting.push(batch);
-    if (batch.isOver) this.#end();
-    this.#resume?.();
-  }
-
-  break(reason: string): void {
-    this.#failureText = `It is read no further, by a mistake of ours: ${reason}.`;
-    this.#end();
+    if (batch.isOver) this.#reading.close();
+    else this.#requested.push(this.#reading.ask({ type: "batch" }));
   }
 
   stop(): void {
-    this.#end();
+    this.#reading.close();
   }
 
   close(): void {
     this.isOver = true;
-    this.#waiting.length = 0;
+    this.#hasMore = false;
+    this.#requested.length = 0;
     this.#batch = undefined;
-    this.#end();
-  }
-
-  #end(): void {
-    if (this.#isEnded) return;
-    this.#isEnded = true;
-    this.#port.close();
-    this.#resume?.();
+    this.#reading.close();
   }
 }

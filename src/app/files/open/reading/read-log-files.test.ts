@@ -2,7 +2,6 @@ import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { zipOf } from "../../../../../testing/core/index.ts";
 import { readerOf } from "../../../logs/lines/index.ts";
-import { StoredRecording } from "../stored-recordings.ts";
 import { readFiles } from "./read-files.ts";
 
 const LOG = '{"level":"info","ts":"2026-01-05T10:00:01.2Z","msg":"a became leader at term 2"}\n';
@@ -10,7 +9,7 @@ const LOG = '{"level":"info","ts":"2026-01-05T10:00:01.2Z","msg":"a became leade
 async function readLogs(name: string, bytes: Uint8Array<ArrayBuffer>) {
   const files = [{ name, data: new Blob([bytes]) }];
   const task = { addBytes: () => undefined, signal: new AbortController().signal };
-  const read = await readFiles(files, new StoredRecording(() => files), task);
+  const read = await readFiles(files, task);
   if (read?.type !== "logs") throw new Error("these are logs");
   return read;
 }
@@ -33,13 +32,13 @@ it.each([
 });
 
 it("the worker that read them answers another choice, until it is closed", async () => {
-  const { histories, history } = await readLogs("a.log", new TextEncoder().encode(LOG));
+  const { reading, history } = await readLogs("a.log", new TextEncoder().encode(LOG));
   expect(history.clocks.get(history.members[0] ?? never())?.offsetMs).toBe(0);
   const clocks = new Map([[history.members[0]?.name ?? "", 1_000]]);
-  const next = (await histories.choose({ clocks }))?.history;
+  const next = (await reading.ask({ type: "choose", choice: { clocks } }))?.history;
   expect(next?.facts[0]?.at).toBe((history.facts[0]?.at ?? 0) - 1_000);
-  histories.close();
-  expect(await histories.choose({})).toBeUndefined();
+  reading.close();
+  expect(await reading.ask({ type: "choose", choice: {} })).toBeUndefined();
 });
 
 it("JSON objects without line ends have places of their own", async () => {

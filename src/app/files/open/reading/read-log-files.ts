@@ -1,8 +1,9 @@
-/** Reads logs and their history, and keeps the texts that tell of Raft, to show their lines. */
+/** Reads logs and their history, and keeps the texts that mention Raft, to show their lines. */
 import {
   InputError,
   type InputText,
   type LogTexts,
+  noRaftText,
   readLogs,
 } from "../../../../core/inputs/index.ts";
 import {
@@ -24,7 +25,7 @@ export interface PlayableHistory extends ReadHistory {
 /** What all logs together say. */
 export interface LogsRead extends Omit<PlayableHistory, "type"> {
   readonly type: "logs";
-  /** The texts that say it, in UTF-8, named as in the history. */
+  /** The logs in UTF-8, named as in the history. */
   readonly files: readonly OpenedFile[];
   readonly notes: readonly string[];
 }
@@ -38,8 +39,8 @@ export interface LogFilesReading {
 const BLOB_LETTERS = 4_000_000;
 
 /**
- * Of packed and otherwise encoded files, texts that tell of Raft are kept as they read: in blobs,
- * outside the memory of scripts.
+ * A log that had to be unpacked or decoded is kept as plain text if it mentions Raft. It is kept in
+ * blobs, which browsers hold outside the script's memory.
  */
 export async function readLogFiles(
   opened: LogTexts,
@@ -56,12 +57,18 @@ export async function readLogFiles(
   const onRead = (name: string, isAboutRaft: boolean): void => {
     if (!isAboutRaft) unpacked.delete(name);
   };
-  const logs = await readLogs({ ...opened, texts: texts() }, new Date().getFullYear(), onRead);
-  if (!logs.ok) throw new InputError(files[0]?.name ?? "", logs.error);
+  const input = {
+    texts: texts(),
+    get notes() {
+      return opened.notes;
+    },
+  };
+  const { logs, notes } = await readLogs(input, new Date().getFullYear(), onRead);
+  if (logs.facts.length === 0) throw new InputError(files[0]?.name ?? "", noRaftText(logs));
   const kept = [...unpacked].map(([name, { blob }]) => ({ name, data: blob }));
   const plain = files.filter(({ name }) => !unpacked.has(name));
-  const choose = (choice: HistoryChoice): PlayableHistory => playable(logs.value, choice);
-  const read = { ...choose({}), files: [...plain, ...kept], notes: opened.notes };
+  const choose = (choice: HistoryChoice): PlayableHistory => playable(logs, choice);
+  const read = { ...choose({}), files: [...plain, ...kept], notes };
   return { read: { ...read, type: "logs" }, choose };
 }
 

@@ -1,13 +1,12 @@
 /// <reference types="vite/client" />
 /** Starts the worker that reads files. */
 import { workerOpener } from "../../../parts/open-worker.ts";
-import type { ReadingEvent } from "./read-ahead.ts";
-import type { OpenReadingPort } from "./reading-port.ts";
+import type { OpenReadingPort, ReadingEvent } from "./file-reader.ts";
 import { default as workerUrl } from "./worker.ts?worker&url";
 
 const openWorker = workerOpener("raftglass-reading", workerUrl);
 
-export const openReadingWorker: OpenReadingPort = ({ onEvent, onFailure }) => {
+export const openReadingWorker: OpenReadingPort = (onEvent, onFailure) => {
   const worker = openWorker(onFailure);
   worker.addEventListener("message", ({ data }: MessageEvent<ReadingEvent>) => onEvent(data));
   return {

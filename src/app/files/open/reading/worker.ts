@@ -1,23 +1,12 @@
 /** The script of the worker that reads files. */
-import {
-  type ReadingRequest,
-  type ReadingEvent,
-  type FileReading,
-  readAhead,
-} from "./read-ahead.ts";
+import { FilesReader, type ReadingRequest } from "./file-reader.ts";
 
-let reading: FileReading | undefined;
-
-self.addEventListener("message", ({ data }: MessageEvent<ReadingRequest>) => {
-  if (data.type !== "read") reading?.onRequest(data);
-  else if (reading === undefined) {
-    reading = readAhead(data.files, send);
-    // An unexpected error reaches the page.
-    reading.finished.catch(reportError);
-  }
+const reader = new FilesReader((event) => {
+  const transfer = event.type === "batch" ? [event.at.buffer, event.text.buffer] : [];
+  self.postMessage(event, { transfer });
 });
 
-function send(event: ReadingEvent): void {
-  const transfer = event.type === "batch" ? [event.batch.at.buffer, event.batch.text.buffer] : [];
-  self.postMessage(event, { transfer });
-}
+self.addEventListener("message", ({ data }: MessageEvent<ReadingRequest>) => {
+  // An unexpected error reaches the page.
+  reader.answer(data).catch(reportError);
+});

@@ -1,0 +1,177 @@
+/** Opens files, folders and stdin as the page does: as logs, or as one recording of any size. */
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import { relative } from "node:path";
+import { type Readable, addAbortSignal } from "node:stream";
+import { setImmediate as nextTask } from "node:timers/promises";
+import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
+import {
+  InputError,
+  type OpenedRecording,
+  noRaftText,
+  openInputs,
+  readLogs,
+} from "../../src/core/inputs/index.ts";
+import { type ReadLogs, historyOf, recordingText } from "../../src/core/logs/index.ts";
+import { STDIN, findLogFiles, reasonOf, recordingName } from "../logs/log-files.ts";
+import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";
+
+/** `notes`: what was converted or skipped. Whoever gets a recording closes it. */
+export type OpenedFiles = OpenedBytes | (Pick<OpenedBytes, "notes"> & { readonly logs: ReadLogs });
+
+export interface OpenedBytes {
+  readonly recording: StoredBytes;
+  readonly notes: readonly string[];
+}
+
+export interface OpenFailure {
+  readonly sentence: string;
+  /** The same without the file's name, if the file's content is at fault. */
+  readonly reason?: string;
+}
+
+export interface FileOptions {
+  /** What `-` reads. */
+  readonly input?: Readable | undefined;
+  readonly stop?: AbortSignal | undefined;
+  /** How a file is named in messages and in the history of logs. By default, by its path. */
+  readonly nameOf?: (path: string) => string;
+  /** A single plain recording is not copied, so it must not be overwritten while it is open. */
+  readonly readsInPlace?: boolean;
+}
+
+/** A file, or the copy of a pipe: each is read twice, which a pipe does not allow. */
+interface InputSource {
+  readonly file: string;
+  readonly copy?: StoredBytes;
+}
+
+const CUT_OFF = "The recording is cut off before its end.";
+
+export async function openFiles(
+  paths: readonly string[],
+  options: FileOptions,
+): Promise<Result<OpenedFiles, OpenFailure>> {
+  const { input, stop = new AbortController().signal, nameOf = (path) => path } = options;
+  const files = await findLogFiles(paths);
+  if (!files.ok) return fail({ sentence: files.error });
+  const title = paths.map((path) => (path === STDIN ? "stdin" : nameOf(path))).join(", ");
+  const sources: InputSource[] = [];
+  let recording: StoredBytes | undefined;
+  try {
+    if (files.value.length === 0) throw new InputError(title, "There is no file in the folder.");
+    for (const file of files.value)
+      sources.push(sources.find((s) => s.file === file) ?? (await sourceOf(file, input, stop)));
+    const opened = await openInputs(
+      sources.map((source) => ({
+        name: nameOf(source.file),
+        bytes: { [Symbol.asyncIterator]: () => blocksOf(source, nameOf(source.file), stop) },
+      })),
+    );
+    if (opened.type === "refused") throw new InputError(opened.name, opened.sentence);
+    if (opened.type === "logs") {
+      const read = await readLogs(opened, new Date().getFullYear());
+      stop.throwIfAborted();
+      if (read.logs.facts.length === 0) throw new InputError(title, noRaftText(read.logs));
+      return ok(read);
+    }
+    const isAlone = options.readsInPlace === true && sources.length === 1;
+    recording = await storedLines(opened, isAlone ? sources[0] : undefined);
+    stop.throwIfAborted();
+    return ok({ recording, notes: opened.isCutOff ? [...opened.notes, CUT_OFF] : opened.notes });
+  } catch (error) {
+    recording?.close();
+    return fail(
+      stop.aborted ? { sentence: `Stopped while reading ${title}.` } : failureOf(title, error),
+    );
+  } finally {
+    for (const { copy } of sources) if (copy !== recording) copy?.close();
+  }
+}
+
+/** Opens a file, a folder or `-` as the lines of a recording, even if it holds logs. */
+export async function openBytes(
+  path: string,
+  { input, stop }: Pick<FileOptions, "input" | "stop">,
+): Promise<Result<OpenedBytes, OpenFailure>> {
+  // In a folder, `etcd-a/0.log` says whose log it is, and `0.log` does not.
+  const nameOf = (file: string): string => relative(path, file) || recordingName(file);
+  const opened = await openFiles([path], { input, stop, nameOf, readsInPlace: true });
+  if (!opened.ok) return opened;
+  if ("recording" in opened.value) return ok(opened.value);
+  const { logs, notes } = opened.value;
+  let recording: StoredBytes | undefined;
+  try {
+    recording = createTemporary();
+    recording.write(Buffer.from(recordingText(historyOf(logs), logs)));
+    return ok({ recording, notes });
+  } catch (error) {
+    recording?.close();
+    return fail(failureOf(path, error));
+  }
+}
+
+async function sourceOf(
+  file: string,
+  input: Readable | undefined,
+  stop: AbortSignal,
+): Promise<InputSource> {
+  if (file !== STDIN && (await stat(file)).isFile()) return { file };
+  const copy = createTemporary();
+  try {
+    const pipe = file === STDIN ? (input ?? process.stdin) : createReadStream(file);
+    for await (const block of addAbortSignal(stop, pipe))
+      copy.write(Buffer.from(block as Buffer | string));
+    return { file, copy };
+  } catch (error) {
+    copy.close();
+    throw error;
+  }
+}
+
+async function* blocksOf(
+  { file, copy }: InputSource,
+  name: string,
+  stop: AbortSignal,
+): AsyncGenerator<Buffer> {
+  let stored = copy;
+  try {
+    stored ??= openStored(file);
+    for (const block of stored.blocks()) {
+      yield block;
+      // Signals are handled between tasks.
+      await nextTask();
+      stop.throwIfAborted();
+    }
+  } catch (error) {
+    stop.throwIfAborted();
+    // An `InputError` costs only this file, not those opened with it.
+    const reason = reasonOf(error).replace(/^./, (first) => first.toUpperCase());
+    throw new InputError(name, reason);
+  } finally {
+    if (stored !== copy) stored?.close();
+  }
+}
+
+/** A temporary copy of the lines; or `only` itself, if it holds exactly these lines. */
+async function storedLines({ parts }: OpenedRecording, only?: InputSource): Promise<StoredBytes> {
+  let copy: StoredBytes | undefined;
+  try {
+    for await (const { lines, byteOffset } of parts) {
+      if (only !== undefined && byteOffset !== undefined) return only.copy ?? openStored(only.file);
+      copy ??= createTemporary();
+      copy.write(Buffer.from(lines));
+    }
+    return copy ?? createTemporary();
+  } catch (error) {
+    copy?.close();
+    throw error;
+  }
+}
+
+function failureOf(title: string, error: unknown): OpenFailure {
+  if (!(error instanceof InputError))
+    return { sentence: `${displayText(title, 200)} can't be read: ${reasonOf(error)}` };
+  const name = error.file === STDIN ? "stdin" : displayText(error.file, 200);
+  return { sentence: `${name} can't be opened. ${error.message}`, reason: error.message };
+}

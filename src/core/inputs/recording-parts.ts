@@ -1,0 +1,106 @@
+/** Reads a recording in parts of whole lines. Nothing here needs an unpacker or a log parser. */
+import { RECORDING_LIMITS, readRecordingLine } from "../stream/recording/index.ts";
+import type { OpenedRecording, RecordingPart } from "./input-types.ts";
+import { Notes } from "./notes.ts";
+import { joinBytes } from "./unpack/byte-reader.ts";
+
+const LINE_END = 0x0a;
+/** Only the beginning of a longer line is kept. No frame is that long. */
+const LINE_LIMIT = 268_435_456;
+
+/** How much of a text is looked at to recognise it. */
+export const BEGINNING = { bytes: 65_536, lines: 20 } as const;
+
+/** Whether a text is a recording that needs no conversion. Only its beginning counts. */
+export function isPlainRecording(text: string): boolean {
+  const lines = text.slice(0, BEGINNING.bytes).split("\n", BEGINNING.lines);
+  // An archive that is not compressed shows the lines of its files, after a binary header.
+  if (lines[0]?.includes("\0") === true) return false;
+  return lines.some((line) => readRecordingLine(line) !== undefined);
+}
+
+/** For bytes that are known to be a plain recording. `start`: their offset in the file. */
+export function openPlainRecording(bytes: AsyncIterable<Uint8Array>, start = 0): OpenedRecording {
+  const notes = new Notes();
+  return recordingOf(limited(wholeLines(bytes, start), notes), notes);
+}
+
+export function recordingOf(parts: AsyncIterable<RecordingPart>, notes: Notes): OpenedRecording {
+  return {
+    type: "recording",
+    parts,
+    get notes() {
+      return notes.sentences;
+    },
+    get isCutOff() {
+      return notes.isCutOff;
+    },
+  };
+}
+
+/** Ends at the size limit, or where the bytes are cut off. `notes` says which. */
+export async function* limited(
+  parts: AsyncIterable<RecordingPart>,
+  notes: Notes,
+): AsyncGenerator<RecordingPart> {
+  let length = 0;
+  for await (const part of notes.untilCutOff(parts)) {
+    length += part.lines.length;
+    if (length > RECORDING_LIMITS.bytes) {
+      notes.add(`It has more than ${RECORDING_LIMITS.bytes / 1e6} MB; it plays up to there.`);
+      return;
+    }
+    yield part;
+  }
+}
+
+/** `start`: the offset of the first byte in the file, if the file holds exactly these lines. */
+export async function* wholeLines(
+  bytes: AsyncIterable<Uint8Array>,
+  start?: number,
+): AsyncGenerator<RecordingPart> {
+  const cutter = new LineCutter(start);
+  for await (const piece of bytes) yield* cutter.add(piece);
+  yield* cutter.end();
+}
+
+/** Cuts UTF-8 text into parts of whole lines, and tracks their offsets. */
+export class LineCutter {
+  readonly #decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  #offset: number | undefined;
+  #unfinished: Uint8Array[] = [];
+  #length = 0;
+
+  constructor(start?: number) {
+    this.#offset = start;
+  }
+
+  *add(piece: Uint8Array): Generator<RecordingPart> {
+    const end = piece.lastIndexOf(LINE_END) + 1;
+    if (end > 0) {
+      // A line that began earlier becomes a part of its own, so that the rest is not copied.
+      const first = this.#unfinished.length > 0 ? piece.indexOf(LINE_END) + 1 : 0;
+      if (first > 0) yield this.#part(joinBytes([...this.#unfinished, piece.subarray(0, first)]));
+      if (first < end) yield this.#part(piece.subarray(first, end));
+      this.#unfinished = [];
+      this.#length = 0;
+    }
+    if (end === piece.length) return;
+    this.#length += piece.length - end;
+    if (this.#length <= LINE_LIMIT) this.#unfinished.push(piece.subarray(end));
+    else this.#offset = undefined;
+  }
+
+  /** The last line, if it has no line end. */
+  *end(): Generator<RecordingPart> {
+    if (this.#unfinished.length > 0) yield this.#part(joinBytes(this.#unfinished));
+  }
+
+  #part(bytes: Uint8Array): RecordingPart {
+    const lines = this.#decoder.decode(bytes);
+    const byteOffset = this.#offset;
+    if (byteOffset === undefined) return { lines };
+    this.#offset = byteOffset + bytes.length;
+    return { lines, byteOffset };
+  }
+}
