@@ -59,6 +59,9 @@ export async function openChromium({ uncapped }: { uncapped: boolean }): Promise
   // Debian starts it from a script that passes on no signals.
   const child = spawn(path, args, { stdio: ["ignore", "ignore", "pipe"], detached: true });
   closeWithUs(child, true);
+  const removeProfile = (): void =>
+    rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+  process.once("exit", removeProfile);
   const { pid } = child;
   if (pid === undefined) throw new Error(`Chromium can't be started: ${path}`);
   const devtools = await connect(await addressFrom(child.stderr));
@@ -81,7 +84,8 @@ export async function openChromium({ uncapped }: { uncapped: boolean }): Promise
       await devtools.send("Browser.close");
       await over;
       devtools.close();
-      rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+      process.off("exit", removeProfile);
+      removeProfile();
     },
   };
 }

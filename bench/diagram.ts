@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { BenchPage } from "./bench-page.ts";
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { median, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 /** A frame of 60 a second. */
 const MOST_MS = 16;
@@ -33,7 +34,7 @@ async function measure(chromium: MeasuredBrowser, url: string, ms: number): Prom
   await page.send("Performance.enable");
   await page.goto(url);
   await page.until(() => window.bench.frames > 5);
-  await sleep(1_000);
+  await sleep(sized({ tiny: 0, full: 1_000 }));
   const look = () => page.evaluate(() => ({ ...window.bench }));
   const [before, mainBefore, began] = [await look(), await mainMs(page), performance.now()];
   await sleep(ms);
@@ -47,12 +48,12 @@ async function measure(chromium: MeasuredBrowser, url: string, ms: number): Prom
   };
 }
 
-export async function benchDiagram(pages: string, isShort: boolean): Promise<boolean> {
-  const runs = isShort ? 1 : 5;
-  const ms = isShort ? 3_000 : 5_000;
+export async function benchDiagram(pages: string): Promise<boolean> {
+  const runs = sized({ tiny: 1, short: 1, full: 5 });
+  const ms = sized({ tiny: 200, short: 3_000, full: 5_000 });
   const rows: string[][] = [];
   let areMet = true;
-  for (const { arrows, motion } of CASES) {
+  for (const { arrows, motion } of CASES.slice(0, sized({ tiny: 1, full: CASES.length }))) {
     const query = `?arrows=${arrows}&motion=${motion}`;
     const ours: Measured[] = [];
     const peer: Measured[] = [];

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { median, table, verdict } from "./table.ts";
+import { sized } from "./form.ts";
 
 interface Case {
   readonly nodes: number;
@@ -44,10 +45,15 @@ async function measure(chromium: MeasuredBrowser, url: string, seconds: number):
   return { cpuMs: cpu / frames, drawn: (after.drawn - before.drawn) / frames };
 }
 
-export async function benchDrawing(pages: string, runs: number, seconds: number): Promise<boolean> {
+export async function benchDrawing(pages: string): Promise<boolean> {
+  const runs = sized({ tiny: 1, short: 1, full: 5 });
+  const seconds = sized({ tiny: 0.2, short: 2, full: 3 });
   const rows: string[][] = [];
   let areMet = true;
-  for (const { nodes, packets, moving, factor } of CASES) {
+  for (const { nodes, packets, moving, factor } of sized({
+    tiny: CASES.filter((each) => each.nodes === 50),
+    full: CASES,
+  })) {
     const query = `?nodes=${nodes}&packets=${packets}&moving=${moving ? 1 : 0}`;
     const ours: Measured[] = [];
     const peer: Measured[] = [];

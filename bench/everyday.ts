@@ -8,6 +8,7 @@ import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { type Exporter, startExporter } from "./processes.ts";
 import { median, table, verdict } from "./table.ts";
 import { type Sites, type Who, openViewer } from "./viewer.ts";
+import { sized } from "./form.ts";
 
 /** The most that ours may cost, as a share of force-graph with heartbeats. */
 const TARGETS = { live: 0.7, paused: 0.2, quiet: 0.2 } as const;
@@ -18,10 +19,10 @@ const PHASES: Readonly<Record<Phase, string>> = {
   quiet: "live, nothing in flight",
 };
 /** Until a new page has compiled what is hot, and loaded what comes late. */
-const WARM_UP_S = 3;
+const WARM_UP_S = sized({ tiny: 0, full: 3 });
 /** From the last message until its packet has landed and all figures are at rest. */
-const REST_MS = 2_500;
-const WATCHED_MS = 5_000;
+const REST_MS = sized({ tiny: 100, full: 2_500 });
+const WATCHED_MS = sized({ tiny: 200, full: 5_000 });
 
 /** Processor milliseconds of all of the browser's processes, for each second of that. */
 async function costOf(chromium: MeasuredBrowser, watched: Promise<unknown>): Promise<number> {
@@ -82,15 +83,15 @@ function ourCosts(chromium: MeasuredBrowser, sites: Sites, seconds: number): Pro
   });
 }
 
-export async function benchEveryday(sites: Sites, isShort: boolean): Promise<boolean> {
+export async function benchEveryday(sites: Sites): Promise<boolean> {
   const ours: Ours[] = [];
   const peer: number[] = [];
   const empty: number[] = [];
-  const seconds = isShort ? 4 : 10;
-  for (let run = 0; run < (isShort ? 2 : 5); run++) {
+  const seconds = sized({ tiny: 1, short: 4, full: 10 });
+  for (let run = 0; run < sized({ tiny: 1, short: 2, full: 5 }); run++) {
     const chromium = await openChromium({ uncapped: false });
     // A new browser has much to do: the page that is measured last must not gain by it.
-    await otherCost(chromium, sites, "bare", 1);
+    await otherCost(chromium, sites, "bare", sized({ tiny: 0, full: 1 }));
     peer.push(await otherCost(chromium, sites, "events", seconds));
     ours.push(await ourCosts(chromium, sites, seconds));
     empty.push(await otherCost(chromium, sites, "bare", seconds));
@@ -110,6 +111,8 @@ export async function benchEveryday(sites: Sites, isShort: boolean): Promise<boo
   const head = ["five nodes", "ours ms", "force-graph ms", "empty page ms", "share", "target", ""];
   console.log(table("Everyday: processor milliseconds a second, all processes", head, rows));
   const frames = median(ours.map((each) => each.frames));
-  console.log(`\nFrames painted in five seconds without a message: ${frames}; target 0.`);
+  console.log(
+    `\nFrames painted in ${WATCHED_MS / 1_000} s without a message: ${frames}; target 0.`,
+  );
   return areMet && frames === 0;
 }

@@ -13,6 +13,7 @@ import { startExporter } from "./processes.ts";
 import type { AnnouncedNode } from "./stream.ts";
 import { percentile, table, verdict, whole } from "./table.ts";
 import { type Sites, openViewer } from "./viewer.ts";
+import { sized } from "./form.ts";
 
 const CASES = [
   { name: "20,000 frames/s, one message each", perSecond: 20_000, batch: 1 },
@@ -114,14 +115,18 @@ async function outcomeOf(
 ): Promise<Outcome> {
   const delays = await page.evaluate(() => window.delays);
   await showTab("protocol");
+  await page.until(() => document.querySelector(".protocol dt") !== null);
   await sleep(1_000);
   const counted = await page.evaluate(countedAs, "nodechange");
   const capShown = await page.evaluate(
     () => document.querySelector(".protocol .meter + .hint")?.textContent ?? "",
   );
   await showTab("nodes");
+  await page.until(() => document.querySelector(".node-row") !== null);
   await sleep(500);
   const rows = await page.evaluate(rowsOfNodes);
+  if (counted === 0 || capShown === "" || rows.length === 0)
+    throw new Error("The panels no longer show what this benchmark reads from them.");
   const areNodesRight =
     rows.length === sent.announced.length &&
     sent.announced.every(({ name, role, address }) =>
@@ -146,11 +151,11 @@ async function heapOf(page: BenchPage, isCollected: boolean): Promise<number> {
   return (usedSize + backingStorageSize) / 1_000_000;
 }
 
-export async function benchFlood(sites: Sites, isShort: boolean): Promise<boolean> {
-  const seconds = isShort ? 3 : 10;
+export async function benchFlood(sites: Sites): Promise<boolean> {
+  const seconds = sized({ tiny: 0.5, short: 3, full: 10 });
   const rows: string[][] = [];
   let areMet = true;
-  for (const each of CASES) {
+  for (const each of sized({ tiny: CASES.slice(1), full: CASES })) {
     const { sent, lagMs, counted, areNodesRight, delays, heapMb, capShown } = await flood(
       sites,
       each,

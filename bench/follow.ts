@@ -7,6 +7,7 @@ import { openChromium } from "./chromium.ts";
 import { MEMBERS, electionLines, pfsdElectionLines, quietPfsdLines } from "./log-files.ts";
 import { startCommand } from "./processes.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 const LIMIT_MS = 300;
 /** Between the elections that were there before, and between those that are measured. */
@@ -32,11 +33,12 @@ function busyEtcd(elections: number): Logs {
   return { name, members: MEMBERS, elections, before, election: electionLines };
 }
 
+const QUIET_DAYS = sized({ tiny: 0.1, full: 30 });
 const QUIET_PFSD: Logs = {
-  name: "30 quiet days of pfsd",
+  name: `${QUIET_DAYS} quiet days of pfsd`,
   members: ["ash", "birch", "cedar"],
   elections: 1,
-  before: (member, until) => quietPfsdLines(member, until - 30 * 86_400_000, until),
+  before: (member, until) => quietPfsdLines(member, until - QUIET_DAYS * 86_400_000, until),
   election: pfsdElectionLines,
 };
 
@@ -64,7 +66,7 @@ async function follow(logs: Logs, measured: number): Promise<Followed> {
       page.evaluate(whenShown, `${members[turn % 3]} leads`);
     const openedMs = (await leads(elections - 1)) - began;
     const delays: number[] = [];
-    await sleep(3_000);
+    await sleep(sized({ tiny: 200, full: 3_000 }));
     for (let turn = elections; turn < elections + measured; turn += 1) {
       const shown = leads(turn);
       await sleep(APART_MS.measured);
@@ -94,10 +96,11 @@ function whenShown(text: string): Promise<number> {
   });
 }
 
-export async function benchFollow(isShort: boolean): Promise<boolean> {
+export async function benchFollow(): Promise<boolean> {
   const all: Followed[] = [];
-  const busy = (isShort ? [5, 5_000] : [5, 500, 5_000, 50_000]).map(busyEtcd);
-  for (const logs of [...busy, QUIET_PFSD]) all.push(await follow(logs, isShort ? 6 : 20));
+  const busy = sized({ tiny: [5], short: [5, 5_000], full: [5, 500, 5_000, 50_000] }).map(busyEtcd);
+  for (const logs of [...busy, QUIET_PFSD])
+    all.push(await follow(logs, sized({ tiny: 1, short: 6, full: 20 })));
   const shortest = median(all[0]?.delays ?? []);
   const isMet = ({ delays }: Followed): boolean =>
     Math.max(delays[0] ?? 0, percentile(delays, 0.9)) <= LIMIT_MS;

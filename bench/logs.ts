@@ -9,8 +9,9 @@ import { openChromium } from "./chromium.ts";
 import { MEMBERS, logOf } from "./log-files.ts";
 import { servePages } from "./pages-server.ts";
 import { median, table, verdict } from "./table.ts";
+import { sized } from "./form.ts";
 
-const FILE_BYTES = 100e6;
+const FILE_BYTES = sized({ tiny: 1e6, full: 100e6 });
 /** Of processor time: two cores have twice as much in 10 s. */
 const LIMITS = { cpuMs: 10_000, memoryMb: (0.5 * MEMBERS.length * FILE_BYTES) / 1e6 };
 const SAMPLE_MS = 100;
@@ -30,7 +31,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   const page = await chromium.newPage();
   await page.goto(site);
   await page.until(() => document.querySelector('input[type="file"]') !== null);
-  await sleep(1_000);
+  await sleep(sized({ tiny: 200, full: 1_000 }));
   await page.evaluate(() => {
     window.delays = [0];
     let before = performance.now();
@@ -47,7 +48,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   await chooseFiles(page, files);
   await page.until(() => document.querySelector('[aria-label="Timeline"] canvas') !== null);
   const opened = { wallMs: performance.now() - began, cpuMs: chromium.cpuMs() - cpu };
-  await sleep(1_000);
+  await sleep(sized({ tiny: 200, full: 1_000 }));
   clearInterval(sampling);
   const [stillMs = Number.NaN] = await page.evaluate(() => window.delays);
   await page.close();
@@ -55,7 +56,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   return { ...opened, memoryMb: most - memory, stillMs };
 }
 
-export async function benchLogs(isShort: boolean): Promise<boolean> {
+export async function benchLogs(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   const site = await servePages(PAGE);
   try {
@@ -65,7 +66,8 @@ export async function benchLogs(isShort: boolean): Promise<boolean> {
       return path;
     });
     const all: Opened[] = [];
-    for (let run = 0; run < (isShort ? 1 : 3); run++) all.push(await open(site.url, files));
+    for (let run = 0; run < sized({ tiny: 1, short: 1, full: 3 }); run++)
+      all.push(await open(site.url, files));
     return print(all);
   } finally {
     site.close();
@@ -85,6 +87,12 @@ function print(all: readonly Opened[]): boolean {
     ["more memory than before", `${memoryMb.toFixed(0)} MB`, most, verdict(is.memory)],
     ["longest time without a frame", seconds(of(({ stillMs }) => stillMs)), "", ""],
   ];
-  console.log(table("Logs: three of 100 MB in the page", ["what", "ours", "target", ""], rows));
+  console.log(
+    table(
+      `Logs: three of ${FILE_BYTES / 1e6} MB in the page`,
+      ["what", "ours", "target", ""],
+      rows,
+    ),
+  );
   return is.cpu && is.memory;
 }

@@ -1,8 +1,9 @@
 /** A recording of a million messages: an hour of five nodes. */
 import { instant } from "../src/core/base/index.ts";
 import { createLineWriter, headerLine } from "../src/core/stream/recording/index.ts";
+import { sized } from "./form.ts";
 
-export const MESSAGES = 1_000_000;
+export const MESSAGES = sized({ tiny: 20_000, full: 1_000_000 });
 export const HOUR_MS = 3_600_000;
 /** One message in so many changes a role. */
 const CHANGE_EVERY = 1_000;

@@ -39,7 +39,9 @@ async function ended(child: ChildProcess): Promise<never> {
 /** However the benchmark ends, the process or its whole group does not outlive it. */
 export function closeWithUs(child: ChildProcess, isGroup = false): void {
   const { pid } = child;
-  const close = (): void => void (isGroup && pid !== undefined ? process.kill(-pid) : child.kill());
+  // A busy Chromium outlives a polite signal.
+  const close = (): void =>
+    void (isGroup && pid !== undefined ? process.kill(-pid, "SIGKILL") : child.kill());
   process.once("exit", close);
   child.once("exit", () => process.off("exit", close));
 }
@@ -51,10 +53,6 @@ export interface Raftglass {
 }
 
 /** The command as a user starts it, on free ports. */
-export function startRaftglass(...options: readonly string[]): Promise<Raftglass> {
-  return startCommand("serve", ...options);
-}
-
 export async function startCommand(
   name: string,
   ...options: readonly string[]

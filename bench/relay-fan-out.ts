@@ -5,6 +5,7 @@ import { RelayUpstream } from "./relay-upstream.ts";
 import { type Counting, type Reading, countingViewer, readingViewer } from "./relay-viewers.ts";
 import { eventText, frameOf } from "./stream.ts";
 import { median, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 const VIEWERS = 50;
 /** Frames that go out together: far less than a viewer may be behind. */
@@ -49,7 +50,7 @@ async function fanOut(start: Start, protocols: string[], bursts: number): Promis
     await until(() => viewers.every(hasAll));
   };
   // Until what is hot is compiled.
-  for (let warm = 0; warm < 10; warm += 1) await send();
+  for (let warm = 0; warm < sized({ tiny: 1, full: 10 }); warm += 1) await send();
   const cpuBefore = cpuMs(serving);
   const began = performance.now();
   for (let sent = 0; sent < bursts; sent += 1) await send();
@@ -62,12 +63,12 @@ async function fanOut(start: Start, protocols: string[], bursts: number): Promis
   return { perCpuSecond, perSecond };
 }
 
-export async function benchFanOut(isShort: boolean): Promise<boolean> {
-  const bursts = isShort ? 40 : 120;
+export async function benchFanOut(): Promise<boolean> {
+  const bursts = sized({ tiny: 3, short: 40, full: 120 });
   const bare: Fanned[] = [];
   const plain: Fanned[] = [];
   const batched: Fanned[] = [];
-  for (let run = 0; run < (isShort ? 2 : 3); run += 1) {
+  for (let run = 0; run < sized({ tiny: 1, short: 2, full: 3 }); run += 1) {
     bare.push(await fanOut(startBare, [], bursts));
     plain.push(await fanOut(startRelay, [], bursts));
     batched.push(await fanOut(startRelay, ["raftglass.v1"], bursts));

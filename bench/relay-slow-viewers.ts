@@ -5,6 +5,7 @@ import { RelayUpstream } from "./relay-upstream.ts";
 import { readingViewer, stalledViewer } from "./relay-viewers.ts";
 import { eventText, frameOf } from "./stream.ts";
 import { percentile, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 const STALLED = 90;
 const QUICK = 10;
@@ -40,8 +41,8 @@ async function figure(port: number, name: string): Promise<number> {
   return Number(new RegExp(`^raftglass_relay_${name} (.+)$`, "m").exec(text)?.[1]);
 }
 
-export async function benchSlowViewers(isShort: boolean): Promise<boolean> {
-  const seconds = isShort ? 10 : 20;
+export async function benchSlowViewers(): Promise<boolean> {
+  const seconds = sized({ tiny: 0.5, short: 10, full: 20 });
   const upstream = await RelayUpstream.open();
   const serving = await startRelay(upstream.url);
   await until(() => upstream.isConnected);
@@ -55,7 +56,7 @@ export async function benchSlowViewers(isShort: boolean): Promise<boolean> {
     ),
   );
   // First the systems' own buffers swallow megabytes for each: until then nobody is stalled.
-  for (let waited = 0; waited < 15; waited += 1) {
+  for (let waited = 0; waited < sized({ tiny: 1, full: 15 }); waited += 1) {
     await stream(upstream, 1);
     if ((await figure(serving.port, "viewers_slow_total")) >= STALLED) break;
   }

@@ -13,17 +13,18 @@ import {
 import { openChromium } from "./chromium.ts";
 import { median, table, verdict } from "./table.ts";
 import type { Sites } from "./viewer.ts";
+import { sized } from "./form.ts";
 
 const SIZES = [
   { voters: 5, learners: 0 },
   { voters: 15, learners: 86 },
 ] as const;
-const PACES: readonly PaceName[] = ["paper", "classroom"];
+const PACES: readonly PaceName[] = sized({ tiny: ["paper"], full: ["paper", "classroom"] });
 /** Of what time has passed, and of the frames that five nodes have. */
 const TARGET = 0.98;
 /** Longer than the first election takes at any of these paces. */
 const LONGEST_ELECTION = seconds(60);
-const WARM_MS = 2_000;
+const WARM_MS = sized({ tiny: 200, full: 2_000 });
 
 interface Measured {
   readonly framesASecond: number;
@@ -92,7 +93,7 @@ async function measure(sites: Sites, run: string, lengthMs: number): Promise<Mea
   };
 }
 
-export async function benchSimulatedPicture(sites: Sites, isShort: boolean): Promise<boolean> {
+export async function benchSimulatedPicture(sites: Sites): Promise<boolean> {
   const rows: string[][] = [];
   let areMet = true;
   for (const pace of PACES) {
@@ -100,8 +101,8 @@ export async function benchSimulatedPicture(sites: Sites, isShort: boolean): Pro
     for (const size of SIZES) {
       const run = runOf(size, pace);
       const all: Measured[] = [];
-      for (let round = 0; round < (isShort ? 1 : 3); round++) {
-        all.push(await measure(sites, run, isShort ? 4_000 : 10_000));
+      for (let round = 0; round < sized({ tiny: 1, short: 1, full: 3 }); round++) {
+        all.push(await measure(sites, run, sized({ tiny: 200, short: 4_000, full: 10_000 })));
       }
       const middle = (figure: keyof Measured): number => median(all.map((each) => each[figure]));
       const [frames, times] = [middle("framesASecond"), middle("timesRealTime")];

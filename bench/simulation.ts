@@ -8,12 +8,13 @@ import {
   setupOf,
 } from "../src/core/teach/simulation/index.ts";
 import { median, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 const CASES = [
-  { voters: 5, learners: 0, factor: 1_000, seconds: 500 },
-  { voters: 15, learners: 86, factor: 1, seconds: 10 },
+  { voters: 5, learners: 0, factor: 1_000, seconds: sized({ tiny: 10, full: 500 }) },
+  { voters: 15, learners: 86, factor: 1, seconds: sized({ tiny: 2, full: 10 }) },
 ];
-const RUNS = 5;
+const RUNS = sized({ tiny: 1, short: 2, full: 5 });
 
 /** Simulated seconds for each second of the processor, once the engine has compiled what is hot. */
 function pace(world: World, length: number): number {
@@ -26,12 +27,12 @@ function pace(world: World, length: number): number {
   return (length * 1_000_000) / (user + system);
 }
 
-export function benchSimulation(isShort: boolean): boolean {
+export function benchSimulation(): boolean {
   let areMet = true;
   const rows = CASES.map(({ voters, learners, factor, seconds: length }) => {
     const paces: number[] = [];
     let events = 0;
-    for (let run = 0; run < (isShort ? 2 : RUNS); run++) {
+    for (let run = 0; run < RUNS; run++) {
       // Heartbeats every 50 ms, election timeouts from 150 ms to 300 ms: the paper's, section 9.3.
       const begun = createWorld(setupOf({ seed: run + 1, voters, learners, pace: "paper" }));
       const warm = advance(begun, seconds(length / 5)).world;

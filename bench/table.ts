@@ -1,4 +1,6 @@
 /** Tables for people, and the figures in them. */
+import { FORM } from "./form.ts";
+
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.length >> 1;
@@ -13,6 +15,7 @@ export function percentile(values: readonly number[], share: number): number {
 }
 
 export function verdict(isMet: boolean): string {
+  if (FORM === "tiny") return "";
   return isMet ? "kept" : "MISSED";
 }
 

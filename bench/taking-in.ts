@@ -6,6 +6,7 @@ import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { type Exporter, startExporter } from "./processes.ts";
 import { median, table, verdict, whole } from "./table.ts";
 import { type Sites, type Who, openViewer } from "./viewer.ts";
+import { sized } from "./form.ts";
 
 interface Case {
   readonly batch: number;
@@ -57,16 +58,16 @@ async function rate(
   return (messages * 1_000) / elapsedMs;
 }
 
-export async function benchTakingIn(sites: Sites, isShort: boolean): Promise<boolean> {
+export async function benchTakingIn(sites: Sites): Promise<boolean> {
   const rows: string[][] = [];
   let areMet = true;
   const exporter = await startExporter();
   for (const each of CASES) {
-    const scale = isShort ? 4 : 1;
+    const scale = sized({ tiny: 100, short: 4, full: 1 });
     const work = { ...each, messages: each.messages / scale, warmUp: each.warmUp / scale };
     const ours: number[] = [];
     const bare: number[] = [];
-    for (let run = 0; run < (isShort ? 3 : 5); run++) {
+    for (let run = 0; run < sized({ tiny: 1, short: 3, full: 5 }); run++) {
       const chromium = await openChromium({ uncapped: false });
       ours.push(await rate(chromium, sites, exporter, "ours", work));
       bare.push(await rate(chromium, sites, exporter, "bare", work));

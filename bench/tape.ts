@@ -1,6 +1,7 @@
 /** Measures the time per frame of the tape while it is zoomed, from an hour to milliseconds. */
 import { openChromium } from "./chromium.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 /** A quarter of a frame: the picture above it wants the rest. */
 const MOST_MS = 4;
@@ -12,7 +13,7 @@ const SPANS: readonly (readonly [words: string, ms: number])[] = [
   ["5 ms", 5],
 ];
 
-export async function benchTape(pages: string, isShort: boolean): Promise<boolean> {
+export async function benchTape(pages: string): Promise<boolean> {
   const chromium = await openChromium({ uncapped: true });
   const page = await chromium.newPage();
   await page.goto(`${pages}/tape.html`);
@@ -28,13 +29,13 @@ export async function benchTape(pages: string, isShort: boolean): Promise<boolea
       isOurs,
     });
   // As everywhere: what is measured is what the engine has compiled.
-  for (const [, span] of SPANS) await measure(span, 100, true);
+  for (const [, span] of SPANS) await measure(span, sized({ tiny: 1, full: 100 }), true);
   await measure(60_000, 5, false);
   const rows: string[][] = [];
   let areMet = true;
   for (const [words, span] of SPANS) {
-    const ours = await measure(span, isShort ? 200 : 1_000, true);
-    const plain = await measure(span, isShort ? 5 : 20, false);
+    const ours = await measure(span, sized({ tiny: 5, short: 200, full: 1_000 }), true);
+    const plain = await measure(span, sized({ tiny: 1, short: 5, full: 20 }), false);
     const [a, b] = [median(ours), median(plain)];
     areMet &&= a < MOST_MS;
     rows.push([

@@ -15,6 +15,7 @@ import { servePages } from "./pages-server.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 // Names `window.raftglass` to the compiler.
 import type { PageProbe } from "../src/app/probe.ts";
+import { sized } from "./form.ts";
 
 export type { PageProbe };
 
@@ -34,7 +35,7 @@ async function measure(site: string, path: string, count: number): Promise<Measu
   await page.prepare(meterOpening);
   await page.goto(site);
   await page.until(() => document.querySelector('input[type="file"]') !== null);
-  await sleep(1_000);
+  await sleep(sized({ tiny: 200, full: 1_000 }));
   await chooseFiles(page, [path]);
   await page.until(() => window.delays.length === 2);
   const [firstMs = Number.NaN, openMs = Number.NaN] = await page.evaluate(() => window.delays);
@@ -48,7 +49,7 @@ async function measure(site: string, path: string, count: number): Promise<Measu
 async function seek(page: BenchPage, count: number): Promise<readonly number[]> {
   const tape = '[aria-label="Timeline"] canvas';
   await page.until((selector) => document.querySelector(selector) !== null, tape);
-  await sleep(1_000);
+  await sleep(sized({ tiny: 200, full: 1_000 }));
   // A click seeks when it is let go.
   await page.evaluate(meterInput, ["pointerup"]);
   const box = await page.evaluate((selector) => {
@@ -68,15 +69,15 @@ async function seek(page: BenchPage, count: number): Promise<readonly number[]> 
   return page.evaluate(() => window.delays);
 }
 
-export async function benchTimePage(isShort: boolean): Promise<boolean> {
+export async function benchTimePage(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   const site = await servePages(FOLDER);
   try {
     const path = join(folder, "recording.ndjson");
     writeFileSync(path, recordingOf(MESSAGES));
     const all: Measured[] = [];
-    for (let run = 0; run < (isShort ? 3 : 5); run++) {
-      all.push(await measure(site.url, path, run === 0 ? 100 : 0));
+    for (let run = 0; run < sized({ tiny: 1, short: 3, full: 5 }); run++) {
+      all.push(await measure(site.url, path, run === 0 ? sized({ tiny: 3, full: 100 }) : 0));
     }
     return printRow(all);
   } finally {

@@ -16,9 +16,10 @@ import { type Session, Inbox, createViewStore } from "../src/app/store/index.ts"
 import { openPlayhead } from "../src/app/time/playback/index.ts";
 import { HOUR_MS, MESSAGES, recordingOf } from "./million.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
 
 const LIMITS = { openMs: 1_500, seekMs: 50, bytes: 100 };
-const SEEKS = 500;
+const SEEKS = sized({ tiny: 20, full: 500 });
 const SIZE = { width: 920, height: 600 };
 
 /** All that is kept, in bytes; what is garbage is not. */
@@ -151,10 +152,10 @@ async function measured(file: Blob, text: string, runs: number) {
   return { open: median(whole), first: median(first), bare: median(bare) };
 }
 
-export async function benchTime(isShort: boolean): Promise<boolean> {
+export async function benchTime(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-bench-"));
   try {
-    return await benchIn(folder, isShort ? 3 : 5);
+    return await benchIn(folder, sized({ tiny: 1, short: 3, full: 5 }));
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -173,7 +174,7 @@ function openRow(what: string, { open, bare }: { open: number; bare: number }): 
 
 async function benchIn(folder: string, runs: number): Promise<boolean> {
   // As everywhere: what is measured is what the engine has compiled.
-  await opened(new Blob([recordingOf(50_000, true)]));
+  await opened(new Blob([recordingOf(MESSAGES / 20, true)]));
   const own = await numbered(folder, runs);
   const text = recordingOf(MESSAGES);
   const file = await fileOf(folder, text);

@@ -5,6 +5,7 @@ import { meterPicture } from "./meters.ts";
 import { startExporter } from "./processes.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 import { type Sites, type Who, openViewer } from "./viewer.ts";
+import { sized } from "./form.ts";
 
 /** Ours may take this share of the empty page's time. */
 const SHARE = 1.3;
@@ -29,7 +30,7 @@ async function delaysOf(
       again();
     });
   }
-  await exporter.send({ type: "stamped", perSecond, seconds: 1 });
+  await exporter.send({ type: "stamped", perSecond, seconds: sized({ tiny: 0, full: 1 }) });
   await page.evaluate(() => void (window.delays = []));
   const sent = await exporter.send({ type: "stamped", perSecond, seconds });
   await sleep(500);
@@ -41,17 +42,17 @@ async function delaysOf(
   return [...delays, ...Array.from({ length: sent.messages - delays.length }, () => Infinity)];
 }
 
-export async function benchToPicture(sites: Sites, isShort: boolean): Promise<boolean> {
-  const rates = isShort ? [TARGET_RATE] : [TARGET_RATE, 5_000, 20_000];
+export async function benchToPicture(sites: Sites): Promise<boolean> {
+  const rates = [TARGET_RATE, ...sized({ tiny: [], short: [], full: [5_000, 20_000] })];
   const rows: string[][] = [];
   let areMet = true;
   for (const rate of rates) {
     const slowest = new Map<Who, number[]>(WHO.map((who) => [who, []]));
     const isTarget = rate === TARGET_RATE;
-    for (let run = 0; run < (isShort || !isTarget ? 1 : 3); run++) {
+    for (let run = 0; run < (isTarget ? sized({ tiny: 1, short: 1, full: 3 }) : 1); run++) {
       for (const who of WHO) {
         if (who === "events" && rate > PEER_MOST) continue;
-        const delays = await delaysOf(sites, who, rate, isShort ? 3 : 5);
+        const delays = await delaysOf(sites, who, rate, sized({ tiny: 0.2, short: 3, full: 5 }));
         slowest.get(who)?.push(percentile(delays, 0.99));
       }
     }

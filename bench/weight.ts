@@ -6,11 +6,12 @@ import { startExporter } from "./processes.ts";
 import { NODES } from "./stream.ts";
 import { median, table, verdict, whole } from "./table.ts";
 import type { Sites } from "./viewer.ts";
+import { sized } from "./form.ts";
 
 const FIRST_NODE_MS = 500;
 /** The most that ours may take, as a share of an empty React page with the same socket. */
 const SHARE = 1.5;
-const RUNS = 5;
+const RUNS = sized({ tiny: 1, full: 5 });
 
 /** Asks tools/size.mjs, which `npm run size` runs. */
 function firstPicture(): { readonly bytes: number; readonly limit: number } {
