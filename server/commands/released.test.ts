@@ -1,4 +1,4 @@
-/** Opens files and links of version 0.1.0 (e2e/released), and compares its output with today's. */
+/** Opens the files and links of earlier versions (e2e/released), and compares their output. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -27,11 +27,15 @@ import { createTimeline } from "../../src/core/stream/timeline/index.ts";
 import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
 import { folderOf } from "../../testing/server/temporary.ts";
 import { checkText } from "./check.ts";
+import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
 
 const FOLDER = fileURLToPath(new URL("../../e2e/released/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
+const linesOf = (name: string): string[] => released(name).trim().split("\n");
 const releasedJson = (name: string): Record<string, unknown> =>
   JSON.parse(released(name)) as Record<string, unknown>;
+
+const SENTENCES = new Set(["sentence", "title", "found", "advice", "reason", "message", "error"]);
 
 /** Sentences may be reworded; everything else in a document is for scripts. */
 function withoutSentences(value: unknown): unknown {
@@ -40,7 +44,9 @@ function withoutSentences(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value).map(([name, of]) => [
       name,
-      ["sentence", "title", "found", "advice"].includes(name) ? typeof of : withoutSentences(of),
+      SENTENCES.has(name) || (name === "cause" && String(of).includes(" "))
+        ? typeof of
+        : withoutSentences(of),
     ]),
   );
 }
@@ -114,7 +120,7 @@ describe("a link of 0.1.0", () => {
     const known = new Set(
       LESSONS.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`)),
     );
-    const linked = released("lesson-steps.txt").trim().split("\n");
+    const linked = ["lesson-steps.txt", "b76b1fc9/lesson-ids.txt"].flatMap(linesOf);
     expect(linked.filter((step) => !known.has(step))).toEqual([]);
   });
 
@@ -136,15 +142,18 @@ function optionsIn(help: string): readonly string[] {
 }
 
 describe("the command line of 0.1.0", () => {
-  const sections = released("cli-help.txt")
-    .split(/^=== raftglass +/m)
-    .slice(1);
+  const sections = ["cli-help.txt", "b76b1fc9/cli-help.txt"].flatMap((file) =>
+    released(file)
+      .split(/^=== raftglass +/m)
+      .slice(1),
+  );
   const helps = sections.map((text) => [text.slice(0, text.indexOf("\n")), text] as const);
 
   test.each(helps)("%s still lists each option", async (words, text) => {
     const { code, out } = await runCommand(words.split(" "));
     expect(code).toBe(0);
     expect(optionsIn(text)).not.toEqual([]);
+    for (const [variable] of text.matchAll(/RAFTGLASS_\w+/g)) expect(out).toContain(variable);
     expect(optionsIn(out)).toEqual(expect.arrayContaining([...optionsIn(text)]));
   });
 
@@ -202,6 +211,7 @@ describe("a relay of 0.1.0", () => {
   const bodyOf = (answer: string): string => answer.split(/\r?\n\r?\n/)[1]?.trim() ?? "";
 
   it("serves the same over HTTP, and logs the same fields", async () => {
+    takeOverSystemClock().run();
     const page = await folderOf({ "index.html": "<head></head>" });
     const daemon = startCommand(["pfsd", "-enable-export", "-go-dialect", "-export-port=0"]);
     const upstream = addressIn(await daemon.firstOutput, "ws");
@@ -286,15 +296,95 @@ describe("a report of 0.1.0", () => {
     );
   });
 
-  it("has the same columns and values as CSV", () => {
+  it("has the incidents and tenures of b76b1fc9, with their times of day", () => {
+    const first = Date.parse("2026-12-18T15:41:58.629Z");
+    const dateAt = (at: number): string => new Date(first + at).toISOString();
+    const json: unknown = JSON.parse(reportJson({ ...reportOf("demo.ndjson"), dateAt }));
+    const { episodes, tenures } = releasedJson("b76b1fc9/report.json");
+    expect(withoutSentences(json)).toMatchObject(withoutSentences({ episodes, tenures }) as object);
+  });
+
+  it.each(["report.csv", "b76b1fc9/report.csv"])("has the columns and values of %s", (file) => {
     const cells = (text: string): readonly string[] =>
       text
         .trim()
         .split(/\r?\n/)
         .map((line) => line.split(",").slice(0, 4).join());
     const csv = reportCsv(reportOf("demo.ndjson"));
-    const [oldColumns = ""] = released("report.csv").split(/\r?\n/);
+    const [oldColumns = ""] = released(file).split(/\r?\n/);
     expect(csv.split("\r\n")[0]?.slice(0, oldColumns.length)).toBe(oldColumns);
-    expect(cells(csv)).toEqual(cells(released("report.csv")));
+    expect(cells(csv)).toEqual(cells(released(file)));
+  });
+});
+
+describe("what b76b1fc9 wrote", () => {
+  const LATER = join(FOLDER, "b76b1fc9/");
+  /** That version also listed a vote that came after the election was decided. */
+  const decidingVotes = (name: string, value: unknown): unknown =>
+    name === "votes" && Array.isArray(value) ? value.slice(0, 2) : value;
+  const documentsIn = (text: string): unknown[] =>
+    text
+      .trim()
+      .split("\n")
+      .map((line) => withoutSentences(JSON.parse(line, decidingVotes)));
+
+  test.each([
+    { file: "from-logs.ndjson", frames: 25, seconds: 19.8, leaders: 2 },
+    { file: "from-logs.ndjson.gz", frames: 25, seconds: 19.8, leaders: 2 },
+    { file: "stretch-from-logs.ndjson", frames: 25, seconds: 19.8, leaders: 2 },
+    { file: "recorded.ndjson.gz", frames: 28, seconds: 3.9, leaders: 1 },
+    { file: "printed-good.txt", frames: 5, seconds: 0.1, leaders: 1 },
+  ])("$file opens whole", async ({ file, seconds, ...expected }) => {
+    const { code, out } = await runCommand(["check", join(LATER, file), "--json"]);
+    const report = JSON.parse(out) as { readonly lastAtMs: number };
+    expect({ code, ...report }).toMatchObject({ code: 0, refusals: 0, nodes: 3, ...expected });
+    expect(report.lastAtMs / 1_000).toBeCloseTo(seconds, 1);
+  });
+
+  it("link-shared-from-logs.txt holds the whole recording", async () => {
+    const packed = released("b76b1fc9/link-shared-from-logs.txt").replace(/^.*#recording=/, "");
+    const text = inflateRawSync(Buffer.from(packed, "base64url")).toString("utf8");
+    const file = join(await folderOf({ "link.ndjson": text }), "link.ndjson");
+    const { code, out } = await runCommand(["check", file, "--json"]);
+    expect(code).toBe(0);
+    expect(JSON.parse(out)).toMatchObject({ frames: 25, refusals: 0, nodes: 3, leaders: 2 });
+  });
+
+  test.each([
+    ["json-check-rules.json", "check ./printed-two-votes.ndjson", 4],
+    [
+      "json-check-several.ndjson",
+      "check ./printed-two-votes.ndjson ./printed-good.txt ./missing.ndjson",
+      1,
+    ],
+    ["json-history-logs.json", "history ./logs", 0],
+    ["json-history-group.json", "history ./logs-of-a-queue", 0],
+    ["json-history-recording.json", "history ./from-logs.ndjson", 0],
+    ["json-history-recording.json", "history ./from-logs.ndjson.gz", 0],
+    ["json-sim-paper.json", "sim --rules paper --seed 7 --steps 400", 0],
+  ])("%s is still what `%s --json` prints", async (file, command, expectedCode) => {
+    const words = command.split(" ").map((word) => word.replace("./", () => LATER));
+    const { code, out } = await runCommand([...words, "--json"]);
+    expect(code).toBe(expectedCode);
+    // The samples were made in their own folder.
+    expect(documentsIn(out.replaceAll(LATER, ""))).toMatchObject(
+      documentsIn(released(`b76b1fc9/${file}`)),
+    );
+  });
+
+  it("logs.tar.gz has the leaders of its logs", async () => {
+    const { out } = await runCommand(["history", join(LATER, "logs.tar.gz"), "--json"]);
+    const { leaders } = releasedJson("b76b1fc9/json-history-logs.json");
+    expect(JSON.parse(out)).toMatchObject({ leaders, unread: 0 });
+  });
+
+  it("links to exercises are judged the same", async () => {
+    const { code, out } = await runCommand(["sim", "--judge", join(LATER, "links-to-judge.txt")]);
+    expect([code, ...out.split("\n")]).toEqual([4, ...linesOf("b76b1fc9/judge.txt")]);
+  });
+
+  it("every fault is still there", async () => {
+    const { out } = await runCommand(["sim", "--list-faults"]);
+    expect(out.match(/^\S+/gm)).toEqual(expect.arrayContaining(linesOf("b76b1fc9/fault-ids.txt")));
   });
 });
