@@ -1,0 +1,74 @@
+/**
+ * `npm run test:long` runs every long check whole, which takes hours. With `-- --share` it runs a
+ * small part of each, as CI does. A check that fails prints its seed; the others still run.
+ */
+import { spawnSync } from "node:child_process";
+
+/** The words after `npm run`. Without a `share`, another suite has one: `unit` or `clusters`. */
+const CHECKS = [
+  {
+    what: "unit tests, with their properties whole",
+    whole: "unit",
+    env: { RAFTGLASS_LONG: "1" },
+  },
+  {
+    what: "random scripts on etcd's Raft and on ours",
+    share: "oracle -- --scripts 5000",
+    whole: "oracle",
+  },
+  {
+    what: "Raft in random worlds",
+    share: "raft:check -- --seeds 30 --from 10001",
+    whole: "raft:check -- --seeds 10000",
+  },
+  {
+    what: "Raft in every state of small worlds",
+    share: "raft:check -- --states write",
+    whole: "raft:check -- --states",
+  },
+  {
+    what: "what the page says of random clusters",
+    share: "truth:check -- --worlds 20 --from 10001",
+    whole: "truth:check -- --worlds 10000",
+  },
+  {
+    what: "planted bugs that raftglass check must find",
+    share: "own-raft:check -- --some",
+    whole: "own-raft:check",
+  },
+  {
+    what: "the same worlds on each version of Node that we promise",
+    share: "trace:nodes",
+    whole: "trace:nodes",
+  },
+  {
+    what: "random handshakes and frames to all that listens",
+    share: "fuzz -- --count 5000",
+    whole: "fuzz",
+  },
+  { what: "the logs of real clusters that go through faults", whole: "history:check" },
+];
+
+const args = process.argv.slice(2);
+if (args.some((arg) => arg !== "--share")) {
+  console.error("Usage: npm run test:long -- [--share]");
+  process.exit(2);
+}
+const size = args.includes("--share") ? "share" : "whole";
+
+const failed = [];
+for (const { what, env, [size]: words } of CHECKS) {
+  if (words === undefined) continue;
+  console.log(`\n== ${what}: npm run ${words}`);
+  const began = performance.now();
+  const { status, signal } = spawnSync("npm", ["run", "--silent", ...words.split(" ")], {
+    stdio: "inherit",
+    env: { ...process.env, ...env },
+  });
+  if (signal === "SIGINT") process.exit(130);
+  const seconds = Math.round((performance.now() - began) / 1_000);
+  console.log(`== ${status === 0 ? "passed" : "FAILED"} in ${seconds} s`);
+  if (status !== 0) failed.push(what);
+}
+for (const what of failed) console.error(`Failed: ${what}.`);
+process.exitCode = failed.length === 0 ? 0 : 1;
