@@ -1,4 +1,6 @@
 import { defineConfig } from "vitest/config";
+import { boundImports } from "./tools/bound-imports.ts";
+import { shortOrLong } from "./testing/core/long.ts";
 
 // One seed for all workers.
 if (process.env["RAFTGLASS_SEED"] === "random")
@@ -8,6 +10,7 @@ if (process.env["RAFTGLASS_SEED"] === "random")
  * Unit and property tests: everything beside the code. Browser tests and benchmarks run elsewhere.
  */
 export default defineConfig({
+  plugins: [boundImports],
   test: {
     include: ["{src,server,tools,verification}/**/*.test.{ts,tsx}"],
     environment: "node",
@@ -16,11 +19,13 @@ export default defineConfig({
     maxWorkers: 3,
     // Loading the code anew for each file took half of the time. Tests clean up after themselves.
     isolate: false,
+    // Most objects die young: with this room few of them are ever copied.
+    execArgv: ["--min-semi-space-size=32", "--max-semi-space-size=64"],
     // A test waits for what it needs and is done at once; the limits are for what never comes, on a
     // machine several times slower than ours.
-    testTimeout: 90_000,
+    testTimeout: shortOrLong(90_000, 1_800_000),
     hookTimeout: 90_000,
-    expect: { poll: { timeout: 60_000 } },
+    expect: { poll: { timeout: 60_000, interval: 10 } },
     // A test that needs another to have run first should not pass by luck.
     sequence: { shuffle: { files: false, tests: false } },
     restoreMocks: true,

@@ -13,28 +13,31 @@ export interface Import {
 
 /** Every import and re-export of a text, in its order. Throws where the text is no TypeScript. */
 export function importsOf(path: string, text: string): readonly Import[] {
-  const { program, errors } = parseSync(path, text);
-  const [error] = errors;
+  const parsed = parseSync(path, text);
+  const [error] = parsed.errors;
   if (error !== undefined) throw new Error(`${path} can't be parsed: ${error.message}`);
   const found: { specifier: string; start: number; typeOnly: boolean; isLater?: true }[] = [];
   const add = (source: Named | null, typeOnly: boolean): void => {
-    if (source === null) return;
+    // `export { name }` of an imported name points to its import once more.
+    if (source === null || found.some(({ start }) => start === source.start)) return;
     found.push({ specifier: String(source.value), start: source.start, typeOnly });
   };
-  new Visitor({
-    ImportDeclaration({ source, importKind, specifiers }) {
-      const types = specifiers.map((part) => part.type === "ImportSpecifier" && part.importKind);
-      add(source, importKind === "type" || (types.length > 0 && types.every((k) => k === "type")));
-    },
-    ExportNamedDeclaration: (node) => add(node.source, node.exportKind === "type"),
-    ExportAllDeclaration: (node) => add(node.source, node.exportKind === "type"),
+  for (const { moduleRequest, entries } of parsed.module.staticImports)
+    add(moduleRequest, entries.length > 0 && entries.every(({ isType }) => isType));
+  for (const { entries } of parsed.module.staticExports) {
+    const typeOnly = entries.every(({ isType }) => isType);
+    for (const { moduleRequest } of entries) add(moduleRequest, typeOnly);
+  }
+  const calls = new Visitor({
     TSImportType: (node) => add(node.source, true),
     ImportExpression({ source, start }) {
       const literal = source.type === "Literal" && typeof source.value === "string";
       const specifier = literal ? source.value : COMPUTED;
       found.push({ specifier, start, typeOnly: false, isLater: true });
     },
-  }).visit(program);
+  });
+  // Building the syntax tree takes ten times as long as all the rest.
+  if (text.includes("import(")) calls.visit(parsed.program);
   found.sort((a, b) => a.start - b.start);
   return found.map(({ start, ...entry }) => ({ ...entry, line: lineOf(text, start) }));
 }

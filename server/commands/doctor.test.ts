@@ -3,6 +3,7 @@ import { createServer as createTcpServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
 import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
 
 interface Exporter {
   /** What it does with each viewer. */
@@ -70,9 +71,10 @@ async function examine(url: string, ...words: readonly string[]): Promise<Examin
 
 describe("raftglass doctor", () => {
   it("finds nothing wrong with an exporter of ours", async () => {
+    takeOverSystemClock().run();
     const exporting = startCommand(["pfsd", "-enable-export", "-export-port", "0"]);
     const url = addressIn(await exporting.firstOutput, "ws");
-    const { code, steps } = await examine(url, "--second-client", "--wait", "3");
+    const { code, steps } = await examine(url, "--second-client", "--wait", "30");
     expect(code).toBe(0);
     expect(steps).toEqual({
       name: "good: 127.0.0.1 is an address.",
@@ -232,6 +234,7 @@ describe("raftglass doctor", () => {
     expect(await outputFor(await exporter({ serve: (viewer) => viewer.send(empty) }))).toContain(
       command,
     );
+    takeOverSystemClock().run();
     const gone = startCommand(["pfsd", "-enable-export", "-export-port", "0"]);
     const url = addressIn(await gone.firstOutput, "ws");
     expect((await runCommand(["doctor", url])).out).not.toContain("--follow");

@@ -3,8 +3,10 @@ import { describe, expect, it } from "vitest";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { addressIn, startCommand } from "../../testing/server/run-command.ts";
 import { type TestViewer, tryToWatch, watch } from "../../testing/server/test-viewer.ts";
+import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
 
 async function startPfsd(...options: readonly string[]): Promise<string> {
+  takeOverSystemClock().run();
   const running = startCommand(["pfsd", "-enable-export", "-export-port", "0", ...options]);
   return addressIn(await running.firstOutput, "ws");
 }
@@ -43,8 +45,10 @@ describe("raftglass pfsd", () => {
     const first = await watch(url);
     await first.received(2);
     const second = await watch(url);
+    // By then all that was sent to the first has arrived.
+    await second.received(2);
     const before = first.texts.length;
-    await second.received(4);
+    await second.received(second.texts.length + 2);
     second.socket.close();
     await second.closed;
     const third = await watch(url);
@@ -54,8 +58,8 @@ describe("raftglass pfsd", () => {
 
   it("sends nothing with -send-nothing, which the doctor does not call bad", async () => {
     const url = await startPfsd("-send-nothing", "-empty-first-state");
-    // Longer than the pause between two heartbeats.
-    const doctor = startCommand(["doctor", url, "--wait", "2"]);
+    // On the daemon's clock, longer than the first election takes.
+    const doctor = startCommand(["doctor", url, "--wait", "0.5"]);
     expect(await doctor.code).toBe(0);
     expect(doctor.out).toContainEqual(expect.stringMatching(/^noted +first frame +Nothing came/));
   });
@@ -86,7 +90,7 @@ describe("raftglass pfsd", () => {
     viewer.socket.on("pong", () => (pongs += 1));
     viewer.socket.ping();
     // A later message has overtaken no pong.
-    await viewer.received(viewer.texts.length + 2);
+    for (let round = 0; round < 3; round += 1) await viewer.received(viewer.texts.length + 1);
     expect(pongs).toBe(expected);
   });
 });

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it, onTestFinished, test } from "vitest";
@@ -13,6 +13,7 @@ import {
 import { folderOf } from "../../testing/server/temporary.ts";
 import { startRefusingServer } from "../../testing/server/refusing-server.ts";
 import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
 
 const CAPTURE = fileURLToPath(
   new URL("../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url),
@@ -233,11 +234,11 @@ function everyLine(): string {
 describe("recording, playing and recording again gives the same to the byte", () => {
   test.each([
     ["the bundled capture", readFileSync(CAPTURE, "utf8"), ["--speed", "50"]],
-    // Slowly, so that it still plays when the recorder has connected.
-    ["every kind of line", everyLine(), ["--speed", "0.1"]],
-    ["from its middle", everyLine(), ["--start", "0.1", "--speed", "0.1"]],
+    ["every kind of line", everyLine(), []],
+    ["from its middle", everyLine(), ["--start", "0.1"]],
     ["in a loop", everyLine(), ["--loop", "--speed", "20"]],
   ])("%s", async (_what, text, options) => {
+    const clock = takeOverSystemClock();
     const folder = await folderOf({ "a.ndjson": text });
     const playing = startCommand([
       "play",
@@ -248,8 +249,14 @@ describe("recording, playing and recording again gives the same to the byte", ()
     ]);
     const again = join(folder, "b.ndjson");
     const url = addressIn(await playing.firstOutput, "ws");
-    const { code, err } = await runCommand(["record", url, "-o", again]);
-    expect([code, err]).toEqual([0, expect.stringContaining("b.ndjson")]);
+    const recorder = startCommand(["record", url, "-o", again]);
+    // It must still play when the recorder has connected.
+    await expect.poll(() => existsSync(again) && readFileSync(again, "utf8")).toBeTruthy();
+    clock.run();
+    expect([await recorder.code, recorder.err.join()]).toEqual([
+      0,
+      expect.stringContaining("b.ndjson"),
+    ]);
     expect(readFileSync(again, "utf8")).toBe(text);
   });
 

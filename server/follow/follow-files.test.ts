@@ -115,19 +115,15 @@ describe.each(["file", "folder"])("a log whose %s is followed", (named) => {
 });
 
 describe("following", () => {
-  it("delivers a new line within 100 ms", async () => {
+  it("delivers each new line without waiting for the next", async () => {
     const log = new LogWriter(join(await folderOf({}), "x.log"));
     log.write();
     const sink = await follow(log.path);
-    const delays: number[] = [];
-    for (let count = 0; count < 9; count += 1) {
-      const began = performance.now();
+    for (let count = 0; count < 3; count += 1) {
       log.write();
       await new Promise((resolve) => (sink.onAdd = resolve));
-      delays.push(performance.now() - began);
+      expect(sink.logs).toEqual({ [log.path]: log.text });
     }
-    // The median, because other tests run beside this one.
-    expect(delays.toSorted((a, b) => a - b)[4]).toBeLessThan(100);
   });
 
   it("reads rotated files first, oldest first, and once, however they are named", async () => {

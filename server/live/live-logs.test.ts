@@ -13,6 +13,7 @@ import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { type Past, readPast, writePast } from "../../src/core/stream/relay/index.ts";
 import { type TimedLine, trueOutages } from "../../testing/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
 const outages = trueOutages();
 const linesOf = (name: string) => outages.find((outage) => outage.name === name)!.lines;
@@ -101,18 +102,20 @@ function partsOf(lines: readonly TimedLine[], sizes: readonly number[]): TimedLi
   return parts;
 }
 
-const SIZES = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 5, maxLength: 5 });
-const RUNS = {
-  endOnFailure: true,
-  numRuns: Math.ceil(Number(process.env["RAFTGLASS_CUTS"] ?? 20) / 20),
-};
+/** Each part costs a reading of all lines so far, so the short form has about four of them. */
+const sizesFor = ({ length }: readonly TimedLine[]) =>
+  fc.array(fc.noBias(fc.integer({ min: 1, max: shortOrLong(Math.ceil(length / 2), 60) })), {
+    minLength: 5,
+    maxLength: 5,
+  });
+const RUNS = { endOnFailure: true, numRuns: shortOrLong(1, 25) };
 
 describe.each(outages)("following $name", ({ lines }) => {
   it("leaves a page with the history that reading at the end tells", () => {
     const [reader, add] = readerOf();
     lines.forEach(add);
     const whole = historyOf(reader.result);
-    const property = fc.property(SIZES, (sizes) => {
+    const property = fc.property(sizesFor(lines), (sizes) => {
       const viewer = new Viewer([], lines[0]!.at);
       for (const part of partsOf(lines, sizes)) {
         viewer.add(part);
@@ -138,7 +141,7 @@ it.each([
   const [reader, add] = readerOf();
   const live = new LiveHistory(() => ({ kind: "logs" }), name.startsWith("pfsd") ? 40 : 160);
   let forgot = false;
-  for (const part of partsOf(linesOf(name), [7])) {
+  for (const part of partsOf(linesOf(name), [shortOrLong(50, 7)])) {
     part.forEach(add);
     live.update(reader.result, 0);
     forgot ||= live.isShortened;

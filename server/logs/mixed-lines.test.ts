@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { LiveHistory, LogReader } from "../../src/core/logs/index.ts";
 import { historyOfLines, shifted } from "../../testing/server/log-samples.ts";
 import { byFile, trueOutages } from "../../testing/server/true-outages.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
 const isRefused = (lines: readonly string[]): boolean =>
   historyOfLines({ stdin: lines }).mixedFiles.length > 0;
@@ -125,7 +126,7 @@ describe.each(outages)("$name", ({ lines }) => {
   it("one log is read, also if it repeats itself or its clock was set back", () => {
     const forms = logs.flatMap((all) => {
       const own = all.slice(-60);
-      return [0.3, 0.5, 0.8].flatMap((share) => {
+      return shortOrLong([0.5], [0.3, 0.5, 0.8]).flatMap((share) => {
         const cut = Math.floor(own.length * share);
         const [before, after] = [own.slice(0, cut), own.slice(cut)];
         return [

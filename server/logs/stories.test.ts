@@ -10,6 +10,7 @@ import {
   sampleLogs,
   shifted,
 } from "../../testing/server/log-samples.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
 const clock = (at: number | undefined) => at && new Date(at).toISOString().slice(11, 23);
 
@@ -113,7 +114,7 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
       );
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 150 });
+  fc.assert(property, { numRuns: shortOrLong(30, 150) });
 });
 
 it("a follower that stands still does not count as up, and its outage has two cards", () => {

@@ -11,8 +11,9 @@ import {
   isBetweenLeaders,
   trueOutages,
 } from "../../testing/server/true-outages.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
-const RUNS = { numRuns: Number(process.env["RAFTGLASS_CUTS"] ?? 20) };
+const RUNS = { numRuns: shortOrLong(2, 500) };
 /** Two members log one event within this time. */
 const SAME_MS = 10;
 

@@ -50,7 +50,7 @@ describe("raftglass record, after the connection was lost", () => {
     const { exporter, running, recorded } = await begun();
     exporter.greeting = ["two"];
     exporter.close(1000, "");
-    await expect.poll(() => recorded().frames, { timeout: 10_000 }).toHaveLength(2);
+    await expect.poll(() => recorded().frames).toHaveLength(2);
     exporter.close(1000, "over");
     expect(await running.code).toBe(0);
     expect(recorded().frames.map(({ wire }) => wire)).toEqual(["one", "two"]);

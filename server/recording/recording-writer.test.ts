@@ -16,7 +16,7 @@ it("a packed recording can be read while it is written, and when it is whole", a
   for (const line of LINES) sink.value.write(line);
   // A kill leaves the file as it is now.
   const readNow = async () => (await readInputs(fileOf("run", readFileSync(file)))).text;
-  await expect.poll(readNow, { timeout: 10_000 }).toBe(LINES.join(""));
+  await expect.poll(readNow).toBe(LINES.join(""));
   expect(sink.value.startNextFile()).toBe(file.replace("run", "run-2"));
   sink.value.close();
   expect(gunzipSync(readFileSync(file)).toString()).toBe(LINES.join(""));

@@ -19,6 +19,7 @@ import {
 import { breachesOf } from "../../testing/relay/contract.ts";
 import { RelayHistory } from "../../testing/relay/history.ts";
 import type { ConnectUpstream } from "./upstream.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });
 const place = { host: "127.0.0.1", port: 0, portOption: "--export-port" };
@@ -143,7 +144,9 @@ class World {
   }
 }
 
-test.each([1, 2, 3, 4])("every promise is kept over real sockets, schedule %i", async (seed) => {
+const SEEDS = shortOrLong([1, 2], [1, 2, 3, 4]);
+
+test.each(SEEDS)("every promise is kept over real sockets, schedule %i", async (seed) => {
   let chance = seed;
   const draw = (below: number): number => {
     const [next, value] = nextRandom(chance);
@@ -172,16 +175,13 @@ test.each([1, 2, 3, 4])("every promise is kept over real sockets, schedule %i", 
   for (const client of world.clients) client.pause(false);
   // Who was closed by the relay comes back as soon as it has noticed.
   await expect
-    .poll(
-      async () => {
-        for (const client of world.clients) await client.connect(world.relay?.address ?? "");
-        await world.say(1, 10);
-        const { head } = world.history;
-        const places = world.clients.map(({ log }) => positionOf(log)?.epoch === head.epoch);
-        return places.every(Boolean) && world.clients.every(({ isOpen }) => isOpen);
-      },
-      { timeout: 10_000 },
-    )
+    .poll(async () => {
+      for (const client of world.clients) await client.connect(world.relay?.address ?? "");
+      await world.say(1, 10);
+      const { head } = world.history;
+      const places = world.clients.map(({ log }) => positionOf(log)?.epoch === head.epoch);
+      return places.every(Boolean) && world.clients.every(({ isOpen }) => isOpen);
+    })
     .toBe(true);
   const last = JSON.stringify({ type: "event", data: { details: "the last" } });
   await world.exporter.send(last);

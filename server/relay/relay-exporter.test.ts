@@ -212,7 +212,7 @@ describe("over plain HTTP a relay", () => {
     exporter.greeting = ['{"type":"state","data":{"nodes":[]}}'];
     exporter.close(1000, "");
     const reason = async (): Promise<string> => (await ask(relay, "/readyz")).text();
-    await expect.poll(reason, { timeout: 10_000 }).toContain("nothing about its cluster");
+    await expect.poll(reason).toContain("nothing about its cluster");
     expect((await ask(relay, "/readyz")).status).toBe(503);
   });
 

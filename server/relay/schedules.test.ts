@@ -1,9 +1,8 @@
-import { env } from "node:process";
 import { expect, test } from "vitest";
 import { runSchedule } from "../../testing/relay/schedule.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
-/** `npm run relay:check` runs them all. */
-const SCHEDULES = Number(env["RAFTGLASS_SCHEDULES"] ?? 150);
+const SCHEDULES = shortOrLong(50, 10_000);
 
 test(`what the relay promises holds through ${SCHEDULES} random schedules`, async ({
   annotate,

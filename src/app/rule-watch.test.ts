@@ -30,7 +30,7 @@ function watchOf(...messages: readonly object[]): RuleWatch {
 
 it("finds a broken rule, and calls the nodes by their names", async () => {
   const watch = watchOf(state, ask("n1"), ask("n2"), vote("n1"), vote("n2"));
-  await vi.waitFor(() => expect(watch.found).toHaveLength(1));
+  await expect.poll(() => watch.found).toHaveLength(1);
   expect(watch.found[0]).toMatchObject({ kind: "two-votes", at: 40, section: "§5.2" });
   expect(watch.found[0]?.sentence).toContain("S3");
   watch.onCut(instant(35));

@@ -1,5 +1,6 @@
 /** A clock that stands still until the test advances it. */
-import type { Clock } from "../../server/shared/clock.ts";
+import { onTestFinished, vi } from "vitest";
+import { type Clock, systemClock } from "../../server/shared/clock.ts";
 
 export interface ManualClock extends Clock {
   /** Lets time pass; what becomes due on the way is called at its own time. */
@@ -38,4 +39,17 @@ export function createManualClock(): ManualClock {
       return calls.size;
     },
   };
+}
+
+/**
+ * For commands that run inside the test: their clock stands still until `run` is called, and then
+ * goes up to twenty times as fast as the real one.
+ */
+export function takeOverSystemClock(): { run(): void } {
+  const clock = createManualClock();
+  vi.spyOn(systemClock, "now").mockImplementation(() => clock.now());
+  vi.spyOn(systemClock, "after").mockImplementation((ms, call) => clock.after(ms, call));
+  let timer: NodeJS.Timeout | undefined;
+  onTestFinished(() => clearInterval(timer));
+  return { run: () => void (timer ??= setInterval(() => clock.advance(100), 5)) };
 }

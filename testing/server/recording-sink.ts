@@ -24,7 +24,7 @@ export class RecordingSink implements LogSink {
   }
 
   open(name: string, place?: string): { add(lines: string): void } {
-    expect(this.logs).not.toHaveProperty([name]);
+    expect(Object.hasOwn(this.logs, name), `${name} is opened twice`).toBe(false);
     this.logs[name] = "";
     this.places[name] = place;
     return {
@@ -46,6 +46,6 @@ export class RecordingSink implements LogSink {
 
   /** Waits until it holds these logs and no others. */
   async holds(logs: Readonly<Record<string, string>>): Promise<void> {
-    await expect.poll(() => this.logs, { timeout: 15_000, interval: 10 }).toEqual(logs);
+    await expect.poll(() => this.logs, { interval: 10 }).toEqual(logs);
   }
 }

@@ -6,6 +6,7 @@ import { SMALL_SEARCHES, TWO_LEADERS } from "./bounds.ts";
 import type { Bounds } from "./small-world.ts";
 import { countWorlds } from "./plain-search.ts";
 import { LEAST_FIRST, NEAREST_FIRST } from "./visit-order.ts";
+import { shortOrLong } from "../../testing/core/long.ts";
 
 const ENOUGH = 1_000_000;
 /** Allows for slow machines. */
@@ -34,12 +35,15 @@ test.each(RULES)(
   PATIENCE_MS,
 );
 
-test.each<readonly [string, Partial<Bounds>]>([
+/** The plain search is slow: the short form compares only the last. */
+const COMPARED: readonly (readonly [string, Partial<Bounds>])[] = [
   ["two candidacies", { campaigns: 2, crashes: 0 }],
-  ["a split vote and a crash", { campaigns: 3, terms: 1 }],
   ["a write and a crash", { campaigns: 1, writes: 1 }],
+  ["a split vote and a crash", { campaigns: 3, terms: 1 }],
   ["a heartbeat", { campaigns: 1, crashes: 0, heartbeats: 1 }],
-])(
+];
+
+test.each(shortOrLong(COMPARED.slice(-1), COMPARED))(
   "the search misses no world of %s",
   (_name, counts) => {
     for (const rules of RULES) {

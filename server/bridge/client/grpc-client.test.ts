@@ -46,11 +46,9 @@ describe("a gRPC client", () => {
     const client = clientOf(server);
     await client.call(CALL);
     await server.close();
-    await expect
-      .poll(async () => (await client.call(CALL)).statusText, { timeout: 5_000 })
-      .toContain("ECONNREFUSED");
+    await expect.poll(async () => (await client.call(CALL)).statusText).toContain("ECONNREFUSED");
     await fake(() => HELLO, Number(new URL(server.url).port));
-    await expect.poll(async () => (await client.call(CALL)).status, { timeout: 5_000 }).toBe(0);
+    await expect.poll(async () => (await client.call(CALL)).status).toBe(0);
   });
 
   it.each<[string, (socket: Socket) => void]>([

@@ -8,8 +8,9 @@ import { folderOf } from "../../../testing/server/temporary.ts";
 import type { FileAccess } from "./file-access.ts";
 import { FileWatch } from "./file-watch.ts";
 import { localFiles } from "./local-files.ts";
+import { shortOrLong } from "../../../testing/core/long.ts";
 
-const SEEDS = Number(process.env["RAFTGLASS_SCHEDULES"] ?? 40);
+const SEEDS = shortOrLong(8, 400);
 const STEPS = 30;
 
 it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(

@@ -5,6 +5,7 @@ import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
 import { createFakeSink } from "../../../testing/app/fake-sink.ts";
 import { liveSource } from "./live.ts";
 import type { OpenSource, SourceStatus } from "./source.ts";
+import { shortOrLong } from "../../../testing/core/long.ts";
 
 type Act = (environment: FakeEnvironment, open: OpenSource) => void;
 
@@ -78,7 +79,7 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
       open.close();
       expect(environment.alive.length + environment.timers.size + environment.listeners).toBe(0);
     }),
-    { numRuns: 2_000 },
+    { numRuns: shortOrLong(300, 2_000) },
   );
 });
 

@@ -5,9 +5,11 @@ import { encode } from "../../core/stream/protocol/index.ts";
 import { usedBytes } from "../../../testing/core/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
 import { Inbox, createViewStore } from "./index.ts";
+import { shortOrLong } from "../../../testing/core/long.ts";
 
 const CAPACITY = 262_144;
-const FRAMES = 300;
+/** Even in the short form, long frames that were all kept would be far beyond the limit. */
+const FRAMES = shortOrLong(80, 300);
 const LONG = "x".repeat(500_000);
 
 function stateOf(n: number): string {

@@ -23,6 +23,7 @@ import { createViewStore } from "../store/index.ts";
 import { openPlayhead } from "../time/playback/index.ts";
 import { createPictureSummary, summarizeFigures } from "../../../testing/app/fake-viewer.ts";
 import { initialMembers } from "../../core/stream/timeline/index.ts";
+import { shortOrLong } from "../../../testing/core/long.ts";
 
 /** Longer than the pause between two reports of tables and truth. */
 const SOON_MS = 300;
@@ -225,7 +226,7 @@ describe("what is seen of a simulation after any walk through its time", () => {
       }),
       // A fork before anything was recorded: what was watched before it was watched.
       {
-        numRuns: 15,
+        numRuns: shortOrLong(4, 15),
         examples: [
           [
             0,

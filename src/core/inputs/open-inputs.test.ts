@@ -131,7 +131,7 @@ describe("a recording opens", () => {
   });
 
   it("up to where its packed file was cut off", async () => {
-    const packed = gzipSync(CLEAN.repeat(50) + Math.random().toString());
+    const packed = gzipSync(CLEAN.repeat(50));
     const { text = "", isCutOff } = await readInputs(fileOf("a.gz", packed.subarray(0, -100)));
     expect([isCutOff, text.startsWith(CLEAN)]).toEqual([true, true]);
   });
@@ -252,7 +252,7 @@ describe("in pieces of any length", () => {
         const text = headerLine({}) + all.map(line).join("");
         expect(await readInputs(fileOf("a", form(text), length))).toMatchObject({ text });
       }),
-      { seed: 15, numRuns: 100 },
+      { numRuns: 100 },
     );
   });
 
@@ -275,7 +275,7 @@ describe("in pieces of any length", () => {
           );
         },
       ),
-      { seed: 15, numRuns: 100 },
+      { numRuns: 100 },
     );
   });
 });

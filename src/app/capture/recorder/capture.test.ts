@@ -161,7 +161,7 @@ describe("a session that can't be saved for the next visit", () => {
     await vi.waitFor(() => {
       round();
       expect(view.getState().complaint).toMatch(/storage is full, or refuses: .*Record/);
-    });
+    }, 60_000);
     view.setState({ complaint: undefined });
     for (let n = 0; n < 12; n += 1) round();
     expect([asked, view.getState().complaint]).toEqual([3, undefined]);

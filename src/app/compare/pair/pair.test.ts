@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { NOON, type RolesAt, openPair, recording } from "../../../../testing/app/pair-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 /** To a hundredth of a millisecond. */
 const about = (value: number): unknown => expect.closeTo(value, 2);
@@ -36,7 +37,8 @@ describe("two recordings under one clock", () => {
     expect(state().alignment).toEqual({ by: "wall", shiftMs: 3_000 });
   });
 
-  it("never drift: ten minutes of frames of uneven length are ten minutes", async () => {
+  it("never drift: frames of uneven length add up to the time that passed", async () => {
+    const passed = shortOrLong(60_000, 600_000);
     const long: readonly RolesAt[] = [
       [0, L, F],
       [700_000, L, F],
@@ -49,8 +51,8 @@ describe("two recordings under one clock", () => {
     pair.play();
     ticker.pass(16);
     const begun = a().at;
-    ticker.pass(600_000, 16.683);
-    expect(a().at - begun).toBeCloseTo(600_000, 3);
+    ticker.pass(passed, 16.683);
+    expect(a().at - begun).toBeCloseTo(passed, 3);
     expect(a().at - b().at).toBeCloseTo(1_234.567, 3);
   });
 

@@ -169,9 +169,8 @@ describe("a line", () => {
         expect(unmarked(raster)).toBe(0);
         if (!ends.every(Number.isFinite)) expect(changed(raster)).toEqual([]);
         if (!isNear(ends)) return;
-        for (const { x, y } of changed(raster)) {
-          expect(away(x, y, ends)).toBeLessThan(pen.width * 0.75 + 1.5);
-        }
+        const distances = changed(raster).map(({ x, y }) => away(x, y, ends));
+        expect(Math.max(...distances)).toBeLessThan(pen.width * 0.75 + 1.5);
       }),
       { numRuns: 400 },
     );
@@ -201,15 +200,17 @@ describe("a line", () => {
         drawLine(back, bx, by, ax, ay, pen);
         // Turned by half a turn round the middle of what is drawn on.
         drawLine(mirrored, 110 - ax, 110 - ay, 110 - bx, 110 - by, pen);
+        let difference = 0;
         for (let y = 20; y <= 90; y++) {
           for (let x = 20; x <= 90; x++) {
             const green = ({ pixels }: Raster, px: number, py: number): number =>
               part(pixels[py * WIDTH + px] ?? 0, 8);
             const one = green(there, x, y);
-            expect(Math.abs(one - green(back, x, y))).toBeLessThanOrEqual(2);
-            expect(Math.abs(one - green(mirrored, 110 - x, 110 - y))).toBeLessThanOrEqual(2);
+            for (const other of [green(back, x, y), green(mirrored, 110 - x, 110 - y)])
+              difference = Math.max(difference, Math.abs(one - other));
           }
         }
+        expect(difference).toBeLessThanOrEqual(2);
       }),
       { numRuns: 40 },
     );

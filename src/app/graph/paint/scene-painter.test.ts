@@ -4,6 +4,7 @@ import { instant } from "../../../core/base/index.ts";
 import { NODE_FLAG, type Scene, createScene } from "../../../core/picture/scene/index.ts";
 import { FakeCanvas, FakeImageData } from "../../../../testing/app/fake-canvas.ts";
 import { type ScenePainter, createScenePainter } from "./index.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const SIZE = { width: 230, height: 170 };
 
@@ -157,7 +158,7 @@ describe("the painter", () => {
           expect(wrong).toBe(-1);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: shortOrLong(10, 60) },
     );
   });
 

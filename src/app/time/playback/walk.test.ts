@@ -16,6 +16,7 @@ import {
   type SessionFixture,
   createSessionFixture,
 } from "../../../../testing/app/session-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 /** What there is to see when no more than this has come. */
 function fresh(script: readonly ReceivedText[], at: number, capacity?: number) {
@@ -134,7 +135,7 @@ describe("what is seen after any walk through time", () => {
         source.publish();
         walked(source, came, moves);
       }),
-      { numRuns: 100 },
+      { numRuns: shortOrLong(20, 100) },
     );
   });
 
@@ -147,7 +148,7 @@ describe("what is seen after any walk through time", () => {
         source.publish();
         walked(source, came, moves);
       }),
-      { numRuns: 12 },
+      { numRuns: shortOrLong(2, 12) },
     );
   });
 
@@ -195,7 +196,7 @@ describe("what is seen after any walk through time", () => {
         source.publish();
         walked(source, came, moves, 1_024, ofAnInstant);
       }),
-      { numRuns: 20 },
+      { numRuns: shortOrLong(4, 20) },
     );
   });
 

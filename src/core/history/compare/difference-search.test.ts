@@ -6,6 +6,7 @@ import type { Cluster } from "../../stream/cluster/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { compareClusters, hasCommonNodes } from "./compare-clusters.ts";
 import { DifferenceSearch, DIVERGENCES_LIMIT, type Divergence } from "./difference-search.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 interface Came {
   readonly at: number;
@@ -145,6 +146,7 @@ const RECORDED: fc.Arbitrary<Recorded> = fc
 
 describe("the divergences of two recordings", () => {
   it("equal those of a naive comparison of each instant", () => {
+    const numRuns = shortOrLong(40, 400);
     let changes = 0;
     fc.assert(
       fc.property(RECORDED, RECORDED, fc.integer({ min: -90, max: 90 }), (a, b, shift) => {
@@ -152,9 +154,9 @@ describe("the divergences of two recordings", () => {
         changes += found.length;
         expect(flat(found)).toEqual(flat(naively(a, b, shift)));
       }),
-      { numRuns: 400 },
+      { numRuns },
     );
-    expect(changes).toBeGreaterThan(1_000);
+    expect(changes).toBeGreaterThan(numRuns * 2.5);
   });
 
   it("are the same however short the steps are in which they are found", () => {
@@ -173,7 +175,7 @@ describe("the divergences of two recordings", () => {
         expect(walk.progress).toBe(1);
         expect(walk.found).toEqual(whole.found);
       }),
-      { numRuns: 200 },
+      { numRuns: shortOrLong(40, 200) },
     );
   });
 

@@ -8,6 +8,7 @@ import { OTHER_KINDS, SPANS_LIMIT } from "./series.ts";
 import { edgeShares, kindShares } from "./shares.ts";
 import { tenureFigures } from "./tenures.ts";
 import { UUIDS, moves, naive, written } from "../../../../testing/core/written-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 describe("messages and active nodes over time", () => {
   it("equals a plain count, for any timeline, however it is cut and read", () => {
@@ -37,7 +38,7 @@ describe("messages and active nodes over time", () => {
         }
         expect(said).toEqual(counts);
       }),
-      { numRuns: 300 },
+      { numRuns: shortOrLong(80, 300) },
     );
   });
 
@@ -95,7 +96,7 @@ describe("tenures", () => {
           if (to > from) expect(leads((from + to) / 2)).toEqual([...leaders].toSorted());
         }
       }),
-      { numRuns: 300 },
+      { numRuns: shortOrLong(80, 300) },
     );
   });
 

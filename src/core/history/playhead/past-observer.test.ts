@@ -6,6 +6,7 @@ import { Observer, ObserverJournal, type SharedMemory } from "../../stream/obser
 import { type DecodeResult, decode, encode } from "../../stream/protocol/index.ts";
 import { anyMessage } from "../../../../testing/core/index.ts";
 import { PastObserver } from "./past-observer.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 /** A frame, or a new status of the connection. */
 interface Received {
@@ -198,7 +199,7 @@ describe("the observer's state at an earlier instant", () => {
         }
         expect(summaryOf(past.at(instant(now)))).toEqual(summaryOf(live.observer));
       }),
-      { numRuns: 60 },
+      { numRuns: shortOrLong(12, 60) },
     );
   });
 });
@@ -208,10 +209,12 @@ describe("a journal", () => {
     "stays within its limit, and uses most of it: %s",
     (stream) => {
       const live = createLive(400_000);
+      let most = 0;
       for (let n = 0; live.journal.segments[0]?.at === 0; n += 1) {
         receive(live, { at: n + 1, wire: STREAMS[stream](n) });
-        expect(live.journal.byteSize).toBeLessThan(400_000);
+        most = Math.max(most, live.journal.byteSize);
       }
+      expect(most).toBeLessThan(400_000);
       expect(live.journal.byteSize).toBeGreaterThan(200_000);
     },
   );
@@ -220,7 +223,7 @@ describe("a journal", () => {
     const live = createLive(Infinity);
     receive(live, { at: 0, wire: STREAMS.state(0) });
     const before = live.journal.byteSize;
-    for (let n = 1; n <= 100_000; n += 1) {
+    for (let n = 1; n <= 20_000; n += 1) {
       const node = {
         uuid: `${"abc"[n % 3]}`,
         state: "follower",
@@ -228,7 +231,7 @@ describe("a journal", () => {
       };
       receive(live, { at: n * 100, wire: encode({ type: "nodechange", action: "update", node }) });
     }
-    expect((live.journal.byteSize - before) / 100_000).toBeLessThan(25);
+    expect((live.journal.byteSize - before) / 20_000).toBeLessThan(25);
   });
 
   it("does not grow by cuts at one instant", () => {

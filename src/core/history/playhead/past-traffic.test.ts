@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { createTimeline } from "../../stream/timeline/index.ts";
 import { PastTraffic } from "./past-traffic.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const NAMES = ["a", "b", "c", "d", "e"] as const;
 
@@ -54,7 +55,7 @@ it("counts what a naive count counts, wherever it goes, while the oldest are for
         }
       },
     ),
-    { numRuns: 12 },
+    { numRuns: shortOrLong(2, 12) },
   );
   say(120_000);
   for (const part of [0, 0.5, 0.01, 1, 0.999]) look(part);

@@ -13,6 +13,7 @@ import { frameInLine } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { type Violation, evidenceText } from "../violations/index.ts";
 import { RaftRules } from "./raft-rules.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 
@@ -235,7 +236,7 @@ describe("no rule is broken", () => {
     expect(violationsIn(...lines)).toEqual([]);
   });
 
-  it.each([1, 2, 3])("in a simulated cluster with failures, seed %i", (seed) => {
+  it.each(shortOrLong([1], [1, 2, 3]))("in a simulated cluster with failures, seed %i", (seed) => {
     const violations: Violation[] = [];
     const rules = new RaftRules((violation) => violations.push(violation));
     const reporter = createReporter({});

@@ -7,6 +7,7 @@ import { divisionMs } from "./arrow-folds.ts";
 import { arrowsOf, createDiagramFixture } from "../../../../testing/core/diagram-fixture.ts";
 import { arrowUnder, laneUnder } from "./diagram-hit.ts";
 import { arrowText } from "./diagram-text.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const THREE = { a: "leader", b: "follower", c: "follower" };
 
@@ -152,7 +153,7 @@ describe("folding", () => {
           expect(arrows.events).toBeLessThanOrEqual(inside.real + inside.outside);
         },
       ),
-      { numRuns: 100 },
+      { numRuns: shortOrLong(30, 100) },
     );
   });
 });

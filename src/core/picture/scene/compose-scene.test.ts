@@ -10,6 +10,7 @@ import {
   packetsOf,
 } from "../../../../testing/core/picture-fixture.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const FIVE = ["a", "b", "c", "d", "e"];
 /** The weight of a flow is looked at a few times a second, so it may lag: it is left out. */
@@ -136,7 +137,7 @@ describe("the picture", () => {
           expect(there).toEqual(fresh);
         }
       }),
-      { numRuns: 150 },
+      { numRuns: shortOrLong(40, 150) },
     );
   });
 

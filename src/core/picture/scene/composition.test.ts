@@ -83,10 +83,10 @@ for (const size of ROOMS) {
           const box = { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
           expect(box.left >= 0 && box.top >= 0 && box.right <= size.width).toBe(true);
           for (const obstacle of obstacles) expect(overlap(box, obstacle)).toBe(false);
-          for (const other of discs.slice(0, i)) {
-            const away = Math.hypot(x - other.x, y - other.y);
-            expect(away).toBeGreaterThanOrEqual(reach + other.reach - 0.01);
-          }
+          const gaps = discs
+            .slice(0, i)
+            .map((other) => Math.hypot(x - other.x, y - other.y) - reach - other.reach);
+          expect(Math.min(...gaps)).toBeGreaterThanOrEqual(-0.01);
         }
         for (const [index, { node, box }] of labels.entries()) {
           expect(box.left >= 0 && box.right <= size.width).toBe(true);

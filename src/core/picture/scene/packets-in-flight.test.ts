@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
 import { createPictureFixture, packetsOf } from "../../../../testing/core/picture-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 /** A burst on one of the lanes, and how long it is until the next. */
 const burst = fc.record({
@@ -34,7 +35,7 @@ describe("reading on from frame to frame", () => {
           ]);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: shortOrLong(20, 60) },
     );
   });
 

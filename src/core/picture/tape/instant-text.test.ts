@@ -6,6 +6,7 @@ import { SEED } from "../../../../testing/core/index.ts";
 import { read } from "../../../../testing/core/composed-fixture.ts";
 import { instantText } from "./instant-text.ts";
 import { createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const stateOf = (all: Readonly<Record<string, string>>): Message => ({
   type: "state",
@@ -86,6 +87,6 @@ describe("the line above the tape", () => {
         isAllUp,
       });
     });
-    fc.assert(property, { seed: SEED, numRuns: 2_000 });
+    fc.assert(property, { seed: SEED, numRuns: shortOrLong(300, 2_000) });
   });
 });

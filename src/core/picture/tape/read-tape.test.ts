@@ -19,6 +19,7 @@ import { type TapeLane, LEADERS } from "./tape-lane.ts";
 import { type Tape, createTape } from "./read-tape.ts";
 import { ABSENT, STATUS_BY_PRIORITY, statusCodeOf } from "./status-codes.ts";
 import type { Track } from "./track.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
 
@@ -109,7 +110,7 @@ describe("a lane at an instant is what a fresh fold of all messages up to it say
   });
 
   it("of any messages", () => {
-    fc.assert(fc.property(anyMessages, check), { numRuns: 500 });
+    fc.assert(fc.property(anyMessages, check), { numRuns: shortOrLong(100, 500) });
   });
 });
 
@@ -158,7 +159,7 @@ describe("reading on comes to what reading anew does", () => {
         const fresh = freshOf(fixture);
         expect(received(tape, fresh)).toEqual(received(fresh));
       }),
-      { numRuns: 500 },
+      { numRuns: shortOrLong(100, 500) },
     );
   });
 
@@ -217,7 +218,7 @@ describe("reading on comes to what reading anew does", () => {
         tape.catchUp(fixture.known);
         expect(received(tape)).toEqual(received(freshOf(fixture)));
       }),
-      { numRuns: 20 },
+      { numRuns: shortOrLong(4, 20) },
     );
   });
 });

@@ -10,6 +10,7 @@ import { anyMessage, captureFrames } from "../../../../testing/core/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import { apply, closeDraft, openDraft, markStale, reduce } from "./reduce.ts";
 import { NaiveReader, type Step } from "../../../../testing/core/naive-reader-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 function stateOf(cluster: Cluster): object {
   const nodes = [...cluster.nodes.values()].map((node) => ({
@@ -85,7 +86,7 @@ it("bursts of any size, cut and reconnected anywhere, give the state of a naive 
       expect(inBursts(sequence, burstSizes)).toEqual(plain);
       expect([...inBursts(sequence, burstSizes).nodes.keys()]).toEqual([...plain.nodes.keys()]);
     }),
-    { numRuns: 1_500 },
+    { numRuns: shortOrLong(300, 1_500) },
   );
 });
 

@@ -7,8 +7,9 @@ import {
   seededRandom,
   wireTexts,
 } from "../../../../testing/core/index.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
-const FRAMES = 250_000;
+const FRAMES = shortOrLong(20_000, 250_000);
 
 function* broken(seed: number): Generator<string> {
   const texts = wireTexts(seed);

@@ -7,8 +7,9 @@ import {
   seededRandom,
   wireTexts,
 } from "../../../../testing/core/index.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
-const FRAMES = 150_000;
+const FRAMES = shortOrLong(12_000, 150_000);
 
 function* broken(seed: number): Generator<string> {
   const texts = wireTexts(seed);

@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { FAULTS, type FaultId, type RaftRules } from "./index.ts";
 import { violationInRandomRun } from "../../../../testing/core/network-faults-fixture.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 describe("with random failures", () => {
   it.each(["paper", "etcd"] as const)("Raft keeps its properties by the rules of %s", (rules) => {
-    for (let seed = 1; seed <= 40; seed++) {
+    for (let seed = 1; seed <= shortOrLong(12, 40); seed++) {
       const options = { rules, preVote: seed % 3 === 0, checkQuorum: seed % 4 === 0 };
       expect([seed, violationInRandomRun(seed, 1_000, [], options)]).toEqual([seed, undefined]);
     }

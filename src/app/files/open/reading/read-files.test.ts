@@ -114,7 +114,7 @@ describe("a file that a worker reads", () => {
     expect(takes.batches.length).toBeGreaterThan(6);
     expect(waits.batches).toHaveLength(3);
     await waits.entries.loadMore();
-    await vi.waitFor(() => expect(waits.batches).toHaveLength(4));
+    await expect.poll(() => waits.batches).toHaveLength(4);
   });
 
   it("is not read if the viewer stops it while the worker loads", async () => {

@@ -9,6 +9,7 @@ import {
   setupOf,
 } from "../../../../core/teach/simulation/index.ts";
 import { RunHistory } from "./run-history.ts";
+import { shortOrLong } from "../../../../../testing/core/long.ts";
 
 const paper = setupOf({ seed: 5 });
 const SETUP = setupOf({ seed: 5, autopilot: autopilotFor(paper.pace) });
@@ -52,7 +53,7 @@ it("after any commands, the run replays to the same world", () => {
       const run = decodeRun(encodeRun(history.run));
       expect(run.ok && replay(run.value).world).toEqual(history.world);
     }),
-    { numRuns: 40 },
+    { numRuns: shortOrLong(12, 40) },
   );
 });
 

@@ -5,6 +5,7 @@ import { INVARIANTS } from "../../invariants/index.ts";
 import { hunt, scriptsFor, simplifyRun, violationIn } from "./hunt.ts";
 import { playScript } from "./script.ts";
 import { randomRun } from "./random-run.ts";
+import { shortOrLong } from "../../../../../testing/core/long.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };
 /** Allows for slow machines. */
@@ -36,7 +37,7 @@ describe.each(RULES)("by the rules of %s", (rules) => {
 test.each(RULES)(
   "by the rules of %s, real Raft passes in the worlds in which the faults are found",
   (rules) => {
-    for (let seed = 1; seed <= BUDGET.seeds; seed++) {
+    for (let seed = 1; seed <= shortOrLong(8, BUDGET.seeds); seed++) {
       const { run, violation, steps } = randomRun(seed, BUDGET.steps, { rules });
       expect(violation, `seed ${seed}`).toBeUndefined();
       // A world without activity would prove nothing.
