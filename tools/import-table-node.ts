@@ -5,7 +5,7 @@ export const WATCHING = rooms(
   "core base logs inputs",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
   "history playhead incidents rules violations figures alarms compare report",
-  "picture axis theme layout labels scene tape diagram svg",
+  "picture axis theme pen layout labels scene tape diagram",
 );
 const TEACHING = rooms("teach raft invariants simulation lessons exercises");
 export const CORE = [...WATCHING, ...TEACHING];

@@ -64,9 +64,10 @@ export const TABLE: Table = {
   },
   "src/core/history/report": { folders: rooms("core base", "history incidents figures") },
 
-  // The picture, as data: the graph, the tape, the diagram, and their SVG.
+  // The picture, as data: the graph, the tape, the diagram, and the pen that paints them.
   "src/core/picture/axis": { folders: rooms("core base") },
   "src/core/picture/theme": { folders: rooms("core base", "stream protocol cluster") },
+  "src/core/picture/pen": { folders: rooms("core base", "stream cluster", "picture theme") },
   "src/core/picture/layout": {
     folders: rooms("core base", "stream cluster"),
     packages: ["d3-force"],
@@ -91,9 +92,6 @@ export const TABLE: Table = {
       "stream protocol cluster timeline analysis observer journal-reader",
       "picture axis scene theme",
     ),
-  },
-  "src/core/picture/svg": {
-    folders: rooms("core base", "stream protocol cluster", "picture scene diagram theme"),
   },
 
   // THE PAGE. Its features may use each other, but only load what teaches, when somebody opens it.

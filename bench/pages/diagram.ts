@@ -1,11 +1,11 @@
 /** Our diagram, its window moving in every frame. */
-import { createDiagramPainter } from "../../src/app/sequence/canvas/index.ts";
+import { DiagramPainter } from "../../src/app/sequence/canvas/index.ts";
 import { SIZE, diagramScene, windowOf } from "./diagram-scene.ts";
 
 const { composer, inputAt, last } = diagramScene();
 const canvas = document.createElement("canvas");
 document.querySelector("#stage")?.append(canvas);
-const painter = createDiagramPainter(canvas, composer);
+const painter = new DiagramPainter(canvas, composer);
 painter.resize(SIZE.width, SIZE.height, 1);
 window.bench = { frames: 0, drawn: 0, mainMs: 0 };
 

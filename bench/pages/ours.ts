@@ -4,7 +4,7 @@ import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import type { Layout } from "../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../src/core/picture/scene/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { createScenePainter } from "../../src/app/graph/paint/index.ts";
+import { ScenePainter } from "../../src/app/graph/paint/index.ts";
 import { FLIGHT_MS, SIZE, sceneFromAddress, swayed } from "./scene.ts";
 
 const { nodes, edges, packets, radius, moving } = sceneFromAddress();
@@ -15,7 +15,7 @@ const timeline = createTimeline();
 const compose = createSceneComposer(timeline);
 const canvas = document.createElement("canvas");
 document.querySelector("#stage")?.append(canvas);
-const painter = createScenePainter(canvas);
+const painter = new ScenePainter(canvas);
 painter.resize(SIZE.width, SIZE.height, 1);
 
 const uuids = nodes.map(({ id }) => id);

@@ -284,12 +284,13 @@ test("what is in view is saved as an SVG, whatever the names hold", async ({
       root: document.documentElement.localName,
       scripts: all.filter(({ localName }) => ["script", "img"].includes(localName)).length,
       handlers: all.flatMap((one) => one.getAttributeNames()).filter((key) => key.startsWith("on")),
-      names: [...document.querySelectorAll("tspan")].map(({ textContent }) => textContent),
       titles: [...document.querySelectorAll("g > title")].map(({ textContent }) => textContent),
     };
   });
   expect(found).toMatchObject({ root: "svg", scripts: 0, handlers: [] });
-  expect(found.names.toSorted()).toEqual(names.toSorted());
+  // The last titles are those of the lanes: a name, then its role.
+  const lanes = found.titles.slice(-names.length).map((title) => title.replace(/, \w+$/, ""));
+  expect(lanes.toSorted()).toEqual(names.toSorted());
   expect(found.titles[0]).toContain(`"><img src=x onerror=alert(1)> from <script>`);
   await hostile.kill();
 });

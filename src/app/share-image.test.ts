@@ -28,7 +28,7 @@ it("an image is filled by the cluster, and names all nodes", () => {
   expect(Math.max(...ys)).toBeLessThan(height);
   expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(height * 0.45);
   const svg = graphSvg(scene, view, "A title");
-  for (const { commonName } of NODES) expect(svg).toContain(`>${commonName}</tspan>`);
+  for (const { commonName } of NODES) expect(svg).toContain(`>${commonName}</text>`);
 });
 
 it("shows nodes where the viewer has put them on the page", () => {

@@ -1,12 +1,23 @@
-/** Draws the backdrop of the packets: edges, flows and nodes. */
-import { PALETTES, type Palette } from "../../../core/picture/theme/index.ts";
+/** Draws everything that lies below the packets: rings, edges, flows and nodes. */
+import type { Orbit } from "../../../core/picture/layout/index.ts";
+import type { Look } from "../../../core/picture/pen/pen.ts";
 import { EDGE_LEVEL, type Scene, loopOf, wireBetween } from "../../../core/picture/scene/index.ts";
-import { pixelOf } from "./color.ts";
-import { drawNodes } from "./draw-nodes.ts";
-import { drawCrosses } from "./draw-packets.ts";
-import { type LinePen, drawCircle, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
-import { type Raster, blit } from "./raster.ts";
+import { PALETTES } from "../../../core/picture/theme/index.ts";
+import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
+import { drawCrosses, drawNodes } from "./draw-sprites.ts";
+import { type Raster, blit, pixelOf } from "./raster.ts";
 import type { SpriteCache } from "./sprite-cache.ts";
+
+/** The two shapes that the rasteriser can draw without a canvas. Any pen can draw them too. */
+export interface Strokes {
+  line(ends: readonly [number, number, number, number], look: StrokeLook): void;
+  ellipse(ellipse: Orbit, look: StrokeLook): void;
+}
+
+interface StrokeLook extends Pick<Look, "strokeAlpha" | "name"> {
+  readonly stroke: string;
+  readonly width: number;
+}
 
 /** With more edges than this all are hairlines. */
 const MANY_EDGES = 1_200;
@@ -22,50 +33,66 @@ export function drawBackdrop(
   ratio: number,
   isRough: boolean,
 ): void {
-  const palette = PALETTES[scene.theme];
-  const { count } = scene.edges;
-  drawOrbits(raster, scene, palette, ratio);
-  if (count > (isRough ? MANY_IN_MOTION : MANY_EDGES)) drawManyEdges(raster, scene, palette, ratio);
-  else drawEdges(raster, scene, palette, ratio);
-  drawSweeps(raster, scene, palette, ratio);
+  const strokes = strokesOn(raster, ratio);
+  if (scene.edges.count > (isRough ? MANY_IN_MOTION : MANY_EDGES)) {
+    paintWires(strokes, scene, () => drawManyEdges(raster, scene, ratio));
+  } else paintWires(strokes, scene);
   drawCrosses(raster, scene, cache, ratio);
   drawDepartures(raster, scene, cache, ratio);
   drawNodes(raster, scene, cache, ratio);
 }
 
-function drawOrbits(raster: Raster, { orbits }: Scene, palette: Palette, ratio: number): void {
-  const pen = { rgb: pixelOf(palette.line) & 0xffffff, alpha: 1, width: ratio };
-  for (const { x, y, radiusX, radiusY } of orbits) {
-    drawEllipse(raster, x * ratio, y * ratio, radiusX * ratio, radiusY * ratio, pen);
+function strokesOn(raster: Raster, ratio: number): Strokes {
+  const penOf = ({ stroke, strokeAlpha = 1, width }: StrokeLook): LinePen => ({
+    rgb: pixelOf(stroke) & 0xffffff,
+    alpha: strokeAlpha,
+    width: width * ratio,
+  });
+  return {
+    line: ([x1, y1, x2, y2], look) =>
+      drawLine(raster, x1 * ratio, y1 * ratio, x2 * ratio, y2 * ratio, penOf(look)),
+    ellipse: ({ x, y, radiusX, radiusY }, look) =>
+      drawEllipse(raster, x * ratio, y * ratio, radiusX * ratio, radiusY * ratio, penOf(look)),
+  };
+}
+
+/** Paints the rings that nodes lie on, the edges, and the ring that spreads from a new leader. */
+export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): void {
+  const palette = PALETTES[scene.theme];
+  for (const orbit of scene.orbits) strokes.ellipse(orbit, { stroke: palette.line, width: 1 });
+  edges(strokes, scene);
+  for (const { x, y, age } of scene.sweeps) {
+    const radius = scene.nodes.radius * 1.2 + (1 - (1 - age) ** 3) * 70;
+    strokes.ellipse(
+      { x, y, radiusX: radius, radiusY: radius },
+      { stroke: palette.status.leader, strokeAlpha: 0.8 * (1 - age), width: 3 - 2 * age },
+    );
   }
 }
 
-function drawEdges(raster: Raster, scene: Scene, palette: Palette, ratio: number): void {
+function paintEdges(strokes: Strokes, scene: Scene): void {
   const { edges, nodes } = scene;
-  const colors = edgeColors(palette, scene.greyed);
-  const rgb = pixelOf(palette.edge) & 0xffffff;
+  const { edge } = PALETTES[scene.theme];
   for (let i = 0; i < edges.count; i++) {
     const from = edges.from[i] ?? 0;
     const to = edges.to[i] ?? 0;
     const level = edges.level[i] ?? 0;
-    const color = (colors[level] ?? 0) & 0xffffff;
-    const pen: LinePen = { rgb: color, alpha: 1, width: (EDGE_WIDTHS[level] ?? 1) * ratio };
+    const look = { name: "edge", stroke: edgeColor(scene, level), width: EDGE_WIDTHS[level] ?? 1 };
     if (from === to) {
       const { x, y, radius } = loopOf(nodes, from);
-      drawCircle(raster, x * ratio, y * ratio, radius * ratio, pen);
+      strokes.ellipse({ x, y, radiusX: radius, radiusY: radius }, look);
       continue;
     }
-    const [x1, y1, x2, y2] = wireBetween(nodes, from, to);
-    const line = [x1 * ratio, y1 * ratio, x2 * ratio, y2 * ratio] as const;
+    const ends = wireBetween(nodes, from, to);
     const flow = edges.flow[i] ?? 0;
-    if (flow > 0) drawLine(raster, ...line, { rgb, alpha: 0.22, width: flow * ratio });
-    drawLine(raster, ...line, pen);
+    if (flow > 0) strokes.line(ends, { stroke: edge, strokeAlpha: 0.22, width: flow });
+    strokes.line(ends, look);
   }
 }
 
-function drawManyEdges(raster: Raster, scene: Scene, palette: Palette, ratio: number): void {
+function drawManyEdges(raster: Raster, scene: Scene, ratio: number): void {
   const { edges, nodes } = scene;
-  const colors = edgeColors(palette, scene.greyed);
+  const colors = EDGE_WIDTHS.map((_, level) => pixelOf(edgeColor(scene, level)));
   if (edges.count > MANY_EDGES) raster.tiles.all = true;
   const { x, y } = nodes;
   for (let i = 0; i < edges.count; i++) {
@@ -78,22 +105,8 @@ function drawManyEdges(raster: Raster, scene: Scene, palette: Palette, ratio: nu
   }
 }
 
-/** The colour of each level, as a pixel. */
-function edgeColors(palette: Palette, greyed: boolean): readonly number[] {
-  const colors: number[] = [];
-  colors[EDGE_LEVEL.usual] = pixelOf(greyed ? palette.border : palette.edge);
-  colors[EDGE_LEVEL.quiet] = pixelOf(palette.border);
-  return colors;
-}
-
-function drawSweeps(raster: Raster, scene: Scene, palette: Palette, ratio: number): void {
-  const rgb = pixelOf(palette.status.leader) & 0xffffff;
-  for (const { x, y, age } of scene.sweeps) {
-    const outwards = 1 - (1 - age) ** 3;
-    const radius = (scene.nodes.radius * 1.2 + outwards * 70) * ratio;
-    const pen = { rgb, alpha: 0.8 * (1 - age), width: (3 - 2 * age) * ratio };
-    drawCircle(raster, x * ratio, y * ratio, radius, pen);
-  }
+function edgeColor({ theme, greyed }: Scene, level: number): string {
+  return PALETTES[theme][greyed || level === EDGE_LEVEL.quiet ? "border" : "edge"];
 }
 
 /** A node that left shrinks until it is gone. */

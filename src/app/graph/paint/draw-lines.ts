@@ -203,17 +203,7 @@ function isInside({ width, height }: Raster, x: number, y: number): boolean {
   return x >= 0 && y >= 0 && x <= width - 1 && y <= height - 1;
 }
 
-/** Draws a circle as a polygon with enough sides to look round. */
-export function drawCircle(
-  raster: Raster,
-  x: number,
-  y: number,
-  radius: number,
-  pen: LinePen,
-): void {
-  drawEllipse(raster, x, y, radius, radius, pen);
-}
-
+/** Draws an ellipse as a polygon with enough sides to look round. */
 export function drawEllipse(
   raster: Raster,
   x: number,

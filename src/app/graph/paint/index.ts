@@ -1,3 +1,6 @@
-export { mixPixels, pixelOf } from "./color.ts";
-export { drawPacketOn } from "./packet-canvas.ts";
-export { type ScenePainter, createScenePainter } from "./scene-painter.ts";
+export { canvasPen, measuredWidth } from "./canvas-pen.ts";
+export { type Strokes, paintWires } from "./draw-backdrop.ts";
+export { nodeLabelOf, paintGlyph, paintLabel } from "./node-glyph.ts";
+export { drawPacketOn, paintCross, paintPacket } from "./packet-glyph.ts";
+export { mixPixels, pixelOf } from "./raster.ts";
+export { ScenePainter } from "./scene-painter.ts";

@@ -1,16 +1,22 @@
-/** Draws a node: the shape of its status, the ring around a selected one, and its badges. */
-import { NODE_FLAG } from "../../../core/picture/scene/index.ts";
+/** Paints a node around (0, 0): the shape of its status, its rings and badges, and its label. */
+import { type Pen, paintPart, traceLine } from "../../../core/picture/pen/pen.ts";
 import {
+  DETAIL_SIZE,
+  LINE_HEIGHT,
+  NODE_FLAG,
+  type Scene,
+  type SceneLabel,
+} from "../../../core/picture/scene/index.ts";
+import {
+  NODE_STATUSES,
+  PALETTES,
   type Palette,
   STATUS_STYLES,
-  type ShapePart,
   hinderedRing,
   shapeStroke,
 } from "../../../core/picture/theme/index.ts";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
-import type { DrawSprite } from "./sprite.ts";
-
-type Context = CanvasRenderingContext2D;
+import { measuredWidth } from "./canvas-pen.ts";
 
 export interface NodeGlyph {
   readonly status: NodeStatus;
@@ -19,7 +25,7 @@ export interface NodeGlyph {
   /** In CSS pixels. */
   readonly radius: number;
   readonly palette: Palette;
-  /** The picture is out of date: it is drawn in grey. */
+  /** The picture is out of date, so it is drawn in grey. */
   readonly greyed: boolean;
 }
 
@@ -31,110 +37,105 @@ export function glyphReach(radius: number): number {
   return radius * 1.3 + 8;
 }
 
-export function drawGlyph({ status, flags, radius, palette, greyed }: NodeGlyph): DrawSprite {
-  return (context) => {
-    const isGrey = greyed || (flags & NODE_FLAG.stale) !== 0;
-    const color = palette.status[isGrey ? "inactive" : status];
-    const isHovered = (flags & NODE_FLAG.hovered) !== 0;
-    const ringWidth = (flags & NODE_FLAG.selected) !== 0 ? 2 : Number(isHovered);
-    context.lineJoin = "round";
-    const { reach, shape } = STATUS_STYLES[status];
-    if (ringWidth > 0) drawRing(context, radius * reach, ringWidth, palette);
-    if ((flags & NODE_FLAG.hindered) !== 0)
-      drawPart(
-        context,
-        hinderedRing(radius * reach),
-        radius,
-        isGrey ? color : palette.alarm,
-        palette,
-      );
-    const stroke = shapeStroke(radius);
-    for (const part of shape(radius, stroke)) {
-      drawPart(context, part, radius, color, palette);
-    }
-    if (radius < BADGE_RADIUS) return;
-    const ink = status === "leader" ? palette.background : color;
-    if ((flags & NODE_FLAG.current) !== 0) {
-      // The middle of these two is taken.
-      const isAside = status === "inactive" || status === "unknown";
-      drawEye(context, radius, ink, isAside ? radius * 0.42 : 0);
-    }
-    if ((flags & NODE_FLAG.pinned) !== 0) drawPin(context, radius, ink);
+export function paintGlyph(pen: Pen, { status, flags, radius, palette, greyed }: NodeGlyph): void {
+  const isGrey = greyed || (flags & NODE_FLAG.stale) !== 0;
+  const color = palette.status[isGrey ? "inactive" : status];
+  const { reach, shape } = STATUS_STYLES[status];
+  if ((flags & (NODE_FLAG.selected | NODE_FLAG.hovered)) !== 0) {
+    const isSelected = (flags & NODE_FLAG.selected) !== 0;
+    const ring = isSelected ? { stroke: palette.selection, width: 2 } : { stroke: palette.muted };
+    pen.path((path) => path.circle(0, 0, radius * reach + 4), ring);
+  }
+  if ((flags & NODE_FLAG.hindered) !== 0) {
+    paintPart(pen, hinderedRing(radius * reach), isGrey ? color : palette.alarm, palette, "round");
+  }
+  for (const part of shape(radius, shapeStroke(radius))) {
+    paintPart(pen, part, color, palette, "round");
+    if (part.letter === undefined) continue;
+    const font = { size: Math.round(radius), weight: 600 };
+    pen.text(part.letter, 0, radius * 0.06, { ...font, color, anchor: "middle", isCentered: true });
+  }
+  if (radius < BADGE_RADIUS) return;
+  const ink = status === "leader" ? palette.background : color;
+  if ((flags & NODE_FLAG.current) !== 0) {
+    // These two shapes already have a sign in their middle.
+    const isAside = status === "inactive" || status === "unknown";
+    paintEye(pen, radius, ink, isAside ? radius * 0.42 : 0);
+  }
+  if ((flags & NODE_FLAG.pinned) !== 0) paintPin(pen, radius, ink);
+}
+
+/** An eye marks the exporting node: the page shows that node's view. */
+function paintEye(pen: Pen, radius: number, ink: string, aside: number): void {
+  const size = radius * (aside === 0 ? 0.36 : 0.26);
+  const lids = `M${-size} 0Q0 ${-size * 1.2} ${size} 0Q0 ${size * 1.2} ${-size} 0`;
+  pen.group({ x: aside, y: aside }, () => {
+    pen.path(lids, { stroke: ink, width: Math.max(1, radius * 0.05), join: "round" });
+    pen.path((path) => path.circle(0, 0, size * 0.3), { fill: ink });
+  });
+}
+
+function paintPin(pen: Pen, radius: number, ink: string): void {
+  const [size, y] = [radius * 0.11, -radius * 0.62];
+  pen.path((path) => path.circle(0, y, size), { fill: ink });
+  const needle = { stroke: ink, width: Math.max(1, radius * 0.05) };
+  pen.path((path) => traceLine(path, 0, y, 0, y + size * 2.4), needle);
+}
+
+/** A node's name and a second line, on a plate in the colour of the background. */
+export interface NodeLabel extends Pick<
+  SceneLabel,
+  "name" | "detail" | "size" | "isBold" | "anchor"
+> {
+  readonly color: string;
+  readonly detailColor: string;
+  readonly plate: string;
+  /** The room for the plate, in pixels. */
+  readonly width: number;
+}
+
+const PAD = 3;
+const LEFT = { start: 0, middle: -0.5, end: -1 } as const;
+
+export function nodeLabelOf(
+  { nodes, greyed, theme }: Scene,
+  { node, name, detail, size, isBold, anchor, box }: SceneLabel,
+): NodeLabel {
+  const palette = PALETTES[theme];
+  const flags = nodes.flags[node] ?? 0;
+  const isOld = greyed || (flags & NODE_FLAG.stale) !== 0;
+  const status = NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown";
+  const color = (flags & NODE_FLAG.hindered) === 0 ? palette.text[status] : palette.alarm;
+  return {
+    name,
+    detail,
+    size,
+    isBold,
+    anchor,
+    color: isOld ? palette.muted : palette.ink,
+    detailColor: isOld ? palette.muted : color,
+    plate: palette.background,
+    width: Math.ceil(box.right - box.left),
   };
 }
 
-function drawPart(
-  context: Context,
-  { d, letter, fill, stroke, dash, isRound = false }: ShapePart,
-  radius: number,
-  color: string,
-  { surface, background }: Palette,
-): void {
-  // Palette colours have six hexadecimal digits: two more make them thin.
-  const fills = { color, tint: `${color}33`, surface, background };
-  if (fill !== undefined) context.fillStyle = fills[fill];
-  if (letter !== undefined) {
-    context.font = `600 ${Math.round(radius)}px system-ui, sans-serif`;
-    context.textAlign = "center";
-    context.textBaseline = "middle";
-    context.fillText(letter, 0, radius * 0.06);
-  }
-  const path = d === undefined ? undefined : new Path2D(d);
-  if (path === undefined) return;
-  if (fill !== undefined) context.fill(path);
-  if (stroke === undefined) return;
-  context.strokeStyle = color;
-  context.lineWidth = stroke;
-  context.lineCap = isRound ? "round" : "butt";
-  context.setLineDash([...(dash ?? [])]);
-  context.stroke(path);
-  context.setLineDash([]);
+export function labelReach({ width, anchor, size }: NodeLabel): { x: number; y: number } {
+  return { x: anchor === "middle" ? width / 2 + PAD : width + PAD, y: LINE_HEIGHT[size] + 18 };
 }
 
-function circle(context: Context, radius: number): void {
-  context.beginPath();
-  context.arc(0, 0, Math.max(0.5, radius), 0, 2 * Math.PI);
+/** The width of the label's longer line in this browser. */
+export function measuredLabel({ name, detail, size, isBold }: NodeLabel): number {
+  const nameWidth = measuredWidth(name, { size, weight: isBold ? 600 : 400 });
+  return Math.max(nameWidth, measuredWidth(detail, { size: DETAIL_SIZE }));
 }
 
-function disc(context: Context, radius: number, color: string): void {
-  circle(context, radius);
-  context.fillStyle = color;
-  context.fill();
-}
-
-function drawRing(context: Context, reach: number, width: number, palette: Palette): void {
-  context.strokeStyle = width > 1 ? palette.selection : palette.muted;
-  context.lineWidth = width;
-  circle(context, reach + 4);
-  context.stroke();
-}
-
-/** An eye inside the node that exports: its view is what the page shows. */
-function drawEye(context: Context, radius: number, ink: string, aside: number): void {
-  const size = radius * (aside === 0 ? 0.36 : 0.26);
-  context.save();
-  context.translate(aside, aside);
-  context.beginPath();
-  context.moveTo(-size, 0);
-  context.quadraticCurveTo(0, -size * 1.2, size, 0);
-  context.quadraticCurveTo(0, size * 1.2, -size, 0);
-  context.strokeStyle = ink;
-  context.lineWidth = Math.max(1, radius * 0.05);
-  context.stroke();
-  disc(context, size * 0.3, ink);
-  context.restore();
-}
-
-function drawPin(context: Context, radius: number, ink: string): void {
-  const size = radius * 0.11;
-  context.save();
-  context.translate(0, -radius * 0.62);
-  disc(context, size, ink);
-  context.beginPath();
-  context.moveTo(0, 0);
-  context.lineTo(0, size * 2.4);
-  context.strokeStyle = ink;
-  context.lineWidth = Math.max(1, radius * 0.05);
-  context.stroke();
-  context.restore();
+/** The text's top is at y = 0, its anchor at x = 0. Without `width` the plate fills its room. */
+export function paintLabel(pen: Pen, label: NodeLabel, width = label.width - 2 * PAD): void {
+  const { name, detail, size, isBold, anchor, color, detailColor, plate } = label;
+  const height = LINE_HEIGHT[size] + (detail === "" ? 0 : LINE_HEIGHT[DETAIL_SIZE]);
+  pen.rect({ x: width * LEFT[anchor] - PAD, y: 0, width: width + 2 * PAD, height }, plate);
+  pen.text(name, 0, size, { size, weight: isBold ? 600 : 400, color, anchor });
+  if (detail === "") return;
+  const second = { size: DETAIL_SIZE, color: detailColor, anchor };
+  pen.text(detail, 0, LINE_HEIGHT[size] + DETAIL_SIZE, second);
 }

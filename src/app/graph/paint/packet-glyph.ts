@@ -1,12 +1,14 @@
-/** Draws a packet: the shape of its kind, hollow for a reply, and a short tail. */
+/** Paints a packet around (0, 0): the shape of its kind, hollow for a reply, and a short tail. */
+import type { Pen } from "../../../core/picture/pen/pen.ts";
+import { DIRECTIONS } from "../../../core/picture/scene/index.ts";
 import {
-  type KindStyle,
-  type PacketShape,
+  PALETTES,
+  type ThemeName,
   crossPath,
+  kindStyle,
   packetPath,
 } from "../../../core/picture/theme/index.ts";
-import { DIRECTIONS } from "../../../core/picture/scene/index.ts";
-import type { DrawSprite } from "./sprite.ts";
+import { canvasPen } from "./canvas-pen.ts";
 
 const FULL_CIRCLE = 2 * Math.PI;
 
@@ -21,53 +23,75 @@ export function packetReach(size: number, detail: PacketDetail): number {
   return size * (Math.max(1, TAILS[detail]) + 1) + 2;
 }
 
-export function drawPacket(
-  style: KindStyle,
-  color: string,
-  background: string,
+/** The packet without its tail. A border keeps a filled packet apart from what is below it. */
+export function paintPacket(
+  pen: Pen,
+  kind: string,
+  theme: ThemeName,
   size: number,
-  detail: PacketDetail,
-  direction: number,
-): DrawSprite {
-  return (context) => {
-    const length = size * TAILS[detail];
-    if (length > 0) drawTail(context, color, size, length, (direction / DIRECTIONS) * FULL_CIRCLE);
-    const outline = outlineOf(style.shape, size);
-    context.lineJoin = "round";
-    context.fillStyle = style.hollow ? background : color;
-    context.fill(outline);
-    // Among many packets there is no border.
-    if (!style.hollow && detail < DETAIL.full) return;
-    context.strokeStyle = style.hollow ? color : background;
-    context.lineWidth = style.hollow ? Math.max(1.2, size * 0.38) : 0.6;
-    context.stroke(outline);
-  };
+  hasBorder: boolean,
+): void {
+  const { shape, hollow, color } = kindStyle(kind);
+  const { background } = PALETTES[theme];
+  const look = hollow
+    ? { fill: background, stroke: color[theme], width: Math.max(1.2, size * 0.38) }
+    : { fill: color[theme], stroke: hasBorder ? background : undefined, width: 0.6 };
+  const outline = packetPath(shape, shape === "square" ? snappedSquare(size) : size);
+  pen.path(outline, { ...look, join: "round" });
 }
 
-/** Crosses out a message that was lost. */
-export function drawCross(size: number, color: string): DrawSprite {
-  return (context) => {
-    context.strokeStyle = color;
-    context.lineWidth = 2;
-    context.stroke(new Path2D(crossPath(size * CROSS)));
-  };
-}
-
+/** The reach of a cross, in halves of the packet's width. */
 export const CROSS = 1.6;
 
-/** A square of three pixels, for so many packets that only colours can be told apart. */
-export function drawSpeck(style: KindStyle, color: string, background: string): DrawSprite {
-  return (context) => {
-    context.fillStyle = color;
-    context.fillRect(-SPECK, -SPECK, 2 * SPECK, 2 * SPECK);
-    if (!style.hollow) return;
-    context.fillStyle = background;
-    context.fillRect(-SPECK / 3, -SPECK / 3, (2 * SPECK) / 3, (2 * SPECK) / 3);
-  };
+/** Crosses out a message that was lost. */
+export function paintCross(pen: Pen, theme: ThemeName, size: number): void {
+  pen.path(crossPath(size * CROSS), { stroke: PALETTES[theme].alarm, width: 2 });
 }
 
-/** Half its width; it covers whole pixels. */
+/** Half the width of a speck, chosen to cover whole pixels. */
 export const SPECK = 1.5;
+
+/** A square of three pixels, for so many packets that only their colours can be told apart. */
+export function paintSpeck(pen: Pen, kind: string, theme: ThemeName): void {
+  const { hollow, color } = kindStyle(kind);
+  const square = (half: number) => ({ x: -half, y: -half, width: 2 * half, height: 2 * half });
+  pen.rect(square(SPECK), color[theme]);
+  if (hollow) pen.rect(square(SPECK / 3), PALETTES[theme].background);
+}
+
+export interface PacketLook {
+  readonly kind: string;
+  readonly direction: number;
+  readonly theme: ThemeName;
+  /** Half its width. */
+  readonly size: number;
+}
+
+/** The packet with its tail, which only a canvas has. */
+export function drawPacket(
+  context: CanvasRenderingContext2D,
+  { kind, direction, theme, size }: PacketLook,
+  detail: PacketDetail,
+): void {
+  const length = size * TAILS[detail];
+  const angle = (direction / DIRECTIONS) * FULL_CIRCLE;
+  if (length > 0) drawTail(context, kindStyle(kind).color[theme], size, length, angle);
+  paintPacket(canvasPen(context), kind, theme, size, detail === DETAIL.full);
+}
+
+/** Resizes the canvas to fit one packet, and draws the packet in its middle. */
+export function drawPacketOn(
+  canvas: HTMLCanvasElement,
+  look: PacketLook & { readonly pixelRatio: number },
+): void {
+  const { size, pixelRatio } = look;
+  canvas.width = canvas.height = 2 * Math.ceil(packetReach(size, DETAIL.full) * pixelRatio);
+  const context = canvas.getContext("2d");
+  if (context === null) return;
+  context.translate(canvas.width / 2, canvas.height / 2);
+  context.scale(pixelRatio, pixelRatio);
+  drawPacket(context, look, DETAIL.full);
+}
 
 function drawTail(
   context: CanvasRenderingContext2D,
@@ -90,10 +114,6 @@ function drawTail(
   context.closePath();
   context.fill();
   context.globalAlpha = 1;
-}
-
-function outlineOf(shape: PacketShape, size: number): Path2D {
-  return new Path2D(packetPath(shape, shape === "square" ? snappedSquare(size) : size));
 }
 
 /** The nearest size whose sides fall between pixels, so that none is half covered. */

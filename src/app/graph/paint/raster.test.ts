@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type LinePen, drawCircle, drawHairline, drawLine } from "./draw-lines.ts";
+import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
 import { NO_LAYOUT, type Raster, type Sprite, blit, createRaster } from "./raster.ts";
 import { TILE } from "./tiles.ts";
 
@@ -244,7 +244,7 @@ it("a circle is drawn around its middle, cut off by the sides, and marked", () =
   fc.assert(
     fc.property(anywhere, anywhere, fc.oneof(fc.nat(300), anywhere), (x, y, radius) => {
       const raster = rasterOf();
-      drawCircle(raster, x, y, radius, { rgb: 0xffffff, alpha: 0.8, width: 2 });
+      drawEllipse(raster, x, y, radius, radius, { rgb: 0xffffff, alpha: 0.8, width: 2 });
       expect(unmarked(raster)).toBe(0);
       if (![x, y, radius].every((value) => Math.abs(value) < 300)) return;
       for (const dot of changed(raster)) {

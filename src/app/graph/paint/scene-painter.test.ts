@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { NODE_FLAG, type Scene, createScene } from "../../../core/picture/scene/index.ts";
 import { FakeCanvas, FakeImageData } from "../../../../testing/app/fake-canvas.ts";
-import { type ScenePainter, createScenePainter } from "./index.ts";
+import { ScenePainter } from "./index.ts";
 import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const SIZE = { width: 230, height: 170 };
@@ -20,7 +20,7 @@ afterEach(() => {
 
 function screen(ratio = 1): { canvas: FakeCanvas; painter: ScenePainter } {
   const canvas = new FakeCanvas();
-  const painter = createScenePainter(canvas as unknown as HTMLCanvasElement);
+  const painter = new ScenePainter(canvas as unknown as HTMLCanvasElement);
   painter.resize(SIZE.width, SIZE.height, ratio);
   return { canvas, painter };
 }

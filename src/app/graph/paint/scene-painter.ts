@@ -8,10 +8,8 @@ import { PALETTES } from "../../../core/picture/theme/index.ts";
 import type { Scene, SceneLabel } from "../../../core/picture/scene/index.ts";
 import { drawBackdrop } from "./draw-backdrop.ts";
 import { BlitLog } from "./blit-log.ts";
-import { pixelOf } from "./color.ts";
-import { drawForemost } from "./draw-nodes.ts";
-import { drawPackets } from "./draw-packets.ts";
-import { type Raster, createRaster } from "./raster.ts";
+import { drawForemost, drawPackets } from "./draw-sprites.ts";
+import { type Raster, createRaster, pixelOf } from "./raster.ts";
 import { type SpriteCache, createSpriteCache } from "./sprite-cache.ts";
 import {
   type Tiles,
@@ -25,21 +23,6 @@ import {
   unmarkAll,
 } from "./tiles.ts";
 
-export interface ScenePainter {
-  /** Sizes in CSS pixels; `pixelRatio` is device pixels per CSS pixel. */
-  resize(width: number, height: number, pixelRatio: number): void;
-  /** `withoutPackets`: something else shows them. */
-  paint(scene: Scene, backdropChanged: boolean, withoutPackets?: boolean): void;
-  /** Copies a part of the painted picture to another canvas, and puts that at the same place. */
-  copy(part: SceneLabel["box"], to: HTMLCanvasElement): void;
-  /** Nothing moves any more: the next change is a single one. */
-  rest(): void;
-  /** Nothing was painted since the size changed: the next scene must be painted whole. */
-  readonly isBlank: boolean;
-  /** The last scene was moving and is painted in less detail: paint it again at rest. */
-  readonly isRough: boolean;
-}
-
 /** A copy to the screen costs as much as this many more tiles. */
 const CALL_COST_TILES = 40;
 /** Above this share of changed tiles one large copy is faster. */
@@ -47,11 +30,7 @@ const FULL_REDRAW_SHARE = 0.85;
 /** Up to this length a loop is faster than `fill`. */
 const SHORT_RUN_PX = 128;
 
-export function createScenePainter(canvas: HTMLCanvasElement): ScenePainter {
-  return new RasterPainter(canvas);
-}
-
-class RasterPainter implements ScenePainter {
+export class ScenePainter {
   readonly #canvas: HTMLCanvasElement;
   readonly #context: CanvasRenderingContext2D | null;
   #ratio = 1;
@@ -65,7 +44,9 @@ class RasterPainter implements ScenePainter {
   #groundTiles: Tiles = createTiles(1, 1);
   #isBackdropCurrent = false;
   #sprites: { readonly key: string; readonly cache: SpriteCache } | undefined;
+  /** Nothing was painted since the size changed, so the next scene is painted whole. */
   isBlank = true;
+  /** The last scene was moving and has less detail. Paint it again once it rests. */
   isRough = false;
   #wasBackdropChanged = false;
 
@@ -75,6 +56,7 @@ class RasterPainter implements ScenePainter {
     this.#context = canvas.getContext("2d", { alpha: false, willReadFrequently: true });
   }
 
+  /** Sizes are in CSS pixels; `pixelRatio` is device pixels per CSS pixel. */
   resize(width: number, height: number, pixelRatio: number): void {
     this.#ratio = pixelRatio;
     const across = Math.max(1, Math.round(width * pixelRatio));
@@ -92,6 +74,7 @@ class RasterPainter implements ScenePainter {
     this.isBlank = true;
   }
 
+  /** Copies a part of the picture to another canvas, and positions that over the same part. */
   copy({ left, top, right, bottom }: SceneLabel["box"], to: HTMLCanvasElement): void {
     const { width, height } = this.#canvas;
     const [x, y] = [Math.floor(left * this.#ratio), Math.floor(top * this.#ratio)];
@@ -105,10 +88,12 @@ class RasterPainter implements ScenePainter {
     });
   }
 
+  /** Nothing moves any more, so the next change is painted in full detail. */
   rest(): void {
     this.#wasBackdropChanged = false;
   }
 
+  /** `withoutPackets`: something else shows them. */
   paint(scene: Scene, backdropChanged: boolean, withoutPackets = false): void {
     const frame = this.#frame;
     const cache = this.#cacheFor(scene);

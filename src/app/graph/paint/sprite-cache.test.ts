@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { FakeCanvas } from "../../../../testing/app/fake-canvas.ts";
-import type { NodeLabel } from "./node-label.ts";
+import type { NodeLabel } from "./node-glyph.ts";
 import { createSpriteCache } from "./sprite-cache.ts";
 
 const LABEL: Omit<NodeLabel, "name" | "width"> = {

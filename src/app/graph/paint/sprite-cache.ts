@@ -1,46 +1,40 @@
-/** Caches sprites by what they show; a full cache is cleared. */
-import {
-  PALETTES,
-  NODE_STATUSES,
-  type ThemeName,
-  kindStyle,
-} from "../../../core/picture/theme/index.ts";
+/** Draws each sprite once and caches it by what it shows. A cache that is full is cleared. */
+import { NODE_STATUSES, type ThemeName } from "../../../core/picture/theme/index.ts";
 import { DIRECTIONS } from "../../../core/picture/scene/index.ts";
-import { type NodeGlyph, drawGlyph, glyphReach } from "./node-glyph.ts";
-import { type NodeLabel, drawLabel, labelReach } from "./node-label.ts";
+import { canvasPen } from "./canvas-pen.ts";
+import {
+  type NodeGlyph,
+  type NodeLabel,
+  glyphReach,
+  labelReach,
+  measuredLabel,
+  paintGlyph,
+  paintLabel,
+} from "./node-glyph.ts";
 import {
   CROSS,
   type PacketDetail,
   SPECK,
-  drawCross,
   drawPacket,
-  drawSpeck,
   packetReach,
+  paintCross,
+  paintSpeck,
 } from "./packet-glyph.ts";
-import type { Sprite } from "./raster.ts";
-import { makeSprite } from "./sprite.ts";
+import { NO_LAYOUT, type Sprite } from "./raster.ts";
 
 const GLYPHS = 500;
 const LABELS = 1_000;
 const PACKETS = 4_000;
 const KINDS = 4_096;
 /**
- * The most visible pixels of all sprites of one sort, in CSS pixels. Each needs up to 21 bytes, and
- * names and terms change for as long as the page is open. Names on the stage cover less.
+ * The limit for the visible area of all sprites of one sort, in CSS pixels. A pixel takes up to 21
+ * bytes, and new names and terms keep coming while the page is open. One picture needs less.
  */
 const AREA = 1_000_000;
 
-export interface SpriteCache {
-  glyph(glyph: NodeGlyph): Sprite;
-  label(label: NodeLabel): Sprite;
-  /** `kind`: its name, for its number is another one in each timeline. Size 0 gives a speck. */
-  packet(kind: string, size: number, detail: PacketDetail, direction: number): Sprite;
-  /** Crosses out a packet of that size. */
-  cross(size: number): Sprite;
-}
+export type SpriteCache = ReturnType<typeof createSpriteCache>;
 
-export function createSpriteCache(theme: ThemeName, pixelRatio: number): SpriteCache {
-  const palette = PALETTES[theme];
+export function createSpriteCache(theme: ThemeName, pixelRatio: number) {
   const pixels = AREA * pixelRatio ** 2;
   const glyphs = new SpriteMap<number>(GLYPHS, pixels);
   const labels = new SpriteMap<string>(LABELS, pixels);
@@ -51,7 +45,7 @@ export function createSpriteCache(theme: ThemeName, pixelRatio: number): SpriteC
     const known = kindNumbers.get(kind);
     if (known !== undefined) return known;
     if (kindNumbers.size >= KINDS) {
-      // The list starts again at 0, whose sprites are those of another kind.
+      // Numbers start again at 0, so the cached sprites would be those of other kinds.
       kindNumbers.clear();
       packets.clear();
     }
@@ -59,43 +53,44 @@ export function createSpriteCache(theme: ThemeName, pixelRatio: number): SpriteC
     kindNumbers.set(kind, number);
     return number;
   };
+  const square = (reach: number, draw: DrawSprite): Sprite =>
+    makeSprite({ x: reach, y: reach }, pixelRatio, draw);
   return {
-    glyph(glyph) {
+    glyph(glyph: NodeGlyph): Sprite {
       const { status, flags, radius, greyed } = glyph;
-      // A number is faster than a text: while everything moves, each frame looks up every node.
+      // A number is a faster key than a string, and a moving picture looks up every node per frame.
       const key = ((NODE_STATUSES.indexOf(status) * 64 + flags) * 64 + radius) * 2 + Number(greyed);
-      return glyphs.get(key, () => {
-        const reach = glyphReach(radius);
-        return makeSprite({ x: reach, y: reach }, pixelRatio, drawGlyph(glyph));
-      });
+      return glyphs.get(key, () =>
+        square(glyphReach(radius), (context) => paintGlyph(canvasPen(context), glyph)),
+      );
     },
-    label: (label) =>
+    label: (label: NodeLabel): Sprite =>
       labels.get(JSON.stringify(label), () =>
-        makeSprite(labelReach(label), pixelRatio, drawLabel(label)),
+        makeSprite(labelReach(label), pixelRatio, (context) =>
+          paintLabel(canvasPen(context), label, measuredLabel(label)),
+        ),
       ),
-    cross: (size) =>
-      crosses.get(size, () => {
-        const reach = size * CROSS + 2;
-        return makeSprite({ x: reach, y: reach }, pixelRatio, drawCross(size, palette.alarm));
-      }),
-    packet(kind, size, detail, direction) {
+    /** Crosses out a packet of that size. */
+    cross: (size: number): Sprite =>
+      crosses.get(size, () =>
+        square(size * CROSS + 2, (context) => paintCross(canvasPen(context), theme, size)),
+      ),
+    /** Takes the kind's name, because its number differs by timeline. Size 0 gives a speck. */
+    packet(kind: string, size: number, detail: PacketDetail, direction: number): Sprite {
       const key =
         ((numberOf(kind) * 64 + Math.round(size * 4)) * 4 + detail) * DIRECTIONS + direction;
-      return packets.get(key, () => {
-        const style = kindStyle(kind);
-        const color = style.color[theme];
-        const reach = size === 0 ? SPECK : packetReach(size, detail);
-        const draw =
-          size === 0
-            ? drawSpeck(style, color, palette.background)
-            : drawPacket(style, color, palette.background, size, detail, direction);
-        return makeSprite({ x: reach, y: reach }, pixelRatio, draw);
-      });
+      return packets.get(key, () =>
+        size === 0
+          ? square(SPECK, (context) => paintSpeck(canvasPen(context), kind, theme))
+          : square(packetReach(size, detail), (context) =>
+              drawPacket(context, { kind, direction, theme, size }, detail),
+            ),
+      );
     },
   };
 }
 
-/** Sprites of one sort, up to a number of them and of their pixels. */
+/** Sprites of one sort, limited in number and in total pixels. */
 class SpriteMap<Key> {
   readonly #sprites = new Map<Key, Sprite>();
   readonly #most: number;
@@ -125,3 +120,86 @@ class SpriteMap<Key> {
     this.#pixels = 0;
   }
 }
+
+type DrawSprite = (context: CanvasRenderingContext2D) => void;
+
+/** Fainter pixels are dropped: nobody sees them, and they cost as much as any other. */
+const FAINTEST_PIXEL = 10 * 2 ** 24;
+const OPAQUE_PIXEL = 255 * 2 ** 24;
+
+/** Keeps the visible pixels of what `draw` paints within `reach` of (0, 0), in CSS pixels. */
+function makeSprite(
+  reach: { readonly x: number; readonly y: number },
+  pixelRatio: number,
+  draw: DrawSprite,
+): Sprite {
+  const middleX = Math.ceil(reach.x * pixelRatio);
+  const middleY = Math.ceil(reach.y * pixelRatio);
+  const canvas = document.createElement("canvas");
+  canvas.width = middleX * 2 + 1;
+  canvas.height = middleY * 2 + 1;
+  const context = canvas.getContext("2d", { willReadFrequently: true });
+  if (context === null) return EMPTY;
+  context.translate(middleX + 0.5, middleY + 0.5);
+  context.scale(pixelRatio, pixelRatio);
+  draw(context);
+  const { data } = context.getImageData(0, 0, canvas.width, canvas.height);
+  return spriteOf(new Uint32Array(data.buffer), canvas.width, middleX, middleY);
+}
+
+/** Plain loops: the first picture needs a dozen sprites before the JIT has warmed up. */
+function spriteOf(pixels: Uint32Array, width: number, middleX: number, middleY: number): Sprite {
+  let opaque = 0;
+  let count = 0;
+  for (let at = 0; at < pixels.length; at++) {
+    const pixel = pixels[at] ?? 0;
+    if (pixel < FAINTEST_PIXEL) continue;
+    count += 1;
+    if (pixel >= OPAQUE_PIXEL) opaque += 1;
+  }
+  const dx = new Int16Array(count);
+  const dy = new Int16Array(count);
+  const color = new Uint32Array(count);
+  const alphas = new Uint8Array(count);
+  let [left, right, top, bottom] = [0, 0, 0, 0];
+  let [nextOpaque, nextClear] = [0, opaque];
+  for (let at = 0; at < pixels.length; at++) {
+    const pixel = pixels[at] ?? 0;
+    if (pixel < FAINTEST_PIXEL) continue;
+    const x = (at % width) - middleX;
+    const y = Math.floor(at / width) - middleY;
+    const isOpaque = pixel >= OPAQUE_PIXEL;
+    const i = isOpaque ? nextOpaque++ : nextClear++;
+    dx[i] = x;
+    dy[i] = y;
+    alphas[i] = pixel >>> 24;
+    color[i] = isOpaque ? pixel : premultiplied(pixel);
+    if (x < left) left = x;
+    if (x > right) right = x;
+    if (y < top) top = y;
+    if (y > bottom) bottom = y;
+  }
+  const shape = { count, opaque, dx, dy, color, alpha: alphas };
+  return { ...shape, left, right, top, bottom, layout: NO_LAYOUT };
+}
+
+function premultiplied(pixel: number): number {
+  const alpha = pixel >>> 24;
+  const scaled = (value: number): number => Math.round(((value & 255) * alpha) / 255);
+  const [red, green, blue] = [scaled(pixel), scaled(pixel >>> 8), scaled(pixel >>> 16)];
+  return ((alpha << 24) | (blue << 16) | (green << 8) | red) >>> 0;
+}
+
+const EMPTY: Sprite = {
+  count: 0,
+  opaque: 0,
+  dx: new Int16Array(0),
+  dy: new Int16Array(0),
+  color: new Uint32Array(0),
+  alpha: new Uint8Array(0),
+  left: 0,
+  right: 0,
+  top: 0,
+  bottom: 0,
+  layout: NO_LAYOUT,
+};

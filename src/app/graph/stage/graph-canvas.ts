@@ -6,7 +6,7 @@ import type { Instant } from "../../../core/base/index.ts";
 import { packetSize } from "../../../core/picture/scene/index.ts";
 import { FlightLayer, canFly } from "../flights/flight-layer.ts";
 import { NameCovers } from "../flights/name-covers.ts";
-import { type ScenePainter, createScenePainter } from "../paint/index.ts";
+import { ScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";
 
@@ -32,7 +32,7 @@ export class GraphCanvas {
   constructor(host: HTMLElement) {
     this.#canvas.setAttribute("aria-hidden", "true");
     host.prepend(this.#canvas);
-    this.#painter = createScenePainter(this.#canvas);
+    this.#painter = new ScenePainter(this.#canvas);
     this.#names = new NameCovers(this.#canvas);
     this.#flights = new FlightLayer(this.#canvas);
   }

@@ -31,6 +31,8 @@ export interface StripFrame {
   readonly composer: DiagramComposer;
   readonly input: DiagramInput;
   readonly style: ArrowStyle;
+  /** Device pixels per CSS pixel. */
+  readonly ratio: number;
   /** Collects the labels of folded arrows. */
   readonly labels: ArrowLabels;
   /** The time of day, in milliseconds. */
@@ -80,10 +82,9 @@ export class ArrowStrips {
   }
 
   paint(frame: StripFrame): void {
-    const { context, input, style, labels } = frame;
+    const { context, input, ratio, labels } = frame;
     const axes = axesOf(input);
-    const { ratio } = style;
-    this.#forget(keyOf(input, axes, style), axes, frame.now);
+    this.#forget(keyOf(frame, axes), axes, frame.now);
     this.#frame += 1;
     this.#visible = [];
     this.#isAcross = axes.orientation === "across";
@@ -144,7 +145,7 @@ export class ArrowStrips {
     mayDraw: boolean,
   ): ArrowStrip | readonly StripImage[] {
     const { timeline } = frame.input;
-    const devicePx = axes.msPerPx / frame.style.ratio;
+    const devicePx = axes.msPerPx / frame.ratio;
     const known = this.#strips.get(n);
     // New events can only be later than the old ones.
     const isCurrent = known?.next === timeline.next || (known && known.to <= known.last);
@@ -226,9 +227,8 @@ function drawn(
   axes: DiagramAxes,
   old?: ArrowStrip,
 ): ArrowStrip {
-  const { composer, input, style } = frame;
+  const { composer, input, style, ratio } = frame;
   const { timeline, size } = input;
-  const { ratio } = style;
   const devicePx = axes.msPerPx / ratio;
   const isAcross = axes.orientation === "across";
   const canvas = old?.canvas ?? document.createElement("canvas");
@@ -242,7 +242,7 @@ function drawn(
   const context = canvas.getContext("2d");
   if (context !== null) {
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    paintArrows(context, arrows, style);
+    paintArrows(context, arrows, style, ratio);
   }
   return {
     canvas,
@@ -257,10 +257,10 @@ function drawn(
 }
 
 /** Everything that changes the look of the arrows, apart from their position. */
-function keyOf(input: DiagramInput, axes: DiagramAxes, style: ArrowStyle): readonly unknown[] {
+function keyOf({ input, style, ratio }: StripFrame, axes: DiagramAxes): readonly unknown[] {
   const { timeline, order, matcher, size } = input;
   const across = axes.orientation === "across" ? size.height : size.width;
   const { orientation, spacing } = axes;
-  const { palette, ratio } = style;
-  return [timeline, timeline.cuts, order, matcher, across, orientation, spacing, palette, ratio];
+  const { theme } = style;
+  return [timeline, timeline.cuts, order, matcher, across, orientation, spacing, theme, ratio];
 }

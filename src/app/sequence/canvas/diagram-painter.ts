@@ -14,14 +14,11 @@ import {
   laneText,
   laneUnder,
 } from "../../../core/picture/diagram/index.ts";
-import { PALETTES, type ThemeName } from "../../../core/picture/theme/index.ts";
-import { paintSelected } from "./paint-arrows.ts";
-import { paintLines, paintMargins, paintTicks } from "./paint-ground.ts";
-import { paintLabels, paintMoment, paintRemarks, paintVeil } from "./paint-moment.ts";
-import { KindPens } from "./kind-pens.ts";
+import { PALETTES } from "../../../core/picture/theme/index.ts";
+import { canvasPen } from "../../graph/paint/index.ts";
 import { ArrowStrips } from "./arrow-strips.ts";
-
-type Context = CanvasRenderingContext2D;
+import { paintSelected } from "./paint-arrows.ts";
+import { type DiagramStyle, paintDiagram } from "./paint-diagram.ts";
 
 export interface PaintedDiagram {
   readonly scene: DiagramScene;
@@ -34,39 +31,18 @@ export interface PaintedDiagram {
   readonly isRough: boolean;
 }
 
-export interface DiagramStyle {
-  readonly theme: ThemeName;
-  /** The data is out of date and must not look live. */
-  readonly greyed: boolean;
-}
-
 /** An arrow is identified by its first event. `text` describes it in a sentence. */
 export type DiagramTarget =
   | { readonly type: "arrow"; readonly seq: number; readonly text: string }
   | { readonly type: "node"; readonly uuid: string; readonly text: string };
 
 /** One painter serves one timeline. */
-export interface DiagramPainter {
-  resize(width: number, height: number, ratio: number): void;
-  paint(input: DiagramInput, style: DiagramStyle): PaintedDiagram;
-  /** The arrow or node under a point of the last frame. */
-  under(at: Point): DiagramTarget | undefined;
-}
-
-export function createDiagramPainter(
-  canvas: HTMLCanvasElement,
-  composer: DiagramComposer,
-): DiagramPainter {
-  return new DiagramCanvasPainter(canvas, composer);
-}
-
-class DiagramCanvasPainter implements DiagramPainter {
+export class DiagramPainter {
   readonly #canvas: HTMLCanvasElement;
-  readonly #context: Context | null;
+  readonly #context: CanvasRenderingContext2D | null;
   readonly #composer: DiagramComposer;
   readonly #strips = new ArrowStrips();
   readonly #selection = createArrows();
-  #pens: KindPens | undefined;
   #ratio = 1;
   #last: DiagramScene | undefined;
 
@@ -84,27 +60,17 @@ class DiagramCanvasPainter implements DiagramPainter {
     this.#canvas.height = h;
   }
 
-  paint(input: DiagramInput, { theme, greyed }: DiagramStyle): PaintedDiagram {
+  paint(input: DiagramInput, style: DiagramStyle): PaintedDiagram {
     const scene = this.#composer.composeGround(input);
     this.#last = scene;
     const arrow = this.#selectedIn(input);
     const selected = arrow === undefined ? undefined : { arrows: this.#selection, arrow };
-    const context = this.#context;
-    if (context !== null) {
-      const palette = PALETTES[theme];
-      this.#units(context);
-      context.fillStyle = palette.background;
-      context.fillRect(0, 0, scene.size.width, scene.size.height);
-      paintTicks(context, scene, palette);
-      this.#paintPlot(context, scene, input, theme, arrow);
-      if (greyed) veil(context, scene, palette.background);
-      paintMargins(context, scene, palette);
-      paintMoment(context, scene, palette, theme);
-    }
+    if (this.#context !== null) this.#draw(this.#context, scene, input, style, arrow);
     const { events, leftOut, isRough } = this.#strips;
     return { scene, selected, events, leftOut, isRough };
   }
 
+  /** The arrow or node under a point of the last frame. */
   under(at: Point): DiagramTarget | undefined {
     if (this.#last === undefined) return undefined;
     const { plot } = this.#last;
@@ -118,36 +84,39 @@ class DiagramCanvasPainter implements DiagramPainter {
     return lane && { type: "node", uuid: lane.uuid, text: laneText(lane) };
   }
 
-  #units(context: Context): void {
-    context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
-  }
-
-  #paintPlot(
-    context: Context,
+  #draw(
+    context: CanvasRenderingContext2D,
     scene: DiagramScene,
     input: DiagramInput,
-    theme: ThemeName,
+    look: DiagramStyle,
     selected: number | undefined,
   ): void {
-    const palette = PALETTES[theme];
-    const { orientation, kindName } = scene;
-    if (this.#pens?.theme !== theme) this.#pens = new KindPens(theme);
-    const pens = this.#pens;
-    const style = { pens, kindName, palette, orientation, ratio: this.#ratio };
-    const labels = new ArrowLabels(scene);
-    context.save();
-    clipTo(context, scene);
-    context.setTransform(1, 0, 0, 1, 0, 0);
-    const now = performance.now();
-    this.#strips.paint({ context, composer: this.#composer, input, style, labels, now });
-    this.#units(context);
-    // Lanes are drawn over the arrows: many arrows would hide them.
-    paintLines(context, scene, palette);
-    if (selected !== undefined) paintSelected(context, this.#selection, selected, style);
-    paintLabels(context, labels.list, palette);
-    paintVeil(context, scene, palette);
-    paintRemarks(context, scene, palette);
-    context.restore();
+    const [composer, ratio] = [this.#composer, this.#ratio];
+    const style = { theme: look.theme, kindName: scene.kindName, orientation: scene.orientation };
+    const pen = canvasPen(context);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    pen.rect({ x: 0, y: 0, ...scene.size }, PALETTES[look.theme].background);
+    paintDiagram(pen, scene, look, {
+      paintAll: () => {
+        const labels = new ArrowLabels(scene);
+        // Strips are placed in device pixels.
+        context.resetTransform();
+        this.#strips.paint({
+          context,
+          composer,
+          input,
+          style,
+          ratio,
+          labels,
+          now: performance.now(),
+        });
+        context.scale(ratio, ratio);
+        return labels.list;
+      },
+      paintSelected: () => {
+        if (selected !== undefined) paintSelected(pen, this.#selection, selected, style);
+      },
+    });
   }
 
   /** Composes the arrow of the selected event, which may stand for others too. */
@@ -166,27 +135,4 @@ class DiagramCanvasPainter implements DiagramPainter {
     }
     return undefined;
   }
-}
-
-/** Fades a diagram that is out of date. */
-function veil(context: Context, { size }: DiagramScene, color: string): void {
-  context.globalAlpha = 0.5;
-  context.fillStyle = color;
-  context.fillRect(0, 0, size.width, size.height);
-  context.globalAlpha = 1;
-}
-
-/** Clips to the plot and to the live time: arrows still in flight end there. */
-function clipTo(context: Context, scene: DiagramScene): void {
-  const { plot, size, livePosition, orientation } = scene;
-  const pad = 8;
-  context.beginPath();
-  if (orientation === "across") {
-    const end = Math.min(plot.x + plot.width + pad, livePosition + pad);
-    context.rect(plot.x - pad, plot.y - 4, Math.max(0, end - plot.x + pad), size.height);
-  } else {
-    const end = Math.min(plot.y + plot.height + pad, livePosition + pad);
-    context.rect(plot.x - pad, plot.y - pad, size.width, Math.max(0, end - plot.y + pad));
-  }
-  context.clip();
 }

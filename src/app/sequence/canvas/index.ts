@@ -1,6 +1,3 @@
-export {
-  type DiagramStyle,
-  type DiagramPainter,
-  type PaintedDiagram,
-  createDiagramPainter,
-} from "./diagram-painter.ts";
+export { DiagramPainter, type PaintedDiagram } from "./diagram-painter.ts";
+export { diagramSvg } from "./diagram-svg.ts";
+export type { DiagramStyle } from "./paint-diagram.ts";

@@ -1,9 +1,10 @@
 /** The full legend below the diagram: what colours, lines and arrows mean. */
 import type { CSSProperties, ReactNode } from "react";
-import { type LaneSegment, REPLY_DASH, lineStyleOf } from "../../../core/picture/diagram/index.ts";
+import { type LaneSegment, REPLY_DASH } from "../../../core/picture/diagram/index.ts";
 import {
   NODE_STATUSES,
   kindStyle,
+  lineStyleOf,
   statusCssColor,
   statusText,
 } from "../../../core/picture/theme/index.ts";

@@ -9,7 +9,7 @@ import {
   type DiagramSearch,
   createDiagramComposer,
 } from "../../../core/picture/diagram/index.ts";
-import { type DiagramStyle, type DiagramPainter, createDiagramPainter } from "../canvas/index.ts";
+import { type DiagramStyle, DiagramPainter } from "../canvas/index.ts";
 import {
   type PointerIntents,
   createTicker,
@@ -144,7 +144,7 @@ export class MountedDiagram {
     const timeline = session.fullTimeline;
     if (this.#diagram?.lines.timeline !== timeline) {
       const composer = createDiagramComposer(timeline);
-      const painter = createDiagramPainter(this.#canvas, composer);
+      const painter = new DiagramPainter(this.#canvas, composer);
       this.#diagram = { lines: new DiagramLines(session), composer, painter };
       this.#selectedEvent = undefined;
       this.#window.isFollowing = true;

@@ -1,6 +1,5 @@
 /** Draws the diagram as an SVG or PNG file. */
-import { diagramSvg } from "../../../core/picture/diagram/index.ts";
-import { createDiagramPainter } from "../canvas/index.ts";
+import { DiagramPainter, diagramSvg } from "../canvas/index.ts";
 import { canvasAsPng, sessionTitle } from "../../share/files/index.ts";
 import type { Session } from "../../store/index.ts";
 import { diagramText } from "../diagram.text.ts";
@@ -21,12 +20,12 @@ export async function diagramFile(
   const { composer, input, style } = picture;
   if (format === "svg") {
     const title = diagramText.fileTitle(sessionTitle(session));
-    const svg = diagramSvg(composer.compose(input), style.theme, title);
+    const svg = diagramSvg(composer.compose(input), style, title);
     return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
   }
   const canvas = document.createElement("canvas");
   // The first frame of a new painter is complete: it has no older one to stretch.
-  const painter = createDiagramPainter(canvas, composer);
+  const painter = new DiagramPainter(canvas, composer);
   painter.resize(input.size.width, input.size.height, PIXEL_RATIO);
   painter.paint(input, style);
   return { name: "raftglass-diagram.png", file: await canvasAsPng(canvas) };

@@ -1,25 +1,17 @@
-/** Words the caption of an image, and draws it on a canvas. */
+/** Words the caption of an image or a video. */
 import { displayText } from "../../../core/base/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
-import {
-  CAPTION_SIZE,
-  CAPTION_WIDTH,
-  type Caption,
-  type CaptionLayout,
-  kindsIn,
-  rolesIn,
-} from "../../../core/picture/svg/index.ts";
-import { PALETTES, type ThemeName } from "../../../core/picture/theme/index.ts";
+import { NODE_STATUSES } from "../../../core/picture/theme/index.ts";
 import { type View, instantFormat, leadershipSentence, viewHealth } from "../../store/index.ts";
+import type { Caption } from "./paint-caption.ts";
 import { sessionTitle } from "./session-title.ts";
 
 const RECORDS_SEARCHED = 2_000;
 
-/** Says who leads, or what is wrong, unless the title does: that may be of another moment. */
+/** Adds who leads or what is wrong, unless the title has it. The title may be of another time. */
 export function captionOf(view: View, title: string, scene?: Scene): Caption {
   const state = stateText(view);
-  const [what = ""] = state.split(/ for |:/);
-  const isInTitle = title.toLowerCase().includes(what.toLowerCase());
+  const isInTitle = title.toLowerCase().includes(stateGist(view).toLowerCase());
   const details = joined([timeText(view, 0), sourceText(view)]);
   return { title, details, ...(!isInTitle && { state }), ...legendOf(scene) };
 }
@@ -31,8 +23,16 @@ export function filmCaptionOf(view: View, title: string, scene: Scene): Caption 
   return { title, details, state, ...legendOf(scene), isFilm: true };
 }
 
+/** The kinds of message in flight, and the roles of the nodes. */
 function legendOf(scene: Scene | undefined): Pick<Caption, "kinds" | "roles"> {
-  return scene === undefined ? { kinds: [] } : { kinds: kindsIn(scene), roles: rolesIn(scene) };
+  if (scene === undefined) return { kinds: [] };
+  const { packets, nodes, kindName } = scene;
+  const numbers = new Set(packets.kind.subarray(0, packets.count));
+  const statuses = nodes.status.subarray(0, nodes.count);
+  return {
+    kinds: [...new Set([...numbers].map((kind) => kindName(kind)))].toSorted(),
+    roles: NODE_STATUSES.filter((_, status) => statuses.includes(status)),
+  };
 }
 
 function joined(parts: readonly string[]): string {
@@ -55,6 +55,14 @@ function stateText(view: View): string {
   return session === undefined ? "" : leadershipSentence(viewHealth(view, session.playheadTime()));
 }
 
+/** The state without its duration: “No leader”. A state that is only last known stays whole. */
+function stateGist(view: View): string {
+  const { session } = view;
+  if (session === undefined) return "";
+  const { age, headline } = viewHealth(view, session.playheadTime(), () => "");
+  return age === "" ? headline : stateText(view);
+}
+
 function lastChangeText({ session }: View): string {
   if (session === undefined) return "";
   const { timeline } = session;
@@ -64,57 +72,4 @@ function lastChangeText({ session }: View): string {
     if (sentence !== "") return displayText(sentence, 120);
   }
   return "";
-}
-
-/** `top`: where the image ends, in pixels of the canvas. */
-export function drawCaption(
-  context: CanvasRenderingContext2D,
-  layout: CaptionLayout,
-  top: number,
-  theme: ThemeName,
-): void {
-  const scale = context.canvas.width / CAPTION_WIDTH;
-  const { background, edge } = PALETTES[theme];
-  context.save();
-  context.translate(0, top);
-  context.scale(scale, scale);
-  context.fillStyle = background;
-  // Down to the edge, where the canvas was rounded up.
-  context.fillRect(0, 0, CAPTION_WIDTH, layout.height + 4);
-  context.globalAlpha = 0.3;
-  context.fillStyle = edge;
-  context.fillRect(0, 0, CAPTION_WIDTH, 1);
-  context.globalAlpha = 1;
-  context.textBaseline = "alphabetic";
-  context.textAlign = "left";
-  context.direction = "ltr";
-  for (const { x, y, text, isBold, color } of layout.texts) {
-    context.font = `${isBold ? 600 : 400} ${CAPTION_SIZE}px system-ui, sans-serif`;
-    context.fillStyle = color;
-    context.fillText(text, x, y, CAPTION_WIDTH - x);
-  }
-  for (const {
-    x,
-    y,
-    d,
-    fill,
-    stroke,
-    strokeWidth = 1,
-    dash = [],
-    scale: size = 1,
-  } of layout.symbols) {
-    context.save();
-    context.translate(x, y);
-    context.scale(size, size);
-    context.lineWidth = strokeWidth;
-    context.setLineDash([...dash]);
-    const outline = new Path2D(d);
-    context.fillStyle = fill;
-    context.strokeStyle = stroke;
-    // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- a canvas is no array
-    if (fill !== "none") context.fill(outline);
-    context.stroke(outline);
-    context.restore();
-  }
-  context.restore();
 }

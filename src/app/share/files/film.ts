@@ -1,11 +1,11 @@
 /** Records a video of the graph with its caption: in real time, while the page is visible. */
 import { instant } from "../../../core/base/index.ts";
-import { CAPTION_WIDTH, captionLayout } from "../../../core/picture/svg/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
-import { createScenePainter } from "../../graph/paint/index.ts";
+import { ScenePainter, canvasPen } from "../../graph/paint/index.ts";
 import type { Actions, ViewStore } from "../../store/index.ts";
-import { drawCaption, filmCaptionOf } from "./caption.ts";
+import { filmCaptionOf } from "./caption.ts";
 import type { ImageComposer } from "./image-scene.ts";
+import { captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
 import type { Stretch } from "./stretch.ts";
 import { withDuration } from "./webm-duration.ts";
 
@@ -145,7 +145,7 @@ async function record(stretch: Stretch, deps: FilmDeps, over: AbortSignal): Prom
 function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => void {
   const { view, composer, theme, title } = deps;
   const graph = document.createElement("canvas");
-  const painter = createScenePainter(graph);
+  const painter = new ScenePainter(graph);
   const context = canvas.getContext("2d");
   if (context === null) throw new Error("Not enough memory for a video.");
   let graphHeight = 0;
@@ -157,16 +157,16 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
     const { width, height } = scene.size;
     painter.resize(width, height, Math.max(1, WIDTH / width));
     painter.paint(scene, backdropChanged);
-    const layout = captionLayout(filmCaptionOf(state, title, scene), theme);
+    const layout = captionLayout(filmCaptionOf(state, title, scene));
     if (graphHeight === 0) {
       // One size for the whole film, whoever joins; encoders want it even.
       canvas.width = 2 * Math.ceil(graph.width / 2);
       graphHeight = (canvas.width * height) / width;
-      const whole = graphHeight + (layout.height * canvas.width) / CAPTION_WIDTH;
+      const whole = graphHeight + captionHeight(layout, canvas.width);
       canvas.height = 2 * Math.ceil(whole / 2);
     }
     context.drawImage(graph, 0, 0, canvas.width, graphHeight);
-    drawCaption(context, layout, graphHeight, theme);
+    paintCaption(canvasPen(context), layout, { width: canvas.width, height: graphHeight }, theme);
   };
 }
 

@@ -1,16 +1,12 @@
 /** Images with a caption: the graph, or the diagram of messages, as canvas, PNG and SVG. */
-import {
-  CAPTION_WIDTH,
-  type Caption,
-  captionLayout,
-  pictureSvg,
-  withCaption,
-} from "../../../core/picture/svg/index.ts";
+import { extendedSvg, sizeOfSvg } from "../../../core/picture/pen/svg-pen.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
-import { createScenePainter } from "../../graph/paint/index.ts";
+import { ScenePainter, canvasPen } from "../../graph/paint/index.ts";
 import { type View, leadershipSentence, viewHealth } from "../../store/index.ts";
-import { captionOf, drawCaption } from "./caption.ts";
+import { captionOf } from "./caption.ts";
+import { pictureSvg } from "./graph-svg.ts";
+import { type Caption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
 import { sessionTitle } from "./session-title.ts";
 
 /** Pixels of the PNG per unit of the scene: sharp on a large screen. */
@@ -24,7 +20,7 @@ export function drawGraphImage(
   ratio: number,
 ): void {
   const graph = document.createElement("canvas");
-  const painter = createScenePainter(graph);
+  const painter = new ScenePainter(graph);
   painter.resize(scene.size.width, scene.size.height, ratio);
   painter.paint(scene, true);
   drawCaptioned(canvas, graph, caption, scene.theme);
@@ -36,13 +32,21 @@ export function drawCaptioned(
   caption: Caption,
   theme: ThemeName,
 ): void {
-  const layout = captionLayout(caption, theme);
+  const layout = captionLayout(caption);
   canvas.width = image.width;
-  canvas.height = image.height + Math.ceil((layout.height * image.width) / CAPTION_WIDTH);
+  canvas.height = image.height + Math.ceil(captionHeight(layout, image.width));
   const context = canvas.getContext("2d");
   if (context === null) return;
   context.drawImage(image, 0, 0);
-  drawCaption(context, layout, image.height, theme);
+  paintCaption(canvasPen(context), layout, image, theme);
+}
+
+/** Puts a caption below an SVG image of the graph or the diagram. */
+export function withCaption(svg: string, caption: Caption, theme: ThemeName): string {
+  const image = sizeOfSvg(svg);
+  const layout = captionLayout(caption);
+  const size = { ...image, height: image.height + captionHeight(layout, image.width) };
+  return extendedSvg(svg, size, (pen) => paintCaption(pen, layout, image, theme));
 }
 
 /** Rejects if the picture is too large for the browser. */
@@ -58,5 +62,5 @@ export function graphSvg(scene: Scene, view: View, title: string): string {
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
   const svg = pictureSvg(scene, name, description);
-  return withCaption({ svg, ...scene.size }, captionOf(view, title, scene), scene.theme);
+  return withCaption(svg, captionOf(view, title, scene), scene.theme);
 }

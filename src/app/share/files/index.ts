@@ -1,7 +1,14 @@
 export { captionOf } from "./caption.ts";
 export { type Film, startFilm, filmType, filmedStretch } from "./film.ts";
 export { type ImageComposer, createImageComposer } from "./image-scene.ts";
-export { PNG_RATIO, canvasAsPng, drawCaptioned, drawGraphImage, graphSvg } from "./image-file.ts";
+export {
+  PNG_RATIO,
+  canvasAsPng,
+  drawCaptioned,
+  drawGraphImage,
+  graphSvg,
+  withCaption,
+} from "./image-file.ts";
 export { type ReplayRecording, createReplayPage } from "./page-file.ts";
 export { reportOf } from "./session-report.ts";
 export { sessionTitle } from "./session-title.ts";

@@ -1,5 +1,4 @@
 /** Draws and saves images of the graph and of the sequence diagram, each with its caption. */
-import { withCaption } from "../../../core/picture/svg/index.ts";
 import {
   PNG_RATIO,
   canvasAsPng,
@@ -7,6 +6,7 @@ import {
   drawCaptioned,
   drawGraphImage,
   graphSvg,
+  withCaption,
 } from "../files/index.ts";
 import type { View } from "../../store/index.ts";
 import { shareText } from "../export.text.ts";
@@ -61,9 +61,7 @@ async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
     return graphSvg(scene, state, title);
   }
   const svg = await (await diagramFile("svg")).text();
-  const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
-  const size = { width: Number(width), height: Number(height) };
-  return withCaption({ svg, ...size }, captionOf(state, title), theme);
+  return withCaption(svg, captionOf(state, title), theme);
 }
 
 async function diagramFile(format: DiagramFormat): Promise<Blob> {

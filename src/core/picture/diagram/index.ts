@@ -17,7 +17,6 @@ export {
 export { arrowUnder, laneUnder } from "./diagram-hit.ts";
 export { type ArrowLabel, ArrowLabels } from "./arrow-labels.ts";
 export { furthestScroll, laneSpacing, lanesThatFit } from "./diagram-lanes.ts";
-export { lineStyleOf } from "./line-style.ts";
 export { type EventMatcher, createEventMatcher } from "./event-matcher.ts";
 export {
   ARROW_FLAG,
@@ -36,9 +35,7 @@ export {
   quoted,
 } from "./diagram-search.ts";
 export { REPLY_DASH, outcomeStrokes, loopCurve, footRing, arrowShape } from "./arrow-shapes.ts";
-export { diagramSvg } from "./svg/diagram-svg.ts";
 export { NodeTerms } from "./node-terms.ts";
 export { arrowText, laneText } from "./diagram-text.ts";
 export { type TimeWindow, spanOf } from "../axis/time-window.ts";
-export { element, linePath, textElement } from "./svg/xml.ts";
 export { type CutName, lettersThatFit } from "../../stream/cluster/index.ts";

@@ -7,14 +7,14 @@ export {
 } from "./message-kind.ts";
 export {
   type FillPattern,
-  type LineStyle,
   NODE_STATUSES,
   STATUS_STYLES,
   hinderedRing,
+  lineStyleOf,
   type ShapePart,
   type ThemeName,
   shapeStroke,
   statusText,
 } from "./node-status.ts";
-export { PALETTES, type Palette, statusCssColor } from "./palette.ts";
+export { FONT, PALETTES, type Palette, statusCssColor } from "./palette.ts";
 export { circlePath, crossPath, polygonPath } from "./paths.ts";

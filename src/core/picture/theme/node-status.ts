@@ -188,6 +188,11 @@ export function statusText(status: NodeStatus, isOld = false): string {
   return isOld && status !== "unknown" ? `${text}, last known` : text;
 }
 
+/** A node's line in the diagram. `blind`: there was no connection. */
+export function lineStyleOf(status: NodeStatus | "blind"): LineStyle {
+  return status === "blind" ? { width: 1, dash: [1, 7] } : STATUS_STYLES[status].line;
+}
+
 /** The width of a node's lines in the graph. */
 export function shapeStroke(radius: number): number {
   return Math.max(1, Math.min(2.5, radius * 0.2));

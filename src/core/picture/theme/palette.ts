@@ -1,6 +1,8 @@
-/** The colours of both themes. A test compares them with those in styles/tokens.css. */
+/** The font, and both themes' colours. A test compares the colours with styles/tokens.css. */
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import { NODE_STATUSES, STATUS_STYLES, type ThemeName } from "./node-status.ts";
+
+export const FONT = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
 export interface Palette {
   readonly background: string;

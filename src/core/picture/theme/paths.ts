@@ -2,10 +2,10 @@
 
 const round = (value: number): number => Math.round(value * 100) / 100;
 
-/** Clockwise from the right, as a canvas draws an arc. */
-export function circlePath(radius: number): string {
-  const r = round(radius);
-  return `M${r} 0A${r} ${r} 0 1 1 -${r} 0A${r} ${r} 0 1 1 ${r} 0Z`;
+/** A circle, or with two radii an ellipse. Clockwise from the right, as a canvas draws an arc. */
+export function circlePath(radius: number, radiusY = radius): string {
+  const [x, y] = [round(radius), round(radiusY)];
+  return `M${x} 0A${x} ${y} 0 1 1 -${x} 0A${x} ${y} 0 1 1 ${x} 0Z`;
 }
 
 /** A regular polygon with a corner at the top; `reach`: from the middle to a corner. */

@@ -1,6 +1,11 @@
 /** Draws the overlay on its own canvas. */
 import type { NetworkCut } from "../../../../core/picture/scene/index.ts";
-import { PALETTES, type Palette, type ThemeName } from "../../../../core/picture/theme/index.ts";
+import {
+  FONT,
+  PALETTES,
+  type Palette,
+  type ThemeName,
+} from "../../../../core/picture/theme/index.ts";
 import { NETWORK_CUT } from "../../network-cut.text.ts";
 import { NO_GROUP, type OverlayScene, VOTE, VOTES_DRAWN } from "./compose-overlay.ts";
 
@@ -119,7 +124,7 @@ function drawGroup({ context, scene, palette }: Painting, i: number): void {
   circle(context, x, y, 8);
   context.fill();
   context.fillStyle = palette.background;
-  context.font = "700 11px system-ui, sans-serif";
+  context.font = `700 11px ${FONT}`;
   context.textAlign = "center";
   context.textBaseline = "middle";
   context.fillText(String.fromCodePoint(65 + (group % 26)), x, y + 0.5);
@@ -136,7 +141,7 @@ function drawNetworkCut({ context, palette }: Painting, { lines, text }: Network
   }
   context.stroke();
   context.setLineDash([]);
-  context.font = "700 14px system-ui, sans-serif";
+  context.font = `700 14px ${FONT}`;
   context.textAlign = "center";
   context.textBaseline = "middle";
   // Legible where a line passes behind it.

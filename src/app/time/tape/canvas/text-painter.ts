@@ -1,12 +1,11 @@
 /** Paints the texts and thin lines of the tape. */
 import { lettersThatFit } from "../../../../core/stream/cluster/index.ts";
-import type { Palette } from "../../../../core/picture/theme/index.ts";
+import { FONT, type Palette } from "../../../../core/picture/theme/index.ts";
 import type { TapeScene, TapeStrip } from "../../../../core/picture/tape/index.ts";
 import type { TapeColors } from "./tape-colors.ts";
 
 type Context = CanvasRenderingContext2D;
 
-const FONT = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 const SIZE = 12;
 /** Between a name and its lane. */
 const NAME_GAP = 12;

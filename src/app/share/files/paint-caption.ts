@@ -1,21 +1,18 @@
 /**
- * The caption below a shared image: title, time of day, cluster, and a legend of roles and kinds.
- * As data, in units of which the image is `CAPTION_WIDTH` wide, for canvas and SVG alike.
+ * Lays out and paints the caption below a shared image: title, time of day, cluster, and a legend
+ * of roles and kinds. In its units, every image is `CAPTION_WIDTH` wide.
  */
-import { displayText } from "../../base/index.ts";
-import type { NodeStatus } from "../../stream/cluster/index.ts";
-import { isReply, requestKindOf } from "../../stream/protocol/index.ts";
-import type { Scene } from "../scene/index.ts";
+import { type Point, type Size, displayText } from "../../../core/base/index.ts";
+import type { Pen } from "../../../core/picture/pen/pen.ts";
+import { paintKindSymbol, paintStatusIcon } from "../../../core/picture/pen/symbols.ts";
 import {
   ITS_REPLY,
-  type KindStyle,
-  NODE_STATUSES,
   PALETTES,
   STATUS_STYLES,
   type ThemeName,
-  kindStyle,
-  packetPath,
-} from "../theme/index.ts";
+} from "../../../core/picture/theme/index.ts";
+import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
+import { isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
 
 export interface Caption {
   readonly title: string;
@@ -29,25 +26,12 @@ export interface Caption {
   readonly isFilm?: true;
 }
 
-export interface CaptionText {
-  readonly x: number;
-  readonly y: number;
+interface CaptionText extends Point {
   readonly text: string;
   readonly isBold: boolean;
-  readonly color: string;
 }
 
-export interface CaptionSymbol {
-  readonly x: number;
-  readonly y: number;
-  /** A path around its middle. */
-  readonly d: string;
-  readonly fill: string;
-  readonly stroke: string;
-  readonly strokeWidth?: number;
-  readonly dash?: readonly number[] | undefined;
-  readonly scale?: number;
-}
+type CaptionSymbol = Point & ({ readonly kind: string } | { readonly role: NodeStatus });
 
 export interface CaptionLayout {
   readonly height: number;
@@ -56,29 +40,31 @@ export interface CaptionLayout {
 }
 
 export const CAPTION_WIDTH = 328;
-export const CAPTION_SIZE = 12;
+const TEXT_SIZE = 12;
 const MARGIN = 12;
 const LINE = 16;
 const SYMBOL = 4;
-/** The icons of roles are made for a box of 20. */
 const ICON_SCALE = 0.55;
 const SYMBOL_GAP = 12;
 const KIND_GAP = 8;
-/** Of a letter, as wide as most are in any system's font: nothing may run into each other. */
+/** The assumed width of a letter: generous for any system's font, so that texts don't collide. */
 const LETTER = { usual: 6.3, bold: 6.9 };
 const TITLE_LENGTH = 200;
 const KIND_LENGTH = 40;
 
-export function captionLayout(
-  { title, details, state, kinds, roles = [], isFilm }: Caption,
-  theme: ThemeName,
-): CaptionLayout {
-  const palette = PALETTES[theme];
+export function captionLayout({
+  title,
+  details,
+  state,
+  kinds,
+  roles = [],
+  isFilm,
+}: Caption): CaptionLayout {
   const room = CAPTION_WIDTH - 2 * MARGIN;
   const texts: CaptionText[] = [];
   const symbols: CaptionSymbol[] = [];
   const write = (text: string, x: number, y: number, isBold = false): void => {
-    texts.push({ x, y, text, isBold, color: isBold ? palette.ink : palette.muted });
+    texts.push({ x, y, text, isBold });
   };
   const lines = wrapped(displayText(title, TITLE_LENGTH), room / LETTER.bold);
   let y = 0;
@@ -98,7 +84,7 @@ export function captionLayout(
   if (!isBeside) y += LINE;
   for (const part of legend) {
     if (x + part.width - KIND_GAP > CAPTION_WIDTH - MARGIN + 0.1) break;
-    symbols.push(symbolOf(kindStyle(part.kind), x + SYMBOL, y - SYMBOL, theme));
+    symbols.push({ kind: part.kind, x: x + SYMBOL, y: y - SYMBOL });
     write(part.name, x + SYMBOL_GAP, y);
     x += part.width;
   }
@@ -111,43 +97,34 @@ export function captionLayout(
       if (isFilm === true) break;
       [x, y] = [MARGIN, y + LINE];
     }
-    symbols.push(...iconOf(role, x + SYMBOL, y - SYMBOL, theme));
+    symbols.push({ role, x: x + SYMBOL, y: y - SYMBOL });
     write(text, x + SYMBOL_GAP, y);
     x += needed + 1.5 * KIND_GAP;
   }
   return { height: y + 8, texts, symbols };
 }
 
-/** The kinds of message in flight; a reply only where its request is not. */
-export function kindsIn({ packets, kindName }: Pick<Scene, "packets" | "kindName">): string[] {
-  const numbers = new Set(packets.kind.subarray(0, packets.count));
-  const names = new Set([...numbers].map((kind) => kindName(kind)));
-  return [...names].toSorted();
+/** The caption's height below an image of that width, in the image's units. */
+export function captionHeight({ height }: CaptionLayout, imageWidth: number): number {
+  return (height * imageWidth) / CAPTION_WIDTH;
 }
 
-export function rolesIn({ nodes }: Pick<Scene, "nodes">): readonly NodeStatus[] {
-  const shown = nodes.status.subarray(0, nodes.count);
-  return NODE_STATUSES.filter((_, status) => shown.includes(status));
-}
-
-function iconOf(role: NodeStatus, x: number, y: number, theme: ThemeName): CaptionSymbol[] {
-  const color = PALETTES[theme].status[role];
-  return STATUS_STYLES[role].icon.map(({ d = "", fill, stroke = 1, dash }) => ({
-    x,
-    y,
-    d,
-    fill: fill === undefined ? "none" : color,
-    stroke: color,
-    strokeWidth: stroke,
-    dash,
-    scale: ICON_SCALE,
-  }));
-}
-
-function symbolOf({ shape, hollow, color }: KindStyle, x: number, y: number, theme: ThemeName) {
-  const stroke = color[theme];
-  const fill = hollow ? PALETTES[theme].background : stroke;
-  return { x, y, d: packetPath(shape, SYMBOL), fill, stroke };
+export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme: ThemeName): void {
+  const { background, edge, ink, muted } = PALETTES[theme];
+  const area = { x: 0, y: 0, width: CAPTION_WIDTH };
+  pen.group({ name: "caption", y: image.height, scale: image.width / CAPTION_WIDTH }, () => {
+    // A little higher than the caption, because a canvas is rounded up to whole pixels.
+    pen.rect({ ...area, height: layout.height + 4 }, background);
+    pen.rect({ ...area, height: 1 }, edge, 0.3);
+    for (const { x, y, text, isBold } of layout.texts) {
+      const look = isBold ? { weight: 600, color: ink } : { color: muted };
+      pen.text(text, x, y, { ...look, size: TEXT_SIZE, maxWidth: CAPTION_WIDTH - x });
+    }
+    for (const { x, y, ...symbol } of layout.symbols) {
+      if ("role" in symbol) paintStatusIcon(pen, symbol.role, { x, y, scale: ICON_SCALE }, theme);
+      else paintKindSymbol(pen, symbol.kind, { x, y, size: SYMBOL, width: 1 }, theme);
+    }
+  });
 }
 
 function cut(text: string, room: number): string {

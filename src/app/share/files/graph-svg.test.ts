@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { instant } from "../../base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
-import { createLayout } from "../layout/index.ts";
-import { INITIAL_CAMERA, createSceneComposer } from "../scene/index.ts";
-import { createTimeline } from "../../stream/timeline/index.ts";
-import { pictureSvg } from "./picture-svg.ts";
+import { instant } from "../../../core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
+import { createLayout } from "../../../core/picture/layout/index.ts";
+import { INITIAL_CAMERA, createSceneComposer } from "../../../core/picture/scene/index.ts";
+import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { pictureSvg } from "./graph-svg.ts";
 
 const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;
 
@@ -75,5 +75,5 @@ test("a leader that is cut off has a dashed ring, and its label says so", () => 
   expect(picture().svg).not.toMatch(ring);
   const { svg } = picture("leader|isolated");
   expect(svg).toMatch(ring);
-  expect(svg).toContain(">cut off</tspan>");
+  expect(svg).toContain(">cut off</text>");
 });

@@ -1,34 +1,32 @@
 import { describe, expect, test } from "vitest";
-import { NODE_STATUSES, STATUS_STYLES } from "../theme/index.ts";
-import { CAPTION_WIDTH, type Caption, captionLayout } from "./caption.ts";
-import { withCaption } from "./caption-svg.ts";
+import { svgFile } from "../../../core/picture/pen/svg-pen.ts";
+import { NODE_STATUSES, STATUS_STYLES } from "../../../core/picture/theme/index.ts";
+import { CAPTION_WIDTH, type Caption, captionLayout } from "./paint-caption.ts";
+import { withCaption } from "./image-file.ts";
 
 const CAPTION: Caption = {
   title: "node-4 went down: no leader for 3.7 s",
   details: "14:31:49 UTC · pfsd-1",
   kinds: ["request-vote"],
 };
-const IMAGE = {
-  svg: '<svg xmlns="http://www.w3.org/2000/svg" width="9"><title>run</title><desc>d</desc></svg>',
-  width: 656,
-  height: 256,
-};
+const ABOUT = { title: "run", description: "d", background: "#fff" };
+const IMAGE = svgFile({ ...ABOUT, size: { width: 656, height: 256 } }, () => undefined);
 
 const textsOf = (caption: Caption): readonly string[] =>
-  captionLayout(caption, "light").texts.map(({ text }) => text);
+  captionLayout(caption).texts.map(({ text }) => text);
 
 describe("the caption of an image", () => {
   test("says title, time of day, cluster, and what the symbols mean", () => {
     expect(textsOf(CAPTION)).toEqual([CAPTION.title, CAPTION.details, "request-vote"]);
-    expect(captionLayout(CAPTION, "light").symbols).toHaveLength(1);
+    expect(captionLayout(CAPTION).symbols).toHaveLength(1);
   });
 
   test("explains each role, but a film keeps its height", () => {
     const all = { ...CAPTION, roles: NODE_STATUSES };
     expect(textsOf(all).slice(3)).toEqual(NODE_STATUSES.map((role) => STATUS_STYLES[role].text));
     const film = { ...all, isFilm: true } as const;
-    const { height } = captionLayout({ ...film, roles: ["leader"] }, "light");
-    expect(captionLayout(film, "light").height).toBe(height);
+    const { height } = captionLayout({ ...film, roles: ["leader"] });
+    expect(captionLayout(film).height).toBe(height);
   });
 
   test("breaks a long title into two lines, and cuts a longer one", () => {
@@ -41,7 +39,7 @@ describe("the caption of an image", () => {
 
   test("names no more kinds than there is room for", () => {
     const kinds = Array.from({ length: 50 }, (_, n) => `kind-of-message-${n}`);
-    const { texts, symbols } = captionLayout({ ...CAPTION, kinds }, "dark");
+    const { texts, symbols } = captionLayout({ ...CAPTION, kinds });
     expect(symbols.length).toBeLessThan(4);
     for (const { x } of texts) expect(x).toBeLessThan(CAPTION_WIDTH);
   });
@@ -51,7 +49,8 @@ describe("the caption of an image", () => {
     const svg = withCaption(IMAGE, { ...CAPTION, title }, "light");
     for (const sign of ["<script", "\u202e"]) expect(svg).not.toContain(sign);
     expect(svg).toContain("&lt;script&gt;");
-    expect(svg).toMatch(/^<svg[^>]*>\s*<title>run<\/title><desc>d<\/desc>/);
+    expect(svg).toMatch(/^<svg[^>]*>\s*<title>run<\/title>\s*<desc>d<\/desc>/);
     expect(svg.match(/<title>/g)).toHaveLength(1);
+    expect(svg).toContain('viewBox="0 0 656 336"');
   });
 });

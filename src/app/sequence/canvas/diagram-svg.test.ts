@@ -1,6 +1,17 @@
-import { describe, expect, it } from "vitest";
-import { createDiagramFixture } from "../../../../../testing/core/diagram-fixture.ts";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { FakeCanvas } from "../../../../testing/app/fake-canvas.ts";
+import { createDiagramFixture } from "../../../../testing/core/diagram-fixture.ts";
 import { diagramSvg } from "./diagram-svg.ts";
+
+const LIGHT = { theme: "light", greyed: false } as const;
+
+beforeEach(() => {
+  vi.stubGlobal("document", { createElement: () => new FakeCanvas() });
+});
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
 
 interface Element {
   readonly name: string;
@@ -100,9 +111,9 @@ describe("the SVG", () => {
   it("is well-formed whatever names and kinds hold, and holds them as text", () => {
     const fixture = hostile();
     const scene = fixture.scene(0, 1_000);
-    const svg = parsed(diagramSvg(scene, "light", HOSTILE.join(" ")));
+    const svg = parsed(diagramSvg(scene, LIGHT, HOSTILE.join(" ")));
     expect(svg.name).toBe("svg");
-    const names = new Set("svg title desc defs clipPath rect g path text tspan circle".split(" "));
+    const names = new Set("svg title desc clipPath rect g path text".split(" "));
     const elements = (element: Element): Element[] => [
       element,
       ...element.children.flatMap(elements),
@@ -112,10 +123,11 @@ describe("the SVG", () => {
         !names.has(name) || [...attributes.keys()].some((key) => key.startsWith("on")),
     );
     expect(foreign).toEqual([]);
-    const texts = all(svg, "tspan").map(({ text }) => text);
-    expect(texts).toContain(HOSTILE[0]);
-    expect(texts).toContain(HOSTILE[1]);
-    expect(texts).toContain(HOSTILE[4]);
+    // A long name is cut beside its lane, and whole in its title.
+    const titles = all(svg, "title").map(({ text }) => text);
+    expect(titles).toContain(`${HOSTILE[0]}, leader`);
+    expect(titles).toContain(`${HOSTILE[1]}, candidate`);
+    expect(all(svg, "text").map(({ text }) => text)).toContain(HOSTILE[4]);
   });
 
   it("has a title for each arrow, a line for each node, and says what a fold stands for", () => {
@@ -127,7 +139,9 @@ describe("the SVG", () => {
     for (let n = 0; n < 38; n++) fixture.send(505 + n / 10, "a", "b");
     fixture.become(700, "b", "inactive");
     fixture.pass(1_000);
-    const svg = parsed(diagramSvg(fixture.scene(0, 1_000), "dark", "Two nodes"));
+    const svg = parsed(
+      diagramSvg(fixture.scene(0, 1_000), { ...LIGHT, theme: "dark" }, "Two nodes"),
+    );
     const titles = all(svg, "title").map(({ text }) => text);
     expect(titles).toEqual([
       "Two nodes",
@@ -135,24 +149,22 @@ describe("the SVG", () => {
       "heartbeat from a to b, at 00:00.200, latency unknown, lost",
       "heartbeat from b to itself, at 00:00.300, latency unknown",
       "38 heartbeats from a to b, from 00:00.505 to 00:00.508, latency unknown",
-      "leader",
-      "down",
+      "a, leader",
+      "b, down",
     ]);
     const texts = all(svg, "text").map(({ text }) => text);
     expect(texts).toContain("38 heartbeats");
-    expect(all(svg, "tspan").map(({ text }) => text)).toEqual(["a", "b"]);
-    // In the colour of the text: the signs beside the names.
-    const lines = all(svg, "path").filter(
-      (path) => path.attributes.get("stroke") !== "currentColor",
-    );
-    const dashed = lines.filter(({ attributes }) => attributes.has("stroke-dasharray"));
-    expect(dashed.map(({ attributes }) => attributes.get("d"))).toEqual(["M816 251H1116"]);
-    // Each arrow that stands where it was seen has its ring, but the loop.
-    expect(all(svg, "circle")).toHaveLength(2);
+    expect(texts.slice(-2)).toEqual(["a", "b"]);
+    const plot = all(svg, "g").find(({ attributes }) => attributes.has("clip-path"))!;
+    const paths = all(plot, "path").map(({ attributes }) => attributes);
+    const dashed = paths.filter((path) => path.has("stroke-dasharray"));
+    expect(dashed.map((path) => path.get("d"))).toEqual(["M816 251L1116 251"]);
+    // Each arrow without a latency has a ring, except for the loop.
+    expect(paths.filter((path) => path.get("d")?.includes("A"))).toHaveLength(2);
   });
 
   it("of nothing at all is a picture too", () => {
-    const svg = parsed(diagramSvg(createDiagramFixture().scene(0, 1_000), "light", "Nothing"));
+    const svg = parsed(diagramSvg(createDiagramFixture().scene(0, 1_000), LIGHT, "Nothing"));
     expect(all(svg, "desc")[0]?.text).toMatch(/^A line for each of 0 nodes/);
   });
 });

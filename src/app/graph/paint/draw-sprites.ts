@@ -1,0 +1,131 @@
+/** Puts sprites on the raster: nodes, packets, and on top the names and important nodes. */
+import { NODE_FLAG, type Scene, packetSize } from "../../../core/picture/scene/index.ts";
+import { NODE_STATUSES, PALETTES, type Palette } from "../../../core/picture/theme/index.ts";
+import { nodeLabelOf } from "./node-glyph.ts";
+import { DETAIL } from "./packet-glyph.ts";
+import { type Raster, type Sprite, blit } from "./raster.ts";
+import type { SpriteCache } from "./sprite-cache.ts";
+
+/** With more nodes than this, all tiles count as changed. */
+const MANY_NODES = 400;
+const FOREMOST_RADIUS = 10;
+const FOREMOST_MOST = 16;
+const LEADER = NODE_STATUSES.indexOf("leader");
+
+export function drawNodes(raster: Raster, scene: Scene, cache: SpriteCache, ratio: number): void {
+  const { nodes } = scene;
+  const palette = PALETTES[scene.theme];
+  if (nodes.count > MANY_NODES) raster.tiles.all = true;
+  const glyphOf = glyphsOf(scene, cache, palette);
+  for (let i = 0; i < nodes.count; i++) {
+    blit(raster, glyphOf(i, 1), (nodes.x[i] ?? 0) * ratio, (nodes.y[i] ?? 0) * ratio);
+  }
+}
+
+/** Draws names, leaders, and the selected and hovered nodes on top. */
+export function drawForemost(
+  raster: Raster,
+  scene: Scene,
+  cache: SpriteCache,
+  ratio: number,
+): void {
+  const { nodes } = scene;
+  const glyphOf = glyphsOf(scene, cache, PALETTES[scene.theme]);
+  let drawn = 0;
+  for (let i = 0; i < nodes.count && drawn < FOREMOST_MOST; i++) {
+    if (!isForemost(scene, i)) continue;
+    drawn += 1;
+    const glyph = glyphOf(i, FOREMOST_RADIUS);
+    blit(raster, glyph, (nodes.x[i] ?? 0) * ratio, (nodes.y[i] ?? 0) * ratio);
+  }
+  for (const label of scene.labels) {
+    blit(raster, cache.label(nodeLabelOf(scene, label)), label.x * ratio, label.y * ratio);
+  }
+}
+
+function isForemost({ nodes }: Scene, i: number): boolean {
+  const isPicked = ((nodes.flags[i] ?? 0) & (NODE_FLAG.selected | NODE_FLAG.hovered)) !== 0;
+  return isPicked || nodes.status[i] === LEADER;
+}
+
+/** Caches the glyphs of one scene by status, flags and radius. */
+function glyphsOf(
+  { nodes, greyed }: Scene,
+  cache: SpriteCache,
+  palette: Palette,
+): (node: number, leastRadius: number) => Sprite {
+  const known: Sprite[] = [];
+  return (node, leastRadius) => {
+    // Whole pixels, so that a zoom needs few sprites.
+    const radius = Math.round(Math.max(leastRadius, nodes.radii[node] ?? 0));
+    const status = nodes.status[node] ?? 0;
+    const flags = (nodes.flags[node] ?? 0) & ~NODE_FLAG.labelAbove;
+    return (known[(status * 64 + flags) * 64 + radius] ??= cache.glyph({
+      status: NODE_STATUSES[status] ?? "unknown",
+      flags,
+      radius,
+      palette,
+      greyed,
+    }));
+  };
+}
+
+/** More packets than this are drawn as specks. */
+const MANY_PACKETS = 2_500;
+/** With more packets than this tails are short. */
+const CROWD = 400;
+/** With more packets than this there are no tails while everything moves. */
+const MANY_IN_MOTION = 300;
+
+/** `isRough`: everything moves, and speed matters more than detail. */
+export function drawPackets(
+  raster: Raster,
+  scene: Scene,
+  cache: SpriteCache,
+  ratio: number,
+  isRough: boolean,
+): void {
+  const { packets } = scene;
+  const { x, y, kind: kinds, direction } = packets;
+  if (packets.count > MANY_PACKETS) drawAlike(raster, scene, cache, ratio, 0);
+  else if (isRough && packets.count > MANY_IN_MOTION) {
+    drawAlike(raster, scene, cache, ratio, packetSize(scene.nodes.radius));
+  } else {
+    const size = packetSize(scene.nodes.radius);
+    const detail = packets.count > CROWD ? DETAIL.less : DETAIL.full;
+    for (let i = 0; i < packets.count; i++) {
+      const sprite = cache.packet(scene.kindName(kinds[i] ?? 0), size, detail, direction[i] ?? 0);
+      blit(raster, sprite, (x[i] ?? 0) * ratio, (y[i] ?? 0) * ratio);
+    }
+  }
+}
+
+/** Draws messages that were lost, crossed out. */
+export function drawCrosses(raster: Raster, scene: Scene, cache: SpriteCache, ratio: number): void {
+  const size = packetSize(scene.nodes.radius);
+  for (const { x, y, kind, direction } of scene.crosses) {
+    const sprite = cache.packet(scene.kindName(kind), size, DETAIL.least, direction);
+    blit(raster, sprite, x * ratio, y * ratio);
+    blit(raster, cache.cross(size), x * ratio, y * ratio);
+  }
+}
+
+/** Draws all packets of a kind alike, without a tail. */
+function drawAlike(
+  raster: Raster,
+  scene: Scene,
+  cache: SpriteCache,
+  ratio: number,
+  size: number,
+): void {
+  const { packets } = scene;
+  const { x, y, kind: kinds } = packets;
+  const sprites: (Sprite | undefined)[] = [];
+  // This many packets touch nearly every tile.
+  if (packets.count > MANY_PACKETS) raster.tiles.all = true;
+  for (let i = 0; i < packets.count; i++) {
+    const kind = kinds[i] ?? 0;
+    const sprite = (sprites[kind] ??= cache.packet(scene.kindName(kind), size, DETAIL.least, 0));
+    blit(raster, sprite, (x[i] ?? 0) * ratio, (y[i] ?? 0) * ratio);
+  }
+}

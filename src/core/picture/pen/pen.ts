@@ -1,0 +1,88 @@
+/**
+ * What the painters draw with, so that each picture is written once. One pen draws on a canvas
+ * (app/graph/paint/canvas-pen.ts), the other writes SVG (svg-pen.ts).
+ */
+import type { Point, Size } from "../../base/index.ts";
+import type { Palette, ShapePart } from "../theme/index.ts";
+
+export interface Pen {
+  /** `shape` is SVG path data, or a function that traces it, which is faster on a canvas. */
+  path(shape: string | Trace, look: Look): void;
+  rect(rect: Point & Size, fill: string, alpha?: number, cornerRadius?: number): void;
+  text(text: string, x: number, y: number, look: TextLook): void;
+  group(group: PenGroup, paint: () => void): void;
+}
+
+export type Trace = (path: Tracer) => void;
+
+export interface Tracer {
+  moveTo(x: number, y: number): void;
+  lineTo(x: number, y: number): void;
+  curveTo(ax: number, ay: number, bx: number, by: number, x: number, y: number): void;
+  close(): void;
+  circle(x: number, y: number, radius: number): void;
+}
+
+export interface Look {
+  readonly fill?: string | undefined;
+  readonly fillAlpha?: number;
+  readonly stroke?: string | undefined;
+  readonly strokeAlpha?: number;
+  /** The stroke's width; 1 by default. */
+  readonly width?: number | undefined;
+  readonly dash?: readonly number[] | undefined;
+  readonly cap?: "butt" | "round";
+  readonly join?: "miter" | "round";
+  /** Its class in an SVG file. */
+  readonly name?: string;
+}
+
+export interface TextFont {
+  readonly size: number;
+  readonly weight?: number;
+}
+
+export interface TextLook extends TextFont {
+  readonly color: string;
+  readonly anchor?: "start" | "middle" | "end";
+  /** `y` is the middle of the letters instead of their baseline. */
+  readonly isCentered?: boolean;
+  /** An outline that keeps the text readable on top of lines. */
+  readonly halo?: { readonly color: string; readonly width: number };
+  /** A canvas squeezes a wider text; an SVG file leaves it as it is. */
+  readonly maxWidth?: number;
+}
+
+/** The group's content is moved to `x` and `y`, then scaled and clipped. */
+export interface PenGroup extends Partial<Point> {
+  readonly scale?: number;
+  readonly clip?: Point & Size;
+  /** In an SVG file: its class, and what screen readers and tooltips say about it. */
+  readonly name?: string;
+  readonly title?: string;
+}
+
+export function traceLine(path: Tracer, x1: number, y1: number, x2: number, y2: number): void {
+  path.moveTo(x1, y1);
+  path.lineTo(x2, y2);
+}
+
+/** Paints one layer of a node's shape or icon. */
+export function paintPart(
+  pen: Pen,
+  { d, fill, stroke, dash, isRound }: ShapePart,
+  color: string,
+  { surface, background }: Palette,
+  join: NonNullable<Look["join"]> = "miter",
+): void {
+  if (d === undefined) return;
+  pen.path(d, {
+    fill: fill && { color, tint: color, surface, background }[fill],
+    fillAlpha: fill === "tint" ? 0.2 : 1,
+    stroke: stroke === undefined ? undefined : color,
+    width: stroke,
+    dash,
+    cap: isRound === true ? "round" : "butt",
+    join,
+  });
+}
