@@ -2,8 +2,7 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { followFiles } from "../server/follow/follow-files.ts";
-import { followTargetOf } from "../server/follow/follow-target.ts";
+import { followFiles, followTargetOf } from "../server/follow/follow-files.ts";
 import { LogWriter } from "../testing/server/log-writer.ts";
 import { RecordingSink } from "../testing/server/recording-sink.ts";
 import { freeFolder, startServer } from "./testing/servers.ts";

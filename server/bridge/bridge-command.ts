@@ -2,8 +2,7 @@
 import type { Command } from "commander";
 import { addListenOptions, addExportPortOption, addPageOptions } from "../shared/listen-options.ts";
 import type { Result } from "../../src/core/base/index.ts";
-import type { Installation } from "../shared/installation.ts";
-import type { ExitCode, Io } from "../shared/io.ts";
+import type { ExitCode, Installation, Io } from "../shared/io.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
 import type { Bridge, BridgeFlags, BridgeKind } from "./bridge.ts";

@@ -10,7 +10,7 @@ import {
   addPageAndExporterOptions,
   addPageOptions,
 } from "../shared/listen-options.ts";
-import { fromGoFlags } from "./go-flags.ts";
+import { addDemo, addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
 import {
   EXAMPLES,
   PLAY_EXAMPLES,
@@ -19,8 +19,7 @@ import {
   SHOW_EXAMPLES,
   installHint,
 } from "../shared/help.ts";
-import type { Installation } from "../shared/installation.ts";
-import { EXIT, type ExitCode, type Io, eachLine } from "../shared/io.ts";
+import { EXIT, type ExitCode, type Installation, type Io, eachLine } from "../shared/io.ts";
 import { addKubectlOptions } from "../shared/kubectl-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { PlayFlags } from "../commands/play.ts";
@@ -35,7 +34,6 @@ import {
 import type { RelayFlags } from "../relay/index.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
 import type { FollowFlags } from "../commands/follow.ts";
-import { addDemo, addPfsd, addSim } from "./simulation-commands.ts";
 
 /** Runs the command that `words` name. Its code is loaded only then: help appears at once. */
 export async function runCommandLine(
@@ -164,7 +162,7 @@ function withDefaultCommand(
   return named ? words : ["serve", ...words];
 }
 
-/** A file, stdin or an address, and no mistyped command. */
+/** A file, stdin or an address, rather than a mistyped command. */
 function isTarget(word: string): boolean {
   if (word.startsWith("-")) return word === "-";
   return word === "localhost" || /[:./\\]/.test(word) || existsSync(word);

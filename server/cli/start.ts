@@ -1,6 +1,5 @@
 /** Runs the program in this process: connects its output, signals and exit code. */
-import type { Installation } from "../shared/installation.ts";
-import { EXIT, escapedLinesTo, writeProblem } from "../shared/io.ts";
+import { EXIT, type Installation, escapedLinesTo, writeProblem } from "../shared/io.ts";
 import { listenForSignals } from "../shared/signals.ts";
 import { runCommandLine } from "./program.ts";
 
@@ -18,7 +17,7 @@ export async function start(installed: Installation): Promise<void> {
     stdoutClosed: unread.signal,
   };
   let exitCode: number = EXIT.done;
-  // A server goes on, also when nobody reads its output.
+  // A server keeps running even if nobody reads its output.
   process.stdout.on("error", (error) => {
     const why = writeProblem(error);
     if (why !== undefined && !unread.signal.aborted) {

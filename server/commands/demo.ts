@@ -1,11 +1,14 @@
 /** `raftglass demo`: serves the page and a simulated cluster whose leader fails now and then. */
 import { countOf, ok } from "../../src/core/base/index.ts";
-import type { Installation } from "../shared/installation.ts";
-import type { ExitCode, Io } from "../shared/io.ts";
+import type { ExitCode, Installation, Io } from "../shared/io.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
 import { openSimulationExporter } from "../simulation/simulation-exporter.ts";
-import { demoSchedule } from "../simulation/scheduled-actions.ts";
-import { type ClusterFlags, demoSetup, worldWithLeader } from "../simulation/cluster-setup.ts";
+import {
+  type ClusterFlags,
+  demoSchedule,
+  demoSetup,
+  worldWithLeader,
+} from "../simulation/cluster-setup.ts";
 
 export interface DemoFlags extends PageFlags, ClusterFlags {
   readonly speed: number;

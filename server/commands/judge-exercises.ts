@@ -7,9 +7,9 @@ import { EXERCISES, Judge, type Judgement } from "../../src/core/teach/exercises
 import { decodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 
-/** After so many events, signals are served. */
+/** Signals are handled after this many events. */
 const EVENTS_AT_ONCE = 2_000;
-/** What stands before the link, such as a name, and the parts of the link that count. */
+/** The text before the link, such as a name, and the parts of the link that count. */
 const HANDED_IN = /^(.*?)\s*(?:\S*#)exercise=([a-z\d-]+)\/(\S+)/;
 
 /** Prints a line for each line with a link. `path`: a text file, or `-` for stdin. */
@@ -21,7 +21,7 @@ export async function judgeExercises(path: string, io: Io): Promise<ExitCode> {
     const [, who = "", id = "", runText = ""] = HANDED_IN.exec(line) ?? [];
     if (id === "") continue;
     const judgement = await judgeRun(id, runText, io.stop);
-    if (judgement === undefined) return exitWith(io, "It was stopped before its end.");
+    if (judgement === undefined) return exitWith(io, "Stopped before the end.");
     io.out(`${who === "" ? "" : `${who} `}${id}: ${textOf(judgement)}`);
     count++;
     if (judgement.type === "done") done++;

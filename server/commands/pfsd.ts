@@ -1,8 +1,12 @@
 /** `raftglass pfsd`: replaces pfsd, the daemon that defined the Export API, with its options. */
 import { countOf } from "../../src/core/base/index.ts";
 import { createWorld } from "../../src/core/teach/simulation/index.ts";
-import { announce } from "../shared/announce.ts";
-import { type ListenFlags, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
+import {
+  type ListenFlags,
+  announce,
+  guardFromFlags,
+  reportAccess,
+} from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type SimulationExporterOptions,

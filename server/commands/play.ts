@@ -1,6 +1,10 @@
 /** `raftglass play`: serves a recording as an exporter, until it ends or the user stops it. */
-import { announce } from "../shared/announce.ts";
-import { type ListenFlags, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
+import {
+  type ListenFlags,
+  announce,
+  guardFromFlags,
+  reportAccess,
+} from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import { openRecordingExporter } from "../recording/recording-exporter.ts";
 import { STDIN } from "../logs/log-files.ts";

@@ -81,7 +81,7 @@ export async function recordSource(
   return reportRecording(closeSink(sink, recorded), sink, flags, io);
 }
 
-/** A packed file writes its end only now, which can fail as any line can. */
+/** A gzipped file writes its trailer only now, which can fail like any other write. */
 function closeSink(sink: RecordingSink, recorded: RecordingResult): RecordingResult {
   try {
     sink.close();
@@ -123,7 +123,7 @@ function reportRecording(
   if (frames === 0) {
     if (how !== "failed") io.err("Nothing came that can be played. Try raftglass doctor.");
   } else if (sink.files.length > 0 || writeProblem(io.stdoutClosed?.reason) === undefined) {
-    // Of what went to a stdout that failed, nobody knows how much was written.
+    // If stdout failed, it is unknown how much was written.
     const missed = gaps === 0 ? "" : `, with ${countOf(gaps, "gap")}`;
     const count = countOf(frames, "frame");
     const names = sink.files.length > 1 ? sink.files.map(recordingName) : [fileName(flags)];

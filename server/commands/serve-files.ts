@@ -4,7 +4,7 @@ import { displayText } from "../../src/core/base/index.ts";
 import { hostInUrl, reachableHost } from "../http/address.ts";
 import { openPageServer } from "../http/page-server.ts";
 import { findLogFiles } from "../logs/log-files.ts";
-import { guardFromFlags, reportAccess } from "../shared/listen-options.ts";
+import { announce, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import type { PageFlags } from "./serve-page.ts";
 
@@ -50,21 +50,22 @@ export async function serveFiles(
   });
   if (!page.ok) return exitWith(io, page.error);
   const url = new URL(`http://${reachableHost(host)}:${page.value.port}/${query}`);
-  // Slashes may stand in a query, and are easier to read.
+  // Slashes are allowed in a query, and are easier to read.
   const address = guard.linkTo(url.href).replaceAll("%2F", "/");
   reportAccess(host, guard, url.href, io);
   const title = all.length === 1 ? displayText(basename(all[0] ?? ""), 80) : `${all.length} files`;
-  io.out(
-    flags.json === true
-      ? JSON.stringify({ page: address, exporter: null, title })
-      : `Raftglass shows ${title} at ${address}`,
+  announce(
+    io,
+    flags.json === true,
+    { page: address, title },
+    `Raftglass shows ${title} at ${address}`,
   );
   await untilStopped(io.stop);
   await page.value.close();
   return EXIT.done;
 }
 
-/** Below the folder that holds all: `etcd-a/0.log` says whose log it is, `0.log` does not. */
+/** Relative to their common folder: `etcd-a/0.log` says whose log it is, `0.log` does not. */
 function namesOf(files: readonly string[]): readonly string[] {
   const paths = files.map((file) => resolve(file).split(sep));
   const [first = []] = paths;

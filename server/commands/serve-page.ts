@@ -1,8 +1,12 @@
 /** Serves the page together with one exporter, until the user stops it. */
 import type { Result } from "../../src/core/base/index.ts";
 import { hostInUrl, isLoopback, reachableHost } from "../http/address.ts";
-import { announce } from "../shared/announce.ts";
-import { type ListenFlags, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
+import {
+  type ListenFlags,
+  announce,
+  guardFromFlags,
+  reportAccess,
+} from "../shared/listen-options.ts";
 import type { AccessGuard } from "../http/access-guard.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import type { ListenOptions } from "../http/listen.ts";
@@ -27,7 +31,7 @@ export interface LocalExporter extends RunningExporter {
   /** Describes the cluster, for the line with the address. */
   readonly title?: string;
   readonly complaints?: readonly string[];
-  /** The address of the log behind the exporter; with a slash at its end, that of several. */
+  /** The address of the log behind the exporter; with a trailing slash, the prefix of several. */
   readonly log?: string;
   /** The files with all lines of these logs so far, by their addresses. More may come. */
   readonly files?: ReadonlyMap<string, string>;

@@ -19,7 +19,7 @@ export interface ShowFlags extends PageFlags {
 
 const LOG_PATH = "/opened/1/stdin";
 
-/** What ends at once is a file; what goes on is a live view. */
+/** Input that ends quickly is shown as a file; input that keeps coming, as a live view. */
 export async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<ExitCode> {
   io.err("Reading stdin.");
   let input: PipedInput | undefined;
@@ -37,7 +37,7 @@ export async function showInput(flags: ShowFlags, folder: string, io: Io): Promi
     return exitWith(io, `What comes on stdin can't be stored: ${reasonOf(error)}`);
   } finally {
     input?.remove();
-    // Whoever writes may go on: that must not keep a program alive that was stopped.
+    // The writer may keep writing, which must not keep this process alive once it is stopped.
     if (process.stdin instanceof Socket) process.stdin.unref();
   }
 }

@@ -1,15 +1,14 @@
 /** Follows files and folders, on this machine and through ssh on others. */
 import { setMaxListeners } from "node:events";
-import { type Result, fail, groupBy, ok } from "../../src/core/base/index.ts";
+import { type Result, displayText, fail, groupBy, ok } from "../../src/core/base/index.ts";
 import { ProgramError } from "./child-program.ts";
 import { FileWatch, type FileWatchOptions } from "./files/file-watch.ts";
 import { FolderChanges } from "./files/folder-changes.ts";
-import type { FollowTarget } from "./follow-target.ts";
-import type { Follower } from "./follower.ts";
+import { type Follower, pauseAfterFailures } from "./follower.ts";
 import { localFiles } from "./files/local-files.ts";
-import { pauseAfterFailures } from "./pause.ts";
 import { SHELL_SETUP, remoteFiles } from "./ssh/remote-files.ts";
 import { SshShell } from "./ssh/ssh-shell.ts";
+import { existsSync } from "node:fs";
 
 type MachineOptions = Omit<FileWatchOptions, "files" | "changes" | "host">;
 /** Called once the existing lines have been added, or can't be. Only the first call counts. */
@@ -88,4 +87,27 @@ async function followHost(host: string, options: MachineOptions, started: OnStar
       shell.close();
     }
   } while (await pauseAfterFailures(failures, stop));
+}
+
+export interface FollowTarget {
+  /** With its user, as it was written. Absent for this machine. */
+  readonly host?: string;
+  readonly path: string;
+}
+
+/** ssh puts user and host into the shell commands of its configuration, so they must be plain. */
+const REMOTE = /^((?:\w[\w.@+-]*@)?(?:\w[\w.-]*|\[[\da-f:.]+(?:%\w+)?\])):(.*)$/is;
+const DRIVE = process.platform === "win32" ? /^[a-z]:/i : /^[a-z]:\\/i;
+
+/** Parses what `--follow` is given: `PATH`, or `[USER@]HOST:PATH`. */
+export function followTargetOf(word: string): Result<FollowTarget, string> {
+  const name = displayText(word, 200);
+  if (word === "") return fail("The path is empty.");
+  if (word === "-") return fail("Stdin is always followed. Leave out --follow.");
+  const [, host, path = ""] = REMOTE.exec(word) ?? [];
+  if (host === undefined || DRIVE.test(word) || existsSync(word)) return ok({ path: word });
+  if (path === "") return fail(`${name} has no path. Write HOST:PATH.`);
+  if (/^(?:\d+$|\/\/)/.test(path))
+    return fail(`${name} is an address. Write HOST:PATH, or leave out --follow for an exporter.`);
+  return ok({ host, path });
 }

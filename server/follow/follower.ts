@@ -1,5 +1,6 @@
-/** The interface between code that follows logs and code that consumes their lines. */
-import type { Result } from "../../src/core/base/index.ts";
+/** What all followers of logs share: their interface, and their pauses between attempts. */
+import { type Result, backoffDelay } from "../../src/core/base/index.ts";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /** One log: a file with all its rotations, or a container with all its restarts. */
 export interface FollowedLog {
@@ -24,3 +25,15 @@ export interface LogSink {
  * has been reported lost. Fails, in one sentence, only if nothing can ever be followed.
  */
 export type Follower = (sink: LogSink, stop: AbortSignal) => Promise<Result<void, string>>;
+
+/** Kept short: during an outage, we should be reading again as soon as a host is back. */
+const RETRY_LIMIT_MS = 5_000;
+
+/** False if it was stopped. */
+export function pause(milliseconds: number, stop: AbortSignal): Promise<boolean> {
+  return sleep(milliseconds, true, { signal: stop }).catch(() => false);
+}
+
+export function pauseAfterFailures(failures: number, stop: AbortSignal): Promise<boolean> {
+  return pause(Math.min(RETRY_LIMIT_MS, backoffDelay(failures, Math.random())), stop);
+}

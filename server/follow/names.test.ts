@@ -1,7 +1,7 @@
 /** What names mean: those of rotated files, and those on the command line. */
 import { describe, expect, it, onTestFinished } from "vitest";
 import { folderOf } from "../../testing/server/temporary.ts";
-import { followTargetOf } from "./follow-target.ts";
+import { followTargetOf } from "./follow-files.ts";
 import { logsAmong } from "./files/rotation-names.ts";
 
 describe("the files of one log", () => {

@@ -1,4 +1,4 @@
-/** Lines of which it is not known yet whether a Raft program prints them or a log. */
+/** Lines that may turn out to be either a Raft program's output or a log. */
 import { countOf } from "../../src/core/base/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { LiveLogs } from "./live-logs.ts";
@@ -48,7 +48,7 @@ export class AnyLines implements LiveLines {
     if (this.#isPrinted) return `There were ${messageCount} messages in ${lines}.`;
     const { systems } = this.#logs;
     if (systems.length > 0) return `These were ${lines} of ${systems.join(" and ")} logs.`;
-    return `None of the ${lines} tells of Raft.`;
+    return `None of the ${lines} mentions Raft.`;
   }
 
   /** One message is enough: no log has such lines. */

@@ -10,9 +10,9 @@ import {
 } from "../../src/core/stream/cluster/index.ts";
 import type { StateMessage } from "../../src/core/stream/protocol/index.ts";
 
-/** The cluster is kept after every so many messages. */
+/** The interval, in messages, at which a copy of the cluster is kept. */
 const STEP = 256;
-/** No more messages are sent again only so that a page knows since when its state has lasted. */
+/** The most messages that are resent just to tell a page when its state began. */
 const REPLAY_LIMIT = 2_000;
 
 export class ClusterStates {

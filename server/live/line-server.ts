@@ -10,9 +10,9 @@ export interface LineServer {
 }
 
 const CONNECTIONS_LIMIT = 1_000;
-/** The first line is no longer. */
+/** The longest first line. */
 const BEGINNING_LIMIT = 10_000;
-/** A web page can make a browser write here, but not without this beginning. */
+/** A web page can make a browser write to this port, but its request always starts like this. */
 const HTTP = /^[A-Z]+ \S+ HTTP\/|^PRI \*/;
 
 export async function openLineServer(
@@ -23,8 +23,8 @@ export async function openLineServer(
   const server = createServer((socket) => {
     sockets.add(socket);
     const source = lines.open();
-    // Nothing is ever sent: whoever writes needs to read nothing.
-    /** Up to the end of the first line; undefined once that is known to be no web page's. */
+    // Nothing is ever sent back, so a client never has to read.
+    /** Up to the end of the first line; undefined once it is known not to be from a browser. */
     let beginning: string | undefined = "";
     const add = (part: string): void => {
       if (beginning !== undefined) {

@@ -1,8 +1,8 @@
-/** Serves lines that are still written as an exporter. */
+/** Serves lines that are still being written as an exporter. */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
-import type { Result } from "../../src/core/base/index.ts";
-import { PAST_PARAMETER } from "../../src/core/stream/relay/index.ts";
+import { type Result, START } from "../../src/core/base/index.ts";
+import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import {
   type ExporterOptions,
@@ -10,9 +10,8 @@ import {
   openExporter,
 } from "../exporter/exporter-server.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
-import { LineHub } from "./line-hub.ts";
-import type { LiveLines } from "./live-lines.ts";
-import { paceUpdates } from "./update-pace.ts";
+import { type LiveLines, paceUpdates } from "./live-lines.ts";
+import { type Hub, type HubViewer, createHub } from "../exporter/broadcast.ts";
 
 export interface LiveExporterOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   readonly lines: LiveLines;
@@ -59,3 +58,37 @@ export async function openLiveExporter({
 }
 
 const ENDED = "the input ended";
+
+/** Sends the frames of live lines to viewers; with their times to those that asked for the past. */
+class LineHub {
+  readonly #lines: LiveLines;
+  readonly #plain: Hub;
+  readonly #timed: Hub;
+
+  constructor(lines: LiveLines) {
+    this.#lines = lines;
+    this.#plain = createHub(undefined, () => lines.state());
+    this.#timed = createHub(undefined, () => writePast(lines.past()));
+  }
+
+  /** Returns a function that removes the viewer. */
+  join(viewer: HubViewer, wantsPast: boolean): () => void {
+    // Existing viewers first get the frames that will be part of the new viewer's past.
+    this.sendNews();
+    if (!wantsPast) return this.#plain.join(viewer);
+    const leave = this.#timed.join(viewer);
+    const greeting = this.#lines.greeting();
+    if (greeting !== undefined) viewer.send(greeting);
+    return leave;
+  }
+
+  sendNews(): void {
+    const news = this.#lines.news();
+    if (news === undefined) return;
+    this.#timed.broadcast({ at: START, wire: writePast(news) });
+    // The Export API can't take anything back: its viewers get the cluster as it is now.
+    const wires = news.frames.map(({ wire }) => wire);
+    for (const wire of news.revises ? [wires.at(-1) ?? this.#lines.state()] : wires)
+      this.#plain.broadcast({ at: START, wire });
+  }
+}

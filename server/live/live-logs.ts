@@ -1,4 +1,4 @@
-/** Turns logs that are still written into frames: all that came before, then what is new. */
+/** Turns logs that are still being written into frames: first the past, then what is new. */
 import { displayText, instant } from "../../src/core/base/index.ts";
 import {
   type HistoryChange,
@@ -8,17 +8,16 @@ import {
   type TimedMessage,
   explained,
   mixedLinesNote,
+  nearestZone,
 } from "../../src/core/logs/index.ts";
 import { type Origin, type StateMessage, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { ClusterStates } from "./cluster-states.ts";
-import type { LiveLines } from "./live-lines.ts";
-import { LogClock } from "./log-clock.ts";
-import { BACKLOG_LINES } from "./update-pace.ts";
+import { BACKLOG_LINES, type LiveLines } from "./live-lines.ts";
 
-/** A page gets at most so many messages of the past, the newest. */
+/** A page gets at most this many past messages, the newest ones. */
 const PAST_LIMIT = 50_000;
-/** Lines that are not about Raft are only signs of life: they are looked at so often. */
+/** Lines that are not about Raft are only signs of life: they are checked at this interval. */
 const SIGN_OF_LIFE_MS = 500;
 
 export class LiveLogs implements LiveLines {
@@ -102,7 +101,7 @@ export class LiveLogs implements LiveLines {
     }
     const isEmpty = before.start === undefined && this.#start === undefined;
     if (isEmpty && this.#origin.warning === before.warning) return undefined;
-    // A page's clock and beginning can't move: it has to open the history anew.
+    // A page can't move its clock or its beginning, so it has to reopen the history.
     const isMoved = this.#start !== before.start || this.#clock.zoneMs !== before.zoneMs;
     return isEarlier || isMoved
       ? { ...this.#pastOf([]), revises: "all" }
@@ -193,4 +192,50 @@ function lostPlacesNotes(lost: readonly [string, { problem?: string | undefined 
 
 function kindOf({ systems }: ReadLogs): string {
   return `${systems.join(" and ") || "Raft"} logs`;
+}
+
+/** The longest that a line may take to arrive. */
+const DELAY_MS = 5_000;
+/** A clock that is this close to a time zone's is in that zone. */
+const NEAR_MS = 120_000;
+const ZONE_LIMIT_MS = 14 * 3_600_000;
+
+/** Estimates the current time on the logs' clock, which may be in another zone, or far off. */
+class LogClock {
+  /** How far it is ahead of ours. */
+  #aheadMs = 0;
+  #hasZone = true;
+  #isMeasured = false;
+  #hasLines = false;
+
+  /** By how much the logs' times are local ones that were read as UTC. */
+  get zoneMs(): number {
+    const zoneMs = nearestZone(this.#aheadMs);
+    const isZone = Math.abs(zoneMs - this.#aheadMs) < NEAR_MS && Math.abs(zoneMs) <= ZONE_LIMIT_MS;
+    return isZone && !this.#hasZone ? zoneMs : 0;
+  }
+
+  present(unixTime: number): number {
+    return unixTime + this.#aheadMs;
+  }
+
+  /** The logs end at `end`. `isNew`: their last line has only just been written. */
+  see(
+    end: number,
+    unixTime: number,
+    { isNew, hasZone }: { isNew: boolean; hasZone: boolean },
+  ): void {
+    const aheadMs = end - unixTime;
+    this.#hasZone = hasZone;
+    if (!this.#hasLines && !hasZone) {
+      // Times without a zone are UTC or those of this machine: whichever makes them the newest.
+      const localMs = -new Date(unixTime).getTimezoneOffset() * 60_000;
+      const possible = [0, localMs].filter((ms) => ms >= aheadMs - NEAR_MS);
+      this.#aheadMs = possible.length > 0 ? Math.min(...possible) : aheadMs;
+    }
+    this.#hasLines = true;
+    const isBehind = isNew && !this.#isMeasured && aheadMs < this.#aheadMs - DELAY_MS;
+    this.#isMeasured ||= isNew;
+    this.#aheadMs = isBehind ? aheadMs : Math.max(this.#aheadMs, aheadMs);
+  }
 }

@@ -1,4 +1,4 @@
-/** Stores what is piped into the program, and tells a file from lines that are still written. */
+/** Stores piped input, and tells a file from lines that are still being written. */
 import {
   appendFileSync,
   closeSync,
@@ -21,7 +21,7 @@ interface Arrival {
 export interface PipedInput {
   /** Holds everything so far. */
   readonly file: string;
-  /** It ended: the file is whole. Otherwise `rest` goes on where the file ends, and adds to it. */
+  /** The input has ended. Otherwise `rest` continues where the file ends, and appends to it. */
   readonly isWhole: boolean;
   readonly rest: AsyncIterable<Buffer>;
   /** The blocks in the file: the length of each, and the Unix time at which it came. */
@@ -29,11 +29,11 @@ export interface PipedInput {
   readonly remove: () => void;
 }
 
-/** Whoever follows a log prints all of it at once, and then waits. */
+/** A program that follows a log prints what is there at once, and then waits. */
 const QUIET_MS = 1_000;
-/** More is followed, but not stored: a disk has other uses. */
+/** Input beyond this is followed but not stored, so that it can't fill the disk. */
 export const STORED_BYTES = 2_000_000_000;
-/** A log in which something is written all the time is followed after so long. */
+/** Input that never pauses becomes a live view after this time. */
 const PATIENCE_MS = 5_000;
 
 /**

@@ -1,4 +1,4 @@
-/** Reads the messages that Raft programs print, and passes over their other output. */
+/** Reads the messages that Raft programs print, and skips their other output. */
 import { instant } from "../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
@@ -10,14 +10,13 @@ import { ORIGIN_FRAME, PrintedLineReader } from "../../src/core/stream/printed/i
 import { decode, encode } from "../../src/core/stream/protocol/index.ts";
 import { type Past, writePast } from "../../src/core/stream/relay/index.ts";
 import type { LiveLines } from "./live-lines.ts";
-import { ProgramClock } from "./program-clock.ts";
 
 const ORIGIN = { kind: "Raft program" };
-/** The rest of a longer line is passed over. */
+/** The rest of a longer line is skipped. */
 const LINE_LIMIT = 1_000_000;
-/** A page that opens later gets so many of the newest frames. */
+/** A page that opens later gets this many of the newest frames. */
 const PAST_LIMIT = 100_000;
-/** Any line shows that its writer is alive: then the page hears at least so often. */
+/** Any line shows that its writer is alive: the page hears of that at this interval. */
 const SIGN_OF_LIFE_MS = 1_000;
 
 /** One stream of lines: stdin, or a connection. */
@@ -153,7 +152,7 @@ export class PrintedLines implements LiveLines {
 
   #frame(wire: string, clock: ProgramClock): void {
     if (this.#past.length >= PAST_LIMIT) {
-      // What is left out is in the state that stands for it.
+      // A state message replaces the frames that are left out.
       this.#before = this.state();
       this.#past = [];
     }
@@ -174,5 +173,38 @@ export class PrintedLines implements LiveLines {
     this.#ahead = Math.max(this.#ahead, frame.at - arrival);
     this.#past.push(frame);
     this.#new.push(frame);
+  }
+}
+
+/** A time this close to its line's arrival is the time of day. */
+const NEAR_MS = 600_000;
+/** Milliseconds per unit: many programs print seconds, microseconds or nanoseconds. */
+const UNITS = [1, 1e3, 1e-3, 1e-6];
+/** Any other clock that goes back by more has restarted. */
+const RESTART_MS = 1_000;
+/** A longer step is a mistake, or a line with another clock. */
+const STEP_LIMIT_MS = 86_400_000;
+
+/** Turns the times in one program's lines into Unix times: buffered lines come long after them. */
+class ProgramClock {
+  #unit: number | undefined;
+  #offset = 0;
+  #last: number | undefined;
+
+  /** `arrival`: by our clock. `present`: later than that, if a simulated clock has run ahead. */
+  timeOf(ts: number | undefined, arrival: number, present: number): number {
+    // As in a file, a line without its time came right after the one before.
+    if (ts === undefined) return this.#last ?? present;
+    const step = this.#convert(ts) - (this.#last ?? Infinity);
+    if (step < -(this.#unit === undefined ? RESTART_MS : NEAR_MS) || step > STEP_LIMIT_MS) {
+      this.#unit = UNITS.find((unit) => Math.abs(ts * unit - arrival) < NEAR_MS);
+      this.#offset = present - (this.#unit === undefined ? ts : Math.max(arrival, ts * this.#unit));
+    }
+    this.#last = this.#convert(ts);
+    return this.#last;
+  }
+
+  #convert(ts: number): number {
+    return ts * (this.#unit ?? 1) + this.#offset;
   }
 }

@@ -33,7 +33,7 @@ export interface RecordingFilesOptions {
   readonly onNextFile: (path: string | undefined) => void;
 }
 
-/** Binary frames are held back up to so many characters; more of them are left out. */
+/** Binary frames are held back up to this many characters; the rest are dropped. */
 const HELD_LIMIT = 65_536;
 
 export class RecordingFiles {

@@ -1,4 +1,4 @@
-/** Bytes on the disk that can be read again and again: a file, or a copy of what has none. */
+/** Bytes on the disk that can be read again and again: a file, or a temporary copy. */
 import { closeSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -111,3 +111,18 @@ export function reportAccess(host: string, guard: AccessGuard, address: string, 
     io.err(`From another machine: ${guard.linkTo(url.href)}`);
   }
 }
+
+interface ListenReport {
+  /** The page's address, if one is served. */
+  readonly page?: string;
+  /** The address of the exporter that is shown or served. */
+  readonly exporter?: string;
+  /** Describes the exporter. */
+  readonly title?: string;
+}
+
+/** Prints to stdout where a command listens: `sentence`, or JSON for scripts. */
+export function announce(io: Io, json: boolean, listening: ListenReport, sentence: string): void {
+  const { page = null, exporter = null, title = null } = listening;
+  io.out(json ? JSON.stringify({ page, exporter, title }) : sentence);
+}

@@ -11,7 +11,7 @@ export interface PfsdQuirks {
   readonly sendNothing?: boolean;
   /** Serves the newest viewer. The others stay connected and get nothing, also when it leaves. */
   readonly oneViewer?: boolean;
-  /** The cluster stands still while a viewer does not read. */
+  /** The cluster is frozen while a viewer does not read. */
   readonly freezeOnStall?: boolean;
 }
 

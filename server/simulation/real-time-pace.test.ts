@@ -6,7 +6,7 @@ import {
   setupOf,
 } from "../../src/core/teach/simulation/index.ts";
 import { STEPS_PER_SLICE, runInRealTime } from "./real-time-pace.ts";
-import type { ScheduledActions } from "./scheduled-actions.ts";
+import type { ScheduledActions } from "./cluster-setup.ts";
 import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
 
 interface Lived {

@@ -5,7 +5,7 @@ import {
   act,
   advance,
 } from "../../src/core/teach/simulation/index.ts";
-import type { ScheduledActions } from "./scheduled-actions.ts";
+import type { ScheduledActions } from "./cluster-setup.ts";
 import type { Clock } from "../shared/clock.ts";
 
 export interface RealTimeOptions {
@@ -15,7 +15,7 @@ export interface RealTimeOptions {
   /** Sorted by time. */
   readonly schedule: readonly ScheduledActions[];
   readonly clock: Clock;
-  /** Asked before each slice: whether the world stands still. */
+  /** Asked before each slice: whether the world is paused. */
   readonly isPaused?: () => boolean;
   readonly onFact: FactListener;
   /** Called after each slice with the new world. */

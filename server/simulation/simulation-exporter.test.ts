@@ -13,8 +13,13 @@ import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { createWorld, leaderOf } from "../../src/core/teach/simulation/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";
-import { demoSchedule } from "./scheduled-actions.ts";
-import { daemonIdentity, demoSetup, worldWithLeader, pfsdSetup } from "./cluster-setup.ts";
+import {
+  daemonIdentity,
+  demoSchedule,
+  demoSetup,
+  pfsdSetup,
+  worldWithLeader,
+} from "./cluster-setup.ts";
 import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
 import { opened } from "../../testing/server/temporary.ts";
 import { type TestViewer, watch } from "../../testing/server/test-viewer.ts";

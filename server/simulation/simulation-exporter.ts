@@ -10,7 +10,7 @@ import {
 import { createHub } from "../exporter/broadcast.ts";
 import { type PfsdQuirks, createQuirkyHub } from "./pfsd-quirks.ts";
 import { runInRealTime } from "./real-time-pace.ts";
-import type { ScheduledActions } from "./scheduled-actions.ts";
+import type { ScheduledActions } from "./cluster-setup.ts";
 import { type SimulationMessageOptions, createSimulationMessages } from "./simulation-messages.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
 

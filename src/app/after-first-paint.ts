@@ -66,7 +66,7 @@ export async function setUpPage({ app, metaOf, hasHashChanged }: PageSetupDeps):
 /** Caches the page for use without a network, and opens files that the installed app is given. */
 async function setUpOffline({ view, actions }: RunningApp): Promise<void> {
   try {
-    const { cacheForOffline, openLaunchedFiles } = await import("./offline/index.ts");
+    const { cacheForOffline, openLaunchedFiles } = await import("./offline/offline.ts");
     openLaunchedFiles(
       (file) => actions.openRecording(file.name, file),
       (complaint) => view.setState({ complaint }),

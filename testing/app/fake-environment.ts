@@ -1,12 +1,12 @@
 /** For tests: a browser whose clock, chance, network and user the test controls. */
 import type { ExporterLink } from "../../src/core/stream/relay/index.ts";
 import type { PageLocation } from "../../src/app/sources/address-space.ts";
-import type {
-  BrowserEnvironment,
-  LocalNetworkPermission,
-  SocketHandlers,
+import {
+  type BrowserEnvironment,
+  type LocalNetworkPermission,
+  type SocketHandlers,
+  binaryRefusal,
 } from "../../src/app/sources/environment.ts";
-import { binaryRefusal } from "../../src/app/sources/binary-refusal.ts";
 import type { Close } from "../../src/app/sources/source.ts";
 
 export class FakeSocket {

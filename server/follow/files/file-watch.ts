@@ -2,9 +2,8 @@
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { FileAccess } from "./file-access.ts";
 import type { FolderChanges } from "./folder-changes.ts";
-import type { LogSink } from "../follower.ts";
+import { type LogSink, pause } from "../follower.ts";
 import { LogFinder } from "./log-finder.ts";
-import { pause } from "../pause.ts";
 import { type LogSurroundings, RotatingLog } from "./rotating-log.ts";
 
 export interface FileWatchOptions {

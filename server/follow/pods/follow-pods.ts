@@ -3,9 +3,8 @@ import { setMaxListeners } from "node:events";
 import { ok } from "../../../src/core/base/index.ts";
 import { ProgramError } from "../child-program.ts";
 import { ContainerLog } from "./container-log.ts";
-import type { Follower, LogSink } from "../follower.ts";
+import { type Follower, type LogSink, pause, pauseAfterFailures } from "../follower.ts";
 import { type PodContainer, type PodQuery, findContainers, listContainers } from "./kubectl.ts";
-import { pause, pauseAfterFailures } from "../pause.ts";
 
 const LIST_MS = 3_000;
 /** A stream that lasted this long was no failure. */

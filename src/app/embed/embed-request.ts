@@ -23,7 +23,7 @@ export type RequestId = string | number | undefined;
 
 export interface ReceivedRequest {
   readonly id: RequestId;
-  /** The type as it was written; "" if it is no text. */
+  /** The type as it was written; "" if it is not a string. */
   readonly about: string;
   readonly request: Result<EmbedRequest, string>;
 }

@@ -27,7 +27,7 @@ export function isFramedBySameOrigin({ top, parent, location }: Window): boolean
   try {
     return parent !== null && top === parent && parent.location.origin === location.origin;
   } catch {
-    // Of another origin nothing can be read.
+    // Reading the location of another origin throws.
     return false;
   }
 }

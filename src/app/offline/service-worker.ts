@@ -2,7 +2,7 @@
 
 /** Paths in the page's folder, each with the SHA-256 of its content in Base64. */
 declare const FILES: Readonly<Record<string, string>>;
-/** Another one for each build. */
+/** Differs for each build. */
 declare const VERSION: string;
 
 /** The types of service workers, which the compiler can't have beside those of pages. */
@@ -26,10 +26,10 @@ const folder = new URL(worker.registration.scope);
 const OURS = `raftglass ${folder.pathname} `;
 const CACHE = `${OURS}${VERSION}`;
 const INDEX = "index.html";
-/** After so long without a response, the cached page is shown. */
+/** After this time without a response, the cached page is shown. */
 const SERVER_TIMEOUT_MS = 5_000;
 const FIRST_SERVER_ERROR = 500;
-/** After each file that is cached, the page has the processor for so long. */
+/** The pause after each cached file, which leaves the processor to the page. */
 const PAUSE_MS = 50;
 const HASHED = "assets/";
 /** What the server writes into the page is valid for one visit only. */

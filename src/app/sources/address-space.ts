@@ -4,7 +4,7 @@
  * leaving https for `ws://` (https://w3c.github.io/webappsec-mixed-content/).
  */
 
-/** `unknown`: a name of which only a resolver knows where it leads. */
+/** `unknown`: a name that only a resolver could place. */
 export type AddressSpace = "loopback" | "local" | "public" | "unknown";
 
 /** The parts of `location` that matter here: where the page itself came from. */

@@ -1,6 +1,5 @@
 /** The real browser, behind the interface that tests replace with a fake. */
 import type { PageLocation, AddressSpace } from "./address-space.ts";
-import { binaryRefusal } from "./binary-refusal.ts";
 import {
   type BrowserEnvironment,
   type EnvironmentChange,
@@ -8,6 +7,7 @@ import {
   PROBE_MS,
   type RelayMemory,
   type SocketHandlers,
+  binaryRefusal,
 } from "./environment.ts";
 import type { Close } from "./source.ts";
 
@@ -49,9 +49,9 @@ function timer(milliseconds: number, fire: () => void): Close {
   return () => clearTimeout(id);
 }
 
-/** How a relay's first frame begins, and no exporter's. */
+/** The start of a relay's first frame, which no exporter sends. */
 const RELAY_GREETING = '{"relay":';
-/** After so many failures something between us and the relay blocks its sub-protocol. */
+/** This many failures mean that something on the way blocks the relay's sub-protocol. */
 const RELAY_FAILURES_LIMIT = 2;
 
 /** Changes to the relay's own sub-protocol, loaded then, once a relay has answered. */

@@ -13,12 +13,12 @@ export interface SocketClosed {
 
 /** Never called before `openSocket` returns, nor after we closed the socket. */
 export interface SocketHandlers {
-  /** `link`: how a relay hears its exporter at this moment, if it says so. */
+  /** `link`: the state of a relay's connection to its exporter, if it reports that. */
   onOpen(link?: ExporterLink): void;
   onText(wire: string): void;
   /** Something arrived that can't be understood, or was left out. `bytes`: its length. */
   onRefusal(refusal: Refusal, bytes: number, data?: ArrayBuffer): void;
-  /** How a relay hears its exporter: after each state that it sends, and after a change. */
+  /** The state of a relay's connection to its exporter: after each `state`, and on a change. */
   onExporterLink?(link: ExporterLink): void;
   /** The connection is over, or could not be made. Called once. */
   onClose(how: SocketClosed): void;
@@ -67,3 +67,15 @@ export interface BrowserEnvironment {
 }
 
 export const PROBE_MS = 3_000;
+
+const BYTES_SHOWN = 16;
+
+/** Describes a binary frame, so that the exporter's author can find what sends it. */
+export function binaryRefusal(bytes: ArrayBuffer): Refusal {
+  const head = new Uint8Array(bytes, 0, Math.min(BYTES_SHOWN, bytes.byteLength));
+  return {
+    reason: "not-text",
+    sentence: `A binary frame of ${bytes.byteLength} bytes came; messages travel in text frames.`,
+    excerpt: Array.from(head, (byte) => byte.toString(16).padStart(2, "0")).join(" "),
+  };
+}

@@ -2,17 +2,22 @@
 import { type Instant, duration, instant } from "../../core/base/index.ts";
 import { type ExporterLink, RELAY_PARAMETER } from "../../core/stream/relay/index.ts";
 import { type ConnectionLimits, connectionLimitsOf } from "./address-space.ts";
-import { diagnose } from "./diagnosis.ts";
-import type { BrowserEnvironment, RelayMemory, SocketHandlers } from "./environment.ts";
+import type {
+  BrowserEnvironment,
+  LocalNetworkPermission,
+  RelayMemory,
+  SocketHandlers,
+} from "./environment.ts";
 import {
+  type ConnectionContext,
   type ConnectionEvent,
   type ConnectionPhase,
-  type ConnectionContext,
   firstPhase,
+  isSameStatus,
   nextPhase,
+  sourceStatusOf,
 } from "./reconnection.ts";
 import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
-import { isSameStatus, sourceStatusOf } from "./status.ts";
 
 export function liveSource(url: string, environment: BrowserEnvironment): Source {
   const limits = connectionLimitsOf(environment.page, url);
@@ -216,4 +221,27 @@ function keepsSocket(before: ConnectionPhase, after: ConnectionPhase): boolean {
 
 function isStillOpen(before: ConnectionPhase | undefined, after: ConnectionPhase): boolean {
   return before?.type === "open" && after.type === "open";
+}
+
+interface Diagnosis {
+  readonly hasAnswered: boolean;
+  readonly permission: LocalNetworkPermission;
+}
+
+/** Finds out why a connection attempt failed, as far as a browser lets a page know. */
+function diagnose(
+  url: string,
+  { mayNeedPermission, target }: ConnectionLimits,
+  environment: Pick<BrowserEnvironment, "probe" | "localNetworkPermission">,
+  found: (diagnosis: Diagnosis) => void,
+): Close {
+  const probe = (permission: LocalNetworkPermission): Close =>
+    environment.probe(url, (hasAnswered) => found({ hasAnswered, permission }));
+  if (!mayNeedPermission) return probe("unknown");
+  let stop = environment.localNetworkPermission(target, (permission) => {
+    // The browser would block the probe, too.
+    if (permission === "denied") found({ hasAnswered: false, permission });
+    else stop = probe(permission);
+  });
+  return () => stop();
 }

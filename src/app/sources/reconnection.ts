@@ -2,7 +2,7 @@
 import { type Instant, backoffDelay, duration, later, since } from "../../core/base/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
-import type { BlockedReason, OfflineReason } from "./source.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
 
 export const CONNECT_MS = duration(10_000);
 /** While the browser asks the user for permission. */
@@ -108,7 +108,7 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
       return { ...phase, isCheckingPermission: false, asking: true, timeoutAt };
     }
     const isFirstTimeout = event.type === "timeout" && !isCheckingPermission && !asking;
-    // An exporter that this page has already reached needs no permission: it hangs.
+    // An exporter that this page has already reached needs no permission, so it must be hanging.
     if (isFirstTimeout && limits.mayNeedPermission && lastFrameAt === undefined) {
       return { ...phase, isCheckingPermission: true, timeoutAt: later(now, DIAGNOSIS_MS) };
     }
@@ -239,7 +239,7 @@ function afterClose(
   if (isNormal && closeText !== "") {
     return { type: "ended", since: context.now, attempt, closeText };
   }
-  // It may restart, or have said all that it has to say: the waits grow, however long it spoke.
+  // It may be restarting or may have nothing more to send: keep backing off either way.
   const isStable = !isNormal && since(openedAt, context.now) >= STABLE_MS;
   const failures = isStable ? 1 : attempt;
   if (!isClean) return offline("lost", failures, context);
@@ -250,4 +250,42 @@ function afterClose(
     context,
     closeText === "" ? details : { ...details, closeText },
   );
+}
+
+/** Undefined while the reason of a failure is being diagnosed: viewers still see the attempt. */
+export function sourceStatusOf(phase: ConnectionPhase): SourceStatus | undefined {
+  const { since: at, attempt } = phase;
+  switch (phase.type) {
+    case "connecting":
+      return { type: "connecting", at, attempt, ...(phase.asking ? { asking: true } : {}) };
+    case "open":
+      return { type: "open", at };
+    case "offline": {
+      const { reason, timeoutAt, code, closeText } = phase;
+      return {
+        type: "offline",
+        at,
+        attempt,
+        reason,
+        ...(timeoutAt === undefined ? {} : { retryAt: timeoutAt }),
+        ...(code === undefined ? {} : { code }),
+        ...(closeText === undefined ? {} : { closeText }),
+      };
+    }
+    case "blocked":
+      return { type: "blocked", at, reason: phase.reason };
+    case "ended":
+      return { type: "ended", at, closeText: phase.closeText };
+    case "diagnosing":
+      break;
+  }
+  return undefined;
+}
+
+/** Sinks take every reported `open` for another connection, so that it must not be repeated. */
+export function isSameStatus(one: SourceStatus, other: SourceStatus): boolean {
+  if (one.type === "connecting" && other.type === "connecting") {
+    return one.attempt === other.attempt && one.asking === other.asking;
+  }
+  return one.type === "open" && other.type === "open";
 }

@@ -75,7 +75,7 @@ export class RelayedSocket {
     this.#watch(SILENCE_LIMIT_MS);
   }
 
-  /** Breaks off after `SILENCE_LIMIT_MS` without a packet. */
+  /** Disconnects after `SILENCE_LIMIT_MS` without a packet. */
   #watch(milliseconds: number): void {
     this.#cancelTimer = this.#sockets.timer(milliseconds, () => {
       const left = this.#lastPacketAt + SILENCE_LIMIT_MS - this.#sockets.now();

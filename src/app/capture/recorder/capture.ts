@@ -4,13 +4,15 @@ import { LINE, type RecordingHeader, keyframeOf } from "../../../core/stream/rec
 import type { StoredRecording } from "../../files/open/index.ts";
 import { browserEnvironment, hostOf } from "../../sources/index.ts";
 import type { TimeMarker, Session, ViewStore } from "../../store/index.ts";
-import { type RecordedLine, openingLines, createTap } from "./recorded-line.ts";
+import { RecentFrames, type RecordedLine, createTap, openingLines } from "./recorded-line.ts";
 import { type RecordingOutput, chooseOutput } from "./file-output.ts";
-import { createIndexedDbStorage } from "./indexeddb-storage.ts";
+import {
+  type SavedSession,
+  type SessionStorage,
+  createIndexedDbStorage,
+} from "./session-storage.ts";
 import { type CaptureClock, SavedSessions } from "./saved-sessions.ts";
-import { RecentFrames } from "./recent-frames.ts";
 import { type FinishedRecording, LiveRecorder } from "./recorder.ts";
-import type { SavedSession, SessionStorage } from "./session-storage.ts";
 import { type Excerpt, type ExcerptOptions, excerptOf } from "./excerpt.ts";
 
 export interface CaptureState {
@@ -110,7 +112,7 @@ export class Capture {
     this.#savedSessions?.begin(this.#session);
     this.#recent = new RecentFrames((this.#session?.fullTimeline.next ?? 0) > 0);
     this.#session?.setTap({
-      // What is in a file already stays: the frames that follow put its end right.
+      // What is already in a file stays there; the frames that follow correct it.
       onCut: (at) => this.#recent.cut(at),
       ...createTap(
         (line) => this.#add(line),

@@ -20,8 +20,7 @@ import {
 } from "../../files/open/index.ts";
 import { type SourceStatus, hostOf } from "../../sources/index.ts";
 import type { View } from "../../store/index.ts";
-import { type RecordedLine, openingLines } from "./recorded-line.ts";
-import type { RecentFrames } from "./recent-frames.ts";
+import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
 
 export interface ExcerptOptions {
   readonly from: Instant;

@@ -10,7 +10,7 @@ export interface RecordingOutput {
   close(): Promise<void>;
 }
 
-/** So short a file has few enough frames to be played: see `RECORDING_LIMITS`. */
+/** A file of this size has few enough frames to be played: see `RECORDING_LIMITS`. */
 const DISK_LIMIT = 500_000_000;
 const MEMORY_LIMIT = 256_000_000;
 /** A browser that asks where to save the file reads it only after that. */

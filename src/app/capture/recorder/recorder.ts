@@ -13,9 +13,9 @@ import type { RecordingOutput } from "./file-output.ts";
 /** Lines are written every `WRITE_MS`, and as soon as `WRITE_SIZE` characters are waiting. */
 const WRITE_MS = 1_000;
 const WRITE_SIZE = 1_000_000;
-/** With so many characters waiting, the disk is too slow, and recording stops. */
+/** With this many characters waiting, the disk is too slow, and recording stops. */
 const BACKLOG_LIMIT = 64_000_000;
-/** The file is committed so often, but takes at most one `COMMIT_SHARE`th of the time for it. */
+/** The interval between commits, which may take at most 1 / `COMMIT_SHARE` of the time. */
 const COMMIT_MS = 5_000;
 const COMMIT_SHARE = 20;
 

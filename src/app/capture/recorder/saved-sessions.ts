@@ -1,19 +1,18 @@
 /** Saves the current session for the next visit, and offers the last one. */
-import { keyframeOf } from "../../../core/stream/recording/index.ts";
+import { headerLine, keyframeOf } from "../../../core/stream/recording/index.ts";
 import { deflateText, inflateText } from "../../files/open/index.ts";
 import { readStored, writeStored } from "../../browser/index.ts";
 import { type BrowserEnvironment, hostOf } from "../../sources/index.ts";
 import type { Session } from "../../store/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
-import { activeSessionIds, lockSession, findLastSession, readSession } from "./last-session.ts";
 import { SessionWriter } from "./session-writer.ts";
-import type { SessionChunk, SavedSession, SessionStorage } from "./session-storage.ts";
+import type { SavedSession, SessionChunk, SessionStorage } from "./session-storage.ts";
 
-/** A crash may lose so much. */
+/** The interval between writes, which is the most that a crash can lose. */
 const WRITE_MS = 2_000;
 /**
- * From so many characters on they are written sooner, so that packing them holds up no frame. With
- * more than the second number they come too fast for that.
+ * Between these numbers of waiting characters, they are written early so that compressing them
+ * delays no frame. Above the second number they arrive too fast for that.
  */
 const EARLY_LETTERS = [50_000, 400_000] as const;
 const EARLY_MS = 250;
@@ -130,4 +129,48 @@ export class SavedSessions {
 async function unpack(packed: SessionChunk["packed"]): Promise<string | undefined> {
   const read = await inflateText(packed, "gzip", CHUNK_BYTES);
   return read.ok ? read.value : undefined;
+}
+
+const LOCK = "raftglass.session.";
+
+/** Marks the session as open for other tabs, until this tab is closed. */
+function lockSession(id: string): void {
+  void navigator.locks?.request(LOCK + id, () => new Promise<void>(() => undefined));
+}
+
+/** The ids of sessions that are open in some tab; empty in browsers without locks. */
+async function activeSessionIds(): Promise<ReadonlySet<string>> {
+  const held = (await navigator.locks?.query())?.held ?? [];
+  return new Set(
+    held.flatMap(({ name }) => (name?.startsWith(LOCK) ? [name.slice(LOCK.length)] : [])),
+  );
+}
+
+export async function findLastSession(
+  storage: SessionStorage,
+  active: ReadonlySet<string>,
+): Promise<SavedSession | undefined> {
+  const over = (await storage.sessions()).filter(({ id }) => !active.has(id));
+  const [last, ...older] = over.toSorted((a, b) => b.until - a.until);
+  for (const { id } of older) await storage.remove(id);
+  return last;
+}
+
+/** The text of a recording, up to the first chunk that can't be unpacked. */
+export async function readSession(
+  storage: SessionStorage,
+  { id, source, from }: SavedSession,
+  unpack: (packed: SessionChunk["packed"]) => Promise<string | undefined>,
+): Promise<string> {
+  let text = headerLine({
+    source,
+    start: Math.round(from),
+    title: `last session of ${hostOf(source)}`,
+  });
+  for (const { packed } of await storage.chunks(id)) {
+    const part = await unpack(packed);
+    if (part === undefined) break;
+    text += part;
+  }
+  return text;
 }

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { parseRecording } from "../../../core/stream/recording/index.ts";
 import { FakeSessionStorage } from "../../../../testing/app/fake-session-storage.ts";
-import { findLastSession, readSession } from "./last-session.ts";
+import { findLastSession, readSession } from "./saved-sessions.ts";
 import { SessionWriter } from "./session-writer.ts";
 
 const SOURCE = "ws://host:10100/";

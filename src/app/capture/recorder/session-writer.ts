@@ -14,7 +14,7 @@ export const SESSION_LIMITS = {
   waiting: 8_000_000,
 } as const;
 
-/** Characters between keyframes: at least so many, and so many times a keyframe's own. */
+/** Characters between keyframes: a minimum, and a multiple of a keyframe's own size. */
 const KEYFRAME_EVERY = 64_000;
 const KEYFRAME_SHARE = 8;
 

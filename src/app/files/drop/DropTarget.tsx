@@ -4,7 +4,6 @@ import type { OpenedFile } from "../../store/index.ts";
 import { openFileText } from "../open-file.text.ts";
 import { Icon } from "../../parts/controls/index.ts";
 import { type PageContextValue, usePage } from "../../parts/page/index.ts";
-import { droppedFiles, openedFiles } from "./dropped-files.ts";
 
 /** In a comparison it becomes the second recording, if that is still missing. */
 function open(
@@ -82,4 +81,39 @@ function isField(target: EventTarget | null): boolean {
     target instanceof Element &&
     target.closest("input, textarea, select, dialog:not(.side-dialog)") !== null
   );
+}
+
+/** Must be called while the event is handled: afterwards the browser withholds the files. */
+function droppedFiles({ items, files }: DataTransfer): Promise<readonly OpenedFile[]> {
+  const entries = Array.from(items, (item) =>
+    item.kind === "file" ? item.webkitGetAsEntry() : null,
+  ).filter((entry) => entry !== null);
+  // Files that a page made, or that were copied, have no entry.
+  if (entries.length === 0) return Promise.resolve(openedFiles(files));
+  return Promise.all(entries.map(filesIn)).then((found) => found.flat());
+}
+
+export function openedFiles(files: Iterable<File>): readonly OpenedFile[] {
+  return Array.from(files, (file) => ({ name: file.webkitRelativePath || file.name, data: file }));
+}
+
+async function filesIn(entry: FileSystemEntry): Promise<readonly OpenedFile[]> {
+  if (isFile(entry)) {
+    const data = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
+    return [{ name: entry.fullPath.replace(/^\//, ""), data }];
+  }
+  const reader = (entry as FileSystemDirectoryEntry).createReader();
+  const found: OpenedFile[] = [];
+  for (;;) {
+    // Browsers give at most a hundred at a time.
+    const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+      reader.readEntries(resolve, reject),
+    );
+    if (some.length === 0) return found;
+    for (const each of some) found.push(...(await filesIn(each)));
+  }
+}
+
+function isFile(entry: FileSystemEntry): entry is FileSystemFileEntry {
+  return entry.isFile;
 }

@@ -1,3 +1,3 @@
-export { openedFiles } from "./dropped-files.ts";
+export { openedFiles } from "./DropTarget.tsx";
 export { DropTarget } from "./DropTarget.tsx";
 export { LoadingBar, OpeningNotice } from "./LoadingBar.tsx";

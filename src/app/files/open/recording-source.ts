@@ -5,7 +5,7 @@ import type { Close, BrowserEnvironment, OpenSource, Sink, Source } from "../../
 import type { TimeMarker } from "../../store/index.ts";
 import type { EntrySource } from "./reading/entry-reader.ts";
 
-/** Reading pauses after so long, so that the page can handle input. */
+/** Reading pauses after this time, so that the page can handle input. */
 export const SLICE_MS = 40;
 const CLOCK_CHECK_INTERVAL = 256;
 

@@ -2,7 +2,7 @@
 import { LINE_OR_OBJECT_END } from "../../../core/logs/index.ts";
 import type { LogLine, ReadLines } from "../opened/index.ts";
 
-/** Where every so many lines begin is remembered. */
+/** The offset of every block of this many lines is remembered. */
 const BLOCK_LINES = 256;
 const COUNTED_BYTES = 4_000_000;
 /** A file without line ends is one line: the rest of it is not read. */
@@ -11,7 +11,7 @@ const CACHED_BLOCKS = 64;
 const LINE_END = /\r\n|\n|\r/;
 const [LF, CR] = [10, 13];
 
-/** A line end may have so many bytes, with what tells it from others. */
+/** The most bytes of a line end, including the context that identifies it. */
 const LINE_END_BYTES = 80;
 
 /**
@@ -43,7 +43,7 @@ export class LineFile {
     this.#hasObjectLines = hasObjectLines;
   }
 
-  /** The lines from `from` up to and with `to`, as far as there are any. */
+  /** The lines from `from` to `to` inclusive, as far as they exist. */
   async between(from: number, to: number): Promise<readonly LogLine[]> {
     await (this.#counted ??= this.#countLines());
     const [begin, end] = [Math.max(1, from), Math.min(to, this.#lines)];
@@ -57,7 +57,7 @@ export class LineFile {
     });
   }
 
-  /** Of those blocks; one or two are remembered. */
+  /** The lines of those blocks; the last one or two are cached. */
   async #textsOf(first: number, last: number): Promise<readonly string[]> {
     if (last - first > 1) return this.#read(first, last);
     const blocks = [this.#block(first), ...(last > first ? [this.#block(last)] : [])];
@@ -119,7 +119,7 @@ export class LineFile {
 
 /** Where each line begins after the first, in bytes, where objects count as lines. */
 async function* lineEndsIn(data: Blob): AsyncGenerator<number> {
-  // In this encoding each byte is a letter.
+  // In this encoding each byte is one character.
   const decoder = new TextDecoder("latin1");
   for (let from = 0; from < data.size; from += COUNTED_BYTES) {
     const before = Math.min(from, LINE_END_BYTES);

@@ -1,7 +1,6 @@
 /** Finds a text in all lines of all logs, part by part, so that the page stays quick. */
 import type { OpenedLogs } from "../opened/index.ts";
-import { LineTimes } from "./line-times.ts";
-import type { TimedLine } from "./raft-lines.ts";
+import { LineTimes, type TimedLine } from "./raft-lines.ts";
 
 export interface SearchProgress {
   readonly lines: readonly TimedLine[];

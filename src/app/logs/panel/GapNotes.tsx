@@ -1,4 +1,4 @@
-/** Says where the logs lack something of a member, and from whom it is known instead. */
+/** Says where a member's log has gaps, and whose logs fill them. */
 import { displayText, listOf } from "../../../core/base/index.ts";
 import { type OpenedLogs, logGapsOf } from "../opened/index.ts";
 import { instantFormat } from "../../store/index.ts";

@@ -82,7 +82,7 @@ export function LineList(props: {
   );
 }
 
-/** The name stands beside the message already. */
+/** The name is already shown beside the message. */
 function withoutName(message = "", member: string): string {
   return message.startsWith(`${member} `) ? message.slice(member.length + 1) : message;
 }

@@ -1,4 +1,4 @@
-/** A line as it stands in its file, with the lines around it. */
+/** A line as it is in its file, with the lines around it. */
 import { useEffect, useMemo, useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import type { LinePlace } from "../../../core/logs/index.ts";

@@ -10,7 +10,7 @@ import css from "./log-groups.css?inline";
 addStyles(css);
 
 const text = logsText.groups;
-/** Nobody reads a longer list; one can search. */
+/** Nobody reads a longer list; the rest can be searched. */
 const LISTED = 100;
 const SEARCHED_FROM = 10;
 

@@ -1,8 +1,8 @@
 /** The panel of the original log lines: searched, filtered, and in step with the playhead. */
-import { useEffect, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { readAddress } from "../../browser/index.ts";
-import { raftLinesOf } from "../lines/index.ts";
+import { type SearchProgress, type TimedLine, raftLinesOf, searchLines } from "../lines/index.ts";
 import { type OpenedLogs, openedLogsOf } from "../opened/index.ts";
 import { logsText } from "../logs.text.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
@@ -13,7 +13,6 @@ import { LineReader } from "./LineReader.tsx";
 import { MemberLogs } from "./MemberLogs.tsx";
 import { chooseLine, lineChoice } from "./line-choice.ts";
 import css from "./logs.css?inline";
-import { useLines } from "./use-lines.ts";
 
 addStyles(css);
 
@@ -67,4 +66,47 @@ function LogLines({ logs }: { logs: OpenedLogs }) {
       <MemberLogs logs={logs} />
     </div>
   );
+}
+
+/** A pause in typing after which the search begins. */
+const TYPING_MS = 250;
+
+interface ListedLines {
+  readonly lines: readonly TimedLine[];
+  /** Absent while there is no search. */
+  readonly search?: SearchProgress | undefined;
+}
+
+/** The lines that the panel lists: those about Raft, or those that match the search. */
+function useLines(logs: OpenedLogs, text: string, member: string): ListedLines {
+  const search = useSearch(logs, text);
+  const all = search?.lines ?? raftLinesOf(logs.history);
+  const lines = useMemo(
+    () => (member === "" ? all : all.filter((line) => line.member === member)),
+    [all, member],
+  );
+  return { lines, search };
+}
+
+const BEGUN: SearchProgress = { lines: [], searched: 0, isDone: false, isCut: false };
+
+function useSearch(logs: OpenedLogs, text: string): SearchProgress | undefined {
+  const [found, setFound] = useState<{ readonly text: string; readonly search: SearchProgress }>();
+  useEffect(() => {
+    let isWanted = true;
+    const search = async (): Promise<void> => {
+      const progress = searchLines(logs, text);
+      for await (const next of progress) {
+        if (!isWanted) return;
+        setFound({ text, search: next });
+      }
+    };
+    const timer = text === "" ? undefined : window.setTimeout(() => void search(), TYPING_MS);
+    return () => {
+      isWanted = false;
+      window.clearTimeout(timer);
+    };
+  }, [logs, text]);
+  if (text === "") return undefined;
+  return found?.text === text ? found.search : BEGUN;
 }

@@ -14,7 +14,7 @@ export function showLineOf(actions: Actions, history: LogHistory, fact: ShownFac
 
 export function openLine(actions: Actions, line: TimedLine | undefined): void {
   if (line !== undefined) chooseLine(actions, line);
-  // The button that opened it goes.
+  // The button that opened the panel disappears, so the focus moves to its tab.
   document.querySelector<HTMLElement>('[data-tab="logs"]')?.focus();
   actions.setTab("logs");
 }

@@ -1,8 +1,8 @@
 /** The texts of a few lines, read from their files when they come into view. */
 import { useEffect, useState } from "react";
-import type { LinePlace } from "../../../core/logs/index.ts";
+import { type LinePlace, type LogHistory, unwrap } from "../../../core/logs/index.ts";
 import type { OpenedLogs } from "../opened/index.ts";
-import { lineMessage } from "../lines/index.ts";
+import { displayText } from "../../../core/base/index.ts";
 
 /** Those that have been read so far, in the same order. */
 export function useMessages(
@@ -30,4 +30,23 @@ export function useMessages(
     // oxlint-disable-next-line react/exhaustive-deps -- `wanted` stands for both lists
   }, [logs, wanted]);
   return keys.map((key) => messages.get(key));
+}
+
+const LENGTH = 400;
+/** Any year will do: the time is not wanted. */
+const YEAR = 2000;
+/** What every line has, and what carriers add. */
+const COMMON =
+  /^(?:[A-Z_@].*|level|ts|time|timestamp|msg|message|log|stream|logger|caller|stacktrace)$/;
+/** Ids and addresses; a shorter word may mean something else. */
+const ID = /[\da-f]{8,16}|[\w.-]+:\d+/g;
+
+/** A line's message and values, without time, level and module. Names replace members' ids. */
+function lineMessage(text: string, { members }: LogHistory): string {
+  const { message, fields } = unwrap(text, YEAR);
+  const values = Object.entries(fields)
+    .filter(([key, value]) => !COMMON.test(key) && typeof value !== "object")
+    .map(([key, value]) => `${key}=${String(value)}`);
+  const short = displayText([message || text, ...values].join(" "), LENGTH);
+  return short.replaceAll(ID, (id) => members.find(({ names }) => names.includes(id))?.name ?? id);
 }

@@ -2,7 +2,9 @@
 import type { ReactNode } from "react";
 import { pageText } from "../../parts/page.text.ts";
 import { Button } from "../../parts/controls/index.ts";
-import { type LoggedFact, useLogLine } from "./use-log-line.ts";
+import type { Instant } from "../../../core/base/index.ts";
+import { openedLogsOf } from "../opened/index.ts";
+import { useActions, useView } from "../../parts/page/index.ts";
 
 export interface LogTimeProps extends LoggedFact {
   readonly className?: string;
@@ -18,4 +20,24 @@ export function LogTime({ className, children, ...fact }: LogTimeProps) {
       {time}
     </Button>
   );
+}
+
+/** A message or a change that is shown. */
+interface LoggedFact {
+  readonly at: Instant;
+  /** Who sent the message, or changed. */
+  readonly node?: string | undefined;
+  readonly target?: string | undefined;
+}
+
+/** Opens the log line behind a fact. Undefined if the source was not made of logs. */
+export function useLogLine(): ((fact: LoggedFact) => void) | undefined {
+  const actions = useActions();
+  const logs = useView((view) => openedLogsOf(view.session?.name));
+  if (logs === undefined) return undefined;
+  const show = async (fact: LoggedFact): Promise<void> => {
+    const { showLineOf } = await import("../panel/index.ts");
+    showLineOf(actions, logs.history, fact);
+  };
+  return (fact) => void show(fact);
 }

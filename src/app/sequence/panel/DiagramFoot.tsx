@@ -7,7 +7,7 @@ import { quoted } from "../../../core/picture/diagram/index.ts";
 import { diagramKeyText, diagramText } from "../diagram.text.ts";
 import { pageText } from "../../parts/page.text.ts";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
-import { useLogLine } from "../../logs/time/use-log-line.ts";
+import { useLogLine } from "../../logs/time/LogTime.tsx";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { Button, Icon, IconButton } from "../../parts/controls/index.ts";
 import type { MountedDiagram } from "./diagram-controller.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { usedBytes } from "../../../../testing/core/index.ts";
-import { RecentFrames } from "./recent-frames.ts";
+import { RecentFrames } from "./recorded-line.ts";
 
 it("keeps what came last, whole and in order, within its bound", () => {
   fc.assert(

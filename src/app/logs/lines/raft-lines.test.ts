@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { lineOf } from "./line-of.ts";
+import { lineOf } from "./raft-lines.ts";
 import { etcdLine, openTexts } from "../../../../testing/app/logs-fixture.ts";
 
 const A = "a1000000000000a1";

@@ -1,5 +1,5 @@
 /// <reference types="vite/client" />
-/** Caches the page for use without a network, or removes that: `?offline=off` in the address. */
+/** The page as an installed app: its offline copy, and the files that the system passes to it. */
 import { type Storages, readAddress, readStored, writeStored } from "../browser/index.ts";
 import { trustScript } from "../parts/open-worker.ts";
 
@@ -8,6 +8,7 @@ const POLICY = "raftglass-offline";
 /** Later than everything that the first picture needs. */
 const AFTER_MS = 2_000;
 
+/** Caches the page, or removes the copy if the address has `?offline=off`. */
 export async function cacheForOffline(page: Window = window): Promise<void> {
   // Embedded, it would be cached for each embedding site; a development server has no build.
   if (import.meta.env.DEV || page.top !== page || !("serviceWorker" in page.navigator)) return;
@@ -37,4 +38,24 @@ async function removeOfflineCopy(workers: ServiceWorkerContainer, page: Window):
   const names = await caches.keys();
   const ours = names.filter((name) => name.startsWith(`raftglass ${folder.pathname} `));
   await Promise.all(ours.map((name) => caches.delete(name)));
+}
+
+interface LaunchParams {
+  readonly files: readonly { getFile(): Promise<File> }[];
+}
+interface LaunchQueue {
+  setConsumer(take: (launch: LaunchParams) => void): void;
+}
+
+/** Opens a file that was double-clicked. `failed` gets a sentence if it can't be read. */
+export function openLaunchedFiles(
+  open: (file: File) => Promise<void>,
+  failed: (sentence: string) => void,
+): void {
+  const { launchQueue } = globalThis as { launchQueue?: LaunchQueue };
+  launchQueue?.setConsumer(({ files }) => {
+    const [first] = files;
+    if (first === undefined) return;
+    first.getFile().then(open, () => failed("That file can't be read any more."));
+  });
 }

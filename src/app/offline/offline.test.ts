@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isOfflineWanted } from "./keep-offline.ts";
+import { isOfflineWanted } from "./offline.ts";
 
 test("the address decides, and its choice lasts", () => {
   const items = new Map<string, string>();

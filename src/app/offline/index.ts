@@ -1,2 +1,0 @@
-export { cacheForOffline } from "./keep-offline.ts";
-export { openLaunchedFiles } from "./launch-files.ts";
