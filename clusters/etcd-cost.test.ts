@@ -1,7 +1,4 @@
-/**
- * What being watched costs a member of an etcd cluster. The bytes are held to what is promised. How
- * much of a processor it takes is printed, and held only where nothing else runs: `clusters:cost`.
- */
+/** What being watched costs a member of an etcd cluster: `npm run clusters:cost`. */
 import { describe, expect, it } from "vitest";
 import { requireValue } from "../src/core/base/index.ts";
 import { expectGentleWatching } from "./testing/cost.ts";

@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { requireValue } from "../src/core/base/index.ts";
 import type { Cluster } from "../src/core/stream/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./testing/etcd.ts";
-import { type Holds, watchThroughBridge, printDelays } from "./testing/picture.ts";
+import { type Holds, WITHIN_MS, expectSeenWithin, watchThroughBridge, printDelays } from "./testing/picture.ts";
 import { sleep } from "./testing/servers.ts";
-import { WITHIN_MS, type WatchedEtcd, expectTruth, recordAnswers } from "./testing/etcd-truth.ts";
+import { type WatchedEtcd, expectTruth, recordAnswers } from "./testing/etcd-truth.ts";
 
 interface Led extends WatchedEtcd {
   readonly leader: EtcdNode;
@@ -76,14 +76,14 @@ describe("the picture of an etcd cluster", () => {
     const { etcd, picture, leader } = watching;
     const killedAt = await etcd.kill(leader);
     const silence = await picture.until("no answer", reads(leader, NO_ANSWER), killedAt);
-    expect(silence).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(silence, WITHIN_MS);
     // A question that was on its way is cut off; the next one finds nobody.
     const isDown = reads(leader, /^inactive\|connection refused$/);
     const known = await picture.until("the word of the others", isDown, killedAt);
     console.log(`kill -9 of the leader: known to be down after ${known} ms`);
     await picture.until("another leader", another(leader), killedAt);
     const backAt = await etcd.restart(leader);
-    expect(await picture.until("active", active(leader), backAt)).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(await picture.until("active", active(leader), backAt), WITHIN_MS);
     printDelays("kill -9 of the leader", (await expectTruth(watching)).delays);
   });
 
@@ -92,13 +92,13 @@ describe("the picture of an etcd cluster", () => {
     const { etcd, picture, leader } = watching;
     const frozenAt = etcd.freeze(leader);
     const silence = await picture.until("no answer", reads(leader, NO_ANSWER), frozenAt);
-    expect(silence).toBeLessThan(SILENCE_MS + WITHIN_MS);
+    expectSeenWithin(silence, SILENCE_MS + WITHIN_MS);
     await picture.until("another leader", another(leader), frozenAt);
     // Its connections stay open. In 3.4 the others give it up after 5 s, from 3.5 on they don't.
     const isGivenUp = reads(leader, /^(inactive|unreachable)\|no answer in time$/);
     await picture.until("their word", isGivenUp, frozenAt);
     const thawedAt = etcd.thaw(leader);
-    expect(await picture.until("active", active(leader), thawedAt)).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(await picture.until("active", active(leader), thawedAt), WITHIN_MS);
     await picture.until("a follower", ({ nodes }) => nodes.get(leader.id)?.role === "follower");
     printDelays("SIGSTOP of the leader", (await expectTruth(watching)).delays);
   });
@@ -132,7 +132,7 @@ describe("the picture of an etcd cluster", () => {
     for (let move = 0; move < 4; move += 1) {
       await etcd.ctl("move-leader", to.id, "--endpoints", from.clientUrl);
       const movedAt = Date.now();
-      expect(await picture.until("the new leader", led(to), movedAt)).toBeLessThan(WITHIN_MS);
+      expectSeenWithin(await picture.until("the new leader", led(to), movedAt), WITHIN_MS);
       await sleep(WITHIN_MS);
       [from, to] = [to, from];
     }
@@ -146,7 +146,7 @@ describe("the picture of an etcd cluster", () => {
     let saidAt = await etcd.change("add", "late", "--learner", `--peer-urls=${late.peerUrl}`);
     await etcd.learnIds();
     const isThere = ({ nodes }: Cluster): boolean => nodes.has(late.id);
-    expect(await picture.until("the new member", isThere, saidAt)).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(await picture.until("the new member", isThere, saidAt), WITHIN_MS);
     expect(picture.node(late.id)).toMatchObject({ addr: late.peerUrl });
     const isAwaited = reads(late, /^inactive\|learner\|it has not joined yet$/);
     await picture.until("the word of the leader", isAwaited);
@@ -162,11 +162,11 @@ describe("the picture of an etcd cluster", () => {
 
     saidAt = await etcd.change("promote", late.id);
     const isVoter = ({ nodes }: Cluster): boolean => nodes.get(late.id)?.otherWords.length === 0;
-    expect(await picture.until("a voter", isVoter, saidAt)).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(await picture.until("a voter", isVoter, saidAt), WITHIN_MS);
 
     saidAt = await etcd.change("remove", late.id);
     const isGone = ({ nodes }: Cluster): boolean => !nodes.has(late.id);
-    expect(await picture.until("gone", isGone, saidAt)).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(await picture.until("gone", isGone, saidAt), WITHIN_MS);
     late.down.push({ from: saidAt, to: Infinity, how: "killed" });
     await expectTruth(watching);
   });

@@ -8,7 +8,6 @@ import { runCommand } from "../testing/server/run-command.ts";
 import { StandInApiServer, type StandInContainer } from "./testing/api-server.ts";
 import { freeFolder } from "./testing/servers.ts";
 
-const PATIENT = { timeout: 20_000 };
 const WORDS = ["--kubectl", "app=etcd", "-n", "db"];
 let api: StandInApiServer;
 
@@ -32,7 +31,7 @@ function written(): Record<string, string> {
 }
 
 async function isStreamed(container: StandInContainer, count = 1): Promise<void> {
-  await expect.poll(() => container.streams.size, PATIENT).toBe(count);
+  await expect.poll(() => container.streams.size).toBe(count);
 }
 
 describe("following pods", () => {
@@ -90,13 +89,13 @@ describe("following pods", () => {
     cutOff.main.write("meanwhile");
     api.addPod("etcd-2").main.write("new");
     await expect
-      .poll(() => sink.events, PATIENT)
+      .poll(() => sink.events)
       .toEqual(["lost etcd-1: Error from server: dial tcp: connect: no route to host"]);
     cutOff.isNodeDown = false;
     steady.main.endStreams();
     [steady.uid, steady.main.current] = ["second", []];
     steady.main.write("replaced");
-    await expect.poll(() => sink.events.slice(1), PATIENT).toEqual(["regained etcd-1"]);
+    await expect.poll(() => sink.events.slice(1)).toEqual(["regained etcd-1"]);
     expect(sink.logs["etcd-1/etcd"]).toBe(cutOff.main.text);
     await sink.holds(written());
   });

@@ -8,7 +8,6 @@ import { RecordingSink } from "../testing/server/recording-sink.ts";
 import { freeFolder, startServer } from "./testing/servers.ts";
 import { startSshd } from "./testing/sshd.ts";
 
-const PATIENT = { timeout: 20_000 };
 
 async function follow(...words: readonly string[]): Promise<RecordingSink> {
   const sink = new RecordingSink();
@@ -51,7 +50,7 @@ describe.each([
     expect(sink.events).toEqual([]);
     expect(processes().length).toBeGreaterThanOrEqual(2);
     sink.stop();
-    await expect.poll(processes, PATIENT).toEqual([]);
+    await expect.poll(processes).toEqual([]);
   });
 
   it("takes paths as text, and names what it can't read", async () => {
@@ -75,7 +74,7 @@ describe("a host that is out of reach", () => {
     const sink = await follow("flaky:x.log");
     setNetwork("down");
     await expect
-      .poll(() => sink.events, PATIENT)
+      .poll(() => sink.events)
       .toEqual([expect.stringMatching(/^lost flaky: \w/)]);
     for (const change of ["rotate", "compress", "copyAndTruncate", "rotate"] as const) {
       log.write(100);
@@ -83,7 +82,7 @@ describe("a host that is out of reach", () => {
     }
     log.write();
     setNetwork("up");
-    await expect.poll(() => sink.events.slice(1), PATIENT).toEqual(["regained flaky"]);
+    await expect.poll(() => sink.events.slice(1)).toEqual(["regained flaky"]);
     expect(sink.logs).toEqual({ "flaky:x.log": log.text });
   });
 
@@ -94,7 +93,7 @@ describe("a host that is out of reach", () => {
     setNetwork("frozen");
     log.write();
     await expect
-      .poll(() => sink.events, PATIENT)
+      .poll(() => sink.events)
       .toEqual(["lost flaky: Timeout, server 127.0.0.1 not responding"]);
     setNetwork("up");
     await sink.holds({ "flaky:x.log": log.text });
@@ -118,9 +117,9 @@ describe("a host that is out of reach", () => {
     // The user opens a shared connection, as the manual advises.
     const words = ["-M", "-N", "-o", "PubkeyAuthentication=yes", "locked"];
     startServer({ program: "ssh", words, logFile: join(home, "ssh.txt") });
-    await expect.poll(() => sink.logs["locked:x.log"], PATIENT).toBe("a line\n");
+    await expect.poll(() => sink.logs["locked:x.log"]).toBe("a line\n");
     sink.stop();
-    await expect.poll(processes, PATIENT).toEqual([expect.stringContaining("-M -N")]);
+    await expect.poll(processes).toEqual([expect.stringContaining("-M -N")]);
   });
 });
 

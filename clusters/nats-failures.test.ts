@@ -11,7 +11,7 @@ import {
 } from "../src/core/stream/cluster/index.ts";
 import { peerOf } from "../server/bridge/nats/index.ts";
 import { NatsCluster, type NatsNode } from "./testing/nats.ts";
-import { watchThroughBridge } from "./testing/picture.ts";
+import { expectSeenWithin, watchThroughBridge } from "./testing/picture.ts";
 import { createRouteProxy } from "./testing/route-proxy.ts";
 import { freePorts } from "./testing/servers.ts";
 
@@ -87,7 +87,7 @@ describe("a server that is cut off from the others and runs", () => {
     proxy.cutOff(follower.name);
     const known = await picture.until("the follower is isolated", isCutOff(follower), cutAt);
     console.log(`nats, a follower that is cut off: isolated after ${known} ms`);
-    expect(known).toBeLessThan(6_500);
+    expectSeenWithin(known, 6_500);
     expect(leadersIn(picture.now())).toBe(leader.name);
     expect(membersBy(picture.now(), "no")).toBe(follower.name);
     proxy.reconnect();
@@ -150,7 +150,7 @@ describe("a leader that is cut off in one direction", () => {
       (cluster) => membersBy(cluster, "no") === name && leadersIn(cluster) === "",
       cutAt,
     );
-    expect(known).toBeLessThan(6_500);
+    expectSeenWithin(known, 6_500);
   });
 });
 

@@ -5,14 +5,23 @@ import { NatsCluster } from "./testing/nats.ts";
 import { operatorAccounts } from "./testing/nats-operator.ts";
 import { leadsAlone } from "./testing/nats-picture.ts";
 import { watchThroughBridge } from "./testing/picture.ts";
+import type { NatsAccounts } from "./testing/nats-accounts.ts";
 
-// Of twenty such clusters of 2.10.27, one never learns where there is room for a stream.
-const AGAIN = { retry: 2 };
-
-it("finds a stream in operator mode by its account's name or id, or by itself", AGAIN, async () => {
-  const accounts = operatorAccounts("orders-team");
+/** About one such cluster of 2.10.27 in twenty never finds room for a stream: start another. */
+async function clusterWithStream(accounts: NatsAccounts, attempts = 3): Promise<NatsCluster> {
   const nats = await NatsCluster.start({ accounts });
-  await nats.addStream(requireValue(nats.nodes[0], "three servers"), "ORDERS");
+  try {
+    await nats.addStream(requireValue(nats.nodes[0], "three servers"), "ORDERS");
+    return nats;
+  } catch (error) {
+    if (attempts === 1) throw error;
+    return clusterWithStream(accounts, attempts - 1);
+  }
+}
+
+it("finds a stream in operator mode by its account's name or id, or by itself", async () => {
+  const accounts = operatorAccounts("orders-team");
+  const nats = await clusterWithStream(accounts);
   const leader = await nats.streamLeader("ORDERS");
   const urls = nats.nodes.map(({ url }) => url);
   for (const account of [["--account", "orders-team"], ["--account", accounts.id], []]) {

@@ -4,9 +4,8 @@ import { requireValue } from "../src/core/base/index.ts";
 import { NatsCluster, type NatsNode } from "./testing/nats.ts";
 import { ACCOUNT } from "./testing/nats-accounts.ts";
 import { follows, leads, leadsAlone } from "./testing/nats-picture.ts";
-import { WITHIN_MS } from "./testing/nats-truth.ts";
-import { watchThroughBridge, printDelays } from "./testing/picture.ts";
-import { sleep } from "./testing/servers.ts";
+import { WITHIN_MS, expectSeenWithin, watchThroughBridge, printDelays } from "./testing/picture.ts";
+import { eventually } from "./testing/servers.ts";
 
 describe("the picture of a stream's group", () => {
   it("shows its leader, killed, frozen and moved, as the servers log it", async () => {
@@ -29,14 +28,12 @@ describe("the picture of a stream's group", () => {
 
     const after = async (what: string, was: NatsNode): Promise<NatsNode> => {
       await picture.until(what, (cluster) => !leads(was)(cluster));
-      for (;;) {
+      const next = await eventually(`a new leader after ${what}`, async () => {
         const now = await nats.streamLeader("ORDERS");
-        if (now !== was) {
-          await picture.until(`the leader after ${what}`, leadsAlone(now));
-          return now;
-        }
-        await sleep(20);
-      }
+        return now === was ? undefined : now;
+      });
+      await picture.until(`the leader after ${what}`, leadsAlone(next));
+      return next;
     };
     await nats.ask(leader, "$JS.API.STREAM.LEADER.STEPDOWN.ORDERS");
     const second = await after("it steps down", leader);
@@ -60,7 +57,7 @@ describe("the picture of a stream's group", () => {
       return at < since ? [] : [Math.max(0, (seen?.at ?? Infinity) - at)];
     });
     expect(delays.length).toBeGreaterThanOrEqual(3);
-    for (const delay of delays) expect(delay).toBeLessThanOrEqual(WITHIN_MS);
+    for (const delay of delays) expectSeenWithin(delay, WITHIN_MS);
     printDelays(`nats, leaders of a stream of ${ACCOUNT}`, delays);
   });
 });

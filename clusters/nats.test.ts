@@ -5,9 +5,10 @@ import { type Cluster, assess } from "../src/core/stream/cluster/index.ts";
 import { peerOf } from "../server/bridge/nats/index.ts";
 import { NatsCluster, type NatsNode } from "./testing/nats.ts";
 import { follows, isInactive, isLost, leads, leadsAlone, refuses } from "./testing/nats-picture.ts";
-import { WITHIN_MS, type WatchedNats, expectTruthOfNats } from "./testing/nats-truth.ts";
-import { watchThroughBridge, printDelays } from "./testing/picture.ts";
-import { sleep } from "./testing/servers.ts";
+import { type WatchedNats, expectTruthOfNats } from "./testing/nats-truth.ts";
+import { WITHIN_MS, expectSeenWithin, watchThroughBridge, printDelays } from "./testing/picture.ts";
+import { eventually, sleep } from "./testing/servers.ts";
+import { IS_TIMED } from "./testing/timed.ts";
 
 interface Led extends WatchedNats {
   readonly leader: NatsNode;
@@ -59,17 +60,17 @@ describe("the picture of JetStream's meta group", () => {
     const { nats, picture, leader } = watching;
     const killedAt = await nats.kill(leader);
     const gone = await picture.until("unreachable", isLost(leader), killedAt);
-    expect(gone).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(gone, WITHIN_MS);
     // The others have no connection to it any more, which is asked every second.
     const down = await picture.until("inactive", isInactive(leader), killedAt);
-    expect(down).toBeLessThan(1_000 + 2 * WITHIN_MS);
+    expectSeenWithin(down, 1_000 + 2 * WITHIN_MS);
     // A question that was on its way is cut off; the next one finds nobody.
     await picture.until("the reason", refuses(leader), killedAt);
     const next = await nats.leader();
     await picture.until("the next leader", leadsAlone(next));
     const backAt = await nats.restart(leader);
     const back = await picture.until("active", isInactive(leader, false), backAt);
-    expect(back).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(back, WITHIN_MS);
     await picture.until("a follower", follows(leader));
     printDelays("nats, kill -9 of the leader", await expectTruthOfNats(watching));
   });
@@ -79,14 +80,14 @@ describe("the picture of JetStream's meta group", () => {
     const { nats, picture, leader } = watching;
     const frozenAt = nats.freeze(leader);
     const silence = await picture.until("unreachable", isLost(leader), frozenAt);
-    expect(silence).toBeLessThan(SILENCE_MS + WITHIN_MS);
+    expectSeenWithin(silence, SILENCE_MS + WITHIN_MS);
     expect(picture.node(peerOf(leader.name))?.otherWords).toContain("no answer in time");
     const next = await nats.leader();
     await picture.until("the next leader", leadsAlone(next));
     await picture.until("inactive, by the word of the next", isInactive(leader));
     const thawedAt = nats.thaw(leader);
     const back = await picture.until("active", (cluster) => !isLost(leader)(cluster), thawedAt);
-    expect(back).toBeLessThan(WITHIN_MS);
+    expectSeenWithin(back, WITHIN_MS);
     await picture.until("a follower", follows(leader));
     printDelays("nats, SIGSTOP of the leader", await expectTruthOfNats(watching));
   });
@@ -107,10 +108,10 @@ describe("the picture of JetStream's meta group", () => {
       cluster.nodes.get(peerOf(leader.name))?.role === "candidate" ||
       says("it knows no leader")(cluster);
     const doubted = "it says that it leads, but has not heard of a majority for 5 s";
-    expect(await picture.until(doubted, says(doubted), lostAt)).toBeLessThan(5_000 + 2 * WITHIN_MS);
+    expectSeenWithin(await picture.until(doubted, says(doubted), lostAt), 5_000 + 2 * WITHIN_MS);
     expect(assess(picture.now())).toMatchObject({ claimants: [], majority: "no" });
     // NATS lets it lead on until it has missed the others for long.
-    const gaveUp = await picture.until("gave up", gaveItUp, lostAt, 60_000);
+    const gaveUp = await picture.until("gave up", gaveItUp, lostAt);
     console.log(`nats, a leader without a quorum led on for ${gaveUp} ms`);
     await Promise.all(followers.map((node) => nats.restart(node)));
     const next = await nats.leader();
@@ -126,9 +127,12 @@ describe("the picture of JetStream's meta group", () => {
     const { nats, picture } = watching;
     let { leader } = watching;
     for (let move = 0; move < 3; move += 1) {
+      const askedAt = Date.now();
       await nats.stepDown(leader);
-      await sleep(WITHIN_MS);
-      const next = await nats.leader();
+      const next = await eventually("a new leader", async () => {
+        const now = await nats.leader();
+        return (nats.views(now).at(-1)?.at ?? 0) >= askedAt ? now : undefined;
+      });
       await picture.until("the new leader", leadsAlone(next));
       leader = next;
       // Who has just been elected does not give it up at once.
@@ -178,8 +182,8 @@ describe("a bridge with the URL of one server", () => {
     const killedAt = await nats.kill(lost);
     const missed = await picture.until("inactive", isInactive(lost), killedAt);
     // The leader had heard of it no more than a second before.
-    expect(missed).toBeGreaterThan(3_500);
-    expect(missed).toBeLessThan(5_000 + WITHIN_MS);
+    if (IS_TIMED) expect(missed).toBeGreaterThan(3_500);
+    expectSeenWithin(missed, 5_000 + WITHIN_MS);
     expect(picture.node(peerOf(lost.name))?.otherWords).toEqual([
       `${leader.name} has not heard of it for 5 s`,
     ]);

@@ -73,7 +73,7 @@ it("serves the page over https, and the same stream over wss to a whole class", 
 
   const viewers = Array.from({ length: VIEWERS }, () => view(aClass));
   const enough = (): boolean => viewers.every(({ texts }) => texts.length > 40);
-  await expect.poll(enough, { timeout: 60_000 }).toBe(true);
+  await expect.poll(enough).toBe(true);
   for (const { texts } of viewers) {
     expect(texts[0]).toContain('"type":"state"');
     // From where it came, each hears all: none is missing, none comes twice.

@@ -1,4 +1,4 @@
-/** The built command line as a process: killed, interrupted, piped, and how soon it says a word. */
+/** The built command line as a process: killed, interrupted and piped. */
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
@@ -74,7 +74,8 @@ it("ends cleanly with the first Ctrl-C, and at once with the second", async () =
   );
   await once(viewer, "data");
   stuck.child.kill("SIGINT");
-  // Sooner it would count as the same press.
+  await once(stuck.child.stderr, "data");
+  // Any sooner would count as the same press.
   await sleep(500);
   stuck.child.kill("SIGINT");
   expect(await stuck.code).toBe(130);
@@ -87,57 +88,3 @@ it("record stops when nobody reads on", async () => {
   recording.child.stdout.destroy();
   expect(await recording.code).toBe(0);
 });
-
-/** Milliseconds from the start of a program to its first word on a terminal. */
-async function firstWord(words: readonly string[]): Promise<number> {
-  const began = performance.now();
-  const line = [process.execPath, ...words].map((word) => `'${word}'`).join(" ");
-  // A terminal of its own, as a person has.
-  const child = spawn("script", ["-qec", line, "/dev/null"]);
-  const ended = once(child, "exit");
-  await once(child.stdout, "data");
-  const took = performance.now() - began;
-  child.kill("SIGTERM");
-  await ended;
-  return took;
-}
-
-/** Node alone, saying one word. */
-const BARE = ["-e", "console.log(1)"];
-const RUNS = 5;
-/** Forty starts, on a machine that may do much else. */
-const SLOW_MS = 300_000;
-/** The promise, where a bare Node starts as soon as it does on a machine at rest. */
-const PROMISED_MS = 100;
-const BARE_MS = 40;
-
-it(
-  "has something on the screen within 100 ms, where a bare Node takes 40 ms",
-  async () => {
-    const commands = {
-      help: [CLI, "--help"],
-      demo: [CLI, "demo", "--port", "0", "--export-port", "0"],
-      record: [CLI, "record", "ws://127.0.0.1:1", "-o", join(await freeFolder(), "run.ndjson")],
-      doctor: [CLI, "doctor", "ws://127.0.0.1:1"],
-    };
-    for (const [name, words] of Object.entries(commands)) {
-      // In turn with the bare one, so that a busy machine slows down both.
-      const ours: number[] = [];
-      const bare: number[] = [];
-      for (let n = 0; n < RUNS; n += 1) {
-        ours.push(await firstWord(words));
-        bare.push(await firstWord(BARE));
-      }
-      const [took, least] = [median(ours), median(bare)];
-      console.log(
-        `${name}: first word after ${took.toFixed(0)} ms, bare Node ${least.toFixed(0)} ms`,
-      );
-      expect(took / least).toBeLessThan(PROMISED_MS / BARE_MS);
-    }
-  },
-  SLOW_MS,
-);
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
-}

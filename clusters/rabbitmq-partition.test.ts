@@ -1,41 +1,15 @@
 /** A RabbitMQ node that is cut off from the others: nobody is shown to lead who does not. */
 import { describe, expect, it } from "vitest";
+import { requireValue } from "../src/core/base/index.ts";
 import { assess, isIsolated, isLeading, isTakingPart } from "../src/core/stream/cluster/index.ts";
 import { watchThroughBridge } from "./testing/picture.ts";
 import { allActive, ledBy } from "./testing/rabbitmq-picture.ts";
-import type { RabbitNode } from "./testing/rabbitmq-node.ts";
 import { RabbitCluster, passwordFile } from "./testing/rabbitmq.ts";
 
 const DIVIDED = "the cluster was partitioned, and its records may differ";
 
-describe("a partition", () => {
-  it("names no leader after a partition while the records may differ", async () => {
-    const rabbit = await RabbitCluster.start();
-    const [first] = rabbit.nodes as [RabbitNode];
-    await rabbit.declare(rabbit.queue, "quorum");
-    const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];
-    const picture = await watchThroughBridge(["rabbitmq", first.url, ...words]);
-    await picture.until("its leader", ledBy(rabbit.leader()), 0);
-    const partitionedAt = Date.now();
-    const old = rabbit.leader();
-    await rabbit.partition(old);
-    // From 4.2 on Raft keeps the records, too, so that they agree again.
-    if (Number.parseFloat(picture.now().origin?.version ?? "") >= 4.2) {
-      const { node } = await rabbit.leadsAfter(partitionedAt);
-      await picture.until("who leads", ledBy({ name: node }));
-      await picture.until("everybody is back", allActive);
-      return;
-    }
-    await picture.until("no node is shown as leader", ({ nodes }) =>
-      [...nodes.values()].every(
-        ({ role, otherWords }) => role === "unknown" && otherWords.includes(DIVIDED),
-      ),
-    );
-  });
-});
-
 describe("a node that is cut off from the others and runs", () => {
-  it("is isolated, whichever node is asked, and leads nobody", async () => {
+  it("is isolated whichever node is asked, and no false leader is named when it is back", async () => {
     const rabbit = await RabbitCluster.start();
     await rabbit.declare(rabbit.queue, "quorum");
     const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];
@@ -49,6 +23,7 @@ describe("a node that is cut off from the others and runs", () => {
       ),
     );
     for (const picture of pictures) await picture.until("its leader", ledBy(leader), 0);
+    const cutAt = Date.now();
     await rabbit.cutOff(leader);
     for (const picture of pictures) {
       await picture.until("the old leader is isolated", ({ nodes }) => {
@@ -64,6 +39,21 @@ describe("a node that is cut off from the others and runs", () => {
       expect(assess(picture.now()).leadership).not.toBe("none");
       expect(assess(picture.now()).majority).toBe("yes");
     }
+
+    await rabbit.reconnect(leader);
+    const picture = requireValue(pictures[0], "the bridge that asks the old leader");
+    // From 4.2 on Raft keeps the records, too, so that they agree again.
+    if (Number.parseFloat(picture.now().origin?.version ?? "") >= 4.2) {
+      const { node } = await rabbit.leadsAfter(cutAt);
+      await picture.until("who leads", ledBy({ name: node }));
+      await picture.until("everybody is back", allActive);
+      return;
+    }
+    await picture.until("no node is shown as leader", ({ nodes }) =>
+      [...nodes.values()].every(
+        ({ role, otherWords }) => role === "unknown" && otherWords.includes(DIVIDED),
+      ),
+    );
   });
 });
 

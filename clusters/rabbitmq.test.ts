@@ -3,9 +3,8 @@ import { writeFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { requireValue } from "../src/core/base/index.ts";
 import { type Cluster, isLeading } from "../src/core/stream/cluster/index.ts";
-import { runCommand } from "../testing/server/run-command.ts";
 import { certificates } from "./testing/certificates.ts";
-import { type Picture, watchThroughBridge, printDelays } from "./testing/picture.ts";
+import { type Picture, expectSeenWithin, watchThroughBridge, printDelays } from "./testing/picture.ts";
 import { allActive, inactive, isLost, ledBy } from "./testing/rabbitmq-picture.ts";
 import type { RabbitNode } from "./testing/rabbitmq-node.ts";
 import { RabbitCluster, passwordFile } from "./testing/rabbitmq.ts";
@@ -19,9 +18,6 @@ const SILENCE_MS = 1_000 + 750;
 const FIGURES_MS = 8_000;
 /** RabbitMQ's record of who leads waits for a frozen node, and some time after it has thawed. */
 const RECORD_MS = 10_000;
-
-/** A node starts within this time on a busy machine. */
-const STARTING_MS = 120_000;
 
 interface Watched {
   readonly rabbit: RabbitCluster;
@@ -54,15 +50,15 @@ async function killAndReturn(watched: Watched, leader: RabbitNode): Promise<read
   const { rabbit, picture } = watched;
   const killedAt = await rabbit.kill(leader);
   const gone = await picture.until("it is inactive", inactive(leader), killedAt);
-  expect(gone).toBeLessThan(WITHIN_MS);
+  expectSeenWithin(gone, WITHIN_MS);
   const next = await rabbit.leadsAfter(killedAt);
   const led = await picture.until("another leads", ledBy({ name: next.node }), next.at);
-  expect(led).toBeLessThan(WITHIN_MS);
+  expectSeenWithin(led, WITHIN_MS);
   await picture.until("why", () =>
     Boolean(picture.node(leader.name)?.otherWords.includes("connection refused")),
   );
-  rabbit.restart(leader);
-  await picture.until("everybody is back", allActive, undefined, STARTING_MS);
+  await rabbit.restart(leader);
+  await picture.until("everybody is back", allActive);
   return [gone, led];
 }
 
@@ -75,7 +71,7 @@ async function moveLeadership(
   const next = await rabbit.leadsAfter(movedAt);
   expect(next.node).toBe(to.name);
   const led = await picture.until("the other leads", ledBy(to), next.at);
-  expect(led).toBeLessThan(WITHIN_MS);
+  expectSeenWithin(led, WITHIN_MS);
   return [led];
 }
 
@@ -83,7 +79,7 @@ async function freezeAndThaw({ rabbit, picture }: Watched): Promise<readonly num
   const frozen = rabbit.leader();
   const frozenAt = rabbit.freeze(frozen);
   const silence = await picture.until("it is unreachable", isLost(frozen), frozenAt);
-  expect(silence).toBeLessThan(SILENCE_MS + WITHIN_MS);
+  expectSeenWithin(silence, SILENCE_MS + WITHIN_MS);
   expect(picture.node(frozen.name)?.otherWords).toContain("no answer in time");
   await picture.until("no node is shown as leader", ({ nodes }) =>
     [...nodes.values()].every((node) => node.isInactive || node.role === "unknown"),
@@ -91,9 +87,9 @@ async function freezeAndThaw({ rabbit, picture }: Watched): Promise<readonly num
   await rabbit.leadsAfter(frozenAt);
   const thawedAt = rabbit.thaw(frozen);
   const back = await picture.until("it is active", allActive, thawedAt);
-  expect(back).toBeLessThan(WITHIN_MS + SILENCE_MS);
+  expectSeenWithin(back, WITHIN_MS + SILENCE_MS);
   const led = await picture.until("who leads", (cluster) => ledBy(rabbit.leader())(cluster));
-  expect(led).toBeLessThan(RECORD_MS);
+  expectSeenWithin(led, RECORD_MS);
   return [silence, back, led];
 }
 
@@ -107,12 +103,12 @@ async function loseQuorum({ rabbit, picture }: Watched): Promise<readonly number
     cluster.nodes.get(left.name)?.role === "unknown" &&
     [leader, other].every((node) => isLost(node)(cluster));
   const seen = await picture.until("one without a leader", alone, killedAt);
-  expect(seen).toBeLessThan(2 * WITHIN_MS);
+  expectSeenWithin(seen, 2 * WITHIN_MS);
   const returnsAt = Date.now();
-  for (const node of [leader, other]) rabbit.restart(node);
-  const next = await rabbit.leadsAfter(returnsAt, STARTING_MS);
+  await Promise.all([leader, other].map((node) => rabbit.restart(node)));
+  const next = await rabbit.leadsAfter(returnsAt);
   const led = await picture.until("somebody leads", ledBy({ name: next.node }), next.at);
-  await picture.until("everybody is back", allActive, undefined, STARTING_MS);
+  await picture.until("everybody is back", allActive);
   return [seen, led];
 }
 
@@ -159,13 +155,13 @@ describe("the picture of a quorum queue", () => {
 
     await expectStatus(watched, first);
     await rabbit.publish(20);
-    expect(await expectStatus(watched, first)).toBeLessThan(FIGURES_MS);
+    expectSeenWithin(await expectStatus(watched, first), FIGURES_MS);
     const appended = picture.events.filter(({ event }) => event.details === "append-entries");
     expect(new Set(appended.map(({ event }) => event.target)).size).toBe(2);
     for (const { event } of picture.events) expect(event.payload).toMatchObject({ derived: true });
 
     printDelays("kill -9 of the leader", await killAndReturn(watched, rabbit.leader()));
-    expect(await expectStatus(watched, first)).toBeLessThan(FIGURES_MS);
+    expectSeenWithin(await expectStatus(watched, first), FIGURES_MS);
     const to = requireValue(
       rabbit.nodes.find((node) => node !== rabbit.leader()),
       "three nodes",
@@ -200,9 +196,10 @@ describe("the picture of a quorum queue", () => {
     expect(picture.node(name)).toMatchObject({ role: "leader", isInactive: false });
 
     const refused = async (...more: readonly string[]): Promise<string> => {
-      const { code, err } = await runCommand(["bridge", "rabbitmq", ...more]);
-      expect(code).toBe(1);
-      return err;
+      // Unlike running the command to its end, this also returns if the bridge starts after all.
+      const outcome = await watchThroughBridge(["rabbitmq", ...more]).then(() => "started", String);
+      expect(outcome).toContain("the bridge ended with 1");
+      return outcome;
     };
     const queue = ["--queue", rabbit.queue];
     expect(await refused(secure, ...queue, ...proof)).toContain("its certificate is not trusted");

@@ -1,19 +1,22 @@
 import { defineConfig } from "vitest/config";
+import { IS_TIMED } from "./testing/timed.ts";
 
 /**
- * Tests against real clusters: `npm run clusters`. They start servers that must be installed, take
- * minutes, and measure delays: one at a time, so that none disturbs another.
+ * Tests against real clusters, whose servers must be installed. `npm run clusters` runs the files
+ * side by side and judges no timing. `npm run clusters:cost` runs them one at a time, and also
+ * checks delays and what watching costs.
  */
 export default defineConfig({
   test: {
     include: ["clusters/**/*.test.ts"],
+    exclude: IS_TIMED ? [] : ["**/*-cost.test.ts"],
     environment: "node",
-    fileParallelism: false,
-    testTimeout: 240_000,
-    hookTimeout: 30_000,
+    // The tests mostly wait for elections and timeouts, so two cores can carry four of them.
+    maxWorkers: IS_TIMED ? 1 : 4,
+    // A last resort: each wait has a shorter limit of its own, and names what it waited for.
+    testTimeout: 600_000,
+    hookTimeout: 60_000,
+    expect: { poll: { timeout: 60_000 } },
     restoreMocks: true,
-    // On a machine that others use, too, a server of five may stand still for seconds. What passes
-    // the second time is listed as retried, by name; what fails twice has failed.
-    retry: process.env["CI"] === undefined ? 0 : 1,
   },
 });

@@ -1,6 +1,6 @@
 /**
  * Real clusters go through faults; then the history must tell of them what truly happened.
- * `npm run history:check` runs all of them, `npm run clusters` the steadiest.
+ * `npm run history:check` runs all of them, `npm run clusters` a small share.
  */
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -15,10 +15,9 @@ const isLong = process.env["RAFTGLASS_FAULTS"] === "all";
 /** Logs and truth stay there, so that they can be read afterwards. */
 const FOLDER = process.env["RAFTGLASS_HISTORY_FOLDER"] ?? "dist/history";
 
-/** By run, so that one that is retried counts once. */
-const rows = new Map<string, readonly Row[]>();
+const rows: Row[] = [];
 afterAll(() => {
-  console.log(tableOf([...rows.values()].flat()));
+  console.log(tableOf(rows));
 });
 
 it.for(isLong ? RUNS : STEADY_RUNS)(
@@ -33,7 +32,7 @@ it.for(isLong ? RUNS : STEADY_RUNS)(
       await recorder.save(folder, clocks);
     }
     const judged = judge(folder);
-    rows.set(name, judged);
+    rows.push(...judged);
     expect(judged.filter(({ verdict }) => verdict === "WRONG")).toEqual([]);
     if (isLong) return;
     expect(judged.filter(({ verdict }) => verdict === "wrong guess")).toEqual([]);
@@ -42,5 +41,5 @@ it.for(isLong ? RUNS : STEADY_RUNS)(
 );
 
 it.runIf(isLong)("all faults together reach the thresholds", () => {
-  expect(missedThresholds([...rows.values()].flat())).toEqual([]);
+  expect(missedThresholds(rows)).toEqual([]);
 });

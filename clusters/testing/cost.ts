@@ -18,8 +18,6 @@ const WINDOWS = 3;
 const SETTLING_MS = 2_000;
 const MAX_BYTES_PER_SECOND = 60_000;
 const MAX_PROCESSOR_PERCENT = 1;
-/** A time on a machine that is shared says as much of the others as of us. */
-const HOLDS_PROCESSOR = process.env["RAFTGLASS_HOLD_PROCESSOR"] === "1";
 
 /** What one member used. */
 interface ResourceUse {
@@ -97,7 +95,7 @@ export async function expectGentleWatching(watching: CostMeasurement): Promise<v
     const verdict = percent < MAX_PROCESSOR_PERCENT ? "kept" : "missed";
     const processor = `${percent.toFixed(2)} % of a processor (${alongside}), ${verdict}`;
     console.log(`${name}: ${processor}; ${traffic}`);
-    if (HOLDS_PROCESSOR) expect(percent).toBeLessThan(MAX_PROCESSOR_PERCENT);
+    expect(percent).toBeLessThan(MAX_PROCESSOR_PERCENT);
     expect(bytesPerSecond).toBeLessThan(MAX_BYTES_PER_SECOND);
     expect(bytesPerSecond).toBeGreaterThan(leastBytes);
   }

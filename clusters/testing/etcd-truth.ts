@@ -4,11 +4,9 @@ import { expect, onTestFinished } from "vitest";
 import { isLeading } from "../../src/core/stream/cluster/index.ts";
 import type { EtcdCluster, EtcdNode } from "./etcd.ts";
 import type { LoggedVote, Became, RaftLog } from "./etcd-log.ts";
-import { type Picture, firstWhere } from "./picture.ts";
+import { NOTICED_MS, type Picture, WITHIN_MS, expectSeenWithin, firstWhere } from "./picture.ts";
 import { sleep } from "./servers.ts";
-
-/** The picture is right no later than this after etcd's own word, in milliseconds. */
-export const WITHIN_MS = 250;
+import { IS_TIMED } from "./timed.ts";
 
 export interface TruthReport {
   /** How long after etcd's word each role and term was in the picture, in milliseconds. */
@@ -35,7 +33,7 @@ export async function expectTruth({
   since,
 }: WatchedEtcd): Promise<TruthReport> {
   // What was logged just now is to be seen, too.
-  await sleep(2 * WITHIN_MS);
+  await sleep(NOTICED_MS + WITHIN_MS);
   const until = Date.now();
   const log = cluster.log(since);
   const delays: number[] = [];
@@ -99,7 +97,7 @@ function seenIn(
     const next = became.find((word) => word.id === id && word.term > term && word.at >= at);
     const end = Math.min(next?.at ?? until, until);
     const down = nodes.find((node) => node.id === id)?.down ?? [];
-    return end - at > WITHIN_MS && !down.some((span) => span.from < end && span.to > at);
+    return end - at > NOTICED_MS && !down.some((span) => span.from < end && span.to > at);
   };
 }
 
@@ -123,8 +121,9 @@ const STATES = {
   follower: "StateFollower",
 } as const;
 
-/** Asks from now on until the test is over. */
+/** Polls until the test is over. That is expensive, and only a timed run needs the answers. */
 export function recordAnswers({ nodes }: EtcdCluster): EtcdAnswers {
+  if (!IS_TIMED) return { at: () => undefined };
   const replies: { readonly at: number; readonly said: string }[] = [];
   const workerData = nodes.map(({ clientUrl }) => clientUrl);
   const worker = new Worker(new URL("etcd-word.mjs", import.meta.url), { workerData });
@@ -149,7 +148,7 @@ function delayOf(
   // A busy disk can hold a member up between its log and its first answer.
   const saidAt = spoken.at(word, word.at);
   const at = saidAt !== undefined && saidAt < end ? saidAt : word.at;
-  const isSeen = end - at > WITHIN_MS && !node.down.some(({ from, to }) => from < end && to > at);
+  const isSeen = end - at > NOTICED_MS && !node.down.some(({ from, to }) => from < end && to > at);
   if (!isSeen) return undefined;
   const seenAt = firstWhere(
     picture.states,
@@ -160,7 +159,7 @@ function delayOf(
   const what =
     `${node.name} became ${role} at term ${term}, which lasted ${end - word.at} ms, ` +
     `and was said ${at - word.at} ms after it was logged`;
-  expect(delay, what).toBeLessThanOrEqual(WITHIN_MS);
+  expectSeenWithin(delay, WITHIN_MS, what);
   return delay;
 }
 

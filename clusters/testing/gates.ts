@@ -2,8 +2,9 @@
  * Gates before the ports of real servers, which a test closes: a port that refuses, while the
  * server behind it runs, and a member that sends to the others and hears nothing of them.
  */
-import { type AddressInfo, type Server, type Socket, connect, createServer } from "node:net";
+import { type Server, type Socket, connect, createServer } from "node:net";
 import { onTestFinished } from "vitest";
+import { freePorts } from "./servers.ts";
 
 export interface Gate {
   readonly port: number;
@@ -28,7 +29,7 @@ export interface GatePiece {
 export async function openGate({ port: target, passes }: GateOptions): Promise<Gate> {
   const sockets = new Set<Socket>();
   let server: Server;
-  let port = 0;
+  const [port = 0] = await freePorts(1);
   const welcome = (client: Socket): void => {
     const behind = connect(target, "127.0.0.1");
     let greeting = "";
@@ -52,7 +53,6 @@ export async function openGate({ port: target, passes }: GateOptions): Promise<G
   const open = async (): Promise<void> => {
     server = createServer(welcome);
     await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
-    ({ port } = server.address() as AddressInfo);
   };
   const close = async (): Promise<void> => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));

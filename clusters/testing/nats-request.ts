@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { onTestFinished } from "vitest";
+import { PATIENCE_MS } from "./servers.ts";
 
 export interface NatsRequest {
   readonly port: number;
@@ -23,7 +24,7 @@ export async function requestOfNats({ port, login, subject, body }: NatsRequest)
       `PUB ${subject} INBOX ${Buffer.byteLength(text)}\r\n${text}\r\n`,
   );
   let received = "";
-  const timer = setTimeout(() => socket.destroy(new Error(`no reply to ${subject}`)), 5_000);
+  const timer = setTimeout(() => socket.destroy(new Error(`no reply to ${subject}`)), PATIENCE_MS);
   try {
     for await (const part of socket as AsyncIterable<Buffer>) {
       received += part.toString("utf8");

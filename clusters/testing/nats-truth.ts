@@ -1,15 +1,11 @@
 /** Compares a picture of NATS with the servers' own logs: who leads, and for how long. */
 import { expect } from "vitest";
 import { isLeading } from "../../src/core/stream/cluster/index.ts";
-import { requireValue } from "../../src/core/base/index.ts";
 import { peerOf } from "../../server/bridge/nats/index.ts";
 import type { NatsCluster, NatsNode } from "./nats.ts";
 import type { LeaderView } from "./nats-log.ts";
-import { type Picture, firstWhere } from "./picture.ts";
+import { NOTICED_MS, type Picture, WITHIN_MS, expectSeenWithin, firstWhere } from "./picture.ts";
 import { sleep } from "./servers.ts";
-
-/** The picture is right no later than this after a server's own word, in milliseconds. */
-export const WITHIN_MS = 250;
 
 export interface WatchedNats {
   readonly nats: NatsCluster;
@@ -24,14 +20,14 @@ export interface WatchedNats {
  */
 export async function expectTruthOfNats(watched: WatchedNats): Promise<readonly number[]> {
   const { nats, picture, since } = watched;
-  await sleep(2 * WITHIN_MS);
+  await sleep(NOTICED_MS + WITHIN_MS);
   const until = Date.now();
   const delays: number[] = [];
   for (const node of nats.nodes) {
     const views = nats.views(node);
     for (const [index, view] of views.entries()) {
       const end = Math.min(views[index + 1]?.at ?? until, until);
-      const isSeen = end - view.at > WITHIN_MS && !isDownIn(node, view.at, end);
+      const isSeen = end - view.at > NOTICED_MS && !isDownIn(node, view.at, end);
       if (view.at < since || !isSeen) continue;
       const role = ROLES[view.leader];
       const holds = firstWhere(
@@ -40,7 +36,7 @@ export async function expectTruthOfNats(watched: WatchedNats): Promise<readonly 
         view.at,
       );
       const delay = (holds ?? Infinity) - view.at;
-      expect(delay, `${node.name} logged "${view.leader}"`).toBeLessThanOrEqual(WITHIN_MS);
+      expectSeenWithin(delay, WITHIN_MS, `${node.name} logged "${view.leader}"`);
       delays.push(delay);
     }
     expectNoFalseLeader(node, views, picture);
@@ -71,20 +67,12 @@ function expectNoFalseLeader(node: NatsNode, views: readonly LeaderView[], pictu
       const isTrue = views.some(
         (view, place) =>
           view.leader === "self" &&
-          view.at <= moment + WITHIN_MS &&
-          (views[place + 1]?.at ?? Infinity) >= moment - WITHIN_MS,
+          view.at <= moment + NOTICED_MS &&
+          (views[place + 1]?.at ?? Infinity) >= moment - NOTICED_MS,
       );
       expect(isTrue, `${node.name} was shown to lead at ${new Date(moment).toISOString()}`).toBe(
         true,
       );
     }
   }
-}
-
-/** The node that the picture shows as the leader, the only one; undefined without it. */
-export function picturedLeader({ picture, nats }: WatchedNats): NatsNode | undefined {
-  const leading = [...picture.now().nodes.values()].filter(isLeading);
-  if (leading.length !== 1) return undefined;
-  const { uuid } = requireValue(leading[0], "there is one");
-  return nats.nodes.find(({ name }) => peerOf(name) === uuid);
 }

@@ -1,5 +1,5 @@
 /** Watches a bridge over a socket, and records what a viewer knows at each time. */
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { instant } from "../../src/core/base/index.ts";
 import {
@@ -11,6 +11,8 @@ import {
 import { type EventMessage, type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { folderOf } from "../../testing/server/temporary.ts";
 import { addressIn, startCommand } from "../../testing/server/run-command.ts";
+import { PATIENCE_MS } from "./servers.ts";
+import { IS_TIMED } from "./timed.ts";
 
 /** A belief from that moment on, Unix time in milliseconds. */
 export interface ClusterAt {
@@ -43,7 +45,16 @@ export interface Picture {
   readonly stderr: readonly string[];
 }
 
-const PATIENCE_MS = 20_000;
+/** The picture follows what a server of etcd or NATS logs within this many milliseconds. */
+export const WITHIN_MS = 250;
+/** A state that lasts longer than this must show in the picture. Shorter ones may be missed. */
+export const NOTICED_MS = IS_TIMED ? WITHIN_MS : 2_000;
+
+/** It was seen. The limit counts only in a timed run. */
+export function expectSeenWithin(delayMs: number, limitMs: number, what?: string): void {
+  expect(delayMs, what).toBeLessThan(Infinity);
+  if (IS_TIMED) expect(delayMs, what).toBeLessThanOrEqual(limitMs);
+}
 
 /** How long delays were, for whoever reads the output of the tests. */
 export function printDelays(what: string, delays: readonly number[]): void {

@@ -22,7 +22,10 @@ export interface RabbitNode {
  */
 export const SCRIPTS = process.env["RAFTGLASS_RABBITMQ_SCRIPTS"] ?? "/usr/lib/rabbitmq/bin";
 
-/** Nothing of a RabbitMQ that is installed on this machine is read, and it is not met. */
+/** One scheduler, and no busy waiting: several nodes share this machine with the tests. */
+const NO_SPINNING = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none";
+
+/** Keeps the nodes apart from other tests, and from a RabbitMQ that runs on this machine. */
 export async function commonEnvironment(
   folder: string,
   epmdPort: number,
@@ -37,6 +40,10 @@ export async function commonEnvironment(
     ERL_EPMD_ADDRESS: "127.0.0.1",
     RABBITMQ_CONF_ENV_FILE: "/dev/null",
     RABBITMQ_ENABLED_PLUGINS_FILE: plugins,
+    RABBITMQ_CTL_ERL_ARGS: NO_SPINNING,
+    // Any free port. By default, all calls of rabbitmqctl on a machine share the same eleven.
+    RABBITMQ_CTL_DIST_PORT_MIN: "0",
+    RABBITMQ_CTL_DIST_PORT_MAX: "0",
   };
 }
 
@@ -83,8 +90,7 @@ export async function plan(node: NodePlan): Promise<RabbitNode> {
       RABBITMQ_PID_FILE: join(base, "pid"),
       RABBITMQ_CONFIG_FILE: file,
       RABBITMQ_ADVANCED_CONFIG_FILE: join(base, "none.config"),
-      // One scheduler that does not spin: three nodes share this machine with the tests.
-      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: "+S 1:1 +sbwt none",
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: NO_SPINNING,
       // The script becomes the server, whose process is then the one that we started.
       RABBITMQ_ALLOW_INPUT: "1",
     },

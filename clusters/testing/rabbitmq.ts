@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { requireValue } from "../../src/core/base/index.ts";
 import { type BecameLeader, readNewLeaders } from "./rabbitmq-log.ts";
 import { type RabbitNode, SCRIPTS, commonEnvironment, launch, plan } from "./rabbitmq-node.ts";
-import { eventually, freeFolder, freePorts, sleep, startServer } from "./servers.ts";
+import { PATIENCE_MS, eventually, freeFolder, freePorts, startServer } from "./servers.ts";
 import { type QueueMemberStatus, readQueueStatus } from "./rabbitmq-status.ts";
 
 export interface RabbitOptions {
@@ -16,7 +16,8 @@ export interface RabbitOptions {
   readonly config?: readonly string[];
 }
 
-const STARTING_MS = 300_000;
+/** A node starts within this time, even on a busy machine. */
+const STARTING_MS = 240_000;
 const USER = "guest:guest";
 
 const run = promisify(execFile);
@@ -39,6 +40,10 @@ export class RabbitCluster {
     // In the foreground, so that it ends with the test.
     const words = ["-port", `${epmdPort}`, "-address", "127.0.0.1"];
     startServer({ program: "epmd", words, logFile: join(folder, "epmd.log") });
+    // A node that finds no port mapper starts its own, which would outlive the test.
+    await eventually("the port mapper", () =>
+      run("epmd", ["-port", `${epmdPort}`, "-names"]).catch(() => undefined),
+    );
     for (const node of cluster.nodes) launch(node);
     await Promise.all(cluster.nodes.map((node) => cluster.answering(node)));
     await eventually("a cluster of them all", async () => {
@@ -83,8 +88,10 @@ export class RabbitCluster {
     return Date.now();
   }
 
-  restart(node: RabbitNode): void {
+  /** Resolves when it answers. */
+  async restart(node: RabbitNode): Promise<void> {
     launch(node);
+    await this.answering(node);
   }
 
   /** Ra's own function, by which `rabbitmq-queues rebalance` moves it too. */
@@ -93,10 +100,8 @@ export class RabbitCluster {
     await this.run(from, "rabbitmqctl", "eval", `ra:transfer_leadership(${id(from)}, ${id(to)}).`);
   }
 
-  /** It and the others give each other up; then they can reach each other again. */
-  async partition(node: RabbitNode): Promise<void> {
-    await this.cutOff(node);
-    await sleep(2_000);
+  /** Undoes `cutOff`. */
+  async reconnect(node: RabbitNode): Promise<void> {
     const join = "erlang:set_cookie(N, erlang:get_cookie()), net_adm:ping(N)";
     const others = this.nodes.filter((other) => other !== node);
     await Promise.all(others.map((other) => this.runForEach(other, [node], join)));
@@ -156,18 +161,24 @@ export class RabbitCluster {
   }
 
   /** Who began to lead next after that time. */
-  leadsAfter(since: number, withinMs?: number): Promise<BecameLeader> {
-    return eventually("another leader", () => this.led().find(({ at }) => at >= since), withinMs);
+  leadsAfter(since: number): Promise<BecameLeader> {
+    return eventually("another leader", () => this.led().find(({ at }) => at >= since));
   }
 
-  private answering({ name, url }: RabbitNode): Promise<unknown> {
-    return eventually(`an answer of ${name}`, () => askAt(url, "/api/whoami"), STARTING_MS);
+  /** Fails at once, with the node's output, if it exits instead. */
+  private answering({ name, url, server, folder }: RabbitNode): Promise<unknown> {
+    const ask = (): Promise<unknown> => {
+      if (server?.isRunning() === true) return askAt(url, "/api/whoami");
+      throw new Error(`${name} exited: ${readFileSync(join(folder, "out.log"), "utf8")}`);
+    };
+    return eventually(`an answer of ${name}`, ask, STARTING_MS);
   }
 
   private async send(method: string, path: string, body: string): Promise<void> {
     const { url } = this.led().length === 0 ? firstOf(this) : this.leader();
     const headers = { ...HEADERS, "Content-Type": "application/json" };
-    const answer = await fetch(`${url}${path}`, { method, body, headers });
+    const signal = AbortSignal.timeout(PATIENCE_MS);
+    const answer = await fetch(`${url}${path}`, { method, body, headers, signal });
     if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
     await answer.text();
   }
@@ -182,7 +193,7 @@ export class RabbitCluster {
     script: string,
     ...words: readonly string[]
   ): Promise<string> {
-    const options = { env: { ...process.env, ...node.environment }, timeout: 20_000 };
+    const options = { env: { ...process.env, ...node.environment }, timeout: PATIENCE_MS };
     return (await run(join(SCRIPTS, script), ["-n", node.name, ...words], options)).stdout;
   }
 }

@@ -2,15 +2,17 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync, readFileSync, readdirSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer } from "node:net";
+import { type Server, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
+import { IS_TIMED } from "./timed.ts";
 
 export interface ServerProcess {
   readonly pid: number;
   /** Resolves when the process has ended, however it came to that. */
   readonly ended: Promise<void>;
+  readonly isRunning: () => boolean;
   readonly signal: (signal: NodeJS.Signals) => void;
 }
 
@@ -52,7 +54,7 @@ export function startServer({
     child.kill("SIGKILL");
     await ended;
   });
-  return { pid: child.pid ?? 0, ended, signal: (signal) => void child.kill(signal) };
+  return { pid: child.pid ?? 0, ended, isRunning: () => running.has(child), signal: (signal) => void child.kill(signal) };
 }
 
 /** A folder that vanishes with the test. */
@@ -62,24 +64,49 @@ export async function freeFolder(): Promise<string> {
   return folder;
 }
 
-/** So many ports of this machine that nobody listens on now. */
+/**
+ * Servers get ports below the range from which the kernel picks. A port from that range could go to
+ * another test's connection before its server has started, or while the server is down.
+ */
+const PORTS = { first: 20_000, blocks: 50, perBlock: 100 };
+const reservedPorts: number[] = [];
+
+/** Unused ports that no other test gets, not even one in another process. */
 export async function freePorts(count: number): Promise<readonly number[]> {
-  const servers = await Promise.all(Array.from({ length: count }, listening));
-  const ports = servers.map((server) => {
-    const address = server.address();
-    return typeof address === "object" && address !== null ? address.port : 0;
-  });
-  await Promise.all(
-    servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))),
-  );
+  const ports: number[] = [];
+  while (ports.length < count) {
+    const port = reservedPorts.shift();
+    if (port === undefined) await reserveBlock();
+    else if (await isUnused(port)) ports.push(port);
+  }
   return ports;
 }
 
-function listening(): Promise<ReturnType<typeof createServer>> {
-  return new Promise((resolve, reject) => {
+/** A process owns a block of ports for as long as it listens on the first of them. */
+async function reserveBlock(): Promise<void> {
+  const { first, blocks, perBlock } = PORTS;
+  for (let start = first; start < first + blocks * perBlock; start += perBlock) {
+    const lock = await listenOn(start);
+    if (lock === undefined) continue;
+    lock.unref();
+    for (let port = start + 1; port < start + perBlock; port += 1) reservedPorts.push(port);
+    return;
+  }
+  throw new Error("All blocks of ports for test servers are taken.");
+}
+
+async function isUnused(port: number): Promise<boolean> {
+  const server = await listenOn(port);
+  if (server !== undefined) await new Promise((resolve) => server.close(resolve));
+  return server !== undefined;
+}
+
+/** Undefined if the port is taken. */
+function listenOn(port: number): Promise<Server | undefined> {
+  return new Promise((resolve) => {
     const server = createServer();
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => resolve(server));
+    server.once("error", () => resolve(undefined));
+    server.listen(port, "127.0.0.1", () => resolve(server));
   });
 }
 
@@ -91,18 +118,28 @@ export function processorTime(pid: number): number {
     .reduce((sum, time) => sum + time, 0);
 }
 
-/** Asks again until something is given, or fails with what was waited for. */
+/** The limit of a wait. It only matters when a test fails, so it allows for a very busy machine. */
+export const PATIENCE_MS = 60_000;
+const RETRY_MS = IS_TIMED ? 20 : 100;
+
+/** Retries until `ask` returns a value. Fails with `what` after the limit, even if `ask` hangs. */
 export async function eventually<T>(
   what: string,
   ask: () => Promise<T | undefined> | T | undefined,
-  withinMs = 20_000,
+  withinMs = PATIENCE_MS,
 ): Promise<T> {
-  const end = Date.now() + withinMs;
-  for (;;) {
-    const given = await ask();
-    if (given !== undefined) return given;
-    if (Date.now() > end) throw new Error(`waited ${withinMs} ms in vain for ${what}`);
-    await sleep(20);
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error(`waited ${withinMs} ms for ${what}`)), withinMs);
+  });
+  try {
+    for (;;) {
+      const value = await Promise.race([ask(), timeout]);
+      if (value !== undefined) return value;
+      await Promise.race([sleep(RETRY_MS), timeout]);
+    }
+  } finally {
+    clearTimeout(timer);
   }
 }
 

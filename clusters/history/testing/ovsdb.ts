@@ -1,11 +1,10 @@
 /** A clustered OVSDB, the database of Open vSwitch and OVN. */
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { requireValue } from "../../../src/core/base/index.ts";
-import { type ServerProcess, eventually, startServer } from "../../testing/servers.ts";
+import { type ServerProcess, eventually, freePorts, startServer } from "../../testing/servers.ts";
 import { SlowDisks } from "./slow-disk.ts";
 import type { Cut, MemberStatus, TestCluster, VoteOnDisk } from "./test-cluster.ts";
 
@@ -22,19 +21,6 @@ interface Member {
   /** The first part of its id, which the logs have. Empty until it is known. */
   id: string;
   server?: ServerProcess;
-}
-
-/** Below those that clients get, as the ports of real servers are: logs name both. */
-async function serverPort(): Promise<number> {
-  for (;;) {
-    const port = 10_000 + Math.floor(Math.random() * 20_000);
-    const server = createServer();
-    const isFree = await new Promise<boolean>((resolve) => {
-      server.once("error", () => resolve(false));
-      server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
-    });
-    if (isFree) return port;
-  }
 }
 
 export class OvsdbTestCluster implements TestCluster {
@@ -106,7 +92,8 @@ export class OvsdbTestCluster implements TestCluster {
     const others = [...this.#members.values()].map(({ address }) => address);
     this.#count += 1;
     const name = `ovn-${String.fromCodePoint(96 + this.#count)}`;
-    const address = `tcp:127.0.0.1:${await serverPort()}`;
+    const [port = 0] = await freePorts(1);
+    const address = `tcp:127.0.0.1:${port}`;
     const file = this.#file(name, "db");
     if (others.length === 0) {
       const schema = this.#file("schema", "json");

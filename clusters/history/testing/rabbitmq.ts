@@ -45,18 +45,7 @@ export class RabbitTestCluster implements TestCluster {
   }
 
   async restart(name: string): Promise<void> {
-    const node = this.#node(name);
-    this.#cluster.restart(node);
-    const headers = { Authorization: `Basic ${btoa("guest:guest")}` };
-    await eventually(
-      `an answer of ${name}`,
-      async () => {
-        const url = `${node.url}/api/whoami`;
-        const answer = await fetch(url, { headers }).catch(() => undefined);
-        return answer?.ok === true ? true : undefined;
-      },
-      120_000,
-    );
+    await this.#cluster.restart(this.#node(name));
   }
 
   async transfer(from: string, to: string): Promise<void> {
@@ -78,7 +67,7 @@ export class RabbitTestCluster implements TestCluster {
   }
 
   async heal(): Promise<void> {
-    if (this.#cutOff !== undefined) await this.#cluster.partition(this.#cutOff);
+    if (this.#cutOff !== undefined) await this.#cluster.reconnect(this.#cutOff);
     this.#cutOff = undefined;
   }
 

@@ -93,8 +93,12 @@ export const RUNS: readonly Run[] = [
   },
 ];
 
-/** For every day: no slow disk, and no member that disturbs the others when it is back. */
+/** The small share that `npm run clusters` runs: faults whose outcome does not depend on luck. */
 export const STEADY_RUNS: readonly Run[] = [
-  { name: "steady-etcd", start: etcd(3, false), faults: ENDS },
-  { name: "steady-cut", start: etcd(3, true), faults: [faults.CUT_LEADER, faults.CUT_FOLLOWER] },
+  {
+    name: "steady-etcd",
+    start: etcd(3, false),
+    faults: [faults.KILL_LEADER, faults.PAUSE_LEADER, faults.TRANSFER],
+  },
+  { name: "steady-cut", start: etcd(3, true), faults: [faults.CUT_LEADER] },
 ];
