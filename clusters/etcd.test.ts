@@ -3,7 +3,13 @@ import { describe, expect, it } from "vitest";
 import { requireValue } from "../src/core/base/index.ts";
 import type { Cluster } from "../src/core/stream/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./testing/etcd.ts";
-import { type Holds, WITHIN_MS, expectSeenWithin, watchThroughBridge, printDelays } from "./testing/picture.ts";
+import {
+  type Holds,
+  WITHIN_MS,
+  expectSeenWithin,
+  watchThroughBridge,
+  printDelays,
+} from "./testing/picture.ts";
 import { sleep } from "./testing/servers.ts";
 import { type WatchedEtcd, expectTruth, recordAnswers } from "./testing/etcd-truth.ts";
 
@@ -158,7 +164,7 @@ describe("the picture of an etcd cluster", () => {
     expect(picture.node(late.id)?.otherWords).toEqual(["learner"]);
 
     const byLearner = watchThroughBridge(["etcd", late.clientUrl]);
-    await expect(byLearner).rejects.toThrow("Name a voting member.");
+    await expect(byLearner).rejects.toThrow("Give the URL of a voting member.");
 
     saidAt = await etcd.change("promote", late.id);
     const isVoter = ({ nodes }: Cluster): boolean => nodes.get(late.id)?.otherWords.length === 0;

@@ -8,7 +8,6 @@ import { RecordingSink } from "../testing/server/recording-sink.ts";
 import { freeFolder, startServer } from "./testing/servers.ts";
 import { startSshd } from "./testing/sshd.ts";
 
-
 async function follow(...words: readonly string[]): Promise<RecordingSink> {
   const sink = new RecordingSink();
   const targets = words.map(followTargetOf).flatMap((target) => (target.ok ? [target.value] : []));
@@ -73,9 +72,7 @@ describe("a host that is out of reach", () => {
     log.write(3);
     const sink = await follow("flaky:x.log");
     setNetwork("down");
-    await expect
-      .poll(() => sink.events)
-      .toEqual([expect.stringMatching(/^lost flaky: \w/)]);
+    await expect.poll(() => sink.events).toEqual([expect.stringMatching(/^lost flaky: \w/)]);
     for (const change of ["rotate", "compress", "copyAndTruncate", "rotate"] as const) {
       log.write(100);
       log[change]();

@@ -107,7 +107,7 @@ describe("the picture of JetStream's meta group", () => {
     const gaveItUp = (cluster: Cluster): boolean =>
       cluster.nodes.get(peerOf(leader.name))?.role === "candidate" ||
       says("it knows no leader")(cluster);
-    const doubted = "it says that it leads, but has not heard of a majority for 5 s";
+    const doubted = "it claims to lead, but has not heard from a majority for 5 s";
     expectSeenWithin(await picture.until(doubted, says(doubted), lostAt), 5_000 + 2 * WITHIN_MS);
     expect(assess(picture.now())).toMatchObject({ claimants: [], majority: "no" });
     // NATS lets it lead on until it has missed the others for long.
@@ -173,7 +173,7 @@ describe("a bridge with the URL of one server", () => {
     for (const { name } of nats.nodes.filter((node) => node !== leader)) {
       const node = picture.node(peerOf(name));
       expect(node).toMatchObject({ commonName: name, role: "unknown", isInactive: false });
-      expect(node?.otherWords).toEqual(["not asked: its URL is not among those that answer"]);
+      expect(node?.otherWords).toEqual(["not asked: no working URL was given for it"]);
     }
     const lost = requireValue(
       nats.nodes.find((node) => node !== leader),
@@ -185,7 +185,7 @@ describe("a bridge with the URL of one server", () => {
     if (IS_TIMED) expect(missed).toBeGreaterThan(3_500);
     expectSeenWithin(missed, 5_000 + WITHIN_MS);
     expect(picture.node(peerOf(lost.name))?.otherWords).toEqual([
-      `${leader.name} has not heard of it for 5 s`,
+      `${leader.name} has not heard from it for 5 s`,
     ]);
   });
 

@@ -109,8 +109,8 @@ it("is examined by the doctor, certificate and all", async () => {
   const words = [CLI, "doctor", stream, "--wait", "3", "--second-client"];
   const { stdout } = await promisify(execFile)(process.execPath, words, { env });
   expect(stdout).toMatch(
-    /^good {3}certificate {4}The certificate is trusted, for 29 more days\.$/m,
+    /^good {3}certificate {4}The certificate is trusted and valid for 29 more days\.$/m,
   );
-  expect(stdout).toMatch(/^good {3}second client {2}Both viewers hear the stream\.$/m);
+  expect(stdout).toMatch(/^good {3}second client {2}Both viewers receive the stream\.$/m);
   expect(stdout).toMatch(/\nRaftglass can show it\.\n$/);
 });

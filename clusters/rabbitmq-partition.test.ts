@@ -9,7 +9,7 @@ import { RabbitCluster, passwordFile } from "./testing/rabbitmq.ts";
 const DIVIDED = "the cluster was partitioned, and its records may differ";
 
 describe("a node that is cut off from the others and runs", () => {
-  it("is isolated whichever node is asked, and no false leader is named when it is back", async () => {
+  it("is isolated whichever node is asked, and is no false leader when it returns", async () => {
     const rabbit = await RabbitCluster.start();
     await rabbit.declare(rabbit.queue, "quorum");
     const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];

@@ -2,9 +2,14 @@
 import { writeFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { requireValue } from "../src/core/base/index.ts";
-import { type Cluster, isLeading } from "../src/core/stream/cluster/index.ts";
+import { type Cluster, assess, isLeading } from "../src/core/stream/cluster/index.ts";
 import { certificates } from "./testing/certificates.ts";
-import { type Picture, expectSeenWithin, watchThroughBridge, printDelays } from "./testing/picture.ts";
+import {
+  type Picture,
+  expectSeenWithin,
+  watchThroughBridge,
+  printDelays,
+} from "./testing/picture.ts";
 import { allActive, inactive, isLost, ledBy } from "./testing/rabbitmq-picture.ts";
 import type { RabbitNode } from "./testing/rabbitmq-node.ts";
 import { RabbitCluster, passwordFile } from "./testing/rabbitmq.ts";
@@ -130,8 +135,42 @@ function expectNoLie({ rabbit, picture }: Watched): void {
   expect(picture.refused).toEqual([]);
 }
 
+/** A leader whose ports are closed to us still leads, as the others report. They stay closed. */
+async function closeLeaderPorts(rabbit: RabbitCluster, words: readonly string[]): Promise<void> {
+  const leader = rabbit.leader();
+  const all = await watchThroughBridge([
+    "rabbitmq",
+    ...rabbit.nodes.map(({ url }) => url),
+    ...words,
+  ]);
+  const alone = await watchThroughBridge(["rabbitmq", leader.url, ...words]);
+  for (const picture of [all, alone]) {
+    await picture.until(
+      "its term",
+      ({ nodes }) => nodes.get(leader.name)?.raft?.term !== undefined,
+    );
+  }
+  const closedAt = Date.now();
+  await rabbit.closeHttpPorts(leader);
+  await alone.until("nothing is known of it", isLost(leader));
+  const lostAt = Date.now();
+  await all.until("8 s more", () => (all.states.at(-1)?.at ?? 0) > lostAt + 8_000);
+
+  expect([ledBy(leader)(all.now()), allActive(all.now())]).toEqual([true, true]);
+  expect(assess(all.now()).spare).toBe(1);
+  // Nobody else was named who could say more.
+  expect(assess(alone.now())).toMatchObject({ leadership: "unknown", spare: undefined });
+  const later = [...all.states, ...alone.states].filter(({ at }) => at > closedAt);
+  for (const { cluster } of later) {
+    expect(inactive(leader)(cluster)).toBe(false);
+    expect(assess(cluster).leadership).not.toBe("none");
+    expect(assess(cluster).majority).not.toBe("no");
+  }
+}
+
 describe("the picture of a quorum queue", () => {
-  it("follows its leaders through a crash, a move, a freeze and a lost quorum", async () => {
+  // One test, because starting a cluster is what costs processor time.
+  it("follows a crash, a move, a freeze, a lost quorum and closed ports", async () => {
     const rabbit = await RabbitCluster.start();
     const [first, second] = rabbit.nodes as [RabbitNode, RabbitNode];
     await rabbit.declare(rabbit.queue, "quorum");
@@ -171,6 +210,8 @@ describe("the picture of a quorum queue", () => {
     printDelays("loss of the quorum", await loseQuorum(watched));
     printDelays("terms and indexes", [await expectStatus(watched, first)]);
     expectNoLie(watched);
+
+    await closeLeaderPorts(rabbit, words);
   });
 
   it("works over TLS, and refuses wrong users, missing queues and classic ones", async () => {
@@ -204,15 +245,15 @@ describe("the picture of a quorum queue", () => {
     const queue = ["--queue", rabbit.queue];
     expect(await refused(secure, ...queue, ...proof)).toContain("its certificate is not trusted");
     const plain = await refused(secure.replace("https", "http"), ...queue);
-    expect(plain).toMatch(/no HTTP is spoken there|connection lost/);
-    expect(await refused(url, ...queue)).toContain("it wants a user and a password");
+    expect(plain).toMatch(/it does not speak HTTP|connection lost/);
+    expect(await refused(url, ...queue)).toContain("it requires a user name and password");
     expect(await refused(url, "--queue", "old", ...proof)).toContain("it is a classic queue");
     expect(await refused(url, "--queue", "no", ...proof)).toContain('it has no queue "no" in');
     const elsewhere = await refused(url, ...queue, "--vhost", "shop", ...proof);
     expect(elsewhere).toContain('it has no queue "orders" in the virtual host "shop"');
     await writeFile(file, "guest:guess\n");
-    expect(await refused(url, ...queue, ...proof)).toContain("it refused the user: Login failed");
+    expect(await refused(url, ...queue, ...proof)).toContain("it rejected the user: Login failed");
     const amqp = requireValue(rabbit.nodes[0], "one node").clientUrl.replace("amqp", "http");
-    expect(await refused(amqp, ...queue)).toMatch(/no HTTP is spoken there|connection lost/);
+    expect(await refused(amqp, ...queue)).toMatch(/it does not speak HTTP|connection lost/);
   });
 });

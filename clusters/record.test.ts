@@ -48,8 +48,8 @@ it("records an etcd cluster whose leader is killed, and nothing is wrong with it
   expect(nodes.get(leader.id)?.isInactive).toBe(true);
   expect(await runCommand(["check", file])).toMatchObject({ code: 0 });
 
-  // Played and recorded again, it is the same.
-  const playing = startCommand(["play", file, "--export-port", "0", "--speed", "20"]);
+  // Played and recorded again, it is the same. It loops, or it could end before `record` connects.
+  const playing = startCommand(["play", file, "--export-port", "0", "--speed", "20", "--loop"]);
   const again = `${file}.again`;
   await runCommand(["record", addressIn(await playing.firstOutput, "ws"), "-o", again]);
   expect(readFileSync(again)).toEqual(readFileSync(file));

@@ -34,33 +34,30 @@ const RUNS = 5;
 const PROMISED_MS = 100;
 const BARE_MS = 40;
 
-it(
-  "has something on the screen within 100 ms, where a bare Node takes 40 ms",
-  async () => {
-    const [port = 0] = await freePorts(1);
-    const nobody = `ws://127.0.0.1:${port}`;
-    const commands = {
-      help: [CLI, "--help"],
-      demo: [CLI, "demo", "--port", "0", "--export-port", "0"],
-      record: [CLI, "record", nobody, "-o", join(await freeFolder(), "run.ndjson")],
-      doctor: [CLI, "doctor", nobody],
-    };
-    for (const [name, words] of Object.entries(commands)) {
-      // In turn with the bare one, so that a busy machine slows down both.
-      const ours: number[] = [];
-      const bare: number[] = [];
-      for (let n = 0; n < RUNS; n += 1) {
-        ours.push(await firstWord(words));
-        bare.push(await firstWord(BARE));
-      }
-      const [took, least] = [median(ours), median(bare)];
-      console.log(
-        `${name}: first word after ${took.toFixed(0)} ms, bare Node ${least.toFixed(0)} ms`,
-      );
-      expect(took / least).toBeLessThan(PROMISED_MS / BARE_MS);
+it("has something on the screen within 100 ms, where a bare Node takes 40 ms", async () => {
+  const [port = 0] = await freePorts(1);
+  const nobody = `ws://127.0.0.1:${port}`;
+  const commands = {
+    help: [CLI, "--help"],
+    demo: [CLI, "demo", "--port", "0", "--export-port", "0"],
+    record: [CLI, "record", nobody, "-o", join(await freeFolder(), "run.ndjson")],
+    doctor: [CLI, "doctor", nobody],
+  };
+  for (const [name, words] of Object.entries(commands)) {
+    // In turn with the bare one, so that a busy machine slows down both.
+    const ours: number[] = [];
+    const bare: number[] = [];
+    for (let n = 0; n < RUNS; n += 1) {
+      ours.push(await firstWord(words));
+      bare.push(await firstWord(BARE));
     }
-  },
-);
+    const [took, least] = [median(ours), median(bare)];
+    console.log(
+      `${name}: first word after ${took.toFixed(0)} ms, bare Node ${least.toFixed(0)} ms`,
+    );
+    expect(took / least).toBeLessThan(PROMISED_MS / BARE_MS);
+  }
+});
 
 function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;

@@ -1,5 +1,6 @@
 import { defineConfig } from "vitest/config";
-import { IS_TIMED } from "./testing/timed.ts";
+
+const IS_TIMED = process.env["RAFTGLASS_HOLD_PROCESSOR"] === "1";
 
 /**
  * Tests against real clusters, whose servers must be installed. `npm run clusters` runs the files

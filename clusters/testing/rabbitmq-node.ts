@@ -22,8 +22,11 @@ export interface RabbitNode {
  */
 export const SCRIPTS = process.env["RAFTGLASS_RABBITMQ_SCRIPTS"] ?? "/usr/lib/rabbitmq/bin";
 
-/** One scheduler, and no busy waiting: several nodes share this machine with the tests. */
-const NO_SPINNING = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none";
+/**
+ * One scheduler that does not spin, since several nodes share this machine. It must be unbound
+ * (`+stbt u`): by default RabbitMQ pins it, and all nodes would compete for the first core.
+ */
+const SCHEDULERS = "+S 1:1 +stbt u +sbwt none +sbwtdcpu none +sbwtdio none";
 
 /** Keeps the nodes apart from other tests, and from a RabbitMQ that runs on this machine. */
 export async function commonEnvironment(
@@ -40,7 +43,7 @@ export async function commonEnvironment(
     ERL_EPMD_ADDRESS: "127.0.0.1",
     RABBITMQ_CONF_ENV_FILE: "/dev/null",
     RABBITMQ_ENABLED_PLUGINS_FILE: plugins,
-    RABBITMQ_CTL_ERL_ARGS: NO_SPINNING,
+    RABBITMQ_CTL_ERL_ARGS: SCHEDULERS,
     // Any free port. By default, all calls of rabbitmqctl on a machine share the same eleven.
     RABBITMQ_CTL_DIST_PORT_MIN: "0",
     RABBITMQ_CTL_DIST_PORT_MAX: "0",
@@ -90,7 +93,7 @@ export async function plan(node: NodePlan): Promise<RabbitNode> {
       RABBITMQ_PID_FILE: join(base, "pid"),
       RABBITMQ_CONFIG_FILE: file,
       RABBITMQ_ADVANCED_CONFIG_FILE: join(base, "none.config"),
-      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: NO_SPINNING,
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: SCHEDULERS,
       // The script becomes the server, whose process is then the one that we started.
       RABBITMQ_ALLOW_INPUT: "1",
     },

@@ -54,7 +54,12 @@ export function startServer({
     child.kill("SIGKILL");
     await ended;
   });
-  return { pid: child.pid ?? 0, ended, isRunning: () => running.has(child), signal: (signal) => void child.kill(signal) };
+  return {
+    pid: child.pid ?? 0,
+    ended,
+    isRunning: () => running.has(child),
+    signal: (signal) => void child.kill(signal),
+  };
 }
 
 /** A folder that vanishes with the test. */

@@ -6,9 +6,10 @@ import type { ExitCode, Installation, Io } from "../shared/io.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
 import type { Bridge, BridgeFlags, BridgeKind } from "./bridge.ts";
-import { BRIDGE_EXAMPLES, BRIDGE_EXIT_CODES } from "./bridge-help.ts";
-import { forEachKind } from "./bridge-kinds.ts";
 import { systemClock } from "../shared/clock.ts";
+import { ETCD } from "./etcd/index.ts";
+import { NATS } from "./nats/index.ts";
+import { RABBITMQ } from "./rabbitmq/index.ts";
 
 /** 10 requests a second to each member. */
 const POLL_MS = 100;
@@ -57,7 +58,7 @@ export function addClusterOptions(
 ): void {
   command
     .argument("<URL...>", kind.urls)
-    .option("--every <milliseconds>", "between requests to a member", read.pollInterval, POLL_MS);
+    .option("--every <milliseconds>", "how often to poll each member", read.pollInterval, POLL_MS);
   kind.addOptions(command);
 }
 
@@ -69,4 +70,29 @@ export function openBridge<Flags extends BridgeFlags>(
 ): Promise<Result<Bridge, string>> {
   const { env: environment } = process;
   return kind.open({ urls, flags, environment, clock: systemClock, wallClock: () => Date.now() });
+}
+
+const BRIDGE_EXIT_CODES = `
+Exit codes:
+  0    stopped by Ctrl-C or SIGTERM
+  1    failed: no URL answers, a port is taken, a file can't be read
+  2    the command line can't be understood
+  130  ended at once by a second Ctrl-C (143: SIGTERM)`;
+
+const BRIDGE_EXAMPLES = `
+Examples:
+  raftglass bridge etcd http://10.0.0.1:2379     show the cluster that this etcd belongs to
+  raftglass bridge nats n1:8222 n2:8222 n3:8222  show the meta group of these NATS servers
+  raftglass bridge rabbitmq http://10.0.0.1:15672 --queue orders
+  raftglass bridge etcd --help                   all options for etcd
+${BRIDGE_EXIT_CODES}`;
+
+// The kinds of clusters that can be watched, one line each.
+
+export function forEachKind(
+  call: <Flags extends BridgeFlags>(kind: BridgeKind<Flags>) => void,
+): void {
+  call(ETCD);
+  call(NATS);
+  call(RABBITMQ);
 }

@@ -23,7 +23,7 @@ export interface FactsReporter {
   readonly messagesFor: (now: ClusterFacts) => readonly Message[];
 }
 
-/** A calm cluster still sends something this often, so that its viewers know that it is watched. */
+/** An idle cluster still sends a message this often, so viewers know the bridge is alive. */
 const SIGN_OF_LIFE_MS = 1_000;
 /** The log of a busy cluster grows with every poll: its indexes are sent this often. */
 const LOG_EVERY_MS = 250;

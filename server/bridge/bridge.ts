@@ -13,7 +13,7 @@ export interface Bridge {
   readonly title: string;
   /** The cluster when it was opened: the first viewer's state. */
   readonly facts: ClusterFacts;
-  /** Sentences about problems that keep nobody from watching, such as a URL without an answer. */
+  /** Warnings that don't prevent watching, such as a URL that does not respond. */
   readonly complaints: readonly string[];
   /**
    * Called once. Polls until `close` and passes all facts on after every round, changed or not.

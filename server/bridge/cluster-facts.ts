@@ -1,4 +1,5 @@
 /** The facts of a cluster at one time: only what its members reported. */
+import { compareNames } from "../../src/core/base/index.ts";
 
 /** The leader's view of one member. */
 export interface LogProgress {
@@ -40,7 +41,7 @@ export interface SlownessCounters {
 
 export type MemberRole = "leader" | "candidate" | "pre-candidate" | "follower";
 
-/** `isolated`: it runs, and is cut off from the others. `unclear`: it runs, and may be. */
+/** `isolated`: running, but cut off from the others. `unclear`: running, and possibly cut off. */
 export type MemberCondition = "running" | "down" | "isolated" | "unclear";
 
 /** One member. What is absent is unknown; nothing is guessed. */
@@ -62,7 +63,7 @@ export interface MemberFacts {
   readonly condition?: MemberCondition;
   /** The member is silent, and others report that it leads. */
   readonly isNamedLeader?: boolean;
-  /** It leads, and does not tell us whose replies it gets. */
+  /** It is the leader, but we can't see which members reply to it. */
   readonly isUnasked?: true;
   readonly role?: MemberRole;
   /**
@@ -91,4 +92,10 @@ export interface ClusterFacts {
   readonly at: number;
   /** All members, always in the same order. */
   readonly members: readonly MemberFacts[];
+}
+
+// Sorts members by name, n2 before n10, and by id where the names are equal.
+
+export function byName(a: MemberFacts, b: MemberFacts): number {
+  return compareNames(a.name, b.name) || (a.id < b.id ? -1 : 1);
 }

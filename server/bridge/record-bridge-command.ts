@@ -5,8 +5,7 @@ import { RECORD_EXIT_CODES } from "../shared/help.ts";
 import type { ExitCode, Io } from "../shared/io.ts";
 import type { RecordFlags } from "../commands/record.ts";
 import type { BridgeFlags, BridgeKind } from "./bridge.ts";
-import { addClusterOptions, openBridge } from "./bridge-command.ts";
-import { forEachKind } from "./bridge-kinds.ts";
+import { addClusterOptions, openBridge, forEachKind } from "./bridge-command.ts";
 
 export type RunRecord = (run: (io: Io) => Promise<ExitCode>) => Promise<void>;
 
@@ -51,7 +50,7 @@ function addRecordKind<Flags extends BridgeFlags>(
 
 function examplesOf({ name, example }: Pick<BridgeKind, "name" | "example">): string {
   return `
-Events are worked out from what changed in the cluster, and marked as derived.
+Events are inferred from what changed in the cluster, and marked as derived.
 
 Examples:
   raftglass ${nameOf(name)} ${example} -o run.ndjson`;

@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
 import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
 import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
+import { startRefusingServer } from "../../testing/server/refusing-server.ts";
 
 interface Exporter {
   /** What it does with each viewer. */
@@ -77,18 +78,16 @@ describe("raftglass doctor", () => {
     const { code, steps } = await examine(url, "--second-client", "--wait", "30");
     expect(code).toBe(0);
     expect(steps).toEqual({
-      name: "good: 127.0.0.1 is an address.",
+      name: "good: 127.0.0.1 is an IP address.",
       port: expect.stringMatching(/^good: Port \d+ is open, after \d+ ms\.$/) as string,
-      handshake: expect.stringMatching(
-        /^good: It opened after \d+ ms, for a page of http:/,
-      ) as string,
+      handshake: expect.stringMatching(/^good: Connected in \d+ ms, with Origin http:/) as string,
       "first frame": expect.stringMatching(
         /^good: A state with 5 nodes, after \d+ ms\.$/,
       ) as string,
       dialect: expect.stringMatching(/^good: As specified \(events flat\)/) as string,
       ping: expect.stringMatching(/^good: It answered after \d+ ms\.$/) as string,
-      "second client": "good: Both viewers hear the stream.",
-      "no origin": "good: It opens for a program, too.",
+      "second client": "good: Both viewers receive the stream.",
+      "no origin": "good: It also accepts clients without an Origin header.",
     });
   });
 
@@ -105,13 +104,12 @@ describe("raftglass doctor", () => {
     const { code, steps } = await examine(url, "--second-client", "--wait", "2");
     expect(code).toBe(0);
     expect(steps).toMatchObject({
-      "first frame": "noted: The first message is an event, no state.",
+      "first frame": "noted: The first message is an event, not a state.",
       dialect: expect.stringContaining(
         "The Go exporter's (events nested, empty siblings)",
       ) as string,
-      ping: "noted: It answered no ping in 2 s, as pfsd never does.",
-      "second client":
-        "noted: It took the stream away from the first viewer: one is served at a time.",
+      ping: "noted: No reply to a ping in 2 s (normal for pfsd).",
+      "second client": "noted: The second viewer took over the stream: it serves one at a time.",
       "no origin": expect.stringContaining("HTTP 401 instead of opening a WebSocket") as string,
     });
   });
@@ -142,7 +140,7 @@ describe("raftglass doctor", () => {
       "sends what is no text",
       (viewer: WebSocket) => viewer.send(Buffer.of(1, 2)),
       "first frame",
-      "bad: A binary frame of 2 bytes came.",
+      "bad: Received a binary frame of 2 bytes.",
     ],
     [
       "closes at once",
@@ -168,7 +166,7 @@ describe("raftglass doctor", () => {
   it("calls an exporter without news neither bad nor good", async () => {
     const url = await exporter({ serve: () => {} });
     const { code, steps } = await examine(url);
-    expect([code, steps["first frame"]]).toEqual([0, "noted: Nothing came in 300 ms."]);
+    expect([code, steps["first frame"]]).toEqual([0, "noted: Received nothing in 300 ms."]);
     const { out } = await runCommand(["doctor", url, "--wait", "0.1"]);
     expect(out).toContain("close that viewer");
     expect(out).not.toContain("restart");
@@ -206,10 +204,12 @@ describe("raftglass doctor", () => {
           }),
       ),
     );
-    const closed = await examine("ws://127.0.0.1:1");
+    const gone = await startRefusingServer(500);
+    await gone.close();
+    const closed = await examine(gone.url);
     expect([closed.code, closed.steps["port"]]).toEqual([
       4,
-      "bad: Nothing listens at ws://127.0.0.1:1.",
+      `bad: Nothing listens at ${gone.url}.`,
     ]);
     expect(Object.keys(closed.steps)).toEqual(["name", "port"]);
     const wrong = await examine(`ws://127.0.0.1:${ports[0]}`);
@@ -247,9 +247,11 @@ describe("raftglass doctor", () => {
     const url = await exporter({ serve: (viewer) => viewer.close(1011) });
     const { code, out, err } = await runCommand(["doctor", url, "--wait", "0.2"]);
     expect(code).toBe(4);
-    expect(err).toBe(`Looking at ${url}. A pfsd that has a viewer now loses it to this one.`);
-    expect(out.split("\n").slice(0, 1)).toEqual(["good   name           127.0.0.1 is an address."]);
-    expect(out).toMatch(/\n {22}→ Look into the exporter's log\. An unmodified pfsd /);
+    expect(err).toBe(`Checking ${url}. If this is pfsd, its current viewer loses the stream.`);
+    expect(out.split("\n").slice(0, 1)).toEqual([
+      "good   name           127.0.0.1 is an IP address.",
+    ]);
+    expect(out).toMatch(/\n {22}→ Check the exporter's log\. An unmodified pfsd /);
     expect(out).toMatch(/\nSomething is wrong: see above\.$/);
   });
 
@@ -259,7 +261,7 @@ describe("raftglass doctor", () => {
     await expect.poll(() => running.out.join("\n")).toContain("handshake");
     running.stop();
     expect(await running.code).toBe(1);
-    expect(running.out.at(-1)).toBe("It was stopped before the end.");
+    expect(running.out.at(-1)).toBe("Stopped before all checks were done.");
   });
 
   it("calls nothing good that it was stopped from looking at", async () => {

@@ -1,8 +1,7 @@
 /** `raftglass doctor`: tests an exporter step by step, and says what it found and what to do. */
 import { checkName, checkPort, checkCertificate, targetOf } from "../doctor/network-steps.ts";
 import { type ProbeResult, type ExporterProbe, openProbe } from "../doctor/exporter-probe.ts";
-import type { DoctorStep } from "../doctor/doctor-step.ts";
-import { withLogAdvice } from "../doctor/log-advice.ts";
+import { type DoctorStep, withLogAdvice } from "../doctor/doctor-step.ts";
 import { checkFirstFrame, checkDialect } from "../doctor/stream-steps.ts";
 import { originOf, baseUrlOf } from "../exporter/exporter-client.ts";
 import { EXIT, type ExitCode, type Io, untilStopped } from "../shared/io.ts";
@@ -20,7 +19,7 @@ const PING_MS = 2_000;
 
 export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<ExitCode> {
   const place = baseUrlOf(url);
-  io.err(`Looking at ${place}. A pfsd that has a viewer now loses it to this one.`);
+  io.err(`Checking ${place}. If this is pfsd, its current viewer loses the stream.`);
   const steps: DoctorStep[] = [];
   const ended = untilStopped(io.stop).then(() => "stopped" as const);
   const all = examine(url, flags, io.stop);
@@ -36,13 +35,13 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
   const isBad = steps.some(({ verdict }) => verdict === "bad");
   const good = !isStopped && !isBad;
   if (flags.json === true) io.out(JSON.stringify({ url: place, good, steps }));
-  else if (isStopped) io.out("It was stopped before the end.");
+  else if (isStopped) io.out("Stopped before all checks were done.");
   else io.out(isBad ? "Something is wrong: see above." : conclusion(steps));
   if (isStopped) return EXIT.failed;
   return isBad ? EXIT.wrong : EXIT.done;
 }
 
-/** Raftglass can show an exporter whose messages were understood; of a silent one nobody knows. */
+/** Only promises that Raftglass can show an exporter if it sent messages that were understood. */
 function conclusion(steps: readonly DoctorStep[]): string {
   return steps.some(({ step, verdict }) => step === "dialect" && verdict === "good")
     ? "Raftglass can show it."
@@ -71,7 +70,7 @@ async function* examine(
   const { probe } = opened;
   try {
     const took = Math.round(probe.openedAfterMs);
-    const found = `It opened after ${took} ms, for a page of ${origin}.`;
+    const found = `Connected in ${took} ms, with Origin ${origin}.`;
     yield { step: "handshake", verdict: "good", found };
     const first = await checkFirstFrame(probe, flags.wait * 1_000);
     yield probe.frameCount > 0 ? first : withLogAdvice(first, target.host);
@@ -100,8 +99,8 @@ async function checkPing(probe: ExporterProbe): Promise<DoctorStep> {
   return {
     step: "ping",
     verdict: "noted",
-    found: `It answered no ping in ${PING_MS / 1_000} s, as pfsd never does.`,
-    advice: "Raftglass asks none of it; a proxy before it must not ask either.",
+    found: `No reply to a ping in ${PING_MS / 1_000} s (normal for pfsd).`,
+    advice: "Raftglass needs no replies. A proxy in front of it must not require them either.",
   };
 }
 
@@ -113,7 +112,7 @@ async function checkSecondClient(
 ): Promise<DoctorStep> {
   const step = "second client";
   if ("problem" in opened) {
-    const advice = "It serves one viewer: put a raftglass relay before it.";
+    const advice = "It serves only one viewer: put raftglass relay in front of it.";
     return { step, verdict: "noted", found: opened.problem.found, advice };
   }
   const second = opened.probe;
@@ -125,13 +124,13 @@ async function checkSecondClient(
   ]);
   second.close();
   if (first.frameCount > before) {
-    return { step, verdict: "good", found: "Both viewers hear the stream." };
+    return { step, verdict: "good", found: "Both viewers receive the stream." };
   }
   if (second.frameCount > 1) {
-    const found = "It took the stream away from the first viewer: one is served at a time.";
-    return { step, verdict: "noted", found, advice: "Let many watch with a raftglass relay." };
+    const found = "The second viewer took over the stream: it serves one at a time.";
+    return { step, verdict: "noted", found, advice: "Put raftglass relay in front of it." };
   }
-  const found = "Neither viewer received anything, so nobody can say.";
+  const found = "Inconclusive: neither viewer received anything.";
   return { step, verdict: "noted", found, advice: "Try with a longer --wait." };
 }
 
@@ -139,13 +138,17 @@ async function checkWithoutOrigin(url: string, stop: AbortSignal): Promise<Docto
   const opened = await openProbe(url, undefined, stop);
   if ("probe" in opened) {
     opened.probe.close();
-    return { step: "no origin", verdict: "good", found: "It opens for a program, too." };
+    return {
+      step: "no origin",
+      verdict: "good",
+      found: "It also accepts clients without an Origin header.",
+    };
   }
   return {
     step: "no origin",
     verdict: "noted",
-    found: `It opens for no program that names no Origin: ${opened.problem.found}`,
-    advice: "Raftglass names one; other programs must send the header Origin.",
+    found: `It requires an Origin header: ${opened.problem.found}`,
+    advice: "Raftglass sends one. Other clients must do the same.",
   };
 }
 

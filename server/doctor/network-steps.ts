@@ -28,11 +28,12 @@ export function targetOf(url: string, baseUrl: string): ProbeTarget {
 }
 
 export async function checkName({ host, baseUrl }: ProbeTarget): Promise<DoctorStep> {
-  if (isIP(host) !== 0) return { step: "name", verdict: "good", found: `${host} is an address.` };
+  if (isIP(host) !== 0)
+    return { step: "name", verdict: "good", found: `${host} is an IP address.` };
   try {
     const all = await lookup(host, { all: true });
     const addresses = all.slice(0, ADDRESSES).map(({ address }) => address);
-    return { step: "name", verdict: "good", found: `${host} is ${addresses.join(", ")}.` };
+    return { step: "name", verdict: "good", found: `${host} resolves to ${addresses.join(", ")}.` };
   } catch (error) {
     return { step: "name", verdict: "bad", ...connectionProblemOf(errorOf(error), baseUrl) };
   }
@@ -46,7 +47,7 @@ export async function checkPort({ host, port, baseUrl }: ProbeTarget): Promise<D
   if (error !== undefined)
     return { step: "port", verdict: "bad", ...connectionProblemOf(error, baseUrl) };
   const took = Math.round(performance.now() - began);
-  return { step: "port", verdict: "good", found: `Port ${port} is open, after ${took} ms.` };
+  return { step: "port", verdict: "good", found: `Port ${port} is open (${took} ms).` };
 }
 
 /** Checks the certificate of a `wss:` address and its expiry. */
@@ -67,12 +68,13 @@ export async function checkCertificate(target: ProbeTarget): Promise<DoctorStep>
     const reason = displayText(typeof why === "string" ? why : why.message, 80);
     const found = `The certificate of ${baseUrl} is not trusted: ${reason}.`;
     const advice =
-      "Name its authority's file in the environment (NODE_EXTRA_CA_CERTS=authority.pem), " +
-      "or use a host name that it is for.";
+      "Set NODE_EXTRA_CA_CERTS=ca.pem to trust its CA, " +
+      "or use a host name that the certificate covers.";
     return { step: "certificate", verdict: "bad", found, advice };
   }
   const days = Math.floor((Date.parse(certificate.valid_to) - Date.now()) / DAY_MS);
-  const found = `The certificate is trusted, for ${days} more ${days === 1 ? "day" : "days"}.`;
+  const left = `${days} more ${days === 1 ? "day" : "days"}`;
+  const found = `The certificate is trusted and valid for ${left}.`;
   if (days >= SOON_DAYS) return { step: "certificate", verdict: "good", found };
   return { step: "certificate", verdict: "noted", found, advice: "Renew it soon." };
 }

@@ -12,13 +12,16 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
   if (first === undefined) return nothingCame(probe, waitMs);
   const after = formatDuration(duration(performance.now() - began));
   if (typeof first === "number") {
-    return bad(`A binary frame of ${first} bytes came.`, "Messages travel in text frames.");
+    return bad(
+      `Received a binary frame of ${first} bytes.`,
+      "Messages must be sent in text frames.",
+    );
   }
   const [decoded] = decode(first);
-  if (decoded === undefined) return bad("An empty batch came.", "Send a state first.");
+  if (decoded === undefined) return bad("Received an empty batch.", "Send a state first.");
   if (!decoded.ok) {
     const { sentence } = decoded.error;
-    return bad(sentence, "docs/wire-format.md tells what a message looks like.");
+    return bad(sentence, "docs/wire-format.md describes the messages.");
   }
   const { value } = decoded;
   if (isEmptyState(value)) {
@@ -26,7 +29,7 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
       step: "first frame",
       verdict: "noted",
       found: `A state without nodes, after ${after}.`,
-      advice: "It says nothing of the cluster. The picture grows from what comes later.",
+      advice: "Nodes will appear as later messages mention them.",
     };
   }
   if (value.type === "state") {
@@ -38,8 +41,8 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
   return {
     step: "first frame",
     verdict: "noted",
-    found: `The first message is ${what}, no state.`,
-    advice: "The picture grows from what comes. A raftglass relay between gives viewers a state.",
+    found: `The first message is ${what}, not a state.`,
+    advice: "Nodes appear as messages mention them. raftglass relay sends new viewers a state.",
   };
 }
 
@@ -49,16 +52,16 @@ function isEmptyState(message: Message): boolean {
 
 function nothingCame({ closedWith }: ExporterProbe, waitMs: number): DoctorStep {
   if (closedWith !== undefined) {
-    const found = `It closed the connection with ${closedWith} before it said a word.`;
-    return bad(found, "Look into the exporter's log.");
+    const found = `It closed the connection with ${closedWith} before sending anything.`;
+    return bad(found, "Check the exporter's log.");
   }
   return {
     step: "first frame",
     verdict: "noted",
-    found: `Nothing came in ${formatDuration(duration(waitMs))}.`,
+    found: `Received nothing in ${formatDuration(duration(waitMs))}.`,
     advice:
-      "It may have nothing to say: try a longer --wait. A viewer that stopped reading holds a " +
-      "pfsd up: close that viewer.",
+      "The cluster may be idle: try a longer --wait. If a viewer has stopped reading, it " +
+      "blocks pfsd: close that viewer.",
   };
 }
 
@@ -77,12 +80,17 @@ export async function checkDialect(probe: ExporterProbe, waitMs: number): Promis
   const count = countOf(messages.length, "message");
   if (refused > 0) {
     const found = `${words}; ${refused} of ${decoded.length} messages can't be understood.`;
-    const advice = "raftglass check tells which, and why.";
+    const advice = "raftglass check lists them, with the reasons.";
     return { step: "dialect", verdict: "bad", found, advice };
   }
   if (messages.every(isEmptyState)) {
-    const advice = "It may have nothing to say: try a longer --wait.";
-    return { step: "dialect", verdict: "noted", found: `No node is named in ${count}.`, advice };
+    const advice = "The cluster may be idle: try a longer --wait.";
+    return {
+      step: "dialect",
+      verdict: "noted",
+      found: `No node is mentioned in ${count}.`,
+      advice,
+    };
   }
   return { step: "dialect", verdict: "good", found: `${words}, in ${count}.` };
 }
@@ -97,7 +105,7 @@ function styleOf(texts: readonly string[]): string {
 function extrasOf(messages: readonly Message[]): readonly string[] {
   const origin = messages.flatMap((one) => (one.type === "state" ? (one.origin ?? []) : []))[0];
   return [
-    ...(messages.some(({ ts }) => ts !== undefined) ? ["with time stamps"] : []),
+    ...(messages.some(({ ts }) => ts !== undefined) ? ["with timestamps"] : []),
     ...(messages.some(({ seq }) => seq !== undefined) ? ["with sequence numbers"] : []),
     ...(origin === undefined ? [] : [`from ${displayText(origin.kind, 40)}`]),
   ];

@@ -18,7 +18,7 @@ export function connectionProblemOf(error: Error, where: string): ConnectionProb
   }
   return {
     found: `${where} can't be reached: ${displayText(error.message, 200)}.`,
-    advice: "raftglass doctor looks at it step by step.",
+    advice: "Run raftglass doctor to check it step by step.",
   };
 }
 
@@ -26,35 +26,35 @@ export function connectionProblemOf(error: Error, where: string): ConnectionProb
 export function handshakeRefusal(status: number, where: string): ConnectionProblem {
   const found = `${where} answered HTTP ${status} instead of opening a WebSocket.`;
   if (status === 401 || status === 403) {
-    return { found, advice: "It keeps this Origin or this visitor out: ask who runs it." };
+    return { found, advice: "It rejects this Origin or this client: ask its operator." };
   }
   if (status === 502 || status === 503 || status === 504) {
-    return { found, advice: "The proxy there can't reach the exporter: is that running?" };
+    return { found, advice: "The proxy can't reach the exporter. Is the exporter running?" };
   }
-  return { found, advice: "Another program listens there, or the path is wrong: check both." };
+  return { found, advice: "Check the port and the path: another program may be listening there." };
 }
 
 const REFUSED = "Nothing listens at WHERE.";
 const SLOW = "WHERE did not answer in time.";
-const UNKNOWN = "WHERE is not known: there is no such host name.";
-const BROKEN = "WHERE broke the connection off.";
-const CHECK_ROUTE = "Is the machine on, and does a firewall let you through?";
+const UNKNOWN = "Can't resolve WHERE: there is no such host name.";
+const BROKEN = "WHERE reset the connection.";
+const CHECK_ROUTE = "Is the host up, and does the firewall allow the connection?";
 
 const PROBLEMS: Readonly<Record<string, readonly [found: string, advice: string]>> = {
   ECONNREFUSED: [REFUSED, "Is the exporter running (pfsd: -enable-export), and on that port?"],
-  ENOTFOUND: [UNKNOWN, "Check the spelling, or write its address."],
-  EAI_AGAIN: [UNKNOWN, "Check the spelling, and that this machine can look names up."],
+  ENOTFOUND: [UNKNOWN, "Check the spelling, or use its IP address."],
+  EAI_AGAIN: [UNKNOWN, "Check the spelling, and that DNS works on this machine."],
   ETIMEDOUT: [SLOW, CHECK_ROUTE],
-  EHOSTUNREACH: ["There is no way to WHERE.", CHECK_ROUTE],
-  ENETUNREACH: ["There is no way to WHERE.", CHECK_ROUTE],
-  ECONNRESET: [BROKEN, "Does it want wss:// instead of ws://, or the other way round?"],
-  EPROTO: ["WHERE does not speak TLS.", "Write ws:// instead of wss://."],
-  ERR_SSL_WRONG_VERSION_NUMBER: ["WHERE does not speak TLS.", "Write ws:// instead of wss://."],
+  EHOSTUNREACH: ["There is no route to WHERE.", CHECK_ROUTE],
+  ENETUNREACH: ["There is no route to WHERE.", CHECK_ROUTE],
+  ECONNRESET: [BROKEN, "Try wss:// instead of ws://, or the other way round."],
+  EPROTO: ["WHERE does not speak TLS.", "Use ws:// instead of wss://."],
+  ERR_SSL_WRONG_VERSION_NUMBER: ["WHERE does not speak TLS.", "Use ws:// instead of wss://."],
 };
 
 const CERTIFICATE = [
   "The certificate of WHERE is not trusted.",
-  "Name its authority's file in the environment: NODE_EXTRA_CA_CERTS=authority.pem.",
+  "Set NODE_EXTRA_CA_CERTS=ca.pem to trust its CA.",
 ] as const;
 
 function isCertificate(code: string): boolean {

@@ -15,7 +15,7 @@ export interface ExporterHandlers {
   /** `lines`: the exporter will send the lines of a recording, as requested. */
   onOpen(lines: boolean): void;
   onText(text: string): void;
-  /** A frame that is no text. */
+  /** A binary frame, or invalid UTF-8. */
   onBinary(bytes: Buffer): void;
   /** A frame was too long, and is lost. */
   onTooLong(bytes: number): void;
@@ -60,7 +60,7 @@ export function connectToExporter(
     origin: options.origin ?? originOf(url),
     ...(options.rawLines === true && { headers: { [LINES_HEADER]: LINES_VERSION } }),
     handshakeTimeout: HANDSHAKE_MS,
-    // One frame that is no text must not end the connection.
+    // One frame of invalid UTF-8 must not end the connection.
     skipUTF8Validation: true,
     perMessageDeflate: false,
   });
@@ -113,7 +113,7 @@ const CLOSE_TIMEOUT_MS = 500;
 
 function closeProblem(code: number, words: string, where: string): ConnectionProblem {
   const said = words === "" ? "" : `: “${displayText(words, 120)}”`;
-  const how = code === 1006 ? "without a word" : `with code ${code}${said}`;
+  const how = code === 1006 ? "unexpectedly" : `with code ${code}${said}`;
   return { found: `${where} closed the connection ${how}.`, advice: "Is the exporter running?" };
 }
 

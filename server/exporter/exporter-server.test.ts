@@ -44,7 +44,7 @@ describe("access to the exporter", () => {
   it("refuses more viewers than it can serve", async () => {
     const { url } = await open();
     await Promise.all(Array.from({ length: SERVER_LIMITS.viewers }, () => watch(url)));
-    const sentence = "The exporter has 200 viewers; no more fit in.\n";
+    const sentence = "The exporter has reached its limit of 200 viewers.\n";
     expect(await tryToWatch(url)).toEqual({ status: 503, body: sentence });
   });
 

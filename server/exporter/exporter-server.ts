@@ -3,14 +3,13 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import { type WebSocket, WebSocketServer } from "ws";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import { reachableHost } from "../http/address.ts";
-import { type AccessRefusal, checkAccess } from "../http/access-check.ts";
+import { type AccessRefusal, checkAccess, type AccessGuard } from "../http/access-guard.ts";
 import {
   type PlainResponse,
   CROSS_ORIGIN_READABLE,
   sendPlainResponse,
   refuseHandshake,
 } from "../http/plain-response.ts";
-import type { AccessGuard } from "../http/access-guard.ts";
 import { SERVER_LIMITS, type ServerLimits, createLimitedServer } from "../http/limits.ts";
 import { type ListenOptions, listen } from "../http/listen.ts";
 import { POLICY_VIOLATION } from "./close-codes.ts";
@@ -159,7 +158,7 @@ function limitFramesOf(viewer: WebSocket, limits: ServerLimits): void {
     () => performance.now(),
   );
   const countFrame = (): void => {
-    if (!isWithinRate()) viewer.close(POLICY_VIOLATION, "a viewer has nothing to say");
+    if (!isWithinRate()) viewer.close(POLICY_VIOLATION, "viewers must not send messages");
   };
   viewer.on("message", countFrame).on("ping", countFrame).on("pong", countFrame);
 }
@@ -172,15 +171,15 @@ const UPGRADE_REQUIRED: PlainResponse = {
 
 const TOO_MANY_HANDSHAKES: AccessRefusal = {
   status: 429,
-  sentence: "There are too many handshakes from that address. Wait a second.",
+  sentence: "Too many handshakes from this address. Retry in a second.",
   headers: { "Retry-After": "1" },
 };
 
 const NO_ORIGIN: AccessRefusal = {
   status: 403,
-  sentence: "This exporter serves only clients that send the header Origin.",
+  sentence: "This exporter requires an Origin header.",
 };
 
 function tooManyViewers({ viewers }: ServerLimits): AccessRefusal {
-  return { status: 503, sentence: `The exporter has ${viewers} viewers; no more fit in.` };
+  return { status: 503, sentence: `The exporter has reached its limit of ${viewers} viewers.` };
 }

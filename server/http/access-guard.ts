@@ -3,11 +3,13 @@
  * name points at this machine; a wrong Origin header reveals another site's page; everybody who is
  * not on this machine needs the token.
  */
-import type { IncomingHttpHeaders } from "node:http";
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { hostname as machineName } from "node:os";
 import { hostInUrl, isLoopback, isWildcard } from "./address.ts";
 import { TOKEN_PARAMETER, requestHasToken } from "./token.ts";
+import { type Result, fail, ok } from "../../src/core/base/index.ts";
+import type { PlainResponse } from "./plain-response.ts";
 
 export interface GuardOptions {
   /** Where the server listens, as the user wrote it. */
@@ -82,4 +84,46 @@ const ORIGIN = /^https?:\/\/(?:[a-z0-9._-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?$/i;
 
 function normalHost(host: string): string | undefined {
   return URL.canParse(`http://${host}`) ? new URL(`http://${host}`).hostname : undefined;
+}
+
+// Checks every request and handshake: host, origin and token.
+
+/** The sentence says what is wrong and what to do. It never repeats what was sent. */
+export interface AccessRefusal extends PlainResponse {
+  readonly status: 400 | 401 | 403 | 429 | 503;
+}
+
+/** A request that passed the check. */
+interface AdmittedRequest {
+  /** The host name that it used, as in a URL. */
+  readonly host: string;
+}
+
+const TOKEN_SENTENCE =
+  "This needs the token in the link that raftglass printed: open that whole link.";
+
+export function checkAccess(
+  request: IncomingMessage,
+  guard: AccessGuard,
+): Result<AdmittedRequest, AccessRefusal> {
+  const { headers, headersDistinct, url } = request;
+  // A proxy on the way may have read the other one.
+  if ((headersDistinct["host"] ?? []).length > 1) {
+    return fail({ status: 400, sentence: "A request must have only one Host header." });
+  }
+  const host = guard.hostOf(headers.host);
+  if (host === undefined) {
+    const sentence =
+      "Raftglass does not answer to that host name. Use its address, or start it with " +
+      "--allow-host.";
+    return fail({ status: 403, sentence });
+  }
+  if (!guard.allowsOrigin(headers.origin, host)) {
+    const sentence =
+      "Pages of that origin may not watch, unless raftglass is started with --allow-origin.";
+    return fail({ status: 403, sentence });
+  }
+  if (guard.isAuthorized(url, headers)) return ok({ host });
+  const challenge = { "WWW-Authenticate": 'Bearer realm="raftglass"' };
+  return fail({ status: 401, sentence: TOKEN_SENTENCE, headers: challenge });
 }

@@ -1,8 +1,7 @@
 /** The relay's HTTP endpoints: health, readiness, metrics, and the stream as server-sent events. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type StreamPosition, parsePosition } from "../../src/core/stream/relay/index.ts";
-import { metricsText } from "./relay-metrics.ts";
-import type { RelayState } from "./relay-state.ts";
+import { metricsText, type RelayState } from "./relay-metrics.ts";
 import { SSE_FORMAT } from "./stream-format.ts";
 
 const HEADERS = {
@@ -26,13 +25,13 @@ export function createEndpoints(state: RelayState, viewersLimit: number) {
     allowOrigin(request, response);
     if (request.method !== "GET" && request.method !== "HEAD") {
       response.setHeader("Allow", "GET, HEAD");
-      say(response, 405, "Only GET and HEAD are answered here.");
+      say(response, 405, "Only GET and HEAD are supported.");
     } else if (path === "/healthz") say(response, 200, "The relay is running.");
     else if (path === "/readyz") sayReady(state, response);
     else if (path === "/metrics") {
       say(response, 200, metricsText(state), "text/plain; version=0.0.4; charset=utf-8");
     } else if (state.hub.viewersOf(SSE_FORMAT) >= viewersLimit) {
-      say(response, 503, `The relay has ${viewersLimit} readers of events; no more fit in.`);
+      say(response, 503, `The relay has reached its limit of ${viewersLimit} event streams.`);
     } else stream(state, request, response);
     return true;
   };

@@ -6,7 +6,7 @@ import { positionText } from "../../src/core/stream/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type FakeExporter, fakeExporter } from "../../testing/server/fake-exporter.ts";
 import { opened } from "../../testing/server/temporary.ts";
-import { connectUpstream } from "./connect-upstream.ts";
+import { connectUpstream, type ConnectUpstream } from "./upstream.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { openRelay } from "./relay-exporter.ts";
@@ -18,7 +18,6 @@ import {
 } from "../../testing/relay/client-log.ts";
 import { breachesOf } from "../../testing/relay/contract.ts";
 import { RelayHistory } from "../../testing/relay/history.ts";
-import type { ConnectUpstream } from "./upstream.ts";
 import { shortOrLong } from "../../testing/core/long.ts";
 
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });

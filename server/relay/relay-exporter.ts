@@ -13,13 +13,12 @@ import { GOING_AWAY } from "../exporter/close-codes.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { hideToken } from "../http/token.ts";
 import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
-import { connectUpstream } from "./connect-upstream.ts";
+import { connectUpstream, type ConnectUpstream, Upstream } from "./upstream.ts";
 import { RelayFeed } from "./feed.ts";
 import type { RelayLog } from "./relay-log.ts";
 import { RelayHub } from "./relay-hub.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
 import type { RelayViewer, ViewerLimits } from "./subscriber.ts";
-import { type ConnectUpstream, Upstream } from "./upstream.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
 
 export interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {

@@ -23,7 +23,7 @@ export interface RelayCounts {
   frames: number;
   bytes: number;
   joined: number;
-  /** Events that viewers were not sent, as they were informed. */
+  /** Events that were skipped for slow viewers, who are told how many. */
   dropped: number;
   /** How often a viewer fell too far behind and missed frames. */
   slow: number;

@@ -1,6 +1,8 @@
 /** The relay's metrics in Prometheus' text format, version 0.0.4. */
-import type { RelayState } from "./relay-state.ts";
 import { PACKET_FORMAT, SSE_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
+import type { RelayFeed } from "./feed.ts";
+import type { RelayHub } from "./relay-hub.ts";
+import type { Upstream } from "./upstream.ts";
 
 /** The labels between the braces, and the value. */
 type MetricSample = readonly [labels: string, value: number];
@@ -20,15 +22,15 @@ function viewerMetrics({ hub }: RelayState): readonly string[] {
     (format) => [`protocol="${format.name}"`, hub.viewersOf(format)] as const,
   );
   const waiting =
-    "How long viewers wait for what has arrived: the median, the slowest hundredth, all.";
+    "Age of the oldest frame a viewer is waiting for: median, 99th percentile, maximum.";
   return [
     metric("gauge", "viewers", "Viewers connected.", viewers),
-    counter("viewers_joined_total", "Viewers that came, ever.", joined),
+    counter("viewers_joined_total", "Viewers that have connected since the start.", joined),
     metric("gauge", "lag_seconds", waiting, seconds),
-    metric("gauge", "lag_bytes", "What waits for a viewer.", bytes),
-    counter("dropped_events_total", "Events that slow viewers were told to have missed.", dropped),
+    metric("gauge", "lag_bytes", "Bytes not yet sent to a viewer.", bytes),
+    counter("dropped_events_total", "Events that were skipped for slow viewers.", dropped),
     counter("viewers_slow_total", "How often a viewer fell too far behind.", slow),
-    counter("viewers_cut_total", "Viewers cut because they took nothing any more.", cut),
+    counter("viewers_cut_total", "Viewers disconnected because they stopped reading.", cut),
   ];
 }
 
@@ -44,9 +46,9 @@ function upstreamMetrics({ hub, upstream, feed }: RelayState): readonly string[]
       "Connections to the exporter after the first.",
       reconnects,
     ),
-    gauge("upstream_age_seconds", "Since the exporter's last frame; NaN before the first.", age),
-    counter("upstream_frames_total", "Frames of the exporter.", frames),
-    counter("upstream_bytes_total", "Bytes in them.", bytes),
+    gauge("upstream_age_seconds", "Time since the last frame; NaN before the first.", age),
+    counter("upstream_frames_total", "Frames received from the exporter.", frames),
+    counter("upstream_bytes_total", "Bytes received from the exporter.", bytes),
     counter("upstream_refused_total", "Messages and frames that were not understood.", refused),
   ];
 }
@@ -78,4 +80,12 @@ function metric(
     ([labels, value]) => `${full}${labels === "" ? "" : `{${labels}}`} ${value}`,
   );
   return [`# HELP ${full} ${help}`, `# TYPE ${full} ${type}`, ...lines].join("\n");
+}
+
+// The parts of a running relay.
+
+export interface RelayState {
+  readonly feed: RelayFeed;
+  readonly hub: RelayHub;
+  readonly upstream: Upstream;
 }

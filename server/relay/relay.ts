@@ -18,7 +18,7 @@ export function relay(url: string, flags: RelayFlags, folder: string, io: Io): P
   if (isItself(url, flags)) {
     const other = exportPort + 100;
     io.err(
-      `The relay can't listen where the exporter does, at ${hostInUrl(host)}:${exportPort}. ` +
+      `The relay can't listen on the exporter's own address, ${hostInUrl(host)}:${exportPort}. ` +
         `Choose another port with --export-port, such as ${other}.`,
     );
     return Promise.resolve(EXIT.usage);

@@ -96,7 +96,7 @@ describe("the connection to the exporter", () => {
     expect(upstream.problem()).toBeUndefined();
     expect(upstream.link()).toEqual({ connected: true, quietMs: 1_000, usualPauseMs: 1_000 });
     clock.advance(14_000);
-    expect(upstream.problem()).toBe("The exporter is connected, and has sent nothing for 15.0 s.");
+    expect(upstream.problem()).toBe("The exporter is connected, but has sent nothing for 15.0 s.");
     last().onClose("gone");
     expect(upstream.link()).toEqual({ connected: false, quietMs: 15_000, usualPauseMs: 1_000 });
     clock.advance(FIRST_RETRY_MS);

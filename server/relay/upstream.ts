@@ -12,12 +12,16 @@ import {
 import type { ExporterLink } from "../../src/core/stream/relay/index.ts";
 import type { RelayLog } from "./relay-log.ts";
 import type { Clock } from "../shared/clock.ts";
+import { isUtf8 } from "node:buffer";
+import { WebSocket } from "ws";
+import { originOf } from "../exporter/exporter-client.ts";
+import { type FrameLimit, limitMessages } from "../exporter/frame-limit.ts";
 
 /** The events of one connection. `onClose` comes once, after all others. */
 export interface UpstreamHandlers {
   onOpen(): void;
   onText(bytes: Buffer): void;
-  /** A frame that is no text. No exporter should send one. */
+  /** A binary frame, or invalid UTF-8. No exporter should send one. */
   onBinary(bytes: number): void;
   /** A frame was too long, and is lost. */
   onTooLong(bytes: number): void;
@@ -48,7 +52,7 @@ export interface UpstreamDeps {
 /** A connection that ends sooner counts as another failure, so that the delay keeps growing. */
 const LASTING_MS = 5_000;
 /**
- * A lively connection is opened again after this silence: the host may be gone, or another client
+ * A busy connection is reopened after this much silence: the host may be gone, or another client
  * may have taken the stream, of which pfsd has only one.
  */
 export const SILENCE_MS = 60_000;
@@ -99,10 +103,10 @@ export class Upstream {
     if (!this.isOpen) return "The exporter is not connected; the relay keeps trying.";
     const quietMs = this.lastFrameAge();
     if (quietMs === undefined || this.#frames === 0)
-      return "The exporter is connected, and has sent nothing yet.";
+      return "The exporter is connected, but has sent nothing yet.";
     const age = duration(quietMs);
     return freshnessOf(age, this.#pace.usualPause) === "silent"
-      ? `The exporter is connected, and has sent nothing for ${formatDuration(age)}.`
+      ? `The exporter is connected, but has sent nothing for ${formatDuration(age)}.`
       : undefined;
   }
 
@@ -160,7 +164,7 @@ export class Upstream {
     const silence = clock.now() - Math.max(this.#openedAt, this.#lastFrameAt ?? 0);
     if (silence >= SILENCE_MS && this.#frames >= LIVELY_FRAMES) {
       this.#disconnect();
-      this.#ended(`nothing came for ${SILENCE_MS / 1_000} s`);
+      this.#ended(`no frames for ${SILENCE_MS / 1_000} s`);
     } else {
       const left = silence >= SILENCE_MS ? SILENCE_MS : SILENCE_MS - silence;
       this.#cancelTimer = clock.after(left, () => this.#checkSilence());
@@ -182,3 +186,47 @@ export class Upstream {
     if (wasOpen) onLost();
   }
 }
+
+/** Longer frames are left out. A state of 20,000 nodes has about 4 MB. */
+const FRAME_BYTES_LIMIT = 16_777_216;
+const HANDSHAKE_MS = 10_000;
+/** Detects a host that vanished: its system answers, not the exporter. */
+const KEEP_ALIVE_MS = 30_000;
+
+export const connectUpstream: ConnectUpstream = (url, handlers) => {
+  const socket = new WebSocket(url, {
+    origin: originOf(url),
+    perMessageDeflate: false,
+    followRedirects: false,
+    handshakeTimeout: HANDSHAKE_MS,
+    // One frame of invalid UTF-8 must not end the connection either.
+    skipUTF8Validation: true,
+  });
+  let failure = "";
+  let frames: FrameLimit | undefined;
+  socket.on("upgrade", ({ socket: stream }) => {
+    stream.setKeepAlive(true, KEEP_ALIVE_MS);
+    frames = limitMessages(stream, FRAME_BYTES_LIMIT);
+  });
+  socket.on("open", () => handlers.onOpen());
+  socket.on("message", (data: Buffer, isBinary) => {
+    const cutLength = frames?.nextCutLength();
+    if (cutLength !== undefined) handlers.onTooLong(cutLength);
+    else if (isBinary || !isUtf8(data)) handlers.onBinary(data.length);
+    else handlers.onText(data);
+  });
+  socket.on("error", (error) => {
+    failure = error.message;
+  });
+  const closed = (code: number, reason: Buffer): void => {
+    const text = reason.length > 0 ? reason.toString("utf8") : failure;
+    handlers.onClose(text === "" ? `closed with code ${code}` : `${text} (code ${code})`);
+  };
+  socket.on("close", closed);
+  return () => {
+    socket.off("close", closed);
+    socket.removeAllListeners("message");
+    // While the socket connects, this aborts the attempt and emits an error.
+    socket.terminate();
+  };
+};

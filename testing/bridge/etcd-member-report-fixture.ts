@@ -1,15 +1,16 @@
 /** For tests: reports of etcd members, and the states that the bridge makes of them. */
 import { definedFields } from "../../server/bridge/client/json.ts";
 import { nodeOf } from "../../server/bridge/bridge-messages.ts";
-import type { LastReplies } from "../../server/bridge/etcd/last-replies.ts";
+import type { LastReplies } from "../../server/bridge/etcd/etcd-metrics.ts";
 import { memberFactsOf } from "../../server/bridge/etcd/member-facts.ts";
 import type { MemberReport, MetricsReading } from "../../server/bridge/etcd/member-report.ts";
 import type { MemberStatus } from "../../server/bridge/etcd/member-status.ts";
+import { CONNECTION_REFUSED, type RequestFailure } from "../../server/bridge/client/failure.ts";
 
 export const NOW = 10_000;
 
 interface Answered extends Partial<MemberStatus> {
-  readonly silent?: string;
+  readonly silent?: RequestFailure;
   /** Since when it is silent or without a leader. */
   readonly since?: number;
   /** The members to which it has a connection. */
@@ -53,7 +54,7 @@ export const follows = (
 export const stands = (id: string, term: number, more: Answered = {}): MemberReport =>
   member(id, { role: "candidate", leader: "", term, since: 1_000, ...more });
 export const refuses = (id: string, more: Answered = {}): MemberReport =>
-  member(id, { silent: "connection refused", since: 5_000, ...more });
+  member(id, { silent: CONNECTION_REFUSED, since: 5_000, ...more });
 
 export function statesOf(...reports: readonly MemberReport[]): Readonly<Record<string, string>> {
   const facts = reports.map((report) => memberFactsOf(report, reports, NOW));

@@ -2,7 +2,7 @@
 import { isObject } from "../../src/core/base/index.ts";
 import { type FakeGrpc, type FakeGrpcCall, type FakeGrpcReply, fakeGrpc } from "./fake-grpc.ts";
 import { type FakeServer, fakeServer } from "./fake-server.ts";
-import { textOf } from "../../server/bridge/client/json.ts";
+import { TEXT, validate } from "../../server/bridge/client/json.ts";
 import { decodeMessage, encodeMessage } from "../../server/bridge/etcd/etcd-messages.ts";
 
 /** The gateway's paths: tests set an answer for each, which is also sent over gRPC. */
@@ -39,7 +39,7 @@ export async function fakeMember(id: bigint): Promise<FakeMember> {
     const fields = isObject(reply.json) ? reply.json : {};
     return (reply.status ?? 200) === 200
       ? encodeMessage(`${method}Response`, fields)
-      : { code: Number(fields["code"] ?? 2), details: textOf(fields["message"]) };
+      : { code: Number(fields["code"] ?? 2), details: validate(TEXT, fields["message"]) ?? "" };
   };
   const grpc = await fakeGrpc({ paths: Object.keys(GATEWAY_PATHS), answer, beside: http.url });
   const { close: closeHttp } = http;

@@ -78,7 +78,9 @@ export class EtcdView implements ClusterObserver {
       const isLate = ms - (this.#answeredAt.get(id) ?? -Infinity) > TIMEOUT_MS;
       if (before.silent === undefined && before.status !== undefined && !isRefused && !isLate)
         return before;
-      const silent = isRefused ? "connection refused" : "no answer";
+      const silent = isRefused
+        ? ({ text: "connection refused", kind: "refused" } as const)
+        : { text: "no answer" };
       return {
         ...before,
         silent,

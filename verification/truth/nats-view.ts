@@ -19,7 +19,7 @@ class WatchedServer {
   readonly id: NodeId;
   status: ReturnType<NatsServer["status"]>;
   answeredAt = -Infinity;
-  failure: string | undefined;
+  failure: ReturnType<NatsServer["failure"]>;
   #leader: string | undefined;
   #leaderSince = 0;
   #changes = 0;
@@ -118,8 +118,8 @@ export class NatsView implements ClusterObserver {
       const host = hostOf(world, server.id);
       if (host === undefined || this.#closed.has(server.id)) continue;
       if (host.status === "running") server.answer(world, this.#contacts, ms);
-      else if (hasEnded(host)) server.failure = "connection refused";
-      else if (ms - server.answeredAt > TIMEOUT_MS) server.failure = "no answer";
+      else if (hasEnded(host)) server.failure = { text: "connection refused", kind: "refused" };
+      else if (ms - server.answeredAt > TIMEOUT_MS) server.failure = { text: "no answer" };
     }
     const { at, members } = this.#cluster.facts();
     // The judge knows nodes by their names.

@@ -76,15 +76,15 @@ describe("files for TLS", () => {
   };
 
   it.each([
-    [{ cacert: "none" }, "none: no certificate can be read from it."],
-    [{ cacert: "empty" }, "empty: no certificate can be read from it."],
-    [{ cacert: "key" }, "key: no certificate can be read from it."],
-    [{ cert: "none", key: "key" }, "none: no certificate can be read from it."],
-    [{ cert: "key", key: "certificate" }, "key: no certificate can be read from it."],
-    [{ cert: "certificate", key: "none" }, "none: no key can be read from it."],
-    [{ cert: "certificate", key: "empty" }, "empty: no key can be read from it."],
-    [{ cert: "certificate", key: "locked" }, "locked: no key can be read from it."],
-    [{ cert: "certificate", key: "key" }, "key: this is not the key of the certificate in "],
+    [{ cacert: "none" }, "none: no certificate found."],
+    [{ cacert: "empty" }, "empty: no certificate found."],
+    [{ cacert: "key" }, "key: no certificate found."],
+    [{ cert: "none", key: "key" }, "none: no certificate found."],
+    [{ cert: "key", key: "certificate" }, "key: no certificate found."],
+    [{ cert: "certificate", key: "none" }, "none: no key found."],
+    [{ cert: "certificate", key: "empty" }, "empty: no key found."],
+    [{ cert: "certificate", key: "locked" }, "locked: no key found."],
+    [{ cert: "certificate", key: "key" }, "key: this key does not match the certificate in "],
   ])("that are of no use are refused: %j", async (flags, hint) => {
     const folder = await folderOf(files);
     const paths = Object.entries(flags).map(([name, file]) => [name, join(folder, file)]);

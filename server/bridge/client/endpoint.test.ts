@@ -35,7 +35,7 @@ it.each([
 
 it.each([
   ["nats://n1:4222", "http:// or https://"],
-  ["http://me:secret@n1", "No password is asked for"],
+  ["http://me:secret@n1", "Remove the user name and password"],
   ["http://n1/?acc=A", "without ?"],
 ])("refuses %j of a server that is open, in a sentence", (written, hint) => {
   const refused = parseEndpoint(written, false, NATS);
@@ -44,9 +44,9 @@ it.each([
 });
 
 it.each([
-  ["", "no URL"],
-  ["http://", "no URL"],
-  ["http://a b", "no URL"],
+  ["", "not a URL"],
+  ["http://", "not a URL"],
+  ["http://a b", "not a URL"],
   ["ftp://a", "http:// or https://"],
   ["unix://a:0", "http:// or https://"],
   ["http://user:secret@a:2379", "--password-file"],

@@ -1,6 +1,6 @@
 /** Reads the address of a server as a user writes it: a URL, or host and port. */
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import type { TlsFlags } from "./tls-files.ts";
+import type { TlsFlags } from "./credentials.ts";
 
 /** The kind of server for sentences ("an etcd"), and its default port. */
 export interface EndpointKind {
@@ -35,13 +35,14 @@ export function parseEndpoint(
 ): Result<string, string> {
   const text = written.trim();
   const url = text.includes("://") ? text : `${isTls ? "https" : "http"}://${text}`;
-  if (!URL.canParse(url)) return fail(`"${written}" is no URL. Write http://host:${usualPort}.`);
+  if (!URL.canParse(url)) return fail(`"${written}" is not a URL. Use http://host:${usualPort}.`);
   const { protocol, hostname, port, username, password, pathname, search, hash } = new URL(url);
   if (protocol !== "http:" && protocol !== "https:") {
-    return fail(`"${written}" can't be asked: ${server}'s URL begins with http:// or https://.`);
+    return fail(`"${written}" is not supported: ${server}'s URL starts with http:// or https://.`);
   }
   if (username !== "" || password !== "") {
-    if (isOpen === true) return fail(`No password is asked for by ${server} there. Write none.`);
+    if (isOpen === true)
+      return fail(`Remove the user name and password: ${server} does not need them.`);
     // Anybody who lists the processes of this machine would see it.
     return fail("A password does not belong on the command line. Use --password-file.");
   }
@@ -49,7 +50,7 @@ export function parseEndpoint(
   if (hostname === "" || !isPlain || search !== "" || hash !== "") {
     const without = hasPath === true ? "?" : "a path";
     return fail(
-      `"${written}" is not ${server}'s URL. Write http://host:${usualPort}, without ${without}.`,
+      `"${written}" is not ${server}'s URL. Use http://host:${usualPort}, without ${without}.`,
     );
   }
   // `URL` drops the scheme's default port, so a port that was written is looked up in the text.

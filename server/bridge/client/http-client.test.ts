@@ -3,6 +3,8 @@ import { type AddressInfo, createServer as createRawServer } from "node:net";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type HttpClient, createHttpClient } from "./http-client.ts";
+import { startRefusingServer } from "../../../testing/server/refusing-server.ts";
+import { CONNECTION_REFUSED, failureOf } from "./failure.ts";
 
 interface Served {
   readonly client: HttpClient;
@@ -73,7 +75,7 @@ describe("a question without an answer says why", () => {
         };
         more();
       },
-      "its answer is too long",
+      "its response is too large",
     ],
     [
       "the answer is small and unpacks to something huge",
@@ -81,7 +83,7 @@ describe("a question without an answer says why", () => {
         response.setHeader("Content-Encoding", "gzip");
         response.end(gzipSync(Buffer.alloc(20_000_000)));
       },
-      "its answer is too long",
+      "its response is too large",
     ],
     [
       "the answer claims to be compressed",
@@ -93,12 +95,12 @@ describe("a question without an answer says why", () => {
     ],
   ])("%s", async (_what, listener, why) => {
     const { client } = await served(listener);
-    expect(await client.request({ path: "/" })).toEqual({ ok: false, error: why });
+    expect(await client.request({ path: "/" })).toMatchObject({ ok: false, error: { text: why } });
   });
 
   it.each([
-    ["http", "no HTTP is spoken there"],
-    ["https", "no TLS is spoken there"],
+    ["http", "it does not speak HTTP"],
+    ["https", "it does not speak TLS"],
   ])("another protocol answers to %s", async (scheme, why) => {
     const server = createRawServer((socket) => {
       socket.on("error", () => {});
@@ -112,15 +114,16 @@ describe("a question without an answer says why", () => {
       client.close();
       server.close();
     });
-    expect(await client.request({ path: "/" })).toEqual({ ok: false, error: why });
+    expect(await client.request({ path: "/" })).toMatchObject({ ok: false, error: { text: why } });
   });
 
   it("nobody listens, or the name is nobody's", async () => {
-    const nobody = createHttpClient("http://127.0.0.1:1");
-    expect(await nobody.request({ path: "/" })).toEqual({ ok: false, error: "connection refused" });
-    const unknown = createHttpClient("http://nobody.invalid:1");
-    const answer = await unknown.request({ path: "/" });
-    expect(answer.ok ? "" : answer.error).toMatch(/^host name /);
+    const closed = await startRefusingServer(500);
+    await closed.close();
+    const nobody = createHttpClient(closed.url.replace("ws", "http"));
+    expect(await nobody.request({ path: "/" })).toEqual({ ok: false, error: CONNECTION_REFUSED });
+    const notFound = Object.assign(new Error("getaddrinfo"), { code: "ENOTFOUND" });
+    expect(failureOf(notFound)).toEqual({ text: "unknown host name" });
   });
 
   it("the client was closed meanwhile", async () => {

@@ -4,8 +4,8 @@ import { Agent as TlsAgent, request as requestHttps } from "node:https";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { createByteCounter } from "./byte-counter.ts";
-import { NO_ANSWER, failureText } from "./failure-text.ts";
+import { NO_ANSWER, type RequestFailure, TOO_LARGE, failureOf } from "./failure.ts";
+import type { Socket } from "node:net";
 
 export interface HttpRequest {
   readonly path: string;
@@ -29,8 +29,8 @@ export interface TlsKeys {
 }
 
 export interface HttpClient {
-  /** The response with any status, or a few words that say why there is none. */
-  readonly request: (question: HttpRequest) => Promise<Result<HttpResponse, string>>;
+  /** The response with any status, or why there is none. */
+  readonly request: (question: HttpRequest) => Promise<Result<HttpResponse, RequestFailure>>;
   /** Bytes in both directions, headers included. */
   readonly bytes: () => number;
   readonly close: () => void;
@@ -86,7 +86,7 @@ export function createHttpClient(url: string, tls: TlsKeys = {}): HttpClient {
         );
       });
       asking.on("error", (error) => {
-        const response = fail(isLate ? NO_ANSWER : failureText(error));
+        const response = fail(isLate ? NO_ANSWER : failureOf(error));
         const failedOnReusedSocket = asking.reusedSocket && !isLate && !isClosed;
         resolve({ response, failedOnReusedSocket });
       });
@@ -109,17 +109,17 @@ export function createHttpClient(url: string, tls: TlsKeys = {}): HttpClient {
 }
 
 interface HttpAttempt {
-  readonly response: Result<HttpResponse, string>;
+  readonly response: Result<HttpResponse, RequestFailure>;
   readonly failedOnReusedSocket: boolean;
 }
 
-async function textOf(response: IncomingMessage): Promise<Result<HttpResponse, string>> {
+async function textOf(response: IncomingMessage): Promise<Result<HttpResponse, RequestFailure>> {
   const parts: Buffer[] = [];
   let length = 0;
   try {
     for await (const part of response as AsyncIterable<Buffer>) {
       length += part.length;
-      if (length > ANSWER_LIMIT) return fail("its answer is too long");
+      if (length > ANSWER_LIMIT) return fail(TOO_LARGE);
       parts.push(part);
     }
     const bytes = Buffer.concat(parts);
@@ -127,6 +127,32 @@ async function textOf(response: IncomingMessage): Promise<Result<HttpResponse, s
     const plain = isZipped ? await unzip(bytes, { maxOutputLength: ANSWER_LIMIT }) : bytes;
     return ok({ status: response.statusCode ?? 0, text: plain.toString("utf8") });
   } catch (error) {
-    return fail(failureText(error));
+    return fail(failureOf(error));
   }
+}
+
+// Counts the bytes of sockets in both directions, headers and framing included.
+
+interface ByteCounter {
+  /** Counts all bytes of the socket. Adding it again changes nothing. */
+  readonly add: (socket: Socket) => void;
+  /** The total of all sockets, closed or open. */
+  readonly bytes: () => number;
+}
+
+function createByteCounter(): ByteCounter {
+  const open = new Set<Socket>();
+  let closed = 0;
+  const count = ({ bytesRead, bytesWritten }: Socket): number => bytesRead + bytesWritten;
+  return {
+    add(socket) {
+      if (open.has(socket)) return;
+      open.add(socket);
+      socket.once("close", () => {
+        open.delete(socket);
+        closed += count(socket);
+      });
+    },
+    bytes: () => closed + [...open].reduce((sum, socket) => sum + count(socket), 0),
+  };
 }

@@ -1,6 +1,6 @@
 /** Allows one request at a time to a member, and knows why the last one failed. */
 import { type Result, copyString } from "../../../src/core/base/index.ts";
-import { NO_ANSWER } from "./failure-text.ts";
+import { NO_ANSWER, type RequestFailure } from "./failure.ts";
 import type { Clock } from "../../shared/clock.ts";
 
 /** A member whose response takes longer counts as silent until it comes. */
@@ -8,21 +8,25 @@ export const SILENT_AFTER_MS = 750;
 
 export interface SingleRequest {
   /** Sends the request; undefined while the previous one is still pending. */
-  readonly tryStart: (ask: () => Promise<Result<void, string>>) => Promise<void> | undefined;
-  /** Why the member does not answer, in a few words; undefined while it does, and at first. */
-  readonly failure: () => string | undefined;
+  readonly tryStart: (
+    ask: () => Promise<Result<void, RequestFailure>>,
+  ) => Promise<void> | undefined;
+  /** Why the member does not answer; undefined while it does, and at first. */
+  readonly failure: () => RequestFailure | undefined;
 }
 
 export function createSingleRequest(clock: Clock): SingleRequest {
   let since: number | undefined;
-  let failure: string | undefined;
+  let failure: RequestFailure | undefined;
   return {
     tryStart(ask) {
       if (since !== undefined) return undefined;
       since = clock.now();
       return ask().then((answered) => {
         since = undefined;
-        failure = answered.ok ? undefined : copyString(answered.error);
+        failure = answered.ok
+          ? undefined
+          : { ...answered.error, text: copyString(answered.error.text) };
       });
     },
     failure() {

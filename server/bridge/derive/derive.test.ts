@@ -208,7 +208,7 @@ describe("traffic", () => {
     expect(sent(events)).toEqual(["a>b route-traffic", "b>a route-traffic"]);
     expect(events[0]?.payload).toMatchObject({
       bytes: 50,
-      from: "the leader's counter of bytes, of all that its route carries",
+      from: "the leader's counter of bytes for the whole route",
     });
   });
 

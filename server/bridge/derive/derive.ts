@@ -1,10 +1,8 @@
 /** Derives the events that must have happened between two polls. Each one names its evidence. */
 import type { EventMessage } from "../../../src/core/stream/protocol/index.ts";
-import { deriveContact } from "./contact.ts";
-import { deriveReplication } from "./replication.ts";
-import { deriveTraffic } from "./traffic.ts";
 import { deriveVotes } from "./votes.ts";
-import type { ClusterFacts } from "../cluster-facts.ts";
+import type { ClusterFacts, MemberFacts, TrafficCounters } from "../cluster-facts.ts";
+import { membersById, derivedEvent, increaseOf } from "./derived-event.ts";
 
 /** In the order in which they must have happened. A vote request's sender may be unknown: empty. */
 export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
@@ -20,4 +18,142 @@ export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly 
   return events.filter(
     ({ source, target }) => known.has(source) && known.has(target) && source !== target,
   );
+}
+
+// Derives received entries from the leader's progress or the member's log (Raft, section 5.3).
+
+function deriveReplication(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
+  const earlier = membersById(before.members);
+  return now.members.flatMap((leader) => {
+    const was = earlier.get(leader.id);
+    // A new leader is still learning the others' logs, so a change there is no new entry.
+    const isSame = was?.role === "leader" && leader.role === "leader" && was.term === leader.term;
+    if (!isSame) return [];
+    if (leader.progress !== undefined) return sentBy(leader, was, now.at);
+    // With `contact`, `deriveContact` reports the same entries.
+    return leader.contact === undefined ? receivedFrom(leader, before, now) : [];
+  });
+}
+
+/** Only the leader makes a follower's log longer. Whether the reply arrived is unknown. */
+function receivedFrom(
+  { id: source, term }: MemberFacts,
+  before: ClusterFacts,
+  now: ClusterFacts,
+): readonly EventMessage[] {
+  if (term === undefined) return [];
+  const earlier = membersById(before.members);
+  return now.members.flatMap((member) => {
+    const { id: target, lastLogIndex: lastIndex } = member;
+    const was = earlier.get(target);
+    const isFollowing = [member, was].every(
+      (facts) => facts?.role === "follower" && facts.term === term && facts.silent === undefined,
+    );
+    const entries = increaseOf(was?.lastLogIndex, lastIndex);
+    if (!isFollowing || entries === 0) return [];
+    const fields = { term, entries, lastIndex };
+    const from = "the member's log grew, which takes entries or a snapshot from the leader";
+    return [derivedEvent({ source, target, details: "append-entries", from, ts: now.at, fields })];
+  });
+}
+
+function sentBy(leader: MemberFacts, was: MemberFacts, ts: number): readonly EventMessage[] {
+  const { id: source, term } = leader;
+  return [...(leader.progress ?? [])].flatMap(([target, { match }]) => {
+    const entries = increaseOf(was.progress?.get(target)?.match, match);
+    if (target === source || entries === 0) return [];
+    const common = { from: "what the leader knows of the member's log (match)", ts };
+    const sent = { source, target, fields: { term, entries, lastIndex: match } };
+    const reply = { source: target, target: source, fields: { term, matchIndex: match } };
+    return [
+      derivedEvent({ ...common, ...sent, details: "append-entries" }),
+      derivedEvent({ ...common, ...reply, details: "append-entries-reply" }),
+    ];
+  });
+}
+
+// Derives a leader's exchange with each member from the times of their last contact.
+
+/** A heartbeat and its reply, or entries and theirs when something was written. */
+function deriveContact(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
+  const earlier = membersById(before.members);
+  return now.members.flatMap((leader) => {
+    const was = earlier.get(leader.id);
+    const isSame = was?.role === "leader" && leader.role === "leader" && was.term === leader.term;
+    return isSame && leader.silent === undefined ? contactEvents(leader, was, now.at) : [];
+  });
+}
+
+function contactEvents(leader: MemberFacts, was: MemberFacts, ts: number): readonly EventMessage[] {
+  return [...(leader.contact ?? [])].flatMap(([id, { at, writes }]) => {
+    const last = was.contact?.get(id);
+    if (increaseOf(last?.at, at) === 0) return [];
+    // `deriveReplication` reports these entries, with their number.
+    if (increaseOf(was.progress?.get(id)?.match, leader.progress?.get(id)?.match) > 0) return [];
+    const details = increaseOf(last?.writes, writes) > 0 ? "append-entries" : "heartbeat";
+    const from = "when the leader last heard from the member";
+    const { term } = leader;
+    const common = { from, ts, fields: term === undefined ? {} : { term } };
+    return [
+      derivedEvent({ ...common, source: leader.id, target: id, details }),
+      derivedEvent({ ...common, source: id, target: leader.id, details: `${details}-reply` }),
+    ];
+  });
+}
+
+// Derives messages between a leader and the others from its counters of bytes and snapshots.
+
+function deriveTraffic(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
+  const earlier = membersById(before.members);
+  return now.members.flatMap((leader) => {
+    const last = earlier.get(leader.id)?.traffic;
+    const read = leader.traffic;
+    if (leader.role !== "leader" || leader.silent !== undefined) return [];
+    if (read === undefined || last === undefined || read.at <= last.at) return [];
+    const counted = { leader, last, read };
+    return [
+      ...snapshots(counted),
+      ...bytesOf(counted, "sentBytes"),
+      ...bytesOf(counted, "receivedBytes"),
+    ];
+  });
+}
+
+interface CounterReadings {
+  readonly leader: MemberFacts;
+  readonly last: TrafficCounters;
+  readonly read: TrafficCounters;
+}
+
+/** All traffic of one connection: heartbeats and entries can't be distinguished. */
+const ROUTE = "route-traffic";
+
+function bytesOf(
+  { leader, last, read }: CounterReadings,
+  counter: "sentBytes" | "receivedBytes",
+): readonly EventMessage[] {
+  const isSent = counter === "sentBytes";
+  const isRoute = read.includesOtherTraffic === true;
+  const from = `the leader's counter of bytes${isRoute ? " for the whole route" : ""}`;
+  return [...(read[counter] ?? [])].flatMap(([id, count]) => {
+    const bytes = increaseOf(last[counter]?.get(id), count);
+    if (bytes === 0) return [];
+    const entries = increaseOf(last.progress?.get(id)?.match, read.progress?.get(id)?.match);
+    const kind = `${entries > 0 ? "append-entries" : "heartbeat"}${isSent ? "" : "-reply"}`;
+    const [source, target] = isSent ? [leader.id, id] : [id, leader.id];
+    const fields = { bytes, withinMs: read.at - last.at };
+    const details = isRoute ? ROUTE : kind;
+    return [derivedEvent({ source, target, details, from, ts: read.at, fields })];
+  });
+}
+
+function snapshots({ leader, last, read }: CounterReadings): readonly EventMessage[] {
+  return [...(read.snapshotsSent ?? [])].flatMap(([id, count]) => {
+    // The counter appears with the first snapshot.
+    const number = increaseOf(last.snapshotsSent?.get(id) ?? 0, count);
+    const ends = { source: leader.id, target: id, details: "install-snapshot" };
+    const from = "the leader's counter of snapshots";
+    if (number === 0) return [];
+    return [derivedEvent({ ...ends, from, ts: read.at, fields: { snapshots: number } })];
+  });
 }

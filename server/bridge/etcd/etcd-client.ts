@@ -1,8 +1,15 @@
 /** One address of an etcd: its pages over HTTP, and its API. */
 import type { EndpointKind } from "../client/endpoint.ts";
-import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";
-import { type EtcdApi, createEtcdApi } from "./etcd-api.ts";
-import { maySendPassword } from "./password-policy.ts";
+import {
+  type HttpClient,
+  type TlsKeys,
+  createHttpClient,
+  REQUEST_TIMEOUT_MS,
+} from "../client/http-client.ts";
+import { type Result, fail, ok } from "../../../src/core/base/index.ts";
+import { createGrpcClient } from "../client/grpc-client.ts";
+import { parseJson } from "../client/json.ts";
+import { type EtcdRefusal, gatewayRefusal, grpcRefusal } from "./etcd-refusal.ts";
 
 export const ETCD_ENDPOINT: EndpointKind = { server: "an etcd", port: "2379" };
 
@@ -28,4 +35,81 @@ export function createEtcdClient(
       api.close();
     },
   };
+}
+
+// Calls etcd's API at one address: over gRPC, or its HTTP gateway if gRPC is blocked.
+
+/** Each method with its service and its path at the gateway. */
+const METHODS = {
+  Status: { service: "Maintenance", gateway: "/v3/maintenance/status" },
+  MemberList: { service: "Cluster", gateway: "/v3/cluster/member/list" },
+  Authenticate: { service: "Auth", gateway: "/v3/auth/authenticate" },
+} as const;
+
+export type EtcdMethod = keyof typeof METHODS;
+
+interface EtcdApi {
+  /** The response as JSON; its fields are still to be checked. */
+  readonly call: (
+    method: EtcdMethod,
+    request: object,
+    token: string | undefined,
+  ) => Promise<Result<unknown, EtcdRefusal>>;
+  readonly close: () => void;
+}
+
+/** A short timeout until gRPC has worked once: a proxy may drop it, and the gateway is next. */
+const FIRST_REPLY_TIMEOUT_MS = 1_000;
+
+function createEtcdApi(url: string, tls: TlsKeys, http: HttpClient): EtcdApi {
+  const rpc = createGrpcClient(url, tls);
+  /** The transport that worked last. A failure resets it, since the server may have changed. */
+  let transport: "grpc" | "gateway" | undefined;
+
+  const callGrpc: EtcdApi["call"] = async (method, request, token) => {
+    const { encodeMessage, decodeMessage } = await import("./etcd-messages.ts");
+    const reply = await rpc.call({
+      path: `/etcdserverpb.${METHODS[method].service}/${method}`,
+      message: encodeMessage(`${method}Request`, request),
+      metadata: token === undefined ? {} : { token },
+      timeoutMs: transport === undefined ? FIRST_REPLY_TIMEOUT_MS : REQUEST_TIMEOUT_MS,
+    });
+    return reply.status === 0
+      ? ok(decodeMessage(`${method}Response`, reply.message))
+      : fail(grpcRefusal(reply));
+  };
+  const callGateway: EtcdApi["call"] = async (method, request, token) => {
+    const headers = token === undefined ? {} : { Authorization: token };
+    const body = JSON.stringify(request);
+    const answer = await http.request({ path: METHODS[method].gateway, body, headers });
+    if (!answer.ok) return answer;
+    const { status, text } = answer.value;
+    return status === 200 ? ok(parseJson(text)) : fail(gatewayRefusal(status, text));
+  };
+  const passes = (answer: Result<unknown, EtcdRefusal>): boolean =>
+    answer.ok ? answer.value !== undefined : answer.error.isFromEtcd === true;
+
+  return {
+    async call(method, request, token) {
+      if (transport !== "gateway") {
+        const answer = await callGrpc(method, request, token);
+        const wasProven = transport === "grpc";
+        transport = passes(answer) ? "grpc" : undefined;
+        if (transport === "grpc" || wasProven) return answer;
+      }
+      const answer = await callGateway(method, request, token);
+      transport = passes(answer) ? "gateway" : undefined;
+      return answer;
+    },
+    close: rpc.close,
+  };
+}
+
+/**
+ * A member may advertise any address. With https it has to show its certificate first. With http it
+ * is as safe as the user's own URLs only if those are http too.
+ */
+export function maySendPassword(url: string, written: readonly string[]): boolean {
+  if (written.includes(url) || url.startsWith("https:")) return true;
+  return written.every((other) => other.startsWith("http:"));
 }

@@ -1,7 +1,20 @@
 /** Checks and reads etcd's responses. Ids have 64 bits and stay text. Checked with 3.4 to 3.6. */
-import { type Result, fail, isObject, ok } from "../../../src/core/base/index.ts";
+import * as v from "valibot";
+import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { MemberRole, LogProgress } from "../cluster-facts.ts";
-import { parseJson, textOf, wholeNumber } from "../client/json.ts";
+import {
+  FLAG,
+  TEXT,
+  WHOLE_NUMBER,
+  ifValid,
+  objectWith,
+  parseJson,
+  strictList,
+  validEntries,
+  validItems,
+  validate,
+} from "../client/json.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 /** `raft.status` of `/debug/vars`: the member's own Raft state, correct without a quorum too. */
 export interface RaftStatus {
@@ -45,103 +58,103 @@ export interface MemberList {
 
 /** A longer list is refused. */
 const MEMBERS_LIMIT = 1_000;
+/** More URLs of one member are ignored. */
+const URLS_LIMIT = 16;
 
-const ROLES: Readonly<Record<string, MemberRole>> = {
+/** The response can't be read, perhaps because another kind of server sent it. */
+export const NOT_ETCD: RequestFailure = { text: "it does not respond like etcd" };
+
+/** An id as etcd's logs write it. Empty for 0, which means nobody. */
+export const HEX_ID = v.pipe(
+  v.string(),
+  v.regex(/^[0-9a-f]{1,16}$/),
+  v.transform((id) => id.replace(/^0+/, "")),
+);
+const DECIMAL_ID = v.pipe(
+  v.string(),
+  v.regex(/^[0-9]{1,20}$/),
+  v.transform((id) => BigInt(id).toString(16)),
+  HEX_ID,
+);
+/** The API sends 64-bit numbers as text, and leaves out 0. */
+const COUNT = v.optional(
+  v.pipe(v.string(), v.regex(/^[0-9]{1,16}$/), v.transform(Number), WHOLE_NUMBER),
+  "0",
+);
+
+const ROLES = {
   StateLeader: "leader",
   StateCandidate: "candidate",
   StatePreCandidate: "pre-candidate",
   StateFollower: "follower",
-};
+} as const satisfies Record<string, MemberRole>;
+
+const VARS = objectWith({ "raft.status": v.nonNullish(v.unknown()) });
+const RAFT_STATUS = objectWith({
+  id: v.pipe(HEX_ID, v.nonEmpty()),
+  vote: HEX_ID,
+  lead: HEX_ID,
+  raftState: v.picklist(Object.keys(ROLES) as (keyof typeof ROLES)[]),
+  term: WHOLE_NUMBER,
+  commit: WHOLE_NUMBER,
+  applied: WHOLE_NUMBER,
+  progress: validEntries(
+    v.pipe(HEX_ID, v.nonEmpty()),
+    objectWith({ match: WHOLE_NUMBER }),
+    MEMBERS_LIMIT,
+  ),
+});
 
 /** Undefined while the member is starting and its Raft does not run yet. */
-export function readVars(text: string): Result<RaftStatus | undefined, string> {
-  const json = parseJson(text);
-  const status = isObject(json) ? json["raft.status"] : undefined;
-  if (status === null || status === undefined) return ok(undefined);
-  if (!isObject(status)) return fail(NOT_ETCD);
-  const id = hexId(status["id"]);
-  const votedFor = hexId(status["vote"]);
-  const leader = hexId(status["lead"]);
-  const role = ROLES[String(status["raftState"])];
-  const term = wholeNumber(status["term"]);
-  const commitIndex = wholeNumber(status["commit"]);
-  const lastApplied = wholeNumber(status["applied"]);
-  if (id === undefined || id === "" || votedFor === undefined || leader === undefined) {
-    return fail(NOT_ETCD);
-  }
-  if (role === undefined || term === undefined) return fail(NOT_ETCD);
-  if (commitIndex === undefined || lastApplied === undefined) return fail(NOT_ETCD);
-  const progress = progressOf(status["progress"]);
+export function readVars(text: string): Result<RaftStatus | undefined, RequestFailure> {
+  const vars = validate(VARS, parseJson(text));
+  if (vars === undefined) return ok(undefined);
+  const status = validate(RAFT_STATUS, vars["raft.status"]);
+  if (status === undefined) return fail(NOT_ETCD);
+  const { id, term, vote: votedFor, lead: leader, commit: commitIndex } = status;
+  const { applied: lastApplied, raftState } = status;
+  const [role, progress] = [ROLES[raftState], new Map(status.progress)];
   return ok({ id, term, votedFor, leader, role, commitIndex, lastApplied, progress });
 }
 
-function progressOf(json: unknown): ReadonlyMap<string, LogProgress> {
-  const progress = new Map<string, LogProgress>();
-  if (!isObject(json)) return progress;
-  for (const [key, value] of Object.entries(json).slice(0, MEMBERS_LIMIT)) {
-    const id = hexId(key);
-    const match = isObject(value) ? wholeNumber(value["match"]) : undefined;
-    if (id !== undefined && id !== "" && match !== undefined) progress.set(id, { match });
-  }
-  return progress;
+const STATUS = objectWith({
+  header: objectWith({ member_id: DECIMAL_ID }),
+  leader: v.nullish(DECIMAL_ID, "0"),
+  raftTerm: COUNT,
+  raftIndex: COUNT,
+  raftAppliedIndex: COUNT,
+  version: TEXT,
+});
+
+export function readStatus(json: unknown): Result<MaintenanceStatus, RequestFailure> {
+  const status = validate(STATUS, json);
+  if (status === undefined) return fail(NOT_ETCD);
+  const { header, leader, version, raftTerm: term } = status;
+  const { raftIndex: commitIndex, raftAppliedIndex: lastApplied } = status;
+  return ok({ id: header.member_id, leader, term, commitIndex, lastApplied, version });
 }
 
-export function readStatus(json: unknown): Result<MaintenanceStatus, string> {
-  if (!isObject(json) || !isObject(json["header"])) return fail(NOT_ETCD);
-  const id = decimalId(json["header"]["member_id"]);
-  const leader = decimalId(json["leader"] ?? "0");
-  const term = count(json["raftTerm"]);
-  const commitIndex = count(json["raftIndex"]);
-  const lastApplied = count(json["raftAppliedIndex"]);
-  if (id === undefined || leader === undefined || term === undefined) return fail(NOT_ETCD);
-  if (commitIndex === undefined || lastApplied === undefined) return fail(NOT_ETCD);
-  const version = textOf(json["version"]);
-  return ok({ id, leader, term, commitIndex, lastApplied, version });
-}
+const MEMBER = objectWith({
+  ID: v.pipe(DECIMAL_ID, v.nonEmpty()),
+  name: TEXT,
+  clientURLs: validItems(v.string(), URLS_LIMIT),
+  peerURLs: validItems(v.string(), URLS_LIMIT),
+  isLearner: FLAG,
+});
+const MEMBER_LIST = objectWith({
+  header: ifValid(objectWith({ cluster_id: DECIMAL_ID })),
+  members: strictList(MEMBER, MEMBERS_LIMIT),
+});
 
-export function readMembers(json: unknown): Result<MemberList, string> {
-  const list = isObject(json) ? json["members"] : undefined;
-  if (!isObject(json) || !Array.isArray(list) || list.length > MEMBERS_LIMIT) return fail(NOT_ETCD);
-  const members: ListedMember[] = [];
-  for (const item of list as readonly unknown[]) {
-    const id = isObject(item) ? decimalId(item["ID"]) : undefined;
-    if (!isObject(item) || id === undefined || id === "") return fail(NOT_ETCD);
-    members.push({
-      id,
-      name: textOf(item["name"]),
-      clientUrls: urlsOf(item["clientURLs"]),
-      peerUrls: urlsOf(item["peerURLs"]),
-      learner: item["isLearner"] === true,
-    });
-  }
-  const header = json["header"];
-  const clusterId = isObject(header) ? decimalId(header["cluster_id"]) : undefined;
-  return ok({ clusterId: clusterId ?? "", members });
-}
-
-function urlsOf(value: unknown): readonly string[] {
-  const urls = Array.isArray(value) ? (value as readonly unknown[]) : [];
-  return urls.filter((url): url is string => typeof url === "string").slice(0, 16);
-}
-
-/** The response can't be read. Other kinds of servers get this text too. */
-export const NOT_ETCD = "its answer is not etcd's";
-
-/** Numbers of 64 bits are text, and 0 is left out. */
-function count(value: unknown): number | undefined {
-  if (value === undefined) return 0;
-  return typeof value === "string" && /^[0-9]{1,16}$/.test(value)
-    ? wholeNumber(Number(value))
-    : undefined;
-}
-
-/** An id as etcd's logs write it. Empty for 0, which means nobody. */
-export function hexId(value: unknown): string | undefined {
-  if (typeof value !== "string" || !/^[0-9a-f]{1,16}$/.test(value)) return undefined;
-  return value.replace(/^0+/, "");
-}
-
-function decimalId(value: unknown): string | undefined {
-  if (typeof value !== "string" || !/^[0-9]{1,20}$/.test(value)) return undefined;
-  return hexId(BigInt(value).toString(16));
+export function readMembers(json: unknown): Result<MemberList, RequestFailure> {
+  const list = validate(MEMBER_LIST, json);
+  if (list === undefined) return fail(NOT_ETCD);
+  const members = list.members.map((member) => ({
+    id: member.ID,
+    name: member.name,
+    clientUrls: member.clientURLs,
+    peerUrls: member.peerURLs,
+    learner: member.isLearner,
+  }));
+  return ok({ clusterId: list.header?.cluster_id ?? "", members });
 }

@@ -99,7 +99,7 @@ describe("an etcd cluster", () => {
     const [first, second] = await fakes();
     await second.close();
     const { complaints, facts } = await opened([second.url, first.url]);
-    expect(complaints).toEqual([`${second.url} does not help: connection refused.`]);
+    expect(complaints).toEqual([`Can't use ${second.url}: connection refused.`]);
     const silent = facts.members.filter((member) => member.silent !== undefined);
     expect(silent).toMatchObject([{ name: "n2", silent: "connection refused" }]);
   });
@@ -112,12 +112,12 @@ describe("no cluster is found", () => {
     [
       "the members are not served",
       ({ answers }: FakeMember) => void answers.delete(LIST),
-      "asked for the members, it answers with HTTP status 404",
+      "asked for the members, it returned HTTP status 404",
     ],
     [
       "a password is wanted",
       ({ answers }: FakeMember) => void answers.set(LIST, () => ({ status: 401, json: {} })),
-      "it wants a user and a password",
+      "it requires a user name and password",
     ],
     [
       "it wants TLS",
@@ -125,13 +125,13 @@ describe("no cluster is found", () => {
         const json = "Client sent an HTTP request to an HTTPS server.\n";
         answers.set("/debug/vars", () => ({ status: 400, json }));
       },
-      "it wants https",
+      "it requires https",
     ],
   ])("when %s", async (_what, change, why) => {
     const [member] = await fakes();
     change(member);
     const failed = await opening([member.url]);
-    expect(failed.ok ? "" : failed.error).toContain(`${member.url} does not help: `);
+    expect(failed.ok ? "" : failed.error).toContain(`Can't use ${member.url}: `);
     expect(failed.ok ? "" : failed.error).toContain(why);
   });
 
@@ -140,8 +140,8 @@ describe("no cluster is found", () => {
     const message = "etcdserver: rpc not supported for learner";
     member.answers.set(LIST, () => ({ status: 503, json: { code: 14, message } }));
     const error =
-      `${member.url} does not help: it is a learner, which does not list the members. ` +
-      "Name a voting member.";
+      `No etcd cluster was found. Can't use ${member.url}: it is a learner and can't list the ` +
+      "members. Give the URL of a voting member.";
     expect(await opening([member.url])).toEqual({ ok: false, error });
   });
 
@@ -270,7 +270,7 @@ describe("user and password", () => {
     const { member } = await guarded();
     const environment = { RAFTGLASS_ETCD_USER: "me", RAFTGLASS_ETCD_PASSWORD: "guess" };
     const failed = await opening([member.url], {}, environment);
-    expect(failed.ok ? "" : failed.error).toContain("refused the user or the password");
+    expect(failed.ok ? "" : failed.error).toContain("rejected the user name or password");
     const tries = member.asked.filter(({ path }) => path === LOGIN);
     expect(tries).toHaveLength(1);
   });

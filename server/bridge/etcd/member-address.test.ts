@@ -1,6 +1,12 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { ListedMember } from "./etcd-responses.ts";
 import { type MemberAddress, createMemberAddress } from "./member-address.ts";
+import {
+  CONNECTION_LOST,
+  CONNECTION_REFUSED,
+  NO_ANSWER,
+  type RequestFailure,
+} from "../client/failure.ts";
 
 const KNOWN = "https://10.0.0.1:2379";
 const LISTED: ListedMember = {
@@ -22,21 +28,21 @@ it("leads to a written address with secrets, to an advertised one by its scheme"
   const permissions: (boolean | undefined)[] = [];
   for (let attempt = 0; attempt < 3; attempt += 1) {
     permissions.push(address.client(LISTED)?.maySendPassword);
-    address.fail("connection refused");
+    address.fail(CONNECTION_REFUSED);
   }
   expect(permissions).toEqual([true, false, true]);
 });
 
 it("gives one reason while the member's addresses fail in turn, each in its own way", () => {
   const address = addressOf([]);
-  const reasons = ["connection refused", "no answer in time"];
-  const permissions = new Set<string>();
+  const reasons = [CONNECTION_REFUSED, NO_ANSWER];
+  const permissions = new Set<RequestFailure>();
   for (let attempt = 0; attempt < 10; attempt += 1) {
     address.client(LISTED);
-    permissions.add(address.fail(reasons[attempt % 2] ?? ""));
+    permissions.add(address.fail(reasons[attempt % 2] ?? CONNECTION_LOST));
   }
-  expect([...permissions]).toEqual(["connection refused"]);
+  expect([...permissions]).toEqual([CONNECTION_REFUSED]);
   address.succeed();
   address.client(LISTED);
-  expect(address.fail("connection lost")).toBe("connection lost");
+  expect(address.fail(CONNECTION_LOST)).toBe(CONNECTION_LOST);
 });

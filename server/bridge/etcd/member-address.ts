@@ -3,6 +3,7 @@ import type { TlsKeys } from "../client/http-client.ts";
 import type { ListedMember } from "./etcd-responses.ts";
 import { parseEndpoint } from "../client/endpoint.ts";
 import { type EtcdClient, ETCD_ENDPOINT, createEtcdClient } from "./etcd-client.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 export interface MemberAddress {
   /** Undefined without an address. */
@@ -11,11 +12,11 @@ export interface MemberAddress {
    * The current address failed for that reason: the next one will be used. Returns the reason of
    * the first address, which does not change while they are tried in turn.
    */
-  readonly fail: (reason: string) => string;
+  readonly fail: (reason: RequestFailure) => RequestFailure;
   /** The member answered at the current address. */
   readonly succeed: () => void;
   /** Why the member has no address; undefined if it has one. */
-  readonly missingReason: (listed: ListedMember) => string | undefined;
+  readonly missingReason: (listed: ListedMember) => RequestFailure | undefined;
   /** Bytes over HTTP in both directions, over all addresses. */
   readonly bytes: () => number;
   readonly close: () => void;
@@ -34,7 +35,7 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
   let attempt = 0;
   let open: { readonly url: string; readonly client: EtcdClient } | undefined;
   let bytesBefore = 0;
-  const reasons = new Map<string, string>();
+  const reasons = new Map<string, RequestFailure>();
 
   const bytes = (): number => bytesBefore + (open?.client.bytes() ?? 0);
   const close = (): void => {
@@ -61,7 +62,7 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
     succeed: () => reasons.clear(),
     missingReason(listed) {
       if (urlsOf(listed, known).length > 0) return undefined;
-      return listed.name === "" ? "it has not joined yet" : "it advertises no address for clients";
+      return { text: listed.name === "" ? "it has not joined yet" : "it advertises no client URL" };
     },
     bytes,
     close,

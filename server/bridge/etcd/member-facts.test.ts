@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ok, requireValue } from "../../../src/core/base/index.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
-import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
+import { type LastReplies, type LastReply, lastRepliesIn } from "./etcd-metrics.ts";
 import {
   NOW,
   follows,
@@ -97,7 +97,7 @@ describe("a member that gives no answer", () => {
   });
 
   it("runs if it still replies to the leader, and not because its connection is open", () => {
-    const a = refuses("a", { silent: "no answer in time", since: 5_000 });
+    const a = refuses("a", { silent: { text: "no answer in time" }, since: 5_000 });
     const stateBy = (replied: LastReplies): unknown =>
       statesOf(a, leads("b", 4, { contacts: "ac", replied }), follows("c", "b", 4))["a"];
     expect(stateBy(new Map())).toBe("unreachable|no answer in time");
@@ -114,7 +114,7 @@ describe("a member that gives no answer", () => {
   });
 
   it("may be cut off together with those that are in contact with it", () => {
-    const late = { silent: "no answer in time" };
+    const late = { silent: { text: "no answer in time" } };
     const b = stands("b", 4, { contacts: "a", since: NOW - 100 });
     expect(statesOf(refuses("a", late), b, refuses("c", late))).toMatchObject({
       a: "unreachable|no answer in time",
@@ -122,7 +122,7 @@ describe("a member that gives no answer", () => {
   });
 
   it("may run if a leader lost contact with it and with a majority", () => {
-    const late = { silent: "no answer in time" };
+    const late = { silent: { text: "no answer in time" } };
     const alone = leads("b", 4, { contacts: "" });
     expect(statesOf(refuses("a", late), alone, refuses("c", late))).toMatchObject({
       a: "unreachable|no answer in time",
@@ -134,14 +134,14 @@ describe("a member that gives no answer", () => {
     ["a majority has", [stands("b", 4, { contacts: "c" }), stands("c", 4, { contacts: "b" })]],
   ])("is down if %s lost contact with it", (_who, others) => {
     const silent = "no answer in time";
-    expect(statesOf(refuses("a", { silent }), ...others)).toMatchObject({
+    expect(statesOf(refuses("a", { silent: { text: silent } }), ...others)).toMatchObject({
       a: `inactive|${silent}`,
     });
   });
 
   it("may run if a minority lost contact with it, but not if nobody listens there either", () => {
     const alone = stands("c", 9, { contacts: "" });
-    const late = { silent: "no answer in time" };
+    const late = { silent: { text: "no answer in time" } };
     expect(statesOf(refuses("a", late), refuses("b", late), alone)).toEqual({
       a: "unreachable|no answer in time",
       b: "unreachable|no answer in time",
@@ -155,7 +155,7 @@ describe("a member that gives no answer", () => {
   });
 
   it("is down if the last other member that runs lost contact with it", () => {
-    const frozen = refuses("c", { silent: "no answer in time" });
+    const frozen = refuses("c", { silent: { text: "no answer in time" } });
     expect(statesOf(stands("a", 9, { contacts: "" }), refuses("b"), frozen)).toEqual({
       a: "candidate",
       b: "inactive|connection refused",
@@ -205,7 +205,8 @@ describe("a member that answers without a leader", () => {
       stands("c", 4, { contacts: "ab", since }),
     ];
     expect(statesOf(...all(NOW - 2_000))).toMatchObject({ a: "candidate", c: "candidate" });
-    const state = "candidate|unreachable|no member knows a leader: they may not reach each other";
+    const state =
+      "candidate|unreachable|no member has a leader: they may be cut off from each other";
     expect(statesOf(...all(NOW - 4_000))).toEqual({ a: state, b: state, c: state });
   });
 
@@ -223,7 +224,7 @@ describe("a member that answers without a leader", () => {
 it("two lead only if the older one says so after the newer one was seen", () => {
   const newer = { ...leads("b", 5), leaderSince: 9_800 };
   expect(statesOf({ ...leads("a", 4), askedAt: 9_400 }, newer)).toEqual({
-    a: "its last answer is older than the new leader",
+    a: "it has not responded since the new leader was elected",
     b: "leader",
   });
   expect(statesOf({ ...leads("a", 4), askedAt: 9_900 }, newer)).toEqual({
@@ -234,7 +235,7 @@ it("two lead only if the older one says so after the newer one was seen", () => 
 
 it("a learner that has not joined shows its peer address and what it has of the log", () => {
   const progress = new Map([["d", { match: 7 }]]);
-  const learner = refuses("d", { silent: "it has not joined yet", learner: true });
+  const learner = refuses("d", { silent: { text: "it has not joined yet" }, learner: true });
   const reports = [leads("a", 4, { progress, contacts: "" }), learner];
   expect(nodeOf(memberFactsOf(learner, reports, NOW))).toMatchObject({
     addr: "http://d:2380",
@@ -273,7 +274,7 @@ it("the metrics of a new leader are read at once, and then every 6 s", () => {
 
 describe("members that come back one after the other", () => {
   const survivor = stands("a", 60, { contacts: "" });
-  const frozen = member("c", { silent: "no answer", since: 500 });
+  const frozen = member("c", { silent: { text: "no answer" }, since: 500 });
   const thawed = { ...leads("b", 32, { contacts: "" }), backAt: NOW - 100, leaderSince: NOW - 100 };
 
   it("don't make the last one down", () => {

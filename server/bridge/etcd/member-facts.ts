@@ -1,14 +1,13 @@
-/** Compares what the members of an etcd cluster report, so that each counts as what it is. */
+/** Compares the reports of etcd's members to decide who leads, is down or is isolated. */
 import { listOf, plural } from "../../../src/core/base/index.ts";
-import { CONNECTION_REFUSED } from "../client/failure-text.ts";
 import { definedFields } from "../client/json.ts";
 import type { MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type MemberReport, isAnswering, nameOf } from "./member-report.ts";
 
 /** A leader sends ten heartbeats a second: a member without one for so long is cut off from it. */
 const ISOLATED_AFTER_MS = 3_000;
-const MAY_BE_DIVIDED = "no member knows a leader: they may not reach each other";
-const REPLACED = "its last answer is older than the new leader";
+const MAY_BE_DIVIDED = "no member has a leader: they may be cut off from each other";
+const REPLACED = "it has not responded since the new leader was elected";
 const UNHEARD = { condition: "isolated", remark: "its replies don't reach the leader" } as const;
 const WITHOUT_METRICS = { isUnasked: true, remark: "its metrics can't be read" } as const;
 /** Members need this long to find each other again, or to learn of a new leader. */
@@ -26,7 +25,7 @@ export function memberFactsOf(
   const { id, name, clientUrls, peerUrls, learner } = listed;
   const addr = clientUrls[0] ?? peerUrls[0] ?? "";
   const traffic = trafficOf(report);
-  // The status of a member that answers says more of its log.
+  // A voter that responds reports its own log position.
   const matchIndex = learner || silent !== undefined ? matchIndexOf(id, reports) : undefined;
   const { term, votedFor, commitIndex, lastApplied, progress } = status ?? {};
   const isReplaced = silent === undefined && isReplacedLeader(report, reports);
@@ -35,7 +34,11 @@ export function memberFactsOf(
   const counted = definedFields({ matchIndex, slowness: metrics?.slowness, traffic });
   const facts = Object.assign({ id, name, addr, learner }, own, counted);
   if (silent !== undefined) {
-    return Object.assign(facts, { silent }, factsFromOthers(report, silent, reports));
+    return Object.assign(
+      facts,
+      { silent: silent.text },
+      factsFromOthers(report, silent.text, reports),
+    );
   }
   if (isReplaced) return Object.assign(facts, { remark: REPLACED });
   if (role === "leader" && report.lacksMetrics === true)
@@ -47,7 +50,7 @@ export function memberFactsOf(
   return Object.assign(facts, condition && { condition }, isRemarked ? { remark } : {});
 }
 
-/** It led when it was last asked, and a newer leader was seen since: that makes no two at once. */
+/** A newer leader appeared after its last response. Showing both would suggest two leaders. */
 function isReplacedLeader(
   { status, askedAt = Infinity }: MemberReport,
   reports: readonly MemberReport[],
@@ -58,7 +61,7 @@ function isReplacedLeader(
   return askedAt < (newest.witness.leaderSince ?? -Infinity);
 }
 
-/** The leader hears a majority, and nothing of this follower, whomever that names. */
+/** The leader hears from a majority, but not from this follower, whichever leader it reports. */
 function isUnheard(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (report.status?.role !== "follower") return false;
   const { id, witness: leader } = leadershipOf(reports) ?? {};
@@ -77,7 +80,7 @@ function isUnheard(report: MemberReport, reports: readonly MemberReport[]): bool
   );
 }
 
-/** The counters of a leader. Those of its time as follower would look like a leader's. */
+/** The counters of a leader. Counters that were read while it was a follower are ignored. */
 function trafficOf({ status, metrics }: MemberReport): TrafficCounters | undefined {
   const { progress, role, term } = metrics?.status ?? {};
   if (metrics === undefined || progress === undefined) return undefined;
@@ -125,7 +128,7 @@ function factsFromOthers(
   const { id } = report.listed;
   if (isDown(report, reports)) return { condition: "down" };
   const leadership = leadershipOf(reports);
-  // Those who name it may be cut off, and know of no newer term.
+  // The members that report it as leader may be cut off, and unaware of a newer term.
   const newestTerm = Math.max(
     ...reports.filter(isAnswering).map(({ status }) => status?.term ?? 0),
   );
@@ -133,10 +136,10 @@ function factsFromOthers(
     const { term, names } = leadership;
     const says = plural(names.length, "says", "say");
     const words = `${silent}, but ${shortList(names)} ${says} it leads`;
-    // Who leads a term has voted for itself.
+    // The leader of a term has voted for itself.
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
-  // Those without a leader may be cut off together with it, and what the leader says counts most.
+  // Members without a leader may be cut off along with it. The leader's report takes precedence.
   const led = witnessesOf(report, reports).filter(({ status }) => status?.leader !== "");
   const leader = led.find(({ status }) => status?.role === "leader");
   const inContact = (leader === undefined ? led : [leader]).filter(
@@ -168,7 +171,7 @@ function hasContactsSince(report: MemberReport, since: number): boolean {
   return metrics.at >= since && !wasAway(report, metrics.at);
 }
 
-/** At that time it had not come back yet, or had not found the others again. */
+/** At that time it was still unreachable, or had not yet reconnected to the others. */
 function wasAway({ backAt = -Infinity }: MemberReport, at: number): boolean {
   return at < backAt + SETTLE_MS;
 }
@@ -182,12 +185,12 @@ function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean
   if (!isMissed(report, reports)) return false;
   const witnesses = witnessesOf(report, reports);
   const isLed = witnesses.some(({ status }) => status?.leader !== "");
-  if (isLed && report.silent === CONNECTION_REFUSED) return true;
+  if (isLed && report.silent?.kind === "refused") return true;
   const leader = witnesses.find(({ status }) => status?.role === "leader");
   if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
-  // The others may have removed those that ended, and need fewer for a majority.
+  // The others may have removed the stopped members, which makes a majority smaller.
   const left = reports.filter(
-    (other) => other.silent !== CONNECTION_REFUSED || !isMissed(other, reports),
+    (other) => other.silent?.kind !== "refused" || !isMissed(other, reports),
   );
   const rest = left.filter((other) => !witnesses.includes(other));
   return !isMajority(rest, left);
@@ -211,8 +214,8 @@ function hasContact(
   if (reply !== undefined && metrics.at - reply.by >= REPLY_LOST_MS) return "no";
   if (reply?.isFaint === true) return "unknown";
   if (reply !== undefined && reply.after >= troubledSince) return "yes";
-  // The port of a frozen process refuses nobody.
-  return silent === CONNECTION_REFUSED ? "yes" : "unknown";
+  // A frozen process would not refuse connections, so this one is not frozen.
+  return silent?.kind === "refused" ? "yes" : "unknown";
 }
 
 /** The member itself, and those that it may be in contact with. */

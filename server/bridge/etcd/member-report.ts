@@ -1,8 +1,8 @@
 /** The report of one etcd member, before it is compared with the others' reports. */
-import type { EtcdMetrics } from "./etcd-metrics.ts";
+import type { EtcdMetrics, LastReplies } from "./etcd-metrics.ts";
 import type { ListedMember } from "./etcd-responses.ts";
-import type { LastReplies } from "./last-replies.ts";
 import type { MemberStatus } from "./member-status.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 export interface MemberReport {
   readonly listed: ListedMember;
@@ -14,8 +14,8 @@ export interface MemberReport {
   readonly leaderSince?: number | undefined;
   /** When it answered again after a silence. */
   readonly backAt?: number | undefined;
-  /** Why it does not answer, in a few words; absent while it does. */
-  readonly silent?: string | undefined;
+  /** Why it does not answer; absent while it does. */
+  readonly silent?: RequestFailure | undefined;
   /** Since when it has been silent, or has answered without a leader, by the clock. */
   readonly troubledSince?: number | undefined;
   readonly metrics?: MetricsReading | undefined;

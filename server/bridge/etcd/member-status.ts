@@ -1,8 +1,8 @@
 /** Requests one member's Raft state, in the long form or in the short one. */
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { CONNECTION_LOST, NO_HTTP } from "../client/failure-text.ts";
+import type { RequestFailure } from "../client/failure.ts";
 import { type MaintenanceStatus, type RaftStatus, readStatus, readVars } from "./etcd-responses.ts";
-import { refusalText } from "./etcd-refusal.ts";
+import { pageRefusal } from "./etcd-refusal.ts";
 import type { EtcdSession } from "./session.ts";
 import type { EtcdClient } from "./etcd-client.ts";
 
@@ -17,7 +17,7 @@ export interface StatusRequest {
   readonly before?: MemberStatus | undefined;
 }
 
-export type StatusResult = Result<MemberStatus, string>;
+export type StatusResult = Result<MemberStatus, RequestFailure>;
 
 /**
  * Addresses where gRPC alone is spoken: etcd can have a port of its own for HTTP
@@ -35,14 +35,14 @@ export async function requestFullStatus(request: StatusRequest): Promise<StatusR
   }
   const answer = await client.request({ path: "/debug/vars" });
   if (!answer.ok) {
-    if (answer.error !== NO_HTTP && answer.error !== CONNECTION_LOST) return answer;
+    if (answer.error.kind !== "not-http" && answer.error.kind !== "lost") return answer;
     const short = await statusWithoutVars(request);
     if (short.ok) grpcOnly.add(client);
     return short.ok ? short : answer;
   }
   const { status, text } = answer.value;
   if (status === 404) return statusWithoutVars(request);
-  if (status !== 200) return fail(refusalText(status, text));
+  if (status !== 200) return fail(pageRefusal(status, text));
   const vars = readVars(text);
   if (!vars.ok) return vars;
   return vars.value === undefined ? statusWithoutVars(request) : ok(vars.value);
@@ -77,7 +77,7 @@ async function statusWithoutVars(request: StatusRequest): Promise<StatusResult> 
 async function requestMaintenanceStatus({
   client,
   session,
-}: StatusRequest): Promise<Result<MaintenanceStatus, string>> {
+}: StatusRequest): Promise<Result<MaintenanceStatus, RequestFailure>> {
   const answer = await session.call(client, "Status");
   return answer.ok ? readStatus(answer.value) : answer;
 }

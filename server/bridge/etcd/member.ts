@@ -10,6 +10,7 @@ import type { MemberReport } from "./member-report.ts";
 import { type MemberStatus, requestFullStatus, requestShortStatus } from "./member-status.ts";
 import { createMetricsReader } from "./metrics-reader.ts";
 import type { EtcdSession } from "./session.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 export interface EtcdMemberOptions extends MemberAddressOptions {
   readonly listed: ListedMember;
@@ -34,7 +35,7 @@ export interface EtcdMember {
 /** To and from one member over HTTP, apart from a few small requests. */
 const BYTES_PER_SECOND = 50_000;
 
-const OTHER_MEMBER = "another member answers at its address";
+const OTHER_MEMBER = { text: "another member answers at its address" };
 
 export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
   const { session, clock, wallClock } = options;
@@ -56,7 +57,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
   const readStatus = async (
     client: EtcdClient,
     onAnswer: OnMemberAnswer,
-  ): Promise<Result<void, string>> => {
+  ): Promise<Result<void, RequestFailure>> => {
     const began = clock.now();
     const isLong = budget.isLeft(began, address.bytes()) || client !== proven;
     const requestStatus = isLong ? requestFullStatus : requestShortStatus;

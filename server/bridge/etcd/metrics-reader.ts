@@ -1,8 +1,7 @@
 /** Reads a member's `/metrics` when they are due. Missing ones say nothing about the member. */
 import type { Clock } from "../../shared/clock.ts";
 import type { HttpClient } from "../client/http-client.ts";
-import { readEtcdMetrics } from "./etcd-metrics.ts";
-import { lastRepliesIn } from "./last-replies.ts";
+import { readEtcdMetrics, lastRepliesIn } from "./etcd-metrics.ts";
 import type { MemberReport, MetricsReading } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
 
@@ -44,7 +43,7 @@ const OTHERS_EVERY_MS = 60_000;
 /** While a member is silent or without a leader, the others' contacts say what is wrong. */
 const TROUBLE_EVERY_MS = 500;
 
-/** Trouble is looked at often in the beginning, and less and less often while it lasts. */
+/** Metrics are read often when trouble starts, and less often the longer it lasts. */
 export function areMetricsDue(
   { status, leaderSince = -Infinity, metricsAskedAt: askedAt }: MemberReport,
   reports: readonly MemberReport[],

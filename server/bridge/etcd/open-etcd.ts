@@ -1,14 +1,14 @@
 /** Finds an etcd cluster from the URLs that a user wrote. */
-import { type Result, fail, isObject, ok } from "../../../src/core/base/index.ts";
+import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import type { HttpClient, TlsKeys } from "../client/http-client.ts";
-import { parseJson, textOf } from "../client/json.ts";
+import { TEXT, objectWith, parseJson, validate } from "../client/json.ts";
 import { createPollingBridge } from "../polled-cluster.ts";
-import { IS_LEARNER } from "./etcd-refusal.ts";
+import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { type MemberList, readMembers } from "./etcd-responses.ts";
 import { createEtcdCluster } from "./etcd-cluster.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";
-import { accessAdvice } from "../client/failure-text.ts";
+import type { RequestFailure } from "../client/failure.ts";
 import { parseEndpoints } from "../client/endpoint.ts";
 import { type EtcdSession, createEtcdSession } from "./session.ts";
 import { ETCD_ENDPOINT, createEtcdClient } from "./etcd-client.ts";
@@ -24,25 +24,17 @@ export async function openEtcd(
   if (!secrets.ok) return secrets;
   const { tls, user } = secrets.value;
   const session = createEtcdSession(clock, user);
-  const visits = await Promise.all(urls.value.map((url) => visit(url, tls, session)));
-  const found = visits.flatMap(({ found }) => found ?? []);
-  const complaints = visits.flatMap(({ url, why }) =>
-    why === undefined ? [] : [`${url} does not help: ${why}.`],
-  );
+  const search = await findCluster({
+    targets: urls.value.map((url) => ({ url })),
+    ask: ({ url }) => askMember(url, tls, session),
+    conflictOf: (a, b) => (a.list.clusterId === b.list.clusterId ? undefined : DIFFERENT_CLUSTERS),
+    notFound: "No etcd cluster was found.",
+    advice: { learner: "Give the URL of a voting member." },
+    checkAddress: "Check the address. It must be a client URL, usually on port 2379.",
+  });
+  if (!search.ok) return search;
+  const { found, complaints } = search.value;
   const [first] = found;
-  const learner = visits.find(({ why }) => why === IS_LEARNER);
-  if (first === undefined && learner !== undefined) {
-    return fail(`${learner.url} does not help: ${IS_LEARNER}. Name a voting member.`);
-  }
-  if (first === undefined) {
-    const reasons = complaints.join(" ");
-    const hint = accessAdvice(reasons) ?? WRONG_ADDRESS;
-    return fail(`No etcd can be watched. ${reasons} ${hint}`);
-  }
-  const stranger = found.find(({ list }) => list.clusterId !== first.list.clusterId);
-  if (stranger !== undefined) {
-    return fail(`${first.url} and ${stranger.url} belong to different clusters. Name one of them.`);
-  }
   const known = new Map<string, readonly string[]>();
   for (const { id, url } of found) known.set(id, [...(known.get(id) ?? []), url]);
   const { members: listed } = first.list;
@@ -59,41 +51,37 @@ export async function openEtcd(
   );
 }
 
-const WRONG_ADDRESS = "Check the address, and whether it is the one for clients (port 2379).";
-
 interface FoundEtcd {
-  readonly url: string;
   readonly id: string;
   readonly list: MemberList;
   readonly version: string;
 }
 
-interface EtcdVisit {
-  readonly url: string;
-  readonly found?: FoundEtcd;
-  readonly why?: string;
-}
-
-async function visit(url: string, tls: TlsKeys, session: EtcdSession): Promise<EtcdVisit> {
+async function askMember(
+  url: string,
+  tls: TlsKeys,
+  session: EtcdSession,
+): Promise<Result<FoundEtcd, RequestFailure>> {
   const client = createEtcdClient(url, tls, [url]);
   try {
     const status = await requestFullStatus({ client, session });
-    if (!status.ok) return { url, why: status.error };
-    const { id } = status.value;
+    if (!status.ok) return status;
     const answer = await session.call(client, "MemberList");
     const list = answer.ok ? readMembers(answer.value) : answer;
     if (!list.ok) {
       const { error } = list;
-      return { url, why: error === IS_LEARNER ? error : `asked for the members, ${error}` };
+      if (error.kind === "learner") return list;
+      return fail({ ...error, text: `when asked for the members, ${error.text}` });
     }
-    return { url, found: { url, id, list: list.value, version: await versionAt(client) } };
+    return ok({ id: status.value.id, list: list.value, version: await versionAt(client) });
   } finally {
     client.close();
   }
 }
 
+const VERSION = objectWith({ etcdserver: TEXT });
+
 async function versionAt(client: HttpClient): Promise<string> {
   const answer = await client.request({ path: "/version" });
-  const json = answer.ok ? parseJson(answer.value.text) : undefined;
-  return isObject(json) ? textOf(json["etcdserver"]) : "";
+  return (answer.ok ? validate(VERSION, parseJson(answer.value.text))?.etcdserver : "") ?? "";
 }

@@ -119,7 +119,10 @@ describe("a login", () => {
     clock.advance(5_000);
     expect(await session.call(first, "MemberList")).toEqual({
       ok: false,
-      error: "the login failed: it answers with gRPC status 14: etcdserver: no leader",
+      error: {
+        text: "the login failed: it returned gRPC status 14: etcdserver: no leader",
+        kind: "login",
+      },
     });
     expect(await session.call(second, "MemberList")).toMatchObject({ ok: true });
     one.answers.set(LIST, list);
@@ -153,7 +156,7 @@ describe("token and password", () => {
     const [one, two] = (await guarded(2)) as [FakeMember, FakeMember];
     const session = createEtcdSession(createManualClock(), USER);
     expect(await session.call(clientOf(one), "MemberList")).toMatchObject({ ok: true });
-    const error = "it wants the password without https";
+    const error = { text: "it asks for the password over plain http", kind: "login" };
     expect(await session.call(clientOf(two, false), "MemberList")).toEqual({ ok: false, error });
     expect(saw(two)).toBe(false);
   });

@@ -1,14 +1,19 @@
 /** Calls etcd's API with the token of the user who is logged in. */
+import * as v from "valibot";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { User } from "../client/credentials.ts";
 import type { Clock } from "../../shared/clock.ts";
-import type { EtcdMethod } from "./etcd-api.ts";
-import type { EtcdClient } from "./etcd-client.ts";
-import { createEtcdLogin } from "./login.ts";
+import type { EtcdMethod, EtcdClient } from "./etcd-client.ts";
+import type { RequestFailure } from "../client/failure.ts";
+import { objectWith, validate } from "../client/json.ts";
+import { NOT_ETCD } from "./etcd-responses.ts";
 
 export interface EtcdSession {
-  /** The response as JSON, or a few words that say why there is none. */
-  readonly call: (client: EtcdClient, method: EtcdMethod) => Promise<Result<unknown, string>>;
+  /** The response as JSON, or why there is none. */
+  readonly call: (
+    client: EtcdClient,
+    method: EtcdMethod,
+  ) => Promise<Result<unknown, RequestFailure>>;
 }
 
 /**
@@ -23,7 +28,8 @@ export function createEtcdSession(clock: Clock, user?: User): EtcdSession {
       const token = loginClients.has(client) ? login?.token() : undefined;
       let answer = await client.call(method, {}, token);
       if (!answer.ok && answer.error.wantsLogin === true && login !== undefined) {
-        if (!client.maySendPassword) return fail("it wants the password without https");
+        if (!client.maySendPassword)
+          return fail({ text: "it asks for the password over plain http", kind: "login" });
         loginClients.add(client);
         // Another request may have renewed the token meanwhile.
         const isOurs = login.token() === token || login.token() === undefined;
@@ -34,7 +40,64 @@ export function createEtcdSession(clock: Clock, user?: User): EtcdSession {
       if (answer.ok) return answer;
       // Another server may answer there next.
       if (answer.error.isFromEtcd !== true) loginClients.delete(client);
-      return fail(answer.error.text);
+      return answer;
+    },
+  };
+}
+
+// Logs in to etcd, one login at a time. All members accept the same token.
+
+interface EtcdLogin {
+  /** The newest token. A failed login does not remove it. */
+  readonly token: () => string | undefined;
+  /** Requests a token, or waits for the pending login. Fails with the reason. */
+  readonly renew: (client: EtcdClient) => Promise<Result<void, RequestFailure>>;
+}
+
+/** A refused password is tried again no sooner. */
+const LOGIN_EVERY_MS = 5_000;
+
+/** The token goes into a header, so it must be printable ASCII. */
+const LOGGED_IN = objectWith({ token: v.pipe(v.string(), v.regex(/^[\x21-\x7e]{1,8192}$/)) });
+
+function loginFailed({ text }: RequestFailure): RequestFailure {
+  return { text: `the login failed: ${text}`, kind: "login" };
+}
+
+const WRONG_PASSWORD: RequestFailure = {
+  text: "it rejected the user name or password",
+  kind: "login",
+};
+
+function createEtcdLogin(clock: Clock, user: User): EtcdLogin {
+  let token: string | undefined;
+  let last:
+    | { readonly at: number; readonly done: Promise<Result<void, RequestFailure>> }
+    | undefined;
+  let isPending = false;
+
+  const logIn = async (client: EtcdClient): Promise<Result<void, RequestFailure>> => {
+    isPending = true;
+    const answer = await client.call("Authenticate", user, undefined);
+    isPending = false;
+    if (!answer.ok) {
+      const { isInvalid, wantsLogin } = answer.error;
+      const isRefused = isInvalid === true || wantsLogin === true;
+      return fail(isRefused ? WRONG_PASSWORD : loginFailed(answer.error));
+    }
+    const loggedIn = validate(LOGGED_IN, answer.value);
+    if (loggedIn === undefined) return fail(loginFailed(NOT_ETCD));
+    ({ token } = loggedIn);
+    return ok(undefined);
+  };
+  return {
+    token: () => token,
+    renew(client) {
+      const now = clock.now();
+      if (last === undefined || (!isPending && now - last.at >= LOGIN_EVERY_MS)) {
+        last = { at: now, done: logIn(client) };
+      }
+      return last.done;
     },
   };
 }

@@ -4,29 +4,29 @@ import { type NatsFlags, openNats } from "./open-nats.ts";
 
 export { createNatsCluster } from "./nats-cluster.ts";
 export type { NatsServer } from "./server.ts";
-export { peerOf } from "./peer-id.ts";
+export { peerOf } from "./nats-responses.ts";
 
 export const NATS: BridgeKind<BridgeFlags & NatsFlags> = {
   name: "nats",
-  description: "watch NATS JetStream: its meta group, or the group of a stream; name all servers",
-  urls: "where a server answers its monitoring: http://host:8222, or host:port",
+  description: "watch NATS JetStream: its meta group, or the group of a stream; list all servers",
+  urls: "a server's monitoring URL: http://host:8222, or host:port",
   example: "http://10.0.0.1:8222",
   addOptions(command) {
     command
       .option("--stream <name>", "watch the group of this stream, not the meta group")
-      .option("--account <name>", "whose stream it is, by name or public key")
-      .option("--cacert <file>", "trust servers whose certificates this one signed")
-      .option("--cert <file>", "our certificate, where clients need one")
-      .option("--key <file>", "the key of our certificate");
+      .option("--account <name>", "the stream's account, by name or public key")
+      .option("--cacert <file>", "the CA certificate for verifying the servers")
+      .option("--cert <file>", "a client certificate, if the servers require one")
+      .option("--key <file>", "the private key of the client certificate");
   },
   help: `
-One server does not tell where the others have their monitoring: name the URL of each. Of a server
-that is not named, only what others say of it is shown.
+A server does not know the others' monitoring URLs, so list them all. For a server that is not
+listed, only what the others report about it is shown.
 
 Examples:
   raftglass bridge nats http://n1:8222 http://n2:8222 http://n3:8222    JetStream's meta group
   raftglass bridge nats n1:8222 n2:8222 n3:8222 --stream ORDERS         the group of a stream
-  raftglass bridge nats n1:8222 n2:8222 --stream ORDERS --account APP   of that account
+  raftglass bridge nats n1:8222 n2:8222 --stream ORDERS --account APP   in that account
   raftglass bridge nats https://n1:8443 --cacert ca.pem                 monitoring with TLS`,
   open: openNats,
 };

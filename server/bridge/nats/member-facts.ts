@@ -1,6 +1,5 @@
 /** Combines what a member reports about itself with what the others report about it. */
 import { displayText } from "../../../src/core/base/index.ts";
-import { CONNECTION_REFUSED } from "../client/failure-text.ts";
 import type { MemberCondition, MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type Reachability, type ServerReport, CONTACT_LOST_MS } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";
@@ -47,7 +46,7 @@ function ownFacts(
   if (role === "leader") {
     if (leader === undefined) return { ...own, ...condition, remark: NO_MAJORITY };
     if (leader.id !== id)
-      return { ...own, ...condition, remark: `it says that it leads, but ${leader.name} does` };
+      return { ...own, ...condition, remark: `it claims to lead, but ${leader.name} does` };
     const traffic = trafficOf(server, known);
     return { ...own, role, contact: server.contact(), ...(traffic && { traffic }) };
   }
@@ -57,7 +56,7 @@ function ownFacts(
   return { ...own, ...(role && { role }), ...condition, ...remark };
 }
 
-const DIVIDED = "no server has known a leader for 10 s: they may not reach each other";
+const DIVIDED = "no server has had a leader for 10 s: they may be cut off from each other";
 const CUT_OFF = "it is cut off from a majority";
 
 function whyIsolated(id: string, { name, contacts }: ServerReport): string | undefined {
@@ -66,15 +65,15 @@ function whyIsolated(id: string, { name, contacts }: ServerReport): string | und
 }
 
 /** A leader without a majority keeps leading for 20 s. Until then only its contacts show it. */
-const NO_MAJORITY = `it says that it leads, but has not heard of a majority for 5 s`;
-const LOST_CONTACT = `has not heard of it for ${CONTACT_LOST_MS / 1_000} s`;
+const NO_MAJORITY = `it claims to lead, but has not heard from a majority for 5 s`;
+const LOST_CONTACT = `has not heard from it for ${CONTACT_LOST_MS / 1_000} s`;
 
 /** Its own facts are old, so only the others say whether it runs and leads. */
 function silentFacts(
-  { server, status, silent = "" }: AnsweredServer,
+  { server, status, silent }: AnsweredServer,
   { id, reachability }: NatsMember,
 ): Partial<MemberFacts> {
-  const isRefused = silent === CONNECTION_REFUSED;
+  const isRefused = silent?.kind === "refused";
   const known = reachability.conditionOf({ id, silentForMs: server.silentForMs(), isRefused });
   const condition = known && { condition: known.condition };
   const isNamedLeader = known?.condition !== "down" && reachability.whoNames(id) !== undefined;
@@ -82,17 +81,17 @@ function silentFacts(
   return {
     ...status.own,
     ...condition,
-    silent: `${silent}${others}`,
+    silent: `${silent?.text ?? ""}${others}`,
     ...(isNamedLeader && namedLeader(known?.condition)),
   };
 }
 
-/** Without a condition it is unreachable, which says that it is not asked. */
+/** Without a condition it shows as unreachable, which already implies `unasked`. */
 function namedLeader(condition: MemberCondition | undefined): Partial<MemberFacts> {
   return { isNamedLeader: true, ...(condition !== undefined && { isUnasked: true }) };
 }
 
-const NOT_ASKED = "not asked: its URL is not among those that answer";
+const NOT_ASKED = "not asked: no working URL was given for it";
 
 /** For a member without a URL: others report that it runs, leads or is gone. */
 function factsFromOthers({ id, reachability }: NatsMember): Partial<MemberFacts> {

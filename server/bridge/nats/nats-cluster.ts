@@ -1,15 +1,13 @@
 /** Combines what several NATS servers report about one Raft group. */
-import { byName } from "../client/by-name.ts";
-import type { MemberFacts } from "../cluster-facts.ts";
+import { byName, type MemberFacts } from "../cluster-facts.ts";
 import type { PolledCluster } from "../polled-cluster.ts";
 import { memberFacts } from "./member-facts.ts";
-import { assessReachability } from "./reachability.ts";
+import { assessReachability, FRESH_MS, type ServerReport } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";
 import type { NatsServer } from "./server.ts";
 import { type AnsweredServer, isAnswering, reportsOf } from "./server-report.ts";
-import { createSteadyContacts } from "./steady-contacts.ts";
 
-/** More members than a group has, and more names than are needed. */
+/** Bounds the memory that hostile responses can take. No real group is this large. */
 const MEMBERS_LIMIT = 1_000;
 
 export function createNatsCluster(
@@ -76,7 +74,7 @@ const UNNAMED = "unnamed-";
 /** Stands for a member that counts for the majority, and of which nothing else is known. */
 function unnamedMember(number: number): MemberFacts {
   const common = { id: `${UNNAMED}${number}`, name: `member ${number}`, addr: "", learner: false };
-  return { ...common, silent: "no server that answers names it" };
+  return { ...common, silent: "no reachable server knows its name" };
 }
 
 export function isUnnamed({ id }: MemberFacts): boolean {
@@ -109,4 +107,27 @@ function byAuthority({ status: a }: AnsweredServer, { status: b }: AnsweredServe
   ];
   const [x, y] = [rank(a), rank(b)];
   return y[0] - x[0] || y[1] - x[1] || y[2] - x[2];
+}
+
+// Tells a member's replies from its requests for votes. A leader counts both as contact, but
+// replies come each second, and requests every 4 to 9 s.
+
+/** A single message keeps a contact fresh for less time. */
+const STEADY_MS = FRESH_MS + 500;
+
+/** Adjusts a leader's report: after a gap, a contact counts as fresh only once it is regular. */
+function createSteadyContacts(): (report: ServerReport, now: number) => ServerReport {
+  /** By leader and member. */
+  const lapsedAt = new Map<string, number>();
+  return (report, now) => {
+    if (report.leader !== report.id) return report;
+    for (const [pair, at] of lapsedAt) if (now - at > STEADY_MS) lapsedAt.delete(pair);
+    const contacts = new Map(report.contacts);
+    for (const [id, ago] of report.contacts) {
+      const pair = `${report.id} ${id}`;
+      if (ago >= FRESH_MS) lapsedAt.set(pair, now);
+      else if (lapsedAt.has(pair)) contacts.set(id, FRESH_MS);
+    }
+    return { ...report, contacts };
+  };
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { NOT_NATS, readJsz, readRoutez, readVarz } from "./nats-responses.ts";
+import { NOT_NATS, readJsz, readRoutez, readVarz, peerOf, PEER_ID } from "./nats-responses.ts";
 import * as recorded from "../../../testing/bridge/nats-recorded-fixture.ts";
+import { validate } from "../client/json.ts";
 
 describe("/varz", () => {
   it("tells who answers", () => {
@@ -148,4 +149,19 @@ describe("/routez", () => {
     "tells nothing when it is %s",
     (text) => expect(readRoutez(text)).toEqual([]),
   );
+});
+
+it.each([
+  ["n1", "fjFyEjc1"],
+  ["n2", "44jzkV9D"],
+  ["n3", "BXScrY9i"],
+  ["n4", "C7B8kAbl"],
+  // What a server without a leader gives as the leader's.
+  ["", "fqA4S4SK"],
+])("the server %s has the id that servers were seen to give it: %s", (name, id) => {
+  expect(peerOf(name)).toBe(id);
+});
+
+it.each([7, "", "short", "fjFyEjc12", "fjFy jc1", null])("%j is no such id", (value) => {
+  expect(validate(PEER_ID, value)).toBeUndefined();
 });

@@ -1,14 +1,18 @@
 /** Reads nats-server's monitoring endpoints. Checked against recorded responses of 2.9. */
+import * as v from "valibot";
+import { type Result, copyString, fail, ok } from "../../../src/core/base/index.ts";
+import type { RequestFailure } from "../client/failure.ts";
 import {
-  type JsonObject,
-  type Result,
-  copyString,
-  fail,
-  isObject,
-  ok,
-} from "../../../src/core/base/index.ts";
-import { parseJson, textOf, wholeNumber } from "../client/json.ts";
-import { peerOf, readPeer } from "./peer-id.ts";
+  FLAG,
+  TEXT,
+  WHOLE_NUMBER,
+  ifValid,
+  objectWith,
+  parseJson,
+  validItems,
+  validate,
+} from "../client/json.ts";
+import { natsPeerId } from "../../../src/core/logs/index.ts";
 
 /** `/varz`: the server's identity. */
 export interface ServerIdentity {
@@ -79,80 +83,99 @@ const NAME_LIMIT = 256;
 /** The placeholder for a name that is not known yet: only a server itself reports its name. */
 const NAMELESS = /^Server name unknown at this time(?: \(peerID: ([0-9A-Za-z]{8})\))?/;
 
-/** The response can't be read. Other kinds of servers get this text too. */
-export const NOT_NATS = "its answer is not a NATS server's";
+/** The response can't be read, perhaps because another kind of server sent it. */
+export const NOT_NATS: RequestFailure = { text: "it does not respond like a NATS server" };
 
-export function readVarz(text: string): Result<ServerIdentity, string> {
-  const json = parseJson(text);
-  if (!isObject(json)) return fail(NOT_NATS);
-  const serverId = nameIn(json["server_id"]);
-  const name = nameIn(json["server_name"]);
-  if (serverId === "" || name === "") return fail(NOT_NATS);
-  const version = nameIn(json["version"]);
-  const host = nameIn(json["host"]);
-  const { gateway } = json;
-  const hasGateways = isObject(gateway) && nameIn(gateway["name"]) !== "";
-  return ok({ serverId, name, version, host, port: wholeNumber(json["port"]), hasGateways });
+const REQUIRED_NAME = v.pipe(
+  v.string(),
+  v.nonEmpty(),
+  v.transform((name) => copyString(name.slice(0, NAME_LIMIT))),
+);
+/** Empty if it is missing. */
+export const NAME = v.fallback(REQUIRED_NAME, "");
+
+const VARZ = objectWith({
+  server_id: REQUIRED_NAME,
+  server_name: REQUIRED_NAME,
+  version: NAME,
+  host: NAME,
+  port: ifValid(WHOLE_NUMBER),
+  gateway: ifValid(objectWith({ name: REQUIRED_NAME })),
+});
+
+export function readVarz(text: string): Result<ServerIdentity, RequestFailure> {
+  const varz = validate(VARZ, parseJson(text));
+  if (varz === undefined) return fail(NOT_NATS);
+  const { server_id: serverId, server_name: name, version, host, port, gateway } = varz;
+  return ok({ serverId, name, version, host, port, hasGateways: gateway !== undefined });
 }
 
-export function readJsz(text: string): Result<Jsz, string> {
-  const json = parseJson(text);
-  const serverId = isObject(json) ? nameIn(json["server_id"]) : "";
-  if (!isObject(json) || serverId === "") return fail(NOT_NATS);
-  const at = typeof json["now"] === "string" ? Date.parse(json["now"]) : NaN;
-  const meta = json["meta_cluster"];
-  const group = isObject(meta) ? groupIn(meta, at) : undefined;
-  const size = isObject(meta) ? wholeNumber(meta["cluster_size"]) : undefined;
-  const accounts = listIn(json["account_details"]);
-  const streams = accounts.flatMap((account) => streamsOf(account, at));
-  if (meta !== undefined && (group === undefined || size === undefined)) return fail(NOT_NATS);
-  return ok({
-    serverId,
-    isDisabled: json["disabled"] === true,
-    streams,
-    ...(group !== undefined && size !== undefined && { meta: { ...group, size } }),
-  });
+const REPLICA = objectWith({
+  name: NAME,
+  peer: v.optional(v.unknown()),
+  /** Nanoseconds since the last contact; 0 if there never was one. */
+  active: v.fallback(WHOLE_NUMBER, 0),
+  offline: FLAG,
+});
+const GROUP = { name: NAME, leader: NAME, replicas: validItems(REPLICA, LIST_LIMIT) };
+const STREAM = objectWith({
+  cluster: objectWith(GROUP),
+  name: NAME,
+  stream_raft_group: NAME,
+  state: ifValid(objectWith({ last_seq: WHOLE_NUMBER })),
+});
+const ACCOUNT = objectWith({ id: NAME, name: NAME, stream_detail: validItems(STREAM, LIST_LIMIT) });
+const JSZ = objectWith({
+  server_id: REQUIRED_NAME,
+  now: TEXT,
+  disabled: FLAG,
+  meta_cluster: v.optional(objectWith({ cluster_size: WHOLE_NUMBER, ...GROUP })),
+  account_details: validItems(ACCOUNT, LIST_LIMIT),
+});
+
+export function readJsz(text: string): Result<Jsz, RequestFailure> {
+  const jsz = validate(JSZ, parseJson(text));
+  if (jsz === undefined) return fail(NOT_NATS);
+  const { server_id: serverId, disabled: isDisabled, meta_cluster: meta } = jsz;
+  const at = Date.parse(jsz.now);
+  const streams = jsz.account_details.flatMap((account) => streamsOf(account, at));
+  if (meta === undefined) return ok({ serverId, isDisabled, streams });
+  const group = groupIn(meta, at);
+  if (group === undefined) return fail(NOT_NATS);
+  return ok({ serverId, isDisabled, streams, meta: { ...group, size: meta.cluster_size } });
 }
 
-function streamsOf(account: JsonObject, at: number): readonly StreamGroup[] {
-  return listIn(account["stream_detail"]).flatMap((stream) => {
-    const { cluster, state } = stream;
-    const group = isObject(cluster) ? groupIn(cluster, at) : undefined;
+function streamsOf(account: v.InferOutput<typeof ACCOUNT>, at: number): readonly StreamGroup[] {
+  const owner = { account: account.id || account.name, accountName: account.name };
+  return account.stream_detail.flatMap(({ cluster, name, stream_raft_group: raftGroup, state }) => {
+    const group = groupIn(cluster, at);
     if (group === undefined) return [];
-    return [
-      {
-        ...group,
-        account: nameIn(account["id"]) || nameIn(account["name"]),
-        accountName: nameIn(account["name"]),
-        name: nameIn(stream["name"]),
-        raftGroup: nameIn(stream["stream_raft_group"]),
-        lastMessage: (isObject(state) ? wholeNumber(state["last_seq"]) : undefined) ?? 0,
-      },
-    ];
+    return [{ ...group, ...owner, name, raftGroup, lastMessage: state?.last_seq ?? 0 }];
   });
 }
 
-function groupIn(json: JsonObject, at: number): ReplicaGroup | undefined {
+/** Undefined if a replica can't be identified. */
+function groupIn(
+  group: v.InferOutput<typeof STREAM>["cluster"],
+  at: number,
+): ReplicaGroup | undefined {
   const replicas: Replica[] = [];
-  for (const item of listIn(json["replicas"])) {
+  for (const item of group.replicas) {
     const replica = replicaIn(item, at);
     if (replica === undefined) return undefined;
     replicas.push(replica);
   }
-  return { clusterName: nameIn(json["name"]), leader: nameIn(json["leader"]), replicas };
+  return { clusterName: group.name, leader: group.leader, replicas };
 }
 
-function replicaIn(json: JsonObject, at: number): Replica | undefined {
-  const written = nameIn(json["name"]);
-  const nameless = NAMELESS.exec(written);
-  const name = nameless === null ? written : "";
-  const id = name === "" ? readPeer(json["peer"] ?? nameless?.[1]) : peerOf(name);
+function replicaIn(replica: v.InferOutput<typeof REPLICA>, at: number): Replica | undefined {
+  const { peer, active, offline: isOffline } = replica;
+  const nameless = NAMELESS.exec(replica.name);
+  const name = nameless === null ? replica.name : "";
+  const id = name === "" ? validate(PEER_ID, peer ?? nameless?.[1]) : peerOf(name);
   if (id === undefined) return undefined;
-  const nanoseconds = wholeNumber(json["active"]) ?? 0;
-  const isOffline = json["offline"] === true;
-  // 0 means that there was never a contact.
-  if (nanoseconds === 0 || Number.isNaN(at)) return { id, name, isOffline };
-  const ago = nanoseconds / 1e6;
+  if (active === 0 || Number.isNaN(at)) return { id, name, isOffline };
+  const ago = active / 1e6;
   return { id, name, isOffline, contact: { at: at - ago, ago } };
 }
 
@@ -167,24 +190,39 @@ export interface NatsRoute {
   readonly receivedBytes: number;
 }
 
+const ROUTE = objectWith({
+  remote_id: REQUIRED_NAME,
+  out_bytes: WHOLE_NUMBER,
+  in_bytes: WHOLE_NUMBER,
+  remote_name: NAME,
+  rid: ifValid(WHOLE_NUMBER),
+  start: NAME,
+});
+const ROUTEZ = objectWith({ routes: validItems(ROUTE, LIST_LIMIT) });
+
 export function readRoutez(text: string): readonly NatsRoute[] {
-  const json = parseJson(text);
-  return listIn(isObject(json) ? json["routes"] : undefined).flatMap((route) => {
-    const remoteServerId = nameIn(route["remote_id"]);
-    const sentBytes = wholeNumber(route["out_bytes"]);
-    const receivedBytes = wholeNumber(route["in_bytes"]);
-    if (remoteServerId === "" || sentBytes === undefined || receivedBytes === undefined) return [];
-    const key = `${remoteServerId} ${String(wholeNumber(route["rid"]))} ${nameIn(route["start"])}`;
-    const remoteName = nameIn(route["remote_name"]);
-    return [{ key, remoteServerId, remoteName, sentBytes, receivedBytes }];
-  });
+  return (validate(ROUTEZ, parseJson(text))?.routes ?? []).map((route) => ({
+    key: `${route.remote_id} ${String(route.rid)} ${route.start}`,
+    remoteServerId: route.remote_id,
+    remoteName: route.remote_name,
+    sentBytes: route.out_bytes,
+    receivedBytes: route.in_bytes,
+  }));
 }
 
-/** Skips items that are no objects. */
-function listIn(value: unknown): readonly JsonObject[] {
-  return Array.isArray(value) ? (value.slice(0, LIST_LIMIT) as unknown[]).filter(isObject) : [];
+// Derives the id of a NATS server in its Raft groups: eight letters from a hash of its name.
+
+/** The names of routes come again with every poll. */
+const known = new Map<string, string>();
+const KNOWN_LIMIT = 100;
+
+/** As `getHash` in nats-server's events.go, since 2.2. Older servers leave out their own id. */
+export function peerOf(name: string): string {
+  const before = known.get(name);
+  if (before !== undefined) return before;
+  const id = natsPeerId(name);
+  if (known.size < KNOWN_LIMIT && name.length <= NAME_LIMIT) known.set(copyString(name), id);
+  return id;
 }
 
-export function nameIn(value: unknown): string {
-  return copyString(textOf(value).slice(0, NAME_LIMIT));
-}
+export const PEER_ID = v.pipe(v.string(), v.regex(/^[0-9A-Za-z]{8}$/));

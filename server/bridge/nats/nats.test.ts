@@ -11,7 +11,7 @@ import {
   watching,
 } from "../../../testing/bridge/nats-group-fixture.ts";
 
-const NOT_ASKED = "not asked: its URL is not among those that answer";
+const NOT_ASKED = "not asked: no working URL was given for it";
 
 describe("JetStream's meta group", () => {
   it("is found from all its servers, with the ids that NATS makes of their names", async () => {
@@ -36,7 +36,7 @@ describe("JetStream's meta group", () => {
     answers.clear();
     const bridge = await opened([first, second, third]);
     expect(bridge.complaints).toEqual([
-      `${third.url} does not help yet: it answers with HTTP status 404.`,
+      `Can't use ${third.url}: it returned HTTP status 404.`,
     ]);
     expect(member(bridge.facts, "n3")).toMatchObject({ silent: NOT_ASKED, condition: "running" });
     const until = watching(bridge);
@@ -74,7 +74,7 @@ describe("JetStream's meta group", () => {
     expect(statesOf(facts)).toEqual([
       ["n1", "leader"],
       ["n2", "follower"],
-      ["n3", "isolated|n1 has not heard of it for 5 s"],
+      ["n3", "isolated|n1 has not heard from it for 5 s"],
     ]);
   });
 
@@ -94,7 +94,7 @@ describe("JetStream's meta group", () => {
     const { facts } = await opened([first]);
     // Another may have been elected since, so whether it leads is not known.
     expect(stateOf(facts, "n1")).toBe(
-      "it says that it leads, but has not heard of a majority for 5 s",
+      "it claims to lead, but has not heard from a majority for 5 s",
     );
   });
 
@@ -127,13 +127,13 @@ describe("a server that is not asked", () => {
     const [, second] = await fakes();
     const { facts, complaints } = await opened([second]);
     expect(complaints).toEqual([
-      "Of 3 members 2 are known: name the URLs of the others, or of the leader.",
+      "Found only 2 of 3 members. Add the URLs of the others, or of the leader.",
     ]);
     expect(statesOf(facts)).toEqual([
       ["n1", "leader|unreachable|not asked; n2 says that it leads"],
       ["n2", "follower"],
       // It counts for the majority, though nobody names it.
-      ["member 3", "unreachable|no server that answers names it"],
+      ["member 3", "unreachable|no reachable server knows its name"],
     ]);
     const [first] = await fakes();
     const known = (await opened([first])).facts;
@@ -151,7 +151,7 @@ describe("a server that is not asked", () => {
       ["n3", "follower"],
       ["n4", `unreachable|${NOT_ASKED}`],
       ["n5", `unreachable|${NOT_ASKED}`],
-      ["member 5", "unreachable|no server that answers names it"],
+      ["member 5", "unreachable|no reachable server knows its name"],
     ]);
   });
 
@@ -187,7 +187,7 @@ describe("a server that is not asked", () => {
     expect(statesOf(facts)).toEqual([
       ["n1", "leader"],
       ["n2", NOT_ASKED],
-      ["n3", "inactive|n1 has not heard of it for 5 s"],
+      ["n3", "inactive|n1 has not heard from it for 5 s"],
     ]);
   });
 });

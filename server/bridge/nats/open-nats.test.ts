@@ -16,7 +16,7 @@ import {
   opened,
   watching,
 } from "../../../testing/bridge/nats-group-fixture.ts";
-import { peerOf } from "./peer-id.ts";
+import { peerOf } from "./nats-responses.ts";
 import * as recorded from "../../../testing/bridge/nats-recorded-fixture.ts";
 
 describe("the group of a stream", () => {
@@ -36,7 +36,7 @@ describe("the group of a stream", () => {
     expect(facts.members.map((each) => nodeOf(each).state)).toEqual([
       "follower",
       "leader|unasked|not asked; n1 says that it leads",
-      "unreachable|not asked: its URL is not among those that answer",
+      "unreachable|not asked: no working URL was given for it",
     ]);
   });
 
@@ -44,7 +44,7 @@ describe("the group of a stream", () => {
     const [first] = await fakes();
     answerForStreams(first, [said, { ...said, account: "B" }]);
     expect(await failed([first], { stream: "S" })).toMatch(
-      /a stream S is in several accounts: A, B\. Name one with --account\.$/,
+      /several accounts have a stream S: A, B\. Choose one with --account\.$/,
     );
     answerForStreams(first, [said, { ...said, account: "B" }], "B");
     expect((await opened([first], { stream: "S", account: "B" })).facts.members).toHaveLength(3);
@@ -55,9 +55,7 @@ describe("the group of a stream", () => {
     const many = Array.from({ length: 300 }, (_, index) => ({ ...said, stream: `T${index}` }));
     for (const account of [undefined, "A"]) answerForStreams(server, [said, ...many], account);
     const bridge = await opened([server], { stream: "S" });
-    expect(bridge.complaints[0]).toMatch(
-      /tells so many streams at once that .* every [1-4] s only/,
-    );
+    expect(bridge.complaints[0]).toMatch(/has many streams; polling every [1-4] s/);
     const until = watching(bridge);
     await until(() => server.asked.filter(({ path }) => path === "/jsz?raft=1").length > 9);
     const long = server.asked.filter(({ path }) => path.includes("streams=1"));
@@ -87,9 +85,7 @@ describe("the group of a stream", () => {
     answerForStreams(second, []);
     const { facts, complaints } = await opened([first, second], { stream: "S" });
     expect(facts.members.map(({ name }) => name)).toEqual(["n1", "n3"]);
-    expect(complaints).toEqual([
-      `${second.url} does not help: it holds no replica of the stream S.`,
-    ]);
+    expect(complaints).toEqual([`Can't use ${second.url}: it holds no replica of the stream S.`]);
   });
 });
 
@@ -170,27 +166,27 @@ describe("no group is found", () => {
     [
       "it is another server",
       ({ answers }: FakeNats) => answers.clear(),
-      "it answers with HTTP status 404",
+      "it returned HTTP status 404",
       "port 8222",
     ],
     [
       "its answers are another server's",
       ({ answers }: FakeNats) => void answers.set("/varz", () => ({ json: "<html>" })),
-      "its answer is not a NATS server's",
+      "it does not respond like a NATS server",
       "port 8222",
     ],
     [
       "JetStream is off",
       ({ answers }: FakeNats) =>
         void answers.set("/jsz?raft=1", () => ({ json: recorded.JSZ_WITHOUT_JETSTREAM })),
-      "JetStream is off there",
+      "JetStream is disabled",
       "that run JetStream",
     ],
     [
       "it is a server alone",
       ({ answers }: FakeNats) =>
         void answers.set("/jsz?raft=1", () => ({ json: recorded.JSZ_WITHOUT_CLUSTER })),
-      "JetStream is not clustered there",
+      "JetStream is not clustered",
       "that run JetStream",
     ],
     [
@@ -199,14 +195,14 @@ describe("no group is found", () => {
         const json = "Client sent an HTTP request to an HTTPS server.\n";
         answers.set("/varz", () => ({ status: 400, json }));
       },
-      "it wants https",
+      "it requires https",
       "port 8222",
     ],
   ])("when %s", async (_what, change, why, hint) => {
     const [server] = await fakes();
     change(server);
     const words = await failed([server]);
-    expect(words).toContain(`${server.url} does not help yet: ${why}`);
+    expect(words).toContain(`Can't use ${server.url}: ${why}`);
     expect(words).toContain(hint);
   });
 
@@ -232,7 +228,7 @@ describe("no group is found", () => {
       names: NAMES,
       serverId: "OTHER",
     });
-    expect(await failed([first, second])).toContain("two servers with one name, n1");
+    expect(await failed([first, second])).toContain("two servers with the same name, n1");
     answerAs(Object.assign(second, { name: "m1" }), { leader: "m1", names: ["m1", "m2"] });
     expect(await failed([first, second])).toContain("belong to different clusters");
   });

@@ -3,17 +3,13 @@ import { type Result, fail, ok, displayText } from "../../../src/core/base/index
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { type PollSettings, type PolledCluster, createPollingBridge } from "../polled-cluster.ts";
-import { type TlsFlags, readTls } from "../client/tls-files.ts";
+import { type TlsFlags, readTls } from "../client/credentials.ts";
 import { definedFields } from "../client/json.ts";
 import { createNatsCluster, isUnnamed } from "./nats-cluster.ts";
-import {
-  NOT_CLUSTERED,
-  SEVERAL_ACCOUNTS,
-  type NatsServerStatus,
-  JETSTREAM_OFF,
-  type WatchedGroup,
-} from "./server-status.ts";
+import type { NatsServerStatus, WatchedGroup } from "./server-status.ts";
 import { BYTES_PER_SECOND, type NatsServer, createNatsServer } from "./server.ts";
+import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 
 export interface NatsFlags extends TlsFlags {
   readonly stream?: string;
@@ -26,7 +22,7 @@ export async function openNats(
   const { flags, clock, wallClock } = options;
   const { stream, account } = flags;
   if (account !== undefined && stream === undefined) {
-    return fail("--account says whose stream it is: name the stream with --stream.");
+    return fail("--account only works together with --stream.");
   }
   const urls = parseEndpoints(options.urls, flags, NATS_ENDPOINT);
   if (!urls.ok) return urls;
@@ -38,14 +34,31 @@ export async function openNats(
   );
   const cluster = createNatsCluster(servers, wallClock);
   await Promise.all(cluster.poll());
-  const opened = findGroup(servers, watched);
-  if (!opened.ok) {
+  const search = await findCluster({
+    targets: servers.map((server) => ({ url: server.url, server })),
+    ask: ({ server }) => Promise.resolve(firstAnswerOf(server)),
+    conflictOf: (a, b) => conflictOf(a.status, b.status),
+    notFound: "No NATS Raft group was found.",
+    advice: {
+      "several-accounts": "Choose one with --account.",
+      "no-jetstream": "Give the URLs of clustered servers that run JetStream.",
+      "no-replica": streamAdvice(watched),
+    },
+    checkAddress: "Check the address. It must be a monitoring URL, usually on port 8222.",
+  });
+  if (!search.ok) {
     cluster.close();
-    return opened;
+    return search;
   }
+  const { found } = search.value;
+  const { status: first } = found.find(({ status }) => status.own.role === "leader") ?? found[0];
+  const complaints = [
+    ...search.value.complaints,
+    ...found.flatMap(({ server }) => slowdownOf(server)),
+  ];
   // From now on only this account's stream counts, even if another account adds one of that name.
-  if (stream !== undefined) watched = { stream, accountId: opened.value.first.account };
-  return ok(bridgeTo(cluster, opened.value, options));
+  if (stream !== undefined) watched = { stream, accountId: first.account };
+  return ok(bridgeTo(cluster, { first, watched, complaints }, options));
 }
 
 /** The monitoring endpoint, which may lie below a path (`http_base_path`). */
@@ -63,77 +76,35 @@ interface FoundGroup {
   readonly complaints: readonly string[];
 }
 
-interface NatsVisit {
-  readonly url: string;
-  readonly status: NatsServerStatus;
+function firstAnswerOf(
+  server: NatsServer,
+): Result<{ readonly status: NatsServerStatus }, RequestFailure> {
+  const status = server.status();
+  if (status === undefined) return fail(server.failure() ?? NO_ANSWER);
+  if (status.isMember) return ok({ status });
+  return fail({ text: status.own.remark ?? "no replica", kind: "no-replica" });
 }
 
-function findGroup(
-  servers: readonly NatsServer[],
-  watched: WatchedGroup,
-): Result<FoundGroup, string> {
-  const visits = servers.flatMap((server): readonly NatsVisit[] => {
-    const status = server.status();
-    return status === undefined ? [] : [{ url: server.url, status }];
-  });
-  const complaints = servers.flatMap(complaintOf);
-  const members = visits.filter(({ status }) => status.isMember);
-  const first = members.find(({ status }) => status.own.role === "leader") ?? members[0];
-  if (first === undefined)
-    return fail(
-      `${NOTHING} ${complaints.join(" ")} ${hintOf(visits, complaints.join(" "), watched)}`,
-    );
-  const clash = conflictOf(members);
-  return clash === undefined ? ok({ first: first.status, watched, complaints }) : fail(clash);
-}
-
-function complaintOf({ url, status, failure, bytes }: NatsServer): readonly string[] {
-  const said = status();
-  if (said === undefined) return [`${url} does not help yet: ${failure() ?? "no answer"}.`];
-  if (!said.isMember) return [`${url} does not help: ${said.own.remark ?? "no replica"}.`];
+/** Warns if a server's first response alone used up its byte budget. */
+function slowdownOf({ url, bytes }: NatsServer): readonly string[] {
   const seconds = Math.round(bytes() / BYTES_PER_SECOND);
-  if (seconds < 1) return [];
-  return [
-    `${url} tells so many streams at once that it is asked for them every ${seconds} s only.`,
-  ];
+  return seconds < 1 ? [] : [`${url} has many streams; polling every ${seconds} s.`];
 }
 
-const NOTHING = "No such Raft group of NATS was found.";
-
-/** Advice for the first problem in the complaints. */
-function hintOf(visits: readonly NatsVisit[], complaints: string, watched: WatchedGroup): string {
-  const { stream, account } = watched;
-  if (complaints.includes(SEVERAL_ACCOUNTS)) return "Name one with --account.";
-  if (complaints.includes(JETSTREAM_OFF) || complaints.includes(NOT_CLUSTERED)) {
-    return "Name servers of one cluster that run JetStream.";
-  }
-  if (visits.length === 0) {
-    return "Check the address, and whether it is the one for monitoring (port 8222).";
-  }
-  const name = displayText(stream ?? "");
-  const of = account && `, and whether the account ${displayText(account)} has it`;
-  return `Check the name of the stream ${name}${of ?? ""}; or name more of the servers.`;
+function streamAdvice({ stream = "", account }: WatchedGroup): string {
+  const owner = account === undefined ? "" : ` and the account ${displayText(account)}`;
+  return `Check the name of the stream ${displayText(stream)}${owner}, or list more servers.`;
 }
 
-/** One sentence about two servers with one name, streams of two accounts, or two groups. */
-function conflictOf(visits: readonly NatsVisit[]): string | undefined {
-  for (const [index, a] of visits.entries()) {
-    for (const b of visits.slice(index + 1)) {
-      const both = `${a.url} and ${b.url}`;
-      const isSame = a.status.identity.serverId === b.status.identity.serverId;
-      if (a.status.id === b.status.id && !isSame) {
-        const name = displayText(a.status.identity.name);
-        return `${both} are two servers with one name, ${name}. JetStream wants a name for each.`;
-      }
-      if (a.status.account !== b.status.account) {
-        return `${both} have that stream in different accounts. Name one with --account.`;
-      }
-      if (isForeign(a.status, b.status) && isForeign(b.status, a.status)) {
-        return `${both} belong to different clusters. Name the URLs of one.`;
-      }
-    }
+function conflictOf(a: NatsServerStatus, b: NatsServerStatus): string | undefined {
+  if (a.id === b.id && a.identity.serverId !== b.identity.serverId) {
+    const name = displayText(a.identity.name);
+    return `are two servers with the same name, ${name}. JetStream needs unique names.`;
   }
-  return undefined;
+  if (a.account !== b.account) {
+    return "have that stream in different accounts. Choose one with --account.";
+  }
+  return isForeign(a, b) && isForeign(b, a) ? DIFFERENT_CLUSTERS : undefined;
 }
 
 /** True if `a` knows all members of its group, and `b` is none of them. */
@@ -153,7 +124,7 @@ function bridgeTo(
   const group = stream === undefined ? `meta group of ${of}` : `stream ${stream} of ${of}`;
   return createPollingBridge(cluster, settings, (size, members) => {
     const known = cluster.facts().members.filter((member) => !isUnnamed(member)).length;
-    const advice = "name the URLs of the others, or of the leader";
+    const advice = "Add the URLs of the others, or of the leader.";
     return {
       origin: {
         kind: "nats",
@@ -163,7 +134,7 @@ function bridgeTo(
       title: `${`NATS ${version}`.trim()}, ${group}, ${members}`,
       complaints:
         known < size
-          ? [...complaints, `Of ${size} members ${known} are known: ${advice}.`]
+          ? [...complaints, `Found only ${known} of ${size} members. ${advice}`]
           : complaints,
     };
   });

@@ -2,11 +2,12 @@ import { describe, expect, it } from "vitest";
 import { NOT_NATS } from "./nats-responses.ts";
 import { type RaftzGroup, readRaftz } from "./raftz.ts";
 import { RAFTZ_OF } from "../../../testing/bridge/nats-recorded-fixture.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 const META = "_meta_";
 const NOW = 1_000_000;
 
-function read(text: string): RaftzGroup | string | undefined {
+function read(text: string): RaftzGroup | RequestFailure | undefined {
   const group = readRaftz(text, META, NOW);
   return group.ok ? group.value : group.error;
 }

@@ -2,11 +2,21 @@
  * Reads `/raftz`, which nats-server has since 2.11: a member's complete Raft state at one moment.
  * Written from its source (`RaftzGroup` of monitor.go) and a response of 2.14.6.
  */
-import { type JsonObject, type Result, fail, isObject, ok } from "../../../src/core/base/index.ts";
+import * as v from "valibot";
+import { type Result, fail, isObject, ok } from "../../../src/core/base/index.ts";
 import type { MemberRole, LogProgress } from "../cluster-facts.ts";
-import { parseJson, wholeNumber } from "../client/json.ts";
-import { type Replica, NOT_NATS, nameIn } from "./nats-responses.ts";
-import { readPeer } from "./peer-id.ts";
+import type { RequestFailure } from "../client/failure.ts";
+import {
+  ANY_OBJECT,
+  TEXT,
+  WHOLE_NUMBER,
+  ifValid,
+  objectWith,
+  parseJson,
+  validEntries,
+  validate,
+} from "../client/json.ts";
+import { NAME, NOT_NATS, type Replica, PEER_ID } from "./nats-responses.ts";
 
 export interface RaftzGroup {
   /** Its own id in the group. */
@@ -27,65 +37,68 @@ export interface RaftzGroup {
   readonly progress: ReadonlyMap<string, LogProgress>;
 }
 
-const ROLES: Readonly<Record<string, MemberRole>> = {
-  LEADER: "leader",
-  CANDIDATE: "candidate",
-  FOLLOWER: "follower",
-};
+const ROLES: ReadonlyMap<string, MemberRole> = new Map([
+  ["LEADER", "leader"],
+  ["CANDIDATE", "candidate"],
+  ["FOLLOWER", "follower"],
+]);
 const PEERS_LIMIT = 1_000;
+
+/** A duration as Go writes it: `101.224417ms`, `1m2.5s`. */
+const DURATION_MS = v.pipe(
+  v.string(),
+  v.regex(/^([0-9]{1,9}(\.[0-9]{1,9})?(h|m|s|ms|µs|μs|us|ns)){1,3}$/),
+  v.transform(milliseconds),
+);
+const PEER = objectWith({
+  // An unknown peer is not a member: it merely sent a message.
+  known: v.literal(true),
+  name: NAME,
+  last_seen: ifValid(DURATION_MS),
+  last_replicated_index: ifValid(WHOLE_NUMBER),
+});
+const PEER_OR_NOBODY = v.optional(v.union([PEER_ID, v.literal("")]), "");
+const GROUP = objectWith({
+  id: PEER_ID,
+  state: TEXT,
+  leader: PEER_OR_NOBODY,
+  voted_for: PEER_OR_NOBODY,
+  term: WHOLE_NUMBER,
+  committed: WHOLE_NUMBER,
+  applied: WHOLE_NUMBER,
+  pindex: WHOLE_NUMBER,
+  peers: validEntries(PEER_ID, PEER, PEERS_LIMIT),
+});
 
 /** Undefined if the server has no such group. `at`: Unix time of the response, in milliseconds. */
 export function readRaftz(
   text: string,
-  group: string,
+  name: string,
   at: number,
-): Result<RaftzGroup | undefined, string> {
-  const json = parseJson(text);
-  if (!isObject(json)) return fail(NOT_NATS);
-  const accounts = Object.values(json).filter(isObject);
-  const found = accounts.find((groups) => Object.hasOwn(groups, group))?.[group];
-  if (found === undefined) return ok(undefined);
-  return isObject(found) ? groupIn(found, at) : fail(NOT_NATS);
+): Result<RaftzGroup | undefined, RequestFailure> {
+  const accounts = validate(ANY_OBJECT, parseJson(text));
+  if (accounts === undefined) return fail(NOT_NATS);
+  const owner = Object.values(accounts)
+    .filter(isObject)
+    .find((groups) => Object.hasOwn(groups, name));
+  if (owner === undefined) return ok(undefined);
+  const group = validate(GROUP, owner[name]);
+  return group === undefined ? fail(NOT_NATS) : ok(stateOf(group, at));
 }
 
-function groupIn(json: JsonObject, at: number): Result<RaftzGroup, string> {
-  const id = readPeer(json["id"]);
-  const leader = peerOrNobody(json["leader"]);
-  const votedFor = peerOrNobody(json["voted_for"]);
-  const term = wholeNumber(json["term"]);
-  const commitIndex = wholeNumber(json["committed"]);
-  const lastApplied = wholeNumber(json["applied"]);
-  const lastLogIndex = wholeNumber(json["pindex"]);
-  if (id === undefined || leader === undefined || votedFor === undefined) return fail(NOT_NATS);
-  if (term === undefined || commitIndex === undefined) return fail(NOT_NATS);
-  if (lastApplied === undefined || lastLogIndex === undefined) return fail(NOT_NATS);
-  const role = ROLES[String(json["state"])];
-  const indexes = { commitIndex, lastApplied, lastLogIndex };
-  const { peers, progress } = peersIn(json["peers"], at);
-  const raft = { id, leader, term, votedFor, ...indexes, peers, progress };
-  return ok(role === undefined ? raft : { ...raft, role });
-}
-
-function peersIn(json: unknown, at: number): Pick<RaftzGroup, "peers" | "progress"> {
+function stateOf(group: v.InferOutput<typeof GROUP>, at: number): RaftzGroup {
   const peers: Replica[] = [];
   const progress = new Map<string, LogProgress>();
-  const entries = isObject(json) ? Object.entries(json).slice(0, PEERS_LIMIT) : [];
-  for (const [key, peer] of entries) {
-    const id = readPeer(key);
-    // An unknown peer is no member: it only sent something.
-    if (id === undefined || !isObject(peer) || peer["known"] !== true) continue;
-    const ago = milliseconds(peer["last_seen"]);
+  for (const [id, { name, last_seen: ago, last_replicated_index: match }] of group.peers) {
     const contact = ago === undefined ? {} : { contact: { at: at - ago, ago } };
-    peers.push({ id, name: nameIn(peer["name"]), isOffline: false, ...contact });
-    const match = wholeNumber(peer["last_replicated_index"]);
+    peers.push({ id, name, isOffline: false, ...contact });
     if (match !== undefined) progress.set(id, { match });
   }
-  return { peers, progress };
-}
-
-/** The field is left out for nobody. */
-function peerOrNobody(value: unknown): string | undefined {
-  return value === undefined || value === "" ? "" : readPeer(value);
+  const { id, leader, term, voted_for: votedFor } = group;
+  const { committed: commitIndex, applied: lastApplied, pindex: lastLogIndex } = group;
+  const role = ROLES.get(group.state);
+  const indexes = { commitIndex, lastApplied, lastLogIndex };
+  return { id, leader, term, votedFor, ...indexes, peers, progress, ...(role && { role }) };
 }
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -99,16 +112,9 @@ const UNITS: Readonly<Record<string, number>> = {
   ns: 1e-6,
 };
 
-/** A duration as Go writes it: `101.224417ms`, `1m2.5s`. */
-function milliseconds(value: unknown): number | undefined {
-  if (
-    typeof value !== "string" ||
-    !/^([0-9]{1,9}(\.[0-9]{1,9})?(h|m|s|ms|µs|μs|us|ns)){1,3}$/.test(value)
-  ) {
-    return undefined;
-  }
+function milliseconds(duration: string): number {
   let sum = 0;
-  for (const [, number, unit = ""] of value.matchAll(/([0-9.]+)([a-zµμ]+)/g)) {
+  for (const [, number, unit = ""] of duration.matchAll(/([0-9.]+)([a-zµμ]+)/g)) {
     sum += Number(number) * (UNITS[unit] ?? 0);
   }
   return sum;

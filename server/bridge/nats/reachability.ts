@@ -35,14 +35,14 @@ export interface KnownCondition {
 }
 
 export interface Reachability {
-  /** The server that leads by its own word, with a majority in reach; absent if none is known. */
+  /** The server that claims to lead and can reach a majority; absent if none is known. */
   readonly leader?: ServerReport;
   /** Servers that answer and are cut off from the others, with the one that reports it. */
   readonly isolated: ReadonlyMap<string, ServerReport>;
   /** Those that answer have long known no leader: they may be cut off from each other. */
   readonly isDivided: boolean;
   readonly conditionOf: (member: SilentMember) => KnownCondition | undefined;
-  /** The server that names this leader, if nothing that is reported contradicts. */
+  /** A server that reports this member as leader, unless another report contradicts it. */
   readonly whoNames: (id: string) => ServerReport | undefined;
 }
 
@@ -115,7 +115,7 @@ function isolatedWithoutLeader(
     const side = lost.length > near.length ? near : lost;
     for (const { id } of side) isolated.set(id, claimant);
   }
-  // The leader was not asked: who knows none for long, while others follow it, is cut off from it.
+  // The leader isn't polled. A server that stays leaderless while others follow it is cut off.
   const follower = reports.find((report) => !isClaimant(report) && hasFreshLeader(report));
   if (follower === undefined) return isolated;
   for (const { id, leader, leaderForMs } of reports) {
@@ -124,7 +124,7 @@ function isolatedWithoutLeader(
   return isolated;
 }
 
-/** It has heard from its leader just now. Older versions don't tell that of the meta group. */
+/** It has heard from its leader just now. Older versions omit this for the meta group. */
 function hasFreshLeader({ leader, contacts }: ServerReport): boolean {
   return (contacts.get(leader) ?? Infinity) < FRESH_MS;
 }

@@ -1,17 +1,17 @@
 /** Reads from one server's answers what it knows about the other members. */
 import { displayText } from "../../../src/core/base/index.ts";
-import type { Replica } from "./nats-responses.ts";
-import { peerOf } from "./peer-id.ts";
+import { type Replica, peerOf } from "./nats-responses.ts";
 import { CONTACT_LOST_MS, type ServerReport } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";
 import type { NatsServer } from "./server.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 /** A server that has answered at least once. */
 export interface AnsweredServer {
   readonly server: NatsServer;
   readonly status: NatsServerStatus;
   /** Why it does not answer now. */
-  readonly silent: string | undefined;
+  readonly silent: RequestFailure | undefined;
 }
 
 export function isAnswering({ silent }: AnsweredServer): boolean {
@@ -42,7 +42,7 @@ export function reportsOf(
 const NO_ROUTE = "has no connection to it";
 const OFFLINE = "says that it is offline";
 
-/** Followers keep the times at which they heard from each other long ago: those say nothing. */
+/** Contact times between two followers are stale, so they are ignored. */
 function contactsOf(
   server: NatsServer,
   { id, leader, others }: NatsServerStatus,
@@ -82,7 +82,7 @@ function withoutRoute(
   if (routes === undefined || identity.hasGateways) return [];
   const idOf = memberOfRoute(known);
   const connected = new Set([...routes].map(([serverId, name]) => idOf(serverId, name)));
-  // Behind a route to an unknown server may be any member.
+  // A route to an unknown server could lead to any member.
   if (connected.has(undefined)) return [];
   return [...members].filter((id) => id !== own && !connected.has(id));
 }

@@ -10,9 +10,10 @@ import {
   type StreamGroup,
   readJsz,
   readVarz,
+  peerOf,
 } from "./nats-responses.ts";
-import { peerOf } from "./peer-id.ts";
 import { type RaftzGroup, readRaftz } from "./raftz.ts";
+import { type RequestFailure, statusFailure } from "../client/failure.ts";
 
 /** The group of a stream, or the meta group without one. */
 export interface WatchedGroup {
@@ -72,13 +73,13 @@ export function createStatusReader(
 ): StatusReader {
   let known: KnownServer | undefined;
 
-  const get = async (path: string): Promise<Result<string, string>> => {
+  const get = async (path: string): Promise<Result<string, RequestFailure>> => {
     const answer = await client.request({ path: `${base}${path}` });
     if (!answer.ok) return answer;
     const { status, text } = answer.value;
-    return status === 200 ? ok(text) : fail(refusal(status, text));
+    return status === 200 ? ok(text) : fail(statusFailure(status, text));
   };
-  const getJsz = async (group: WatchedGroup): Promise<Result<Jsz, string>> => {
+  const getJsz = async (group: WatchedGroup): Promise<Result<Jsz, RequestFailure>> => {
     const text = await get(jszPath(group));
     return text.ok ? readJsz(text.value) : text;
   };
@@ -88,7 +89,7 @@ export function createStatusReader(
     if (!answer.ok) return answer;
     const { status, text } = answer.value;
     if (status === 404) return ok(undefined);
-    return status === 200 ? readRaftz(text, group, wallClock()) : fail(refusal(status, text));
+    return status === 200 ? readRaftz(text, group, wallClock()) : fail(statusFailure(status, text));
   };
   const identify = async (): Promise<NatsStatusResult> => {
     const varz = await get("/varz");
@@ -139,8 +140,8 @@ export function createStatusReader(
   };
 }
 
-type NatsStatusResult = Result<NatsServerStatus, string>;
-type RaftzResult = Result<RaftzGroup | undefined, string>;
+type NatsStatusResult = Result<NatsServerStatus, RequestFailure>;
+type RaftzResult = Result<RaftzGroup | undefined, RequestFailure>;
 
 function jszPath({ stream, account, accountId }: WatchedGroup): string {
   if (stream === undefined) return "/jsz?raft=1";
@@ -156,10 +157,11 @@ function raftPath(account: string, group: string): string {
   return `/raftz?${prefix}group=${encodeURIComponent(group)}`;
 }
 
-/** Errors of a NATS server that can't be watched. */
-export const JETSTREAM_OFF = "JetStream is off there";
-export const NOT_CLUSTERED = "JetStream is not clustered there, and has no Raft";
-export const SEVERAL_ACCOUNTS = "is in several accounts";
+const JETSTREAM_OFF: RequestFailure = { text: "JetStream is disabled", kind: "no-jetstream" };
+const NOT_CLUSTERED: RequestFailure = {
+  text: "JetStream is not clustered, so it does not use Raft",
+  kind: "no-jetstream",
+};
 
 interface GroupStatus {
   readonly status: NatsServerStatus;
@@ -171,7 +173,7 @@ function groupOf(
   jsz: Jsz,
   identity: ServerIdentity,
   watched: WatchedGroup,
-): Result<GroupStatus, string> {
+): Result<GroupStatus, RequestFailure> {
   const { meta, isDisabled } = jsz;
   if (isDisabled) return fail(JETSTREAM_OFF);
   if (meta === undefined) return fail(NOT_CLUSTERED);
@@ -199,7 +201,7 @@ function streamIn(
   streams: readonly StreamGroup[],
   name: string,
   account: string | undefined,
-): Result<StreamGroup | undefined, string> {
+): Result<StreamGroup | undefined, RequestFailure> {
   const all = streams.filter((stream) => stream.name === name);
   const isOf = (key: "account" | "accountName"): readonly StreamGroup[] =>
     all.filter((stream) => account === undefined || stream[key] === account);
@@ -208,7 +210,8 @@ function streamIn(
   const found = byId.length > 0 ? byId : isOf("accountName");
   if (found.length < 2) return ok(found[0]);
   const accounts = found.map(accountText).slice(0, 8);
-  return fail(`a stream ${displayText(name)} ${SEVERAL_ACCOUNTS}: ${accounts.join(", ")}`);
+  const text = `several accounts have a stream ${displayText(name)}: ${accounts.join(", ")}`;
+  return fail({ text, kind: "several-accounts" });
 }
 
 function accountText({ account, accountName }: StreamGroup): string {
@@ -243,15 +246,8 @@ function withRaft(status: NatsServerStatus, raft: RaftzGroup): NatsServerStatus 
   const facts = { term, votedFor, commitIndex, lastApplied, lastLogIndex, progress };
   const own =
     role === undefined
-      ? { ...facts, remark: "its state is not one of Raft's" }
+      ? { ...facts, remark: "it reports an unknown Raft state" }
       : { ...facts, role };
   const { writes: _writes, size: _size, ...rest } = status;
   return { ...rest, id, leader, leaderName, others, isWhole: true, own };
-}
-
-/** Go's answer to plain HTTP at a port with TLS. */
-const WANTS_TLS = "HTTP request to an HTTPS server";
-
-function refusal(status: number, text: string): string {
-  return text.includes(WANTS_TLS) ? "it wants https" : `it answers with HTTP status ${status}`;
 }

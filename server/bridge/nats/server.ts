@@ -1,5 +1,5 @@
 /** Watches the server behind one URL: its status, and why it is silent. */
-import { ok } from "../../../src/core/base/index.ts";
+import { type Result, ok } from "../../../src/core/base/index.ts";
 import { createByteBudget } from "../client/byte-budget.ts";
 import { increaseOf } from "../derive/derived-event.ts";
 import type { Contact } from "../cluster-facts.ts";
@@ -8,6 +8,7 @@ import { createSingleRequest } from "../client/single-request.ts";
 import { type NatsServerStatus, type WatchedGroup, createStatusReader } from "./server-status.ts";
 import { type RouteTraffic, createRouteCounter } from "./routes.ts";
 import type { Clock } from "../../shared/clock.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 export interface NatsServerOptions {
   /** Scheme, host, port, and the path before `/jsz`. */
@@ -42,8 +43,8 @@ export interface NatsServer {
   readonly connected: ReturnType<typeof createRouteCounter>["connected"];
   /** Bytes in both directions. */
   readonly bytes: () => number;
-  /** Why it does not answer, in a few words; undefined while it does. */
-  readonly failure: () => string | undefined;
+  /** Why it does not answer; undefined while it does. */
+  readonly failure: () => RequestFailure | undefined;
   readonly close: () => void;
 }
 
@@ -80,7 +81,7 @@ export function createNatsServer(options: NatsServerOptions): NatsServer {
   const readStatus = async (
     isLong: boolean,
     needsRoutes: boolean,
-  ): ReturnType<Parameters<typeof request.tryStart>[0]> => {
+  ): Promise<Result<void, RequestFailure>> => {
     unansweredSince ??= clock.now();
     const answer = await (isLong ? reader.readStatus() : reader.checkAlive());
     if (!answer.ok) return answer;

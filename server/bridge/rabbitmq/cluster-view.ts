@@ -1,5 +1,5 @@
 /**
- * Compares what several nodes report. In a partition each node tells its own view, and a leader
+ * Compares what several nodes report. In a partition each node has its own view, and a leader
  * that is cut off goes on leading in its own.
  */
 import type { QueueView } from "./queue-client.ts";

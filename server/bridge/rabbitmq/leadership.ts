@@ -1,8 +1,7 @@
 /** Tracks the queue's leader, its term, and whether RabbitMQ's record of it is outdated. */
-import { createLastKnownLeader } from "./last-known-leader.ts";
 import type { ReadFigures } from "./node-metrics-client.ts";
-import { type LeaderTerm, firstLeaderTerm, isOfLeaderTerm, nextLeaderTerm } from "./leader-term.ts";
 import type { Clock } from "../../shared/clock.ts";
+import type { MemberFigures } from "./rabbitmq-metrics.ts";
 
 export interface QueueLeadership {
   /** Takes the leader that RabbitMQ names, and the members' newest figures. */
@@ -32,5 +31,79 @@ export function createQueueLeadership(first: string | undefined, clock: Clock): 
     reset: lastLeader.forget,
     leaderTerm: () => term,
     isOld: () => isOld,
+  };
+}
+
+// Matches a leader with its term, which RabbitMQ reports up to five seconds after the leader.
+
+export interface LeaderTerm {
+  readonly leader: string;
+  /** When it was first named as the leader, by the clock. */
+  readonly since: number;
+  /** The highest term known by then; the leader's own is higher. Infinity if none was known. */
+  readonly above: number;
+}
+
+/** The first leader may have just been elected, so only time shows that its term is current. */
+export function firstLeaderTerm(leader: string | undefined, now: number): LeaderTerm | undefined {
+  return leader === undefined ? undefined : { leader, since: now, above: Infinity };
+}
+
+export function nextLeaderTerm(
+  before: LeaderTerm | undefined,
+  leader: string | undefined,
+  now: number,
+  terms: readonly number[],
+): LeaderTerm | undefined {
+  if (leader === before?.leader) return before;
+  return leader === undefined ? undefined : { leader, since: now, above: Math.max(-1, ...terms) };
+}
+
+/** RabbitMQ's default interval of five seconds, and one second for requests. */
+const TICK_MS = 6_000;
+
+/** The figures are from the term in which it leads. */
+export function isOfLeaderTerm(
+  { above, since }: LeaderTerm,
+  figures: MemberFigures & { readonly askedAt: number },
+): boolean {
+  return figures.term > above || figures.askedAt >= since + TICK_MS;
+}
+
+// Remembers the last leader and its term, to detect an outdated record. After a partition RabbitMQ
+// may name an earlier leader for good, but in one term there is only one leader (Raft, section
+// 5.2).
+
+interface LastKnownLeader {
+  /** RabbitMQ names this leader, and the member itself reports this term. */
+  readonly setLeader: (leader: string, term: number) => void;
+  /** Another member has led in that term. */
+  readonly hasOtherLeader: (leader: string, term: number) => boolean;
+  /** Takes the members' own figures. A log that got shorter belongs to a new queue. */
+  readonly checkIndexes: (figures: ReadonlyMap<string, MemberFigures>) => void;
+  /** The queue was not found, so the next one may be another with the same name. */
+  readonly forget: () => void;
+}
+
+export function createLastKnownLeader(): LastKnownLeader {
+  let last: { readonly leader: string; readonly term: number } | undefined;
+  let commits = new Map<string, number>();
+  const hasOtherLeader = (leader: string, term: number): boolean =>
+    last !== undefined && last.term === term && last.leader !== leader;
+  return {
+    setLeader(leader, term) {
+      if (!hasOtherLeader(leader, term)) last = { leader, term };
+    },
+    hasOtherLeader,
+    checkIndexes(figures) {
+      const now = new Map<string, number>();
+      for (const [node, { commitIndex }] of figures) {
+        if (commitIndex === undefined) continue;
+        if (commitIndex < (commits.get(node) ?? 0)) last = undefined;
+        now.set(node, commitIndex);
+      }
+      commits = now;
+    },
+    forget: () => void (last = undefined),
   };
 }

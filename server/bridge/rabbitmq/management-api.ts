@@ -1,5 +1,5 @@
 /** One node's management API, which answers for the whole cluster. */
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
+import { type Result, fail, ok, displayText } from "../../../src/core/base/index.ts";
 import type { User } from "../client/credentials.ts";
 import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";
 import {
@@ -11,7 +11,8 @@ import {
   readQueue,
   readStatisticsOff,
 } from "./rabbitmq-responses.ts";
-import { refusal } from "./rabbitmq-refusal.ts";
+import { type RequestFailure, MAX_TEXT_LENGTH, NEEDS_USER } from "../client/failure.ts";
+import { TEXT, objectWith, parseJson, validate } from "../client/json.ts";
 
 export interface QueueName {
   readonly vhost: string;
@@ -28,18 +29,17 @@ export interface ManagementApi {
   /** Scheme, host, port, and the path before `/api` (`management.path_prefix`). */
   readonly url: string;
   /** Versions and addresses. This request costs the server more than `queue`. */
-  readonly overview: () => Promise<Result<Overview, string>>;
+  readonly overview: () => Promise<Result<Overview, RequestFailure>>;
   /** Whether its statistics are off, so that it lists no addresses. Only asked if it lists none. */
   readonly hasStatisticsOff: () => Promise<boolean>;
   /** Whether the cluster was partitioned. */
-  readonly partitions: () => Promise<Result<boolean, string>>;
-  /** The queue's current status, or a few words that say why there is none. */
+  readonly partitions: () => Promise<Result<boolean, RequestFailure>>;
+  /** The queue's current status, or why there is none. */
   readonly queue: () => Promise<Result<QueueResponse, QueueFailure>>;
   readonly close: () => void;
 }
 
-export interface QueueFailure {
-  readonly why: string;
+export interface QueueFailure extends RequestFailure {
   /** Milliseconds to wait before the next request. */
   readonly restMs: number;
 }
@@ -85,20 +85,20 @@ export function createManagementApi(
     },
     async queue() {
       const answer = await ask(path);
-      if (!answer.ok) return fail({ why: answer.error, restMs: 0 });
+      if (!answer.ok) return fail({ ...answer.error, restMs: 0 });
       const { status, text } = answer.value;
       const read = status === 200 ? readQueue(text) : fail(whyNoQueue(status, text));
-      return read.ok ? ok(read.value) : fail({ why: read.error, restMs: REST_MS });
+      return read.ok ? ok(read.value) : fail({ ...read.error, restMs: REST_MS });
     },
     close: client.close,
   };
 
-  function whyNoQueue(status: number, text: string): string {
+  function whyNoQueue(status: number, text: string): RequestFailure {
     return status === 404 ? NO_QUEUE : refusal(status, text, user !== undefined);
   }
 }
 
-export const NO_QUEUE = "there is no such queue";
+const NO_QUEUE: RequestFailure = { text: "there is no such queue", kind: "no-queue" };
 
 const OVERVIEW =
   "/api/overview?columns=rabbitmq_version,listeners.node,listeners.protocol,listeners.ip_address," +
@@ -110,4 +110,18 @@ const NODES = "/api/nodes?columns=name,partitions";
 
 function basic({ name, password }: User): string {
   return `Basic ${Buffer.from(`${name}:${password}`, "utf8").toString("base64")}`;
+}
+
+const API_ERROR = objectWith({ reason: TEXT });
+
+/** `hasUser`: the request had a user and a password. */
+function refusal(status: number, body: string, hasUser: boolean): RequestFailure {
+  const reason = displayText(validate(API_ERROR, parseJson(body))?.reason ?? "", MAX_TEXT_LENGTH);
+  if (status === 401 && !hasUser) return NEEDS_USER;
+  if (status === 401 || status === 403) {
+    // Reasons include "Not management user". For a wrong password, 4.2 sends only a code.
+    const why = reason === "Not_Authorized" ? "Login failed" : reason || "no reason given";
+    return { text: `it rejected the user: ${why}`, kind: "login" };
+  }
+  return { text: `it returned HTTP status ${status}${reason === "" ? "" : `: ${reason}`}` };
 }

@@ -3,7 +3,7 @@ import { nodeOf } from "../bridge-messages.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
 import { type MemberSources, memberFacts } from "./member-facts.ts";
 import type { ReadFigures } from "./node-metrics-client.ts";
-import { firstLeaderTerm, nextLeaderTerm } from "./leader-term.ts";
+import { firstLeaderTerm, nextLeaderTerm } from "./leadership.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { QueueView } from "./queue-client.ts";
 
@@ -40,7 +40,8 @@ interface Speech {
 
 function facts(speech: Speech = {}, more: Partial<MemberSources> = {}): MemberFacts {
   const { word, silentSince, spokeAt } = speech;
-  const silence = silentSince === undefined ? undefined : { why: "refused", since: silentSince };
+  const silence =
+    silentSince === undefined ? undefined : { why: { text: "refused" }, since: silentSince };
   return memberFacts({
     node: "b",
     cluster: viewed(),
@@ -86,7 +87,7 @@ describe("a member's role", () => {
       "no leader reported by the cluster",
       "role not reported",
       "role not reported",
-      "the cluster's record of who leads is old",
+      "the cluster's record of the leader is stale",
       "the cluster was partitioned, and its records may differ",
       "nodes of the cluster name different leaders",
       "no leader known: only 1 of 3 are online",
@@ -113,14 +114,14 @@ describe("the state of a member", () => {
     ["it does not answer either", "inactive|refused", { silentSince: 1 }, { cluster: LOST }],
     [
       "its node answers, without the queue",
-      "inactive|the queue does not run there",
+      "inactive|the queue is not running on this node",
       { spokeAt: NOW + 1 },
       { cluster: LOST },
     ],
     ["only a minority misses it", "unreachable|not online", {}, { cluster: ONLY_A }],
     [
       "it runs and is cut off",
-      "isolated|it runs, but is cut off from the others",
+      "isolated|it is running, but cut off from the others",
       { spokeAt: NOW + 1 },
       { cluster: { ...LOST, isolated: new Set(["b"]) } },
     ],

@@ -1,10 +1,9 @@
 /** Combines what the cluster reports about a member with the member's own figures. */
-import { CONNECTION_REFUSED } from "../client/failure-text.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { NodeAddress } from "./rabbitmq-responses.ts";
 import type { NodeMetricsClient } from "./node-metrics-client.ts";
-import { type LeaderTerm, isOfLeaderTerm } from "./leader-term.ts";
+import { type LeaderTerm, isOfLeaderTerm } from "./leadership.ts";
 
 export interface MemberSources {
   readonly node: string;
@@ -45,26 +44,26 @@ function presenceOf({ node, cluster, queueFailure, metrics }: MemberSources): Pr
   const failed = metrics.failure();
   const spokeAt = metrics.answeredAt();
   if (queueFailure !== undefined)
-    return spokeAt === undefined ? { silent: failed?.why ?? queueFailure } : {};
+    return spokeAt === undefined ? { silent: failed?.why.text ?? queueFailure } : {};
   if (isolated.has(node)) return { condition: "isolated", remark: CUT_OFF };
   const lostSince = view.lostSince.get(node);
   if (lostSince !== undefined) {
     if (spokeAt !== undefined && spokeAt >= lostSince) {
       const hasQueue = (metrics.figures()?.answeredAt ?? -Infinity) >= lostSince;
-      return hasQueue ? {} : { silent: "the queue does not run there", condition: "down" };
+      return hasQueue ? {} : { silent: "the queue is not running on this node", condition: "down" };
     }
-    const silent = failed?.why ?? "not online";
+    const silent = failed?.why.text ?? "not online";
     // A node that reaches no majority may be cut off itself, together with us.
-    const isDown = hasMajority || failed?.why === CONNECTION_REFUSED;
+    const isDown = hasMajority || failed?.why.kind === "refused";
     return isDown ? { silent, condition: "down" } : { silent };
   }
   // The member's figures may be switched off while it runs, and the cluster still reaches it. A
   // status from just after the failure may have been sent before the member went silent.
   const isNewer = failed !== undefined && view.askedAt <= failed.since + ANSWERED_MS;
-  return isNewer ? { silent: failed.why } : {};
+  return isNewer ? { silent: failed.why.text } : {};
 }
 
-const CUT_OFF = "it runs, but is cut off from the others";
+const CUT_OFF = "it is running, but cut off from the others";
 
 /** Without a leader the members may be candidates or followers. */
 function roleOf(known: MemberSources): Pick<MemberFacts, "role" | "remark"> {
@@ -77,7 +76,7 @@ function roleOf(known: MemberSources): Pick<MemberFacts, "role" | "remark"> {
   if (!hasMajority)
     return { remark: `no leader known: only ${online.size} of ${members.length} are online` };
   if (leader === undefined) return { remark: "no leader reported by the cluster" };
-  if (isOld) return { remark: "the cluster's record of who leads is old" };
+  if (isOld) return { remark: "the cluster's record of the leader is stale" };
   const role = leader === node ? "leader" : "follower";
   const remark = "role reported by the cluster";
   return {

@@ -26,7 +26,10 @@ describe("a member's figures", () => {
     clock.advance(1_000);
     await node.close();
     await metrics.poll(node.url);
-    expect(metrics.failure()).toEqual({ why: "connection refused", since: 2_000 });
+    expect(metrics.failure()).toEqual({
+      why: { text: "connection refused", kind: "refused" },
+      since: 2_000,
+    });
     expect(metrics.answeredAt()).toBeUndefined();
   });
 

@@ -6,6 +6,7 @@ import { createSingleRequest } from "../client/single-request.ts";
 import { type RabbitMetrics, type MemberFigures, readRabbitMetrics } from "./rabbitmq-metrics.ts";
 import type { QueueName } from "./management-api.ts";
 import type { Clock } from "../../shared/clock.ts";
+import type { RequestFailure } from "../client/failure.ts";
 
 export interface ReadFigures extends MemberFigures {
   /** When the request was sent and answered, by the clock. */
@@ -19,7 +20,7 @@ export interface NodeMetricsClient {
   /** The last known figures. */
   readonly figures: () => ReadFigures | undefined;
   /** Why it does not answer, and since when; undefined while it does, and if it never did. */
-  readonly failure: () => { readonly why: string; readonly since: number } | undefined;
+  readonly failure: () => { readonly why: RequestFailure; readonly since: number } | undefined;
   /** When it last answered, by the clock; undefined while it is silent. */
   readonly answeredAt: () => number | undefined;
   readonly close: () => void;
@@ -66,7 +67,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
     open = { url, client: createHttpClient(url, tls) };
     return open.client;
   };
-  const readFigures = async (client: HttpClient): Promise<Result<void, string>> => {
+  const readFigures = async (client: HttpClient): Promise<Result<void, RequestFailure>> => {
     askedAt = clock.now();
     notBefore = askedAt + (isProven ? EVERY_MS : STRANGE_EVERY_MS);
     const read = await metricsOf(client, name);
@@ -82,7 +83,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
     // Another node answers there, which says nothing about this one.
     if (read.ok) isProven = false;
     silentSince ??= askedAt;
-    return fail(read.ok ? "another answers at its address" : read.error);
+    return fail(read.ok ? { text: "another node answers at its address" } : read.error);
   };
   const failure = (): ReturnType<NodeMetricsClient["failure"]> => {
     const why = request.failure();
@@ -107,7 +108,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
 async function metricsOf(
   client: HttpClient,
   { vhost, queue }: QueueName,
-): Promise<Result<RabbitMetrics | undefined, string>> {
+): Promise<Result<RabbitMetrics | undefined, RequestFailure>> {
   const answer = await client.request({
     path: "/metrics/detailed?family=ra_metrics",
     isLong: true,

@@ -1,20 +1,16 @@
 /** Finds a quorum queue from the URLs that a user wrote. */
 import { type Result, fail, ok, displayText } from "../../../src/core/base/index.ts";
-import { accessAdvice } from "../client/failure-text.ts";
+import type { RequestFailure } from "../client/failure.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { createPollingBridge } from "../polled-cluster.ts";
-import type { Overview, QueueResponse } from "./rabbitmq-responses.ts";
+import type { Overview } from "./rabbitmq-responses.ts";
 import { createRabbitCluster } from "./rabbitmq-cluster.ts";
 import { type QueueStatus, isOtherQueue } from "./queue-client.ts";
-import {
-  type QueueName,
-  type ManagementApi,
-  NO_QUEUE,
-  createManagementApi,
-} from "./management-api.ts";
+import { type QueueName, type ManagementApi, createManagementApi } from "./management-api.ts";
 import type { Clock } from "../../shared/clock.ts";
+import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 
 export interface RabbitFlags extends BridgeFlags, CredentialFlags {
   readonly queue: string;
@@ -34,30 +30,24 @@ export async function openRabbit(
   const apis = urls.value.map((url) =>
     createManagementApi(url, { name, tls, ...(user && { user }) }),
   );
-  const visits = await Promise.all(apis.map((api) => visit(api, name, clock)));
-  const failWith = (why: string): Result<never, string> => {
+  const search = await findCluster({
+    targets: apis.map((api) => ({ url: api.url, api })),
+    ask: ({ api }) => askNode(api, name, clock),
+    conflictOf: (a, b) => (isOtherQueue(a.status, b.status) ? DIFFERENT_CLUSTERS : undefined),
+    notFound: "No quorum queue was found.",
+    advice: { "unusable-queue": "Check --queue and --vhost." },
+    checkAddress:
+      "Check the address. It must be a management URL, usually on port 15672, of a node with " +
+      "the rabbitmq_management plugin enabled.",
+  });
+  if (!search.ok) {
     for (const api of apis) api.close();
-    return fail(why);
-  };
-  const failures = visits.flatMap(({ api: { url }, why }) =>
-    why === undefined ? [] : [`${url} does not help: ${why}.`],
-  );
-  const found = visits.flatMap(({ found }) => found ?? []);
-  const [first] = found;
-  if (first === undefined)
-    return failWith(
-      `No quorum queue was found. ${failures.join(" ")}${hintFor(visits, failures.join(" "))}`,
-    );
-  const stranger = found.find(({ status }) => isOtherQueue(status, first.status));
-  if (stranger !== undefined) {
-    return failWith(
-      `${first.api.url} and ${stranger.api.url} belong to different clusters. ` +
-        "Name one of them.",
-    );
+    return search;
   }
+  const { found, complaints: failures } = search.value;
+  const [first, ...rest] = found;
   // URLs that failed are tried last, because they may answer later.
   const others = apis.filter((api) => !found.some((each) => each.api === api));
-  const [, ...rest] = found;
   const { addresses } = (found.find(({ overview }) => overview.addresses.size > 0) ?? first)
     .overview;
   const hasStatisticsOff = addresses.size === 0 && (await first.api.hasStatisticsOff());
@@ -92,7 +82,7 @@ export async function openRabbit(
 const FIRST_FIGURES_MS = 1_000;
 
 const STATISTICS_OFF =
-  "has its statistics off, so terms and indexes are not shown. Set " +
+  "has statistics disabled, so terms and indexes are not shown. Set " +
   "management_agent.disable_metrics_collector = false in rabbitmq.conf on every node (the " +
   "official image sets it to true in /etc/rabbitmq/conf.d), and restart them.";
 
@@ -104,49 +94,27 @@ const RABBITMQ_ENDPOINT: EndpointKind = {
 };
 
 interface FoundQueue {
-  readonly api: ManagementApi;
   readonly overview: Overview;
   readonly status: QueueStatus;
 }
 
-interface RabbitVisit {
-  readonly api: ManagementApi;
-  readonly found?: FoundQueue;
-  readonly why?: string;
-  /** RabbitMQ answered, but the queue can't be watched there. */
-  readonly isRabbit: boolean;
-}
-
-async function visit(
+async function askNode(
   api: ManagementApi,
   { vhost, queue }: QueueName,
   clock: Clock,
-): Promise<RabbitVisit> {
+): Promise<Result<FoundQueue, RequestFailure>> {
   const overview = await api.overview();
-  if (!overview.ok) return { api, why: overview.error, isRabbit: false };
+  if (!overview.ok) return overview;
   const askedAt = clock.now();
-  const answer: Result<QueueResponse, { readonly why: string }> = await api.queue();
+  const answer = await api.queue();
   if (!answer.ok) {
-    const { why } = answer.error;
-    const place = `the virtual host "${displayText(vhost)}"`;
-    if (why === NO_QUEUE)
-      return { api, why: `it has no queue "${displayText(queue)}" in ${place}`, isRabbit: true };
-    return {
-      api,
-      why: `asked for the queue "${displayText(queue)}" in ${place}, ${why}`,
-      isRabbit: true,
-    };
+    const { text, kind } = answer.error;
+    const name = `queue "${displayText(queue)}" in the virtual host "${displayText(vhost)}"`;
+    return fail({
+      text: kind === "no-queue" ? `it has no ${name}` : `when asked for the ${name}, ${text}`,
+      kind: kind === "login" ? kind : "unusable-queue",
+    });
   }
   const status = { ...answer.value, askedAt, answeredAt: clock.now() };
-  return { api, found: { api, overview: overview.value, status }, isRabbit: true };
-}
-
-function hintFor(visits: readonly RabbitVisit[], reasons: string): string {
-  const advice = accessAdvice(reasons);
-  if (advice !== undefined) return ` ${advice}`;
-  if (visits.some(({ isRabbit }) => isRabbit)) return "";
-  return (
-    " Check the address, and whether it is the one for management (port 15672): the plugin " +
-    "rabbitmq_management must be enabled there."
-  );
+  return ok({ overview: overview.value, status });
 }

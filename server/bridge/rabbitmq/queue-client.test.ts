@@ -53,7 +53,7 @@ describe("what the cluster tells", () => {
     await Promise.all(queueClient.poll());
     await Promise.all(queueClient.poll());
     expect(queueClient.status()).toBe(first);
-    expect(queueClient.failure()).toBe("connection refused");
+    expect(queueClient.failure()?.text).toBe("connection refused");
     clock.advance(4_999);
     await Promise.all(queueClient.poll());
     expect(other.asked).toHaveLength(1);
@@ -71,7 +71,7 @@ describe("what the cluster tells", () => {
     );
     onTestFinished(queueClient.close);
     await Promise.all(queueClient.poll());
-    expect(queueClient.failure()).toBe("there is no such queue");
+    expect(queueClient.failure()?.text).toBe("there is no such queue");
     clock.advance(1_999);
     expect(queueClient.poll()).toEqual([]);
     clock.advance(1);
@@ -97,7 +97,7 @@ describe("what the cluster tells", () => {
     clock.advance(10_000);
     expect(queueClient.failure()).toBeUndefined();
     clock.advance(1);
-    expect(queueClient.failure()).toBe("no answer in time");
+    expect(queueClient.failure()?.text).toBe("no answer in time");
     await slow.close();
     await Promise.all(asked);
   });

@@ -1,13 +1,13 @@
 /** Reads the queue's status from whichever management API answers. */
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import { createSingleRequest } from "../client/single-request.ts";
-import { NO_ANSWER } from "../client/failure-text.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import type { QueueResponse } from "./rabbitmq-responses.ts";
 import type { QueueFailure, ManagementApi } from "./management-api.ts";
 import type { Clock } from "../../shared/clock.ts";
 
 export interface QueueStatus extends QueueResponse {
-  /** When the question was asked, and answered, by the clock. */
+  /** When the request was sent and answered, by the clock. */
   readonly askedAt: number;
   readonly answeredAt: number;
 }
@@ -30,8 +30,8 @@ export interface QueueClient {
   readonly status: () => QueueStatus;
   /** The last view of every API that answers, in the order of the URLs; else the newest one. */
   readonly views: () => readonly [QueueView, ...QueueView[]];
-  /** Why the status is unknown, in a few words; undefined while it is known. */
-  readonly failure: () => string | undefined;
+  /** Why the status is unknown; undefined while it is known. */
+  readonly failure: () => RequestFailure | undefined;
   /** The API that answered last, for other requests. */
   readonly api: () => ManagementApi;
   readonly close: () => void;
@@ -43,7 +43,7 @@ const HOLDS_MS = 10_000;
 /** For APIs whose view is only compared. */
 const COMPARE_EVERY_MS = 1_000;
 
-const OTHER_CLUSTER: QueueFailure = { why: "it belongs to another cluster", restMs: 5_000 };
+const OTHER_CLUSTER: QueueFailure = { text: "it belongs to another cluster", restMs: 5_000 };
 
 /** Members change one by one, so two responses about one queue always share some. */
 export function isOtherQueue({ members }: QueueResponse, known: QueueResponse): boolean {
@@ -72,7 +72,7 @@ export function createQueueClient(
   const sources = apis.map((api, index) => ({
     api,
     request: createSingleRequest(clock),
-    failure: "",
+    hasFailed: false,
     notBefore: 0,
     askedAt: -Infinity,
     view: index === 0 ? viewAfter(undefined, first) : undefined,
@@ -81,20 +81,20 @@ export function createQueueClient(
   const readQueue = async (
     source: (typeof sources)[number],
     isNeeded: boolean,
-  ): Promise<Result<void, string>> => {
+  ): Promise<Result<void, RequestFailure>> => {
     const askedAt = clock.now();
     source.askedAt = askedAt;
     const answer = await source.api.queue();
     const answeredAt = clock.now();
-    const fails = ({ why, restMs }: QueueFailure): Result<void, string> => {
-      source.failure = why;
+    const fails = ({ restMs, ...why }: QueueFailure): Result<void, RequestFailure> => {
+      source.hasFailed = true;
       source.notBefore = answeredAt + restMs;
       return fail(why);
     };
     if (!answer.ok) return fails(answer.error);
     // This API did not answer before, so it may belong to another cluster.
     if (source.api !== last && isOtherQueue(answer.value, status)) return fails(OTHER_CLUSTER);
-    source.failure = "";
+    source.hasFailed = false;
     source.view = viewAfter(source.view, { ...answer.value, askedAt, answeredAt });
     // A response that was delayed must not replace a newer one.
     if (isNeeded && askedAt >= status.askedAt) {
@@ -123,7 +123,7 @@ export function createQueueClient(
     views: () => viewsOf(sources, status, clock.now()),
     failure() {
       const isHeld = clock.now() - status.answeredAt <= HOLDS_MS;
-      if (isHeld && sources.some(({ failure }) => failure === "")) return undefined;
+      if (isHeld && sources.some(({ hasFailed }) => !hasFailed)) return undefined;
       return (
         sources.map(({ request }) => request.failure()).find((why) => why !== undefined) ??
         NO_ANSWER
@@ -137,7 +137,7 @@ export function createQueueClient(
 }
 
 interface ViewSource {
-  readonly failure: string;
+  readonly hasFailed: boolean;
   readonly view: QueueView | undefined;
 }
 
@@ -146,8 +146,8 @@ function viewsOf(
   status: QueueStatus,
   now: number,
 ): readonly [QueueView, ...QueueView[]] {
-  const views = sources.flatMap(({ failure, view }) =>
-    failure === "" && view !== undefined && now - view.answeredAt <= HOLDS_MS ? [view] : [],
+  const views = sources.flatMap(({ hasFailed, view }) =>
+    !hasFailed && view !== undefined && now - view.answeredAt <= HOLDS_MS ? [view] : [],
   );
   const [best = viewAfter(undefined, status), ...others] = views;
   return [best, ...others];

@@ -2,7 +2,6 @@
 import type { PolledCluster } from "../polled-cluster.ts";
 import type { TlsKeys } from "../client/http-client.ts";
 import type { NodeAddress, NodeAddresses } from "./rabbitmq-responses.ts";
-import { createPartitionWatch } from "./partition-watch.ts";
 import { createQueueLeadership } from "./leadership.ts";
 import { type ClusterView, compareViews } from "./cluster-view.ts";
 import { memberFacts } from "./member-facts.ts";
@@ -12,7 +11,7 @@ import {
   createNodeMetricsClient,
 } from "./node-metrics-client.ts";
 import { type QueueClient, type QueueStatus, createQueueClient } from "./queue-client.ts";
-import { NO_QUEUE, type QueueName, type ManagementApi } from "./management-api.ts";
+import type { QueueName, ManagementApi } from "./management-api.ts";
 import type { Clock } from "../../shared/clock.ts";
 
 export interface RabbitClusterOptions {
@@ -56,7 +55,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
         clients.set(node, createNodeMetricsClient({ node, name, tls, clock }));
     }
     // A new queue begins at term 1.
-    if (queueClient.failure() === NO_QUEUE) leadership.reset();
+    if (queueClient.failure()?.kind === "no-queue") leadership.reset();
     leadership.update(leader, figuresOf(clients));
   };
   takeOver(options.first);
@@ -76,7 +75,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
       const cluster = clusterView();
       const sources = {
         cluster,
-        queueFailure: queueClient.failure(),
+        queueFailure: queueClient.failure()?.text,
         leaderTerm: leadership.leaderTerm(),
         isOld: leadership.isOld(),
         isPartitioned: partitionWatch.isPartitioned(),
@@ -151,4 +150,33 @@ function figuresOf(
     if (own !== undefined) figures.set(node, own);
   }
   return figures;
+}
+
+// Checks for a partition, after which nodes may name different leaders until they restart.
+
+interface PartitionWatch {
+  /** Sends the request if it is time and none is pending. */
+  readonly poll: () => Promise<void> | undefined;
+  /** The last known answer. Always false for users who may not see the nodes. */
+  readonly isPartitioned: () => boolean;
+}
+
+/** A partition is reported until somebody repairs it. */
+const EVERY_MS = 5_000;
+
+function createPartitionWatch(queueClient: QueueClient, clock: Clock): PartitionWatch {
+  let isPartitioned = false;
+  let askedAt = -Infinity;
+  let isAsking = false;
+  const request = async (): Promise<void> => {
+    isAsking = true;
+    askedAt = clock.now();
+    const answer = await queueClient.api().partitions();
+    isAsking = false;
+    if (answer.ok) isPartitioned = answer.value;
+  };
+  return {
+    poll: () => (isAsking || clock.now() - askedAt < EVERY_MS ? undefined : request()),
+    isPartitioned: () => isPartitioned,
+  };
 }

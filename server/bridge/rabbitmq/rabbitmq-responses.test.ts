@@ -33,7 +33,7 @@ describe("a quorum queue", () => {
     ["classic", QUEUE_OF.classic],
     ["stream", QUEUE_OF.stream],
   ])("is not a %s one", (type, text) => {
-    const error = `it is a ${type} queue, and only quorum queues use Raft`;
+    const error = { text: `it is a ${type} queue, and only quorum queues use Raft` };
     expect(readQueue(text)).toEqual({ ok: false, error });
   });
 

@@ -3,15 +3,19 @@
  * queue's `leader`, `members` and `online` are always current, unlike the statistics, which are
  * collected every five seconds.
  */
+import * as v from "valibot";
+import { type Result, displayText, fail, ok } from "../../../src/core/base/index.ts";
+import type { RequestFailure } from "../client/failure.ts";
 import {
-  type JsonObject,
-  type Result,
-  displayText,
-  fail,
-  isObject,
-  ok,
-} from "../../../src/core/base/index.ts";
-import { parseJson, textOf } from "../client/json.ts";
+  ANY_LIST,
+  TEXT,
+  ifValid,
+  objectWith,
+  parseJson,
+  strictList,
+  validItems,
+  validate,
+} from "../client/json.ts";
 
 /** The status of one quorum queue. Nodes have names such as `rabbit@host`. */
 export interface QueueResponse {
@@ -41,8 +45,8 @@ export interface NodeAddress {
   readonly metrics?: string;
 }
 
-/** The response can't be read. Other kinds of servers get this text too. */
-export const NOT_RABBITMQ = "its answer is not RabbitMQ's";
+/** The response can't be read, perhaps because another kind of server sent it. */
+export const NOT_RABBITMQ: RequestFailure = { text: "it does not respond like RabbitMQ" };
 
 /** More members than a queue can have; a longer list is refused. */
 const MEMBERS_LIMIT = 1_000;
@@ -51,100 +55,90 @@ const LISTENERS_LIMIT = 20_000;
 /** The longest name in Erlang. */
 const NAME_LIMIT = 255;
 
-export function readQueue(text: string): Result<QueueResponse, string> {
-  const json = parseJson(text);
-  if (!isObject(json)) return fail(NOT_RABBITMQ);
-  const { type } = json;
-  if (typeof type !== "string") return fail(NOT_RABBITMQ);
-  if (type !== "quorum")
-    return fail(`it is a ${displayText(type, 20)} queue, and only quorum queues use Raft`);
-  const members = namesIn(json["members"]);
-  const online = namesIn(json["online"]);
-  if (members === undefined || members.length === 0 || online === undefined)
-    return fail(NOT_RABBITMQ);
-  const leader = textOf(json["leader"]);
-  return ok({
-    members: members.toSorted(),
-    ...(members.includes(leader) && online.includes(leader) && { leader }),
-    online: new Set(online.filter((name) => members.includes(name))),
-  });
-}
+const NODE_NAME = v.pipe(v.string(), v.nonEmpty(), v.maxLength(NAME_LIMIT));
 
-function namesIn(json: unknown): readonly string[] | undefined {
-  if (!Array.isArray(json) || json.length > MEMBERS_LIMIT) return undefined;
-  const names = json as readonly unknown[];
-  const isName = (name: unknown): name is string =>
-    typeof name === "string" && name !== "" && name.length <= NAME_LIMIT;
-  return names.every(isName) ? [...new Set(names)] : undefined;
-}
+const ANY_QUEUE = objectWith({ type: v.string() });
+const QUORUM_QUEUE = objectWith({
+  members: v.pipe(strictList(NODE_NAME, MEMBERS_LIMIT), v.nonEmpty()),
+  online: strictList(NODE_NAME, MEMBERS_LIMIT),
+  leader: TEXT,
+});
 
-export function readOverview(text: string): Result<Overview, string> {
+export function readQueue(text: string): Result<QueueResponse, RequestFailure> {
   const json = parseJson(text);
-  const version = isObject(json) ? textOf(json["rabbitmq_version"]) : "";
-  if (!isObject(json) || version === "") return fail(NOT_RABBITMQ);
-  const addresses = new Map<string, NodeAddress>();
-  const { listeners } = json;
-  if (Array.isArray(listeners)) {
-    for (const item of (listeners as readonly unknown[]).slice(0, LISTENERS_LIMIT)) {
-      if (isObject(item)) addListener(addresses, item);
-    }
+  const type = validate(ANY_QUEUE, json)?.type;
+  if (type === undefined) return fail(NOT_RABBITMQ);
+  if (type !== "quorum") {
+    return fail({
+      text: `it is a ${displayText(type, 20)} queue, and only quorum queues use Raft`,
+    });
   }
-  return ok({ version: displayText(version, 40), addresses });
+  const queue = validate(QUORUM_QUEUE, json);
+  if (queue === undefined) return fail(NOT_RABBITMQ);
+  const { leader } = queue;
+  const members = [...new Set(queue.members)].toSorted();
+  const online = new Set(queue.online.filter((name) => members.includes(name)));
+  return ok({ members, ...(online.has(leader) && { leader }), online });
 }
+
+const LISTENER = objectWith({
+  node: NODE_NAME,
+  protocol: TEXT,
+  ip_address: TEXT,
+  port: ifValid(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))),
+  socket_opts: ifValid(objectWith({ ip: TEXT })),
+});
+type Listener = v.InferOutput<typeof LISTENER>;
+const OVERVIEW = objectWith({
+  rabbitmq_version: v.pipe(v.string(), v.nonEmpty()),
+  listeners: validItems(LISTENER, LISTENERS_LIMIT),
+});
+
+export function readOverview(text: string): Result<Overview, RequestFailure> {
+  const overview = validate(OVERVIEW, parseJson(text));
+  if (overview === undefined) return fail(NOT_RABBITMQ);
+  const addresses = new Map<string, NodeAddress>();
+  for (const listener of overview.listeners) {
+    // The first listener of each kind wins, which is the one without TLS if there are both. A node
+    // is listed even if none of its listeners is useful.
+    addresses.set(listener.node, { ...addressOf(listener), ...addresses.get(listener.node) });
+  }
+  return ok({ version: displayText(overview.rabbitmq_version, 40), addresses });
+}
+
+const STATISTICS_OFF = objectWith({ disable_stats: v.literal(true) });
 
 /** True if the node collects no statistics: then it lists no addresses and no partitions. */
 export function readStatisticsOff(text: string): boolean {
-  const json = parseJson(text);
-  return isObject(json) && json["disable_stats"] === true;
+  return validate(STATISTICS_OFF, parseJson(text)) !== undefined;
 }
+
+const PARTITIONED_NODE = objectWith({ partitions: v.pipe(ANY_LIST, v.nonEmpty()) });
+const PARTITIONED_NODES = v.pipe(ANY_LIST, validItems(PARTITIONED_NODE, MEMBERS_LIMIT));
 
 /** True if a node reports a partition. Records may then differ between nodes until a restart. */
-export function readPartitions(text: string): Result<boolean, string> {
-  const json = parseJson(text);
-  if (!Array.isArray(json)) return fail(NOT_RABBITMQ);
-  const nodes = (json as readonly unknown[]).slice(0, MEMBERS_LIMIT);
-  return ok(
-    nodes.some((node) => {
-      const others = isObject(node) ? node["partitions"] : undefined;
-      return Array.isArray(others) && others.length > 0;
-    }),
-  );
+export function readPartitions(text: string): Result<boolean, RequestFailure> {
+  const nodes = validate(PARTITIONED_NODES, parseJson(text));
+  return nodes === undefined ? fail(NOT_RABBITMQ) : ok(nodes.length > 0);
 }
 
-function addListener(addresses: Map<string, NodeAddress>, listener: JsonObject): void {
-  const node = textOf(listener["node"]);
-  const protocol = SCHEMES[textOf(listener["protocol"])];
-  if (node === "" || node.length > NAME_LIMIT) return;
-  const known = addresses.get(node) ?? {};
-  // Keeps the node even if none of its listeners is of use.
-  addresses.set(node, known);
-  const where = placeOf(node, listener);
-  if (protocol === undefined || where === undefined) return;
-  const [use, scheme] = protocol;
-  // The first listener of a kind counts, which is the one without TLS if there are both.
-  addresses.set(node, { [use]: `${scheme}://${where}`, ...known });
-}
-
-const SCHEMES: Readonly<Record<string, readonly [keyof NodeAddress, string]>> = {
-  amqp: ["clients", "amqp"],
-  "amqp/ssl": ["clients", "amqps"],
-  "http/prometheus": ["metrics", "http"],
-  "https/prometheus": ["metrics", "https"],
-};
+const SCHEMES: ReadonlyMap<string, readonly [use: keyof NodeAddress, scheme: string]> = new Map([
+  ["amqp", ["clients", "amqp"]],
+  ["amqp/ssl", ["clients", "amqps"]],
+  ["http/prometheus", ["metrics", "http"]],
+  ["https/prometheus", ["metrics", "https"]],
+]);
 
 /** A node that listens on all addresses is reached at the host in its name. */
-function placeOf(node: string, listener: JsonObject): string | undefined {
-  const port = listener["port"];
-  if (typeof port !== "number" || !Number.isInteger(port) || port < 1 || port > 65_535)
-    return undefined;
-  const options = listener["socket_opts"];
-  const own = isObject(options) ? textOf(options["ip"]) : "";
-  const address = [own, textOf(listener["ip_address"])].find(
-    (ip) => ip !== "" && !EVERYWHERE.has(ip),
-  );
+function addressOf(listener: Listener): NodeAddress {
+  const { node, protocol, port, ip_address: listed, socket_opts: options } = listener;
+  const [use, scheme] = SCHEMES.get(protocol) ?? [];
+  if (use === undefined || port === undefined) return {};
+  const address = [options?.ip ?? "", listed].find((ip) => ip !== "" && !EVERYWHERE.has(ip));
   const host = address ?? node.slice(node.indexOf("@") + 1);
   const place = `${host.includes(":") ? `[${host}]` : host}:${port}`;
-  return /^[\w.:[\]-]+$/.test(place) && URL.canParse(`http://${place}`) ? place : undefined;
+  const isValid = /^[\w.:[\]-]+$/.test(place) && URL.canParse(`http://${place}`);
+  return isValid ? { [use]: `${scheme}://${place}` } : {};
 }
 
 const EVERYWHERE: ReadonlySet<string> = new Set(["::", "0.0.0.0"]);

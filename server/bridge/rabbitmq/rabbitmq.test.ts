@@ -159,7 +159,7 @@ describe("a quorum queue", () => {
       members[0]?.condition === "isolated" && members.every(({ role, silent }) => !role && !silent);
     const { members } = await seen(isIsolated);
     expect(members.map((each) => nodeOf(each).state)).toEqual([
-      "isolated|it runs, but is cut off from the others",
+      "isolated|it is running, but cut off from the others",
       "role not reported",
       "role not reported",
     ]);
@@ -226,32 +226,37 @@ describe("no queue is found", () => {
 
   it.each<[string, (rabbit: FakeRabbit) => unknown, Readonly<Record<string, string>>, string]>([
     ["nobody listens", ({ api }) => api.close(), {}, "connection refused. Check the address"],
-    ["it is another server", ({ api }) => api.answers.clear(), {}, "its answer is not RabbitMQ's"],
-    ["it serves pages", answering(OVERVIEW, { json: "<html>" }), {}, "not RabbitMQ's. Check the"],
-    ["a password is wanted", answering(OVERVIEW, { status: 401, json: "" }), {}, "it wants a user"],
+    [
+      "it is another server",
+      ({ api }) => api.answers.clear(),
+      {},
+      "it does not respond like RabbitMQ",
+    ],
+    ["it serves pages", answering(OVERVIEW, { json: "<html>" }), {}, "like RabbitMQ. Check the"],
+    ["a password is wanted", answering(OVERVIEW, { status: 401, json: "" }), {}, "it requires a user"],
     [
       "the password is wrong",
       answering(OVERVIEW, { status: 401, json: REFUSED_OF.password }),
       user,
-      "it refused the user: Login failed",
+      "it rejected the user: Login failed",
     ],
     [
       "the password is wrong in 4.2",
       answering(OVERVIEW, { status: 401, json: REFUSED_OF.passwordIn42 }),
       user,
-      "it refused the user: Login failed",
+      "it rejected the user: Login failed",
     ],
     [
       "the user has no tag",
       answering(OVERVIEW, { status: 401, json: REFUSED_OF.tag }),
       user,
-      "it refused the user: Not management user",
+      "it rejected the user: Not management user",
     ],
     [
       "the virtual host is not the user's",
       answering(QUEUE, { status: 401, json: REFUSED_OF.vhost }),
       user,
-      'asked for the queue "orders" in the virtual host "/", it refused the user: User not',
+      'asked for the queue "orders" in the virtual host "/", it rejected the user: User not',
     ],
     [
       "there is no such queue",
@@ -270,7 +275,7 @@ describe("no queue is found", () => {
     const rabbit = await fakeRabbit();
     await change(rabbit);
     const failed = await opening([rabbit.api.url], {}, environment);
-    expect(failed.ok ? "" : failed.error).toContain(`${rabbit.api.url} does not help: `);
+    expect(failed.ok ? "" : failed.error).toContain(`Can't use ${rabbit.api.url}: `);
     expect(failed.ok ? "" : failed.error).toContain(why);
     expect(failed.ok ? "" : failed.error).not.toContain("secret");
   });

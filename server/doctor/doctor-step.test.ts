@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withLogAdvice } from "./log-advice.ts";
+import { withLogAdvice } from "./doctor-step.ts";
 
 it.each([
   ["pfsd-1", "--follow pfsd-1:~/"],

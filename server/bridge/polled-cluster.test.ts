@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { createManualClock } from "../../../testing/server/manual-clock.ts";
-import { startPolling } from "./poll-loop.ts";
+import { createManualClock } from "../../testing/server/manual-clock.ts";
+import { startPolling } from "./polled-cluster.ts";
 
 /** Lets everything happen that waits for a promise. */
 async function settled(): Promise<void> {

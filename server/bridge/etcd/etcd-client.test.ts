@@ -1,7 +1,7 @@
 import { type Server, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { type EtcdClient, createEtcdClient } from "./etcd-client.ts";
+import { type EtcdClient, createEtcdClient, maySendPassword } from "./etcd-client.ts";
 import {
   type FakeMember,
   STATUS,
@@ -80,7 +80,7 @@ describe("etcd's API is called", () => {
     const answer = member.answers.get(STATUS);
     const message = "etcdserver: no leader";
     member.answers.set(STATUS, () => ({ status: 503, json: { code: 14, message } }));
-    const text = "it answers with gRPC status 14: etcdserver: no leader";
+    const text = "it returned gRPC status 14: etcdserver: no leader";
     expect(await statusOf(client)).toEqual({ ok: false, error: { text, isFromEtcd: true } });
     if (answer !== undefined) member.answers.set(STATUS, answer);
     expect(await statusOf(client)).toMatchObject(EXPECTED);
@@ -94,5 +94,20 @@ describe("etcd's API is called", () => {
     await member.close();
     const lost = await statusOf(client);
     expect(lost.ok ? "" : lost.error.text).toMatch(/^connection (refused|lost)$/);
+  });
+});
+
+describe("the password may be sent to an address", () => {
+  it.each([
+    ["that the user wrote", "http://a:2379", ["https://b:2379", "http://a:2379"]],
+    ["with https", "https://c:2379", ["http://a:2379"]],
+    ["with http, where the user wrote http", "http://c:2379", ["http://a:2379"]],
+  ])("%s", (_what, url, written) => {
+    expect(maySendPassword(url, written)).toBe(true);
+  });
+
+  it("with http never where the user wrote https, be it of one member only", () => {
+    expect(maySendPassword("http://c:2379", ["https://a:2379"])).toBe(false);
+    expect(maySendPassword("http://c:2379", ["http://a:2379", "https://b:2379"])).toBe(false);
   });
 });
