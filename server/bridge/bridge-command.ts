@@ -87,8 +87,7 @@ Examples:
   raftglass bridge etcd --help                   all options for etcd
 ${BRIDGE_EXIT_CODES}`;
 
-// The kinds of clusters that can be watched, one line each.
-
+/** The kinds of clusters that can be watched, one line each. */
 export function forEachKind(
   call: <Flags extends BridgeFlags>(kind: BridgeKind<Flags>) => void,
 ): void {

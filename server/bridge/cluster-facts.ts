@@ -94,8 +94,7 @@ export interface ClusterFacts {
   readonly members: readonly MemberFacts[];
 }
 
-// Sorts members by name, n2 before n10, and by id where the names are equal.
-
+/** Sorts members by name, n2 before n10, and by id where the names are equal. */
 export function byName(a: MemberFacts, b: MemberFacts): number {
   return compareNames(a.name, b.name) || (a.id < b.id ? -1 : 1);
 }

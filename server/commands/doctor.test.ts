@@ -79,7 +79,7 @@ describe("raftglass doctor", () => {
     expect(code).toBe(0);
     expect(steps).toEqual({
       name: "good: 127.0.0.1 is an IP address.",
-      port: expect.stringMatching(/^good: Port \d+ is open, after \d+ ms\.$/) as string,
+      port: expect.stringMatching(/^good: Port \d+ is open \(\d+ ms\)\.$/) as string,
       handshake: expect.stringMatching(/^good: Connected in \d+ ms, with Origin http:/) as string,
       "first frame": expect.stringMatching(
         /^good: A state with 5 nodes, after \d+ ms\.$/,

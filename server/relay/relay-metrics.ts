@@ -82,8 +82,7 @@ function metric(
   return [`# HELP ${full} ${help}`, `# TYPE ${full} ${type}`, ...lines].join("\n");
 }
 
-// The parts of a running relay.
-
+/** The parts of a running relay. */
 export interface RelayState {
   readonly feed: RelayFeed;
   readonly hub: RelayHub;

@@ -131,21 +131,14 @@ async function textOf(response: IncomingMessage): Promise<Result<HttpResponse, R
   }
 }
 
-// Counts the bytes of sockets in both directions, headers and framing included.
-
-interface ByteCounter {
-  /** Counts all bytes of the socket. Adding it again changes nothing. */
-  readonly add: (socket: Socket) => void;
-  /** The total of all sockets, closed or open. */
-  readonly bytes: () => number;
-}
-
-function createByteCounter(): ByteCounter {
+/** Counts the bytes of sockets in both directions, headers and framing included. */
+function createByteCounter() {
   const open = new Set<Socket>();
   let closed = 0;
   const count = ({ bytesRead, bytesWritten }: Socket): number => bytesRead + bytesWritten;
   return {
-    add(socket) {
+    /** Counts all bytes of the socket. Adding it again changes nothing. */
+    add: (socket: Socket) => {
       if (open.has(socket)) return;
       open.add(socket);
       socket.once("close", () => {
@@ -153,6 +146,7 @@ function createByteCounter(): ByteCounter {
         closed += count(socket);
       });
     },
+    /** The total of all sockets, closed or open. */
     bytes: () => closed + [...open].reduce((sum, socket) => sum + count(socket), 0),
   };
 }

@@ -61,7 +61,10 @@ export function strictList<Item>(item: v.GenericSchema<unknown, Item>, limit: nu
 /** The valid ones among the first `limit` items; empty if it is missing or not a list. */
 export function validItems<Item>(item: v.GenericSchema<unknown, Item>, limit: number) {
   const pick = (items: unknown[]): readonly Item[] =>
-    items.slice(0, limit).map((each) => validate(item, each)).filter((each) => each !== undefined);
+    items
+      .slice(0, limit)
+      .map((each) => validate(item, each))
+      .filter((each) => each !== undefined);
   return v.fallback(v.pipe(ANY_LIST, v.transform(pick)), []);
 }
 

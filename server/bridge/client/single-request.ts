@@ -6,20 +6,12 @@ import type { Clock } from "../../shared/clock.ts";
 /** A member whose response takes longer counts as silent until it comes. */
 export const SILENT_AFTER_MS = 750;
 
-export interface SingleRequest {
-  /** Sends the request; undefined while the previous one is still pending. */
-  readonly tryStart: (
-    ask: () => Promise<Result<void, RequestFailure>>,
-  ) => Promise<void> | undefined;
-  /** Why the member does not answer; undefined while it does, and at first. */
-  readonly failure: () => RequestFailure | undefined;
-}
-
-export function createSingleRequest(clock: Clock): SingleRequest {
+export function createSingleRequest(clock: Clock) {
   let since: number | undefined;
   let failure: RequestFailure | undefined;
   return {
-    tryStart(ask) {
+    /** Sends the request; undefined while the previous one is still pending. */
+    tryStart(ask: () => Promise<Result<void, RequestFailure>>) {
       if (since !== undefined) return undefined;
       since = clock.now();
       return ask().then((answered) => {
@@ -29,6 +21,7 @@ export function createSingleRequest(clock: Clock): SingleRequest {
           : { ...answered.error, text: copyString(answered.error.text) };
       });
     },
+    /** Why the member does not answer; undefined while it does, and at first. */
     failure() {
       const isLate = since !== undefined && clock.now() - since >= SILENT_AFTER_MS;
       return failure ?? (isLate ? NO_ANSWER : undefined);

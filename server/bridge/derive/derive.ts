@@ -20,8 +20,7 @@ export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly 
   );
 }
 
-// Derives received entries from the leader's progress or the member's log (Raft, section 5.3).
-
+/** Derives received entries from the leader's progress or the member's log (Raft, section 5.3). */
 function deriveReplication(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
   const earlier = membersById(before.members);
   return now.members.flatMap((leader) => {
@@ -101,8 +100,7 @@ function contactEvents(leader: MemberFacts, was: MemberFacts, ts: number): reado
   });
 }
 
-// Derives messages between a leader and the others from its counters of bytes and snapshots.
-
+/** Derives messages between a leader and the others from its counters of bytes and snapshots. */
 function deriveTraffic(before: ClusterFacts, now: ClusterFacts): readonly EventMessage[] {
   const earlier = membersById(before.members);
   return now.members.flatMap((leader) => {

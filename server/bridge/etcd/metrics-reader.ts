@@ -5,20 +5,12 @@ import { readEtcdMetrics, lastRepliesIn } from "./etcd-metrics.ts";
 import type { MemberReport, MetricsReading } from "./member-report.ts";
 import type { MemberStatus } from "./member-status.ts";
 
-export interface MetricsReader {
-  readonly read: (client: Pick<HttpClient, "request">, status: MemberStatus) => Promise<void>;
-  /** When they were last requested; undefined if they never were. */
-  readonly askedAt: () => number | undefined;
-  readonly hasFailed: () => boolean;
-  readonly latest: () => MetricsReading | undefined;
-}
-
-export function createMetricsReader(clock: Clock, wallClock: () => number): MetricsReader {
+export function createMetricsReader(clock: Clock, wallClock: () => number) {
   let askedAt: number | undefined;
   let hasFailed = false;
   let latest: MetricsReading | undefined;
   return {
-    async read(client, status) {
+    async read(client: Pick<HttpClient, "request">, status: MemberStatus) {
       const at = clock.now();
       askedAt = at;
       const answer = await client.request({ path: "/metrics", isLong: true });
@@ -31,6 +23,7 @@ export function createMetricsReader(clock: Clock, wallClock: () => number): Metr
       const reading = { at, readAt, status, ...readEtcdMetrics(answer.value.text) };
       latest = { ...reading, lastReplies: lastRepliesIn(reading, latest) };
     },
+    /** When they were last requested; undefined if they never were. */
     askedAt: () => askedAt,
     hasFailed: () => hasFailed,
     latest: () => latest,

@@ -47,13 +47,6 @@ export function createEtcdSession(clock: Clock, user?: User): EtcdSession {
 
 // Logs in to etcd, one login at a time. All members accept the same token.
 
-interface EtcdLogin {
-  /** The newest token. A failed login does not remove it. */
-  readonly token: () => string | undefined;
-  /** Requests a token, or waits for the pending login. Fails with the reason. */
-  readonly renew: (client: EtcdClient) => Promise<Result<void, RequestFailure>>;
-}
-
 /** A refused password is tried again no sooner. */
 const LOGIN_EVERY_MS = 5_000;
 
@@ -69,7 +62,7 @@ const WRONG_PASSWORD: RequestFailure = {
   kind: "login",
 };
 
-function createEtcdLogin(clock: Clock, user: User): EtcdLogin {
+function createEtcdLogin(clock: Clock, user: User) {
   let token: string | undefined;
   let last:
     | { readonly at: number; readonly done: Promise<Result<void, RequestFailure>> }
@@ -91,8 +84,10 @@ function createEtcdLogin(clock: Clock, user: User): EtcdLogin {
     return ok(undefined);
   };
   return {
+    /** The newest token. A failed login does not remove it. */
     token: () => token,
-    renew(client) {
+    /** Requests a token, or waits for the pending login. Fails with the reason. */
+    renew(client: EtcdClient) {
       const now = clock.now();
       if (last === undefined || (!isPending && now - last.at >= LOGIN_EVERY_MS)) {
         last = { at: now, done: logIn(client) };

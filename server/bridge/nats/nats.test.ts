@@ -35,9 +35,7 @@ describe("JetStream's meta group", () => {
     const saved = new Map(answers);
     answers.clear();
     const bridge = await opened([first, second, third]);
-    expect(bridge.complaints).toEqual([
-      `Can't use ${third.url}: it returned HTTP status 404.`,
-    ]);
+    expect(bridge.complaints).toEqual([`Can't use ${third.url}: it returned HTTP status 404.`]);
     expect(member(bridge.facts, "n3")).toMatchObject({ silent: NOT_ASKED, condition: "running" });
     const until = watching(bridge);
     for (const [path, answer] of saved) answers.set(path, answer);

@@ -107,7 +107,7 @@ export function createNatsServer(options: NatsServerOptions): NatsServer {
     routes: routes.read,
     connected: routes.connected,
     bytes: client.bytes,
-    failure: request.failure,
+    failure: () => request.failure(),
     close: client.close,
   };
 }

@@ -3,22 +3,13 @@ import type { ReadFigures } from "./node-metrics-client.ts";
 import type { Clock } from "../../shared/clock.ts";
 import type { MemberFigures } from "./rabbitmq-metrics.ts";
 
-export interface QueueLeadership {
-  /** Takes the leader that RabbitMQ names, and the members' newest figures. */
-  readonly update: (leader: string | undefined, figures: ReadonlyMap<string, ReadFigures>) => void;
-  /** The queue was not found. */
-  readonly reset: () => void;
-  readonly leaderTerm: () => LeaderTerm | undefined;
-  /** RabbitMQ names a leader in whose term another one has led. */
-  readonly isOld: () => boolean;
-}
-
-export function createQueueLeadership(first: string | undefined, clock: Clock): QueueLeadership {
+export function createQueueLeadership(first: string | undefined, clock: Clock) {
   const lastLeader = createLastKnownLeader();
   let term = firstLeaderTerm(first, clock.now());
   let isOld = false;
   return {
-    update(leader, figures) {
+    /** Takes the leader that RabbitMQ names, and the members' newest figures. */
+    update(leader: string | undefined, figures: ReadonlyMap<string, ReadFigures>) {
       const terms = [...figures.values()].map(({ term }) => term);
       term = nextLeaderTerm(term, leader, clock.now(), terms);
       lastLeader.checkIndexes(figures);
@@ -28,8 +19,10 @@ export function createQueueLeadership(first: string | undefined, clock: Clock): 
       lastLeader.setLeader(term.leader, own.term);
       isOld = lastLeader.hasOtherLeader(term.leader, own.term);
     },
+    /** The queue was not found. */
     reset: lastLeader.forget,
     leaderTerm: () => term,
+    /** RabbitMQ names a leader in whose term another one has led. */
     isOld: () => isOld,
   };
 }
@@ -70,32 +63,25 @@ export function isOfLeaderTerm(
   return figures.term > above || figures.askedAt >= since + TICK_MS;
 }
 
-// Remembers the last leader and its term, to detect an outdated record. After a partition RabbitMQ
-// may name an earlier leader for good, but in one term there is only one leader (Raft, section
-// 5.2).
-
-interface LastKnownLeader {
-  /** RabbitMQ names this leader, and the member itself reports this term. */
-  readonly setLeader: (leader: string, term: number) => void;
-  /** Another member has led in that term. */
-  readonly hasOtherLeader: (leader: string, term: number) => boolean;
-  /** Takes the members' own figures. A log that got shorter belongs to a new queue. */
-  readonly checkIndexes: (figures: ReadonlyMap<string, MemberFigures>) => void;
-  /** The queue was not found, so the next one may be another with the same name. */
-  readonly forget: () => void;
-}
-
-export function createLastKnownLeader(): LastKnownLeader {
+/**
+ * Remembers the last leader and its term, to detect an outdated record. After a partition RabbitMQ
+ * may name an earlier leader for good, but in one term there is only one leader (Raft, section
+ * 5.2).
+ */
+export function createLastKnownLeader() {
   let last: { readonly leader: string; readonly term: number } | undefined;
   let commits = new Map<string, number>();
   const hasOtherLeader = (leader: string, term: number): boolean =>
     last !== undefined && last.term === term && last.leader !== leader;
   return {
-    setLeader(leader, term) {
+    /** RabbitMQ names this leader, and the member itself reports this term. */
+    setLeader(leader: string, term: number) {
       if (!hasOtherLeader(leader, term)) last = { leader, term };
     },
+    /** Another member has led in that term. */
     hasOtherLeader,
-    checkIndexes(figures) {
+    /** Takes the members' own figures. A log that got shorter belongs to a new queue. */
+    checkIndexes(figures: ReadonlyMap<string, MemberFigures>) {
       const now = new Map<string, number>();
       for (const [node, { commitIndex }] of figures) {
         if (commitIndex === undefined) continue;
@@ -104,6 +90,7 @@ export function createLastKnownLeader(): LastKnownLeader {
       }
       commits = now;
     },
+    /** The queue was not found, so the next one may be another with the same name. */
     forget: () => void (last = undefined),
   };
 }

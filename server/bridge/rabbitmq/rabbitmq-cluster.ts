@@ -1,7 +1,7 @@
 /** All members of one quorum queue, followed as they change. */
 import type { PolledCluster } from "../polled-cluster.ts";
 import type { TlsKeys } from "../client/http-client.ts";
-import type { NodeAddress, NodeAddresses } from "./rabbitmq-responses.ts";
+import type { NodeAddresses } from "./rabbitmq-responses.ts";
 import { createQueueLeadership } from "./leadership.ts";
 import { type ClusterView, compareViews } from "./cluster-view.ts";
 import { memberFacts } from "./member-facts.ts";
@@ -96,18 +96,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
   };
 }
 
-interface AddressBook {
-  readonly of: (node: string) => NodeAddress | undefined;
-  readonly isEmpty: () => boolean;
-  /** Lists the addresses again if it is time. Polls do not wait for it. */
-  readonly refresh: () => void;
-}
-
-function createAddressBook(
-  first: NodeAddresses,
-  queueClient: QueueClient,
-  clock: Clock,
-): AddressBook {
+function createAddressBook(first: NodeAddresses, queueClient: QueueClient, clock: Clock) {
   let addresses = first;
   let listedAt = clock.now();
   let isListing = false;
@@ -123,8 +112,9 @@ function createAddressBook(
     addresses = new Map([...known, ...overview.value.addresses]);
   };
   return {
-    of: (node) => addresses.get(node),
+    of: (node: string) => addresses.get(node),
     isEmpty: () => addresses.size === 0,
+    /** Lists the addresses again if it is time. Polls do not wait for it. */
     refresh() {
       const { online } = queueClient.status();
       const isMissing = addresses.size > 0 && [...online].some((node) => !addresses.has(node));
@@ -154,17 +144,10 @@ function figuresOf(
 
 // Checks for a partition, after which nodes may name different leaders until they restart.
 
-interface PartitionWatch {
-  /** Sends the request if it is time and none is pending. */
-  readonly poll: () => Promise<void> | undefined;
-  /** The last known answer. Always false for users who may not see the nodes. */
-  readonly isPartitioned: () => boolean;
-}
-
 /** A partition is reported until somebody repairs it. */
 const EVERY_MS = 5_000;
 
-function createPartitionWatch(queueClient: QueueClient, clock: Clock): PartitionWatch {
+function createPartitionWatch(queueClient: QueueClient, clock: Clock) {
   let isPartitioned = false;
   let askedAt = -Infinity;
   let isAsking = false;
@@ -176,7 +159,9 @@ function createPartitionWatch(queueClient: QueueClient, clock: Clock): Partition
     if (answer.ok) isPartitioned = answer.value;
   };
   return {
+    /** Sends the request if it is time and none is pending. */
     poll: () => (isAsking || clock.now() - askedAt < EVERY_MS ? undefined : request()),
+    /** The last known answer. Always false for users who may not see the nodes. */
     isPartitioned: () => isPartitioned,
   };
 }

@@ -233,7 +233,12 @@ describe("no queue is found", () => {
       "it does not respond like RabbitMQ",
     ],
     ["it serves pages", answering(OVERVIEW, { json: "<html>" }), {}, "like RabbitMQ. Check the"],
-    ["a password is wanted", answering(OVERVIEW, { status: 401, json: "" }), {}, "it requires a user"],
+    [
+      "a password is wanted",
+      answering(OVERVIEW, { status: 401, json: "" }),
+      {},
+      "it requires a user",
+    ],
     [
       "the password is wrong",
       answering(OVERVIEW, { status: 401, json: REFUSED_OF.password }),
