@@ -1,0 +1,56 @@
+/** Every link, heading and source path that the Markdown files name exists. */
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { posix } from "node:path";
+import { expect, it } from "vitest";
+
+const FOLDERS = ["", "docs/", "src/", "server/", "bench/", "verification/", "testing/logs/"];
+const urlOf = (path: string): URL => new URL(`../${path}`, import.meta.url);
+const PAGES = FOLDERS.flatMap((folder) =>
+  readdirSync(urlOf(folder))
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => folder + name),
+);
+
+/** A path from the root of the repository, or from `src`, in backquotes. */
+const PATH =
+  /`((?:src|server|testing|tools|e2e|bench|clusters|verification|docs|core|app)\/[\w./-]+)`/g;
+
+function proseOf(page: string): string {
+  return readFileSync(urlOf(page), "utf8").replaceAll(/^ *```[^]*?^ *```/gm, "");
+}
+
+/** As GitHub derives them from headings. */
+function anchorsOf(page: string): readonly string[] {
+  return Array.from(proseOf(page).matchAll(/^#+ (.+)$/gm), ([, heading = ""]) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, "")
+      .replaceAll(" ", "-"),
+  );
+}
+
+function leadsSomewhere(page: string, link: string): boolean {
+  const [file = "", anchor] = link.split("#");
+  const target = file === "" ? page : posix.join(posix.dirname(page), file);
+  return existsSync(urlOf(target)) && (anchor === undefined || anchorsOf(target).includes(anchor));
+}
+
+it("links lead to a file, and to a heading in it", () => {
+  const broken = PAGES.flatMap((page) =>
+    Array.from(proseOf(page).matchAll(/\]\((?!https?:)([^)]+)\)/g), ([, link = ""]) => link)
+      .filter((link) => !leadsSomewhere(page, link))
+      .map((link) => `${page}: ${link}`),
+  );
+  expect(broken).toEqual([]);
+});
+
+it("paths name a file or a folder", () => {
+  const missing = PAGES.flatMap((page) =>
+    Array.from(proseOf(page).matchAll(PATH), ([, path = ""]) => path)
+      // `NAME` stands for a folder that the reader adds.
+      .filter((path) => !path.includes("NAME"))
+      .filter((path) => !existsSync(urlOf(path)) && !existsSync(urlOf(`src/${path}`)))
+      .map((path) => `${page}: ${path}`),
+  );
+  expect(missing).toEqual([]);
+});

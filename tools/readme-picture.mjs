@@ -1,0 +1,164 @@
+/**
+ * Films the README's picture: the real page, playing a recording of `raftglass demo` through a
+ * leader crash and the election after it. Writes an animated PNG. Run it after the build:
+ * `node tools/with-chromium.mjs node tools/readme-picture.mjs`.
+ */
+import { execFileSync, spawn } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { crc32, deflateSync } from "node:zlib";
+import { chromium } from "@playwright/test";
+
+const OUTPUT = "docs/raftglass.png";
+const CLI = "dist/server/cli.js";
+const SIZE = { width: 1080, height: 640 };
+const [BEFORE_CRASH_MS, AFTER_CRASH_MS] = [2_000, 7_000];
+const FRAME_MS = 80;
+/** The last frame stays, so that the incident can be read. */
+const LAST_FRAME_MS = 2_500;
+/** A colour with more pixels than this is kept exactly. */
+const FLAT_AREA = 5_000;
+
+const servers = [];
+
+/** Starts a command that listens, and returns its addresses. */
+function serve(what) {
+  const server = spawn("node", [CLI, what, "--port", "0", "--export-port", "0", "--json"]);
+  servers.push(server);
+  return new Promise((resolve, reject) => {
+    createInterface(server.stdout).once("line", (line) => resolve(JSON.parse(line)));
+    server.once("exit", () => reject(new Error(`raftglass ${what} ended.`)));
+  });
+}
+
+function crashTimeIn(recording) {
+  let at = 0;
+  for (const line of readFileSync(recording, "utf8").trim().split("\n").slice(1)) {
+    const [interval, , text] = JSON.parse(line);
+    at += interval;
+    if (text.includes("inactive")) return Math.round(at);
+  }
+  throw new Error("No node crashes in the recording.");
+}
+
+/** The page's clock is ours, so the film is smooth however busy the machine is. */
+async function film(page, address, crashAt) {
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(1_000);
+  await page.goto(address);
+  const isPlaying = () => page.getByRole("button", { name: "Pause", exact: true }).isVisible();
+  for (let tries = 0; !(await isPlaying()); tries += 1) {
+    if (tries === 2_000) throw new Error("The recording does not play.");
+    await page.clock.runFor(16);
+  }
+  await page.clock.runFor(Math.max(0, crashAt - BEFORE_CRASH_MS));
+  const screenshots = [];
+  for (let at = -BEFORE_CRASH_MS; at < AFTER_CRASH_MS; at += FRAME_MS) {
+    await page.clock.runFor(FRAME_MS);
+    screenshots.push(await page.screenshot());
+  }
+  return screenshots;
+}
+
+/** Runs in the browser. The pixels that differ from the last call's: [index, colour], as JSON. */
+async function changesIn(base64) {
+  const bytes = Uint8Array.from(atob(base64), (letter) => letter.codePointAt(0));
+  const image = await createImageBitmap(new Blob([bytes]));
+  const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
+  context.drawImage(image, 0, 0);
+  const pixels = new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer);
+  const changes = [];
+  for (const [index, colour] of pixels.entries())
+    if (colour !== globalThis.lastPixels?.[index]) changes.push([index, colour & 0xff_ff_ff]);
+  globalThis.lastPixels = pixels;
+  return JSON.stringify(changes);
+}
+
+const rgbOf = (colour) => [colour & 255, (colour >> 8) & 255, colour >> 16];
+
+function distance(one, other) {
+  const [a, b] = [rgbOf(one), rgbOf(other)];
+  return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
+}
+
+/** The 255 most frequent distinct colours, and the index of the nearest one for each colour. */
+function paletteOf(frames) {
+  const counts = new Map();
+  for (const [, colour] of frames.flat()) counts.set(colour, (counts.get(colour) ?? 0) + 1);
+  const colours = [];
+  for (const [colour, count] of [...counts].toSorted((a, b) => b[1] - a[1])) {
+    const isDistinct = count > FLAT_AREA || colours.every((other) => distance(colour, other) > 12);
+    if (isDistinct && colours.length < 255) colours.push(colour);
+  }
+  const nearest = (colour) => {
+    const distances = colours.map((other) => distance(colour, other));
+    return distances.indexOf(Math.min(...distances));
+  };
+  return { colours, indexes: new Map([...counts.keys()].map((one) => [one, nearest(one)])) };
+}
+
+function bigEndian(bytes, ...values) {
+  const buffer = Buffer.alloc(bytes * values.length);
+  values.forEach((value, index) => buffer.writeUIntBE(value, index * bytes, bytes));
+  return buffer;
+}
+
+function chunk(name, ...parts) {
+  const body = Buffer.concat([Buffer.from(name), ...parts]);
+  return Buffer.concat([bigEndian(4, body.length - 4), body, bigEndian(4, crc32(body))]);
+}
+
+/** Each frame is drawn over the one before; entry 0 of the palette is transparent. */
+function animatedPng(frames) {
+  const { width, height } = SIZE;
+  const { colours, indexes } = paletteOf(frames);
+  const chunks = [
+    Buffer.from("89504e470d0a1a0a", "hex"),
+    chunk("IHDR", bigEndian(4, width, height), Buffer.of(8, 3, 0, 0, 0)),
+    chunk("acTL", bigEndian(4, frames.length, 0)),
+    chunk("PLTE", Buffer.from([0, ...colours].flatMap(rgbOf))),
+    chunk("tRNS", Buffer.of(0)),
+  ];
+  let sequence = 0;
+  for (const [number, changes] of frames.entries()) {
+    // Each row begins with the number of its filter, which stays 0.
+    const rows = Buffer.alloc((width + 1) * height);
+    for (const [at, colour] of changes)
+      rows[at + Math.floor(at / width) + 1] = indexes.get(colour) + 1;
+    const data = deflateSync(rows, { level: 9 });
+    const delay = bigEndian(2, number === frames.length - 1 ? LAST_FRAME_MS : FRAME_MS, 1_000);
+    chunks.push(
+      chunk("fcTL", bigEndian(4, sequence++, width, height, 0, 0), delay, Buffer.of(0, 1)),
+      number === 0 ? chunk("IDAT", data) : chunk("fdAT", bigEndian(4, sequence++), data),
+    );
+  }
+  return Buffer.concat([...chunks, chunk("IEND")]);
+}
+
+const folder = mkdtempSync(join(tmpdir(), "raftglass-picture-"));
+const recording = join(folder, "leader-crash.ndjson");
+let browser;
+try {
+  const { exporter } = await serve("demo");
+  execFileSync("node", [CLI, "record", exporter, "--for", "16", "--output", recording]);
+  const { page: address } = await serve(recording);
+  browser = await chromium.launch({
+    executablePath: process.env.RAFTGLASS_CHROMIUM,
+    args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
+  });
+  const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
+  const screenshots = await film(page, address, crashTimeIn(recording));
+  const decoder = await browser.newPage();
+  const frames = [];
+  for (const screenshot of screenshots)
+    frames.push(JSON.parse(await decoder.evaluate(changesIn, screenshot.toString("base64"))));
+  const picture = animatedPng(frames);
+  writeFileSync(OUTPUT, picture);
+  console.log(`${OUTPUT}: ${frames.length} frames, ${Math.round(picture.length / 1_000)} kB`);
+} finally {
+  await browser?.close();
+  for (const server of servers) server.kill("SIGINT");
+  rmSync(folder, { recursive: true });
+}
