@@ -2,11 +2,14 @@
 import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
-import { AGAIN_MS, campaignsIn } from "./campaigns.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
+/** If nobody wins, the next election starts within this time. */
+export const AGAIN_MS = 30_000;
+/** A member that has just started, or missed some heartbeats, finds its leader within this time. */
+const BRIEF_MS = 10_000;
 /** Longer than any election timeout. */
 const PAUSE_MS = 10_000;
 const ANSWER_MS = 1_000;
@@ -57,6 +60,42 @@ export function findElections(
   // If no candidacy was logged, each new leader counts as an election.
   const others = leaders.flatMap((reign) => (explained.has(reign) ? [] : wonBy(reign)));
   return [...sorted, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
+}
+
+/** Consecutive candidacies with no win in between. */
+interface Campaign {
+  readonly at: number;
+  lastAt: number;
+  readonly candidates: Set<LogMember>;
+  /** The first reign that begins after it. */
+  readonly next: Reign | undefined;
+  /** There were only pre-votes, and the candidate soon had a leader again. */
+  isBrief: boolean;
+}
+
+/** Groups pre-votes and candidacies that log no term. Each shows that a member has no leader. */
+function campaignsIn(facts: readonly TimedFact[], leaders: readonly Reign[]): readonly Campaign[] {
+  const campaigns: Campaign[] = [];
+  let open: Campaign | undefined;
+  let place = 0;
+  for (const { fact, owner, at } of facts) {
+    if (fact.type === "follows" && fact.leader !== undefined && open?.candidates.has(owner)) {
+      open.isBrief = at - open.at < BRIEF_MS && open.next?.from !== at;
+      open = undefined;
+    }
+    if (fact.type !== "role") continue;
+    const isPreVote = fact.role === "pre-candidate";
+    if (!isPreVote && (fact.role !== "candidate" || fact.term !== undefined)) continue;
+    while ((leaders[place]?.from ?? Infinity) < at) place += 1;
+    const next = leaders[place];
+    if (open === undefined || open.next !== next || at - open.lastAt > AGAIN_MS) {
+      open = { at, lastAt: at, candidates: new Set(), next, isBrief: false };
+      campaigns.push(open);
+    }
+    open.lastAt = at;
+    open.candidates.add(owner);
+  }
+  return campaigns;
 }
 
 function wonBy({ leader, from, term }: Reign): PlainElection {

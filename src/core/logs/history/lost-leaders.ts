@@ -1,8 +1,7 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
 import type { Reign, TimedFact } from "../log-history.ts";
 import type { Members } from "../members/members.ts";
-import { AGAIN_MS } from "./campaigns.ts";
-import type { PlainElection } from "./elections.ts";
+import { AGAIN_MS, type PlainElection } from "./elections.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
 import { STARTING_MS } from "./lives.ts";
 

@@ -16,11 +16,10 @@ import {
   unreachable,
 } from "./causes.ts";
 import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
-import type { PlainElection } from "./elections.ts";
+import { AGAIN_MS, type PlainElection } from "./elections.ts";
 import { type FactIndex, firstFrom } from "./fact-index.ts";
 import type { LogElection, LogHistory, Reason, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
-import { AGAIN_MS } from "./campaigns.ts";
 import { type LeaderSources, leadersBefore } from "./lost-leaders.ts";
 import { STARTING_MS } from "./lives.ts";
 
