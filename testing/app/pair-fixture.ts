@@ -95,13 +95,13 @@ export function createPaneFixture() {
 
 /** Animation frames on request. */
 export class FakeTicker {
-  frame: (now: number) => boolean = () => false;
+  frame: () => boolean = () => false;
   now = 5_000;
   isWanted = false;
   isClosed = false;
   #wakesAt = Infinity;
 
-  readonly make = (frame: (now: number) => boolean) => {
+  readonly make = (frame: () => boolean) => {
     this.frame = frame;
     return {
       request: () => void (this.isWanted = true),
@@ -111,13 +111,18 @@ export class FakeTicker {
     };
   };
 
+  /** What a pair needs to run on this clock. */
+  timers(slices = new FakeScheduler()) {
+    return { now: () => this.now, makeTicker: this.make, slices };
+  }
+
   /** Runs the browser's animation frames for so long. */
   pass(ms: number, every = 16): void {
     for (const end = this.now + ms; this.now < end;) {
       this.now = Math.min(end, this.now + every);
       if (!this.isWanted && this.now < this.#wakesAt) continue;
       this.#wakesAt = Infinity;
-      this.isWanted = this.frame(this.now);
+      this.isWanted = this.frame();
     }
   }
 }
@@ -183,12 +188,18 @@ export function createSlowRecording(view: ViewStore, start?: number) {
   };
 }
 
+/** What is shown of both recordings, and what the transport shows. */
+export function stateOf(pair: RecordingPair) {
+  const { time, markers } = pair.view.getState();
+  return { ...time, markers, ...pair.state.getState() };
+}
+
 export async function openPair(a: string, b?: string, slices = new FakeScheduler()) {
   const [one, other] = [createPaneFixture(), createPaneFixture()];
   const session = await one.open(a);
   session.playhead?.seek(instant(0));
   const ticker = new FakeTicker();
-  const pair = new RecordingPair([one.side, other.side], session, ticker.make, slices);
+  const pair = new RecordingPair([one.side, other.side], session, ticker.timers(slices));
   pair.open();
   if (b !== undefined) await other.open(b);
   ticker.pass(16);
@@ -202,7 +213,7 @@ export async function openPair(a: string, b?: string, slices = new FakeScheduler
     slices,
     one,
     other,
-    state: () => pair.state.getState(),
+    state: () => stateOf(pair),
     a: () => pictureOf(one),
     b: () => pictureOf(other),
   };

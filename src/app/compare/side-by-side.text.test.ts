@@ -54,10 +54,10 @@ test("describes the search for the next divergence, and its result", () => {
   ]);
   expect(divergenceText({ type: "unready" })).toContain("still loading");
   const text = "n2: the leader in A, a follower in B";
-  expect(divergenceText({ type: "there", nth: 1_203, of: "2,000", text })).toBe(
+  expect(divergenceText({ type: "there", nth: 1_203, of: 2_000, text })).toBe(
     "1,203 of 2,000: n2: the leader in A, a follower in B.",
   );
-  expect(divergenceText({ type: "none", by: 1, of: "12" })).toBe("None after this, of 12.");
-  expect(divergenceText({ type: "none", by: -1, of: "12" })).toBe("None before this, of 12.");
-  expect(divergenceText({ type: "none", by: 1, of: "0" })).toContain("never differ");
+  expect(divergenceText({ type: "none", by: 1, of: 12 })).toBe("None after this, of 12.");
+  expect(divergenceText({ type: "none", by: -1, of: 12 })).toBe("None before this, of 12.");
+  expect(divergenceText({ type: "none", by: 1, of: 0 })).toContain("never differ");
 });

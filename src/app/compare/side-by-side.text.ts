@@ -1,8 +1,9 @@
 /** Texts of two recordings side by side. */
 import { countOf, duration } from "../../core/base/index.ts";
-import type { LocatedInstant } from "../../core/history/compare/index.ts";
+import { DIVERGENCES_LIMIT, type LocatedInstant } from "../../core/history/compare/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
-import type { DivergenceView, PairView } from "./pair/index.ts";
+import type { DivergenceView } from "./pair/divergence-navigator.ts";
+import type { PairView } from "./pair/pair-view.ts";
 
 type Letter = "A" | "B";
 
@@ -88,13 +89,19 @@ export function divergenceText(divergence: DivergenceView): string {
       return "Looking…";
     case "unready":
       return "One recording is still loading. The search starts when it is complete.";
-    case "there":
-      return `${divergence.nth.toLocaleString("en")} of ${divergence.of}: ${divergence.text}.`;
+    case "there": {
+      const { nth, of, text } = divergence;
+      return `${nth.toLocaleString("en")} of ${totalText(of)}: ${text}.`;
+    }
     case "none":
       break;
   }
-  if (divergence.of === "0") return "They never differ while both have data.";
-  return `None ${divergence.by > 0 ? "after" : "before"} this, of ${divergence.of}.`;
+  if (divergence.of === 0) return "They never differ while both have data.";
+  return `None ${divergence.by > 0 ? "after" : "before"} this, of ${totalText(divergence.of)}.`;
+}
+
+function totalText(count: number): string {
+  return `${count.toLocaleString("en")}${count >= DIVERGENCES_LIMIT ? " or more" : ""}`;
 }
 
 /** How far that search is; "" without one. Not for screen readers: it changes all the time. */

@@ -35,4 +35,6 @@ export interface Playhead {
 export interface TimeMarker {
   readonly at: Instant;
   readonly name: string;
+  /** Side by side: the recording that it comes from. The viewer's own markers have none. */
+  readonly recording?: "A" | "B";
 }

@@ -5,8 +5,8 @@ import type { TapeStage } from "./tape/canvas/index.ts";
 import { useReceiveFocus } from "../parts/lazy/pass-focus-on.ts";
 import { SessionTape } from "./tape/SessionTape.tsx";
 import { useTimeKeys } from "./transport/time-keys.ts";
-import { Transport } from "./transport/Transport.tsx";
-import { useTimeControls } from "./transport/use-time-controls.ts";
+import { SourceTransport } from "./transport/SourceTransport.tsx";
+import { useTimeControls } from "./transport/time-controls.ts";
 
 export function TimeBar() {
   const bar = useRef<HTMLElement>(null);
@@ -20,7 +20,7 @@ export function TimeBar() {
   useReceiveFocus();
   return (
     <section ref={bar} className="time" aria-label={timeText.label}>
-      <Transport controls={controls} tape={tape} />
+      <SourceTransport controls={controls} tape={tape} />
       <SessionTape enqueue={enqueue} onStage={setTape} />
     </section>
   );

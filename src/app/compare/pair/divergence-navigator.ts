@@ -1,22 +1,23 @@
 /** Goes to the next or previous instant at which two recordings begin to differ or to agree. */
-import type { Instant } from "../../../core/base/index.ts";
+import { type Instant, firstIndexWhere } from "../../../core/base/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import {
   type ComparedRecording,
+  type Divergence,
   compareClusters,
   describeDivergence,
+  DifferenceSearch,
 } from "../../../core/history/compare/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
-import { DivergenceFinder, type SliceScheduler } from "./divergence-finder.ts";
 
 export type DivergenceView =
   /** The recordings are being compared; `percent`: a whole number. */
   | { readonly type: "looking"; readonly percent: number }
   /** A recording is still being read or not aligned yet; the search starts after that. */
   | { readonly type: "unready" }
-  | { readonly type: "there"; readonly nth: number; readonly of: string; readonly text: string }
+  | { readonly type: "there"; readonly nth: number; readonly of: number; readonly text: string }
   /** There is none in that direction; `of`: the total. */
-  | { readonly type: "none"; readonly by: 1 | -1; readonly of: string };
+  | { readonly type: "none"; readonly by: 1 | -1; readonly of: number };
 
 export interface DivergenceDeps {
   recordings():
@@ -83,7 +84,7 @@ export class DivergenceNavigator {
     if (finder === undefined || by === undefined) return;
     if (!finder.isDone) return this.#showProgress(Math.floor(finder.progress * 100));
     this.#direction = undefined;
-    const of = `${finder.count.toLocaleString("en")}${finder.hasMore ? " or more" : ""}`;
+    const of = finder.count;
     const found = finder.nearest(this.#deps.at(), by);
     if (found === undefined) return this.#show({ type: "none", by, of });
     const { divergence, nth } = found;
@@ -100,5 +101,90 @@ export class DivergenceNavigator {
   #show(view: DivergenceView): void {
     this.view = view;
     this.#deps.onChange();
+  }
+}
+
+/** Half of an animation frame: the other half is for the picture. */
+const SLICE_MS = 8;
+
+export interface SliceScheduler {
+  now(): number;
+  later(act: () => void): () => void;
+}
+
+export const pageScheduler: SliceScheduler = {
+  now: () => performance.now(),
+  later(act) {
+    const timer = setTimeout(act);
+    return () => clearTimeout(timer);
+  },
+};
+
+/**
+ * Finds all of those instants. It starts when the viewer asks for the first one, and works in
+ * slices of `SLICE_MS`, so that no frame is late.
+ */
+export class DivergenceFinder {
+  readonly #search: DifferenceSearch<SourceStatus>;
+  readonly #scheduler: SliceScheduler;
+  readonly #onProgress: () => void;
+  #stop: (() => void) | undefined;
+
+  /** `onProgress`: called after each slice, never before the constructor has returned. */
+  constructor(
+    both: readonly [ComparedRecording<SourceStatus>, ComparedRecording<SourceStatus>],
+    shiftMs: number,
+    scheduler: SliceScheduler,
+    onProgress: () => void,
+  ) {
+    this.#search = new DifferenceSearch(...both, shiftMs);
+    this.#scheduler = scheduler;
+    this.#onProgress = onProgress;
+    this.#goOn();
+  }
+
+  get isDone(): boolean {
+    return this.#search.isDone;
+  }
+
+  /** 0 to 1. */
+  get progress(): number {
+    return this.#search.progress;
+  }
+
+  get count(): number {
+    return this.#search.found.length;
+  }
+
+  /** The nearest divergence after (`by` 1) or before an instant, and its number from 1. */
+  nearest(
+    at: number,
+    by: 1 | -1,
+  ): { readonly divergence: Divergence; readonly nth: number } | undefined {
+    const { found } = this.#search;
+    const isAfter = (index: number): boolean => {
+      const there = found[index]?.at ?? Infinity;
+      return by > 0 ? there > at : there >= at;
+    };
+    const after = firstIndexWhere(0, found.length, isAfter);
+    const place = by > 0 ? after : after - 1;
+    const divergence = found[place];
+    return divergence && { divergence, nth: place + 1 };
+  }
+
+  close(): void {
+    this.#stop?.();
+  }
+
+  #goOn(): void {
+    this.#stop = this.#scheduler.later(() => this.#slice());
+  }
+
+  #slice(): void {
+    const end = this.#scheduler.now() + SLICE_MS;
+    // The clock is read after each change, because one change may affect thousands of nodes.
+    this.#search.read(() => this.#scheduler.now() >= end);
+    if (!this.isDone) this.#goOn();
+    this.#onProgress();
   }
 }

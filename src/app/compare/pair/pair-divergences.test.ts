@@ -10,6 +10,7 @@ import {
   FakeScheduler,
   FakeTicker,
 } from "../../../../testing/app/pair-fixture.ts";
+import { createTimeControls } from "../../time/transport/time-controls.ts";
 import { RecordingPair } from "./pair.ts";
 
 const [L, F, I] = ["leader", "follower", "inactive|follower"];
@@ -47,7 +48,7 @@ describe("the next difference", () => {
       divergence: {
         type: "there",
         nth: 1,
-        of: "8,999",
+        of: 8_999,
         text: "n2: a follower in A, down in B",
       },
     });
@@ -92,11 +93,11 @@ describe("the next difference", () => {
     step(1);
     expect(state().divergence).toMatchObject({
       nth: 3,
-      of: "3",
+      of: 3,
       text: "n1: the leader in A, a follower in B; n2: a follower in A, the leader in B",
     });
     step(1);
-    expect(state().divergence).toEqual({ type: "none", by: 1, of: "3" });
+    expect(state().divergence).toEqual({ type: "none", by: 1, of: 3 });
     step(-1);
     step(-1);
     step(-1);
@@ -134,7 +135,7 @@ describe("the next difference", () => {
     const a = await one.open(recording(NOON, A));
     const slow = createSlowRecording(other.view, NOON);
     const [ticker, slices] = [new FakeTicker(), new FakeScheduler()];
-    const pair = new RecordingPair([one.side, other.side], a, ticker.make, slices);
+    const pair = new RecordingPair([one.side, other.side], a, ticker.timers(slices));
     pair.open();
     slow.receive(0);
     other.view.setState({ session: slow.session });
@@ -150,7 +151,7 @@ describe("the next difference", () => {
     ticker.pass(1_000);
     expect(current()).toEqual({ type: "looking", percent: 0 });
     while (slices.isWaiting) slices.pass();
-    expect(current()).toEqual({ type: "none", by: 1, of: "1" });
+    expect(current()).toEqual({ type: "none", by: 1, of: 1 });
     pair.close();
   });
 
@@ -159,7 +160,7 @@ describe("the next difference", () => {
     const a = await one.open(recording(NOON, A));
     const slow = createSlowRecording(other.view, NOON);
     const [ticker, slices] = [new FakeTicker(), new FakeScheduler()];
-    const pair = new RecordingPair([one.side, other.side], a, ticker.make, slices);
+    const pair = new RecordingPair([one.side, other.side], a, ticker.timers(slices));
     pair.open();
     slow.receive(4_000);
     other.view.setState({ session: slow.session });
@@ -195,7 +196,6 @@ describe("the transport of both", () => {
     pair.seek(instant(9_000));
     pair.setLoop({ from: instant(4_000), to: instant(9_000) });
     pair.play();
-    ticker.pass(16);
     ticker.pass(1_000);
     expect(state()).toMatchObject({ playing: true, loop: { from: 4_000, to: 9_000 } });
     expect(state().at).toBeCloseTo(5_000, 2);
@@ -208,14 +208,16 @@ describe("the transport of both", () => {
 
   it("has the markers of both, where the shift puts them, and one's own", async () => {
     const { pair, state, one, other } = await openPair(recording(NOON, A), recording(NOON, B));
+    const controls = createTimeControls(pair.view, one.side.actions, (run) => void run());
     const mark = (at: number, name: string) => ({ at: instant(at), name });
     one.view.setState({ markers: [mark(1_000, "cut"), mark(4_000, "healed")] });
     other.view.setState({ markers: [mark(1_000, "cut"), mark(2_000, "killed")] });
     pair.shiftBy(500);
     pair.seek(instant(3_000));
-    pair.addMarker();
-    pair.addMarker();
-    const listed = () => state().markers.map(({ at, name, of }) => `${at} ${of} ${name}`);
+    controls.mark();
+    controls.mark();
+    const listed = () =>
+      state().markers.map(({ at, name, recording: of = "own" }) => `${at} ${of} ${name}`);
     expect(listed()).toEqual([
       "1000 A cut",
       "1500 B cut",
@@ -223,20 +225,18 @@ describe("the transport of both", () => {
       "3000 own 1",
       "4000 A healed",
     ]);
-    pair.renameMarker(instant(3_000), "here");
     pair.shiftBy(-500);
     expect(listed()).toEqual([
       "500 B cut",
       "1000 A cut",
       "1500 B killed",
-      "3000 own here",
+      "3000 own 1",
       "4000 A healed",
     ]);
-    pair.renameMarker(instant(3_000), undefined);
     for (let n = 0; n < 150; n += 1) {
       pair.seek(instant(n));
-      pair.addMarker();
+      controls.mark();
     }
-    expect(state().markers.filter(({ of }) => of === "own")).toHaveLength(100);
+    expect(state().markers.filter((marker) => marker.recording === undefined)).toHaveLength(100);
   });
 });

@@ -10,6 +10,7 @@ import {
   recording,
   createPaneFixture,
   createSlowRecording,
+  stateOf,
 } from "../../../../testing/app/pair-fixture.ts";
 
 const [L, F] = ["leader", "follower"];
@@ -28,11 +29,11 @@ describe("two recordings under one clock, while one is read", () => {
     const other = createPaneFixture();
     await other.open(recording(undefined, STEADY));
     const ticker = new FakeTicker();
-    const pair = new RecordingPair([one.side, other.side], session, ticker.make);
+    const pair = new RecordingPair([one.side, other.side], session, ticker.timers());
     pair.open();
     pair.play();
     ticker.pass(2_000);
-    const state = () => pair.state.getState();
+    const state = () => stateOf(pair);
     expect(state()).toMatchObject({ at: 500, to: 500, playing: true });
     expect(state().spots.map(({ where }) => where)).toEqual(["within", "within"]);
     receive(3_000);
@@ -74,7 +75,7 @@ describe("two recordings under one clock, while one is read", () => {
     pair.seek(instant(500));
     expect([pair.step(1, "change"), state().at]).toEqual([true, 1_000]);
     pair.play();
-    ticker.pass(516);
+    ticker.pass(500);
     pair.pause();
     const { at } = state();
     expect(at).toBeCloseTo(1_500, 0);
@@ -97,11 +98,11 @@ describe("two recordings under one clock, while one is read", () => {
     receive(0);
     await other.open(recording(NOON + 60_000, STEADY));
     const ticker = new FakeTicker();
-    const pair = new RecordingPair([one.side, other.side], session, ticker.make);
+    const pair = new RecordingPair([one.side, other.side], session, ticker.timers());
     pair.open();
     receive(5_000);
     ticker.pass(1_000);
-    const state = () => pair.state.getState();
+    const state = () => stateOf(pair);
     expect(state()).toMatchObject({ alignment: { by: "unsettled" }, from: 0, to: 5_000 });
     pair.shiftBy(700);
     expect(state()).toMatchObject({ alignment: { by: "hand", shiftMs: 700 } });

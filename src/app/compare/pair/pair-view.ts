@@ -1,24 +1,21 @@
 /** The state of two recordings side by side, for display. */
-import { START, type Instant } from "../../../core/base/index.ts";
+import { type Instant, START } from "../../../core/base/index.ts";
 import {
   type Alignment,
   type LocatedInstant,
   locateInstant,
+  compareClusters,
+  describeDifferences,
+  hasCommonNodes,
 } from "../../../core/history/compare/index.ts";
-import type { Loop } from "../../../core/history/playhead/index.ts";
-import type { PaneMarker } from "./shared-markers.ts";
 import type { DivergenceView } from "./divergence-navigator.ts";
-import type { PairDifferences } from "./pair-differences.ts";
+import type { Cluster } from "../../../core/stream/cluster/index.ts";
 
 export interface PairView {
   readonly at: Instant;
   /** The earlier beginning, and the later end. */
   readonly from: Instant;
   readonly to: Instant;
-  readonly playing: boolean;
-  readonly speed: number;
-  readonly loop: Loop | undefined;
-  readonly markers: readonly PaneMarker[];
   readonly divergence: DivergenceView | undefined;
   readonly alignment: Alignment;
   readonly spots: readonly [LocatedInstant, LocatedInstant];
@@ -32,13 +29,34 @@ export const INITIAL_PAIR_VIEW: PairView = {
   at: START,
   from: START,
   to: START,
-  playing: false,
-  speed: 1,
-  loop: undefined,
-  markers: [],
   divergence: undefined,
   alignment: { by: "beginnings", shiftMs: 0 },
   spots: [NOWHERE, NOWHERE],
   differences: { type: "same" },
   hasBoth: false,
 };
+
+type PairDifferences =
+  | { readonly type: "same" | "strangers" }
+  /** These recordings have no state: they have not begun, are over, or lost the connection. */
+  | { readonly type: "silent"; readonly panes: readonly ("A" | "B")[] }
+  | { readonly type: "differ"; readonly texts: readonly string[] };
+
+/** Nodes beyond this number are counted, but not compared. */
+const NODES_LIMIT = 200;
+
+/** `undefined`: the recording has no cluster at this instant. */
+export function summarizeDifferences(
+  a: Cluster | undefined,
+  b: Cluster | undefined,
+): PairDifferences {
+  if (a === undefined || b === undefined) {
+    const panes = [a, b].flatMap((one, index) =>
+      one === undefined ? [index === 0 ? ("A" as const) : ("B" as const)] : [],
+    );
+    return { type: "silent", panes };
+  }
+  if (!hasCommonNodes(a, b)) return { type: "strangers" };
+  const texts = describeDifferences(compareClusters([a, b], NODES_LIMIT));
+  return texts.length === 0 ? { type: "same" } : { type: "differ", texts };
+}

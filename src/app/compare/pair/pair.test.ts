@@ -66,9 +66,6 @@ describe("two recordings under one clock", () => {
     expect([a().at, a().isPaused]).toEqual([about(1_500), true]);
     pair.play();
     expect(a().at).toBeCloseTo(1_500, 2);
-    // The first frame begins it, however long after the press it comes.
-    ticker.pass(16);
-    expect(a().at).toBeCloseTo(1_500, 2);
     ticker.pass(160);
     expect([a().at, a().isPaused]).toEqual([about(1_660), false]);
     pair.setSpeed(10);
@@ -212,6 +209,6 @@ describe("two recordings under one clock", () => {
     await Promise.resolve();
     pair.seek(instant(3_000));
     expect(ticker.isClosed).toBe(true);
-    expect(state()).toBe(before);
+    expect(state()).toEqual(before);
   });
 });

@@ -7,7 +7,11 @@ import {
   type ComparedRecording,
   locateInstant,
 } from "../../../core/history/compare/index.ts";
-import { type StepUnit, stepFrom } from "../../../core/history/playhead/index.ts";
+import {
+  type StepUnit,
+  type SeekableRange,
+  stepFrom,
+} from "../../../core/history/playhead/index.ts";
 import { storedRecordingOf } from "../../files/open/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
 import {
@@ -123,4 +127,32 @@ export class Pane {
       at = next;
     }
   }
+}
+
+interface RecordingRange {
+  readonly from: Instant;
+  readonly to: Instant;
+  readonly isRead: boolean;
+}
+
+/**
+ * The range of the common clock. Its end waits for a recording that is still being read.
+ * `shift` is undefined until B is aligned.
+ */
+export function sharedRange(
+  at: Instant,
+  { from, to, isRead }: RecordingRange,
+  other: RecordingRange | undefined,
+  shift: number | undefined,
+): SeekableRange {
+  const a = { from, to, isRead };
+  const b =
+    shift === undefined || other === undefined
+      ? undefined
+      : { from: other.from + shift, to: other.to + shift, isRead: other.isRead };
+  const both = b === undefined ? [a] : [a, b];
+  const unread = both.filter((one) => !one.isRead).map((one) => one.to);
+  const end =
+    unread.length > 0 ? Math.max(at, Math.min(...unread)) : Math.max(...both.map((one) => one.to));
+  return { from: instant(Math.min(...both.map((one) => one.from))), to: instant(end) };
 }

@@ -8,7 +8,7 @@ import { LoadingBar } from "../../files/drop/index.ts";
 import { PageProvider, usePage } from "../../parts/page/index.ts";
 import { ChoiceButton } from "../../parts/controls/index.ts";
 import { LinkQuestion, RecordingPicker } from "../../start/index.ts";
-import { PaneComplaint } from "./PaneComplaint.tsx";
+import { PaneComplaint } from "./RecordingPane.tsx";
 
 const TITLE_LENGTH = 80;
 /** The pane stays as it is: it shows the recording by itself. */

@@ -2,9 +2,9 @@
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/react/shallow";
-import { displayText } from "../../../core/base/index.ts";
+import { displayText, compareNames } from "../../../core/base/index.ts";
 import type { Health } from "../../../core/stream/analysis/index.ts";
-import type { RecordingPair } from "../pair/index.ts";
+import type { RecordingPair } from "../pair/pair.ts";
 import {
   type PaneApp,
   type View,
@@ -16,8 +16,8 @@ import { outOfRangeText, sideBySideText } from "../side-by-side.text.ts";
 import { LoadingBar } from "../../files/drop/index.ts";
 import { formatInstant, useView } from "../../parts/page/index.ts";
 import { Canvas, Icon, IconButton, MarkedText } from "../../parts/controls/index.ts";
-import { PaneComplaint } from "./PaneComplaint.tsx";
-import { PaneNodes } from "./PaneNodes.tsx";
+import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
+import { nodeStatusText } from "../../../core/picture/scene/index.ts";
 
 const TITLE_LENGTH = 80;
 const ignore = (): void => undefined;
@@ -121,4 +121,61 @@ function healthIn(view: View): {
   if (view.status?.type === "offline")
     return { ...line, lastKnown: sideBySideText.notConnected + line.text };
   return health.age === "" ? line : { ...line, lastKnown: leadershipSentence(health) };
+}
+
+/** As many nodes as are compared. */
+const NODE_LIMIT = 200;
+
+/** The nodes and their statuses as a list, for screen readers. */
+function PaneNodes({ letter, pane: { view } }: { letter: "A" | "B"; pane: PaneApp }) {
+  const cluster = useStore(view, (state) => state.cluster);
+  const isLastKnown = useStore(view, (state) => state.isLastKnown);
+  const uuid = useStore(view, ({ selected }) => selected);
+  // Announced once for each selection: later changes are in the list.
+  const selected = useMemo(() => selectionText(view.getState(), uuid), [view, uuid]);
+  const nodes = useMemo(() => firstOf(cluster), [cluster]);
+  const more = cluster.nodes.size - nodes.length;
+  return (
+    <div className="hidden">
+      <ul aria-label={sideBySideText.nodes(letter)}>
+        {nodes.map((node) => (
+          <li key={node.uuid}>
+            <bdi>{nameOf(node)}</bdi>, {nodeStatusText(node, cluster, isLastKnown)}
+          </li>
+        ))}
+        {more > 0 && <li>{sideBySideText.moreNodes(more)}</li>}
+      </ul>
+      <p role="status">{selected !== "" && `${letter}: ${selected}`}</p>
+    </div>
+  );
+}
+
+function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined): string {
+  const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
+  return node === undefined
+    ? ""
+    : sideBySideText.selectedNode(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
+}
+
+/** The nodes that came first, sorted by name. */
+function firstOf({ nodes }: Cluster) {
+  return [...nodes.values()]
+    .slice(0, NODE_LIMIT)
+    .toSorted((a, b) => compareNames(nameOf(a), nameOf(b)) || a.order - b.order);
+}
+
+/** Explains why an action on a pane failed, until the viewer dismisses it. */
+export function PaneComplaint({ pane }: { pane: PaneApp }) {
+  const complaint = useStore(pane.view, (view) => view.complaint);
+  if (complaint === undefined) return null;
+  return (
+    <div className="side-complaint" role="alert">
+      <p>{complaint}</p>
+      <IconButton
+        icon="close"
+        label={sideBySideText.dismiss}
+        onClick={() => pane.actions.dismissComplaint()}
+      />
+    </div>
+  );
 }

@@ -1,20 +1,29 @@
 /** The dialog with two recordings side by side; once closed, the page shows the first one again. */
-import { type RefObject, useEffect, useRef, useState } from "react";
+import { type RefObject, useEffect, useRef, useState, useMemo, useId } from "react";
 import { requireValue } from "../../../core/base/index.ts";
 import { actionOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
-import { RecordingPair } from "../pair/index.ts";
+import { RecordingPair } from "../pair/pair.ts";
 import type { PaneApp } from "../../store/index.ts";
-import { sideBySideText } from "../side-by-side.text.ts";
+import {
+  sideBySideText,
+  differencesText,
+  divergenceText,
+  searchProgressText,
+} from "../side-by-side.text.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { passFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { lazyPart } from "../../parts/lazy/lazy-part.tsx";
-import { usePage } from "../../parts/page/index.ts";
-import { ComparedRecordings } from "./ComparedRecordings.tsx";
-import { usePairTimeControls } from "./pair-time-controls.ts";
+import { usePage, PageProvider, useView } from "../../parts/page/index.ts";
 import timeCss from "./side-time.css?inline";
 import css from "./side.css?inline";
+import { SharedTime, StepButton } from "./SharedTime.tsx";
+import { useStore } from "zustand";
+import { Icon, Observed, Button, IconButton } from "../../parts/controls/index.ts";
+import { RecordingChooser } from "./RecordingChooser.tsx";
+import { RecordingPane } from "./RecordingPane.tsx";
+import { alignmentText } from "../../../core/history/compare/index.ts";
 
 addStyles(css);
 addStyles(timeCss);
@@ -35,7 +44,6 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
       if (document.activeElement === document.body) passFocusOn();
     };
   }, [pair]);
-  const time = usePairTimeControls(all, pair);
   const [help, setHelp] = useState(false);
   useHelpKey(all, setHelp);
   const leave = (): void => {
@@ -47,7 +55,7 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
     <>
       <Dialog title={sideBySideText.title} className="side-dialog" onClose={leave}>
         <div ref={all} className="side">
-          <ComparedRecordings pair={pair} panes={panes} time={time} />
+          <ComparedRecordings pair={pair} panes={panes} />
         </div>
       </Dialog>
       {help && <HelpDialog beside onClose={() => setHelp(false)} />}
@@ -67,4 +75,103 @@ function useHelpKey(all: RefObject<HTMLElement | null>, show: (help: boolean) =>
     dialog?.addEventListener("keydown", pressed);
     return () => dialog?.removeEventListener("keydown", pressed);
   }, [all, show]);
+}
+
+function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneApp, PaneApp] }) {
+  const { pair, panes } = props;
+  const page = usePage();
+  const sharedPage = useMemo(() => ({ ...page, view: pair.view }), [page, pair]);
+  const hasBoth = useStore(pair.state, (view) => view.hasBoth);
+  const [a, b] = panes;
+  return (
+    <>
+      <div className="side-panes">
+        <RecordingPane letter="A" pane={a} pair={pair} />
+        {hasBoth ? (
+          <RecordingPane letter="B" pane={b} pair={pair} />
+        ) : (
+          <RecordingChooser pane={b} />
+        )}
+      </div>
+      {hasBoth && (
+        <PageProvider value={sharedPage}>
+          <DifferenceSummary pair={pair} />
+          <DivergenceButtons pair={pair} />
+          <AlignmentControl pair={pair} />
+          <SharedTime pair={pair} />
+        </PageProvider>
+      )}
+    </>
+  );
+}
+
+function DifferenceSummary({ pair }: { pair: RecordingPair }) {
+  const differences = useStore(pair.state, (view) => view.differences);
+  const located = useStore(pair.state, (view) => view.spots);
+  const playing = useView((view) => view.time?.playing === true);
+  const differs = differences.type === "differ";
+  return (
+    <p
+      className={differs ? "side-verdict side-differs" : "side-verdict"}
+      // While time plays, the text changes too fast to be read aloud.
+      aria-live={playing ? "off" : "polite"}
+    >
+      <Icon name={differs ? "warning" : differences.type === "same" ? "good" : "unknown"} />
+      <span>
+        {differencesText(differences, located)} <Observed why={sideBySideText.source} />
+      </span>
+    </p>
+  );
+}
+
+/** Buttons to the instants where the two recordings begin to differ or to agree. */
+function DivergenceButtons({ pair }: { pair: RecordingPair }) {
+  const divergence = useStore(pair.state, (view) => view.divergence);
+  return (
+    <div className="side-divergences" role="group" aria-label={sideBySideText.divergences}>
+      <StepButton step="previousDivergence" onClick={() => pair.goToDivergence(-1)} />
+      <StepButton step="nextDivergence" onClick={() => pair.goToDivergence(1)} />
+      <p>
+        <span role="status">{divergence === undefined ? "" : divergenceText(divergence)}</span>{" "}
+        <span aria-hidden="true">{searchProgressText(divergence)}</span>
+      </p>
+    </div>
+  );
+}
+
+const NUDGE_MS = 100;
+
+/** How far B is shifted against A, and a field to change that. */
+function AlignmentControl({ pair }: { pair: RecordingPair }) {
+  const alignment = useStore(pair.state, (view) => view.alignment);
+  const { by, shiftMs } = alignment;
+  const field = useId();
+  const [draft, setDraft] = useState<string | undefined>(undefined);
+  const nudge = (ms: number) => () => pair.shiftBy(Math.round(shiftMs) + ms);
+  return (
+    <div className="side-shift row" role="group" aria-label={sideBySideText.alignment}>
+      <p role="status">{alignmentText(alignment)}</p>
+      <label htmlFor={field}>{sideBySideText.shift}</label>
+      <span className="side-shift-field line">
+        <IconButton icon="minus" label={sideBySideText.earlier} onClick={nudge(-NUDGE_MS)} />
+        <input
+          id={field}
+          className="field mono"
+          type="number"
+          step="any"
+          value={draft ?? (by === "unsettled" ? "" : String(Math.round(shiftMs) / 1_000))}
+          onChange={({ target }) => {
+            setDraft(target.value);
+            if (Number.isFinite(target.valueAsNumber)) pair.shiftBy(target.valueAsNumber * 1_000);
+          }}
+          onBlur={() => setDraft(undefined)}
+        />
+        <span>{sideBySideText.shiftUnit}</span>
+        <IconButton icon="plus" label={sideBySideText.later} onClick={nudge(NUDGE_MS)} />
+      </span>
+      {by === "hand" && (
+        <Button onClick={() => pair.shiftBy(undefined)}>{sideBySideText.alignAgain}</Button>
+      )}
+    </div>
+  );
 }

@@ -1,3 +1,3 @@
-export { openPlayhead } from "./past-playhead.ts";
-export { PlayheadState } from "./playhead-state.ts";
-export { viewAt } from "./view-at.ts";
+export { ClockPlayhead } from "./clock-playhead.ts";
+export { hasDifference, openPlayhead } from "./past-playhead.ts";
+export { PlayheadState, viewAt } from "./playhead-state.ts";

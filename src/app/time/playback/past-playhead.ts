@@ -2,8 +2,6 @@
 import type { Instant } from "../../../core/base/index.ts";
 import { isLeading } from "../../../core/stream/cluster/index.ts";
 import {
-  type Loop,
-  PlayheadClock,
   type SeekableRange,
   type StepUnit,
   stepFrom,
@@ -15,18 +13,19 @@ import {
   type TimeView,
   type View,
   type ViewStore,
+  type Connection,
   createAnnouncer,
   outdatedAt,
 } from "../../store/index.ts";
-import { pastConnection } from "./past-text.ts";
+import { ClockPlayhead } from "./clock-playhead.ts";
 import { PlayheadState } from "./playhead-state.ts";
 import { PausedSimulation } from "./paused-simulation.ts";
 
-/** Tables are updated so often: people can't read faster. */
+/** Tables are updated this often, because people can't read faster. */
 const TABLE_UPDATE_MS = 200;
-/** While playing, the store is updated at least so often, for what only shows an age. */
+/** While playing, the store is updated at least this often, so that displayed ages keep up. */
 const AGE_MS = 50;
-/** After a jump, changes of leader in so many records are announced. */
+/** After a jump, only changes of leader within this many records are announced. */
 const ANNOUNCED_RECORDS = 1_000;
 
 /** The playhead of the open session; undefined where nothing is open. */
@@ -39,11 +38,9 @@ export function openPlayhead(
   return session.playhead ?? new PastPlayhead(view, session, () => clock.now());
 }
 
-class PastPlayhead implements Playhead {
+class PastPlayhead extends ClockPlayhead {
   readonly #view: ViewStore;
   readonly #live: Session;
-  readonly #wall: () => number;
-  readonly #clock: PlayheadClock;
   readonly #past: PlayheadState;
   readonly #announcer = createAnnouncer();
   /** The first record whose change of leader has not been announced. */
@@ -55,90 +52,61 @@ class PastPlayhead implements Playhead {
 
   /** `live`: the live session, which a session of the past replaces in the store. */
   constructor(view: ViewStore, live: Session, wall: () => number) {
+    super(live.liveTime(), wall);
     this.#view = view;
     this.#live = live;
-    this.#wall = wall;
-    this.#clock = new PlayheadClock(live.liveTime());
     this.#past = new PlayheadState(live);
     this.#simulation = new PausedSimulation(live);
     view.setState({
       session: {
         ...live,
         timeline: this.#past.timeline,
-        playheadTime: () => this.#clock.at,
-        isPaused: () => !this.#clock.isPlaying,
+        playheadTime: () => this.clock.at,
+        isPaused: () => !this.clock.isPlaying,
         retry: () => this.#replay(),
         playhead: this,
       },
     });
-    this.#show();
+    this.show();
   }
 
-  play(): void {
-    const clock = this.#clock;
-    // A loop may end where the source ends.
-    if (clock.speed > 0 && clock.at >= this.#range.to && clock.loop === undefined) {
-      if (this.#hasLive) return this.#playOn();
-      clock.seek(this.#range.from);
-    }
-    clock.play(this.#wall());
-    this.#show();
+  override play(): void {
+    if (this.#hasLive && this.isAtEnd) this.#playOn();
+    else super.play();
   }
 
-  pause(): void {
-    this.#advance();
-    this.#clock.pause();
-    this.#show();
-  }
-
-  seek(at: Instant): void {
+  override seek(at: Instant): void {
     // A simulation has to simulate its future first.
     const { controls } = this.#live;
-    if (controls !== undefined && at > this.#live.liveTime()) return controls.seek(at);
-    this.#clock.pause();
-    this.#clock.seek(at);
-    this.#show();
+    if (controls !== undefined && at > this.#live.liveTime()) controls.seek(at);
+    else super.seek(at);
   }
 
-  setSpeed(speed: number): void {
-    this.#advance();
-    this.#clock.speed = speed;
-    this.#show();
+  override step(by: 1 | -1, to: StepUnit): boolean {
+    const isSimulated = by > 0 && to === "message" && this.#live.controls !== undefined;
+    if (!isSimulated || this.nextStep(by, to) !== undefined) return super.step(by, to);
+    // After the last message, a simulation can step on to its next event.
+    this.pauseLive();
+    return false;
   }
 
-  step(by: 1 | -1, to: StepUnit): boolean {
-    const at = stepFrom(this.#live.fullTimeline, this.#clock.at, by, to);
-    if (at !== undefined) this.seek(at);
-    // After the last message a simulation can step on to its next event.
-    else if (by > 0 && to === "message" && this.#live.controls !== undefined) this.pauseLive();
-    else this.pause();
-    return at !== undefined;
+  override goLive(): void {
+    if (this.#hasLive) this.#return(true);
+    else super.goLive();
   }
 
-  setLoop(loop: Loop | undefined): void {
-    this.#clock.loop = loop;
-    const { at } = this.#clock;
-    if (loop !== undefined && (at < loop.from || at > loop.to)) this.#clock.seek(loop.from);
-    this.#show();
-  }
-
-  goLive(): void {
-    if (!this.#hasLive) return this.seek(this.#range.to);
-    this.#return(true);
-  }
-
-  pauseLive(): void {
+  override pauseLive(): void {
     this.#return(false);
   }
 
-  fork(playsOn = this.#clock.isPlaying && this.#clock.speed > 0): void {
+  override fork(playsOn = this.clock.isPlaying && this.clock.speed > 0): void {
     this.pause();
     if (!this.#isOpen) return;
     this.#simulation.fork(playsOn, this.#past.observer, () => this.pauseLive());
   }
 
   publish(wall: number): number {
-    this.#advance();
+    this.advance();
     if (!this.#isOpen) return 0;
     this.#update(wall, wall - this.#tablesUpdatedAt >= TABLE_UPDATE_MS);
     const announced = this.#announcer.due(wall);
@@ -146,7 +114,7 @@ class PastPlayhead implements Playhead {
     const isCountOld = this.#past.newMessages !== this.#view.getState().time?.newMessages;
     const list =
       this.#isDirty || isCountOld ? TABLE_UPDATE_MS - (wall - this.#tablesUpdatedAt) : Infinity;
-    const age = this.#clock.isPlaying ? AGE_MS : Infinity;
+    const age = this.clock.isPlaying ? AGE_MS : Infinity;
     return Math.max(0, Math.min(list, age, announced.nextMs));
   }
 
@@ -157,7 +125,7 @@ class PastPlayhead implements Playhead {
   }
 
   #return(goesOn: boolean): void {
-    this.#clock.pause();
+    this.clock.pause();
     if (!this.#isOpen) return;
     this.#view.setState({ session: this.#live, time: undefined });
     this.#live.controls?.viewPast(undefined, goesOn);
@@ -173,7 +141,7 @@ class PastPlayhead implements Playhead {
     return this.#live.name.type !== "recording";
   }
 
-  get #range(): SeekableRange {
+  protected get range(): SeekableRange {
     const { from } = this.#past;
     if (this.#hasLive) return { from, to: this.#live.liveTime() };
     return { from, to: this.#isRead ? this.#live.liveTime() : (Infinity as Instant) };
@@ -187,32 +155,35 @@ class PastPlayhead implements Playhead {
   /** Keeps the playhead from running ahead of what has been read. */
   #waitForReading(before: Instant): void {
     const end = this.#live.liveTime();
-    if (this.#clock.at > end && this.#clock.at > before) {
-      this.#clock.seek(end > before ? end : before);
+    if (this.clock.at > end && this.clock.at > before) {
+      this.clock.seek(end > before ? end : before);
     }
   }
 
-  #advance(): void {
-    const before = this.#clock.at;
-    const end = this.#clock.advance(this.#wall(), this.#range);
+  protected advance(): void {
+    const before = this.clock.at;
+    const end = this.clock.advance(this.wall(), this.range);
     if (!this.#isRead) this.#waitForReading(before);
     if (end === "to" && this.#hasLive) this.goLive();
-    else if (end !== undefined) this.#clock.pause();
+    else if (end !== undefined) this.clock.pause();
+  }
+
+  protected nextStep(by: 1 | -1, to: StepUnit): Instant | undefined {
+    return stepFrom(this.#live.fullTimeline, this.clock.at, by, to);
   }
 
   #replay(): void {
-    this.#clock.speed = 1;
+    this.clock.speed = 1;
     this.play();
   }
 
-  /** Updates everything at once. */
-  #show(): void {
-    this.#advance();
-    if (this.#isOpen) this.#update(this.#wall(), true);
+  protected show(): void {
+    this.advance();
+    if (this.#isOpen) this.#update(this.wall(), true);
   }
 
   #update(wall: number, isDue: boolean): void {
-    const { at } = this.#clock;
+    const { at } = this.clock;
     const past = this.#past;
     past.moveTo(at);
     const view = this.#view.getState();
@@ -239,8 +210,8 @@ class PastPlayhead implements Playhead {
   }
 
   #timeNow(view: View, isDue: boolean): TimeView {
-    const { isPlaying, speed, loop, at } = this.#clock;
-    const { from, to } = this.#range;
+    const { isPlaying, speed, loop, at } = this.clock;
+    const { from, to } = this.range;
     const then = this.#past.connection(view);
     const isPlain = !this.#hasLive && ((isPlaying && speed === 1) || at >= to);
     const next = isPlain ? then : pastConnection(then, isPlaying, speed);
@@ -273,9 +244,28 @@ class PastPlayhead implements Playhead {
 }
 
 /** Whether any field of `next` has another value. */
-function hasDifference<T extends object>(next: T, last: T | undefined): boolean {
+export function hasDifference<T extends object>(next: T, last: T | undefined): boolean {
   if (last === undefined) return true;
   return Object.keys(next).some(
     (key) => !Object.is(Reflect.get(next, key), Reflect.get(last, key)),
   );
+}
+
+/** Describes the connection while the past is in view. `then`: as it was at that instant. */
+function pastConnection(then: Connection, playing: boolean, speed: number): Connection {
+  const badge = badgeOf(playing, speed);
+  return {
+    state: "past",
+    badge: then.badge === "simulation" ? `simulation ${badge}` : badge,
+    sentence: "The picture is of the past.",
+    advice: "",
+    canRetry: false,
+    retryLabel: then.retryLabel,
+    isStale: then.isStale,
+  };
+}
+
+function badgeOf(playing: boolean, speed: number): string {
+  if (!playing) return "paused";
+  return speed < 0 ? "rewinding" : "replay";
 }

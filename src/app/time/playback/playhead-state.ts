@@ -2,9 +2,14 @@
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { PastObserver, createPastTimeline } from "../../../core/history/playhead/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
-import { type Session, type View, describeConnection } from "../../store/index.ts";
+import {
+  type Session,
+  type View,
+  describeConnection,
+  lastConfirmation,
+} from "../../store/index.ts";
 
-/** The message rate is an average over so long. */
+/** The message rate is averaged over this time. */
 const RATE_MS = 2_000;
 /** Over less time a rate would mean nothing. */
 const MIN_RATE_MS = 1_000;
@@ -71,4 +76,23 @@ export class PlayheadState {
   get observer() {
     return this.#past.at(this.#at);
   }
+}
+
+/** The view as it was at an instant, without moving the playhead there. */
+export function viewAt(view: View, at: Instant): View {
+  const { session } = view;
+  if (session === undefined) return view;
+  const past = new PlayheadState(session);
+  past.moveTo(at);
+  const then: View = {
+    ...view,
+    ...past.observed,
+    ...past.tables,
+    greyed: past.connection(view).isStale,
+    time: undefined,
+    session: { ...session, timeline: past.timeline, playheadTime: () => at },
+  };
+  const { greyed } = then;
+  const time = view.time && { ...view.time, connection: past.connection(view) };
+  return { ...then, isLastKnown: greyed || lastConfirmation({ ...then, time }, at) !== undefined };
 }

@@ -4,7 +4,9 @@ import type { SavedRun, View } from "../../store/index.ts";
 import { timeText } from "../time.text.ts";
 import type { MenuItem } from "../../parts/menu/MenuList.tsx";
 import { usePage, useView } from "../../parts/page/index.ts";
-import { OneTimeButton } from "./OneTimeButton.tsx";
+import { useRef } from "react";
+import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
+import { Button } from "../../parts/controls/index.ts";
 
 export function ForkButtons() {
   const { view } = usePage();
@@ -59,4 +61,34 @@ const useLastSavedRun = (): SavedRun | undefined =>
 function replacedRun({ forkedAt, until, actionCount }: SavedRun) {
   const dropped = forkedAt === undefined ? duration(until) : since(forkedAt, until);
   return { dropped, forkedAt, actions: actionCount };
+}
+
+interface OneTimeButtonProps {
+  readonly className?: string;
+  readonly title?: string;
+  readonly onClick: () => void;
+  readonly children: string;
+}
+
+/**
+ * A button that disappears when pressed, and passes the focus on. Its text is its key, so that the
+ * button that replaces it does not inherit the focus.
+ */
+export function OneTimeButton(props: OneTimeButtonProps) {
+  return <KeyedButton key={props.children} {...props} />;
+}
+
+function KeyedButton(props: OneTimeButtonProps) {
+  const own = useRef<HTMLButtonElement>(null);
+  usePassFocusOn(own);
+  return (
+    <Button
+      ref={own}
+      className={props.className ?? "button"}
+      title={props.title}
+      onClick={props.onClick}
+    >
+      {props.children}
+    </Button>
+  );
 }

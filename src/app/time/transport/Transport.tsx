@@ -1,69 +1,79 @@
-/** The row of controls that move through time. What has no room in it is in its menu. */
-import { useRef } from "react";
-import type { TapeStage } from "../tape/canvas/index.ts";
+/**
+ * The row of controls that move through time, for the page's source and for two recordings side by
+ * side. Controls that don't fit in the row are in its menu.
+ */
+import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react";
+import { shortcutOf } from "../../keys/key-table.ts";
+import { TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { Button, Icon } from "../../parts/controls/index.ts";
+import { MenuButton } from "../../parts/menu/MenuButton.tsx";
+import type { MenuGroup, MenuItem } from "../../parts/menu/MenuList.tsx";
+import { useView } from "../../parts/page/index.ts";
 import { timeText } from "../time.text.ts";
-import { NowChip } from "../../incidents/alarms/index.ts";
-import { RecordButton } from "../../capture/buttons/index.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { SpeedMenu } from "./SpeedMenu.tsx";
+import { SpeedMenu, type SpeedProps, speedGroups } from "./SpeedMenu.tsx";
 import type { TimeControls } from "./time-controls.ts";
 import { TransportButtons } from "./TransportButtons.tsx";
-import { Clock, Distance } from "./Clock.tsx";
-import { ForkButtons, ForkNotice } from "./Forks.tsx";
-import { MoreMenu } from "./MoreMenu.tsx";
-import { OneTimeButton } from "./OneTimeButton.tsx";
-import { useRoom } from "./use-room.ts";
 
 /** A simulation can't run faster. */
 const MOST_SIMULATED = 100;
+/** The row's width from which each control fits. In rem, so that larger text needs a wider page. */
+const LEAST_WIDTH = { messageSteps: 44, record: 54, speed: 62, loop: 68, mark: 75 } as const;
 
-export interface TransportProps {
-  readonly controls: TimeControls;
-  readonly tape: TapeStage | undefined;
+export type FittingControls = Readonly<Record<keyof typeof LEAST_WIDTH, boolean>>;
+
+/** What the page's source adds to the menu. */
+export interface SourceMenu {
+  /** Its controls that don't fit in the row. */
+  readonly overflow: readonly MenuItem[];
+  readonly tape: readonly MenuItem[];
+  readonly source: readonly MenuItem[];
 }
 
-export function Transport({ controls, tape }: TransportProps) {
-  const row = useRef<HTMLDivElement>(null);
-  const room = useRoom(row);
+interface TransportProps {
+  readonly ref: RefObject<HTMLDivElement | null>;
+  readonly room: FittingControls;
+  readonly controls: TimeControls;
+  /** Between the buttons that play and the tools. */
+  readonly children: ReactNode;
+  /** Before the menu's button. */
+  readonly tools?: ReactNode;
+  readonly menu?: () => SourceMenu;
+}
+
+export function Transport({ ref, room, controls, children, tools, menu }: TransportProps) {
   const time = useView((view) => view.time);
   const simulation = useView((view) => view.simulation);
-  const type = useView((view) => view.session?.name.type);
   const isLiveSimulation = time === undefined && simulation !== undefined;
-  const isPlaying = isLiveSimulation ? simulation.playing : time === undefined || time.playing;
   const speed = {
     time: controls,
-    speed: time?.speed ?? simulation?.speed ?? 1,
+    speed: (time ?? simulation)?.speed ?? 1,
     most: isLiveSimulation ? MOST_SIMULATED : undefined,
     title: isLiveSimulation ? timeText.simulationSpeed : undefined,
   };
   const isLooping = time?.loop !== undefined;
-  const hasStretch = useView((view) => view.stretch !== undefined);
-  const toggleLoop = (): void => {
-    if (hasStretch && !isLooping) tape?.run({ type: "stretch", act: "loop" });
-    else controls.toggleLoop();
+  const groups = (): readonly MenuGroup[] => {
+    const { overflow = [], tape = [], source = [] } = menu?.() ?? {};
+    const rewind = {
+      id: "rewind",
+      label: timeText.rewind,
+      keys: shortcutOf(TIME_KEYS, "rewind"),
+      isChecked: speed.speed < 0,
+      onChoose: () => controls.rewind(),
+    };
+    return [[...overflowItems(room, speed, isLooping), ...overflow], [rewind, ...tape], source]
+      .filter((items) => items.length > 0)
+      .map((items) => ({ items }));
   };
   return (
-    <div ref={row} className="transport">
+    <div ref={ref} className="transport">
       <TransportButtons
         time={controls}
-        isPlaying={isPlaying}
+        isPlaying={(time ?? simulation)?.playing ?? true}
         isLiveSimulation={isLiveSimulation}
         isNewest={time === undefined}
         hasMessageSteps={room.messageSteps}
       />
-      <div className="time-where line">
-        <Clock />
-        <Distance />
-        {type === "simulation" && <ForkNotice />}
-      </div>
-      <div className="time-back line">
-        {time !== undefined && type !== "recording" && <GoLive isLive={type === "live"} />}
-        {type === "simulation" && room.record && <ForkButtons />}
-      </div>
-      <div className="time-chip">
-        <NowChip />
-      </div>
+      {children}
       <div className="transport-tools line">
         {room.speed && <SpeedMenu {...speed} />}
         {room.loop && (
@@ -71,31 +81,69 @@ export function Transport({ controls, tape }: TransportProps) {
             className="button quiet"
             title={timeText.loopHint}
             aria-pressed={isLooping}
-            onClick={toggleLoop}
+            onClick={() => controls.toggleLoop()}
           >
             {timeText.loop}
           </Button>
         )}
         {room.mark && (
-          <Button className="button quiet" onClick={() => tape?.run({ type: "mark" })}>
+          <Button className="button quiet" onClick={() => controls.mark()}>
             {timeText.mark}
           </Button>
         )}
-        {/* It also watches over a recording that runs, and so is always there. */}
-        <span hidden={!room.record}>
-          <RecordButton />
-        </span>
-        <MoreMenu {...{ controls, tape, room, speed, isLooping, toggleLoop }} />
+        {tools}
+        <MenuButton
+          className="icon-button"
+          name={timeText.more}
+          title={timeText.more}
+          groups={groups}
+        >
+          <Icon name="more" />
+        </MenuButton>
       </div>
     </div>
   );
 }
 
-function GoLive({ isLive }: { isLive: boolean }) {
-  const actions = useActions();
-  return (
-    <OneTimeButton className="button go-live" onClick={() => actions.goLive()}>
-      {isLive ? timeText.goLive : timeText.toPresent}
-    </OneTimeButton>
-  );
+function overflowItems(room: FittingControls, speed: SpeedProps, isLooping: boolean): MenuItem[] {
+  const { time: controls } = speed;
+  const step = (action: "previousMessage" | "nextMessage", by: 1 | -1): MenuItem => ({
+    id: action,
+    label: timeText[action],
+    keys: shortcutOf(TIME_KEYS, action),
+    onChoose: () => controls.step(by, "message"),
+  });
+  const items: MenuItem[] = [];
+  if (!room.messageSteps) items.push(step("previousMessage", -1), step("nextMessage", 1));
+  if (!room.speed) {
+    const label = `${timeText.speed} ${timeText.speedValue(speed.speed)}`;
+    items.push({ id: "speed", label, submenu: speedGroups(speed) });
+  }
+  if (!room.loop) {
+    const onChoose = (): void => controls.toggleLoop();
+    items.push({ id: "loop", label: timeText.loop, isChecked: isLooping, onChoose });
+  }
+  if (!room.mark) items.push({ id: "mark", label: timeText.mark, onChoose: () => controls.mark() });
+  return items;
+}
+
+/** Measures the transport's row, and says which controls fit in it. */
+export function useRoom(row: RefObject<HTMLElement | null>): FittingControls {
+  /** How many controls fit. */
+  const [count, setCount] = useState(0);
+  useLayoutEffect(() => {
+    const element = row.current;
+    if (element === null) return undefined;
+    const measure = (): void => {
+      const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+      const width = element.clientWidth / rem;
+      setCount(Object.values(LEAST_WIDTH).filter((least) => width >= least).length);
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [row]);
+  const entries = Object.keys(LEAST_WIDTH).map((name, place) => [name, place < count]);
+  return Object.fromEntries(entries) as FittingControls;
 }

@@ -1,14 +1,10 @@
 /** Moves through time: the commands of the transport's buttons and keys. */
+import { useMemo } from "react";
 import { type Instant, clamp, instant } from "../../../core/base/index.ts";
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
-import type {
-  TimeMarker,
-  Playhead,
-  PlaybackControls,
-  SimulationPlayback,
-  TimeView,
-} from "../../store/index.ts";
-import type { Enqueue } from "./command-queue.ts";
+import { usePage } from "../../parts/page/index.ts";
+import type { Actions, Playhead, View, ViewStore } from "../../store/index.ts";
+import { type Enqueue, createCommandQueue } from "./command-queue.ts";
 import { speedAfter } from "./speed-scale.ts";
 
 export interface TimeControls {
@@ -29,38 +25,39 @@ export interface TimeControls {
   toggleLoop(): void;
 }
 
-/** The page's source, or two recordings on one clock. */
-export interface TimeSource {
-  playheadTime(): number;
-  /** Undefined while live. */
-  playback(): Pick<TimeView, "playing" | "speed" | "loop"> | undefined;
-  /** From the beginning of the history to the newest instant. */
-  range(): { readonly from: number; readonly to: number };
-  /** In order of time. */
-  markers(): readonly Pick<TimeMarker, "at">[];
-  mark(): void;
-  /** Undefined while live. */
-  playhead(): Playhead | undefined;
-  /** Leaves the live view; undefined where no source is open. */
-  openPlayhead(): Promise<Playhead | undefined>;
-  /** The simulation while it is live: its own clock can be controlled. */
-  liveSimulation(): LiveSimulation | undefined;
-}
-
-interface LiveSimulation extends Pick<SimulationPlayback, "playing" | "speed"> {
-  readonly controls: Pick<PlaybackControls, "play" | "pause" | "step" | "setSpeed">;
-}
-
 /** The controls as functions that may answer with a promise, for the queue to wait for. */
 type Commands = {
   readonly [Name in keyof TimeControls]: (...args: Parameters<TimeControls[Name]>) => unknown;
 };
 
+/** Runs `action` at once if there is a playhead, or else as soon as one has been opened. */
+type MovePlayhead = (action: (playhead: Playhead) => void) => Promise<void> | undefined;
+
 const LOOP_MS = 5_000;
+const OWN_MARKERS_LIMIT = 100;
+
+export function useTimeControls(): { readonly controls: TimeControls; readonly enqueue: Enqueue } {
+  const { view, actions } = usePage();
+  return useMemo(() => {
+    const enqueue = createCommandQueue(view);
+    return { controls: createTimeControls(view, actions, enqueue), enqueue };
+  }, [view, actions]);
+}
 
 /** Every command goes through `enqueue`. */
-export function createTimeControls(source: TimeSource, enqueue: Enqueue): TimeControls {
-  const commands: Commands = { ...playCommands(source), ...seekCommands(source) };
+export function createTimeControls(
+  view: ViewStore,
+  actions: Pick<Actions, "openPlayhead">,
+  enqueue: Enqueue,
+): TimeControls {
+  const move: MovePlayhead = (action) => {
+    const playhead = view.getState().session?.playhead;
+    if (playhead === undefined)
+      return actions.openPlayhead().then((opened) => opened && action(opened));
+    action(playhead);
+    return undefined;
+  };
+  const commands: Commands = { ...playCommands(view, move), ...seekCommands(view, move) };
   const queued = Object.entries<(...args: never[]) => unknown>(commands).map(([name, run]) => [
     name,
     (...args: never[]) => enqueue(() => run(...args)),
@@ -68,53 +65,40 @@ export function createTimeControls(source: TimeSource, enqueue: Enqueue): TimeCo
   return Object.fromEntries(queued) as TimeControls;
 }
 
-/** Runs `move` at once where there is a playhead, else as soon as there is one. */
-const playheadMover =
-  (source: TimeSource) =>
-  (move: (playhead: Playhead) => void): Promise<void> | undefined => {
-    const playhead = source.playhead();
-    if (playhead === undefined)
-      return source.openPlayhead().then((opened) => opened && move(opened));
-    move(playhead);
-    return undefined;
-  };
-
-function playCommands(source: TimeSource) {
-  const move = playheadMover(source);
+function playCommands(view: ViewStore, move: MovePlayhead) {
   const replay = (speed: number) =>
     move((playhead) => {
       playhead.setSpeed(speed);
       playhead.play();
     });
   const setSpeed = (speed: number) => {
-    const simulation = source.liveSimulation();
-    return simulation === undefined ? replay(speed) : simulation.controls.setSpeed(speed);
+    const simulator = liveControls(view.getState());
+    return simulator === undefined ? replay(speed) : simulator.setSpeed(speed);
   };
   return {
     setSpeed,
     toggle: () => {
-      const simulation = source.liveSimulation();
-      if (simulation !== undefined) {
-        const { controls } = simulation;
-        return simulation.playing ? controls.pause() : controls.play();
-      }
-      const isPlaying = source.playback()?.playing ?? true;
+      const state = view.getState();
+      const simulator = liveControls(state);
+      const isPlaying = (state.time ?? state.simulation)?.playing ?? true;
+      if (simulator !== undefined) return isPlaying ? simulator.pause() : simulator.play();
       return move((playhead) => (isPlaying ? playhead.pause() : playhead.play()));
     },
     rewind: () => {
-      const { playing = true, speed = 1 } = source.playback() ?? {};
+      const { playing = true, speed = 1 } = view.getState().time ?? {};
       return replay(playing ? -speed : -Math.abs(speed));
     },
     changeSpeed: (steps: number) => {
-      const speed = source.playback()?.speed ?? source.liveSimulation()?.speed ?? 1;
+      const { time, simulation } = view.getState();
+      const speed = (time ?? simulation)?.speed ?? 1;
       return setSpeed(Math.sign(speed) * speedAfter(Math.abs(speed), steps));
     },
     toggleLoop: () => {
-      if (source.playback()?.loop !== undefined)
-        return move((playhead) => playhead.setLoop(undefined));
-      const at = source.playheadTime();
-      const from = within(source, at - LOOP_MS);
-      const to = within(source, Math.max(at, from + LOOP_MS));
+      const state = view.getState();
+      if (state.time?.loop !== undefined) return move((playhead) => playhead.setLoop(undefined));
+      const at = playheadTime(state);
+      const from = within(state, at - LOOP_MS);
+      const to = within(state, Math.max(at, from + LOOP_MS));
       if (from === to) return undefined;
       return move((playhead) => {
         playhead.setLoop({ from, to });
@@ -124,37 +108,60 @@ function playCommands(source: TimeSource) {
   };
 }
 
-function seekCommands(source: TimeSource) {
-  const move = playheadMover(source);
+function seekCommands(view: ViewStore, move: MovePlayhead) {
   const seek = (at: number) => {
-    const target = within(source, at);
+    const target = within(view.getState(), at);
     return move((playhead) => playhead.seek(target));
   };
   return {
     step: (by: 1 | -1, to: StepUnit) => {
-      const simulation = by > 0 && to === "message" ? source.liveSimulation() : undefined;
-      if (simulation !== undefined) return simulation.controls.step();
+      const simulator = by > 0 && to === "message" ? liveControls(view.getState()) : undefined;
+      if (simulator !== undefined) return simulator.step();
       return move((playhead) => void playhead.step(by, to));
     },
-    skip: (milliseconds: number) => seek(source.playheadTime() + milliseconds),
+    skip: (milliseconds: number) => seek(playheadTime(view.getState()) + milliseconds),
     seekFraction: (part: number) => {
-      const { from, to } = source.range();
+      const { from, to } = rangeOf(view.getState());
       return seek(from + (to - from) * part);
     },
-    goLive: () => source.playhead()?.goLive(),
+    goLive: () => view.getState().session?.playhead?.goLive(),
     toMarker: (by: 1 | -1) => {
-      const now = source.playheadTime();
-      const markers = source.markers();
+      const now = playheadTime(view.getState());
+      const { markers } = view.getState();
       const marker =
         by > 0 ? markers.find(({ at }) => at > now) : markers.findLast(({ at }) => at < now);
       return marker && move((playhead) => playhead.seek(marker.at));
     },
-    mark: () => source.mark(),
+    mark: () => addMarker(view),
   };
 }
 
+/** A marker is named by its number, and an instant has only one of the viewer's own. */
+function addMarker(view: ViewStore): void {
+  const { session, markers } = view.getState();
+  const own = markers.filter(({ recording }) => recording === undefined);
+  if (session === undefined || own.length >= OWN_MARKERS_LIMIT) return;
+  const marker = { at: session.playheadTime(), name: `${own.length + 1}` };
+  if (own.some(({ at }) => at === marker.at)) return;
+  view.setState({ markers: [...markers, marker].toSorted((a, b) => a.at - b.at) });
+}
+
+/** While a simulation is live, the transport controls its own clock instead of a playhead. */
+function liveControls({ session, simulation, time }: View) {
+  return simulation !== undefined && time === undefined ? session?.controls : undefined;
+}
+
+function playheadTime({ session }: View): number {
+  return session?.playheadTime() ?? 0;
+}
+
+/** From the beginning of the history to the newest instant. */
+function rangeOf({ session, time }: View) {
+  return { from: time?.from ?? session?.fullTimeline.from ?? 0, to: session?.liveTime() ?? 0 };
+}
+
 /** The nearest instant that the source has. */
-function within(source: TimeSource, at: number): Instant {
-  const { from, to } = source.range();
+function within(state: View, at: number): Instant {
+  const { from, to } = rangeOf(state);
   return instant(clamp(at, from, Math.max(from, to)));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { DivergenceFinder } from "./divergence-finder.ts";
+import { DivergenceFinder } from "./divergence-navigator.ts";
 import {
   FakeScheduler,
   NOON,

@@ -1,0 +1,146 @@
+/** The transport of the page's source: with its clock, the way back to live, and its menu items. */
+import { useRef } from "react";
+import { RecordButton } from "../../capture/buttons/index.ts";
+import { captureText } from "../../capture/capture.text.ts";
+import { captureOf } from "../../capture/recorder/index.ts";
+import { NowChip } from "../../incidents/alarms/index.ts";
+import { shortcutOf } from "../../keys/key-table.ts";
+import { TAPE_KEYS } from "../../keys/lazy-keys.ts";
+import type { MenuItem } from "../../parts/menu/MenuList.tsx";
+import { usePage, useView } from "../../parts/page/index.ts";
+import type { Actions, ViewStore, Session } from "../../store/index.ts";
+import type { TapeStage } from "../tape/canvas/index.ts";
+import { togglePlots, usePlots } from "../tape/use-plots.ts";
+import { tapeText, timeText } from "../time.text.ts";
+import { Clock, Distance } from "./Clock.tsx";
+import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";
+import type { TimeControls } from "./time-controls.ts";
+import { type SourceMenu, Transport, useRoom } from "./Transport.tsx";
+import { type Duration, duration } from "../../../core/base/index.ts";
+import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "../../../core/stream/timeline/index.ts";
+import { writeStored } from "../../browser/index.ts";
+
+export function SourceTransport(props: { controls: TimeControls; tape: TapeStage | undefined }) {
+  const { controls, tape } = props;
+  const { view, actions } = usePage();
+  const row = useRef<HTMLDivElement>(null);
+  const room = useRoom(row);
+  const isPast = useView(({ time }) => time !== undefined);
+  const type = useView(({ session }) => session?.name.type);
+  const hasPlots = usePlots();
+  // The tape asks for a new marker's name, and repeats the stretch that is marked on it.
+  const mark = (): void => tape?.run({ type: "mark" });
+  const toggleLoop = (): void => {
+    const { stretch, time } = view.getState();
+    if (stretch === undefined || time?.loop !== undefined) controls.toggleLoop();
+    else tape?.run({ type: "stretch", act: "loop" });
+  };
+  const menu = (): SourceMenu => ({
+    overflow: room.record ? [] : [...forkItems(view.getState()), ...recordItems(view)],
+    tape: [
+      {
+        id: "all",
+        label: tapeText.showAll,
+        keys: shortcutOf(TAPE_KEYS, "showAll"),
+        onChoose: () => tape?.run({ type: "all" }),
+      },
+      { id: "plots", label: tapeText.plots, isChecked: hasPlots, onChoose: togglePlots },
+    ],
+    source: sourceItems(view, actions),
+  });
+  // The button also watches over a running recording, so it is hidden rather than removed.
+  const record = (
+    <span hidden={!room.record}>
+      <RecordButton />
+    </span>
+  );
+  return (
+    <Transport
+      ref={row}
+      room={room}
+      controls={{ ...controls, mark, toggleLoop }}
+      tools={record}
+      menu={menu}
+    >
+      <div className="time-where line">
+        <Clock />
+        <Distance />
+        {type === "simulation" && <ForkNotice />}
+      </div>
+      <div className="time-back line">
+        {isPast && type !== "recording" && (
+          <OneTimeButton className="button go-live" onClick={() => actions.goLive()}>
+            {type === "live" ? timeText.goLive : timeText.toPresent}
+          </OneTimeButton>
+        )}
+        {type === "simulation" && room.record && <ForkButtons />}
+      </div>
+      <div className="time-chip">
+        <NowChip />
+      </div>
+    </Transport>
+  );
+}
+
+function recordItems(view: ViewStore): readonly MenuItem[] {
+  if (view.getState().session?.name.type !== "live") return [];
+  const capture = captureOf(view);
+  const isRecording = capture.state.getState().recorder !== undefined;
+  const label = isRecording ? captureText.stopHint : captureText.record;
+  return [
+    { id: "record", label, onChoose: () => void (isRecording ? capture.stop() : capture.record()) },
+  ];
+}
+
+function sourceItems(view: ViewStore, actions: Actions): readonly MenuItem[] {
+  const { session, simulation } = view.getState();
+  if (session === undefined) return [];
+  if (simulation === undefined) return [historyItem(session)];
+  const onChoose = (): void => void actions.restartSimulation();
+  return [{ id: "restart", label: timeText.restart, onChoose }, historyItem(session)];
+}
+
+/** In messages; each stands for `MEMORY_PER_RECORD`. */
+const CAPACITIES = [65_536, 262_144, 1_048_576, DEFAULT_CAPACITY, 4_194_304] as const;
+/** Over less time a rate would mean nothing. */
+const SHORTEST_RATE_MS = 10_000;
+
+/** Lets the viewer choose how many messages the page keeps. */
+function historyItem(session: Session): MenuItem {
+  const { fullTimeline, journal } = session;
+  const { capacity } = fullTimeline;
+  const choose = (records: number) => (): void => {
+    fullTimeline.setCapacity(records);
+    journal.enforceLimit();
+    writeStored("memory", String(records));
+  };
+  const choices = [...new Set([...CAPACITIES, capacity])].toSorted((a, b) => a - b);
+  return {
+    id: "history",
+    label: `${timeText.history}: ${timeText.memory(capacity * MEMORY_PER_RECORD)}`,
+    hint: timeText.historyHint,
+    submenu: [
+      {
+        title: timeText.historyHint,
+        items: choices.map((records) => ({
+          id: String(records),
+          label: timeText.historyLimit(
+            records,
+            records * MEMORY_PER_RECORD,
+            timeToFill(session, records),
+          ),
+          isChecked: records === capacity,
+          onChoose: choose(records),
+        })),
+      },
+    ],
+  };
+}
+
+/** At the average rate of what is kept. */
+function timeToFill(session: Session, records: number): Duration | undefined {
+  const { first, next, from } = session.fullTimeline;
+  const passed = session.liveTime() - from;
+  if (passed < SHORTEST_RATE_MS || next - first < 2) return undefined;
+  return duration((records / (next - first)) * passed);
+}
