@@ -3,10 +3,9 @@
  * comparison; the page connects to those of a link only after the viewer has agreed.
  */
 import { createStore } from "zustand/vanilla";
-import { type Result, ok } from "../../../core/base/index.ts";
+import { type Result, fail, ok } from "../../../core/base/index.ts";
 import { readAddress, updateAddress } from "../../browser/index.ts";
-import { OTHER_EXPORTERS_LIMIT, withExporter } from "./other-exporters.ts";
-import { withoutToken } from "../../sources/index.ts";
+import { parseExporter, withoutToken } from "../../sources/index.ts";
 
 export interface ExporterChoice {
   /** May contain a token. */
@@ -19,6 +18,7 @@ export interface ExporterChoice {
 
 /** A link may hold anything, of any length. */
 const MAX_LENGTH = 4_000;
+const OTHER_EXPORTERS_LIMIT = 8;
 
 export const exporterChoice = createStore<ExporterChoice>()(() => ({
   urls: [],
@@ -60,4 +60,19 @@ export function removeExporter(url: string): void {
 export function setExporters(urls: readonly string[]): void {
   exporterChoice.setState({ urls, requested: [] });
   updateAddress({ compare: urls.map(withoutToken).join(",") || undefined });
+}
+
+function withExporter(
+  urls: readonly string[],
+  text: string,
+  mainUrl: string,
+): Result<readonly string[], string> {
+  const parsed = parseExporter(text);
+  if (!parsed.ok) return parsed;
+  const url = parsed.value;
+  if (url === mainUrl) return fail("That is the exporter that is shown: name another one.");
+  if (urls.includes(url)) return fail("That exporter is compared with already.");
+  if (urls.length >= OTHER_EXPORTERS_LIMIT)
+    return fail(`No more than ${OTHER_EXPORTERS_LIMIT} others can be compared.`);
+  return ok([...urls, url]);
 }

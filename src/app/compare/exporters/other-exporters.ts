@@ -1,9 +1,16 @@
 /** Connects to further exporters of the same cluster, to compare what they report. */
-import { type Result, fail, ok } from "../../../core/base/index.ts";
-import { type BrowserEnvironment, parseExporter } from "../../sources/index.ts";
-import { OtherExporter } from "./other-exporter.ts";
-
-export const OTHER_EXPORTERS_LIMIT = 8;
+import {
+  type BrowserEnvironment,
+  type OpenSource,
+  type Sink,
+  type SourceStatus,
+  liveSource,
+} from "../../sources/index.ts";
+import { type Instant, fail } from "../../../core/base/index.ts";
+import { Observer } from "../../../core/stream/observer/index.ts";
+import type { Cluster } from "../../../core/stream/cluster/index.ts";
+import { type Frame, type Refusal, FrameDecoder } from "../../../core/stream/protocol/index.ts";
+import { type Connection, describeConnection } from "../../store/index.ts";
 
 export class OtherExporters {
   readonly #environment: BrowserEnvironment;
@@ -34,17 +41,62 @@ export class OtherExporters {
   }
 }
 
-export function withExporter(
-  urls: readonly string[],
-  text: string,
-  mainUrl: string,
-): Result<readonly string[], string> {
-  const parsed = parseExporter(text);
-  if (!parsed.ok) return parsed;
-  const url = parsed.value;
-  if (url === mainUrl) return fail("That is the exporter that is shown: name another one.");
-  if (urls.includes(url)) return fail("That exporter is compared with already.");
-  if (urls.length >= OTHER_EXPORTERS_LIMIT)
-    return fail(`No more than ${OTHER_EXPORTERS_LIMIT} others can be compared.`);
-  return ok([...urls, url]);
+/** One of them: its connection, and the cluster as it reports it. */
+export class OtherExporter implements Sink {
+  /** May have a secret token: never display it. */
+  readonly url: string;
+  readonly #decoder = new FrameDecoder();
+  readonly #observer = new Observer<SourceStatus>();
+  readonly #source: OpenSource;
+
+  constructor(url: string, environment: BrowserEnvironment) {
+    this.url = url;
+    this.#source = liveSource(url, environment).open(this);
+  }
+
+  onFrame({ at, wire }: Frame): void {
+    const known = this.#decoder.decode(wire);
+    const observer = this.#observer;
+    observer.onFrame(at, wire.length);
+    for (const decoded of known) observer.apply(decoded, at);
+    if (known.some(({ ok }) => ok)) observer.onMessage(at);
+  }
+
+  onRefusal(at: Instant, refusal: Refusal, bytes: number): void {
+    this.#observer.onFrame(at, bytes);
+    this.#observer.apply(fail(refusal), at);
+  }
+
+  onStatus(next: SourceStatus): void {
+    this.#observer.setStatus(next);
+  }
+
+  onCut(): void {
+    // Only a simulation goes back in time.
+  }
+
+  get cluster(): Cluster {
+    return this.#observer.cluster;
+  }
+
+  get lastFrameAt(): Instant | undefined {
+    return this.#observer.lastFrameAt;
+  }
+
+  now(): Instant {
+    return this.#source.now();
+  }
+
+  connection(): Connection {
+    const { status, lastFrameAt, openedAt, lastMessageAt, pace, tally } = this.#observer;
+    const name = { type: "live", url: this.url } as const;
+    const facts = { status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
+    const now = this.now();
+    const counts = tally.counts(now, this.cluster.nodes.values());
+    return describeConnection({ ...facts, session: { name }, counts }, now);
+  }
+
+  close(): void {
+    this.#source.close();
+  }
 }

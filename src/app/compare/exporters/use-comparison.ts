@@ -8,8 +8,7 @@ import {
   compareClusters,
   hasCommonNodes,
 } from "../../../core/history/compare/index.ts";
-import type { OtherExporter } from "./other-exporter.ts";
-import { OtherExporters } from "./other-exporters.ts";
+import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
 import { browserEnvironment } from "../../sources/index.ts";
 import { type Connection, type View, connectionOf } from "../../store/index.ts";
 import { usePage } from "../../parts/page/index.ts";

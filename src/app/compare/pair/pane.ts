@@ -23,7 +23,7 @@ import {
 } from "../../store/index.ts";
 import { PlayheadState } from "../../time/playback/index.ts";
 
-/** Half of a recording's resolution: makes up for rounding when an instant is shifted. */
+/** Half of a recording's resolution: compensates for rounding when an instant is shifted. */
 const GRAIN_MS = 0.000_5;
 
 export class Pane {
@@ -77,7 +77,7 @@ export class Pane {
     };
   }
 
-  /** Its log, for a comparison of the whole recordings. */
+  /** Its journal, for comparing the recordings as a whole. */
   get received(): ComparedRecording<SourceStatus> {
     return { journal: this.#live.journal, from: this.from, to: this.to };
   }

@@ -1,6 +1,6 @@
 /**
- * The row below the diagram: the selected message, else what is in view, and what is wrong with the
- * search. The canvas keeps its size.
+ * The row below the diagram. It shows the selected message, or else what is in view and any error
+ * in the search. Its height is fixed, so that the canvas keeps its size.
  */
 import { useStore } from "zustand";
 import { quoted } from "../../../core/picture/diagram/index.ts";
@@ -19,7 +19,7 @@ interface DiagramFootProps {
   /** The element of the full legend, and whether it is open. */
   readonly legend: { readonly id: string; readonly isOpen: boolean };
   readonly onLegend: () => void;
-  /** Only the picture is wanted, and what was selected in it. */
+  /** Only the picture and the selected message are shown. */
   readonly isBare: boolean;
 }
 

@@ -53,7 +53,7 @@ export function DiagramView() {
   );
 }
 
-/** `isBare`: only the picture is wanted. */
+/** `isBare`: only the picture is shown. */
 function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: boolean }) {
   const [isLegendOpen, setLegendOpen] = useState(false);
   const legend = useId();
@@ -76,7 +76,7 @@ function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: bo
   );
 }
 
-/** Passes a valid search on to the diagram, and answers what is wrong with an invalid one. */
+/** Passes a valid search on to the diagram, and returns the error of an invalid one. */
 function useProblem(diagram: MountedDiagram): string | undefined {
   const text = useDiagramSettings((settings) => settings.searchText);
   const orientation = useDiagramSettings((settings) => settings.orientation);

@@ -8,10 +8,10 @@ export interface DiagramFile {
   readonly file: Blob;
 }
 
-/** Answers undefined while no source is open; rejects without memory for so large a PNG. */
+/** Gives undefined while no source is open; rejects if the PNG is too large for the memory. */
 export type DiagramSaver = (format: DiagramFormat) => Promise<DiagramFile | undefined>;
 
-/** `file` is undefined while no diagram is on the page. */
+/** `save` is undefined while no diagram is on the page. */
 export const diagramSaver = createStore<{ readonly save: DiagramSaver | undefined }>()(() => ({
   save: undefined,
 }));

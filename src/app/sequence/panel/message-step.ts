@@ -2,7 +2,7 @@
 import type { EventMatcher } from "../../../core/picture/diagram/index.ts";
 import { NO_EDGE, RECORD, type Timeline } from "../../../core/stream/timeline/index.ts";
 
-/** `from` is not looked at; `node`: only what it sent or received. */
+/** `from` itself is skipped. With a `node`, only messages that it sent or received count. */
 export function nextEvent(
   timeline: Timeline,
   matcher: EventMatcher,

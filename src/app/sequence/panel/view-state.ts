@@ -58,7 +58,7 @@ export function createDiagramViewStore() {
   }));
 }
 
-/** Stores what was painted. Answers whether a changed count waits for `COUNT_EVERY_MS`. */
+/** Stores what was painted. Returns whether a changed count is waiting for `COUNT_EVERY_MS`. */
 export function viewStateUpdater(store: ReturnType<typeof createDiagramViewStore>) {
   let countedAt = -Infinity;
   return (

@@ -34,7 +34,7 @@ export class PlayheadState {
     this.#before = new PastObserver(live.journal);
   }
 
-  /** The oldest instant of which everything is known. */
+  /** The oldest instant that both the timeline and the journal still have. */
   get from(): Instant {
     return instant(Math.max(this.#live.fullTimeline.from, this.#past.from));
   }

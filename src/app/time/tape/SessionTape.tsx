@@ -9,13 +9,12 @@ import { tapeText } from "../time.text.ts";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { Button, IconButton } from "../../parts/controls/index.ts";
 import { ReadingLine } from "../../parts/reading/ReadingLine.tsx";
-import { LoadingProgress } from "./LoadingProgress.tsx";
-import { StretchGrips } from "./StretchGrips.tsx";
-import { StretchTools } from "./StretchTools.tsx";
+import { StretchGrips, StretchTools } from "./StretchTools.tsx";
 import { TapePlots } from "./tape-plots.ts";
 import { tapeSourceOf } from "./tape-source.ts";
 import { usePlots } from "./use-plots.ts";
 import { type MountedTapeProps, useTapeStage } from "./use-tape-stage.ts";
+import { LoadingBar } from "../../files/drop/index.ts";
 
 export function SessionTape(props: Pick<MountedTapeProps, "enqueue" | "onStage">) {
   const { view } = usePage();
@@ -29,7 +28,7 @@ export function SessionTape(props: Pick<MountedTapeProps, "enqueue" | "onStage">
   return <MountedTape {...props} session={session} source={source} format={format} />;
 }
 
-/** A finger that drags moves the tape, and marks nothing. */
+/** Dragging with a finger pans the tape instead of marking a stretch. */
 const hasFinger = (): boolean => window.matchMedia("(pointer: coarse)").matches;
 
 function MountedTape({ format, ...props }: MountedTapeProps & { format: FormatInstant }) {
@@ -100,4 +99,10 @@ function ZoomButtons({ stage }: { stage: TapeStage }) {
       </Button>
     </div>
   );
+}
+
+/** How much of a recording is loaded, once its beginning is shown. */
+function LoadingProgress() {
+  const loading = useView((view) => view.loading);
+  return loading?.hasFirstPart === true ? <LoadingBar loading={loading} /> : null;
 }

@@ -1,11 +1,12 @@
-/** The buttons for the marked stretch and for the chosen marker. */
-import { useEffect, useRef } from "react";
-import type { TapeStage } from "./canvas/index.ts";
+/** The buttons and grips of the marked stretch, and the name of the chosen marker. */
+import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from "react";
+import type { TapeStage, StretchEnd, StretchInView } from "./canvas/index.ts";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { TAPE_KEYS } from "../../keys/lazy-keys.ts";
 import { tapeText } from "../time.text.ts";
 import { passFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { Button, IconButton } from "../../parts/controls/index.ts";
+import type { Instant } from "../../../core/base/index.ts";
 
 export function StretchTools({ stage }: { stage: TapeStage }) {
   const { stretch, markers, chosen, isNaming } = stage.state;
@@ -81,7 +82,7 @@ function MarkerName(props: { stage: TapeStage; name: string; isNew: boolean }) {
         data-own-keys
         onChange={(event) => stage.rename(event.target.value)}
         onKeyDown={(event) => {
-          // No letter of a name is an order to the player.
+          // Letters typed into a name must not control playback.
           event.stopPropagation();
           if (event.key === "Escape") settle();
         }}
@@ -95,5 +96,68 @@ function MarkerName(props: { stage: TapeStage; name: string; isNew: boolean }) {
         }}
       />
     </form>
+  );
+}
+
+/** An arrow key moves an end by this part of the window; with Shift ten times as far. */
+const MOVE = 1 / 200;
+const ARROWS: Readonly<Record<string, 1 | -1>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+};
+
+interface GripProps {
+  readonly stage: TapeStage;
+  readonly stretch: StretchInView;
+  readonly format: (at: Instant, decimals: 1) => string;
+}
+
+/** The ends of the marked stretch, which mouse, finger and keys can move. */
+export function StretchGrips(props: GripProps) {
+  return (
+    <>
+      <Grip end="begin" {...props} />
+      <Grip end="end" {...props} />
+    </>
+  );
+}
+
+function Grip({ end, stage, stretch, format }: GripProps & { end: StretchEnd }) {
+  /** The pointer's distance from the end, so that a press alone does not move it. */
+  const offset = useRef(0);
+  const x = end === "begin" ? stretch.x0 : stretch.x1;
+  const isHeld = (event: PointerEvent): boolean =>
+    event.currentTarget.hasPointerCapture(event.pointerId);
+  const press = (event: PointerEvent): void => {
+    event.currentTarget.setPointerCapture(event.pointerId);
+    offset.current = x - event.clientX;
+  };
+  const drag = (event: PointerEvent): void => {
+    if (!isHeld(event)) return;
+    stage.run({ type: "edge", end, at: stage.instantAt(event.clientX + offset.current) });
+  };
+  const move = (event: KeyboardEvent): void => {
+    const by = ARROWS[event.key];
+    if (by === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
+    stage.run({ type: "edge", end, parts: by * MOVE * (event.shiftKey ? 10 : 1) });
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div
+      className="stretch-grip"
+      role="slider"
+      tabIndex={0}
+      aria-label={tapeText.ends[end]}
+      aria-valuenow={Math.round(stretch[end])}
+      aria-valuetext={format(stretch[end] as Instant, 1)}
+      data-own-keys
+      style={{ left: x }}
+      onPointerDown={press}
+      onPointerMove={drag}
+      onKeyDown={move}
+    />
   );
 }

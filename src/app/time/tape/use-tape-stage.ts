@@ -69,7 +69,7 @@ function isSame(a: StretchInView | undefined, b: StretchInView | undefined): boo
   return a?.x0 === b?.x0 && a?.x1 === b?.x1 && a?.begin === b?.begin && a?.end === b?.end;
 }
 
-/** Another object when something is to be drawn in another way. */
+/** Returns a new object whenever the tape must be redrawn. */
 function useTapeProps(session: Session, source: TapeSource) {
   const { view } = usePage();
   const theme = useView((state) => state.theme);
@@ -90,7 +90,7 @@ function useTapeProps(session: Session, source: TapeSource) {
       loop: loop && { begin: loop.from, end: loop.to },
       incident,
       gaps,
-      // The tape reads these itself; they can also come from elsewhere.
+      // The tape reads these from the store, but must be told when others change them.
       markers,
       stretch,
     }),
@@ -98,7 +98,7 @@ function useTapeProps(session: Session, source: TapeSource) {
   );
 }
 
-/** Where the open logs have nothing of a member itself. */
+/** The periods for which a member's own log has no lines. */
 function laneGapsOf(logs: OpenedLogs): readonly NodeGap[] {
   return logGapsOf(logs).flatMap(({ member: uuid, parts }) =>
     parts.map((part) => ({ ...part, uuid })),

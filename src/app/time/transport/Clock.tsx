@@ -1,4 +1,4 @@
-/** The time shown, and how far it lies behind. A click changes to the time since the start. */
+/** The time shown, and how far behind it is. A click switches to the time since the start. */
 import { useRef } from "react";
 import { formatColumnAge } from "../../parts/format.text.ts";
 import { timeText } from "../time.text.ts";
@@ -6,7 +6,7 @@ import { type TimeFormat, type View, instantFormat } from "../../store/index.ts"
 import { MenuButton } from "../../parts/menu/MenuButton.tsx";
 import { useActions, useSampled, useView } from "../../parts/page/index.ts";
 
-/** Live, whole seconds are enough: finer ones would cost frames all day long. */
+/** Live, whole seconds are enough: decimals would cost frames all day long. */
 const LIVE_MS = 1_000;
 const PLAYING_MS = 100;
 /** The last two of three decimals are for screen readers and for copying. */
@@ -78,7 +78,7 @@ export function Clock() {
 const isLiveSource = ({ session, time }: View): boolean =>
   session?.name.type === "live" && time === undefined;
 
-/** “24 s behind”; of a recording, how much is left. */
+/** “24 s behind”; for a recording, how much is left. */
 export function Distance() {
   const type = useView((view) => view.session?.name.type ?? "live");
   const newMessages = useView((view) => view.time?.newMessages ?? 0);

@@ -10,7 +10,6 @@ import { MenuButton } from "../../parts/menu/MenuButton.tsx";
 import type { MenuGroup, MenuItem } from "../../parts/menu/MenuList.tsx";
 import { useView } from "../../parts/page/index.ts";
 import { timeText } from "../time.text.ts";
-import { SpeedMenu, type SpeedProps, speedGroups } from "./SpeedMenu.tsx";
 import type { TimeControls } from "./time-controls.ts";
 import { TransportButtons } from "./TransportButtons.tsx";
 
@@ -146,4 +145,59 @@ export function useRoom(row: RefObject<HTMLElement | null>): FittingControls {
   }, [row]);
   const entries = Object.keys(LEAST_WIDTH).map((name, place) => [name, place < count]);
   return Object.fromEntries(entries) as FittingControls;
+}
+
+const SPEEDS = [0.001, 0.01, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100, 1_000];
+
+interface SpeedProps {
+  readonly time: TimeControls;
+  /** Negative backwards. */
+  readonly speed: number;
+  /** The highest speed that is offered. */
+  readonly most?: number | undefined;
+  readonly title?: string | undefined;
+}
+
+function speedGroups({ time, speed, most = Infinity }: SpeedProps): readonly MenuGroup[] {
+  const now = Math.abs(speed);
+  const speeds = [...new Set([...SPEEDS, now])].filter((each) => each <= most);
+  return [
+    {
+      items: speeds
+        .toSorted((a, b) => a - b)
+        .map((each) => ({
+          id: String(each),
+          label: timeText.speedValue(each),
+          isChecked: each === now,
+          onChoose: () => time.setSpeed(speed < 0 ? -each : each),
+        })),
+    },
+    {
+      items: [
+        {
+          id: "backwards",
+          label: timeText.rewind,
+          keys: shortcutOf(TIME_KEYS, "rewind"),
+          isChecked: speed < 0,
+          onChoose: () => time.rewind(),
+        },
+      ],
+    },
+  ];
+}
+
+/** How fast time passes: from a thousandth to a thousand times, and backwards. */
+function SpeedMenu(props: SpeedProps) {
+  const value = timeText.speedValue(props.speed);
+  return (
+    <MenuButton
+      className="button quiet speed"
+      name={`${timeText.speed} ${value}`}
+      title={props.title ?? timeText.playbackSpeed}
+      groups={() => speedGroups(props)}
+    >
+      {timeText.speed} <span className="speed-value">{value}</span>
+      <Icon name="down" />
+    </MenuButton>
+  );
 }

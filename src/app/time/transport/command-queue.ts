@@ -1,5 +1,5 @@
 /**
- * Runs the commands of time in order. The code for the past is loaded on first use; commands given
+ * Runs the transport's commands in order. The playback code is loaded on first use; commands given
  * meanwhile wait for it, and act on the past instead of the live view.
  */
 import type { SourceName, ViewStore } from "../../store/index.ts";
@@ -12,7 +12,7 @@ export type Enqueue = (run: () => unknown) => void;
 const MAX_WAITING = 32;
 
 interface QueuedCommand {
-  /** Open when the command was given: for another source it is dropped. */
+  /** The source that was open then. The command is dropped if another one is opened. */
   readonly source: SourceName | undefined;
   readonly run: () => unknown;
 }

@@ -10,8 +10,8 @@ import type { TimeControls } from "./time-controls.ts";
 const SKIP_MS = 5_000;
 const FAR_SKIP_MS = 30_000;
 
-/** Where the focus is, as far as the keys of time work there. */
-export type FocusAreaOf = (target: HTMLElement) => "picture" | "controls" | undefined;
+/** The area that has the focus; undefined where these keys do not work. */
+type FocusAreaOf = (target: HTMLElement) => "picture" | "controls" | undefined;
 
 type TimeKeyActions<Table extends typeof TIME_KEYS | typeof SEEK_KEYS> = Readonly<
   Record<KeyAction<Table>, (time: TimeControls, key: string) => void>
@@ -43,7 +43,7 @@ const SEEK_ACTIONS: TimeKeyActions<typeof SEEK_KEYS> = {
 };
 
 /** Runs the action of another key, and answers whether there was one. */
-export type OnOtherKey = (event: KeyboardEvent) => boolean;
+type OnOtherKey = (event: KeyboardEvent) => boolean;
 const ignore: OnOtherKey = () => false;
 
 /** The functions must stay the same from render to render. */
@@ -66,7 +66,7 @@ export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ig
       event.stopPropagation();
     };
     const listening = new AbortController();
-    // Before the stage, where the space bar inspects a node; but after elements with own keys.
+    // Before the stage, where Space inspects a node, but after elements that handle keys.
     for (const capture of [true, false]) {
       const listener = (event: KeyboardEvent): void => {
         if (hasOwnKeys(event.target) !== capture) pressed(event);

@@ -1,8 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
-import { compareClusters, hasCommonNodes } from "./compare-clusters.ts";
-import { OngoingDifferences, SETTLING_MS } from "./ongoing-differences.ts";
+import {
+  compareClusters,
+  hasCommonNodes,
+  OngoingDifferences,
+  SETTLING_MS,
+} from "./compare-clusters.ts";
 
 type NodeStates = readonly (readonly [uuid: string, state: string])[];
 

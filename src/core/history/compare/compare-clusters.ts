@@ -1,5 +1,5 @@
-/** Shows where several exporters of one cluster disagree. None of them is right by itself. */
-import { compareNames } from "../../base/index.ts";
+/** Shows where several exporters of one cluster disagree. It does not decide which one is right. */
+import { type Instant, compareNames, since } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -11,7 +11,7 @@ import {
 
 /** One node's status and term, as an exporter reports them. */
 export interface ReportedStatus {
-  /** `missing`: the exporter describes its members, and the node is none. */
+  /** `missing`: the exporter lists its members, and the node is not among them. */
   readonly status: Exclude<NodeStatus, "unknown" | "ghost"> | "missing";
   readonly term?: number;
 }
@@ -26,7 +26,7 @@ export interface NodeComparison {
 }
 
 export interface ClusterComparison {
-  /** Sorted by name, as people count; limited. */
+  /** In natural order by name, up to the limit. */
   readonly nodes: readonly NodeComparison[];
   readonly omittedNodes: number;
   /** The names of the leaders, by exporter; undefined if it does not know who leads. */
@@ -108,4 +108,53 @@ function nameIn(nodes: ReadonlyMap<string, ClusterNode>, uuid: string): string {
 /** An exporter that reports nothing contradicts nobody. */
 function haveDifferences(words: readonly (string | number | undefined)[]): boolean {
   return new Set(words.filter((word) => word !== undefined)).size > 1;
+}
+
+/** A shorter difference is settling. */
+export const SETTLING_MS = 500;
+
+export interface Difference {
+  readonly lastedMs: number;
+  readonly isSettling: boolean;
+}
+
+const LEADERS = Symbol("who leads");
+
+/** Measures how long exporters have disagreed: a short difference may just be settling. */
+export class OngoingDifferences {
+  readonly #since = new Map<string | typeof LEADERS, Instant>();
+
+  /** Notes the current differences. `now` must not go backwards. */
+  update({ nodes, leadersDiffer }: ClusterComparison, now: Instant): void {
+    this.#note(LEADERS, leadersDiffer, now);
+    const uuids = new Set<string>();
+    for (const { uuid, differs } of nodes) {
+      uuids.add(uuid);
+      this.#note(uuid, differs, now);
+    }
+    for (const key of this.#since.keys()) {
+      if (key !== LEADERS && !uuids.has(key)) this.#since.delete(key);
+    }
+  }
+
+  /** The difference on that node; undefined if there is none. */
+  onNode(uuid: string, now: Instant): Difference | undefined {
+    return this.#of(uuid, now);
+  }
+
+  onLeaders(now: Instant): Difference | undefined {
+    return this.#of(LEADERS, now);
+  }
+
+  #note(key: string | typeof LEADERS, differs: boolean, now: Instant): void {
+    if (!differs) this.#since.delete(key);
+    else if (!this.#since.has(key)) this.#since.set(key, now);
+  }
+
+  #of(key: string | typeof LEADERS, now: Instant): Difference | undefined {
+    const began = this.#since.get(key);
+    if (began === undefined) return undefined;
+    const lastedMs = since(began, now);
+    return { lastedMs, isSettling: lastedMs < SETTLING_MS };
+  }
 }

@@ -12,8 +12,10 @@ export {
   type ReportedStatus,
   compareClusters,
   hasCommonNodes,
+  type Difference,
+  OngoingDifferences,
+  SETTLING_MS,
 } from "./compare-clusters.ts";
-export { type Difference, OngoingDifferences, SETTLING_MS } from "./ongoing-differences.ts";
 export {
   DifferenceSearch,
   DIVERGENCES_LIMIT,

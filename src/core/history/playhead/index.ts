@@ -4,7 +4,8 @@ export {
   PlayheadClock,
   type SeekableRange,
   MIN_SPEED,
+  type StepUnit,
+  stepFrom,
 } from "./playhead-clock.ts";
 export { PastObserver } from "./past-observer.ts";
 export { type PastTimeline, createPastTimeline } from "./past-timeline.ts";
-export { type StepUnit, stepFrom } from "./steps.ts";

@@ -24,7 +24,7 @@ export class PastObserver<Status extends ConnectionStatus> {
     this.#journal = journal;
   }
 
-  /** Nothing is known of the time before. */
+  /** The oldest instant that can be rebuilt. */
   get from(): Instant {
     return this.#journal.segments[0]?.at ?? (0 as Instant);
   }

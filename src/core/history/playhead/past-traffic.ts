@@ -53,7 +53,7 @@ export class PastTraffic implements TrafficCounts {
     return { source, target, count, lastAt };
   }
 
-  /** Without the record of that number and those after it. */
+  /** Counts the records before `next`. */
   moveTo(next: number): void {
     const { first } = this.#whole;
     if (this.#cuts !== this.#whole.cuts) this.#begin();
@@ -73,7 +73,7 @@ export class PastTraffic implements TrafficCounts {
     }
   }
 
-  /** Counts what the timeline has forgotten: all traffic without the records in memory. */
+  /** Counts what the timeline has forgotten: all traffic minus the records in memory. */
   #begin(): void {
     const { traffic, first, next, cuts } = this.#whole;
     this.#cuts = cuts;

@@ -1,5 +1,6 @@
-/** Moves the playhead: an instant and a speed, backwards too. The wall clock is an argument. */
+/** Moves the playhead: at a speed, or by steps. The wall clock is passed in. */
 import { type Instant, clamp, instant } from "../../base/index.ts";
+import { type Timeline, RECORD } from "../../stream/timeline/index.ts";
 
 export interface Loop {
   readonly from: Instant;
@@ -79,4 +80,26 @@ export class PlayheadClock {
     if (this.#speed < 0 && at <= from) return to - ((from - at) % length);
     return at;
   }
+}
+
+/** `message`: any record; `change`: of a node or the connection. One instant is one step. */
+export type StepUnit = "message" | "change";
+
+/** The nearest such instant after (`by` 1) or before (`by` -1) `at`. */
+export function stepFrom(
+  timeline: Timeline,
+  at: Instant,
+  by: 1 | -1,
+  to: StepUnit,
+): Instant | undefined {
+  const { columns, first, next } = timeline;
+  let seq = timeline.seqAt(at);
+  if (by < 0) seq -= 1;
+  for (; seq >= first && seq < next; seq += by) {
+    const index = timeline.indexOf(seq);
+    const there = columns.at[index] ?? 0;
+    if (there === at) continue;
+    if (to === "message" || columns.record[index] === RECORD.note) return instant(there);
+  }
+  return undefined;
 }

@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
 import { spanOf, windowWith } from "../../../../core/picture/axis/time-window.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
-import { type TapeSituation, MovingWindow } from "./moving-window.ts";
-import { RedrawInterval } from "./redraw-interval.ts";
+import { type TapeSituation, MovingWindow, RedrawInterval } from "./moving-window.ts";
 import { tapeStateOf } from "./tape-state.ts";
 
 const COLUMNS = 1_000;

@@ -1,4 +1,7 @@
-/** Chooses the tape's time window: where the viewer put it, or following the live time. */
+/**
+ * Chooses the tape's time window, which follows the live time until the viewer moves it, and how
+ * soon the tape must be drawn again.
+ */
 import { clamp } from "../../../../core/base/index.ts";
 import {
   type TimeBounds,
@@ -27,7 +30,7 @@ export interface TapeSituation {
   readonly liveTime: number;
   readonly playheadTime: number | undefined;
   readonly columns: number;
-  /** Time goes on at the end; false for a recording. */
+  /** New time keeps arriving at the end; false for a recording. */
   readonly hasNow: boolean;
 }
 
@@ -48,7 +51,7 @@ export class MovingWindow {
     // When the viewer returns to live, the window follows again.
     if (playheadTime === undefined && last !== undefined) state.follows = true;
     let window = state.window ?? followed(state, situation);
-    // All of a recording, also while it is still being read.
+    // A recording is shown whole, even while it is still being read.
     if (!hasNow && !state.isPut) window = fullWindow(bounds);
     else if (state.follows) {
       window = state.showsAll ? grown(window, situation) : followed(state, situation);
@@ -70,7 +73,7 @@ export class MovingWindow {
     state.follows = isInWindow(window, liveTime) && this.#lastPlayheadTime === undefined;
   }
 
-  /** Moves the window if a part of the range is out of view; makes it longer if it must. */
+  /** Moves the window if part of the range is out of view, and zooms out if necessary. */
   showRange({ begin, end }: TimeRange, situation: TapeSituation): void {
     const state = this.#state();
     const window = this.at(situation);
@@ -120,4 +123,34 @@ export function tapeWindowOver(from: number, to: number, bounds: TimeBounds): Ti
 export function tapeWindowShowing(window: TimeWindow, at: number, bounds: TimeBounds): TimeWindow {
   if (isInWindow(window, at)) return window;
   return keepInBounds(windowHolding(window, at, WINDOW_MARGIN), bounds, WINDOW_MARGIN);
+}
+
+/** Live, the tape moves only once a second, because it may stay open all day. */
+export const LIVE_MS = 1_000;
+/** The shortest intervals while an earlier time is played, and while a simulation runs fast. */
+const QUICKEST_MS = 40;
+const QUICKEST_LIVE_MS = 100;
+/** Simulated time per real time; a little more than 1, because timers are late. */
+const REAL_TIME = 1.5;
+
+/** Computes how long the tape may sleep. */
+export class RedrawInterval {
+  #last: { readonly wall: number; readonly at: number; readonly liveTime: number } | undefined;
+
+  /** Milliseconds until the next redraw; undefined if nothing visible moves. */
+  next(wall: number, window: TimeWindow, situation: TapeSituation): number | undefined {
+    const { liveTime, playheadTime, columns } = situation;
+    const at = playheadTime ?? liveTime;
+    const last = this.#last;
+    this.#last = { wall, at, liveTime };
+    // The first call has nothing to compare with, so it asks for a second one.
+    if (last === undefined) return LIVE_MS;
+    const passed = Math.max(1, wall - last.wall);
+    const column = spanOf(window) / Math.max(1, columns);
+    const pace = Math.abs(at - last.at) / passed;
+    if (playheadTime !== undefined && pace > 0) return clamp(column / pace, QUICKEST_MS, LIVE_MS);
+    const isSeen = liveTime >= window.from && liveTime <= window.to + LIVE_MS;
+    if (!isSeen || liveTime === last.liveTime) return undefined;
+    return pace <= REAL_TIME ? LIVE_MS : clamp(column / pace, QUICKEST_LIVE_MS, LIVE_MS);
+  }
 }

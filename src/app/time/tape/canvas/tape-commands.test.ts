@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { spanOf, windowWith } from "../../../../core/picture/axis/time-window.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
-import { runCommand } from "./tape-commands.ts";
-import { commandOfKey } from "./tape-keys.ts";
+import { runCommand, commandOfKey } from "./tape-commands.ts";
 import { MARKER_LIMIT, tapeStateOf, renameChosenMarker, withMarker } from "./tape-state.ts";
 
 /** A tape over ten minutes, with the keys as its only input. */

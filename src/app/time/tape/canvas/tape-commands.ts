@@ -1,4 +1,4 @@
-/** Runs the tape's commands, which come from keys and buttons. */
+/** The tape's commands: what each one does, and which key gives it. */
 import { clamp } from "../../../../core/base/index.ts";
 import {
   type TimeWindow,
@@ -7,15 +7,33 @@ import {
   spanOf,
 } from "../../../../core/picture/axis/time-window.ts";
 import { type TimeRange, adjacentIncident } from "../../../../core/picture/tape/index.ts";
-import type { TapeCommand } from "./tape-keys.ts";
 import {
   type TapeSituation,
   tapeWindowOver,
   tapeWindowShowing,
   zoomTape,
 } from "./moving-window.ts";
-import { isSameRange, withEndAt } from "./stretch.ts";
+import { type StretchEnd, isSameRange, withEndAt } from "./stretch.ts";
 import { type TapeState, adjacentMarker, withMarker } from "./tape-state.ts";
+import { type KeyAction, actionOf } from "../../../keys/key-table.ts";
+import { TAPE_KEYS } from "../../../keys/lazy-keys.ts";
+
+export type TapeCommand =
+  /** Moves the playhead by a share of the window. */
+  | { readonly type: "move"; readonly parts: number }
+  | { readonly type: "zoom"; readonly factor: number }
+  | { readonly type: "end"; readonly which: "first" | "last" }
+  | { readonly type: "episode"; readonly direction: 1 | -1 }
+  | { readonly type: "marker"; readonly direction: 1 | -1 }
+  | { readonly type: "mark" }
+  /** The selection: begin or end it at the playhead, zoom to it, repeat it, or drop it. */
+  | { readonly type: "stretch"; readonly act: "edge" | "zoom" | "loop" | "drop" }
+  /** Moves an end of the stretch to an instant, or by a share of the window. */
+  | { readonly type: "edge"; readonly end: StretchEnd; readonly at: number }
+  | { readonly type: "edge"; readonly end: StretchEnd; readonly parts: number }
+  | { readonly type: "all" }
+  /** Ends the naming of the chosen marker. */
+  | { readonly type: "settle" };
 
 export interface CommandTarget {
   readonly state: TapeState;
@@ -107,7 +125,7 @@ function timeRangeOf(a: number, b: number): TimeRange {
   return { begin: Math.min(a, b), end: Math.max(a, b) };
 }
 
-/** The first number that is no marker's name yet. */
+/** The first number that no marker has as its name. */
 function nextName({ markers }: TapeState): string {
   for (let number = 1; ; number += 1) {
     if (!markers.some(({ name }) => name === `${number}`)) return `${number}`;
@@ -132,7 +150,7 @@ function changeStretch(action: StretchAction, at: number, target: CommandTarget)
   const { stretch, anchor } = state;
   const isMarked = stretch !== undefined && stretch.end > stretch.begin;
   if (action === "edge") {
-    // By keys a selection goes from the anchor to the playhead.
+    // A selection by keys goes from the anchor to the playhead.
     state.stretch = anchor === undefined ? undefined : timeRangeOf(anchor, at);
     state.anchor = anchor === undefined ? at : undefined;
   } else if (action === "drop") {
@@ -145,4 +163,50 @@ function changeStretch(action: StretchAction, at: number, target: CommandTarget)
     else target.show(tapeWindowOver(stretch.begin, stretch.end, situation.bounds));
   }
   target.onChange();
+}
+
+/** An arrow key moves by this part of the window; with Shift ten times as far. */
+const MOVE = 1 / 100;
+const ZOOM_STEP = 1.5;
+
+const COMMANDS: Readonly<Record<KeyAction<typeof TAPE_KEYS>, TapeCommand>> = {
+  back: { type: "move", parts: -MOVE },
+  forward: { type: "move", parts: MOVE },
+  farBack: { type: "move", parts: -MOVE * 10 },
+  farForward: { type: "move", parts: MOVE * 10 },
+  zoomIn: { type: "zoom", factor: ZOOM_STEP },
+  zoomOut: { type: "zoom", factor: 1 / ZOOM_STEP },
+  showAll: { type: "all" },
+  first: { type: "end", which: "first" },
+  last: { type: "end", which: "last" },
+  previousIncident: { type: "episode", direction: -1 },
+  nextIncident: { type: "episode", direction: 1 },
+  mark: { type: "mark" },
+  previousMarker: { type: "marker", direction: -1 },
+  nextMarker: { type: "marker", direction: 1 },
+  setRangeEdge: { type: "stretch", act: "edge" },
+  zoomToRange: { type: "stretch", act: "zoom" },
+  loopRange: { type: "stretch", act: "loop" },
+  clearRange: { type: "stretch", act: "drop" },
+};
+
+export function commandOfKey(key: string, shiftKey: boolean): TapeCommand | undefined {
+  const action = actionOf(TAPE_KEYS, { key, shiftKey });
+  return action && COMMANDS[action];
+}
+
+/** A key that is a command goes no further: the transport has other uses for some of them. */
+export function listenToTapeKeys(
+  host: HTMLElement,
+  run: (command: TapeCommand) => void,
+): () => void {
+  const listener = (event: KeyboardEvent): void => {
+    const command = commandOfKey(event.key, event.shiftKey);
+    if (command === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    run(command);
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  host.addEventListener("keydown", listener);
+  return () => host.removeEventListener("keydown", listener);
 }

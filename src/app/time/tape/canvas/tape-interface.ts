@@ -4,7 +4,7 @@ import type { TimeWindow } from "../../../../core/picture/axis/time-window.ts";
 import type { ThemeName } from "../../../../core/picture/theme/index.ts";
 import type { NodeGap, TimeRange } from "../../../../core/picture/tape/index.ts";
 import type { StretchInView } from "./stretch.ts";
-import type { TapeCommand } from "./tape-keys.ts";
+import type { TapeCommand } from "./tape-commands.ts";
 import type { TapeState, TapeSource } from "./tape-state.ts";
 
 export interface TapeProps {
@@ -14,7 +14,7 @@ export interface TapeProps {
   readonly loop: TimeRange | undefined;
   /** The incident that the viewer looks at, with a little time around it. */
   readonly incident?: TimeRange | undefined;
-  /** Where nodes say nothing themselves: their lanes are hatched. */
+  /** Periods in which a node itself reports nothing: its lane is hatched there. */
   readonly gaps?: readonly NodeGap[] | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface DrawnTape {
   /** In CSS pixels: the tape's width, and where its time begins. */
   readonly width: number;
   readonly left: number;
-  /** The marked stretch, or the incident: what is in view of it, from the tape's left edge on. */
+  /** The visible part of the marked stretch or of the incident. */
   readonly stretch: StretchInView | undefined;
 }
 
@@ -52,10 +52,10 @@ export interface TapeStage {
   update(props: TapeProps): void;
   /** Undefined while live. */
   setPlayhead(playheadTime: Instant | undefined): void;
-  /** Tells that messages arrived; a sleeping tape wakes up soon. */
+  /** Says that messages have arrived; a sleeping tape wakes up soon. */
   setVersion(version: number): void;
   run(command: TapeCommand): void;
-  /** Moves the playhead, at most to an end of the tape. */
+  /** Moves the playhead, but not beyond the ends of the tape. */
   seek(at: number): void;
   /** The instant at `x`, in CSS pixels from the tape's left edge. */
   instantAt(x: number): number;

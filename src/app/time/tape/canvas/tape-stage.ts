@@ -9,13 +9,16 @@ import {
   measureTape,
 } from "../../../../core/picture/tape/index.ts";
 import { createTicker, listenToPointer, watchPage } from "../../../graph/stage/index.ts";
-import { type CommandTarget, runCommand } from "./tape-commands.ts";
+import {
+  type CommandTarget,
+  runCommand,
+  type TapeCommand,
+  listenToTapeKeys,
+} from "./tape-commands.ts";
 import { describeInstant, updateSliderAria } from "./describe-instant.ts";
-import { type TapeCommand, listenToTapeKeys } from "./tape-keys.ts";
 import { tapeIntents } from "./tape-pointer.ts";
-import { type TapeSituation, MovingWindow } from "./moving-window.ts";
+import { type TapeSituation, MovingWindow, LIVE_MS, RedrawInterval } from "./moving-window.ts";
 import type { TapeDeps, TapeStage, TapeProps } from "./tape-interface.ts";
-import { LIVE_MS, RedrawInterval } from "./redraw-interval.ts";
 import { NodeNames } from "./node-names.ts";
 import { isSameRange, stretchInView } from "./stretch.ts";
 import { createTapePainter } from "./tape-painter.ts";
