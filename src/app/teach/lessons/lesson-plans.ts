@@ -93,17 +93,8 @@ export function placeBefore(
   return { id: earlier.id, step: last.id, part: "end" };
 }
 
-export interface StepList {
-  readonly steps: readonly { readonly place: LessonPlace; readonly title: string }[];
-  /** The index of the open step. */
-  readonly index: number;
-}
-
-/** The steps of the lecture, if the open one is in it; else of its lesson. */
-export function stepList(
-  { plan, index }: StepInLesson,
-  lecture: readonly LessonPlace[] = [],
-): StepList {
+/** The steps of the lecture or else of the lesson, and the index of the open one among them. */
+export function stepList({ plan, index }: StepInLesson, lecture: readonly LessonPlace[] = []) {
   const { lesson, steps } = plan;
   const at = lecture.findIndex((place) => isSameStep(place, lesson.id, steps[index]));
   const places = at === -1 ? steps.map(({ step }) => ({ id: lesson.id, step: step.id })) : lecture;

@@ -17,7 +17,7 @@ const STEPS = new Map<string, LessonStep>(
   LESSONS.flatMap(({ id, steps }) => steps.map((step) => [`${id}/${step.id}`, step] as const)),
 );
 
-export const lessonProgress = createStore<LessonProgress>()(() =>
+const lessonProgress = createStore<LessonProgress>()(() =>
   parseProgress(readStoredJson("lessons")),
 );
 

@@ -14,6 +14,11 @@ import { type Section, classroom, useClassroom } from "./classroom.ts";
 import { useSimulation } from "./use-simulation.ts";
 import { ExplanationsSection } from "./inspect/ExplanationsSection.tsx";
 import { Button } from "../../parts/controls/index.ts";
+import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import css from "./simulation.css?inline";
+
+// Also for the stage tools and the header's mark, which are loaded together with this panel.
+addStyles(css);
 
 const ExerciseBox = lazyPart(async () => (await import("../exercises/index.ts")).ExerciseBox);
 const LectureRun = lazyPart(async () => (await import("../lessons/index.ts")).LectureRun);

@@ -19,7 +19,6 @@ export { termsOf } from "./condition.ts";
 export type { EntryId, Lesson, LessonStep, LessonView, LogMarks, Prediction } from "./lesson.ts";
 export {
   type LessonPlan,
-  type Paragraph,
   type PlannedStep,
   type PlayedStep,
   type StepEnd,

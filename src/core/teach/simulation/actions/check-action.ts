@@ -74,7 +74,7 @@ export const ACTION_FIELDS: Readonly<Record<ActionType, FieldChecks>> = {
   "big-outage": NONE,
 };
 
-export const ACTION_TYPES = Object.keys(ACTION_FIELDS) as readonly ActionType[];
+const ACTION_TYPES = Object.keys(ACTION_FIELDS) as readonly ActionType[];
 
 export function isActionType(value: unknown): value is ActionType {
   return typeof value === "string" && Object.hasOwn(ACTION_FIELDS, value);
