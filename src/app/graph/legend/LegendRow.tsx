@@ -10,7 +10,7 @@ import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { useSampled, useView } from "../../parts/page/index.ts";
 import { Button, Icon } from "../../parts/controls/index.ts";
 import { Legend } from "./Legend.tsx";
-import { type RecentKinds, isSameRecent, recentKinds } from "./recent-kinds.ts";
+import { type RecentKinds, isSameRecent, recentKinds } from "./legend-rows.ts";
 
 const text = pictureText.legend;
 const NOTHING: RecentKinds = { kinds: [], hasLost: false };

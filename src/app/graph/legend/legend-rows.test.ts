@@ -1,7 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, it, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
-import { LEGEND_LIMIT, legendRows } from "./legend-rows.ts";
+import { LEGEND_LIMIT, legendRows, recentKinds } from "./legend-rows.ts";
 
 function seen(...words: string[]) {
   const timeline = createTimeline();
@@ -43,4 +43,21 @@ test("the protocol's own kinds are listed, however many others were seen before"
     { kind: "other words", count: 904 },
     { kind: "install-snapshot", count: 1 },
   ]);
+});
+
+it("lists elections first, and each reply after its request, whichever came first", () => {
+  const timeline = createTimeline();
+  for (const details of ["heartbeat-reply", "heartbeat", "request-vote"]) {
+    timeline.appendEvent(instant(1), { type: "event", source: "a", target: "b", details });
+  }
+  const { kinds } = recentKinds(timeline, instant(2));
+  expect(kinds).toEqual(["request-vote", "heartbeat", "heartbeat-reply"]);
+});
+
+it("lists the kinds seen last, if there are too many", () => {
+  const timeline = createTimeline();
+  for (const details of "abcdefgha") {
+    timeline.appendEvent(instant(1), { type: "event", source: "a", target: "b", details });
+  }
+  expect(recentKinds(timeline, instant(2)).kinds.join("")).toBe("adefgh");
 });

@@ -2,10 +2,9 @@
  * Draws the graph on its canvas. Live, the browser moves a few packets by itself, as elements above
  * the canvas; the names lie above both.
  */
-import type { Instant } from "../../../core/base/index.ts";
-import { packetSize } from "../../../core/picture/scene/index.ts";
-import { FlightLayer, canFly } from "../flights/flight-layer.ts";
-import { NameCovers } from "../flights/name-covers.ts";
+import type { Instant, Point } from "../../../core/base/index.ts";
+import { type Scene, packetSize } from "../../../core/picture/scene/index.ts";
+import { FlightLayer, NameCovers, canFly } from "./flight-layer.ts";
 import { ScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";
@@ -82,3 +81,22 @@ export class GraphCanvas {
     this.#canvas.remove();
   }
 }
+
+export interface OverlayFrame {
+  readonly scene: Scene;
+  /** The uuids of the scene's nodes, in its order. */
+  readonly uuids: readonly string[];
+  readonly at: Instant;
+  readonly pixelRatio: number;
+}
+
+/** An overlay above the graph, such as a simulation's timers. The source brings it. */
+export interface Overlay {
+  /** Returns true while it moves by itself. */
+  draw(frame: OverlayFrame): boolean;
+  /** The message whose packet is at that point. */
+  messageUnder(at: Point): number | undefined;
+  close(): void;
+}
+
+export type MountOverlay = (host: HTMLElement) => Overlay;

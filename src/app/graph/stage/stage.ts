@@ -7,15 +7,12 @@ import { type Instant, type NodePosition, type Point, clamp } from "../../../cor
 import { type Layout, createLayout } from "../../../core/picture/layout/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
 import type { Actions, MountedStage, Session, SourceName, ViewStore } from "../../store/index.ts";
-import { GraphCanvas } from "./graph-canvas.ts";
-import { type StageIntents, createIntents } from "./intents.ts";
-import { listenToHost } from "./listen-to-host.ts";
-import type { MountOverlay, Overlay } from "./overlay.ts";
-import { type StagedSession, stageSession } from "./staged-session.ts";
+import { type MountOverlay, type Overlay, GraphCanvas } from "./graph-canvas.ts";
+import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
+import { type StagedSession, looksDifferent, stageSession } from "./staged-session.ts";
 import { type PageEnvironment, watchPage } from "./page-environment.ts";
 import { type Ticker, createTicker } from "./ticker.ts";
 import { createViewport } from "./viewport.ts";
-import { looksDifferent } from "./pictured-view.ts";
 
 export interface StageDeps {
   readonly view: ViewStore;
@@ -42,7 +39,7 @@ export interface Stage extends MountedStage {
 
 /** Limits the first step after a pause, so that nothing jumps. */
 const LONGEST_STEP_MS = 50;
-/** While the past is played, the picture looks so often for new messages. */
+/** How often the picture polls for new messages during playback. */
 const PLAYED_MS = 50;
 
 export function mountStage(host: HTMLElement, deps: StageDeps): Stage {
@@ -176,7 +173,7 @@ class CanvasStage implements Stage {
   #onArrival(): void {
     if (this.#isPaused) return;
     if (this.#hadNodes || !this.#hasNodes) return this.#ticker.request();
-    // Everybody waits for the first nodes: they don't wait for the browser's next frame.
+    // The viewer is waiting for the first nodes, so draw them before the browser's next frame.
     this.#hadNodes = true;
     this.#ticker.runNow();
   }
@@ -220,7 +217,7 @@ class CanvasStage implements Stage {
     const isMoving = (needsFrames || (isAnimated === true && !reducedMotion)) && !isPaused;
     if (isMoving || frame.isSettling || isRough) return true;
     this.#canvas.rest();
-    // Nobody says when the past that is played has its next message.
+    // Playback does not announce its next message, so poll for it.
     const patience = session.playhead === undefined ? Infinity : PLAYED_MS;
     if (!isPaused) this.#ticker.requestIn(Math.min(frame.nextChangeAt - at, patience));
     return false;

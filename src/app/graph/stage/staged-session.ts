@@ -1,5 +1,11 @@
 /** A session on the stage: its layout, camera and composer, and the nodes under the pointer. */
-import { type Point, type Size, instant, compareNames } from "../../../core/base/index.ts";
+import {
+  type Instant,
+  type Point,
+  type Size,
+  compareNames,
+  instant,
+} from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import {
   type ComposedScene,
@@ -89,4 +95,27 @@ export function stageSession(
     },
     worldOf: (at, size) => toWorld(viewport.camera, size, at),
   };
+}
+
+/** The few fields of the view that affect the picture. */
+const PICTURED = [
+  "session",
+  "cluster",
+  "simulation",
+  "greyed",
+  "isLastKnown",
+  "selected",
+  "hiddenKinds",
+  "theme",
+  "stageOnly",
+] as const satisfies readonly (keyof View)[];
+
+/** `drawnAt`: the instant that the picture shows. */
+export function looksDifferent(view: View, before: View, drawnAt: Instant | undefined): boolean {
+  return (
+    PICTURED.some((key) => view[key] !== before[key]) ||
+    view.time?.playing !== before.time?.playing ||
+    // The playhead was moved.
+    (view.time !== undefined && view.session?.playheadTime() !== drawnAt)
+  );
 }

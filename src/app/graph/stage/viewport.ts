@@ -11,20 +11,12 @@ import {
   zoomCamera,
 } from "../../../core/picture/scene/index.ts";
 
-export interface Viewport {
-  readonly camera: Camera;
-  /** Moves one step; true while there is more to go. */
-  advance(layout: Layout, size: Size, elapsedMs: number): boolean;
-  /** Shows the whole cluster again from now on. */
-  fit(): void;
-  zoom(size: Size, factor: number, around: Point): void;
-  pan(byX: number, byY: number): void;
-}
+export type Viewport = ReturnType<typeof createViewport>;
 
 /** The time constant of the glide: after it two thirds of the way are done. */
 const GLIDE_MS = 120;
 
-export function createViewport(reducedMotion: () => boolean): Viewport {
+export function createViewport(reducedMotion: () => boolean) {
   let camera = INITIAL_CAMERA;
   let isFitting = true;
   let isFirst = true;
@@ -36,10 +28,11 @@ export function createViewport(reducedMotion: () => boolean): Viewport {
   };
 
   return {
-    get camera() {
+    get camera(): Camera {
       return camera;
     },
-    advance(layout, size, elapsedMs) {
+    /** Moves one step; true while there is more to go. */
+    advance(layout: Layout, size: Size, elapsedMs: number): boolean {
       if (layout.count === 0) return false;
       const resized = size !== lastSize;
       lastSize = size;
@@ -55,13 +48,14 @@ export function createViewport(reducedMotion: () => boolean): Viewport {
       camera = interpolateCamera(camera, target, 1 - Math.exp(-elapsedMs / GLIDE_MS));
       return true;
     },
-    fit() {
+    /** Shows the whole cluster again from now on. */
+    fit(): void {
       isFitting = true;
     },
-    zoom(size, factor, around) {
+    zoom(size: Size, factor: number, around: Point): void {
       move(zoomCamera(camera, size, factor, around));
     },
-    pan(byX, byY) {
+    pan(byX: number, byY: number): void {
       move(panCamera(camera, byX, byY));
     },
   };

@@ -159,7 +159,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
     painter.paint(scene, backdropChanged);
     const layout = captionLayout(filmCaptionOf(state, title, scene));
     if (graphHeight === 0) {
-      // One size for the whole film, whoever joins; encoders want it even.
+      // The size stays fixed even if nodes join. Encoders need even numbers.
       canvas.width = 2 * Math.ceil(graph.width / 2);
       graphHeight = (canvas.width * height) / width;
       const whole = graphHeight + captionHeight(layout, canvas.width);

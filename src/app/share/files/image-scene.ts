@@ -21,7 +21,7 @@ import type { Session, View } from "../../store/index.ts";
 /** Width over height. */
 const ASPECT = 2.56;
 
-/** As small as names allow: then they are large in the image. */
+/** As small as the names allow, which makes them large in the image. */
 function imageSize(nodes: number): Size {
   const inCircle = 49 / Math.sin(Math.PI / clamp(nodes, 5, CIRCLE_LIMIT));
   const more = Math.sqrt(clamp(nodes / CIRCLE_LIMIT, 1, 5));

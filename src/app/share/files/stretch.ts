@@ -33,7 +33,7 @@ export function stretchesOf({ first, last, at, loop, incident }: StretchInput): 
     from: instant(clamp(from, first, Math.max(first, last))),
     to: instant(clamp(to, first, Math.max(first, last))),
   });
-  // Near the beginning there is nothing before the instant in view: then what follows it.
+  // Near the beginning, too little precedes the instant in view, so take what follows it.
   const until = Math.max(at, first + RECENT_MS);
   return {
     // A loop without an end only repeats the recording: nobody has marked it.
@@ -53,7 +53,7 @@ export function proposedStretch(stretches: Stretches): StretchName {
   return STRETCH_NAMES.find((name) => stretches[name] !== undefined) ?? "recent";
 }
 
-/** The instant that an image of an incident shows: `at` if it lasted then, else one inside it. */
+/** The instant for an image of an incident: `at` if it is within the incident, else one that is. */
 export function instantInIncident(group: IncidentGroup, at: Instant, last: Instant): Instant {
   if (group.begin <= at && at < (group.end ?? Infinity)) return at;
   // The title names the main incident, which may begin later than the group.

@@ -17,7 +17,7 @@ const ID = {
 /** Their content is read as if it followed them, because their length may be unknown. */
 const CONTAINERS: ReadonlySet<number> = new Set([ID.segment, ID.cluster, ID.blockGroup]);
 
-/** The last picture is in view for so long. */
+/** How long the last frame is shown. */
 const LAST_PICTURE_MS = 33;
 
 interface EbmlElement {

@@ -1,13 +1,16 @@
 /** The main button: copies the link, or saves the replay file where a link has no room. */
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
 import { isLoopback } from "../../sources/index.ts";
 import { shareText } from "../export.text.ts";
 import { copyText } from "../../parts/copy/copy-text.ts";
-import { usePage } from "../../parts/page/index.ts";
+import { usePage, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
 import { showNotice } from "../../parts/reading/reading-line.ts";
+import { withRun } from "../../browser/index.ts";
+import { type ExcerptLink, captureOf, createExcerptLink } from "../../capture/recorder/index.ts";
+import type { Session } from "../../store/index.ts";
+import type { Stretch } from "../files/index.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
-import type { SharedLink } from "./use-link.ts";
 
 const text = shareText.link;
 
@@ -75,4 +78,75 @@ export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: ()
       )}
     </div>
   );
+}
+
+type SharedLink =
+  /** The page itself is a file, to which nobody else has a link. */
+  | { readonly type: "impossible" }
+  | { readonly type: "pending" }
+  | { readonly type: "ready"; readonly href: string; readonly from?: number }
+  /** `bytes` is missing if the stretch is obviously too long, and was not compressed. */
+  | { readonly type: "too-long"; readonly bytes?: number; readonly limit?: number };
+
+/** A delay, so that typing a title or dragging an end of the stretch stays smooth. */
+const REST_MS = 200;
+/** While the stretch goes on with the live view, so does the link. */
+const EVERY_MS = 1_000;
+/** More messages than this never fit into a link. */
+const MESSAGES_LIMIT = 20_000;
+const PENDING: SharedLink = { type: "pending" };
+
+/**
+ * Keeps a link to the stretch ready, and knows in advance if the stretch is too long for one.
+ * `goesOn`: the stretch follows the live view, and changes every second.
+ */
+export function useLink(
+  session: Session,
+  stretch: Stretch,
+  title: string,
+  goesOn: boolean,
+): SharedLink {
+  const { view } = usePage();
+  const runText = useView(({ simulation }) => simulation?.runText);
+  const isRun = session.controls !== undefined;
+  const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
+  const key = JSON.stringify([goesOn ? "" : stretch, title]);
+  const { fullTimeline } = session;
+  const build = useEffectEvent(async (): Promise<SharedLink> => {
+    const { from, to } = stretch;
+    if (fullTimeline.seqAt(to) - fullTimeline.seqAt(from) > MESSAGES_LIMIT) {
+      return { type: "too-long" };
+    }
+    const excerpt = await captureOf(view).excerpt({ from, to, title, loops: true });
+    if (excerpt === undefined) return PENDING;
+    const link = await createExcerptLink(excerpt, window.location.href);
+    return sharedLink(link, excerpt.from);
+  });
+  useEffect(() => {
+    if (isRun) return undefined;
+    let isWanted = true;
+    let timer = window.setTimeout(run, REST_MS);
+    function run(): void {
+      void build().then((link) => {
+        if (!isWanted) return;
+        setBuilt({ key, link });
+        if (goesOn) timer = window.setTimeout(run, EVERY_MS);
+      });
+    }
+    return () => {
+      isWanted = false;
+      window.clearTimeout(timer);
+    };
+  }, [isRun, goesOn, key]);
+  if (window.location.protocol === "file:") return { type: "impossible" };
+  if (isRun) {
+    if (runText === undefined) return { type: "too-long" };
+    return { type: "ready", href: withRun(window.location.href, runText) };
+  }
+  return built?.key === key ? built.link : PENDING;
+}
+
+function sharedLink(link: ExcerptLink, from: number): SharedLink {
+  if (link.fits) return { type: "ready", href: link.href, from };
+  return { type: "too-long", bytes: link.bytes, limit: link.limit };
 }

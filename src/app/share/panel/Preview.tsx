@@ -1,12 +1,18 @@
 /** The image as it will be saved, with its caption. */
-import { useEffect, useRef } from "react";
+import { useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { shareText } from "../export.text.ts";
 import { diagramSaver } from "../../sequence/panel/index.ts";
+import type { Instant } from "../../../core/base/index.ts";
+import { type Stretch, type StretchName, instantInIncident } from "../files/index.ts";
+import type { View, ViewStore } from "../../store/index.ts";
+import { viewAt } from "../../time/playback/index.ts";
+import { usePage } from "../../parts/page/index.ts";
 import { drawImage, viewOfImage } from "./save-images.ts";
 import type { Shared } from "./save-files.ts";
+import { type SharedStretch, openCard } from "./use-stretch.ts";
 
-/** Typing a title stays fast. */
+/** A delay before drawing, so that typing a title stays fast. */
 const FIRST_MS = 100;
 const EVERY_MS = 1_000;
 /** Sharp at the panel's width, also on a screen with small pixels. */
@@ -38,4 +44,38 @@ export function Preview({ shared }: { shared: Shared }) {
       <canvas ref={canvas} />
     </div>
   );
+}
+
+/**
+ * The instant that an image shows: the one in view, if it is in the stretch, else its end. The
+ * image of an incident is of the incident itself, not of the seconds around it.
+ */
+export function usePictured({ name, stretch, goesOn }: SharedStretch): () => View {
+  const { view } = usePage();
+  const { from, to } = stretch;
+  return useMemo(
+    () => createPictured(view, name, { from, to }, goesOn),
+    [view, name, from, to, goesOn],
+  );
+}
+
+function createPictured(
+  view: ViewStore,
+  name: StretchName,
+  { from, to }: Stretch,
+  goesOn: boolean,
+): () => View {
+  let past: { readonly at: Instant; readonly view: View } | undefined;
+  return () => {
+    const state = view.getState();
+    const { session } = state;
+    if (session === undefined) return state;
+    const inView = session.playheadTime();
+    const card = name === "incident" ? openCard(state, session) : undefined;
+    const inStretch = goesOn || (from <= inView && inView <= to) ? inView : to;
+    const at = card === undefined ? inStretch : instantInIncident(card.group, inView, to);
+    if (at === inView) return state;
+    if (past?.at !== at) past = { at, view: viewAt(state, at) };
+    return past.view;
+  };
 }

@@ -1,25 +1,23 @@
 /** Shares what is open: as a link, image, video, replay file, or data. In place of the panel. */
-import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import type { Stage } from "../../graph/stage/index.ts";
 import { createImageComposer } from "../files/index.ts";
-import type { Session } from "../../store/index.ts";
+import { type Session, instantFormat } from "../../store/index.ts";
 import { shareText } from "../export.text.ts";
 import { pageText } from "../../parts/page.text.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { Button, IconButton } from "../../parts/controls/index.ts";
-import { CopyLink } from "./CopyLink.tsx";
+import type { ThemeName } from "../../../core/picture/theme/index.ts";
+import { instant, since } from "../../../core/base/index.ts";
+import { CopyLink, useLink } from "./CopyLink.tsx";
 import { FileButtons } from "./FileButtons.tsx";
-import { Preview } from "./Preview.tsx";
-import { StretchSwitch } from "./StretchSwitch.tsx";
+import { Preview, usePictured } from "./Preview.tsx";
 import { proposedTitle } from "./proposed-title.ts";
 import { type Shared, saveReplay } from "./save-files.ts";
 import css from "./share.css?inline";
 import { type Jobs, useJobs } from "./use-job.ts";
-import { useLink } from "./use-link.ts";
-import { usePictured } from "./use-pictured.ts";
-import { useStretch } from "./use-stretch.ts";
-import { useTheme } from "./use-theme.ts";
+import { type SharedStretch, useStretch } from "./use-stretch.ts";
 
 addStyles(css);
 
@@ -60,7 +58,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const { name } = stretch;
   const range = stretch.stretch;
   const pictured = usePictured(stretch);
-  // It stays while the stretch does: a title that changes by itself can't be edited.
+  // Fixed while the stretch is: nobody can edit a title that keeps changing.
   const proposed = useMemo(
     () => proposedTitle(pictured(), session, name, range),
     [pictured, session, name, range],
@@ -70,7 +68,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const jobs = useJobs();
   const title = typed ?? proposed;
   const link = useLink(session, range, title, stretch.goesOn);
-  // It remembers what it has read of the timeline.
+  // Keep the composer, because it remembers what it has read of the timeline.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
   const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
   const shared = {
@@ -101,7 +99,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         maxLength={TITLE_LENGTH}
         onChange={({ currentTarget }) => {
           setTyped(currentTarget.value);
-          // What has a name is kept, however long the viewer types.
+          // Hold the stretch that is being named, however long the viewer types.
           stretch.hold();
         }}
       />
@@ -130,5 +128,47 @@ function Progress({ jobs: { running, failure } }: { jobs: Jobs }) {
         </p>
       )}
     </>
+  );
+}
+
+const DARK = "(prefers-color-scheme: dark)";
+
+/** The theme that the page shows: that of the system, unless the viewer has chosen one. */
+function useTheme(): ThemeName {
+  const chosen = useView((view) => view.theme);
+  const isDark = useSyncExternalStore(subscribe, () => window.matchMedia(DARK).matches);
+  if (chosen !== "system") return chosen;
+  return isDark ? "dark" : "light";
+}
+
+function subscribe(onChange: () => void): () => void {
+  const query = window.matchMedia(DARK);
+  query.addEventListener("change", onChange);
+  return () => query.removeEventListener("change", onChange);
+}
+
+/** Smaller differences may be due to rounding. */
+const LATER_MS = 100;
+
+/** Shows and changes the shared stretch. `begins`: where links begin, if older data is gone. */
+function StretchSwitch(props: { shared: SharedStretch; begins: number | undefined }) {
+  const { shared, begins = 0 } = props;
+  const text = shareText.stretch;
+  const { names, name: chosen, stretch } = shared;
+  const format = useView(instantFormat);
+  const { from, to } = stretch;
+  const isTruncated = begins > from + LATER_MS;
+  return (
+    <div className="share-part">
+      <div className="share-switch" role="group" aria-label={text.name}>
+        {names.map((name) => (
+          <Button key={name} aria-pressed={name === chosen} onClick={() => shared.choose(name)}>
+            {text.titles[name]}
+          </Button>
+        ))}
+      </div>
+      <p className="small muted">{text.range(format(from), format(to), since(from, to))}</p>
+      {isTruncated && <p className="small">{text.truncated(format(instant(begins)))}</p>}
+    </div>
   );
 }

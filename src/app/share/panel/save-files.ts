@@ -25,7 +25,7 @@ export interface Shared {
   readonly actions: Actions;
   /** The view that an image shows. */
   readonly pictured: () => View;
-  /** That of the picture on the page. */
+  /** The layout of the graph on the page. */
   readonly pageLayout: () => Layout | undefined;
   readonly composer: ImageComposer;
   readonly session: Session;
@@ -57,7 +57,7 @@ export function saveReport(shared: Shared, format: "csv" | "json"): string {
 export async function saveVideo(shared: Shared, control: JobControl): Promise<string> {
   const { view, actions, title, theme, stretch } = shared;
   const { onProgress, signal } = control;
-  // One of its own: it has to see every change, while the preview goes on.
+  // The film needs its own composer, to see every change while the preview runs too.
   const composer = createImageComposer(shared.pageLayout);
   const film = startFilm(stretch, { view, actions, title, theme, composer, onProgress });
   signal.addEventListener("abort", () => film.stop());

@@ -1,7 +1,7 @@
 /** The shape of an arrow as points, for canvas and SVG. */
 import { ARROW_FLAG, type Arrows, type DiagramOrientation } from "./diagram-scene.ts";
 
-export const HEAD_PX = 7;
+const HEAD_PX = 7;
 const HEAD_HALF = 3.2;
 /** The shaft of a reply is dashed. */
 export const REPLY_DASH = [4, 3] as const;

@@ -1,16 +1,18 @@
 /** Composes the arrows of a time range. Reads the timeline twice: to count, then to place. */
 import { type Instant, instant } from "../../base/index.ts";
 import { isReply } from "../../stream/protocol/index.ts";
-import { NO_EDGE, OUTCOME, RECORD, type Timeline } from "../../stream/timeline/index.ts";
+import { type Timeline, NO_EDGE, OUTCOME, RECORD } from "../../stream/timeline/index.ts";
+import { flightProgress, longestFlightMs } from "../scene/index.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
 import { ArrowFolds, divisionMs } from "./arrow-folds.ts";
 import type { EventMatcher } from "./event-matcher.ts";
 import {
-  ARROW_FLAG,
   type Arrows,
   type DiagramOrientation,
+  type FlyingMessage,
+  ARROW_FLAG,
   ensureCapacity,
 } from "./diagram-scene.ts";
-import type { TimeWindow } from "../axis/time-window.ts";
 
 /** The most arrows that are drawn at once; the page says how many events are left out. */
 export const MAX_ARROWS = 20_000;
@@ -204,4 +206,36 @@ function inSight(axes: DiagramAxes, source: number, target: number): boolean {
   const a = axes.firstLane + source * axes.spacing;
   const b = axes.firstLane + target * axes.spacing;
   return Math.max(a, b) >= axes.low && Math.min(a, b) <= axes.high;
+}
+
+const MOST_IN_FLIGHT = 500;
+/** A dropped message has an arrow of half the length. */
+const DROPPED_LENGTH = 0.5;
+
+/** The instants at which messages in flight at `at` can have started. */
+export function flightWindow(timeline: Timeline, at: Instant): TimeWindow {
+  return { from: instant(at - longestFlightMs(timeline.longestLatency)), to: at };
+}
+
+/** Places the messages in flight on the arrows of `flightWindow`, as far along as in the graph. */
+export function messagesInFlight(
+  timeline: Timeline,
+  arrows: Arrows,
+  at: Instant,
+): readonly FlyingMessage[] {
+  const flying: FlyingMessage[] = [];
+  for (let n = 0; n < arrows.count && flying.length < MOST_IN_FLIGHT; n++) {
+    const flags = arrows.flags[n] ?? 0;
+    if ((flags & ARROW_FLAG.self) !== 0) continue;
+    const progress = flightProgress(timeline.columns, timeline.indexOf(arrows.seq[n] ?? 0), at);
+    if (progress < 0 || progress >= 1) continue;
+    const share = (flags & ARROW_FLAG.dropped) === 0 ? progress : progress / DROPPED_LENGTH;
+    const [x, y] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
+    flying.push({
+      x: x + ((arrows.x2[n] ?? 0) - x) * share,
+      y: y + ((arrows.y2[n] ?? 0) - y) * share,
+      kind: arrows.kind[n] ?? 0,
+    });
+  }
+  return flying;
 }

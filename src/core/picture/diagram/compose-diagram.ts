@@ -3,11 +3,14 @@ import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
 import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
 import { type Instant, type Size, instant } from "../../base/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
-import { ArrowComposer, type DiagramAxes } from "./compose-arrows.ts";
+import {
+  type DiagramAxes,
+  ArrowComposer,
+  flightWindow,
+  messagesInFlight,
+} from "./compose-arrows.ts";
 import type { NodeHistories } from "./lane-history.ts";
-import { LastHeartbeats } from "./last-heartbeats.ts";
-import { composeRemarks } from "./lane-words.ts";
-import { flightWindow, messagesInFlight } from "./messages-in-flight.ts";
+import { LastHeartbeats, composeRemarks } from "./lane-words.ts";
 import { type LaneInput, diagramLaneOf, positionAt, laneSpacing } from "./diagram-lanes.ts";
 import type { EventMatcher } from "./event-matcher.ts";
 import {

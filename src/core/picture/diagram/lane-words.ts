@@ -2,8 +2,11 @@
  * Says in a word or two what happens on the lanes: “goes down”, “candidate”, “wins”. Only what was
  * received gets a word, and only where it has room.
  */
-import { duration } from "../../base/index.ts";
+import { type Instant, duration, instant } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
+import { statusOf } from "../../stream/cluster/index.ts";
+import type { KnownKind } from "../../stream/protocol/index.ts";
+import { OUTCOME, RECORD, type Timeline } from "../../stream/timeline/index.ts";
 import type {
   DiagramLane,
   DiagramScene,
@@ -12,7 +15,6 @@ import type {
   LaneWord,
   SilenceLine,
 } from "./diagram-scene.ts";
-import type { LastHeartbeats } from "./last-heartbeats.ts";
 
 type WordArea = Pick<DiagramScene, "orientation" | "plot" | "window" | "lanes">;
 
@@ -24,7 +26,7 @@ const BESIDE = 12;
 const SILENCE_AT = 8;
 /** Shorter silences, in pixels, have no room for their words. */
 const LEAST_SILENCE = { down: 64, across: 170 } as const;
-/** Above the beginning of a candidacy stands its word, so the silence ends before it. */
+/** The word “candidate” is above the start of a candidacy, so the silence ends before it. */
 const ROOM_FOR_WORD = 24;
 const WORDS_LIMIT = 120;
 
@@ -101,7 +103,7 @@ class WordList {
     if (this.#area.orientation === "across") {
       return this.#add({ text, x: begin + 6, y: lane.position - BESIDE, isLeft: false, status });
     }
-    // A candidate and a new leader send at once: below the change lie their arrows.
+    // A candidate and a new leader send at once, so their arrows take the room below.
     const isAbove = status === "candidate" || status === "pre-candidate";
     const y = begin + (isAbove ? -11 : LINE_PX);
     return this.#add(this.#beside(lane.position, y, text, status));
@@ -149,4 +151,64 @@ class WordList {
 export function endsOf({ text, x, isLeft }: LaneWord): readonly [left: number, right: number] {
   const width = text.length * CHARACTER_PX;
   return isLeft ? [x - width, x] : [x, x + width];
+}
+
+/** What a leader sends. Each of them restarts the receiver's election timer. */
+const FROM_LEADER: readonly KnownKind[] = ["heartbeat", "append-entries", "install-snapshot"];
+/** How many records are read to find one message. */
+const RECORDS_READ = 100_000;
+const CACHE_LIMIT = 500;
+
+/** Finds when a node last received something from a leader, as far as messages were reported. */
+export class LastHeartbeats {
+  readonly #timeline: Timeline;
+  readonly #found = new Map<string, Instant | undefined>();
+  #cuts = 0;
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline;
+  }
+
+  /**
+   * Undefined if none is known, or if the node changed or the connection was lost since: then
+   * nobody knows what it received.
+   */
+  before(uuid: string, at: number): Instant | undefined {
+    const { cuts } = this.#timeline;
+    if (cuts !== this.#cuts || this.#found.size >= CACHE_LIMIT) this.#found.clear();
+    this.#cuts = cuts;
+    const key = `${at} ${uuid}`;
+    if (!this.#found.has(key)) this.#found.set(key, this.#find(uuid, at));
+    return this.#found.get(key);
+  }
+
+  #find(uuid: string, at: number): Instant | undefined {
+    const timeline = this.#timeline;
+    const { columns, kinds } = timeline;
+    const target = timeline.uuids.find(uuid);
+    if (target === undefined) return undefined;
+    const wanted = new Set(FROM_LEADER.map((kind) => kinds.find(kind)));
+    const end = timeline.seqAt(instant(at));
+    const begin = Math.max(timeline.first, end - RECORDS_READ);
+    for (let seq = end - 1; seq >= begin; seq--) {
+      const index = timeline.indexOf(seq);
+      if (columns.record[index] !== RECORD.event) {
+        if (endsKnowledge(timeline, seq, uuid)) return undefined;
+        continue;
+      }
+      if (columns.target[index] !== target || !wanted.has(columns.kind[index])) continue;
+      if (columns.outcome[index] !== OUTCOME.delivered) continue;
+      const arrivedAt = (columns.at[index] ?? 0) + (columns.latency[index] ?? 0);
+      if (arrivedAt <= at) return instant(arrivedAt);
+    }
+    return undefined;
+  }
+}
+
+function endsKnowledge(timeline: Timeline, seq: number, uuid: string): boolean {
+  const note = timeline.noteAt(seq);
+  if (note === undefined || note.type === "connection") return true;
+  const { before, after } = note.change;
+  if (after === undefined || before === undefined) return (after ?? before)?.uuid === uuid;
+  return after.uuid === uuid && statusOf(after) !== statusOf(before);
 }

@@ -42,7 +42,7 @@ export function nextDetailIn(node: ClusterNode, at: Instant): number {
   return SECOND - ((((at - node.changedAt) % SECOND) + SECOND) % SECOND);
 }
 
-/** In whole units: what counts on in the picture must not flicker. */
+/** In whole units, so that a running count does not flicker. */
 function ageOf(since: Instant, at: Instant): string {
   const seconds = Math.floor((at - since) / SECOND);
   if (seconds < 60) return `${seconds}\u00a0s`;
@@ -50,7 +50,7 @@ function ageOf(since: Instant, at: Instant): string {
   return `${Math.floor(seconds / 3_600)}\u00a0h`;
 }
 
-/** For the page's line on what the pointer is on. */
+/** For the line that names the node under the pointer. */
 export function fullName(node: ClusterNode): string {
   return displayText(node.commonName.trim() === "" ? node.uuid : node.commonName.trim(), 200);
 }

@@ -6,7 +6,6 @@
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../stream/cluster/index.ts";
 import type { Box, Room } from "../layout/index.ts";
-import { textWidth } from "./text-width.ts";
 
 export type LabelAnchor = "start" | "middle" | "end";
 
@@ -20,7 +19,7 @@ export interface SceneLabel {
   readonly name: string;
   /** The second line; may be empty. */
   readonly detail: string;
-  /** Of the name's letters. */
+  /** The font size of the name. */
   readonly size: 12 | 14;
   readonly isBold: boolean;
   readonly isAbove: boolean;
@@ -33,14 +32,14 @@ export interface LabelRequest {
   readonly name: string;
   /** The second line; empty for none. */
   readonly detail: string;
-  /** Of the name's letters. */
+  /** The font size of the name. */
   readonly size: 12 | 14;
   readonly isBold: boolean;
-  /** It has its name even if that covers other names: the viewer has picked it. */
+  /** The viewer picked the node, so its name is shown even if it covers other names. */
   readonly isPicked: boolean;
-  /** It has its name even if that is cut short, or covers nodes whose name is not required. */
+  /** The name is shown even if it must be cut, or covers nodes whose name is not required. */
   readonly isRequired: boolean;
-  /** It may stand a little aside: a voter, between its neighbours and the learners. */
+  /** The name may shift a little: a voter's must fit between its neighbours and the learners. */
   readonly mayStepAside?: boolean;
 }
 
@@ -64,20 +63,20 @@ export const LINE_HEIGHT = { 12: 16, 14: 18 } as const;
 const GAP = 7;
 /** Beside the text, on its plate. */
 const PAD = 3;
-/** At the edge of the picture, a name above or below its node may be so far out of its middle. */
+/** How far off centre a name above or below its node may be, at the edge of the picture. */
 const MOST_SHIFT = 24;
 /** Nodes as near as this to the vertical through the middle have their names above or below. */
 const UPRIGHT = 0.3;
-/** Nodes that reach no further are one of many. */
+/** Nodes up to this reach count as small. */
 const SMALL_REACH = 11;
-/** Fewer letters say little: before that, a name may rather cover a small node. */
+/** Rather than being cut shorter than this, a name may cover a small node. */
 const LEAST_LETTERS = 8;
 /** In the narrowest variant. */
 const FEWEST_LETTERS = 5;
 const NARROWEST = 56;
 
 interface Variant {
-  /** Of the name, in pixels. */
+  /** The name's largest width, in pixels. */
   readonly width: number;
   readonly hasDetail?: boolean;
   /** Before a name is cut, both of its outer sides are tried with all of it. */
@@ -92,7 +91,7 @@ interface Variant {
   readonly aside?: number;
 }
 
-/** Beside each other, nodes have their names below each other: so many lines away. */
+/** Offsets in lines of text, for stacking the names of nodes that lie side by side. */
 const LINES = [0, 1, -1, 2, -2, 3, -3, 4, -4];
 
 /** What is tried for each label, the best first. */
@@ -210,7 +209,7 @@ function labelAt(
   const away = (reach[node] ?? 0) + GAP;
   const anchor = ANCHORS[side];
   const at = xs[node] ?? 0;
-  // With a pixel more, as it is rounded.
+  // One extra pixel allows for rounding.
   const half = width / 2 + PAD + 1;
   const inside = clamp(at + aside * MOST_SHIFT, half, Math.max(half, picture.width - half));
   const upright = clamp(inside, at - MOST_SHIFT, at + MOST_SHIFT);
@@ -264,4 +263,22 @@ function nodesInView({ x, y, reach, count, size }: LabelRoom): readonly number[]
     if (isInside) near.push(i);
   }
   return near;
+}
+
+const NARROW = /[fijlrtI.,:;'|!()[\]\s/\\-]/;
+const WIDE = /[mwMWQGO@%…—]|[\u1100-\u11ff\u2e80-\ua4cf\uac00-\ud7af\uf900-\ufaff\uff00-\uff60]/;
+const SHARE = { narrow: 0.42, usual: 0.66, wide: 1.02, bold: 1.06 };
+
+/** Estimates a text's width in pixels, because `core` can't measure it. Allows for wide fonts. */
+function textWidth(text: string, size: number, isBold = false): number {
+  let width = 0;
+  for (const letter of text) {
+    if (/\p{Mark}/u.test(letter)) continue;
+    width += NARROW.test(letter) ? SHARE.narrow : isWide(letter) ? SHARE.wide : SHARE.usual;
+  }
+  return width * size * (isBold ? SHARE.bold : 1);
+}
+
+function isWide(letter: string): boolean {
+  return WIDE.test(letter) || letter.length > 1;
 }

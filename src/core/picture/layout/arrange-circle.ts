@@ -1,18 +1,17 @@
 /** Up to `CIRCLE_LIMIT` nodes: a circle, the first one on top, with room for names outside. */
-import type { Arrangement, Place } from "./places.ts";
-import type { Room } from "./room.ts";
+import type { Arrangement, Place, Room } from "./room.ts";
 
 export const CIRCLE_LIMIT = 15;
 
 const NODE_RADIUS = 30;
-/** A node is at most this large beside the way to the next one, and beside the circle. */
+/** A node's largest size, relative to the distance to the next node and to the circle. */
 const SHARE = { ofChord: 0.3, ofCircle: 0.19 };
 /** The ring of a leader, in radii of its node. */
 const LEADER_RING = 1.3;
 /** A name with its second line, and its distance from the node. */
 const LABEL = { width: 92, gap: 8 };
 const MARGIN = 8;
-/** Names beside the nodes read better, so that the circle may be a little smaller for them. */
+/** Names beside the nodes are easier to read, which is worth a slightly smaller circle. */
 const BESIDE_BONUS = 1.1;
 
 interface Circle {

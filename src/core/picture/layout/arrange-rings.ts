@@ -1,15 +1,13 @@
 /** Many nodes: the leader in the middle, voters on ellipses around it, and learners outside. */
-import { clamp } from "../../base/index.ts";
-import { type Ellipse, pointsOn, perimeterOf } from "./ellipse.ts";
-import type { Arrangement, Place } from "./places.ts";
-import { NARROW_WIDTH, type Room } from "./room.ts";
+import { type Point, clamp } from "../../base/index.ts";
+import { type Arrangement, type Orbit, type Place, type Room, NARROW_WIDTH } from "./room.ts";
 
 const RADIUS = { middle: 28, voter: 14, learner: 7, manyLearners: 4, least: 1.5 };
 /** More learners than this have a second ring. */
 const FEW_LEARNERS = 60;
 /** Names are shown from this distance on, along the ring. */
-export const NAME_SPACING = 56;
-/** A node is at most this large beside the way to the next one. */
+const NAME_SPACING = 56;
+/** A node's largest radius, relative to the distance to the next node. */
 const SHARE = 0.34;
 /** Between the outermost ring and the end of the room; names of voters need more. */
 const MARGIN = {
@@ -46,12 +44,12 @@ export function arrangeRings(voters: number, learners: number, room: Room): Arra
 }
 
 interface Ring {
-  readonly ellipse: Ellipse;
+  readonly ellipse: Orbit;
   readonly places: readonly Place[];
 }
 
 /** The second ring lies between the first one and the voters. */
-function learnerRings(count: number, outermost: Ellipse, inner: number): readonly Ring[] {
+function learnerRings(count: number, outermost: Orbit, inner: number): readonly Ring[] {
   if (count <= FEW_LEARNERS) return ringsFor(count, outermost, 1, 1, 0, RADIUS.learner);
   const from = Math.max(SECOND_OUTER, inner + 0.15);
   return ringsFor(count, outermost, Math.min(0.95, from), 1, 10, RADIUS.manyLearners, 2);
@@ -63,7 +61,7 @@ function learnerRings(count: number, outermost: Ellipse, inner: number): readonl
  */
 function ringsFor(
   count: number,
-  outermost: Ellipse,
+  outermost: Orbit,
   from: number,
   to: number,
   spacing: number,
@@ -103,7 +101,7 @@ function ringsFor(
 }
 
 /** The largest ellipse in the room that stays clear of the tools. */
-function ellipseIn(room: Room, hasNames: boolean): Ellipse {
+function ellipseIn(room: Room, hasNames: boolean): Orbit {
   const margin = room.width < NARROW_WIDTH ? MARGIN.narrow : MARGIN.wide;
   const extra = hasNames ? margin.name : 0;
   const bottom = room.height - margin.bottom - extra / 2;
@@ -116,17 +114,55 @@ function ellipseIn(room: Room, hasNames: boolean): Ellipse {
 }
 
 /** True when the tools in the upper corners lie outside of the ellipse, this far. */
-function isClear({ x, y, radiusX, radiusY }: Ellipse, room: Room, away: number): boolean {
+function isClear({ x, y, radiusX, radiusY }: Orbit, room: Room, away: number): boolean {
   return room.tools.every(({ left, right, bottom }) => {
     const aside = Math.max(0, left > x ? left - x : x - right);
     return Math.hypot(aside / (radiusX + away), (y - bottom) / (radiusY + away)) >= 1;
   });
 }
 
-function scaled({ x, y, radiusX, radiusY }: Ellipse, share: number): Ellipse {
+function scaled({ x, y, radiusX, radiusY }: Orbit, share: number): Orbit {
   return { x, y, radiusX: radiusX * share, radiusY: radiusY * share };
 }
 
 function sumOf(numbers: readonly number[]): number {
   return numbers.reduce((sum, number) => sum + number, 0);
+}
+
+/** Steps in which the ellipse is measured. */
+const STEPS = 720;
+
+function perimeterOf(ellipse: Orbit): number {
+  return lengthsOf(ellipse).at(-1) ?? 0;
+}
+
+/** Evenly spaced points, clockwise from the top. The first is `offset` spacings past the top. */
+function pointsOn(ellipse: Orbit, count: number, offset: number): readonly Point[] {
+  const lengths = lengthsOf(ellipse);
+  const whole = lengths.at(-1) ?? 0;
+  let step = 0;
+  return Array.from({ length: count }, (_, index) => {
+    const length = ((index + offset) / count) * whole;
+    while (step < STEPS - 1 && (lengths[step + 1] ?? 0) <= length) step++;
+    const from = lengths[step] ?? 0;
+    const part = (length - from) / Math.max(1e-6, (lengths[step + 1] ?? 0) - from);
+    return pointAt(ellipse, step + part);
+  });
+}
+
+function pointAt({ x, y, radiusX, radiusY }: Orbit, step: number): Point {
+  const angle = (step / STEPS) * 2 * Math.PI;
+  return { x: x + radiusX * Math.sin(angle), y: y - radiusY * Math.cos(angle) };
+}
+
+/** The distance along the ellipse from the top to each step. */
+function lengthsOf(ellipse: Orbit): readonly number[] {
+  const lengths = [0];
+  let before = pointAt(ellipse, 0);
+  for (let step = 1; step <= STEPS; step++) {
+    const next = pointAt(ellipse, step);
+    lengths.push((lengths[step - 1] ?? 0) + Math.hypot(next.x - before.x, next.y - before.y));
+    before = next;
+  }
+  return lengths;
 }

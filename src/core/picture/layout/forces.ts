@@ -1,9 +1,9 @@
 /**
- * Moves the nodes by d3-force's forces, step by step: each is drawn to its place on a ring. d3's
+ * Moves the nodes by d3-force's forces, step by step: each is pulled to its place on a ring. d3's
  * own simulation is left out: it brings a timer and events that we would have to stop.
  */
 import { type Force, type SimulationNodeDatum, forceX, forceY } from "d3-force";
-import type { Place } from "./places.ts";
+import type { Place } from "./room.ts";
 
 export interface ForceNode extends SimulationNodeDatum {
   readonly uuid: string;

@@ -1,18 +1,17 @@
 /**
  * Keeps the positions of the nodes: in pixels of the stage at zoom 1, from its middle. Each node is
- * drawn to its place on a ring. Nothing else moves them: nodes keep their places, new ones appear
+ * pulled to its place on a ring. Nothing else moves them: nodes keep their places, new ones appear
  * outside, and one that returns gets its place back.
  */
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import { type ForceNode, ForceField } from "./forces.ts";
-import type { Orbit, Place } from "./places.ts";
-import { type Room, roomOnStage } from "./room.ts";
+import { type Orbit, type Place, type Room, roomOnStage } from "./room.ts";
 import { Seats } from "./seats.ts";
 
 export interface Layout {
   readonly count: number;
-  /** Parallel arrays: the node at an index, its position, its radius, and the way to the next. */
+  /** Parallel arrays: the node at an index, its position, its radius, and the gap to the next. */
   readonly uuids: readonly string[];
   readonly x: Float32Array;
   readonly y: Float32Array;
@@ -33,7 +32,7 @@ export interface Layout {
   sync(cluster: Cluster): void;
   /** The size of the stage, which the rings fill. */
   resize(size: Size, room?: Room): void;
-  /** Moves on by so many milliseconds; false when the layout is at rest. */
+  /** Advances by that many milliseconds; false when the layout is at rest. */
   tick(elapsedMs?: number): boolean;
   /** Moves a node there and keeps it there. */
   pin(uuid: string, at: Point): void;
@@ -43,17 +42,17 @@ export interface Layout {
   positionOf(uuid: string): Point | undefined;
   /** The positions of pinned nodes, to be saved. */
   positions(): ReadonlyMap<string, NodePosition>;
-  /** Positions from an earlier visit: those of pinned nodes count. */
+  /** Restores the pinned nodes' positions from an earlier visit. */
   restore(places: ReadonlyMap<string, NodePosition>): void;
-  /** Has the same places in another room, also for pinned nodes; `sync` brings the nodes. */
+  /** A copy with the same arrangement and pins in another room. Call `sync` to add the nodes. */
   copyTo(size: Size, room: Room): Layout;
 }
 
 /** Before the size of the stage is known. */
 const USUAL_SIZE: Size = { width: 920, height: 552 };
-/** Most saved positions of nodes that left or are still to come. */
+/** The limit for saved positions of nodes that are not in the cluster now. */
 const REMEMBERED = 5_000;
-/** The way to a new place takes `STEPS` of `STEP_MS`: 300 ms. */
+/** Moving to a new place takes `STEPS` of `STEP_MS`: 300 ms. */
 const STEPS = 18;
 const STEP_MS = 1_000 / 60;
 /** A new node appears this much further outside, and comes in. */
@@ -82,7 +81,7 @@ class ForceLayout implements Layout {
   #size = USUAL_SIZE;
   #data: ForceNode[] = [];
   #stepsLeft = 0;
-  /** The time that the steps are behind. */
+  /** Elapsed time that no step has used yet. */
   #behindMs = 0;
   #nodes: Cluster["nodes"] = new Map();
 
@@ -200,7 +199,7 @@ class ForceLayout implements Layout {
     return copy;
   }
 
-  /** The ring around all others; that of the stage where there is none. */
+  /** The outermost ring; without rings, one that fits the stage. */
   get #outermost(): Orbit {
     const { width, height } = this.#size;
     return this.orbits.at(-1) ?? { x: 0, y: 0, radiusX: width / 2, radiusY: height / 2 };
@@ -219,7 +218,7 @@ class ForceLayout implements Layout {
     if (oldest.done !== true) this.#remembered.delete(oldest.value);
   }
 
-  /** A node that has just come: where it was pinned, at its place, or on its way there. */
+  /** Where a new node starts: at its pin, at its place, or on the way there. */
   #arrived(uuid: string, isOutside: boolean): ForceNode {
     const place = this.#placeOf(uuid);
     const { radius } = place;

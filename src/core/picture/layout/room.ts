@@ -1,5 +1,5 @@
-/** The room for the cluster: the stage without its tools, in pixels. */
-import type { Size } from "../../base/index.ts";
+/** The room for the cluster (the stage without its tools) and the places in it, in pixels. */
+import type { Point, Size } from "../../base/index.ts";
 
 export interface Box {
   readonly left: number;
@@ -11,7 +11,7 @@ export interface Box {
 /** Where nodes and names may lie: from the upper left corner on, without `tools`. */
 export interface Room extends Size {
   readonly tools: readonly Box[];
-  /** Of a name with what is below it. */
+  /** The height of a name with its second line. */
   readonly labelHeight: number;
 }
 
@@ -42,4 +42,27 @@ export function roomOnStage({ width, height }: Size): Room {
 /** An image has no tools, and nodes have nothing but their names. */
 export function roomInImage(size: Size): Room {
   return { ...size, tools: [], labelHeight: LABEL_HEIGHT.nameOnly };
+}
+
+export interface Place extends Point {
+  /** The node's radius. */
+  readonly radius: number;
+  /** The distance along the ring to the next place. */
+  readonly spacing: number;
+}
+
+/** A ring on which nodes lie. */
+export interface Orbit extends Point {
+  readonly radiusX: number;
+  readonly radiusY: number;
+}
+
+export interface Arrangement {
+  /** The leader's place, if the arrangement has it in the middle. */
+  readonly middle?: Place;
+  /** In the order of the names: first those of voters, then those of learners. */
+  readonly places: readonly Place[];
+  readonly orbits: readonly Orbit[];
+  /** Names stand beside their nodes; above or below them in a narrow room. */
+  readonly hasNamesBeside: boolean;
 }

@@ -1,6 +1,6 @@
 /**
- * Which node has which place. A node keeps its place while others come and go: only a node that was
- * never there makes all of them close up, in order of their names.
+ * Assigns a place to each node. A node keeps its place while others come and go. Only when a node
+ * joins for the first time are all places reassigned, in the order of the names.
  */
 import { compareNames } from "../../base/index.ts";
 import {
@@ -11,8 +11,7 @@ import {
 } from "../../stream/cluster/index.ts";
 import { CIRCLE_LIMIT, arrangeCircle } from "./arrange-circle.ts";
 import { arrangeRings } from "./arrange-rings.ts";
-import type { Arrangement, Place } from "./places.ts";
-import type { Room } from "./room.ts";
+import type { Arrangement, Place, Room } from "./room.ts";
 
 type Nodes = ReadonlyMap<string, ClusterNode>;
 
@@ -24,7 +23,7 @@ interface SeatPlan extends Omit<Arrangement, "places" | "middle"> {
 }
 
 export class Seats {
-  /** The leader's, or that of the last one; absent in a circle. */
+  /** The seat of the current or the last leader; absent in a circle. */
   #middle: string | undefined;
   /** In the order of their places. A place is free if its node became the first leader. */
   #voters: (string | undefined)[] = [];
@@ -57,7 +56,7 @@ export class Seats {
     return this.hasMiddle && this.#setLeader(nodes);
   }
 
-  /** Gives places to all nodes anew, without gaps. */
+  /** Reassigns all places, without gaps. */
   assign(nodes: Nodes): void {
     this.#all.clear();
     for (const uuid of nodes.keys()) this.#all.add(uuid);
@@ -107,7 +106,7 @@ export class Seats {
   }
 }
 
-/** Among several leaders, the last one stays, or the one of the latest term comes. */
+/** With several leaders, keeps the previous one or picks the one with the latest term. */
 function leaderOf(nodes: Nodes, last: string | undefined): string | undefined {
   const before = last === undefined ? undefined : nodes.get(last);
   let best: ClusterNode | undefined;

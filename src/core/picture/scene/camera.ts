@@ -1,4 +1,4 @@
-/** The camera of the graph: where it looks, and how near. */
+/** The camera of the graph: its position and zoom. */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 
 /** The world point in the middle of the screen, and screen pixels per world unit. */

@@ -1,10 +1,13 @@
 /** Composes the edges: a line for each pair that exchanged messages within `WIRE_MS`. */
 import type { Instant } from "../../base/index.ts";
-import type { Timeline } from "../../stream/timeline/index.ts";
+import type { Edges, Timeline } from "../../stream/timeline/index.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
-import type { NodePairs } from "./node-pairs.ts";
 import { EDGE_LEVEL, type Scene, type SceneEdges } from "./scene.ts";
-import { LOOP_MS, WIRE_MS } from "./wire-duration.ts";
+
+/** A wire is drawn only while messages fly along it, and shortly after. */
+const WIRE_MS = 2_000;
+/** The loop of a node that sends to itself disappears with its message. */
+const LOOP_MS = 600;
 
 const THINNEST_FLOW = 3;
 const FLOW_STEP = 2;
@@ -68,4 +71,43 @@ function resize(edges: SceneEdges, count: number): void {
   edges.to = new Uint32Array(room);
   edges.level = new Uint8Array(room);
   edges.flow = new Uint8Array(room);
+}
+
+/** Joins the two directed edges between two nodes into a pair, which is drawn as one line. */
+interface NodePairs {
+  /** The pair of each edge. */
+  readonly pairOf: readonly number[];
+  readonly a: readonly number[];
+  readonly b: readonly number[];
+  /** Adds the edges that are new; edges are never removed. */
+  update(edges: Edges): void;
+}
+
+export function createNodePairs(): NodePairs {
+  const pairOf: number[] = [];
+  const a: number[] = [];
+  const b: number[] = [];
+  const pairs = new Map<number, number>();
+  return {
+    pairOf,
+    a,
+    b,
+    update(edges) {
+      for (let edge = pairOf.length; edge < edges.source.length; edge++) {
+        const source = edges.source[edge] ?? 0;
+        const target = edges.target[edge] ?? 0;
+        const low = Math.min(source, target);
+        const high = Math.max(source, target);
+        const key = low * 0x1_0000_0000 + high;
+        let pair = pairs.get(key);
+        if (pair === undefined) {
+          pair = a.length;
+          pairs.set(key, pair);
+          a.push(low);
+          b.push(high);
+        }
+        pairOf.push(pair);
+      }
+    },
+  };
 }

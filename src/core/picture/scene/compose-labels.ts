@@ -1,4 +1,4 @@
-/** Chooses which nodes have their name in the picture, and what stands below it. */
+/** Chooses which nodes get a name in the picture, and what its second line says. */
 import { type Instant, type Point, instant } from "../../base/index.ts";
 import {
   type Cluster,
@@ -18,18 +18,18 @@ import { NODE_FLAG, type Scene } from "./scene.ts";
 const DETAIL_SPACING = 80;
 /** Nodes of this radius have larger names, and second lines. */
 const LARGE_RADIUS = 20;
-/** Nodes nearer to the next one have a name only if they matter. */
+/** Nodes that are closer together than this get a name only if they matter. */
 const LEAST_SPACING = 32;
 /** More names can't be read, and take long to place. */
 const MOST = 150;
 const LEADER = NODE_STATUSES.indexOf("leader");
 
-/** What somebody who looks for the cause of an outage looks for. */
+/** The nodes that matter to somebody investigating an outage. */
 function isInTrouble(node: ClusterNode): boolean {
   return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
 }
 
-/** Returns the instant at which a label says something else by age alone. */
+/** Returns the next instant at which a label changes just because time passes. */
 export function composeLabels(
   scene: Scene,
   input: {

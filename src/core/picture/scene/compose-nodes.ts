@@ -14,7 +14,7 @@ import { NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
 
 const SMALLEST_RADIUS = 1.5;
 const LARGEST_RADIUS = 40;
-/** Each mark in the picture has its smallest size. */
+/** The usual radius while there is no node. */
 const USUAL_RADIUS = 30;
 
 export interface NodeInput {

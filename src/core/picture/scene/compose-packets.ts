@@ -28,7 +28,7 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
   place(scene.packets, flights, input);
   scene.inFlight = inFlight;
   const drawn = Math.min(drawnCount, MAX_PACKETS);
-  // The page says so when packets are left out: rounding must not hide it.
+  // The page reports when packets are left out, and rounding must not hide that.
   scene.packetsPerSymbol =
     drawn < inFlight ? Math.max(2, Math.round(inFlight / Math.max(1, drawn))) : 1;
 }
@@ -86,4 +86,12 @@ function ensure(packets: ScenePackets, room: number): void {
   packets.kind = new Uint16Array(length);
   packets.direction = new Uint8Array(length);
   packets.seq = new Float64Array(length);
+}
+
+/** Half the width of a packet, by the usual radius of the nodes. */
+const SIZE = { least: 3, most: 5.2, share: 0.175 };
+
+/** In quarters of a pixel, so that a zoom needs few images. */
+export function packetSize(radius: number): number {
+  return Math.round(Math.min(SIZE.most, Math.max(SIZE.least, radius * SIZE.share)) * 4) / 4;
 }

@@ -7,7 +7,7 @@ import { type Camera, toScreen } from "./camera.ts";
 import type { Layout } from "../layout/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
-import { composeEdges } from "./compose-edges.ts";
+import { composeEdges, createNodePairs } from "./compose-edges.ts";
 import { composeLabels } from "./compose-labels.ts";
 import { composeNodes } from "./compose-nodes.ts";
 import { composePackets } from "./compose-packets.ts";
@@ -17,7 +17,6 @@ import { PacketsInFlight } from "./packets-in-flight.ts";
 import { createPacketPaths, updatePacketPaths } from "./packet-paths.ts";
 import type { ThemeName } from "../theme/index.ts";
 import { createTransientEffects } from "./transient-effects.ts";
-import { createNodePairs } from "./node-pairs.ts";
 import { type Scene, createScene } from "./scene.ts";
 
 export interface PictureInput {
@@ -34,9 +33,9 @@ export interface PictureInput {
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
   readonly hiddenKinds: ReadonlySet<string>;
-  /** Packets stand in the middle of their way. */
+  /** Packets stay at the middle of their path. */
   readonly reducedMotion: boolean;
-  /** Only what hinders a node stands below its name. */
+  /** Labels have no second line, except on a hindered node. */
   readonly hasNamesOnly?: boolean;
   /** The clock is paused: every change must be drawn at once. */
   readonly isPaused?: boolean;
@@ -51,7 +50,7 @@ export interface ComposedScene {
   readonly hasEffects: boolean;
   /** The packets as flights, for whoever moves them without composing a scene for each frame. */
   flights(): readonly Flight[];
-  /** The instant at which the scene changes by age alone, if nothing moves. */
+  /** If nothing moves: the next instant at which the scene changes as time passes. */
   readonly nextChangeAt: Instant;
 }
 
@@ -182,7 +181,7 @@ class SceneComposer {
       picture.reducedMotion === last.reducedMotion &&
       picture.layout.version === this.#lastLayout &&
       picture.at < this.#labelsAt &&
-      // Backwards in time a label counts back.
+      // When time runs backwards, a label counts down.
       (this.#labelsAt === Infinity || picture.at >= last.at)
     );
   }

@@ -5,7 +5,7 @@
 import { type Instant, instant } from "../../base/index.ts";
 import { OUTCOME, type Timeline } from "../../stream/timeline/index.ts";
 import { FIXED_AT } from "./compose-packets.ts";
-import { LOST_AT, flightMsOf } from "./flight-duration.ts";
+import { LOST_AT, flightMsOf } from "./packets-in-flight.ts";
 import type { PacketPaths } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene } from "./scene.ts";
 
@@ -22,7 +22,7 @@ export interface Flight {
   readonly from: FlightPoint;
   /** Each number changes evenly from start to end. */
   readonly to: FlightPoint;
-  /** The radius of the loop; 0 for a straight way. */
+  /** The radius of the loop; 0 for a straight path. */
   readonly radius: number;
 }
 

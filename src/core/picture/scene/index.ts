@@ -17,12 +17,11 @@ export {
   zoomCamera,
 } from "./camera.ts";
 export { type ComposedScene, type PictureInput, createSceneComposer } from "./compose-scene.ts";
-export { flightMsOf, longestFlightMs } from "./flight-duration.ts";
+export { flightMsOf, flightProgress, longestFlightMs } from "./packets-in-flight.ts";
 export type { Flight, FlightPoint } from "./flights.ts";
-export { flightProgress } from "./packets-in-flight.ts";
 export { type NetworkCut, networkCut } from "./network-cut.ts";
 export { nodeTowards, nodeUnder } from "./node-hit.ts";
-export { packetSize } from "./packet-size.ts";
+export { packetSize } from "./compose-packets.ts";
 export { createPacketPaths, loopOf, updatePacketPaths, wireBetween } from "./packet-paths.ts";
 export { hasLearnerRing, shortNamesOf } from "./compose-nodes.ts";
 export {

@@ -1,11 +1,11 @@
 /** Remembers messages that were lost just now: they are crossed out for `LOST_MS`. */
 import { type Instant, instant } from "../../base/index.ts";
 import { NO_EDGE, OUTCOME, RECORD, type Timeline } from "../../stream/timeline/index.ts";
-import { LOST_AT, flightMsOf, longestFlightMs } from "./flight-duration.ts";
+import { LOST_AT, flightMsOf, longestFlightMs } from "./packets-in-flight.ts";
 import type { PacketPaths } from "./packet-paths.ts";
 import type { Cross } from "./scene.ts";
 
-export const LOST_MS = 500;
+const LOST_MS = 500;
 /** The most at once; the oldest are dropped. */
 const MOST = 200;
 /** The most records that are read in one call. */

@@ -14,7 +14,7 @@ export interface NetworkCut {
 
 /**
  * One line between two groups; lines that meet between more. Undefined without a cut, and where
- * groups lie in between each other, so that no line could part them. `beyond`: how far the lines
+ * groups are interleaved, so that no line could separate them. `beyond`: how far the lines
  * reach out of the ring of nodes.
  */
 export function networkCut(nodes: readonly GroupedNode[], beyond: number): NetworkCut | undefined {

@@ -9,7 +9,7 @@ import { DIRECTIONS, NODE_FLAG, type SceneNodes } from "./scene.ts";
 const LANE_OFFSET = 3;
 /** Between a node and the end of a wire. */
 const WIRE_GAP = 5;
-/** The radius of a loop beside that of its node. */
+/** The radius of a loop, relative to its node's. */
 const LOOP = { share: 0.4, least: 5 };
 /** With more edges than this, packets are too small for a tail to show their direction. */
 const LANES_WITH_TAILS = 4_000;
@@ -126,7 +126,7 @@ export function wireBetween(
   return [x1 + dx * first, y1 + dy * first, x2 - dx * last, y2 - dy * last];
 }
 
-export function directionOf(dx: number, dy: number): number {
+function directionOf(dx: number, dy: number): number {
   const angle = Math.atan2(dy, dx) / (2 * Math.PI);
   return Math.round((angle + 1) * DIRECTIONS) % DIRECTIONS;
 }

@@ -3,7 +3,7 @@
  * hundred thousand in flight, so each frame reads only the records that started or landed since the
  * last one, or all of them where that is not enough.
  */
-import type { Instant } from "../../base/index.ts";
+import { type Instant, clamp } from "../../base/index.ts";
 import {
   type TimelineColumns,
   NO_EDGE,
@@ -11,8 +11,27 @@ import {
   RECORD,
   type Timeline,
 } from "../../stream/timeline/index.ts";
-import { LOST_AT, flightMsOf, longestFlightMs } from "./flight-duration.ts";
 import type { PacketPaths } from "./packet-paths.ts";
+
+/** Long enough to follow with the eye. */
+const DEFAULT_FLIGHT_MS = 600;
+/** Two frames, so that every packet can be seen. */
+const SHORTEST_MS = 34;
+/** Longer flights are drawn as if they took this long. */
+const LONGEST_MS = 10_000;
+
+/** How long a packet flies in the picture: its latency, or `DEFAULT_FLIGHT_MS` if unknown or 0. */
+export function flightMsOf(latencyMs: number): number {
+  return latencyMs > 0 ? clamp(latencyMs, SHORTEST_MS, LONGEST_MS) : DEFAULT_FLIGHT_MS;
+}
+
+/** The longest time ago at which a packet still in flight can have started. */
+export function longestFlightMs(longestLatencyMs: number): number {
+  return Math.max(DEFAULT_FLIGHT_MS, Math.min(longestLatencyMs, LONGEST_MS));
+}
+
+/** A dropped packet disappears at this share of its flight. */
+export const LOST_AT = 0.5;
 
 /** More packets than this on one edge can't be read: every second, fourth, … is drawn. */
 const READABLE = 12;

@@ -35,7 +35,7 @@ export interface SceneNodes {
   reach: Float32Array;
   /** The usual radius: that of voters beside the leader. */
   radius: number;
-  /** The usual way from a node to the next one. */
+  /** The usual distance from a node to the next one. */
   spacing: number;
 }
 

@@ -5,8 +5,8 @@ import type { Layout } from "../layout/index.ts";
 import { RECORD, type Timeline } from "../../stream/timeline/index.ts";
 import type { Departure, Sweep } from "./scene.ts";
 
-export const SWEEP_MS = 600;
-export const DEPARTURE_MS = 800;
+const SWEEP_MS = 600;
+const DEPARTURE_MS = 800;
 /** The most effects at once; the oldest are dropped. */
 const MOST = 64;
 /** The most records that are read in one call. */
@@ -18,16 +18,9 @@ interface TransientEffect {
   readonly type: "sweep" | "departure";
 }
 
-export interface TransientEffects {
-  /** Reads the records that are new. */
-  read(timeline: Timeline): void;
-  sweeps(at: Instant, positionOf: ScreenPositionOf): readonly Sweep[];
-  departures(at: Instant, positionOf: ScreenPositionOf): readonly Departure[];
-}
+type ScreenPositionOf = (uuid: string) => ReturnType<Layout["positionOf"]>;
 
-export type ScreenPositionOf = (uuid: string) => ReturnType<Layout["positionOf"]>;
-
-export function createTransientEffects(): TransientEffects {
+export function createTransientEffects() {
   let read = 0;
   let cuts = 0;
   let effects: TransientEffect[] = [];
@@ -54,7 +47,8 @@ export function createTransientEffects(): TransientEffects {
     effects.filter((effect) => effect.type === type && effect.at <= at && at - effect.at < length);
 
   return {
-    read(timeline) {
+    /** Reads the records that are new. */
+    read(timeline: Timeline): void {
       if (cuts !== timeline.cuts) {
         // Older effects are over.
         const since = instant(timeline.lastAt - Math.max(SWEEP_MS, DEPARTURE_MS));
@@ -67,12 +61,12 @@ export function createTransientEffects(): TransientEffects {
       read = timeline.next;
       if (effects.length > MOST) effects = effects.slice(-MOST);
     },
-    sweeps: (at, positionOf) =>
+    sweeps: (at: Instant, positionOf: ScreenPositionOf): readonly Sweep[] =>
       newest(active("sweep", at, SWEEP_MS)).flatMap(({ at: begin, node }) => {
         const middle = positionOf(node.uuid);
         return middle === undefined ? [] : [{ ...point(middle), age: (at - begin) / SWEEP_MS }];
       }),
-    departures: (at, positionOf) =>
+    departures: (at: Instant, positionOf: ScreenPositionOf): readonly Departure[] =>
       active("departure", at, DEPARTURE_MS).flatMap(({ at: begin, node }) => {
         const middle = positionOf(node.uuid);
         if (middle === undefined) return [];

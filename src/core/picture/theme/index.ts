@@ -1,10 +1,4 @@
-export {
-  ITS_REPLY,
-  type KindStyle,
-  type PacketShape,
-  kindStyle,
-  packetPath,
-} from "./message-kind.ts";
+export { ITS_REPLY, kindStyle, packetPath } from "./message-kind.ts";
 export {
   type FillPattern,
   NODE_STATUSES,
@@ -17,4 +11,4 @@ export {
   statusText,
 } from "./node-status.ts";
 export { FONT, PALETTES, type Palette, statusCssColor } from "./palette.ts";
-export { circlePath, crossPath, polygonPath } from "./paths.ts";
+export { circlePath, crossPath } from "./paths.ts";

@@ -62,7 +62,7 @@ export interface StatusStyle {
 /** The ring around a leader's disc, in radii. */
 const LEADER_RING = 1.3;
 /** Below this radius there is no room for details. */
-export const SMALL_RADIUS = 8;
+const SMALL_RADIUS = 8;
 
 /** In the order of the legend and of the table's column of roles. */
 export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {

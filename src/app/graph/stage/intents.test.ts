@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { FakeHost } from "../../../../testing/app/fake-host.ts";
-import { listenToKeys } from "./keyboard.ts";
+import { listenToKeys } from "./intents.ts";
 
 function stage() {
   const host = new FakeHost();

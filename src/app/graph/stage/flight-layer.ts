@@ -3,10 +3,9 @@
  * compositor moves them: while they fly, no script runs and no canvas is drawn.
  */
 import type { Instant } from "../../../core/base/index.ts";
-import type { Flight, Scene } from "../../../core/picture/scene/index.ts";
+import type { Flight, FlightPoint, Scene, SceneLabel } from "../../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
-import { drawPacketOn } from "../paint/index.ts";
-import { keyframesOf } from "./keyframes.ts";
+import { type ScenePainter, drawPacketOn } from "../paint/index.ts";
 
 export interface FlightLook {
   readonly theme: ThemeName;
@@ -15,7 +14,7 @@ export interface FlightLook {
   readonly pixelRatio: number;
   /** CSS pixels for each unit of the picture. */
   readonly scale: number;
-  /** Motion is reduced: packets stand, and fade. */
+  /** Motion is reduced: packets stay in place and fade. */
   readonly areFixed: boolean;
 }
 
@@ -32,7 +31,7 @@ interface FlyingPacket extends PacketElement {
 
 /** More packets than this cost less on the canvas: heartbeats and replies of five nodes are 8. */
 const MOST = 12;
-/** There must be no more when they take off, so that a steady stream does not switch often. */
+/** A lower limit for switching to elements, so that a steady stream does not switch often. */
 const MOST_AT_ONCE = 8;
 /** Outside the stage, which clips it. */
 const AWAY = "translate(-99rem)";
@@ -48,7 +47,7 @@ export function canFly({ packets, inFlight }: Scene, areFlying: boolean): boolea
 export class FlightLayer {
   readonly #layer = document.createElement("div");
   #flying = new Map<number, FlyingPacket>();
-  /** They wait for the next packet that looks the same. */
+  /** Unused elements, kept for the next packet that looks the same. */
   readonly #resting: PacketElement[] = [];
   /** When the last packet lands. */
   landsAt = 0;
@@ -115,5 +114,48 @@ export class FlightLayer {
     });
     this.#layer.append(canvas);
     return { key, canvas };
+  }
+}
+
+/** A packet's path as CSS keyframes: the browser computes the positions between its ends. */
+function keyframesOf(
+  { from, to, radius }: Flight,
+  { scale, areFixed }: FlightLook,
+): PropertyIndexedKeyframes {
+  const transformAt = ({ x, y, loopProgress }: FlightPoint): string => {
+    const place = `translate(${x * scale}px, ${y * scale}px)`;
+    // A loop begins below its middle.
+    return radius === 0
+      ? place
+      : `${place} rotate(${loopProgress}turn) translateY(${radius * scale}px)`;
+  };
+  const transform = [transformAt(from), transformAt(to)];
+  return areFixed ? { transform, opacity: [1, 0] } : { transform };
+}
+
+/** Copies of the names above the flying packets, which pass under them. */
+export class NameCovers {
+  readonly #layer = document.createElement("div");
+  readonly #covers: HTMLCanvasElement[] = [];
+
+  /** `canvas`: the one with the names; both layers fill its parent. */
+  constructor(canvas: HTMLCanvasElement) {
+    this.#layer.setAttribute("aria-hidden", "true");
+    this.#layer.style.pointerEvents = "none";
+    canvas.parentElement?.append(this.#layer);
+  }
+
+  /** Covers these names, as they were last painted, and no others. */
+  show(labels: readonly SceneLabel[], painter: ScenePainter): void {
+    for (const cover of this.#covers.splice(labels.length)) cover.remove();
+    for (const [index, { box }] of labels.entries()) {
+      const cover = (this.#covers[index] ??= document.createElement("canvas"));
+      painter.copy(box, cover);
+      if (!cover.isConnected) this.#layer.append(cover);
+    }
+  }
+
+  close(): void {
+    this.#layer.remove();
   }
 }
