@@ -10,9 +10,16 @@ import { useDiagramSettings } from "./diagram-settings.ts";
 import { DiagramFoot } from "./DiagramFoot.tsx";
 import { DiagramKey } from "./DiagramKey.tsx";
 import { DiagramTools } from "./DiagramTools.tsx";
-import { diagramFile } from "./diagram-file.ts";
 import { MountedDiagram } from "./diagram-controller.ts";
-import { type DiagramSaver, diagramSaver } from "./diagram-saver.ts";
+import {
+  type DiagramSaver,
+  type DiagramFile,
+  type DiagramFormat,
+  diagramSaver,
+} from "./diagram-saver.ts";
+import { DiagramPainter, diagramSvg } from "../canvas/index.ts";
+import { canvasAsPng, sessionTitle } from "../../share/files/index.ts";
+import type { Session } from "../../store/index.ts";
 
 const ASKS_FOR_TERM = /(?:^|\s)-?term:/iu;
 
@@ -100,4 +107,29 @@ function SelectedMessageAnnouncement({ diagram }: { diagram: MountedDiagram }) {
       {text}
     </p>
   );
+}
+
+/** Pixels of the PNG per CSS pixel. */
+const PIXEL_RATIO = 2;
+
+/** Draws the diagram as a file. Undefined while no source is open; rejects if memory runs out. */
+async function diagramFile(
+  diagram: MountedDiagram,
+  session: Session | undefined,
+  format: DiagramFormat,
+): Promise<DiagramFile | undefined> {
+  const picture = diagram.picture();
+  if (session === undefined || picture === undefined) return undefined;
+  const { composer, input, style } = picture;
+  if (format === "svg") {
+    const title = diagramText.fileTitle(sessionTitle(session));
+    const svg = diagramSvg(composer.compose(input), style, title);
+    return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
+  }
+  const canvas = document.createElement("canvas");
+  // The first frame of a new painter is complete: it has no older one to stretch.
+  const painter = new DiagramPainter(canvas, composer);
+  painter.resize(input.size.width, input.size.height, PIXEL_RATIO);
+  painter.paint(input, style);
+  return { name: "raftglass-diagram.png", file: await canvasAsPng(canvas) };
 }

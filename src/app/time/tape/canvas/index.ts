@@ -3,4 +3,4 @@ export type { DrawnTape, TapeStage } from "./tape-interface.ts";
 export { createTapePainter } from "./tape-painter.ts";
 export type { TapeMarks, TapeSource } from "./tape-state.ts";
 export { mountTape } from "./tape-stage.ts";
-export { TAPE_COLORS } from "./tape-colors.ts";
+export { TAPE_COLORS } from "./text-painter.ts";

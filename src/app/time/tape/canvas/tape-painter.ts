@@ -15,8 +15,7 @@ import {
 } from "../../../../core/picture/tape/index.ts";
 import { mixPixels, pixelOf } from "../../../graph/paint/index.ts";
 import { type Area, type Pixels, fillArea } from "./pixels.ts";
-import { TAPE_COLORS, type TapeColors } from "./tape-colors.ts";
-import { writeTape } from "./text-painter.ts";
+import { TAPE_COLORS, type TapeColors, writeTape } from "./text-painter.ts";
 
 export interface TapePainter {
   /** Sizes in CSS pixels; `ratio` is device pixels per CSS pixel. */

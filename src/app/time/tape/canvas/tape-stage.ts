@@ -11,20 +11,20 @@ import {
 import { createTicker, listenToPointer, watchPage } from "../../../graph/stage/index.ts";
 import {
   type CommandTarget,
-  runCommand,
   type TapeCommand,
+  runCommand,
   listenToTapeKeys,
 } from "./tape-commands.ts";
 import { describeInstant, updateSliderAria } from "./describe-instant.ts";
 import { tapeIntents } from "./tape-pointer.ts";
 import { type TapeSituation, MovingWindow, LIVE_MS, RedrawInterval } from "./moving-window.ts";
 import type { TapeDeps, TapeStage, TapeProps } from "./tape-interface.ts";
-import { NodeNames } from "./node-names.ts";
 import { isSameRange, stretchInView } from "./stretch.ts";
 import { createTapePainter } from "./tape-painter.ts";
 import { type TapeState, tapeStateOf, renameChosenMarker } from "./tape-state.ts";
+import { type Cluster, type CutName, shortNames } from "../../../../core/stream/cluster/index.ts";
 
-/** A sleeping tape wakes up so long after messages arrived. */
+/** A sleeping tape wakes up this long after messages arrived. */
 const WAKE_MS = 250;
 /** How often screen readers get a new description. */
 const ARIA_EVERY_MS = 1_000;
@@ -245,5 +245,17 @@ class MountedTape implements TapeStage {
   #wake(inMs: number): void {
     this.#isWakeScheduled = true;
     this.#ticker.requestIn(inMs);
+  }
+}
+
+/** Short names of a cluster's nodes, computed again when the cluster changes. */
+class NodeNames {
+  #cluster: Cluster | undefined;
+  #names = shortNames([]);
+
+  of(cluster: Cluster): { shortNames: ReadonlyMap<string, string>; cutName: CutName } {
+    if (cluster !== this.#cluster) this.#names = shortNames(cluster.nodes.values());
+    this.#cluster = cluster;
+    return { shortNames: this.#names.names, cutName: this.#names.cut };
   }
 }

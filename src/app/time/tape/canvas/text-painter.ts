@@ -1,8 +1,7 @@
 /** Paints the texts and thin lines of the tape. */
 import { lettersThatFit } from "../../../../core/stream/cluster/index.ts";
-import { FONT, type Palette } from "../../../../core/picture/theme/index.ts";
+import { type Palette, type ThemeName, FONT } from "../../../../core/picture/theme/index.ts";
 import type { TapeScene, TapeStrip } from "../../../../core/picture/tape/index.ts";
-import type { TapeColors } from "./tape-colors.ts";
 
 type Context = CanvasRenderingContext2D;
 
@@ -37,7 +36,7 @@ function font(context: Context, weight = 400): void {
   context.font = `${weight} ${SIZE}px ${FONT}`;
 }
 
-/** A marker may be a sentence: its beginning says most. */
+/** A marker's name may be a sentence, and its beginning matters most. */
 function cutAtEnd(context: Context, text: string, most: number): string {
   if (context.measureText(text).width <= most) return text;
   const letters = Array.from(text);
@@ -91,7 +90,7 @@ function drawEnds(context: Context, scene: TapeScene, palette: Palette): void {
   }
 }
 
-/** The present is at the right edge, but for a rounding error. */
+/** Allows for rounding errors, because the live time is exactly at the right edge. */
 function isInView({ left, columns }: TapeScene, x: number): boolean {
   return x > left - 0.5 && x < left + columns + 0.5;
 }
@@ -102,7 +101,7 @@ function drawLines(context: Context, scene: TapeScene, palette: Palette, colors:
   const line = (x: number | undefined, color: string, width: number, top = 0): void => {
     if (x === undefined || !isInView(scene, x)) return;
     context.fillStyle = color;
-    // At the right edge, too, all of it is seen.
+    // Keeps the whole line visible at the right edge.
     context.fillRect(Math.min(Math.round(x), left + columns - width), top, width, axis.y + 4 - top);
   };
   line(scene.hoverX, palette.muted, 1);
@@ -123,7 +122,7 @@ function fillRounded(
   context.fill();
 }
 
-/** Writes the axis from the most important text on: whatever would touch another is left out. */
+/** Writes the most important texts of the axis first, and leaves out any that would overlap. */
 class AxisWriter {
   readonly #context: Context;
   readonly #scene: TapeScene;
@@ -153,7 +152,7 @@ class AxisWriter {
     for (const { x, text } of ticks) this.#text(x, text, muted);
   }
 
-  /** Below `at`, or beside the text that is there: the playhead often is where history begins. */
+  /** Below `at`, or beside a text that is already there: often that of the playhead. */
   #textNear(at: number, text: string, color: string): void {
     if (!isInView(this.#scene, at)) return;
     const reach = this.#context.measureText(text).width / 2 + TEXT_GAP + 1;
@@ -183,3 +182,18 @@ class AxisWriter {
     return true;
   }
 }
+
+/** The tape's colours in addition to the theme's. A test compares them with the page's. */
+export interface TapeColors {
+  /** The leader's band, behind text in the colour of ink. */
+  readonly leaderTint: string;
+  readonly now: string;
+  readonly grid: string;
+  /** Text on a background in the colour of alarms or of ink. */
+  readonly onAlarm: string;
+}
+
+export const TAPE_COLORS: Readonly<Record<ThemeName, TapeColors>> = {
+  light: { leaderTint: "#f6e7cd", now: "#007a55", grid: "#e2ded5", onAlarm: "#ffffff" },
+  dark: { leaderTint: "#4a3b1e", now: "#33c795", grid: "#2a2e37", onAlarm: "#15171c" },
+};
