@@ -35,7 +35,7 @@ test("a failover is shown while it lasts, replayed, and read message by message"
   // At once: the next leader fails soon, and its card would come first.
   await page.getByRole("button", { name: incidentsText.replay, exact: true }).click();
   await expect(titles(page).filter({ hasText: /^No leader for \d\.\d s$/ })).not.toHaveCount(0);
-  await expect(cardList(page)).toContainText("node-3 was elected in round 2 or later.");
+  await expect(cardList(page)).toContainText("node-3 won after at least 2 rounds.");
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
   await expect(raftglass.health).toContainText("node-1 leads");
   await expect(raftglass.health).toContainText("No leader", { timeout: 30_000 });

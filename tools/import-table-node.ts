@@ -4,7 +4,7 @@ import { type Table, rooms } from "./import-row.ts";
 export const WATCHING = rooms(
   "core base logs inputs",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
-  "history playhead incidents rules violations figures alarms compare report",
+  "history playhead incidents fold rules violations figures alarms compare report",
   "picture axis theme pen layout labels scene tape diagram",
 );
 const TEACHING = rooms("teach raft invariants simulation lessons exercises");
@@ -54,7 +54,7 @@ export const AROUND_THE_PAGE: Table = {
     folders: rooms(
       "core base logs inputs",
       "stream protocol cluster observer recording timeline",
-      "history incidents",
+      "history incidents fold",
       "server http shared exporter logs recording follow",
     ),
     packages: ["node:"],
@@ -63,7 +63,7 @@ export const AROUND_THE_PAGE: Table = {
     folders: rooms(
       "core base",
       "stream protocol printed cluster analysis",
-      "history rules violations",
+      "history fold rules violations",
     ),
   },
   "server/doctor": {

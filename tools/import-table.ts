@@ -47,14 +47,23 @@ export const TABLE: Table = {
   "src/core/history/playhead": {
     folders: rooms("core base", "stream protocol cluster timeline observer journal-reader"),
   },
-  "src/core/history/incidents": { folders: rooms("core base", "stream cluster timeline analysis") },
   // Apart from the rules, which the page loads only for a stream that says terms.
   "src/core/history/violations": { folders: rooms("core base", "stream protocol") },
   "src/core/history/rules": {
     folders: rooms("core base", "stream protocol", "history violations"),
   },
+  "src/core/history/incidents": {
+    folders: rooms("core base", "stream protocol cluster analysis", "history violations"),
+  },
+  "src/core/history/fold": {
+    folders: rooms(
+      "core base",
+      "stream protocol cluster timeline observer",
+      "history violations incidents",
+    ),
+  },
   "src/core/history/figures": {
-    folders: rooms("core base", "stream protocol cluster timeline", "history incidents"),
+    folders: rooms("core base", "stream protocol cluster timeline", "history incidents fold"),
   },
   "src/core/history/alarms": {
     folders: rooms("core base", "stream analysis", "history incidents"),
@@ -62,7 +71,7 @@ export const TABLE: Table = {
   "src/core/history/compare": {
     folders: rooms("core base", "stream protocol cluster analysis observer journal-reader"),
   },
-  "src/core/history/report": { folders: rooms("core base", "history incidents figures") },
+  "src/core/history/report": { folders: rooms("core base", "history incidents fold figures") },
 
   // The picture, as data: the graph, the tape, the diagram, and the pen that paints them.
   "src/core/picture/axis": { folders: rooms("core base") },
@@ -82,7 +91,7 @@ export const TABLE: Table = {
     folders: rooms(
       "core base",
       "stream cluster timeline analysis",
-      "history incidents",
+      "history incidents fold",
       "picture axis scene theme",
     ),
   },
@@ -90,6 +99,7 @@ export const TABLE: Table = {
     folders: rooms(
       "core base",
       "stream protocol cluster timeline analysis observer journal-reader",
+      "history fold",
       "picture axis scene theme",
     ),
   },

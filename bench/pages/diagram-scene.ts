@@ -1,13 +1,12 @@
 /** The data of both diagrams: 50 nodes, and a given number of arrows in view, none folded. */
+import { TimelineHistory } from "../../src/core/history/fold/index.ts";
 import { instant } from "../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import {
   type DiagramInput,
   EMPTY_SEARCH,
   createDiagramComposer,
-  createNodeHistories,
   createEventMatcher,
-  uuidsByName,
 } from "../../src/core/picture/diagram/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
 
@@ -44,9 +43,9 @@ export function diagramScene() {
       latencyMs: LATENCY_MS * (0.5 + (n % 13) / 13),
     });
   }
-  const histories = createNodeHistories(timeline);
-  histories.catchUp({ cluster, until: timeline.next });
-  const order = uuidsByName(histories);
+  const history = new TimelineHistory(timeline);
+  history.read({ cluster, until: timeline.next });
+  const order = history.tracks.byName.map(({ uuid }) => uuid);
   const composer = createDiagramComposer(timeline);
   const matcher = createEventMatcher({
     timeline,
@@ -56,7 +55,7 @@ export function diagramScene() {
   });
   const inputAt = (from: number, span: number): DiagramInput => ({
     timeline,
-    histories,
+    history,
     order,
     window: { from: instant(from), to: instant(from + span) },
     size: SIZE,

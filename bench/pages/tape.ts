@@ -2,6 +2,7 @@
  * The tape over an hour of 50 nodes with a million records, zoomed; and beside it what
  * anybody would write first: each change in the window a rectangle, each message counted.
  */
+import { TimelineHistory } from "../../src/core/history/fold/index.ts";
 import { instant, randomFrom } from "../../src/core/base/index.ts";
 import {
   type ClusterChange,
@@ -10,12 +11,11 @@ import {
   closeDraft,
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
-import { IncidentReader } from "../../src/core/history/incidents/index.ts";
 import { type TimeWindow, spanOf, windowWith } from "../../src/core/picture/axis/time-window.ts";
 import { PALETTES } from "../../src/core/picture/theme/index.ts";
 import {
   composeTape,
-  createTape,
+  Tape,
   createTapeScene,
   tapeIncidentsOf,
   measureTape,
@@ -74,13 +74,11 @@ function elect(at: number, election: number, next: number): void {
 }
 
 fillTimeline();
-const tape = createTape(timeline);
+const tape = new Tape(new TimelineHistory(timeline));
 const readFrom = performance.now();
 tape.catchUp({ cluster: closeDraft(draft), until: timeline.next });
 const readMs = performance.now() - readFrom;
-const episodes = new IncidentReader(timeline);
-episodes.catchUp(instant(HOUR_MS), tape.known);
-const marks = tapeIncidentsOf(episodes.list);
+const marks = tapeIncidentsOf(tape.history.incidents);
 const scene = createTapeScene();
 
 function canvasOf(): HTMLCanvasElement {

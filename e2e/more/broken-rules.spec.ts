@@ -1,6 +1,5 @@
 /** What a Raft program printed, opened in the page: the rules that it breaks, and their proof. */
 import { expect, test } from "../fixtures.ts";
-import { brokenRuleText } from "../../src/app/incidents/broken-rule.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
 const ask = (from: string): object => {
@@ -19,7 +18,7 @@ test("two votes in one term are a card, with the messages that prove it", async 
   const buffer = Buffer.from(PRINTED.map((line) => JSON.stringify(line)).join("\n"));
   const file = { name: "run.txt", mimeType: "text/plain", buffer };
   await page.getByLabel(startText.recording.input).setInputFiles(file);
-  const title = brokenRuleText.titles["two-votes"];
+  const title = "Two votes in one term";
   const card = page.getByRole("listitem").filter({ hasText: title });
   await expect(card).toContainText("S2 voted for S1 and for S3 in term 2.");
   await card.getByRole("button", { name: title }).click();

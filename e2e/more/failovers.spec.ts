@@ -82,9 +82,9 @@ test("each of the three failovers is shown, explained and announced", async ({ p
   // A busy machine may connect after the first election.
   for (const nth of [0, 1, 2]) await expect(cards.nth(nth)).toHaveText(/^No leader for \S+ m?s$/);
   for (const sentence of [
-    /node-1 went down while it was leader. node-3 was elected in round 2 or later\./,
-    /node-3 went down while it was leader. node-4 was elected in round 2 or later\./,
-    /node-4 went down while it was leader. node-3 was elected in round 2 or later\./,
+    /node-1 went down while it was leader. node-3 won after at least 2 rounds\./,
+    /node-3 went down while it was leader. node-4 won after at least 2 rounds\./,
+    /node-4 went down while it was leader. node-3 won after at least 2 rounds\./,
   ]) {
     await expect(list).toContainText(sentence);
   }

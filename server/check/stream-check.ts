@@ -5,27 +5,19 @@ import {
   freshnessOf,
   formatDuration,
 } from "../../src/core/stream/analysis/index.ts";
-import {
-  type ClusterChange,
-  type ClusterNode,
-  EMPTY_CLUSTER,
-  apply,
-  closeDraft,
-  isLeading,
-  openDraft,
-  markStale,
-} from "../../src/core/stream/cluster/index.ts";
+import { MessageHistory } from "../../src/core/history/fold/index.ts";
 import { LEADER_KINDS, RaftFields, RaftRules } from "../../src/core/history/rules/index.ts";
 import { type Violation, evidenceText } from "../../src/core/history/violations/index.ts";
 import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
 import {
   type Frame,
   type Message,
+  type Origin,
   PRINTED_LINES,
   decode,
+  originTraits,
 } from "../../src/core/stream/protocol/index.ts";
 import { type Finding, type Findings, createFindings } from "./findings.ts";
-import { createLeaderCheck } from "./leader-check.ts";
 import { createRoleCheck } from "./role-check.ts";
 
 export interface CheckReport {
@@ -44,12 +36,11 @@ export interface CheckReport {
   readonly findings: readonly Finding[];
 }
 
-/** Origins that report every change as it happens. Others are polled. */
-const COMPLETE_ORIGINS: ReadonlySet<string> = new Set(["pfsd", "simulation", "recording"]);
+/** When leadership moves, the new leader may be reported before the old one steps down. */
+const HAND_OVER_MS = 100;
 
 export class StreamCheck {
   readonly #findings: Findings = createFindings();
-  readonly #leaders = createLeaderCheck(this.#findings);
   readonly #roles = createRoleCheck(this.#findings);
   readonly #doubleVoters = new Set<string>();
   readonly #rules = new RaftRules((violation) => {
@@ -57,9 +48,14 @@ export class StreamCheck {
     if (violation.kind === "two-votes" && voter !== undefined) this.#doubleVoters.add(voter);
     this.#findings.add(findingOf(violation));
   });
-  readonly #leading = new Map<string, ClusterNode>();
   readonly #pace = createMessagePace();
-  #cluster = openDraft(EMPTY_CLUSTER);
+  #history = new MessageHistory();
+  #origin: Origin | undefined;
+  /** How often a node became leader in the clusters before this one. */
+  #elected = 0;
+  /** How often a node began to send a leader's messages, and by uuid the last term of that. */
+  #senders = 0;
+  readonly #sentIn = new Map<string, number>();
   /** A cluster was seen from its first terms on. */
   #hasBeginning = false;
   #frames = 0;
@@ -73,7 +69,10 @@ export class StreamCheck {
 
   addFrame({ at: when, wire }: Frame): void {
     // It is our own, and no line of the program.
-    if (wire === ORIGIN_FRAME) return;
+    if (wire === ORIGIN_FRAME) {
+      this.#origin ??= { kind: PRINTED_LINES };
+      return;
+    }
     const at = this.#sinceFirstFrame(when);
     this.#frames += 1;
     this.#checkSilence(at);
@@ -111,10 +110,8 @@ export class StreamCheck {
     this.#quietSince = undefined;
     this.#lastSeq = undefined;
     this.#pace.reset();
-    this.#leading.clear();
-    this.#leaders.onConnectionLost(at);
+    this.#history.connection(at, "lost");
     this.#rules.reset();
-    this.#cluster = openDraft(markStale(closeDraft(this.#cluster)));
   }
 
   /** The connection is open. Time starts here if no frame came before. */
@@ -122,6 +119,7 @@ export class StreamCheck {
     const at = this.#sinceFirstFrame(when);
     this.#quietSince = at;
     if (this.#lostAt === undefined) return;
+    this.#history.connection(at, "open");
     const span = formatDuration(since(this.#lostAt, at));
     this.#addProblem("gap", this.#lostAt, `The connection was lost for ${span}.`);
     this.#lostAt = undefined;
@@ -140,19 +138,19 @@ export class StreamCheck {
     if (this.#lostAt !== undefined) {
       this.#addProblem("gap", this.#lostAt, "The connection was lost and not made again.");
     }
-    this.#leaders.end(at);
-    const { origin, nodes } = this.#cluster;
-    const isPlain = origin === undefined || origin.kind === PRINTED_LINES;
-    const isPolled = !isPlain && !COMPLETE_ORIGINS.has(origin.kind);
-    this.#roles.finish(isPolled, this.#doubleVoters);
-    if (isPlain || origin.kind === "Raft program") this.#checkAnyLeader(at);
+    const { nodes } = this.#history.observer.cluster;
+    this.#endCluster(at);
+    const leaders = this.#elected > 0 ? this.#elected : this.#senders;
+    const { maySkipRoles, isProgram } = originTraits(this.#origin);
+    this.#roles.finish(maySkipRoles, this.#doubleVoters);
+    if (isProgram && leaders === 0) this.#noteNoLeader(at);
     const { list, wrong, noted } = this.#findings;
     return {
       frames: this.#frames,
       messages: this.#messages,
       refusals: this.#refusals,
       nodes: [...nodes.values()].filter(({ isDescribed }) => isDescribed).length,
-      leaders: this.#leaders.leaderCount,
+      leaders,
       lastAt: at,
       wrong,
       noted,
@@ -164,48 +162,54 @@ export class StreamCheck {
     this.#messages += 1;
     this.#checkSequence(message, at);
     this.#rules.add(message, at);
-    if (beginsCluster(message)) this.#forgetCluster(at);
+    if (message.type === "state") this.#origin = message.origin ?? this.#origin;
+    // Another cluster may have nodes of the same names: one after the other in a test's output.
+    if (beginsCluster(message)) {
+      this.#endCluster(at);
+      this.#hasBeginning = true;
+    }
     if (message.type === "nodechange" && message.node.raft?.term === 1) this.#hasBeginning = true;
     if (message.type === "event" && this.#hasBeginning && LEADER_KINDS.has(message.details))
-      this.#leaders.onLeaderMessage(message.source, new RaftFields(message).term);
-    let changed = false;
-    apply(this.#cluster, message, at, (change) => {
-      changed = true;
-      this.#checkChange(change);
-    });
-    if (changed) this.#leaders.update(at, this.#leading);
+      this.#countSender(message.source, new RaftFields(message).term);
+    this.#history.add(message, at, this.#roles.check);
   }
 
-  /** Another cluster may have nodes of the same names: one after the other in a test's output. */
-  #forgetCluster(at: Instant): void {
-    this.#hasBeginning = true;
-    this.#leaders.onNewCluster();
-    this.#leading.clear();
-    this.#leaders.onConnectionLost(at);
-    this.#cluster = openDraft(EMPTY_CLUSTER);
+  #countSender(uuid: string, term = 0): void {
+    if (term <= (this.#sentIn.get(uuid) ?? -1)) return;
+    this.#sentIn.set(uuid, term);
+    this.#senders += 1;
+  }
+
+  /** Takes what the history of a cluster shows, and begins another. */
+  #endCluster(at: Instant): void {
+    const history = this.#history;
+    history.connection(at, "ended");
+    const { incidents, tenures, tracks } = history.read();
+    this.#elected += tenures.elected;
+    for (const incident of incidents) {
+      if (incident.type !== "two-leaders") continue;
+      const { begin, end = at, leaders, inDifferentTerms = false } = incident;
+      if (end - begin < HAND_OVER_MS) continue;
+      const names = leaders.slice(0, 5).map((uuid) => tracks.nodes.get(uuid)?.name);
+      const span = formatDuration(since(begin, end));
+      const why = inDifferentTerms ? ", in different terms: the older does not know yet" : "";
+      this.#findings.add({
+        level: inDifferentTerms ? "noted" : "wrong",
+        kind: "two-leaders",
+        at: begin,
+        sentence: `${names.join(" and ")} lead at once, for ${span}${why}.`,
+        nodes: leaders,
+      });
+    }
+    this.#history = new MessageHistory();
+    this.#sentIn.clear();
   }
 
   /** A program that does nothing breaks no rule, and must not pass for a sound one. */
-  #checkAnyLeader(at: Instant): void {
-    if (!this.#hasBeginning || this.#leaders.leaderCount > 0 || this.#findings.wrong > 0) return;
+  #noteNoLeader(at: Instant): void {
+    if (!this.#hasBeginning || this.#findings.wrong > 0) return;
     const sentence = "No leader was elected, or none was reported.";
     this.#findings.add({ level: "noted", kind: "no-leader", at, sentence, nodes: [] });
-  }
-
-  #checkChange(change: ClusterChange): void {
-    const { before, after } = change;
-    this.#roles.check(change);
-    if (after === undefined || !isLeading(after)) {
-      this.#leading.delete(after?.uuid ?? before?.uuid ?? "");
-      if (after !== undefined && !after.isStale && after.role !== "unknown")
-        this.#leaders.onOtherRole(after.uuid);
-      return;
-    }
-    this.#leading.set(after.uuid, after);
-    // Only a term that came with the role belongs to it.
-    const { raft } = after;
-    if (raft?.term !== undefined && raft !== before?.raft)
-      this.#leaders.recordTerm(after, raft.term);
   }
 
   #checkSequence({ seq }: Message, at: Instant): void {
@@ -222,7 +226,7 @@ export class StreamCheck {
   }
 
   #checkSilence(at: Instant): void {
-    if (this.#quietSince === undefined) return;
+    if (this.#quietSince === undefined || originTraits(this.#origin).reportsEachChange) return;
     const pause = since(this.#quietSince, at);
     const { usualPause } = this.#pace;
     if (freshnessOf(pause, usualPause) !== "silent") return;

@@ -145,7 +145,7 @@ describe("a recording", () => {
     [
       "a new term of the same leader",
       [change("a", "leader", 2)],
-      ["unknown: a became leader. Why is not known."],
+      ["unknown: a became leader. The cause is unknown."],
     ],
     [
       "a transfer",

@@ -6,9 +6,8 @@ import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts
 import { type ReadLogs, historyOf, recordingText } from "../../src/core/logs/index.ts";
 import { exporterAmong, listen } from "../history/listen.ts";
 import { openPods } from "../history/open-pods.ts";
-import { streamElections } from "../history/stream-elections.ts";
-import { streamJson, streamLines } from "../history/stream-output.ts";
-import { StreamReader } from "../history/stream-reader.ts";
+import { RecordingHistory } from "../history/recording-history.ts";
+import { recordingJson, recordingLines } from "../history/recording-output.ts";
 import { historyJson } from "../logs/history-json.ts";
 import { historyLines } from "../logs/history-text.ts";
 import { reasonOf } from "../logs/log-files.ts";
@@ -98,17 +97,15 @@ async function ofRecording(
   stop: AbortSignal | undefined,
   io: Io,
 ): Promise<Result<HistoryForms, string>> {
-  const stream = new StreamReader();
+  const stream = new RecordingHistory();
   const read = await readEntries(name, stored, stop, (entry) => stream.add(entry));
   if (!read.ok) return read;
   if (stream.messages === 0) return fail("No message can be read. raftglass check says why.");
-  const { incidents, isComplete } = stream.finish();
-  if (!isComplete)
+  if (stream.isFull)
     io.err("There is too much for one history: some elections or reasons are left out.");
-  const elections = streamElections(stream, incidents);
   return ok({
-    lines: () => streamLines(stream, elections),
-    json: () => streamJson(stream, elections),
+    lines: () => recordingLines(stream),
+    json: () => recordingJson(stream),
     recording: () => stored.blocks(),
   });
 }

@@ -1,12 +1,11 @@
 /** Opens the files and links of earlier versions (e2e/released), and compares their output. */
+import { TimelineHistory, countLosses } from "../../src/core/history/fold/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
-import { FiguresReader } from "../../src/core/history/figures/index.ts";
-import { IncidentReader, countLosses } from "../../src/core/history/incidents/index.ts";
 import { type Report, reportCsv, reportJson } from "../../src/core/history/report/report.ts";
 import { LESSONS } from "../../src/core/teach/lessons/index.ts";
 import {
@@ -271,16 +270,13 @@ function reportOf(file: string): Report {
   const cluster = closeDraft(draft);
   const known = { cluster, until: timeline.next };
   const until = instant(timeline.lastAt + 0.001);
-  const incidents = new IncidentReader(timeline);
-  incidents.catchUp(until, known);
-  const figures = new FiguresReader(timeline);
-  figures.catchUp(until, known);
+  const { from, incidents, tenures } = new TimelineHistory(timeline).catchUp(until, known);
   return {
     source: file,
-    from: incidents.from,
+    from,
     until,
-    incidents: incidents.list,
-    tenures: figures.tenures,
+    incidents,
+    tenures,
     nameOf: (uuid) => cluster.nodes.get(uuid)?.commonName ?? uuid,
     lossesOf: (uuid, since, end) => countLosses(timeline, uuid, since, end),
     dateAt: () => undefined,

@@ -1,15 +1,25 @@
 /** The history of a cluster as `raftglass history --json` prints it. Documented in docs/logs.md. */
-import type { LinePlace, LogHistory, ReadLogs } from "../../src/core/logs/index.ts";
+import { type LogHistory, type ReadLogs, placesOf } from "../../src/core/logs/index.ts";
+import { type AccountElection, isoTime as time, placeJson } from "./account.ts";
 
-const time = (at: number): string => new Date(Math.round(at)).toISOString();
+export function electionsOf(history: LogHistory): readonly AccountElection[] {
+  return history.elections.map(({ at, term, candidates, votes, winner, evidence, ...why }) => ({
+    at,
+    term,
+    candidates: candidates.map(({ name }) => name),
+    votes: votes.map((vote) => ({
+      from: vote.from.name,
+      for: vote.for.name,
+      granted: vote.granted,
+    })),
+    winner: winner?.name,
+    ...why,
+    evidence: placesOf(evidence, history),
+  }));
+}
 
 export function historyJson(history: LogHistory, { unreadCount }: ReadLogs): object {
-  const { members, clocks, clockJumps, leaders, elections, events } = history;
-  const { group, otherGroups, objectFiles } = history;
-  const places = (evidence: readonly LinePlace[]): readonly object[] =>
-    evidence.map(({ file, line }) =>
-      objectFiles.has(file) ? { file, object: line } : { file, line },
-    );
+  const { members, clocks, clockJumps, leaders, events, group, otherGroups } = history;
   return {
     members: members.map((member) => {
       const { offsetMs, errorMs } = clocks.get(member) ?? {};
@@ -34,25 +44,17 @@ export function historyJson(history: LogHistory, { unreadCount }: ReadLogs): obj
       mayHaveLedOn,
       alone: isAlone,
     })),
-    elections: elections.map(({ at, term, candidates, votes, winner, evidence, ...why }) => ({
-      at: time(at),
-      term,
-      candidates: candidates.map(({ name }) => name),
-      votes: votes.map((vote) => ({
-        from: vote.from.name,
-        for: vote.for.name,
-        granted: vote.granted,
-      })),
-      winner: winner?.name,
-      ...why,
-      evidence: places(evidence),
+    elections: electionsOf(history).map((election) => ({
+      ...election,
+      at: time(election.at),
+      evidence: election.evidence.map(placeJson),
     })),
     events: events.map(({ type, member, at, until, evidence }) => ({
       type,
       member: member.name,
       at: time(at),
       until: until === undefined ? undefined : time(until),
-      evidence: places(evidence),
+      evidence: placesOf(evidence, history).map(placeJson),
     })),
     group,
     otherGroups: otherGroups.length > 0 ? otherGroups : undefined,

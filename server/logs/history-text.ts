@@ -1,19 +1,19 @@
 /** The history of a cluster as lines for a terminal. */
 import { displayText } from "../../src/core/base/index.ts";
 import {
-  type LinePlace,
   type LogHistory,
   type LogMember,
   type MemberEvent,
   type ReadLogs,
   historyEnd,
   mixedLinesNote,
+  placesOf,
 } from "../../src/core/logs/index.ts";
+import { daysOf, electionLines, leaderLine, placeText } from "./account.ts";
+import { electionsOf } from "./history-json.ts";
 
 const GROUPS_SHOWN = 5;
 const UNREAD_LISTED = 5;
-/** As wide as a time. */
-const INDENT = " ".repeat(14);
 
 const EVENTS: Readonly<Record<MemberEvent["type"], string>> = {
   started: "started",
@@ -24,37 +24,24 @@ const EVENTS: Readonly<Record<MemberEvent["type"], string>> = {
 };
 
 export function historyLines(history: LogHistory, logs: ReadLogs): readonly string[] {
-  const { leaders, elections, members, otherGroups, group } = history;
-  const days = new Set(history.facts.map(({ at }) => new Date(at).toISOString().slice(0, 10)));
-  const time = (at: number): string => {
-    const text = new Date(Math.round(at)).toISOString();
-    return days.size > 1 ? text.slice(0, 23).replace("T", " ") : text.slice(11, 23);
-  };
+  const { leaders, members, otherGroups, group } = history;
+  const { days, time } = daysOf(history.facts.map(({ at }) => at));
   if (history.facts.length === 0) return history.mixedFiles.map(mixedLinesNote);
   const zone = history.facts.every((fact) => fact.time.hasZone) ? "UTC" : "time zone unknown";
-  const lines = [
-    `${[...days].join(" and ")}, ${zone}${group === undefined ? "" : `, group ${group}`}`,
-  ];
-  for (const { at, term, candidates, votes, winner, reason, evidence } of elections) {
-    const inTerm = term === undefined ? "" : ` in term ${term}`;
-    lines.push("", `${time(at)}  ${reason}`);
-    for (const place of evidence) lines.push(`${INDENT}${placeText(history, place)}`);
-    const granted = votes.filter((vote) => vote.granted && vote.for === winner);
-    const from = granted.map((vote) => vote.from.name).join(", ");
-    const names = candidates.map(({ name }) => name).join(", ");
-    const votesOf = from === "" ? "" : `, with the votes of ${from}`;
-    const result =
-      winner === undefined
-        ? `No winner was logged${inTerm}. Candidates: ${names}.`
-        : `${winner.name} won${inTerm}${votesOf}.`;
-    lines.push(`${INDENT}${result}`);
-  }
+  const lines = [`${days}, ${zone}${group === undefined ? "" : `, group ${group}`}`];
+  for (const election of electionsOf(history)) lines.push(...electionLines(election, time));
   lines.push("", "Leaders:");
   for (const reign of leaders) {
     const { leader, term, from, isAlone } = reign;
-    const inTerm = term === undefined ? "" : `, term ${term}`;
-    const where = isAlone ? " (in its own one-member cluster)" : "";
-    lines.push(`  ${leader.name}${inTerm}${where}: ${time(from)} ${endText(reign, time)}`);
+    const remark = isAlone ? " (in its own one-member cluster)" : "";
+    lines.push(
+      leaderLine({
+        name: leader.name,
+        term,
+        remark,
+        span: `${time(from)} ${endText(reign, time)}`,
+      }),
+    );
   }
   lines.push(...lastWords(history, time));
   const events = history.events.filter(({ type }) => type !== "started");
@@ -78,7 +65,9 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
   if (logs.unreadCount > 0) {
     lines.push(`Unrecognised Raft lines (${logs.unreadCount}):`);
     for (const line of logs.unread.slice(0, UNREAD_LISTED))
-      lines.push(`  ${placeText(history, line)}: ${displayText(line.text, 200)}`);
+      lines.push(
+        `  ${placesOf([line], history).map(placeText).join()}: ${displayText(line.text, 200)}`,
+      );
   }
   return lines;
 }
@@ -144,9 +133,4 @@ function clockLines(history: LogHistory, time: (at: number) => string): readonly
 
 function seconds(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`;
-}
-
-/** In the form that editors and terminals can open. */
-function placeText({ objectFiles }: LogHistory, { file, line }: LinePlace): string {
-  return objectFiles.has(file) ? `${file}, object ${line}` : `${file}:${line}`;
 }

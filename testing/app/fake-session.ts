@@ -26,11 +26,15 @@ export function fakeSession(
 }
 
 /** A store with an open session, into which the test feeds frames. */
-export function fakePage(name: SourceName = LIVE) {
-  const [view, timeline] = [createViewStore(), createTimeline(1_024)];
+export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
+  const [view, timeline] = [createViewStore(), createTimeline(capacity)];
   const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
   let at = instant(0);
-  const live: Session = { ...fakeSession(() => at, name, timeline), journal: inbox.journal };
+  const live: Session = {
+    ...fakeSession(() => at, name, timeline),
+    journal: inbox.journal,
+    explanations: inbox.explanations,
+  };
   view.setState({ session: live });
   inbox.onStatus({ type: "open", at });
   /** `wire`: the frame that comes then, or "lost" for the connection. */

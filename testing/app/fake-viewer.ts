@@ -1,7 +1,7 @@
 /** For tests: everything that a viewer sees of a session at an instant, as comparable data. */
-import { type Instant, instant } from "../../src/core/base/index.ts";
-import { IncidentReader, incidentFigures } from "../../src/core/history/incidents/index.ts";
-import { readFigures, plotDataOf } from "../../src/core/history/figures/index.ts";
+import { timelineHistory } from "../../src/core/history/fold/index.ts";
+import type { Instant } from "../../src/core/base/index.ts";
+import { incidentFigures, plotDataOf } from "../../src/core/history/figures/index.ts";
 import { createLayout } from "../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../src/core/picture/scene/index.ts";
 import type { Timeline } from "../../src/core/stream/timeline/index.ts";
@@ -73,11 +73,11 @@ export function summarizeFigures(view: ViewStore, timeline: Timeline, at: Instan
     version,
   } = view.getState();
   const { rate: _, ...counted } = counts;
-  const incidents = new IncidentReader(timeline);
-  const known = { cluster, until: version };
-  incidents.catchUp(instant(at + 0.001), known);
   // Cached for each timeline, as in the page: read on, or again after a cut.
-  const { tenures, series } = readFigures(timeline, known, at);
+  const { incidents, from, tenures, series } = timelineHistory(timeline).read(
+    { cluster, until: version },
+    at,
+  );
   return {
     observed: {
       cluster,
@@ -101,10 +101,10 @@ export function summarizeFigures(view: ViewStore, timeline: Timeline, at: Instan
         return count > 0 ? [[ends.join(" → "), count, edges.lastAt[edge]]] : [];
       })
       .toSorted(byText),
-    incidents: incidents.list,
-    figures: incidentFigures(incidents.list, incidents.from, at),
+    incidents,
+    figures: incidentFigures(incidents, from, at),
     tenures,
-    plots: plotDataOf(series, incidents.from, at, KINDS_PLOTTED),
+    plots: plotDataOf(series, from, at, KINDS_PLOTTED),
   };
 }
 

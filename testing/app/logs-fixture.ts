@@ -1,5 +1,5 @@
 /** Opened logs, for tests. */
-import { LogReader, explanationsOf, historyOf } from "../../src/core/logs/index.ts";
+import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 import type { HistoryChoice, OpenedLogs } from "../../src/app/logs/opened/index.ts";
 import { readerOf } from "../../src/app/logs/lines/line-file.ts";
 
@@ -20,8 +20,7 @@ export function openTexts(
   const { unread, unreadCount } = logs;
   const lines = readerOf(blobs);
   const reopen = (): Promise<void> => Promise.resolve();
-  const explanations = explanationsOf(history);
-  return { history, explanations, unread, unreadCount, lines, choice, reopen };
+  return { history, unread, unreadCount, lines, choice, reopen };
 }
 
 /** A line of etcd 3.5; `at`: seconds after 10:00. */

@@ -1,4 +1,5 @@
-/** A cluster that tests feed with messages, with its timeline and incidents. */
+/** A cluster that tests feed with messages, with its timeline and history. */
+import { TimelineHistory } from "../../src/core/history/fold/index.ts";
 import { instant } from "../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
@@ -10,7 +11,7 @@ import {
 } from "../../src/core/stream/cluster/index.ts";
 import type { Message, DeliveryOutcome } from "../../src/core/stream/protocol/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { type Incident, IncidentReader } from "../../src/core/history/incidents/index.ts";
+import { type Incident } from "../../src/core/history/incidents/index.ts";
 
 interface Answer {
   readonly outcome?: DeliveryOutcome;
@@ -19,7 +20,7 @@ interface Answer {
 
 export function createClusterFixture(capacity?: number) {
   const timeline = createTimeline(capacity);
-  const incidents = new IncidentReader(timeline);
+  const history = new TimelineHistory(timeline);
   let cluster = EMPTY_CLUSTER;
   const receive = (at: number, message: Message): void => {
     const draft = openDraft(cluster);
@@ -36,7 +37,7 @@ export function createClusterFixture(capacity?: number) {
   const nameOf = (uuid: string): string => cluster.nodes.get(uuid)?.commonName ?? uuid;
   return {
     timeline,
-    incidents,
+    history,
     receive,
     connection,
     nameOf,
@@ -65,8 +66,8 @@ export function createClusterFixture(capacity?: number) {
       receive(at, { type: "event", source, target, details: "request-vote-reply", ...more });
     },
     incidentsUntil(now: number): readonly Incident[] {
-      incidents.catchUp(instant(now), { cluster, until: timeline.next });
-      return incidents.list;
+      history.catchUp(instant(now), { cluster, until: timeline.next });
+      return history.incidents;
     },
   };
 }

@@ -1,4 +1,5 @@
 /** For tests: feeds a small cluster with messages, and describes its diagram as text. */
+import { TimelineHistory } from "../../src/core/history/fold/index.ts";
 import { instant } from "../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
@@ -13,7 +14,6 @@ import {
   type DiagramInput,
   createDiagramComposer,
 } from "../../src/core/picture/diagram/compose-diagram.ts";
-import { createNodeHistories, uuidsByName } from "../../src/core/picture/diagram/lane-history.ts";
 import { createEventMatcher } from "../../src/core/picture/diagram/event-matcher.ts";
 import { ARROW_FLAG, type DiagramScene } from "../../src/core/picture/diagram/diagram-scene.ts";
 import { EMPTY_SEARCH, type DiagramSearch } from "../../src/core/picture/diagram/diagram-search.ts";
@@ -24,7 +24,7 @@ const SIZE = { width: 1_128, height: 334 };
 
 export function createDiagramFixture(capacity?: number) {
   const timeline = createTimeline(capacity);
-  const histories = createNodeHistories(timeline);
+  const history = new TimelineHistory(timeline);
   const composer = createDiagramComposer(timeline);
   let cluster = EMPTY_CLUSTER;
   let now = 0;
@@ -37,14 +37,14 @@ export function createDiagramFixture(capacity?: number) {
     cluster = closeDraft(draft);
     if (message.type === "event") timeline.appendEvent(instant(at), message);
   };
-  const nameOf = (uuid: string): string => histories.nodes.get(uuid)?.name ?? uuid;
+  const nameOf = (uuid: string): string => history.tracks.nodes.get(uuid)?.name ?? uuid;
   const input = (from: number, to: number, more: DiagramOverrides = {}): DiagramInput => {
-    histories.catchUp({ cluster, until: timeline.next });
+    history.read({ cluster, until: timeline.next });
     const { search = EMPTY_SEARCH, hiddenKinds = new Set<string>(), ...rest } = more;
     return {
       timeline,
-      histories,
-      order: uuidsByName(histories),
+      history,
+      order: history.tracks.byName.map(({ uuid }) => uuid),
       window: { from: instant(from), to: instant(to) },
       size: SIZE,
       orientation: "across",
@@ -59,7 +59,7 @@ export function createDiagramFixture(capacity?: number) {
   };
   return {
     timeline,
-    histories,
+    history,
     composer,
     receive,
     input,

@@ -1,6 +1,7 @@
 /**
  * For tests: a timeline that is written, cut and read, and its figures computed in a simpler way.
  */
+import { TimelineHistory } from "../../src/core/history/fold/index.ts";
 import fc from "fast-check";
 import { instant } from "../../src/core/base/index.ts";
 import {
@@ -15,7 +16,6 @@ import {
 } from "../../src/core/stream/cluster/index.ts";
 import { type Message, requestKindOf } from "../../src/core/stream/protocol/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { FiguresReader } from "../../src/core/history/figures/read-figures.ts";
 
 /** A message, or a change of the connection. */
 export interface Came {
@@ -26,7 +26,7 @@ export interface Came {
 /** A timeline that is written, cut and read, and the script of what is in it. */
 export function written(capacity?: number) {
   const timeline = createTimeline(capacity);
-  const reader = new FiguresReader(timeline);
+  const reader = new TimelineHistory(timeline);
   let script: Came[] = [];
   let cluster: Cluster = EMPTY_CLUSTER;
   return {
@@ -63,7 +63,7 @@ export function written(capacity?: number) {
         else if (came.word !== "lost") cluster = reduce(cluster, came.word, instant(came.at));
       }
     },
-    read(now: number): FiguresReader {
+    read(now: number): TimelineHistory {
       reader.catchUp(instant(now), { cluster, until: timeline.next });
       return reader;
     },

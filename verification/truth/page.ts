@@ -1,12 +1,11 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
+import { TimelineHistory } from "../../src/core/history/fold/index.ts";
 import { type Instant, instant, ok } from "../../src/core/base/index.ts";
 import {
   type Incident,
-  IncidentReader,
   groupIncidents,
   groupSentence,
-  incidentSentence,
-  incidentTitle,
+  incidentRow,
 } from "../../src/core/history/incidents/index.ts";
 import { silenceLimits } from "../../src/core/stream/analysis/index.ts";
 import type { Source } from "../../src/app/sources/index.ts";
@@ -53,8 +52,7 @@ function saysWon(incident: Incident, now: Instant): boolean {
   if (!("winner" in incident)) return false;
   const context = { now, nameOf: String, lossesOf: () => ({ lost: 0, total: 0 }) };
   return [
-    incidentTitle(incident, now, String),
-    incidentSentence(incident, String),
+    ...Object.values(incidentRow(incident, context)),
     ...groupIncidents([incident]).map((group) => groupSentence(group, context)),
   ].some((text) => / won |was elected|became leader/.test(text));
 }
@@ -72,7 +70,7 @@ function unwatchedStore(): ViewStore {
 
 export class Page {
   readonly #session: Session;
-  readonly #incidents: IncidentReader;
+  readonly #incidents: TimelineHistory;
   readonly #ended = new Set<Incident>();
   #openedAtMs = 0;
   #leader: string | undefined;
@@ -101,7 +99,7 @@ export class Page {
     };
     this.#view.setState({ session });
     this.#session = session;
-    this.#incidents = new IncidentReader(timeline);
+    this.#incidents = new TimelineHistory(timeline);
   }
 
   /** The source's clock begins at `ms`. */
@@ -135,7 +133,7 @@ export class Page {
     const until = this.#session.timeline.next;
     this.#incidents.catchUp(instant(this.#now + 0.001), { cluster, until });
     const claims: LeaderlessClaim[] = [];
-    for (const incident of this.#incidents.list) {
+    for (const incident of this.#incidents.incidents) {
       if (incident.type !== "leaderless" && incident.type !== "leader-change") continue;
       if (this.#ended.has(incident)) continue;
       if (incident.end !== undefined) this.#ended.add(incident);

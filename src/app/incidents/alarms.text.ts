@@ -3,25 +3,10 @@ export const alarmsText = {
   /** Before the title of an alarm, while nothing is received. */
   lastKnown: "Last known: ",
   announcement: (text: string) => `Alarm. ${text}`,
-  lost: {
-    "went inactive": (node: string) => `${node} went down.`,
-    "was cut off": (node: string) => `${node} was cut off.`,
-    "stopped answering": (node: string) => `${node} stopped answering.`,
-    "stepped down": (node: string) => `${node} stepped down.`,
-    left: (node: string) => `${node} left the cluster.`,
-  },
   handsOver: (from: string, to: string) => `${from} is handing the lead to ${to}.`,
   now: {
     chip: (trouble: string) => `Now: ${trouble}`,
     hint: "Shows what happens now",
-    troubles: {
-      "no-majority": "no majority",
-      "no-leader": "no leader",
-      "two-leaders": "two leaders",
-      "at-risk": "no more failures tolerated",
-    },
-    churn: "leaders keep changing",
-    noData: "no data",
   },
   connection: {
     name: "Connection",

@@ -4,7 +4,7 @@ import { createTimeline } from "../../core/stream/timeline/index.ts";
 import { Inbox } from "./inbox.ts";
 import { createViewStore } from "./view-state.ts";
 
-it("a later explanation replaces the one with its id, and what is too long is dropped", () => {
+it("a later explanation replaces the one with its id, and the oldest are dropped", () => {
   const inbox = new Inbox({
     timeline: createTimeline(),
     view: createViewStore(),
@@ -15,13 +15,22 @@ it("a later explanation replaces the one with its id, and what is too long is dr
       at: instant(at),
       wire: JSON.stringify({ type: "state", data: {}, ts: 1_000 + at, explanations }),
     });
-  say(5, { id: "a", reason: "first" }, { id: "b" }, { reason: "without id" });
-  say(9, { id: "a", reason: "second" }, { id: "c", reason: "x".repeat(10_000) });
-  expect([...inbox.explanations]).toEqual([
-    ["b", { explanation: { id: "b" }, clockStart: 1_000 }],
-    ["a", { explanation: { id: "a", reason: "second" }, clockStart: 1_000 }],
+  const about = { type: "election", at: 1_003 };
+  say(
+    5,
+    { ...about, id: "a", reason: "first" },
+    { ...about, id: "b" },
+    { ...about, id: "c" },
+    about,
+  );
+  say(9, { ...about, id: "a", reason: "second", until: 1_004 }, { id: "c" });
+  expect(inbox.explanations.list).toMatchObject([
+    { id: "b", at: 3 },
+    { id: "a", reason: "second", at: 3, until: 4 },
   ]);
-  for (let id = 0; id < 6_000; id += 1) say(10, { id: `${id}` });
-  expect(inbox.explanations.size).toBe(5_000);
-  expect(inbox.explanations.has("5999")).toBe(true);
+  for (let id = 0; id < 11_000; id += 1) say(10, { ...about, id: `${id}` });
+  expect([inbox.explanations.size, inbox.explanations.list.at(-1)?.id]).toEqual([10_000, "10999"]);
+  for (let id = 0; id < 60; id += 1)
+    say(10, { ...about, id: `${id}`, reason: "x".repeat(500_000) });
+  expect(inbox.explanations.size).toBeLessThan(50);
 });

@@ -5,23 +5,21 @@
  */
 import { createNarrator, silenceLimits } from "../../core/stream/analysis/index.ts";
 import { type Instant, fail, instant, since } from "../../core/base/index.ts";
-import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
+import { Explanations, Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
 import { type ClusterChange, isConfirmation } from "../../core/stream/cluster/index.ts";
 import {
   type DecodeResult,
   FrameDecoder,
   type Frame,
   type Message,
-  type NodeChangeMessage,
   type Refusal,
-  type StateMessage,
 } from "../../core/stream/protocol/index.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
 import { connectionText } from "./connection.text.ts";
 import { createAnnouncer } from "./announcer.ts";
 import type { SourceClock } from "./source-clock.ts";
-import type { ReceivedExplanation, View, ViewStore } from "./view-state.ts";
+import type { View, ViewStore } from "./view-state.ts";
 
 /** Receives each message that was understood. */
 export interface MessageListener {
@@ -47,8 +45,6 @@ export interface InboxDeps {
 const TABLE_UPDATE_MS = 200;
 /** The same while live messages change nothing else: each update costs a frame, all day long. */
 const LIVE_UPDATE_MS = 1_000;
-const EXPLANATIONS_LIMIT = 5_000;
-const EXPLANATION_LETTERS = 5_000;
 const BEYOND_ASCII = /[\u0080-\uffff]/;
 const encoder = new TextEncoder();
 
@@ -64,8 +60,7 @@ export class Inbox implements Sink {
   readonly journal: ObserverJournal<SourceStatus>;
   /** Called after the inbox: whoever records the texts, which the inbox drops. */
   tap: Tap | undefined;
-  /** What the source says about elections and members, by its ids: the newest counts. */
-  readonly explanations = new Map<string, ReceivedExplanation>();
+  readonly explanations = new Explanations();
   readonly #decoder = new FrameDecoder();
   readonly #narrator = createNarrator();
   readonly #announcer = createAnnouncer();
@@ -115,7 +110,7 @@ export class Inbox implements Sink {
       this.#listener?.onMessage(message, at);
       if (message.type !== "event") {
         take(decoded);
-        if (message.explanations !== undefined) this.#explain(message, at);
+        this.explanations.add(message, at);
         if (message.type === "state") this.#isRestoring = false;
         continue;
       }
@@ -231,18 +226,6 @@ export class Inbox implements Sink {
   #markDirty(): void {
     this.#isDirty = true;
     this.#onArrival();
-  }
-
-  #explain({ explanations = [], ts }: StateMessage | NodeChangeMessage, at: Instant): void {
-    for (const explanation of explanations) {
-      const { id } = explanation;
-      const isShort = JSON.stringify(explanation).length <= EXPLANATION_LETTERS;
-      if (typeof id !== "string" || ts === undefined || !isShort) continue;
-      this.explanations.delete(id);
-      this.explanations.set(id, { explanation, clockStart: ts - at });
-      const [oldest = ""] = this.explanations.keys();
-      if (this.explanations.size > EXPLANATIONS_LIMIT) this.explanations.delete(oldest);
-    }
   }
 
   #addChange(change: ClusterChange): void {

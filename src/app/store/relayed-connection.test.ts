@@ -1,8 +1,7 @@
+import { STATUS_BY_PRIORITY, TimelineHistory } from "../../core/history/fold/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import { IncidentReader } from "../../core/history/incidents/index.ts";
-import { createNodeHistories } from "../../core/picture/diagram/index.ts";
-import { createTape } from "../../core/picture/tape/index.ts";
+import { Tape } from "../../core/picture/tape/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
 import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
 import { liveSource } from "../sources/index.ts";
@@ -10,6 +9,14 @@ import { describeConnection } from "./connection.ts";
 import type { Connection } from "./connection-state.ts";
 import { LIVE } from "../../../testing/app/fake-session.ts";
 import { Inbox, createViewStore } from "./index.ts";
+
+const statusesOf = (history: TimelineHistory, uuid: string) => {
+  const { track } = history.tracks.nodes.get(uuid)!;
+  return Array.from(
+    { length: track.length },
+    (_, index) => STATUS_BY_PRIORITY[track.codeOf(index)],
+  );
+};
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
 const HEARTBEAT = '{"type":"event","data":{"source":"a","target":"b","details":"heartbeat"}}';
@@ -79,13 +86,11 @@ test.each([
     socket.send(HEARTBEAT);
     expect(connection().state).toBe("live");
     const snapshot = { cluster: view.getState().cluster, until: timeline.next };
-    const [tape, diagram] = [createTape(timeline), createNodeHistories(timeline)];
-    for (const lanes of [tape, diagram]) lanes.catchUp(snapshot);
+    const tape = new Tape(new TimelineHistory(timeline));
+    tape.catchUp(snapshot, undefined, instant(30_001));
     expect(tape.leadership.factOf(tape.leadership.indexAt(15_000))).toBe(leader);
-    expect(diagram.nodes.get("a")?.statuses).toEqual(statuses);
-    const incidents = new IncidentReader(timeline);
-    incidents.catchUp(instant(30_001), snapshot);
-    const lengths = incidents.list.map(({ begin, end = 30_000 }) => end - begin);
+    expect(statusesOf(tape.history, "a")).toEqual(statuses);
+    const lengths = tape.history.incidents.map(({ begin, end = 30_000 }) => end - begin);
     expect(Math.max(...lengths)).toBe(atRiskMs);
   },
 );

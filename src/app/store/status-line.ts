@@ -53,7 +53,7 @@ export function statusLineOf(view: View, now: Instant, connection: Connection): 
     : isUnconfirmed
       ? unconfirmedText(view, now)
       : undefined;
-  const isTight = health.trouble === "at-risk" && why === undefined;
+  const isTight = health.trouble === "quorum-at-risk" && why === undefined;
   return {
     ...pillOf(view, now, connection),
     headline: headlineOf(view, health, isBroken),
@@ -74,7 +74,7 @@ export function statusLineOf(view: View, now: Instant, connection: Connection): 
 
 /** Whether something is wrong already: a cluster at risk still works. */
 function isTrouble(trouble: Trouble | undefined): boolean {
-  return trouble !== undefined && trouble !== "at-risk";
+  return trouble !== undefined && trouble !== "quorum-at-risk";
 }
 
 function isNow({ time }: View): boolean {
@@ -115,7 +115,7 @@ function unconfirmedText(view: View, now: Instant): string {
 }
 
 function sentenceOf({ trouble, cause, outlook, voters, quorum }: ViewHealth): string {
-  if (trouble === "no-majority") return `${voters}. ${outlook}.`;
+  if (trouble === "quorum-lost") return `${voters}. ${outlook}.`;
   if (outlook !== "") return trouble === undefined ? `${outlook} · ${quorum}` : `${outlook}.`;
   return cause === "" ? quorum : "";
 }

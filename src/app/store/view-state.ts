@@ -3,13 +3,13 @@
  * most once an animation frame; positions, camera and packets are not part of it.
  */
 import { type Cluster, EMPTY_CLUSTER } from "../../core/stream/cluster/index.ts";
-import type { Duration, Instant, JsonObject } from "../../core/base/index.ts";
+import type { Duration, Instant } from "../../core/base/index.ts";
 import type { Loop } from "../../core/history/playhead/index.ts";
 import type { Violation } from "../../core/history/violations/index.ts";
-import type { Explanation } from "../../core/stream/protocol/index.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { SourceStatus, Tap } from "../sources/index.ts";
 import {
+  type Explanations,
   type ObserverJournal,
   type ProtocolCounts,
   NO_COUNTS,
@@ -26,13 +26,6 @@ export type SourceName =
   /** `isLogged`: made of logs, which speak when something changes and not at regular intervals. */
   | { readonly type: "recording"; readonly title: string; readonly isLogged?: boolean }
   | { readonly type: "simulation"; readonly title: string };
-
-/** Read by `readExplanation` when it is shown. */
-export interface ReceivedExplanation {
-  readonly explanation: JsonObject | Explanation;
-  /** The source's time at the session's instant 0. */
-  readonly clockStart: number;
-}
 
 /**
  * One open source with everything received from it, as of the instant in view. Each opened source
@@ -54,8 +47,8 @@ export interface Session {
   showLive(): void;
   /** Sets the one listener that receives everything beside the page. */
   setTap(tap: Tap): void;
-  /** What the source says about elections and members, by its ids. It changes. */
-  readonly explanations?: ReadonlyMap<string, ReceivedExplanation>;
+  /** What the source says about elections and members. It changes. */
+  readonly explanations?: Explanations;
   /** Rules of Raft that its messages show broken, in the order of time. It grows. */
   readonly brokenRules?: readonly Violation[];
   /** Absent while the picture is live. */

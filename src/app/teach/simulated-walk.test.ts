@@ -2,6 +2,7 @@
  * What is seen of a simulation after any walk through its time, forks too, is what a fresh run up
  * to there shows: the picture, every figure, and all that is true in it.
  */
+import { TimelineHistory } from "../../core/history/fold/index.ts";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { controlsOf, simulationOf } from "./simulation-view.ts";
@@ -14,7 +15,7 @@ import {
   encodeRun,
   setupOf,
 } from "../../core/teach/simulation/index.ts";
-import { createTape } from "../../core/picture/tape/index.ts";
+import { Tape } from "../../core/picture/tape/index.ts";
 import { SessionController } from "../session-controller.ts";
 import { fakePort } from "../../../testing/app/fake-port.ts";
 import { type SimulationStart, openSimulation } from "./simulation/index.ts";
@@ -278,7 +279,7 @@ describe("a run that is opened far from its beginning", () => {
     // Tape and incidents say nothing of the time before.
     const { fullTimeline } = page.session();
     const known = { cluster: page.view.getState().cluster, until: fullTimeline.next };
-    const tape = createTape(fullTimeline);
+    const tape = new Tape(new TimelineHistory(fullTimeline));
     tape.catchUp(known);
     expect([tape.from, tape.lanes[0]?.track.beginOf(0)]).toEqual([completeFrom, completeFrom]);
     expect(initialMembers(fullTimeline, known).from).toBe(completeFrom);

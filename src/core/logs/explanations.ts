@@ -87,7 +87,7 @@ function ofEvent({ type, member, at, until, evidence }: MemberEvent, history: Lo
   } satisfies Explanation;
 }
 
-function placesOf(
+export function placesOf(
   evidence: readonly LinePlace[],
   { objectFiles }: LogHistory,
 ): Explanation["evidence"] {

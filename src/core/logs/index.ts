@@ -1,5 +1,5 @@
 export { clockOffsetAt } from "./clocks/clocks.ts";
-export { explained, explanationsOf } from "./explanations.ts";
+export { explained, explanationsOf, placesOf } from "./explanations.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { nearestZone } from "./log-time.ts";
 export { looksLikeLog } from "./looks-like-log.ts";

@@ -69,13 +69,12 @@ async function playLogs(
     isStillWanted: () => boolean,
   ): Promise<void> => {
     const { session } = view.getState();
-    const { history, explanations, unread, unreadCount } = read;
+    const { history, unread, unreadCount } = read;
     const before = openedLogsOf(session?.name);
     const isSameGroup = before?.lines === lines && before.history.group === history.group;
     const shown = isSameGroup ? session?.unixTimeAt?.(session.playheadTime()) : undefined;
     const logs: OpenedLogs = {
       history,
-      explanations,
       unread,
       unreadCount,
       lines,

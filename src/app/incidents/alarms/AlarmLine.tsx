@@ -1,16 +1,21 @@
 /** The header's sentence with what only the history tells: the cause, its beginning, and alarms. */
 import { useRef, useState } from "react";
 import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alarms/index.ts";
+import {
+  LOSS_TEXTS,
+  type LeaderLoss,
+  type NameOfUuid,
+  kindOf,
+} from "../../../core/history/incidents/index.ts";
 import type { StatusLine } from "../../store/index.ts";
 import { alarmsText } from "../alarms.text.ts";
 import { headerText } from "../../header/header.text.ts";
-import { jumpToStart } from "../jump-to-start.ts";
+import { incidentAt, jumpToStart, sessionHistory } from "../session-history.ts";
 import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { Button, nodeLabel, withShortNames } from "../../parts/controls/index.ts";
 import { StatusSentence } from "../../parts/status/index.ts";
 import type { AlarmState } from "./alarm-monitor.ts";
-import { TROUBLE_OF, causeText, incidentOf, outageBegin } from "./trouble.ts";
 import { alarmKey, useAlarmText, useAlarms } from "./use-alarms.ts";
 
 const text = headerText.trouble;
@@ -23,17 +28,20 @@ export function AlarmLine({ line }: { line: StatusLine }) {
   const isNow = useView((view) => view.time === undefined);
   const cluster = useView((view) => view.tableCluster);
   const urgent = isNow ? attentionOf(alarms) : [];
-  const others = urgent.filter(({ type }) => TROUBLE_OF[type] !== line.trouble);
+  const others = urgent.filter(({ type }) => type !== line.trouble);
   // What no single state of the cluster tells: it comes and goes.
-  const churn =
-    line.trouble === undefined
-      ? others.find(({ type }) => TROUBLE_OF[type] === undefined)
-      : undefined;
+  const churn = line.trouble === undefined ? others.find(isWarning) : undefined;
   const incident =
-    session && line.trouble && incidentOf(session, line.trouble, session.playheadTime());
+    session && line.trouble && incidentAt(session, line.trouble, session.playheadTime());
   const jump = (): void => {
     if (session === undefined) return;
-    const begin = incident === undefined ? churn?.begin : outageBegin(session, incident);
+    // The cause can be seen where its group begins.
+    const { groups } = sessionHistory(session);
+    const { begin } =
+      groups.findLast(({ incidents }) => incident && incidents.includes(incident)) ??
+      incident ??
+      churn ??
+      {};
     if (begin !== undefined) jumpToStart(actions, begin, session);
   };
   const lost = incident?.type === "leaderless" ? incident.lost : undefined;
@@ -68,6 +76,16 @@ export function AlarmLine({ line }: { line: StatusLine }) {
   );
 }
 
+function isWarning(alarm: Alarm): boolean {
+  return kindOf(alarm).severity === "warning";
+}
+
+function causeText({ uuid, how, transferredTo }: LeaderLoss, nameOf: NameOfUuid): string {
+  return transferredTo === undefined
+    ? `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`
+    : alarmsText.handsOver(nameOf(uuid), nameOf(transferredTo));
+}
+
 /** It goes when the past is in view. */
 function JumpButton({ onClick }: { onClick: () => void }) {
   const button = useRef<HTMLButtonElement>(null);
@@ -82,8 +100,8 @@ function JumpButton({ onClick }: { onClick: () => void }) {
 /** Confirmed alarms that are worth a place in the header, the most urgent first. */
 function attentionOf({ active }: AlarmState): readonly Alarm[] {
   return active
-    .filter((alarm) => alarm.type !== "connection-lost" && alarm.isUnconfirmed !== true)
-    .filter((alarm) => isUrgent(alarm) || alarm.type === "churn")
+    .filter((alarm) => alarm.type !== "gap" && alarm.isUnconfirmed !== true)
+    .filter((alarm) => isUrgent(alarm) || isWarning(alarm))
     .toSorted(compareUrgency);
 }
 

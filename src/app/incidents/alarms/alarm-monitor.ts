@@ -8,19 +8,27 @@ import {
   learnedLeaderlessThreshold,
 } from "../../../core/history/alarms/index.ts";
 import { type Duration, type Instant, START, duration } from "../../../core/base/index.ts";
+import { type Incident, kindOf } from "../../../core/history/incidents/index.ts";
+import { healthOf, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
 import {
   type ConnectionState,
   type Session,
   type ViewStore,
+  confirmedTime,
   describeConnection,
 } from "../../store/index.ts";
 import { alarmsText } from "../alarms.text.ts";
-import { sessionIncidents } from "../session-incidents.ts";
+import { incidentAt, sessionHistory } from "../session-history.ts";
 import { nodeLabel } from "../../parts/controls/index.ts";
-import { type LiveTrouble, liveTroubleOf } from "./live-trouble.ts";
 import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
+
+export interface LiveTrouble {
+  /** “two leaders”. */
+  readonly text: string;
+  readonly begin: Instant;
+}
 
 export interface AlarmState {
   readonly session: Session | undefined;
@@ -125,7 +133,7 @@ export class AlarmMonitor {
     const { status, lastFrameAt, openedAt, lastMessageAt, cluster } = observer;
     const { usualPause } = observer.pace;
     const now = session.liveTime();
-    const { list: incidents } = sessionIncidents(session);
+    const { incidents } = sessionHistory(session);
     // The view's own connection may be that of the past.
     const live = { session, status, lastFrameAt, openedAt, lastMessageAt, usualPause };
     const { state, isStale } = describeConnection({ ...this.#view.getState(), ...live }, now);
@@ -161,6 +169,26 @@ export class AlarmMonitor {
     this.#state = { ...this.#state, ...part };
     for (const listener of this.#listeners) listener();
   }
+}
+
+/** Names the current problem in a few words, for the time in which the past is in view. */
+function liveTroubleOf(
+  session: Session,
+  active: readonly Alarm[],
+  isStale: boolean,
+): LiveTrouble | undefined {
+  const brief = (type: Incident["type"], begin: Instant): LiveTrouble => ({
+    text: kindOf({ type }).alarm?.brief ?? "",
+    begin,
+  });
+  const { cluster, pace } = session.journal.observer;
+  const at = confirmedTime(session);
+  if (isStale) return brief("gap", at);
+  const { trouble, level } = healthOf(cluster, at, silenceLimits(pace.usualPause).quiet);
+  if (trouble !== undefined && (level === "bad" || trouble === "quorum-at-risk"))
+    return brief(trouble, incidentAt(session, trouble, at)?.begin ?? at);
+  const warning = active.find((alarm) => kindOf(alarm).severity === "warning");
+  return warning && brief(warning.type, warning.begin);
 }
 
 function connectionOf(state: ConnectionState, isStale: boolean): AlarmInput["connection"] {

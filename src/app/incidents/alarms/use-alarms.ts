@@ -1,6 +1,7 @@
 /** Gives components the current alarms, and the text of each. */
 import { useSyncExternalStore } from "react";
-import { type Alarm, type AlarmText, alarmText } from "../../../core/history/alarms/index.ts";
+import { type Alarm, alarmText } from "../../../core/history/alarms/index.ts";
+import type { AlarmText } from "../../../core/history/incidents/index.ts";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { shortLabel } from "../../parts/controls/index.ts";
 import { type AlarmMonitor, type AlarmState, alarmMonitorOf } from "./alarm-monitor.ts";

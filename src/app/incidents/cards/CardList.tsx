@@ -1,22 +1,15 @@
 /** The cards of all incidents up to now, also while the past is shown: to go there. */
 import { useState } from "react";
-import type { NameOfUuid } from "../../../core/history/incidents/index.ts";
+import { type NameOfUuid, isOutage } from "../../../core/history/incidents/index.ts";
 import { type Session, type View, instantFormat, lastConfirmation } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { jumpToStart } from "../jump-to-start.ts";
-import { sessionIncidents } from "../session-incidents.ts";
+import { jumpToStart, sessionHistory } from "../session-history.ts";
 import { useActions, useSampled, useView } from "../../parts/page/index.ts";
 import { Icon, shortLabel } from "../../parts/controls/index.ts";
 import { useStatusLine } from "../../parts/status/index.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
-import {
-  type IncidentCard,
-  cardAt,
-  cardSentence,
-  incidentCards,
-  isOutage,
-} from "./incident-cards.ts";
+import { type IncidentCard, cardAt, cardSentence, incidentCards } from "./incident-cards.ts";
 import { useRovingTabIndex } from "./use-roving-tab-index.ts";
 
 const LISTED = 200;
@@ -40,8 +33,8 @@ export function CardList({ session }: { session: Session }) {
   const { opened, toggle } = useOpenCards(session, cards, isLive);
   const listed = cards.slice(-LISTED).toReversed();
   const buttonOf = useRovingTabIndex(listed.map(({ key }) => key));
-  const { from } = sessionIncidents(session);
-  const calm = isLive && isConfirmed ? calmSince(session, cards) : undefined;
+  const { from } = sessionHistory(session);
+  const calm = isLive && isConfirmed ? calmSince(session) : undefined;
   return (
     <>
       {calm !== undefined && (

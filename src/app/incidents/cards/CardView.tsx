@@ -1,11 +1,14 @@
 /** A card: what happened, when and why; open, it has the steps, and ways to look closer. */
 import { type ComponentProps, useId, useRef } from "react";
-import type { IncidentStep, NameOfUuid } from "../../../core/history/incidents/index.ts";
-import { RAFT_PAPER } from "../../../core/history/violations/index.ts";
+import {
+  type IncidentStep,
+  type NameOfUuid,
+  groupExplanations,
+  kindOf,
+} from "../../../core/history/incidents/index.ts";
 import { openedLogsOf } from "../../logs/opened/index.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { keepUnits } from "../../parts/format.text.ts";
-import { brokenRuleText } from "../broken-rule.text.ts";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
 import { LogEvidence } from "../../parts/lazy/nested-parts.tsx";
@@ -62,20 +65,22 @@ export function CardView(props: {
 function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>) {
   const actions = useActions();
   const logs = openedLogsOf(session.name);
-  const { begin, end, group } = card;
+  const { begin, end, incidents } = card;
+  const [explanation] = groupExplanations(card);
+  const [link] = incidents.flatMap((incident) => kindOf(incident).link?.(incident) ?? []);
   const steps = cardSteps(session, card, nameOf);
   const buttons = useRef<HTMLDivElement>(null);
   usePassFocusOn(buttons);
   const first = steps[0]?.at ?? begin;
   let [asked, answered] = [0, 0];
-  for (const incident of group.incidents) {
+  for (const incident of incidents) {
     if (incident.type !== "leaderless") continue;
     asked += incident.votesAsked;
     answered += incident.votesAnswered;
   }
   return (
     <>
-      {card.election !== undefined && <LogEvidence logs={logs} incident={card.election} />}
+      {explanation !== undefined && <LogEvidence logs={logs} explanation={explanation} />}
       {steps.length > 0 && (
         <ol className="steps" aria-label={incidentsText.steps}>
           {steps.map((step) => (
@@ -87,10 +92,10 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
           ))}
         </ol>
       )}
-      {card.violation !== undefined && (
+      {link !== undefined && (
         <p className="small">
-          <a className="link" href={RAFT_PAPER} target="_blank" rel="noreferrer noopener">
-            {brokenRuleText.paper(card.violation.section)}
+          <a className="link" href={link.url} target="_blank" rel="noreferrer noopener">
+            {link.text}
           </a>
         </p>
       )}

@@ -1,10 +1,10 @@
 /** Figures of all incidents up to the playhead: time without a leader, time as leader, traffic. */
 import type { Duration } from "../../../core/base/index.ts";
+import type { SummaryFigures } from "../../../core/history/figures/index.ts";
 import { formatDuration } from "../../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
 import { incidentsText } from "../incidents.text.ts";
-import type { summaryFigures } from "../session-incidents.ts";
 import { Observed, Tile } from "../../parts/controls/index.ts";
 import { TrafficShares } from "./TrafficShares.tsx";
 
@@ -13,7 +13,7 @@ const { figures: text } = incidentsText;
 const HOURLY_AFTER_MS = 60_000;
 
 export function IncidentSummary(props: {
-  figures: ReturnType<typeof summaryFigures>;
+  figures: SummaryFigures;
   timeline: Timeline;
   cluster: Cluster;
   isSettled: boolean;

@@ -1,17 +1,21 @@
 /** Folded at the foot: how long there was a leader, who led, and what the messages were. */
 import { useState } from "react";
 import type { Instant } from "../../../core/base/index.ts";
+import { type SummaryFigures, summaryOf } from "../../../core/history/figures/index.ts";
+import { timelineHistory } from "../../../core/history/fold/index.ts";
+import type { Timeline } from "../../../core/stream/timeline/index.ts";
 import { type Session, type View, lastConfirmation } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { useSampled, useView } from "../../parts/page/index.ts";
 import { Icon } from "../../parts/controls/index.ts";
-import { summaryFigures } from "../session-incidents.ts";
+import { sessionHistory } from "../session-history.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
 import { useSettled } from "./use-settled.ts";
 
 const { figures: text } = incidentsText;
 /** The figures run with the clock. */
 const EVERY_MS = 1_000;
+const lastFigures = new WeakMap<Timeline, SummaryFigures>();
 
 export function LeaderFigures({ session }: { session: Session }) {
   const [isOpen, setOpen] = useState(false);
@@ -22,7 +26,17 @@ export function LeaderFigures({ session }: { session: Session }) {
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
-  const figures = summaryFigures(session.timeline, { cluster, until }, now, isSettled, watched);
+  let figures = lastFigures.get(session.timeline);
+  // Reading can take long: not while the playhead is dragged.
+  if (figures === undefined || isSettled) {
+    const isPast = session.timeline !== session.fullTimeline;
+    const history = isPast
+      ? timelineHistory(session.timeline).read({ cluster, until }, now)
+      : sessionHistory(session);
+    history.reported = session;
+    figures = summaryOf(history, now, watched);
+    lastFigures.set(session.timeline, figures);
+  }
   const { ledPart } = figures;
   return (
     <details className="leader-figures" onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
 import { fakePage } from "../../../../testing/app/fake-session.ts";
 import { calmSince } from "./calm-since.ts";
-import { incidentCards } from "./incident-cards.ts";
 
 /** A number is a pause in milliseconds. */
 type Step = Message | number;
@@ -31,7 +30,7 @@ function calmAfter(steps: readonly Step[]): number | undefined {
     else advance(at, encode(step));
   }
   advance(at);
-  return calmSince(live, incidentCards(live, String));
+  return calmSince(live);
 }
 
 describe("no problems are claimed", () => {

@@ -85,8 +85,10 @@ describe("the cards of a session", () => {
     for (const card of cards) expect(cardAt(cards, card.begin)).toBe(card);
     // Nothing is grouped again while nothing has changed.
     const again = incidentCards(session.live, nameOf);
-    expect(again.map(({ group }) => group)).toEqual(cards.map(({ group }) => group));
-    expect(again[1]?.group).toBe(cards[1]?.group);
+    expect(again.map(({ incidents }) => incidents)).toEqual(
+      cards.map(({ incidents }) => incidents),
+    );
+    expect(again[1]?.incidents).toBe(cards[1]?.incidents);
   });
 
   it("count on while an outage lasts, and never back when the source is silent", () => {
@@ -105,8 +107,7 @@ describe("the cards of a session", () => {
 
   it("say since when there was no problem, where that is known", () => {
     const session = openSession();
-    const calm = (): number | undefined =>
-      calmSince(session.live, incidentCards(session.live, nameOf));
+    const calm = (): number | undefined => calmSince(session.live);
     expect(calm()).toBeUndefined();
     session.receive(100, nodes("leader", "follower", "follower"));
     session.pass(200);

@@ -1,9 +1,2 @@
-export {
-  type IncidentCard,
-  cardAt,
-  cardSentence,
-  cardSteps,
-  incidentCards,
-  isOutage,
-} from "./incident-cards.ts";
+export { type IncidentCard, cardAt, incidentCards } from "./incident-cards.ts";
 export { IncidentsTab } from "./IncidentsTab.tsx";

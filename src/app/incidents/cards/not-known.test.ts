@@ -1,14 +1,22 @@
 /** Header, cards and figures of streams that leave something open. */
+import { STATUS_BY_PRIORITY, TimelineHistory } from "../../../core/history/fold/index.ts";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";
-import { createNodeHistories } from "../../../core/picture/diagram/index.ts";
-import { createTape } from "../../../core/picture/tape/index.ts";
+import { Tape } from "../../../core/picture/tape/index.ts";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
 import { type SourceName, connectionOf, statusLineOf } from "../../store/index.ts";
 import { fakePage } from "../../../../testing/app/fake-session.ts";
-import { summaryFigures } from "../session-incidents.ts";
+import { summaryOf } from "../../../core/history/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
+
+const statusesOf = (history: TimelineHistory, uuid: string) => {
+  const { track } = history.tracks.nodes.get(uuid)!;
+  return Array.from(
+    { length: track.length },
+    (_, index) => STATUS_BY_PRIORITY[track.codeOf(index)],
+  );
+};
 
 /** A number is a pause in milliseconds. */
 type Step = Message | number | "lost";
@@ -47,18 +55,17 @@ function shown(steps: readonly Step[], name?: SourceName) {
   const connection = connectionOf(view, at);
   const { headline, sentence } = statusLineOf(view, at, connection);
   const cards = incidentCards(live, String);
-  const [tape, diagram] = [createTape(timeline), createNodeHistories(timeline)];
-  for (const lanes of [tape, diagram])
-    lanes.catchUp({ cluster: view.cluster, until: timeline.next });
+  const tape = new Tape(new TimelineHistory(timeline));
+  tape.catchUp({ cluster: view.cluster, until: timeline.next }, undefined, at);
   return {
     tape,
-    diagram,
+    diagram: tape.history,
     header: `${headline}; ${sentence}`,
     isGrey: connection.isStale,
     lastNote: timeline.noteAt(timeline.next - 1)?.sentence,
     cards: cards.map((card) => `${card.title}: ${cardSentence(live, card, String)}`),
     steps: cards.flatMap((card) => cardSteps(live, card, String).map(({ text }) => text)),
-    ...summaryFigures(timeline, { cluster: view.cluster, until: timeline.next }, at, true),
+    ...summaryOf(tape.history, at),
   };
 }
 
@@ -114,7 +121,7 @@ describe("a long silence", () => {
     const { tape, diagram } = shown([...CALM, 600_000, ...sends("a")]);
     const leaderAt = (at: number) => tape.leadership.factOf(tape.leadership.indexAt(at));
     expect([4_000, 300_000, 607_000].map(leaderAt)).toEqual(["a", undefined, "a"]);
-    expect(diagram.nodes.get("a")?.statuses).toEqual(["leader", "unknown", "leader"]);
+    expect(statusesOf(diagram, "a")).toEqual(["leader", "unknown", "leader"]);
   });
 
   it("greys a recording, which says that nothing came", () => {
@@ -227,7 +234,7 @@ it("without roles there are no figures, and no beginning", () => {
 it("terms are called higher or newest only if they are", () => {
   const led = [become("a", "leader", 3), ...CALM];
   expect(shown([...led, become("a", "follower", 0)]).cards[0]).toContain(
-    "stepped down. Why is not known.",
+    "stepped down. The cause is unknown.",
   );
   expect(shown([...led, become("b", "leader", 3)]).cards).toEqual([
     "Two leaders: a and b claim to lead the same term, 3. Raft allows one leader a term.",

@@ -9,9 +9,3 @@ export {
   setOpenedLogs,
 } from "./opened-logs.ts";
 export { type LogGap, logGapsOf } from "./log-gaps.ts";
-export {
-  type LogIncident,
-  electionSentence,
-  incidentsIn,
-  logIncidentsOf,
-} from "./log-incidents.ts";

@@ -1,7 +1,6 @@
 /** The logs behind an open history: what they say, and their original lines. */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { LogHistory, ReadLogs } from "../../../core/logs/index.ts";
-import type { Explanation } from "../../../core/stream/protocol/index.ts";
 import type { SourceName } from "../../store/index.ts";
 
 export interface LogLine {
@@ -23,8 +22,6 @@ export interface HistoryChoice {
 /** What the logs say about one Raft group. */
 export interface ReadHistory extends Pick<ReadLogs, "unread" | "unreadCount"> {
   readonly history: LogHistory;
-  /** In the order of time. */
-  readonly explanations: readonly Explanation[];
 }
 
 export interface OpenedLogs extends ReadHistory {

@@ -1,7 +1,8 @@
 /** The lines that prove an incident's reason, or point to it. Each opens in its file. */
 import { displayText } from "../../../core/base/index.ts";
 import { addressOfLogLine } from "../../browser/index.ts";
-import type { LogIncident, OpenedLogs } from "../opened/index.ts";
+import type { Explanation } from "../../../core/stream/protocol/index.ts";
+import type { OpenedLogs } from "../opened/index.ts";
 import { raftLinesOf } from "../lines/index.ts";
 import { logsText } from "../logs.text.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
@@ -13,17 +14,17 @@ import { useMessages } from "./use-messages.ts";
 
 addStyles(css);
 
-type Place = LogIncident["evidence"][number];
+type Place = Explanation["evidence"][number];
 
 /** `logs`: absent where others have them, as of a live view or a shared recording. */
 export function LogEvidence({
   logs,
-  incident,
+  explanation,
 }: {
   logs: OpenedLogs | undefined;
-  incident: LogIncident;
+  explanation: Explanation;
 }) {
-  const { evidence, confidence } = incident;
+  const { evidence, confidence } = explanation;
   if (evidence.length === 0) return null;
   const title = (confidence === "proven" ? logsText.evidence.proof : logsText.evidence.hints)(
     evidence.length,

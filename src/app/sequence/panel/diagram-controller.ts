@@ -158,15 +158,15 @@ export class MountedDiagram {
 
   #input(state: View, session: Session): DiagramInput {
     const { lines } = this.#diagramOf(session);
-    lines.update({ cluster: state.tableCluster, until: state.version }, this.#window);
-    const { timeline, histories, order, shortNames } = lines;
+    lines.update(this.#window);
+    const { timeline, history, order, shortNames } = lines;
     this.#window.showNode(state.selected, order);
     this.#window.clampScroll(order.length);
     const { window, orientation, scrolled } = this.#window;
     const playheadTime = session.playheadTime();
     return {
       timeline,
-      histories,
+      history,
       order,
       window,
       size: this.#page.size,

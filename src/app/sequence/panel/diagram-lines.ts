@@ -4,16 +4,18 @@
  */
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
 import {
-  type NodeHistories,
   type EventMatcher,
   type DiagramSearch,
   NodeTerms,
-  createNodeHistories,
   createEventMatcher,
-  uuidsByName,
 } from "../../../core/picture/diagram/index.ts";
+import {
+  type NodeTracks,
+  type TimelineHistory,
+  timelineHistory,
+} from "../../../core/history/fold/index.ts";
 import { shortNames } from "../../../core/stream/cluster/index.ts";
-import type { ClusterSnapshot, Timeline } from "../../../core/stream/timeline/index.ts";
+import type { Timeline } from "../../../core/stream/timeline/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
 import type { Session } from "../../store/index.ts";
 import { laneOrder } from "./lane-order.ts";
@@ -23,14 +25,15 @@ const UUID_LENGTH = 8;
 
 export class DiagramLines {
   readonly timeline: Timeline;
-  readonly histories: NodeHistories;
+  readonly history: TimelineHistory;
   readonly terms: NodeTerms<SourceStatus>;
   order: readonly string[] = [];
   /** By uuid: names without what all of them have in common. */
   shortNames = shortNames([]);
+  readonly #journal: Session["journal"];
   #byName: readonly string[] = [];
   #names = "";
-  #version = -1;
+  #tracks: NodeTracks["byName"] = [];
   #matcher: EventMatcher | undefined;
   #search: DiagramSearch | undefined;
   #hiddenKinds: ReadonlySet<string> | undefined;
@@ -38,12 +41,13 @@ export class DiagramLines {
   constructor({ fullTimeline, journal }: Pick<Session, "fullTimeline" | "journal">) {
     const timeline = fullTimeline;
     this.timeline = timeline;
+    this.#journal = journal;
     this.terms = new NodeTerms(journal);
-    this.histories = createNodeHistories(timeline);
+    this.history = timelineHistory(timeline);
   }
 
   readonly nameOf = (uuid: string): string =>
-    this.histories.nodes.get(uuid)?.name ?? displayText(uuid, UUID_LENGTH);
+    this.history.tracks.nodes.get(uuid)?.name ?? displayText(uuid, UUID_LENGTH);
 
   /** The instant of the oldest record. */
   get beginning(): Instant {
@@ -52,14 +56,16 @@ export class DiagramLines {
     return instant(timeline.first === timeline.next ? 0 : first);
   }
 
-  update(known: ClusterSnapshot, view: ViewWindow): void {
-    const { histories } = this;
-    histories.catchUp(known);
+  update(view: ViewWindow): void {
+    const { tracks } = this.history.read({
+      cluster: this.#journal.observer.cluster,
+      until: this.timeline.next,
+    });
     this.terms.catchUp(this.timeline.cuts);
-    if (histories.version !== this.#version) this.#readNames();
+    if (tracks.byName !== this.#tracks) this.#readNames(tracks);
     const order = laneOrder(
       this.#byName,
-      histories,
+      tracks,
       view.window,
       view.lanesThatFit(this.#byName.length),
     );
@@ -68,10 +74,9 @@ export class DiagramLines {
     if (!isSame) this.order = order;
   }
 
-  #readNames(): void {
-    const { histories } = this;
-    this.#version = histories.version;
-    const byName = uuidsByName(histories);
+  #readNames(tracks: NodeTracks): void {
+    this.#tracks = tracks.byName;
+    const byName = tracks.byName.map(({ uuid }) => uuid);
     const nodes = byName.map((uuid) => ({ uuid, commonName: this.nameOf(uuid) }));
     const names = JSON.stringify(nodes);
     if (names === this.#names) return;

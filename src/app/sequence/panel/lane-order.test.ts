@@ -1,6 +1,6 @@
+import { TimelineHistory } from "../../../core/history/fold/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { createNodeHistories, uuidsByName } from "../../../core/picture/diagram/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
 import { laneOrder } from "./lane-order.ts";
@@ -8,7 +8,7 @@ import { laneOrder } from "./lane-order.ts";
 /** Thirty nodes, of which n-03 leads; n-20 goes down and comes back. */
 function thirty() {
   const timeline = createTimeline();
-  const histories = createNodeHistories(timeline);
+  const history = new TimelineHistory(timeline);
   let cluster = EMPTY_CLUSTER;
   const become = (at: number, uuid: string, state: string): void => {
     const before = cluster.nodes.get(uuid);
@@ -23,16 +23,16 @@ function thirty() {
   }
   become(5_000, "n-20", "inactive");
   become(6_000, "n-20", "follower");
-  histories.catchUp({ cluster, until: timeline.next });
-  return histories;
+  history.read({ cluster, until: timeline.next });
+  return history;
 }
 
 test("lanes are in order of name where all fit; else those with most changes come first", () => {
-  const histories = thirty();
-  const byName = uuidsByName(histories);
+  const history = thirty();
+  const byName = history.tracks.byName.map(({ uuid }) => uuid);
   const window = { from: instant(4_000), to: instant(10_000) };
-  expect(laneOrder(byName, histories, window, 30)).toBe(byName);
-  const order = laneOrder(byName, histories, window, 4);
+  expect(laneOrder(byName, history.tracks, window, 30)).toBe(byName);
+  const order = laneOrder(byName, history.tracks, window, 4);
   expect(order.slice(0, 4)).toEqual(["n-01", "n-02", "n-03", "n-20"]);
   expect(order.toSorted()).toEqual(byName);
 });

@@ -12,7 +12,6 @@ export {
 export { type ReplayRecording, createReplayPage } from "./page-file.ts";
 export { reportOf } from "./session-report.ts";
 export { sessionTitle } from "./session-title.ts";
-export { incidentShareTitle } from "./share-title.ts";
 export {
   STRETCH_NAMES,
   type Stretch,

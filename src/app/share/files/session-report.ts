@@ -1,9 +1,9 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
 import { type Instant, instant, displayText } from "../../../core/base/index.ts";
 import { nameOf } from "../../../core/stream/cluster/index.ts";
-import { IncidentReader, countLosses } from "../../../core/history/incidents/index.ts";
-import { FiguresReader } from "../../../core/history/figures/index.ts";
+import { countLosses } from "../../../core/history/fold/index.ts";
 import type { Report } from "../../../core/history/report/report.ts";
+import { sessionHistory } from "../../incidents/session-history.ts";
 import type { Session } from "../../store/index.ts";
 import { sessionTitle } from "./session-title.ts";
 import type { Stretch } from "./stretch.ts";
@@ -12,20 +12,16 @@ import type { Stretch } from "./stretch.ts";
 export function reportOf(session: Session, stretch: Stretch): Report {
   const { fullTimeline, journal } = session;
   const { cluster } = journal.observer;
-  const known = { cluster, until: fullTimeline.next };
-  // The readers take an instant only once it is over.
+  // The history takes an instant only once it is over.
   const until = instant(Math.max(session.liveTime(), fullTimeline.lastAt + 0.001));
-  const incidentReader = new IncidentReader(fullTimeline);
-  incidentReader.catchUp(until, known);
-  const figuresReader = new FiguresReader(fullTimeline);
-  figuresReader.catchUp(until, known);
-  const covered = coveredBy(incidentReader.list, stretch, until);
+  const { incidents, tenures, from } = sessionHistory(session);
+  const covered = coveredBy(incidents, stretch, until);
   return {
     source: sessionTitle(session),
-    from: instant(Math.max(incidentReader.from, covered.from)),
+    from: instant(Math.max(from, covered.from)),
     until: covered.to,
-    incidents: incidentReader.list.filter((incident) => isWithin(incident, covered, until)),
-    tenures: figuresReader.tenures.filter((tenure) => isWithin(tenure, covered, until)),
+    incidents: incidents.filter((incident) => isWithin(incident, covered, until)),
+    tenures: tenures.filter((tenure) => isWithin(tenure, covered, until)),
     nameOf: (uuid) => {
       const node = cluster.nodes.get(uuid);
       return node === undefined ? displayText(uuid) : nameOf(node);

@@ -73,7 +73,7 @@ function createPictured(
     const inView = session.playheadTime();
     const card = name === "incident" ? openCard(state, session) : undefined;
     const inStretch = goesOn || (from <= inView && inView <= to) ? inView : to;
-    const at = card === undefined ? inStretch : instantInIncident(card.group, inView, to);
+    const at = card === undefined ? inStretch : instantInIncident(card, inView, to);
     if (at === inView) return state;
     if (past?.at !== at) past = { at, view: viewAt(state, at) };
     return past.view;

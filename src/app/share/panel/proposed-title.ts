@@ -1,14 +1,9 @@
 /** The title that is proposed for a stretch: an incident in it, else who leads. */
-import {
-  type Stretch,
-  type StretchName,
-  incidentShareTitle,
-  sessionTitle,
-} from "../files/index.ts";
-import { type Session, type View, leadershipSentence, viewHealth } from "../../store/index.ts";
-import { incidentCards, isOutage } from "../../incidents/cards/index.ts";
-import { sessionIncidents } from "../../incidents/session-incidents.ts";
+import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../../core/history/incidents/index.ts";
+import { type IncidentCard, incidentCards } from "../../incidents/cards/index.ts";
 import { nodeLabel } from "../../parts/controls/index.ts";
+import { type Session, type View, leadershipSentence, viewHealth } from "../../store/index.ts";
+import { type Stretch, type StretchName, sessionTitle } from "../files/index.ts";
 
 /** `state`: the view as an image of the stretch shows it. */
 export function proposedTitle(
@@ -19,13 +14,28 @@ export function proposedTitle(
 ): string {
   if (name === "all") return sessionTitle(session);
   const nameOf = (uuid: string): string => nodeLabel(state.tableCluster, uuid);
-  const { list } = sessionIncidents(session);
-  const cards = incidentCards(session, nameOf).map((card) => ({
-    ...card,
-    isOutage: isOutage(card),
-  }));
-  const title = incidentShareTitle(stretch, cards, list, nameOf);
   return (
-    title ?? leadershipSentence(viewHealth(state, state.session?.playheadTime() ?? stretch.to))
+    incidentTitle(stretch, incidentCards(session, nameOf), nameOf) ??
+    leadershipSentence(viewHealth(state, state.session?.playheadTime() ?? stretch.to))
   );
+}
+
+/** “node-4 went down: no leader for 3.7 s”; undefined where nothing happened. */
+export function incidentTitle(
+  { from, to }: Stretch,
+  cards: readonly IncidentCard[],
+  nameOf: NameOfUuid,
+): string | undefined {
+  const within = cards.filter(({ begin, end = Infinity }) => begin <= to && end >= from);
+  // A node that is down alone matters less than what it caused.
+  const card = within.findLast(isOutage) ?? within.at(-1);
+  const [lost] =
+    card?.incidents.flatMap((each) => (each.type === "leaderless" && each.lost) || []) ?? [];
+  if (card === undefined || lost === undefined) return card?.title;
+  const { uuid, how, transferredTo } = lost;
+  if (transferredTo !== undefined)
+    return `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}`;
+  // The title of an outage begins with a word of ours, not with a name.
+  const title = card.title.charAt(0).toLowerCase() + card.title.slice(1);
+  return `${nameOf(uuid)} ${LOSS_TEXTS[how]}: ${title}`;
 }

@@ -1,5 +1,6 @@
 /** The plots below the tape, loaded on first use. */
-import { readFigures, plotDataOf } from "../../../core/history/figures/index.ts";
+import { timelineHistory } from "../../../core/history/fold/index.ts";
+import { plotDataOf } from "../../../core/history/figures/index.ts";
 import type { DrawnTape } from "./canvas/index.ts";
 import { instant } from "../../../core/base/index.ts";
 import { lazyPart } from "../../parts/lazy/lazy-part.tsx";
@@ -15,6 +16,6 @@ export function drawPlots(draw: DrawPlots | null, drawn: DrawnTape): void {
   const { source, liveTime, ...rest } = drawn;
   const { timeline } = source;
   const known = { cluster: source.cluster(), until: timeline.next };
-  const { series, from } = readFigures(timeline, known, instant(liveTime));
+  const { series, from } = timelineHistory(timeline).read(known, instant(liveTime));
   draw({ ...rest, plotted: plotDataOf(series, from, liveTime, KINDS_PLOTTED) });
 }

@@ -1,7 +1,6 @@
 /** Gives the tape the data and the marks of the open source. */
 import { type Instant, START, instant } from "../../../core/base/index.ts";
 import type { TimeRange } from "../../../core/picture/tape/index.ts";
-import { nameOf } from "../../../core/stream/cluster/index.ts";
 import type { TapeSource } from "./canvas/index.ts";
 import {
   type Actions,
@@ -10,8 +9,8 @@ import {
   type ViewStore,
   confirmedTime,
 } from "../../store/index.ts";
-import { cardAt, incidentCards } from "../../incidents/cards/index.ts";
-import { AROUND_MS, firstMessageAt } from "../../incidents/jump-to-start.ts";
+import { cardAt } from "../../incidents/cards/index.ts";
+import { sessionHistory, stretchAround } from "../../incidents/session-history.ts";
 
 export function tapeSourceOf(view: ViewStore, session: Session, format: FormatInstant): TapeSource {
   const isPast = session.playhead !== undefined;
@@ -32,8 +31,7 @@ export function tapeSourceOf(view: ViewStore, session: Session, format: FormatIn
       },
     },
     timeline: session.fullTimeline,
-    // The newest cluster: while live it is in the store, else the journal has it.
-    cluster: () => (isPast ? session.journal.observer.cluster : view.getState().cluster),
+    cluster: () => session.journal.observer.cluster,
     playheadTime: () => (isPast ? session.playheadTime() : undefined),
     from: () => session.journal.segments[0]?.at ?? START,
     liveTime: () => session.liveTime(),
@@ -53,21 +51,9 @@ export async function setLoop(actions: Actions, range: TimeRange | undefined): P
 const loopOf = ({ begin, end }: TimeRange) => ({ from: instant(begin), to: instant(end) });
 
 /** The incident whose card is open, with a little time around it. */
-export function incidentRange(
-  { view, session }: { view: ViewStore; session: Session },
-  at: Instant | undefined,
-): TimeRange | undefined {
-  if (at === undefined) return undefined;
-  const { nodes } = view.getState().cluster;
-  const cards = incidentCards(session, (uuid) => {
-    const node = nodes.get(uuid);
-    return node === undefined ? uuid : nameOf(node);
-  });
-  const card = cardAt(cards, at);
-  if (card === undefined) return undefined;
-  const liveTime = session.liveTime();
-  return {
-    begin: Math.max(firstMessageAt(session), card.begin - AROUND_MS),
-    end: Math.min(liveTime, (card.end ?? liveTime) + AROUND_MS),
-  };
+export function incidentRange(session: Session, at: Instant | undefined): TimeRange | undefined {
+  const group = at === undefined ? undefined : cardAt(sessionHistory(session).groups, at);
+  if (group === undefined) return undefined;
+  const { from: begin, to: end } = stretchAround(session, group);
+  return { begin, end };
 }

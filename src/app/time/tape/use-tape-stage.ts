@@ -71,7 +71,6 @@ function isSame(a: StretchInView | undefined, b: StretchInView | undefined): boo
 
 /** Returns a new object whenever the tape must be redrawn. */
 function useTapeProps(session: Session, source: TapeSource) {
-  const { view } = usePage();
   const theme = useView((state) => state.theme);
   const loop = useView((state) => state.time?.loop);
   const incidentAt = useView((state) => state.incidentAt);
@@ -79,10 +78,7 @@ function useTapeProps(session: Session, source: TapeSource) {
   const stretch = useView((state) => state.stretch);
   const logs = openedLogsOf(session.name);
   const gaps = useMemo(() => logs && laneGapsOf(logs), [logs]);
-  const incident = useMemo(
-    () => incidentRange({ view, session }, incidentAt),
-    [view, session, incidentAt],
-  );
+  const incident = useMemo(() => incidentRange(session, incidentAt), [session, incidentAt]);
   return useMemo(
     () => ({
       source,

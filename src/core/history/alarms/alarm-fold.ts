@@ -1,13 +1,12 @@
 /**
- * Raises and ends alarms. An alarm is raised once its condition has lasted long enough, and ends
- * after `END_AFTER_MS` without it. Time alone raises none: only messages confirm that a condition
+ * Raises and ends alarms. An alarm is raised once its incident has lasted long enough, and ends
+ * after `END_AFTER_MS` without it. Time alone raises none: only messages confirm that an incident
  * lasts. While none arrive, alarms are unconfirmed; once the picture is stale, the lost connection
  * is itself an alarm.
  */
-import { type Duration, type Instant, duration, later, since } from "../../base/index.ts";
-import type { Incident } from "../incidents/index.ts";
-import { ALARMS_LIMIT, type Alarm } from "./alarm.ts";
-import { type AlarmCondition, conditionsOf } from "./conditions.ts";
+import { type Duration, type Instant, instant, since } from "../../base/index.ts";
+import { type Incident, KINDS, churnOf, kindOf } from "../incidents/index.ts";
+import type { Alarm } from "./alarm.ts";
 
 export interface AlarmInput {
   /** The source's newest instant; never earlier than before. */
@@ -30,14 +29,14 @@ export interface AlarmUpdate {
   readonly ended: readonly Alarm[];
 }
 
-/** A condition that returns sooner continues the same alarm. */
+/** An incident that returns sooner continues the same alarm. */
 export const END_AFTER_MS = 2_000;
-/** Many connections are back sooner. */
-export const LOST_AFTER_MS = 2_000;
+/** The most ended alarms in memory; the oldest is dropped first. */
+export const ALARMS_LIMIT = 200;
 
 export class AlarmFold {
   readonly #active = new Map<string, Alarm>();
-  /** When the condition of an active alarm ended. */
+  /** When the incident of an active alarm ended. */
   readonly #cleared = new Map<string, { readonly at: Instant; readonly cutOff?: true }>();
   readonly #ended: Alarm[] = [];
   #last: Instant;
@@ -45,7 +44,7 @@ export class AlarmFold {
   /** The last message before the current pause, or before the one that has just ended. */
   #pausedAt: Instant | undefined;
 
-  /** Ignores conditions that ended before `from`. */
+  /** Ignores incidents that ended before `from`. */
   constructor(from: Instant) {
     this.#last = from;
   }
@@ -70,26 +69,26 @@ export class AlarmFold {
     };
     if (connection !== "stale") this.#staleSince = undefined;
     if (connection === "live") {
-      this.#checkConditions(situation, now, raised, end);
+      this.#checkIncidents(situation, now, raised, end);
       this.#pausedAt = undefined;
     } else if (connection === "none") {
       for (const alarm of this.active) end({ ...withConfirmation(alarm), end: now, cutOff: true });
     } else {
-      // Conditions that were due before the pause count as seen in time.
+      // Incidents that were due before the pause count as seen in time.
       if (connection === "quiet")
-        this.#checkConditions(situation, lastMessageAt ?? now, raised, end);
+        this.#checkIncidents(situation, lastMessageAt ?? now, raised, end);
       this.#pausedAt = lastMessageAt ?? now;
       this.#markUnconfirmed(now, end);
       if (connection === "stale") this.#raiseLost(situation, raised);
     }
-    // While the state is stale, `#last` stays: after a reconnect, conditions since then are
+    // While the state is stale, `#last` stays: after a reconnect, incidents since then are
     // checked.
     if (connection !== "stale") this.#last = now;
     return { raised, ended };
   }
 
   /** `until`: messages confirm the state up to this instant. */
-  #checkConditions(
+  #checkIncidents(
     { now, incidents, leaderlessThreshold }: AlarmInput,
     until: Instant,
     raised: Alarm[],
@@ -98,30 +97,34 @@ export class AlarmFold {
     const lost = this.#active.get(LOST);
     if (lost !== undefined) end({ ...lost, end: now });
     const seen = new Set<string>();
-    for (const condition of conditionsOf(incidents, this.#last, leaderlessThreshold)) {
-      const { key, begin, end: over } = condition;
-      // A condition that returns later is a new alarm, however rarely this is called.
+    for (const incident of [...incidents, ...churnOf(incidents, this.#last)]) {
+      const { type, begin, end: over } = incident;
+      const rule = kindOf(incident).alarm;
+      if (rule === undefined || type === LOST || (over ?? Infinity) < this.#last) continue;
+      const key = rule.key === undefined ? type : `${type} ${rule.key(incident)}`;
+      // An incident that returns later is a new alarm, however rarely this is called.
       this.#endCleared(key, begin, end);
-      if (this.#active.has(key)) this.#worsen(condition);
+      const active = this.#active.get(key);
+      if (active !== undefined) this.#active.set(key, alarmOf(incident, active));
       else {
-        const raisedAt = later(begin, condition.raiseAfter);
+        const raisedAt = instant(begin + rule.afterMs(incident, leaderlessThreshold));
         if (raisedAt > (over ?? until) || raisedAt > until) continue;
         // It began and ended unseen during the pause.
         if (over !== undefined && over <= until && raisedAt > (this.#pausedAt ?? until)) continue;
-        const alarm = alarmOf(condition, raisedAt);
+        const alarm = alarmOf(incident, { key, begin, raisedAt });
         this.#active.set(key, alarm);
         raised.push(alarm);
       }
-      // A condition that returns at once was never away, even if it is better or worse.
+      // An incident that returns at once was never away, even if it is better or worse.
       if (over === undefined || over > until) seen.add(key);
       else {
         seen.delete(key);
-        this.#clear(condition, over);
+        this.#cleared.set(key, { at: over, ...(incident.cutOff && { cutOff: true }) });
       }
     }
     for (const alarm of this.active) {
       const { key } = alarm;
-      // Only its condition confirms an alarm: the message that ends it, or puts it in doubt, can't.
+      // Only its incident confirms an alarm: the message that ends it, or puts it in doubt, can't.
       if (seen.has(key)) {
         this.#active.set(key, withConfirmation(alarm));
         this.#cleared.delete(key);
@@ -132,7 +135,7 @@ export class AlarmFold {
     }
   }
 
-  /** Ends the alarm if its condition had been away for `END_AFTER_MS` by then. */
+  /** Ends the alarm if its incident had been away for `END_AFTER_MS` by then. */
   #endCleared(key: string, by: Instant, end: (alarm: Alarm) => void): void {
     const alarm = this.#active.get(key);
     const cleared = this.#cleared.get(key);
@@ -152,30 +155,16 @@ export class AlarmFold {
 
   #raiseLost({ now, lastMessageAt }: AlarmInput, raised: Alarm[]): void {
     this.#staleSince ??= now;
-    if (this.#active.has(LOST) || since(this.#staleSince, now) < LOST_AFTER_MS) return;
-    const begin = lastMessageAt ?? this.#staleSince;
-    const alarm: Alarm = { key: LOST, type: LOST, begin, raisedAt: now, uuids: [] };
+    const alarm = {
+      key: LOST,
+      type: LOST,
+      begin: lastMessageAt ?? this.#staleSince,
+      raisedAt: now,
+    } as const;
+    const afterMs = KINDS.gap.alarm?.afterMs(alarm, 0) ?? 0;
+    if (this.#active.has(LOST) || since(this.#staleSince, now) < afterMs) return;
     this.#active.set(LOST, alarm);
     raised.push(alarm);
-  }
-
-  /** Updates an alarm whose condition continues, perhaps worse. */
-  #worsen(condition: AlarmCondition): void {
-    const alarm = this.#active.get(condition.key);
-    if (alarm === undefined) return;
-    const { uuids, active, voters, times } = condition;
-    this.#active.set(condition.key, {
-      ...alarm,
-      uuids: [...new Set([...alarm.uuids, ...uuids])],
-      ...(active !== undefined && { active: Math.min(active, alarm.active ?? active) }),
-      ...(condition.activeAs !== undefined && { activeAs: condition.activeAs }),
-      ...(voters !== undefined && { voters }),
-      ...(times !== undefined && { times }),
-    });
-  }
-
-  #clear({ key, cutOff }: AlarmCondition, at: Instant): void {
-    this.#cleared.set(key, { at, ...(cutOff && { cutOff }) });
   }
 
   #end(alarm: Alarm): void {
@@ -186,19 +175,18 @@ export class AlarmFold {
   }
 }
 
-const LOST = "connection-lost";
+/** A source that is silent for too long is as good as lost, so no incident raises this alarm. */
+const LOST = "gap";
 
-function alarmOf(condition: AlarmCondition, raisedAt: Instant): Alarm {
-  const { raiseAfter: _after, end: _end, cutOff: _cutOff, ...about } = condition;
-  return { ...about, raisedAt };
+type Raising = Pick<Alarm, "key" | "begin" | "raisedAt" | "isUnconfirmed">;
+
+function alarmOf(incident: Incident, { key, begin, raisedAt, isUnconfirmed }: Raising): Alarm {
+  const { end: _end, cutOff: _cutOff, ...lasting } = incident;
+  return { ...lasting, key, begin, raisedAt, ...(isUnconfirmed && { isUnconfirmed }) };
 }
 
 /** Removes the mark of an unconfirmed alarm. */
 function withConfirmation(alarm: Alarm): Alarm {
   const { isUnconfirmed: _then, ...now } = alarm;
   return now;
-}
-
-export function alarmDuration({ begin, end }: Alarm, now: Instant): Duration {
-  return duration(Math.max(0, since(begin, end ?? now)));
 }

@@ -2,21 +2,21 @@ import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { type Alarm, compareUrgency, isUrgent } from "./alarm.ts";
 
-const alarm = (type: Alarm["type"], spare?: number): Alarm => ({
-  key: `${type} ${spare}`,
-  type,
-  begin: instant(0),
-  raisedAt: instant(0),
-  uuids: [],
-  ...(spare !== undefined && { spare }),
-});
+const alarm = (type: Alarm["type"], spare?: number): Alarm =>
+  ({
+    key: `${type} ${spare}`,
+    type,
+    begin: instant(0),
+    raisedAt: instant(0),
+    ...(spare !== undefined && { spare }),
+  }) as Alarm;
 
 it("sorts the most urgent alarm first, whichever was raised first", () => {
   const sorted = [
     alarm("quorum-lost"),
-    alarm("no-leader"),
     alarm("two-leaders"),
-    alarm("connection-lost"),
+    alarm("leaderless"),
+    alarm("gap"),
     alarm("quorum-at-risk", 0),
     alarm("quorum-at-risk", 1),
     alarm("churn"),

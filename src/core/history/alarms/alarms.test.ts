@@ -3,10 +3,9 @@ import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import type { Incident } from "../incidents/index.ts";
 import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "../../../../testing/core/index.ts";
-import { type Alarm, ALARMS_LIMIT, isUrgent } from "./alarm.ts";
-import { END_AFTER_MS } from "./alarm-fold.ts";
+import { type Alarm, alarmText, isUrgent } from "./alarm.ts";
+import { ALARMS_LIMIT, END_AFTER_MS } from "./alarm-fold.ts";
 import { learnedLeaderlessThreshold } from "./leaderless-threshold.ts";
-import { alarmText } from "./alarm-text.ts";
 
 const FIVE = { ...THREE_NODES, d: "follower", e: "follower" };
 
@@ -16,13 +15,13 @@ describe("alarms", () => {
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "a", "follower");
     expect(pass(5_900).raised).toEqual([]);
-    expect(pass(6_500).raised).toEqual([
-      { key: "no-leader", type: "no-leader", begin: 1_000, raisedAt: 6_000, uuids: [] },
+    expect(pass(6_500).raised).toMatchObject([
+      { key: "leaderless", type: "leaderless", begin: 1_000, raisedAt: 6_000 },
     ]);
     expect(pass(6_600)).toEqual({ raised: [], ended: [] });
     cluster.become(8_000, "b", "leader");
     expect(pass(8_500).ended).toEqual([]);
-    expect(pass(10_100).ended).toMatchObject([{ type: "no-leader", begin: 1_000, end: 8_000 }]);
+    expect(pass(10_100).ended).toMatchObject([{ type: "leaderless", begin: 1_000, end: 8_000 }]);
     expect(fold.active).toEqual([]);
     expect(fold.ended).toHaveLength(1);
   });
@@ -44,7 +43,7 @@ describe("alarms", () => {
     cluster.state(0, THREE_NODES);
     cluster.become(1_000, "b", "leader");
     expect(pass(1_500).raised).toEqual([]);
-    expect(pass(2_100).raised).toMatchObject([{ type: "two-leaders", uuids: ["a", "b"] }]);
+    expect(pass(2_100).raised).toMatchObject([{ type: "two-leaders", leaders: ["a", "b"] }]);
   });
 
   it("include a quorum at risk, and lost, each once it has lasted", () => {
@@ -72,7 +71,7 @@ describe("alarms", () => {
       cluster.become(at, "b", "inactive");
       cluster.become(at + 500, "b", "follower");
     }
-    expect(pass(6_000).raised).toMatchObject([{ type: "churn", uuids: ["b"], times: 3 }]);
+    expect(pass(6_000).raised).toMatchObject([{ type: "flapping", uuid: "b", times: 3 }]);
     let leader = "a";
     for (const [at, next] of [
       [10_000, "c"],
@@ -89,7 +88,7 @@ describe("alarms", () => {
     );
     pass(100_000);
     pass(103_000);
-    expect(fixture.fold.ended.map(({ key }) => key).toSorted()).toEqual(["churn", "churn b"]);
+    expect(fixture.fold.ended.map(({ key }) => key).toSorted()).toEqual(["churn", "flapping b"]);
   });
 
   it("are never raised from a stale state, and active ones become unconfirmed", () => {
@@ -101,13 +100,13 @@ describe("alarms", () => {
     cluster.become(4_000, "a", "follower");
     fixture.link("stale", 4_000);
     expect(pass(5_000).raised).toEqual([]);
-    expect(pass(20_000).raised).toMatchObject([{ type: "connection-lost", begin: 4_000 }]);
+    expect(pass(20_000).raised).toMatchObject([{ type: "gap", begin: 4_000 }]);
     expect(fold.active).toMatchObject([
       { type: "quorum-at-risk", isUnconfirmed: true },
-      { type: "connection-lost" },
+      { type: "gap" },
     ]);
     fixture.link("live");
-    expect(pass(21_000).ended).toMatchObject([{ type: "connection-lost", end: 21_000 }]);
+    expect(pass(21_000).ended).toMatchObject([{ type: "gap", end: 21_000 }]);
     expect(fold.active.some(({ isUnconfirmed }) => isUnconfirmed)).toBe(false);
   });
 
@@ -126,8 +125,8 @@ describe("alarms", () => {
     fixture.link("live");
     pass(20_500);
     expect(fold.ended).toMatchObject([
-      { type: "connection-lost", end: 20_500 },
-      { type: "no-leader", begin: 0, end: 7_000, cutOff: true },
+      { type: "gap", end: 20_500 },
+      { type: "leaderless", begin: 0, end: 7_000, cutOff: true },
     ]);
     expect(fold.active).toEqual([]);
   });
@@ -137,7 +136,7 @@ describe("alarms", () => {
     fixture.cluster.state(0, { ...THREE_NODES, a: "follower" });
     fixture.pass(6_000);
     fixture.link("none");
-    expect(fixture.pass(7_000).ended).toMatchObject([{ type: "no-leader", cutOff: true }]);
+    expect(fixture.pass(7_000).ended).toMatchObject([{ type: "leaderless", cutOff: true }]);
   });
 
   it("are remembered up to ALARMS_LIMIT after their end", () => {
@@ -149,7 +148,7 @@ describe("alarms", () => {
       cluster.become(n * 20_000 + 9_000, "a", "leader");
       pass(n * 20_000 + 12_000);
     }
-    expect(fold.ended.filter(({ type }) => type === "no-leader").length).toBeGreaterThan(100);
+    expect(fold.ended.filter(({ type }) => type === "leaderless").length).toBeGreaterThan(100);
     expect(fold.ended).toHaveLength(ALARMS_LIMIT);
   });
 
@@ -176,7 +175,7 @@ describe("alarms", () => {
         const alarmsOf = ({ fold, pass }: ReturnType<typeof createAlarmFixture>): unknown => {
           pass(at + 60_000);
           return [...fold.ended, ...fold.active]
-            .filter(({ type }) => type === "no-leader")
+            .filter(({ type }) => type === "leaderless")
             .map(({ begin, raisedAt, end }) => ({ begin, raisedAt, end }));
         };
         expect(alarmsOf(seldom)).toEqual(alarmsOf(often));
@@ -205,7 +204,7 @@ describe("alarms", () => {
           else if ((end ?? at) - begin >= LEADERLESS_MS) expected.push({ begin, end });
         }
         fixture.pass(at);
-        const all = [...fold.ended, ...fold.active].filter(({ type }) => type === "no-leader");
+        const all = [...fold.ended, ...fold.active].filter(({ type }) => type === "leaderless");
         expect(all.map(({ begin, end }) => ({ begin, end }))).toEqual(expected);
       }),
     );
@@ -241,28 +240,37 @@ describe("patience", () => {
 
 describe("an alarm in words", () => {
   const nameOf = (uuid: string): string => `node-${uuid}`;
-  const about = { begin: instant(1_000), raisedAt: instant(2_000), uuids: [] } as const;
+  const about = {
+    begin: instant(1_000),
+    raisedAt: instant(2_000),
+    lastAt: instant(4_000),
+    lost: [],
+  } as const;
 
   it.each([
-    [{ type: "no-leader" }, "No leader for 3 s"],
-    [{ type: "no-leader", exporter: "1" }, "No leader for 3 s, as node-1 sees it"],
-    [{ type: "two-leaders", uuids: ["1", "2"] }, "Two leaders: node-1, node-2"],
+    [{ type: "leaderless" }, "No leader for 3 s"],
+    [{ type: "leaderless", exporter: "1" }, "No leader for 3 s, as node-1 sees it"],
+    [{ type: "two-leaders", leaders: ["1", "2"] }, "Two leaders: node-1, node-2"],
     [{ type: "churn", times: 3 }, "3 elections within 3 s"],
-    [{ type: "churn", uuids: ["5"], times: 4 }, "node-5 keeps going down"],
+    [{ type: "flapping", uuid: "5", times: 4 }, "node-5 keeps going down"],
     [{ type: "quorum-at-risk", spare: 1, active: 4, voters: 5 }, "Tolerates 1 more failure"],
     [{ type: "quorum-at-risk", spare: 0, active: 3, voters: 5 }, "Tolerates no more failures"],
     [{ type: "quorum-lost", active: 2, voters: 5 }, "No majority for 3 s"],
     [{ type: "quorum-lost", active: 1, voters: 3, exporter: "1" }, "node-1 reaches no majority"],
-    [{ type: "connection-lost" }, "No data for 3 s"],
+    [{ type: "gap" }, "No data for 3 s"],
   ] satisfies [Partial<Alarm> & Pick<Alarm, "type">, string][])("%j is “%s”", (alarm, title) => {
-    const text = alarmText({ key: alarm.type, ...about, ...alarm }, instant(4_900), nameOf);
+    const text = alarmText(
+      { key: alarm.type, ...about, ...alarm } as Alarm,
+      instant(4_900),
+      nameOf,
+    );
     expect(text.title).toBe(title);
     expect(text.advice).toMatch(/Check .*\.$/);
   });
 
   it("says what it means", () => {
     const alarm = { ...about, key: "", type: "quorum-at-risk", spare: 1, active: 4, voters: 5 };
-    expect(alarmText(alarm as Alarm, instant(4_000), nameOf).advice).toBe(
+    expect(alarmText(alarm as unknown as Alarm, instant(4_000), nameOf).advice).toBe(
       "4 of 5 voters are up. The cluster survives one more failure, not two. " +
         "Check the nodes that are down: their processes, their hosts, the network to them.",
     );

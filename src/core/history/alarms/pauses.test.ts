@@ -13,7 +13,7 @@ describe("alarms", () => {
     for (const now of [4_000, 6_500, 9_500]) expect(pass(now).raised).toEqual([]);
     cluster.requestVote(10_000, "b", "a");
     fixture.link("live", 10_000);
-    expect(pass(10_200).raised).toMatchObject([{ type: "no-leader", begin: 1_000 }]);
+    expect(pass(10_200).raised).toMatchObject([{ type: "leaderless", begin: 1_000 }]);
   });
 
   it("are not raised by a pause that a new leader ends, however long it was", () => {
@@ -36,7 +36,7 @@ describe("alarms", () => {
       // The next one is reported as ever.
       cluster.become(40_000, "b", "follower");
       fixture.link("live", 45_500);
-      expect(pass(45_600).raised).toMatchObject([{ type: "no-leader", begin: 40_000 }]);
+      expect(pass(45_600).raised).toMatchObject([{ type: "leaderless", begin: 40_000 }]);
     }
   });
 
@@ -49,7 +49,7 @@ describe("alarms", () => {
     pass(7_000);
     fixture.link("quiet");
     expect(pass(10_000)).toEqual({ raised: [], ended: [] });
-    expect(fold.active).toMatchObject([{ type: "no-leader", isUnconfirmed: true }]);
+    expect(fold.active).toMatchObject([{ type: "leaderless", isUnconfirmed: true }]);
     fixture.link("live", 11_000);
     expect(pass(11_000)).toEqual({ raised: [], ended: [] });
     expect(fold.active).toEqual([expect.not.objectContaining({ isUnconfirmed: true })]);
@@ -67,8 +67,8 @@ describe("alarms", () => {
     cluster.become(11_000, "b", "leader");
     fixture.link("live", 11_000);
     pass(11_500);
-    expect(fold.active).toMatchObject([{ type: "no-leader", isUnconfirmed: true }]);
-    expect(pass(13_500).ended).toMatchObject([{ type: "no-leader", end: 11_000 }]);
+    expect(fold.active).toMatchObject([{ type: "leaderless", isUnconfirmed: true }]);
+    expect(pass(13_500).ended).toMatchObject([{ type: "leaderless", end: 11_000 }]);
   });
 
   it("are unconfirmed as soon as their condition is no longer known", () => {
@@ -92,7 +92,7 @@ describe("alarms", () => {
     cluster.requestVote(8_000, "b", "a");
     fixture.link("quiet", 8_000);
     expect(pass(60_000).raised).toHaveLength(1);
-    expect(fold.active).toMatchObject([{ type: "no-leader", begin: 1_000, isUnconfirmed: true }]);
+    expect(fold.active).toMatchObject([{ type: "leaderless", begin: 1_000, isUnconfirmed: true }]);
   });
 
   it("whose condition had ended by the last message end during the pause", () => {
@@ -107,12 +107,12 @@ describe("alarms", () => {
       pass(8_500);
       fixture.link(link);
       pass(9_000);
-      expect(pass(11_000).ended).toMatchObject([{ type: "no-leader", begin: 1_000, end: 8_000 }]);
+      expect(pass(11_000).ended).toMatchObject([{ type: "leaderless", begin: 1_000, end: 8_000 }]);
       // Once, though the connection is looked at again later.
       fixture.link("live", 20_000);
       cluster.requestVote(20_000, "b", "a");
       expect(pass(20_100).raised).toEqual([]);
-      expect(fold.ended.filter(({ type }) => type === "no-leader")).toHaveLength(1);
+      expect(fold.ended.filter(({ type }) => type === "leaderless")).toHaveLength(1);
     }
   });
 
@@ -141,12 +141,12 @@ describe("alarms", () => {
             const link = age >= SILENT_MS ? "stale" : age >= QUIET_MS ? "quiet" : "live";
             fixture.link(link, lastMessageAt);
             const { raised } = pass(now);
-            const leaderless = raised.filter(({ type }) => type === "no-leader");
+            const leaderless = raised.filter(({ type }) => type === "leaderless");
             const isKnown = leaderlessFrom !== undefined && now - leaderlessFrom >= LEADERLESS_MS;
             if (leaderless.length > 0) expect([link, isKnown || isDue]).toEqual(["live", true]);
             isDue = false;
             const present = fold.active.filter(({ isUnconfirmed, type }) => {
-              return isUnconfirmed === undefined && type !== "connection-lost";
+              return isUnconfirmed === undefined && type !== "gap";
             });
             if (link !== "live") expect(present).toEqual([]);
           }

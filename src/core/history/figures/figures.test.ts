@@ -4,9 +4,9 @@ import { duration, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { captureFrames } from "../../../../testing/core/index.ts";
 import { createTimeline } from "../../stream/timeline/index.ts";
-import { OTHER_KINDS, SPANS_LIMIT } from "./series.ts";
+import { OTHER_KINDS, SPANS_LIMIT } from "../fold/index.ts";
 import { edgeShares, kindShares } from "./shares.ts";
-import { tenureFigures } from "./tenures.ts";
+import { tenureFigures } from "./summary.ts";
 import { UUIDS, moves, naive, written } from "../../../../testing/core/written-fixture.ts";
 import { shortOrLong } from "../../../../testing/core/long.ts";
 
@@ -123,7 +123,7 @@ describe("tenures", () => {
     film.come({ at: 3_000, word: "open" });
     film.come({ at: 3_000, word: { type: "state", nodes: [{ uuid: "a", state: "leader" }] } });
     const { tenures, series } = film.read(9_000);
-    expect(tenures).toEqual([
+    expect(tenures).toMatchObject([
       { uuid: "a", begin: 0, end: 1_000, cutOff: true },
       { uuid: "a", begin: 3_000 },
     ]);

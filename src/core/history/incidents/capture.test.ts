@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { CAPTURE, captureFrames, createClusterFixture } from "../../../../testing/core/index.ts";
-import { incidentFigures } from "./incident-figures.ts";
-import { incidentSentence, incidentTitle } from "./incident-text.ts";
+import { incidentFigures } from "../figures/index.ts";
+import { incidentRow } from "./group-text.ts";
 
 describe("the capture", () => {
   const cluster = createClusterFixture();
@@ -87,7 +87,9 @@ describe("the capture", () => {
 
   it("has a sentence for each incident", () => {
     expect(
-      incidents.map((incident) => incidentTitle(incident, instant(74_000), cluster.nameOf)),
+      incidents.map(
+        (incident) => incidentRow(incident, { now: instant(74_000), nameOf: cluster.nameOf }).title,
+      ),
     ).toEqual([
       "node-1 won after 6.9 s or longer",
       "node-3 won after 8.2 s",
@@ -95,7 +97,11 @@ describe("the capture", () => {
       "node-3 won after 9.6 s",
     ]);
     expect(
-      incidents.slice(0, 2).map((incident) => incidentSentence(incident, cluster.nameOf)),
+      incidents
+        .slice(0, 2)
+        .map(
+          (incident) => incidentRow(incident, { now: instant(0), nameOf: cluster.nameOf }).sentence,
+        ),
     ).toEqual([
       "There was no leader when Raftglass started watching. " +
         "node-1 started an election after 2.1 s, then node-5, node-3, node-4 and node-2; " +

@@ -4,7 +4,13 @@
  * another election. A node that is reported as candidate counts even if nobody saw its requests.
  */
 import type { Instant } from "../../base/index.ts";
-import type { Candidacy } from "./incident.ts";
+
+export interface Candidacy {
+  readonly uuid: string;
+  readonly at: Instant;
+  /** The term that the node reported when it became a candidate. */
+  readonly term?: number;
+}
 
 /** The most candidacies in one incident; later ones only count. */
 export const CANDIDACIES_LIMIT = 1_000;

@@ -1,7 +1,6 @@
-/** The interface of the detectors, one for each type of incident. */
+/** What a detector of incidents is told. */
 import type { Instant } from "../../base/index.ts";
 import type { ClusterChange } from "../../stream/cluster/index.ts";
-import type { Incident } from "./incident.ts";
 import type { Members } from "./members.ts";
 
 /** The cluster after all changes of one instant. */
@@ -34,16 +33,16 @@ export interface Transfer {
 /** A leader that hands over steps down within an election timeout, or not at all. */
 export const TRANSFER_MS = 10_000;
 
-export interface IncidentDetector {
+export interface IncidentDetector<Found> {
   update(moment: ClusterUpdate): void;
+  vote?(vote: Vote): void;
+  transfer?(transfer: Transfer): void;
   /** Time has passed without a change. */
   advance?(now: Instant): void;
-  readonly ongoing: readonly Incident[];
+  readonly ongoing: readonly Found[];
   /** Forgets ongoing incidents: nobody will see their end. */
   reset(): void;
 }
-
-export type OnIncident = (incident: Incident) => void;
 
 export function uuidOfChange({ before, after }: ClusterChange): string {
   return after?.uuid ?? before?.uuid ?? "";

@@ -1,14 +1,8 @@
 /** Groups incidents that belong to one outage: the panel shows a card for each group. */
 import { type Instant, instant, since } from "../../base/index.ts";
-import { type Incident, type QuorumIncident, incidentDuration } from "./incident.ts";
-
-export interface IncidentGroup {
-  /** By their beginnings. */
-  readonly incidents: readonly Incident[];
-  readonly begin: Instant;
-  /** Absent while it lasts. */
-  readonly end: Instant | undefined;
-}
+import type { Incident, IncidentGroup } from "./incident.ts";
+import { kindOf } from "./kinds.ts";
+import type { QuorumIncident } from "./kinds/quorum.ts";
 
 /** Incidents that are less than this apart are steps of one outage. */
 const JOIN_MS = 1_000;
@@ -43,13 +37,12 @@ class Grouping {
   #atRisk: { readonly group: MutableGroup; readonly incident: QuorumIncident } | undefined;
 
   add(incident: Incident): void {
+    const { severity } = kindOf(incident);
     if (incident.type === "quorum-at-risk") this.#addAtRisk(incident);
-    else if (incident.type === "flapping") this.#open(incident);
-    else if (incident.type === "gap") {
-      this.#open(incident);
-      // Nobody knows whether what came after it is the same outage.
-      this.#outage = this.#atRisk = undefined;
-    } else this.#addOutage(incident);
+    else if (severity === "outage") this.#addOutage(incident);
+    else this.#open(incident);
+    // Nobody knows whether what came after it is the same outage.
+    if (severity === "blind") this.#outage = this.#atRisk = undefined;
   }
 
   #addOutage(incident: Incident): void {
@@ -108,28 +101,4 @@ class Grouping {
 
 function laterOf(a: Instant | undefined, b: Instant): Instant | undefined {
   return a === undefined ? undefined : instant(Math.max(a, b));
-}
-
-const BY_SEVERITY = ["quorum-lost", "two-leaders", "leaderless"] as const;
-
-/** What the outage is named after: the worst of those that lasted long enough to matter. */
-export function mainIncident({ incidents }: IncidentGroup, now: Instant): Incident | undefined {
-  const lengths = BY_SEVERITY.map((type) => {
-    const ofType = incidents.filter((incident) => incident.type === type);
-    return { first: ofType[0], lasted: totalDuration(ofType, now) };
-  });
-  const longest = Math.max(...lengths.map(({ lasted }) => lasted));
-  const main = lengths.find(({ first, lasted }) => first !== undefined && 2 * lasted >= longest);
-  const change = incidents.find(({ type }) => type === "leader-change");
-  return main?.first ?? change ?? incidents.toSorted((a, b) => votersUp(a) - votersUp(b))[0];
-}
-
-function votersUp(incident: Incident): number {
-  return incident.type === "quorum-at-risk" ? incident.active : 0;
-}
-
-export function totalDuration(incidents: readonly Incident[], now: Instant): number {
-  let total = 0;
-  for (const incident of incidents) total += incidentDuration(incident, now);
-  return total;
 }

@@ -5,7 +5,8 @@ import { type Instant, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { parseRecording } from "../../stream/recording/index.ts";
 import { captureFrames, createClusterFixture } from "../../../../testing/core/index.ts";
-import { LossCounter, groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
+import { countLosses } from "../fold/index.ts";
+import { groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;
 
@@ -13,11 +14,8 @@ function cardsOf(cluster: Fixture, until: number) {
   const now = instant(until);
   const { timeline } = cluster;
   const nameOf = (uuid: string): string => cluster.nameOf(uuid) || uuid;
-  const lossesOf = (uuid: string, from: Instant, end: Instant) => {
-    const losses = new LossCounter(timeline, uuid, from);
-    losses.catchUp(end);
-    return losses;
-  };
+  const lossesOf = (uuid: string, from: Instant, end: Instant) =>
+    countLosses(timeline, uuid, from, end);
   return groupIncidents(cluster.incidentsUntil(until)).map((group) => ({
     title: groupTitle(group, { now, nameOf }),
     sentence: groupSentence(group, { now, nameOf, lossesOf }),
@@ -84,10 +82,10 @@ describe("the cards of known streams", () => {
     ]);
     expect(cards.map(({ sentence }) => sentence)).toEqual([
       "There was no leader when Raftglass started watching. " +
-        "node-1 was elected in round 2 or later.",
-      "node-1 went down while it was leader. node-3 was elected in round 2 or later.",
-      "node-3 went down while it was leader. node-4 was elected in round 2 or later.",
-      "node-4 went down while it was leader. node-3 was elected in round 2 or later.",
+        "node-1 won after at least 2 rounds.",
+      "node-1 went down while it was leader. node-3 won after at least 2 rounds.",
+      "node-3 went down while it was leader. node-4 won after at least 2 rounds.",
+      "node-4 went down while it was leader. node-3 won after at least 2 rounds.",
     ]);
     expect(cards[1]?.steps).toEqual([
       "0.0 inactive: node-1, the leader, goes down",
@@ -174,7 +172,7 @@ describe("the cause", () => {
       "a, the leader, was probably cut off: 9 of 10 messages lost. The others elected b.",
     );
     expect(cardsOf(twoLeaders("leader", 3), 9_000)[0]?.sentence).toBe(
-      "b became leader while a still claimed to lead. Why is not known.",
+      "b became leader while a still claimed to lead. The cause is unknown.",
     );
   });
 
@@ -194,7 +192,7 @@ describe("the cause", () => {
       return cardsOf(cluster, 2_000)[0]?.sentence;
     };
     expect(stepDown(5)).toBe("a, the leader, stepped down for the higher term 5. b was elected.");
-    expect(stepDown(4)).toBe("a, the leader, stepped down. Why is not known. b was elected.");
+    expect(stepDown(4)).toBe("a, the leader, stepped down. The cause is unknown. b was elected.");
   });
 
   it("of a lost majority are the nodes that were down", () => {

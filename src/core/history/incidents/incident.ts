@@ -1,9 +1,12 @@
-/** The types of incident. All are *observed*: computed from messages, not reported. */
+/** What every incident has, and what a kind of incident has to say. `kinds.ts` lists the kinds. */
 import type { Duration, Instant } from "../../base/index.ts";
+import type { NodeStatus } from "../../stream/cluster/index.ts";
+import type { Explanation } from "../../stream/protocol/index.ts";
+import type { IncidentDetector } from "./incident-detector.ts";
 
-interface IncidentBase {
-  /** The sequence number of its first record in the timeline. */
-  readonly seq: number;
+export interface IncidentBase {
+  /** The sequence number of its first record in the timeline, if it was found there. */
+  readonly seq?: number;
   readonly begin: Instant;
   /** Absent while it is ongoing. */
   readonly end?: Instant;
@@ -11,123 +14,112 @@ interface IncidentBase {
   readonly cutOff?: true;
   /** It may have begun earlier. */
   readonly beganUnseen?: true;
+  /** What the source says about it, such as the reasons in logs. Their times are instants. */
+  readonly explanations?: readonly Explanation[];
 }
 
-export interface Candidacy {
-  readonly uuid: string;
-  readonly at: Instant;
-  /** The term that the node reported when it became a candidate. */
-  readonly term?: number;
+/** The file of each kind adds its own type here. */
+export interface IncidentsByType {}
+export type IncidentType = keyof IncidentsByType;
+export type Incident = IncidentsByType[IncidentType];
+
+/** Incidents that belong together. The page shows a card for each group. */
+export interface IncidentGroup {
+  /** By their beginnings. */
+  readonly incidents: readonly Incident[];
+  readonly begin: Instant;
+  /** Absent while it lasts. */
+  readonly end: Instant | undefined;
 }
 
-/** How a node stopped taking part, or leading. */
-export interface NodeLoss {
-  readonly uuid: string;
-  readonly how: "went inactive" | "was cut off" | "stepped down" | "left" | "stopped answering";
-}
-
-export interface LeaderLoss extends NodeLoss {
-  /** Present if that was before the incident began. */
-  readonly at?: Instant;
-  /** The leader asked this node to take over, and when. */
-  readonly transferredTo?: string;
-  readonly askedAt?: Instant;
-  /** It reported a higher term when it stepped down. */
-  readonly higherTerm?: number;
-}
-
-/** No leader: from the loss of one (or from the first message) to the next election won. */
-export interface LeaderlessIncident extends IncidentBase {
-  readonly type: "leaderless";
-  /** Absent if no leader was seen before. */
-  readonly lost?: LeaderLoss;
-  /** No loss was seen, though Raftglass was watching before. */
-  readonly isMidStream?: true;
-  /** In order; a node may be a candidate several times. */
-  readonly candidacies: readonly Candidacy[];
+export interface IncidentKind<Own> {
   /**
-   * The fewest rounds that explain the candidacies: two of one node belong to different rounds, and
-   * each term that the nodes report began with one.
+   * `outage`: nobody leads, or two do; outages close together are one group. `risk`: a step towards
+   * an outage, or back. `blind`: nothing is known. `warning` and `news` each stand alone.
    */
-  readonly rounds: number;
-  readonly winner?: string;
-  /** The winner was down or cut off until it was seen to lead. */
-  readonly hasReturned?: true;
-  /** The node that reports this, if it is just one: others may have a leader. */
-  readonly exporter?: string;
-  /** Vote requests, and replies that arrived, as seen. */
-  readonly votesAsked: number;
-  readonly votesAnswered: number;
+  readonly severity: "outage" | "risk" | "blind" | "warning" | "news";
+  /** Absent if the source reports these incidents, or another kind's detector finds them. */
+  detector?(onIncident: (incident: Incident) => void): IncidentDetector<Incident>;
+  /** `span`: “ for 3.7 s”, or empty. */
+  title(incident: Own, span: string, nameOf: NameOfUuid): string;
+  /** What happened and why. Only what the source reported is a cause. */
+  sentence(incident: Own, story: Story): string;
+  /** The timed lines of its card. */
+  steps?(incident: Own, story: Pick<Story, "group" | "nameOf">): readonly RankedStep[];
+  /** Its row in a report, where that says more than its card. */
+  row?(incident: Own, now: Instant, nameOf: NameOfUuid): { title: string; sentence: string };
+  /** Its mark on the tape: it takes the look of one of the four, and has a text of its own. */
+  band?(incident: Own): { readonly look: BandLook; readonly text: string };
+  /** Where to read more. */
+  link?(incident: Own): { readonly url: string; readonly text: string };
+  /** The leader asked another node to take over, and that one did. */
+  isHandover?(incident: Own): boolean;
+  /** Absent if it never needs attention. */
+  readonly alarm?: AlarmRule<Own>;
 }
 
-/** Another node leads; for how long none did is not known. It ends when it begins. */
-export interface LeaderChangeIncident extends IncidentBase {
-  readonly type: "leader-change";
-  readonly lost: LeaderLoss;
-  readonly winner: string;
+export type BandLook = "gap" | "leaderless" | "two-leaders" | "quorum-lost";
+
+export interface AlarmRule<Own> {
+  /** In a few words: “no majority”. */
+  readonly brief: string;
+  /** How long it must last. `leaderlessMs`: how long this cluster may lack a leader. */
+  afterMs(incident: Own, leaderlessMs: number): number;
+  /** Tells apart alarms of this kind that can be active at once. */
+  key?(incident: Own): string;
+  /** Something fails or can't be observed; other alarms are warnings. */
+  isUrgent(incident: Own): boolean;
+  /** `span`: “ for 12 s”, or empty. */
+  text(incident: Own, span: string, nameOf: NameOfUuid): AlarmText;
 }
 
-/** Several nodes claim to lead. In different terms Raft allows that for a moment. */
-export interface TwoLeadersIncident extends IncidentBase {
-  readonly type: "two-leaders";
-  /** In the order in which they became leaders. */
-  readonly leaders: readonly string[];
-  /** The first of them led before, was away, and still claimed to lead when it came back. */
-  readonly hasReturned?: true;
-  /** The first leader asked this node to take over. */
-  readonly transferredTo?: string;
-  /** The term, if all of them claim the same one. */
-  readonly sameTerm?: number;
-  /** The one that still leads after it. */
-  readonly remaining?: string;
+export interface AlarmText {
+  /** “No leader for 12 s”. */
+  readonly title: string;
+  /** What it means, and what to check first. */
+  readonly advice: string;
 }
 
-/** Only one more node may fail, or none; or the majority is lost. */
-export interface QuorumIncident extends IncidentBase {
-  readonly type: "quorum-at-risk" | "quorum-lost";
-  /** How many more nodes may fail: 1 or 0. 0 without a majority. */
-  readonly spare: number;
-  /** The fewest active voters, and the number of voters. */
-  readonly active: number;
-  readonly voters: number;
-  /** The active voters when it ended; absent if that is not known. */
-  readonly activeAfter?: number;
-  /** The voters that were down or cut off then; at most `LOST_LIMIT`. */
-  readonly lost: readonly NodeLoss[];
-  /** The voters of which that was not known; at most `LOST_LIMIT`, absent if none. */
-  readonly unknown?: readonly string[];
-  /** The node that reports this, if it is just one: it may itself be cut off. */
-  readonly exporter?: string;
+/** Returns the name of a node, safe to display. */
+export type NameOfUuid = (uuid: string) => string;
+
+export interface GroupContext {
+  /** The newest instant that messages confirm. */
+  readonly now: Instant;
+  /** No message has come since then: whether an incident lasts is not known. */
+  readonly isSilent?: boolean;
+  readonly nameOf: NameOfUuid;
+  /** Messages to and from a node since that instant, and until it was connected again. */
+  readonly lossesOf?: (uuid: string, since: Instant, until: Instant) => MessageLosses;
 }
 
-/** A node that keeps going down. */
-export interface FlappingIncident extends IncidentBase {
-  readonly type: "flapping";
-  readonly uuid: string;
-  /** How often it went inactive. */
-  readonly times: number;
+export interface MessageLosses {
+  readonly total: number;
+  /** Dropped or refused, by the exporter's own words. */
+  readonly lost: number;
 }
 
-export type Incident =
-  | LeaderlessIncident
-  | LeaderChangeIncident
-  | TwoLeadersIncident
-  | QuorumIncident
-  | FlappingIncident
-  /** Nobody knows what happened meanwhile: there was no connection. */
-  | (IncidentBase & { readonly type: "gap" });
+export interface Story extends GroupContext {
+  readonly group: IncidentGroup;
+}
 
-export function incidentDuration({ begin, end }: Incident, now: Instant): Duration {
+export interface IncidentStep {
+  /** Absent for what is true now. */
+  readonly at?: Instant;
+  /** Of the node that the step is about. */
+  readonly status?: NodeStatus;
+  readonly text: string;
+  /** The uuid of the node that changed, if it is one. */
+  readonly node?: string;
+}
+
+export interface RankedStep extends IncidentStep {
+  /** A card with too many steps leaves out the lowest ranks. Without a rank it always stays. */
+  readonly rank?: 1 | 2 | 3;
+  /** It says that what came next was not seen, which a later step would contradict. */
+  readonly isOpenEnd?: true;
+}
+
+export function incidentDuration({ begin, end }: IncidentBase, now: Instant): Duration {
   return Math.max(0, (end ?? now) - begin) as Duration;
-}
-
-/** A source may need so long to learn that a leader which stopped answering is down. */
-const JUST_LOST_MS = 6_000;
-
-/** Otherwise the winner may have led all the time, and is only seen again. */
-export function wasElected(incident: LeaderlessIncident): boolean {
-  const { begin, winner, lost, beganUnseen, hasReturned, candidacies } = incident;
-  if (winner === undefined || winner === lost?.uuid) return false;
-  const wasWatched = beganUnseen !== true || begin - (lost?.at ?? -Infinity) <= JUST_LOST_MS;
-  return (wasWatched && hasReturned !== true) || candidacies.some(({ uuid }) => uuid === winner);
 }

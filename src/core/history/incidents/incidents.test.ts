@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { createClusterFixture } from "../../../../testing/core/index.ts";
 import type { Incident } from "./incident.ts";
-import { incidentFigures } from "./incident-figures.ts";
-import { incidentSentence, incidentTitle } from "./incident-text.ts";
+import { incidentFigures } from "../figures/index.ts";
+import { incidentRow } from "./group-text.ts";
 
 const THREE = { a: "leader", b: "follower", c: "follower" };
 
@@ -87,8 +87,10 @@ describe("incidents", () => {
     expect(
       incidents
         .slice(0, 2)
-        .map((incident) => incidentTitle(incident, instant(500), cluster.nameOf)),
-    ).toEqual(["Tolerates 1 more failure for 100 ms", "Tolerates no more failures for 100 ms"]);
+        .map(
+          (incident) => incidentRow(incident, { now: instant(500), nameOf: cluster.nameOf }).title,
+        ),
+    ).toEqual(["1 of 5 voters down for 100 ms", "2 of 5 voters down for 100 ms"]);
   });
 
   it("include a node that keeps going down", () => {
@@ -177,7 +179,7 @@ describe("incidents", () => {
     expect(cluster.incidentsUntil(5_500).slice(1, 2)).toMatchObject([
       { type: "leaderless", lost: { uuid: "a" } },
     ]);
-    expect(cluster.incidents.from).toBeGreaterThan(1_900);
+    expect(cluster.history.from).toBeGreaterThan(1_900);
   });
 
   it("know the members although no change names them, as after a cut in a simulation", () => {
@@ -211,9 +213,9 @@ describe("incidents", () => {
       { type: "leaderless", begin: 0, end: 100, cutOff: true },
       { type: "gap", begin: 100, end: 500 },
     ]);
-    expect(incidentSentence(incidents[0] as Incident, cluster.nameOf)).toBe(
-      "There was no leader when Raftglass started watching. How it ended was not seen.",
-    );
+    expect(
+      incidentRow(incidents[0] as Incident, { now: instant(0), nameOf: cluster.nameOf }).sentence,
+    ).toBe("There was no leader when Raftglass started watching. How it ended was not seen.");
     expect(incidentFigures(incidents, instant(0), instant(600)).watched).toBe(200);
   });
 

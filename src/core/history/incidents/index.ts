@@ -1,25 +1,37 @@
-export type { Candidacy, Incident, LeaderLoss, LeaderlessIncident } from "./incident.ts";
-export { incidentDuration } from "./incident.ts";
-export { type IncidentFigures, incidentFigures } from "./incident-figures.ts";
-export { INCIDENTS_LIMIT } from "./incident-fold.ts";
-export { type IncidentGroup, groupIncidents, mainIncident } from "./incident-group.ts";
 export {
+  type AlarmText,
+  type BandLook,
   type GroupContext,
+  type Incident,
+  type IncidentGroup,
+  type IncidentStep,
+  type MessageLosses,
+  type NameOfUuid,
+  incidentDuration,
+} from "./incident.ts";
+export {
+  type ClusterUpdate,
+  type IncidentDetector,
+  type Transfer,
+  type Vote,
+  uuidOfChange,
+} from "./incident-detector.ts";
+export { groupIncidents } from "./incident-group.ts";
+export {
+  groupExplanations,
   groupSentence,
+  groupSteps,
   groupTitle,
+  incidentRow,
   isHandover,
+  isOutage,
+  mainIncident,
   titleSince,
 } from "./group-text.ts";
-export { type IncidentStep, groupSteps } from "./group-steps.ts";
-export { LossCounter, type MessageLosses, countLosses } from "./message-losses.ts";
-export { uuidOfChange } from "./incident-detector.ts";
+export { KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
+export { churnOf } from "./kinds/churn.ts";
+export { LOSS_TEXTS, type LeaderLoss } from "./leader-loss.ts";
+export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { Members } from "./members.ts";
-export { IncidentReader } from "./read-incidents.ts";
-export {
-  type NameOfUuid,
-  LOSS_TEXTS,
-  incidentKindText,
-  incidentSentence,
-  incidentTitle,
-} from "./incident-text.ts";
-export { activeAs } from "./quorum-text.ts";
+export { CAUSE_UNKNOWN } from "./phrases.ts";
+export { withReported } from "./with-reported.ts";

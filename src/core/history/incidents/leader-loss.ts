@@ -1,10 +1,29 @@
-/** Remembers how the last leader was lost, also while it is not known whether another leads. */
+/** How a leader was lost: remembered while it is not known whether another leads, and in words. */
 import { type Instant, since } from "../../base/index.ts";
 import { isIsolated, isUnreachable } from "../../stream/cluster/index.ts";
-import type { LeaderLoss, LeaderlessIncident } from "./incident.ts";
+import type { NameOfUuid, RankedStep, Story } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
+import type { NodeLoss } from "./members.ts";
+import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 
-export type Beginning = Pick<LeaderlessIncident, "lost" | "beganUnseen" | "isMidStream">;
+export interface LeaderLoss extends NodeLoss {
+  /** Present if that was before the incident began. */
+  readonly at?: Instant;
+  /** The leader asked this node to take over, and when. */
+  readonly transferredTo?: string;
+  readonly askedAt?: Instant;
+  /** It reported a higher term when it stepped down. */
+  readonly higherTerm?: number;
+}
+
+/** How a time without a leader began. */
+export interface Beginning {
+  /** Absent if no leader was seen before. */
+  readonly lost?: LeaderLoss;
+  readonly beganUnseen?: true;
+  /** No loss was seen, though Raftglass was watching before. */
+  readonly isMidStream?: true;
+}
 
 /** An older loss explains nothing: others may have led since. */
 const EXPLAINS_MS = 60_000;
@@ -73,4 +92,70 @@ function lossOf(
     ...(isTransfer && { transferredTo: transfer.target, askedAt: transfer.at }),
     ...(term > (change?.before?.raft?.term ?? Infinity) && { higherTerm: term }),
   };
+}
+
+/** What happened to a leader or another voter. */
+export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
+  "went inactive": "went down",
+  "was cut off": "was cut off",
+  "stepped down": "stepped down",
+  "stopped answering": "stopped answering",
+  left: "left the cluster",
+};
+
+/** “a, the leader, went down.” */
+export function lossSummary({ uuid, how, transferredTo }: LeaderLoss, nameOf: NameOfUuid): string {
+  return transferredTo === undefined
+    ? `${nameOf(uuid)}, the leader, ${LOSS_TEXTS[how]}.`
+    : `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}.`;
+}
+
+export function lossSentence(lost: LeaderLoss, story: Story): string {
+  const { nameOf } = story;
+  const name = nameOf(lost.uuid);
+  switch (lost.how) {
+    case "went inactive":
+      return `${name} went down while it was leader.`;
+    case "stopped answering":
+      return `${name}, the leader, stopped answering.`;
+    case "left":
+      return `${name} left the cluster while it was leader.`;
+    case "was cut off":
+      return `${name}, the leader, was cut off${lossText(lost.uuid, story)}.`;
+    case "stepped down":
+      break;
+  }
+  if (lost.transferredTo !== undefined) {
+    return `${name} asked ${nameOf(lost.transferredTo)} to take over, and stepped down.`;
+  }
+  return lost.higherTerm === undefined
+    ? `${name}, the leader, stepped down. ${CAUSE_UNKNOWN}`
+    : `${name}, the leader, stepped down for the higher term ${lost.higherTerm}.`;
+}
+
+export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): RankedStep[] {
+  const { uuid: node, how, transferredTo, askedAt, higherTerm } = lost;
+  const name = nameOf(node);
+  if (how === "went inactive") {
+    return [{ at, status: "inactive", text: `${name}, the leader, goes down`, rank: 3, node }];
+  }
+  if (how === "was cut off") {
+    return [{ at, status: "leader", text: `${name}, the leader, is cut off`, rank: 3, node }];
+  }
+  if (how === "stopped answering") {
+    return [{ at, status: "unknown", text: `${name}, the leader, does not answer`, rank: 3, node }];
+  }
+  if (how === "left") {
+    const text = `${name}, the leader, leaves the cluster`;
+    return [{ at, status: "unknown", text, rank: 3, node }];
+  }
+  const term = higherTerm === undefined ? "" : ` for term ${higherTerm}`;
+  const steps: RankedStep[] = [
+    { at, status: "follower", text: `${name}, the leader, steps down${term}`, rank: 2, node },
+  ];
+  if (transferredTo !== undefined && askedAt !== undefined) {
+    const text = `${name} asks ${nameOf(transferredTo)} to take over`;
+    steps.unshift({ at: askedAt, status: "leader", text, rank: 3, node });
+  }
+  return steps;
 }

@@ -11,7 +11,12 @@ import {
   isSingleExporter,
   isTakingPart,
 } from "../../stream/cluster/index.ts";
-import type { NodeLoss } from "./incident.ts";
+
+/** How a node stopped taking part, or leading. */
+export interface NodeLoss {
+  readonly uuid: string;
+  readonly how: "went inactive" | "was cut off" | "stepped down" | "left" | "stopped answering";
+}
 
 export class Members {
   /** All that claim to lead, and those of them that are not cut off. */

@@ -7,7 +7,7 @@ import { type Cluster, EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.
 import { decode } from "../../stream/protocol/index.ts";
 import { parseRecording } from "../../stream/recording/index.ts";
 import { createClusterFixture } from "../../../../testing/core/index.ts";
-import { type Incident, incidentSentence, incidentTitle } from "./index.ts";
+import { type Incident, incidentRow } from "./index.ts";
 
 function messagesOf(name: string) {
   const text = readFileSync(
@@ -39,9 +39,10 @@ function incidentsIn(name: string) {
   const messages = messagesOf(name);
   for (const { at, message } of messages) cluster.receive(at, message);
   const end = messages.at(-1)?.at ?? 0;
-  return cluster
-    .incidentsUntil(end + 1)
-    .map((incident) => `${incident.type}: ${incidentSentence(incident, cluster.nameOf)}`);
+  return cluster.incidentsUntil(end + 1).map((incident) => {
+    const { sentence } = incidentRow(incident, { now: instant(0), nameOf: cluster.nameOf });
+    return `${incident.type}: ${sentence}`;
+  });
 }
 
 describe("a member that only events name", () => {
@@ -92,14 +93,23 @@ describe("a leader that fails before a long silence", () => {
     [{}, "No leader"],
     [{ end: instant(0), beganUnseen: true, winner: "b" }, "b led"],
     [
-      { type: "quorum-at-risk", spare: 0, end: instant(0), cutOff: true },
-      "Tolerates no more failures",
+      {
+        type: "quorum-at-risk",
+        voters: 3,
+        active: 2,
+        lost: [{ uuid: "c", how: "went inactive" }],
+        end: instant(0),
+        cutOff: true,
+      },
+      "1 of 3 voters down",
     ],
     [{ end: instant(1), cutOff: true }, "No leader for 1 ms or longer"],
     [{ end: instant(0), winner: "b" }, "b won after 0 ms"],
   ])("gives no title a length of 0 that was not seen: %j", (fields, title) => {
     const begun = { type: "leaderless", seq: 0, begin: instant(0), candidacies: [], rounds: 0 };
-    expect(incidentTitle({ ...begun, ...fields } as Incident, instant(0), String)).toBe(title);
+    expect(
+      incidentRow({ ...begun, ...fields } as Incident, { now: instant(0), nameOf: String }).title,
+    ).toBe(title);
   });
 });
 

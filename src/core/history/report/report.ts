@@ -1,4 +1,4 @@
-/** Writes incidents and figures as CSV and JSON, all *observed*. Fields: docs/export.md. */
+/** Writes incidents and figures as CSV and JSON. Fields: docs/export.md. */
 import { type Instant, displayText } from "../../base/index.ts";
 import {
   type GroupContext,
@@ -6,12 +6,11 @@ import {
   type NameOfUuid,
   groupIncidents,
   groupSentence,
-  incidentFigures,
   incidentDuration,
-  incidentSentence,
-  incidentTitle,
+  incidentRow,
 } from "../incidents/index.ts";
-import { type Tenure, tenureFigures } from "../figures/index.ts";
+import { incidentFigures, tenureFigures } from "../figures/index.ts";
+import type { Tenure } from "../fold/index.ts";
 
 export interface Report {
   readonly source: string;
@@ -21,7 +20,7 @@ export interface Report {
   readonly incidents: readonly Incident[];
   readonly tenures: readonly Tenure[];
   readonly nameOf: NameOfUuid;
-  readonly lossesOf: GroupContext["lossesOf"];
+  readonly lossesOf: NonNullable<GroupContext["lossesOf"]>;
   /** Date and time of day, ISO 8601; undefined where nobody knows it. */
   readonly dateAt: (at: Instant) => string | undefined;
 }
@@ -48,8 +47,7 @@ export function reportCsv(report: Report): string {
       end: incident.end,
       type: incident.type,
       lasted: incidentDuration(incident, until),
-      title: incidentTitle(incident, until, nameOf),
-      sentence: incidentSentence(incident, nameOf),
+      ...incidentRow(incident, { ...report, now: until }),
       cause: causes.get(incident) ?? "",
     })),
     ...tenures.map(({ uuid, begin, end }) => ({
@@ -91,10 +89,11 @@ export function reportJson(report: Report): string {
     figures: { ...figures, tenures: tenureFigures(tenures, until, figures.watched) },
     episodes: incidents.map((incident) => ({
       ...incident,
-      // The timeline's own number means nothing to a reader.
+      // The timeline's own number means nothing to a reader, and `cause` says the rest.
       seq: undefined,
-      title: incidentTitle(incident, until, nameOf),
-      sentence: incidentSentence(incident, nameOf),
+      explanations: undefined,
+      violation: undefined,
+      ...incidentRow(incident, { ...report, now: until }),
       beginTime: report.dateAt(incident.begin),
       cause: causes.get(incident),
     })),

@@ -8,7 +8,7 @@ import {
   type EventMessage,
   type Message,
   type NodeReport,
-  PRINTED_LINES,
+  originTraits,
   parseNodeState,
 } from "../../stream/protocol/index.ts";
 import { CommitRules } from "./commit-rules.ts";
@@ -29,13 +29,6 @@ export const LEADER_KINDS: ReadonlySet<string> = new Set([
 ]);
 /** Each kind is reported once for the same nodes. */
 const REPORTED_LIMIT = 10_000;
-/** Programs that report directly. Bridges and logs work out messages from what they see later. */
-const DIRECT_ORIGINS: ReadonlySet<string> = new Set([
-  "pfsd",
-  "simulation",
-  "recording",
-  PRINTED_LINES,
-]);
 
 interface Rules {
   readonly nodes: Set<string>;
@@ -78,7 +71,7 @@ export class RaftRules {
       // Another cluster may begin here, with the same names.
       if (message.partial !== true) this.reset();
       if (message.origin !== undefined) {
-        this.isDirect = DIRECT_ORIGINS.has(message.origin.kind);
+        this.isDirect = originTraits(message.origin).isDirect;
         this.#isSimulated = message.origin.kind === "simulation";
       }
       for (const node of message.nodes) this.#onNode(node, at);

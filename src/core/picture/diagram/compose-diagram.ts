@@ -9,7 +9,7 @@ import {
   flightWindow,
   messagesInFlight,
 } from "./compose-arrows.ts";
-import type { NodeHistories } from "./lane-history.ts";
+import type { TimelineHistory } from "../../history/fold/index.ts";
 import { LastHeartbeats, composeRemarks } from "./lane-words.ts";
 import { type LaneInput, diagramLaneOf, positionAt, laneSpacing } from "./diagram-lanes.ts";
 import type { EventMatcher } from "./event-matcher.ts";
@@ -24,7 +24,7 @@ import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 
 export interface DiagramInput {
   readonly timeline: Timeline;
-  readonly histories: NodeHistories;
+  readonly history: TimelineHistory;
   /** The uuids of the nodes that have a lane, in order. */
   readonly order: readonly string[];
   readonly window: TimeWindow;
@@ -148,7 +148,7 @@ export function createDiagramComposer(timeline: Timeline): DiagramComposer {
 }
 
 function groundOf(input: DiagramInput, arrows: Arrows): DiagramScene {
-  const { window, size, orientation, order, histories, timeline, selectedNode } = input;
+  const { window, size, orientation, order, history, timeline, selectedNode } = input;
   const { liveTime, playheadTime, dayShift, shortNames } = input;
   const axes = axesOf(input);
   const plot = plotOf(size, orientation);
@@ -157,7 +157,8 @@ function groundOf(input: DiagramInput, arrows: Arrows): DiagramScene {
     window,
     begin: axes.origin,
     end: axes.origin + along,
-    gaps: histories.gaps,
+    gaps: history.tracks.gaps,
+    tracksFrom: history.tracksFrom,
     liveTime,
     playheadTime,
   };
@@ -165,10 +166,10 @@ function groundOf(input: DiagramInput, arrows: Arrows): DiagramScene {
   const first = Math.max(0, Math.floor((axes.low - axes.firstLane) / spacing));
   const last = Math.min(order.length, Math.ceil((axes.high - axes.firstLane) / spacing) + 1);
   const lanes = order.slice(first, last).flatMap((uuid, i) => {
-    const history = histories.nodes.get(uuid);
+    const node = history.tracks.nodes.get(uuid);
     const place = axes.firstLane + (first + i) * spacing;
-    if (history === undefined) return [];
-    return [diagramLaneOf(history, place, uuid === selectedNode, shortNames?.get(uuid), laneInput)];
+    if (node === undefined) return [];
+    return [diagramLaneOf(node, place, uuid === selectedNode, shortNames?.get(uuid), laneInput)];
   });
   const apart = (spanOf(window) / Math.max(1, along)) * TICK_PX[orientation];
   const ticks = ticksOf(window.from, window.to, apart, dayShift).map((tick) => ({
@@ -195,7 +196,7 @@ function groundOf(input: DiagramInput, arrows: Arrows): DiagramScene {
     dayShift,
     cutName: input.cutName ?? nameCutter(() => lanes.map((lane) => lane.shortName)),
     kindName: (kind) => timeline.kinds.textOf(kind),
-    nameOf: (lane) => histories.nodes.get(order[lane] ?? "")?.name ?? "",
+    nameOf: (lane) => history.tracks.nodes.get(order[lane] ?? "")?.name ?? "",
   };
 }
 

@@ -1,13 +1,13 @@
 /** Composes a node's lane: its position, and the segments that show its status over time. */
-import type { Instant } from "../../base/index.ts";
+import { type Instant, START } from "../../base/index.ts";
 import {
+  ABSENT,
+  type NodeTrack,
   type ObservationGap,
-  type LaneStatus,
-  type NodeHistory,
-  lastIndexUpTo,
-  statusAt,
-} from "./lane-history.ts";
-import type { DiagramLane, LaneSegment } from "./diagram-scene.ts";
+  STATUS_BY_PRIORITY,
+  withoutCutOff,
+} from "../../history/fold/index.ts";
+import type { DiagramLane, LaneSegment, LaneStatus } from "./diagram-scene.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 
 /** The least and greatest distance between lanes: a name must fit. */
@@ -39,57 +39,69 @@ export interface LaneInput {
   readonly begin: number;
   readonly end: number;
   readonly gaps: readonly ObservationGap[];
+  /** Where the tracks begin. */
+  readonly tracksFrom: Instant;
   /** Nothing is known after it. */
   readonly liveTime: Instant;
   readonly playheadTime: Instant;
 }
 
 export function diagramLaneOf(
-  history: NodeHistory,
+  node: NodeTrack,
   position: number,
   selected: boolean,
   shortName: string | undefined,
   input: LaneInput,
 ): DiagramLane {
   return {
-    uuid: history.uuid,
-    name: history.name,
-    shortName: shortName ?? history.name,
+    uuid: node.uuid,
+    name: node.name,
+    shortName: shortName ?? node.name,
     position,
     selected,
-    status: statusAt(history, input.playheadTime),
-    segments: segmentsOf(history, input),
+    status: statusOf(node, node.track.indexAt(input.playheadTime), input),
+    segments: segmentsOf(node, input),
   };
 }
 
 /** The most segments of one lane; more could not be told apart. */
 const MOST_SEGMENTS = 4_000;
 
-function segmentsOf({ since, statuses }: NodeHistory, input: LaneInput): readonly LaneSegment[] {
+/** `index` is -1 before the track: a member of the oldest record had some status before it. */
+function statusOf({ track }: NodeTrack, index: number, { tracksFrom }: LaneInput): LaneStatus {
+  const code = withoutCutOff(track.codeOf(Math.max(0, index)));
+  if (code === ABSENT) return "absent";
+  if (index >= 0) return STATUS_BY_PRIORITY[code] ?? "ghost";
+  return tracksFrom > START && track.beginOf(0) <= tracksFrom ? "unknown" : "absent";
+}
+
+function segmentsOf(node: NodeTrack, input: LaneInput): readonly LaneSegment[] {
   const { window, liveTime, gaps } = input;
+  const { track } = node;
   const until = Math.min(window.to, liveTime);
   const segments: LaneSegment[] = [];
-  const first = Math.max(0, lastIndexUpTo(since, window.from));
-  for (let i = first; i < since.length && segments.length < MOST_SEGMENTS; i++) {
-    const begin = Math.max(since[i] ?? 0, window.from);
-    const end = Math.min(since[i + 1] ?? Infinity, until);
-    const what = statuses[i];
+  const beginOf = (i: number): number => (i < track.length ? track.beginOf(i) : Infinity);
+  for (
+    let i = track.indexAt(window.from);
+    i < track.length && segments.length < MOST_SEGMENTS;
+    i++
+  ) {
+    const begin = i < 0 ? window.from : Math.max(beginOf(i), window.from);
     if (begin >= until) break;
-    if (what === undefined || what === "absent" || end <= begin) continue;
-    const starts = begin > window.from && isChange(since, statuses, i);
-    const segment = { begin, end, since: begin, status: what, isChange: starts };
-    cutByGaps(segments, segment, gaps);
+    const status = statusOf(node, i, input);
+    // A node's first status is no change: it was so before.
+    const isChange = begin > window.from && i > 0 && statusOf(node, i - 1, input) !== "ghost";
+    // Tracks also tell apart terms, and nodes that are cut off.
+    while (i >= 0 && beginOf(i + 1) < until && statusOf(node, i + 1, input) === status) i += 1;
+    const end = Math.min(beginOf(i + 1), until);
+    if (status !== "absent" && end > begin)
+      cutByGaps(segments, { begin, end, since: begin, status, isChange }, gaps);
   }
   return segments.map((segment) => ({
     ...segment,
     begin: positionAt(input, segment.begin),
     end: positionAt(input, segment.end),
   }));
-}
-
-/** A node's first status is no change: it was so before. */
-function isChange(since: readonly number[], statuses: readonly LaneStatus[], i: number): boolean {
-  return i > 0 && since[i - 1] !== -Infinity && statuses[i - 1] !== "ghost";
 }
 
 /** Splits a segment at gaps, in which the status is unknown. */

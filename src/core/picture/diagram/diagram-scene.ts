@@ -2,11 +2,13 @@
  * The diagram as data, in CSS pixels: a lane for each node, an arrow for each event. The composer
  * decides what is drawn; canvas, SVG and hit test only read it.
  */
-import type { CutName } from "../../stream/cluster/index.ts";
+import type { CutName, NodeStatus } from "../../stream/cluster/index.ts";
 import type { Instant, Size } from "../../base/index.ts";
 import type { DayShift, Tick } from "../axis/ticks.ts";
-import type { LaneStatus } from "./lane-history.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
+
+/** `absent`: not in the cluster. */
+export type LaneStatus = NodeStatus | "absent";
 
 /** `across`: time runs to the right; `down`: downwards. */
 export type DiagramOrientation = "across" | "down";

@@ -7,13 +7,6 @@ export {
   plotOf,
 } from "./compose-diagram.ts";
 export { divisionMs } from "./arrow-folds.ts";
-export {
-  type NodeHistories,
-  changesIn,
-  createNodeHistories,
-  statusAt,
-  uuidsByName,
-} from "./lane-history.ts";
 export { arrowUnder, laneUnder } from "./diagram-hit.ts";
 export { type ArrowLabel, ArrowLabels } from "./arrow-labels.ts";
 export { furthestScroll, laneSpacing, lanesThatFit } from "./diagram-lanes.ts";

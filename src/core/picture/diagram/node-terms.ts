@@ -1,11 +1,11 @@
 /** Tracks each node's term from the journal: an event has its sender's term at that instant. */
+import { firstIndexWhere } from "../../base/index.ts";
 import { SegmentReader } from "../../stream/journal-reader/segment-reader.ts";
 import {
   type ConnectionStatus,
   type JournalSegment,
   type ObserverJournal,
 } from "../../stream/observer/index.ts";
-import { lastIndexUpTo } from "./lane-history.ts";
 
 /** The most changes that are kept; the oldest half is dropped. */
 const MOST_CHANGES = 100_000;
@@ -36,7 +36,9 @@ export class NodeTerms<Status extends ConnectionStatus = ConnectionStatus> {
   /** Undefined if the node had reported none by then, or it is no longer kept. */
   termAt(uuid: string, at: number): number | undefined {
     const of = this.#nodes.get(uuid);
-    return of === undefined ? undefined : of.term[lastIndexUpTo(of.since, at)];
+    return of?.term[
+      firstIndexWhere(0, of.since.length, (index) => (of.since[index] ?? 0) > at) - 1
+    ];
   }
 
   /** Reads what is new; `cuts` is the number of times that the timeline was cut. */

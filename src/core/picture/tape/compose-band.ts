@@ -4,10 +4,10 @@ import { formatDuration } from "../../stream/analysis/index.ts";
 import type { Tape } from "./read-tape.ts";
 import { type TapeColumns, forEachRun, xOf } from "./tape-columns.ts";
 import { TAPE_INCIDENT_TYPES, type TapeIncidents, firstEndingAfter } from "./tape-incidents.ts";
-import { LEADERS, type TapeLane } from "./tape-lane.ts";
+import { LEADERS, type NodeTrack } from "../../history/fold/index.ts";
 import type { BandBar } from "./tape-scene.ts";
 
-export type NameOfLane = (lane: TapeLane) => string;
+export type NameOfLane = (lane: NodeTrack) => string;
 
 /** The least width, so that no incident is overlooked. */
 const MIN_INCIDENT_PX = 2;
@@ -83,7 +83,7 @@ function tenureBars(tape: Tape, columns: TapeColumns, nameOf: NameOfLane): reado
   return bars;
 }
 
-function tenureTexts(lane: TapeLane, at: number, nameOf: NameOfLane): readonly string[] {
+function tenureTexts(lane: NodeTrack, at: number, nameOf: NameOfLane): readonly string[] {
   const name = nameOf(lane);
   const term = lane.track.factOf(lane.track.indexAt(at));
   return term === undefined ? [name] : [`${name} · term ${term}`, name];

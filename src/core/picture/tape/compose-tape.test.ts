@@ -8,7 +8,8 @@ import { type TapeFixture, createTapeFixture } from "../../../../testing/core/ta
 import { adjacentIncident, tapeIncidentsOf } from "./tape-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./tape-rows.ts";
-import { CUT_OFF, STATUS_BY_PRIORITY, firstCodeIn } from "./status-codes.ts";
+import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
+import { firstCodeIn } from "./read-tape.ts";
 
 function states(fixture: TapeFixture, at: number, all: Readonly<Record<string, string>>): void {
   const nodes = Object.entries(all).map(([uuid, state]) => ({ uuid, commonName: uuid, state }));

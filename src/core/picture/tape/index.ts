@@ -12,8 +12,7 @@ export {
   adjacentIncident,
   tapeIncidentsOf,
 } from "./tape-incidents.ts";
-export { chooseLanes, statusCode } from "./lane-choice.ts";
+export { chooseLanes } from "./lane-choice.ts";
 export { instantText } from "./instant-text.ts";
-export { type Tape, createTape } from "./read-tape.ts";
+export { Tape } from "./read-tape.ts";
 export { type BandBar, type TapeStrip, type TapeScene, createTapeScene } from "./tape-scene.ts";
-export { CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "./status-codes.ts";

@@ -5,7 +5,12 @@ import { formatDuration } from "../../stream/analysis/index.ts";
 import { type TapeIncidents, beginOfRangeAt, textOfRangeAt } from "./tape-incidents.ts";
 import type { Tape } from "./read-tape.ts";
 import type { TapeInput } from "./compose-tape.ts";
-import { ABSENT, CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "./status-codes.ts";
+import {
+  CUT_OFF,
+  STATUS_BY_PRIORITY,
+  isMemberCode,
+  withoutCutOff,
+} from "../../history/fold/index.ts";
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 const CANDIDATE = STATUS_BY_PRIORITY.indexOf("candidate");
@@ -51,7 +56,7 @@ function factsAt(tape: Tape, incidents: TapeIncidents, at: number): readonly str
   const nodes = tape.lanes.flatMap(({ name, track }): readonly NodeAt[] => {
     const index = track.indexAt(at);
     const code = track.codeOf(index);
-    if (code < 0 || code === ABSENT) return [];
+    if (!isMemberCode(code)) return [];
     return [
       { name, status: withoutCutOff(code), isCutOff: code >= CUT_OFF, term: track.factOf(index) },
     ];

@@ -1,10 +1,10 @@
 /** Chooses the nodes that get a place of their own where there is no room for all. */
-import { ABSENT, CUT_OFF, STATUS_BY_PRIORITY } from "./status-codes.ts";
+import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
 
 /** A node in the time in view. */
 export interface LaneActivity {
   readonly changes: number;
-  /** A code of `status-codes.ts`. */
+  /** The code of a status. */
   readonly lastStatus: number;
 }
 
@@ -22,10 +22,4 @@ function byInterest(a: LaneActivity, b: LaneActivity): number {
   const leads = Number(b.lastStatus === LEADER) - Number(a.lastStatus === LEADER);
   const cutOff = Number(b.lastStatus >= CUT_OFF) - Number(a.lastStatus >= CUT_OFF);
   return leads || b.changes - a.changes || cutOff || a.lastStatus - b.lastStatus;
-}
-
-/** The code of a status by its name; of one without a lane that of `ABSENT`. */
-export function statusCode(status: string): number {
-  const code = (STATUS_BY_PRIORITY as readonly string[]).indexOf(status);
-  return code < 0 ? ABSENT : code;
 }

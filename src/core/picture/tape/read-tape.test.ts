@@ -4,6 +4,7 @@ import { instant } from "../../base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
+  hasMajority,
   isCutOff,
   leadersOf,
   reduce,
@@ -15,10 +16,17 @@ import {
   type TapeEvent,
   createTapeFixture,
 } from "../../../../testing/core/tape-fixture.ts";
-import { type TapeLane, LEADERS } from "./tape-lane.ts";
-import { type Tape, createTape } from "./read-tape.ts";
-import { ABSENT, STATUS_BY_PRIORITY, statusCodeOf } from "./status-codes.ts";
-import type { Track } from "./track.ts";
+import { Tape } from "./read-tape.ts";
+import {
+  ABSENT,
+  LEADERS,
+  type NodeTrack,
+  STATUS_BY_PRIORITY,
+  TimelineHistory,
+  type Track,
+  isMemberCode,
+  statusCodeOf,
+} from "../../history/fold/index.ts";
 import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
@@ -39,7 +47,7 @@ function segmentsOf<Fact>(track: Track<Fact>, nothing: number, fresh?: Track<Fac
 
 /** Everything that the lanes tell. */
 function received({ lanes, leadership, from, isForgotten }: Tape, fresh?: Tape): unknown {
-  const segments = ({ uuid, track }: TapeLane): unknown[] =>
+  const segments = ({ uuid, track }: NodeTrack): unknown[] =>
     segmentsOf(track, ABSENT, fresh?.laneOf(uuid)?.track);
   return {
     lanes: lanes.map((lane) => [lane.uuid, lane.name, segments(lane)]),
@@ -50,7 +58,7 @@ function received({ lanes, leadership, from, isForgotten }: Tape, fresh?: Tape):
 }
 
 function freshOf(fixture: TapeFixture): Tape {
-  const tape = createTape(fixture.timeline);
+  const tape = new Tape(new TimelineHistory(fixture.timeline));
   tape.catchUp(fixture.known);
   return tape;
 }
@@ -61,15 +69,18 @@ function expectSame(tape: Tape, cluster: Cluster, at: number): void {
   for (const uuid of uuids) {
     const track = tape.laneOf(uuid)?.track;
     const code = track?.codeOf(track.indexAt(at)) ?? -1;
-    expect([uuid, at, code < 0 ? ABSENT : code]).toEqual([
+    // The tape shows neither a node that is absent nor a ghost.
+    const shown = (of: number): number => (isMemberCode(of) ? of : ABSENT);
+    expect([uuid, at, shown(code)]).toEqual([
       uuid,
       at,
-      statusCodeOf(cluster.nodes.get(uuid)),
+      shown(statusCodeOf(cluster.nodes.get(uuid))),
     ]);
   }
   const { leadership } = tape;
   const index = leadership.indexAt(at);
-  const leading = leadersOf(cluster).filter((node) => node.isDescribed && !isCutOff(node));
+  const claimants = hasMajority(cluster.counts) === "no" ? [] : leadersOf(cluster);
+  const leading = claimants.filter((node) => node.isDescribed && !isCutOff(node));
   const code = [LEADERS.none, LEADERS.one, LEADERS.several][Math.min(2, leading.length)];
   expect([at, index < 0 ? LEADERS.none : leadership.codeOf(index)]).toEqual([at, code]);
   if (leading.length === 1) expect(leadership.factOf(index)).toBe(leading[0]?.uuid);
@@ -153,7 +164,7 @@ describe("reading on comes to what reading anew does", () => {
     fc.assert(
       fc.property(steps, (all) => {
         const fixture = createTapeFixture();
-        const tape = createTape(fixture.timeline);
+        const tape = new Tape(new TimelineHistory(fixture.timeline));
         play(fixture, all, () => tape.catchUp(fixture.known));
         tape.catchUp(fixture.known);
         const fresh = freshOf(fixture);
@@ -163,9 +174,9 @@ describe("reading on comes to what reading anew does", () => {
     );
   });
 
-  it("but for a term that came late, of a role that another connection made unknown", () => {
+  it("also with a term that came late, of a role that another connection made unknown", () => {
     const fixture = createTapeFixture();
-    const tape = createTape(fixture.timeline);
+    const tape = new Tape(new TimelineHistory(fixture.timeline));
     const leader = { uuid: "c", state: "leader" as const };
     fixture.receive({ at: 0, message: { type: "state", nodes: [leader] } });
     fixture.receive({
@@ -181,7 +192,7 @@ describe("reading on comes to what reading anew does", () => {
     tape.catchUp(fixture.known);
     const fresh = freshOf(fixture);
     const terms = [tape, fresh].map((one) => one.laneOf("c")?.track.factOf(0));
-    expect(terms).toEqual([3, undefined]);
+    expect(terms).toEqual([3, 3]);
     expect(received(tape, fresh)).toEqual(received(fresh));
   });
 
@@ -208,7 +219,7 @@ describe("reading on comes to what reading anew does", () => {
     fc.assert(
       fc.property(steps, (all) => {
         const fixture = createTapeFixture(1_024);
-        const tape = createTape(fixture.timeline);
+        const tape = new Tape(new TimelineHistory(fixture.timeline));
         for (let round = 0; round < 40; round += 1) {
           const begin = 1_000 * round;
           play(fixture, [{ type: "happen", happening: calls(begin) }, ...all], () => {

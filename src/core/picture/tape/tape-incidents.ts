@@ -1,10 +1,9 @@
 /** The incidents that the tape marks: no leader, two leaders, no majority, no connection. */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
-import type { Incident } from "../../history/incidents/index.ts";
+import { type BandLook, type Incident, kindOf } from "../../history/incidents/index.ts";
 
 /** Where several overlap, the first is shown. */
 export const TAPE_INCIDENT_TYPES = ["gap", "leaderless", "two-leaders", "quorum-lost"] as const;
-export type TapeIncidentType = (typeof TAPE_INCIDENT_TYPES)[number];
 
 /** The incidents of one type. They never overlap, so that all arrays are sorted. */
 export interface TimeRanges {
@@ -14,7 +13,7 @@ export interface TimeRanges {
   readonly texts: readonly string[];
 }
 
-export type TapeIncidents = Readonly<Record<TapeIncidentType, TimeRanges>>;
+export type TapeIncidents = Readonly<Record<BandLook, TimeRanges>>;
 
 const NONE: TimeRanges = { begins: [], ends: [], texts: [] };
 export const NO_INCIDENTS: TapeIncidents = {
@@ -26,16 +25,17 @@ export const NO_INCIDENTS: TapeIncidents = {
 
 /** The incidents come sorted by their beginning. `until`: where those that last are cut off. */
 export function tapeIncidentsOf(incidents: readonly Incident[], until = Infinity): TapeIncidents {
-  const of = (type: TapeIncidentType): TimeRanges => {
+  const of = (type: BandLook): TimeRanges => {
     const [begins, ends]: [number[], number[]] = [[], []];
     const texts: string[] = [];
     for (const incident of incidents) {
-      if (incident.type !== type) continue;
+      const band = kindOf(incident).band?.(incident);
+      if (band?.look !== type) continue;
       const { begin, end } = incident;
       // The source's clock may run back a little; these arrays must stay sorted.
       begins.push(Math.max(begin, ends.at(-1) ?? begin));
       ends.push(Math.max(end ?? (type === "gap" ? Infinity : until), begins.at(-1) ?? 0));
-      texts.push(incidentText(incident));
+      texts.push(band.text);
     }
     return { begins, ends, texts };
   };
@@ -45,16 +45,6 @@ export function tapeIncidentsOf(incidents: readonly Incident[], until = Infinity
     "two-leaders": of("two-leaders"),
     "quorum-lost": of("quorum-lost"),
   };
-}
-
-function incidentText(incident: Incident): string {
-  if (incident.type === "gap") return "no connection";
-  if (incident.type === "leaderless") return "no leader";
-  // A single node that reaches none may be cut off itself.
-  if ("exporter" in incident) return "no majority in reach";
-  if (incident.type !== "two-leaders") return "no majority";
-  // They may have claimed it one after the other.
-  return incident.leaders.length > 2 ? "several leaders" : "2 leaders";
 }
 
 /** The index of the first range that ends after the instant. */

@@ -4,9 +4,8 @@
  */
 import { type LaneActivity, chooseLanes } from "./lane-choice.ts";
 import type { TapeColumns } from "./tape-columns.ts";
-import type { TapeLane } from "./tape-lane.ts";
+import { type NodeTrack, isMemberCode } from "../../history/fold/index.ts";
 import type { TapeRow, TapeStrip } from "./tape-scene.ts";
-import { ABSENT } from "./status-codes.ts";
 
 /** As high as the text beside it. */
 export const ROW_PX = 16;
@@ -15,18 +14,18 @@ const MAX_ROW_PX = 24;
 
 /** A lane, summed up for the visible window. */
 interface LaneInView extends LaneActivity {
-  readonly lane: TapeLane;
+  readonly lane: NodeTrack;
 }
 
 export interface ChosenRow {
   readonly row: TapeRow;
   /** One for each look: of nodes that had the same status all the time, one stands for all. */
-  readonly lanes: readonly TapeLane[];
+  readonly lanes: readonly NodeTrack[];
 }
 
 /** `nameOf`: the short name of a node, where there is one. */
 export function rowsOf(
-  lanes: readonly TapeLane[],
+  lanes: readonly NodeTrack[],
   columns: TapeColumns,
   strip: TapeStrip,
   nameOf: (uuid: string) => string | undefined = () => undefined,
@@ -54,7 +53,7 @@ export function rowsOf(
   return [...rows, { row: rowAt(fit - 1, "rest", `${rest.length} more`), lanes: distinct(rest) }];
 }
 
-function lanesInView(lanes: readonly TapeLane[], columns: TapeColumns): readonly LaneInView[] {
+function lanesInView(lanes: readonly NodeTrack[], columns: TapeColumns): readonly LaneInView[] {
   const from = columns.begin + columns.first * columns.step;
   const to = columns.begin + columns.last * columns.step;
   // All lanes that begin with the connection have no change there.
@@ -65,14 +64,14 @@ function lanesInView(lanes: readonly TapeLane[], columns: TapeColumns): readonly
     const { track } = lane;
     let first = track.indexAt(from);
     const last = track.indexAt(to);
-    if (last < 0 || (first === last && track.codeOf(first) === ABSENT)) continue;
+    if (last < 0 || (first === last && !isMemberCode(track.codeOf(first)))) continue;
     if (first < 0 && track.beginOf(0) <= begin) first = 0;
     inView.push({ lane, changes: last - first, lastStatus: track.codeOf(last) });
   }
   return inView;
 }
 
-function distinct(rest: readonly LaneInView[]): readonly TapeLane[] {
+function distinct(rest: readonly LaneInView[]): readonly NodeTrack[] {
   const seen = new Set<number>();
   return rest.flatMap(({ lane, changes, lastStatus }) => {
     if (changes === 0 && seen.has(lastStatus)) return [];

@@ -1,7 +1,7 @@
 /** The tape as data, in CSS pixels and whole columns. */
 import type { CutName } from "../../stream/cluster/index.ts";
 import type { Size } from "../../base/index.ts";
-import type { TapeIncidentType } from "./tape-incidents.ts";
+import type { BandLook } from "../../history/incidents/index.ts";
 
 export interface TapeStrip {
   readonly y: number;
@@ -27,7 +27,7 @@ export interface LaneRuns {
 
 /** A part of the band: who led, or what was wrong. */
 export interface BandBar {
-  readonly type: "leader" | TapeIncidentType;
+  readonly type: "leader" | BandLook;
   readonly x0: number;
   readonly x1: number;
   /** The first that fits is written, if any does. */

@@ -52,11 +52,8 @@ export interface StatusStyle {
   /** The same beside a text: bold, and at most 20 pixels high. */
   readonly icon: readonly ShapePart[];
   readonly line: LineStyle;
-  readonly tape?: {
-    readonly pattern: FillPattern;
-    /** The lowest of several in one pixel is drawn. */
-    readonly priority: number;
-  };
+  /** How its lane on the tape is filled. */
+  readonly tapePattern?: FillPattern;
 }
 
 /** The ring around a leader's disc, in radii. */
@@ -79,7 +76,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
       { d: circlePath(7.8), stroke: 1.6 },
     ],
     line: { width: 8, dash: [] },
-    tape: { pattern: "solid", priority: 0 },
+    tapePattern: "solid",
   },
   candidate: {
     text: "candidate",
@@ -91,7 +88,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     ],
     icon: [{ d: polygonPath(7.6, 4), fill: "color", stroke: 1 }],
     line: { width: 8, dash: [] },
-    tape: { pattern: "solid", priority: 2 },
+    tapePattern: "solid",
   },
   /** It asks first whether it could win. */
   "pre-candidate": {
@@ -104,7 +101,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     ],
     icon: [{ d: polygonPath(6.8, 4), stroke: 2 }],
     line: { width: 8, dash: [4, 3] },
-    tape: { pattern: "stripes", priority: 3 },
+    tapePattern: "stripes",
   },
   follower: {
     text: "follower",
@@ -117,7 +114,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     ],
     icon: [{ d: circlePath(6.2), stroke: 2.4 }],
     line: { width: 2, dash: [] },
-    tape: { pattern: "line", priority: 5 },
+    tapePattern: "line",
   },
   inactive: {
     text: "down",
@@ -133,7 +130,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
       { d: slashPath(6.4), stroke: 2 },
     ],
     line: { width: 2, dash: [4, 4] },
-    tape: { pattern: "dashes", priority: 1 },
+    tapePattern: "dashes",
   },
   unknown: {
     text: "unknown",
@@ -152,7 +149,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
       { d: "M1.4 6.6a1.4 1.4 0 1 1-2.8 0 1.4 1.4 0 1 1 2.8 0z", fill: "color" },
     ],
     line: { width: 2, dash: [2, 4] },
-    tape: { pattern: "dots", priority: 4 },
+    tapePattern: "dots",
   },
   /** Named by an event, never described: it has no lane on the tape. */
   ghost: {

@@ -75,16 +75,16 @@ export function healthOf(
     tolerance,
     quorum: [voters, tolerance, learnersText(cluster)].filter((text) => text !== "").join(" · "),
   };
-  if (trouble === "no-majority" && viewer !== undefined) {
+  if (trouble === "quorum-lost" && viewer !== undefined) {
     const name = nameOf(viewer);
     const lastKnown = `${name} reached no majority`;
     return { ...about, headline: `${name} reaches no majority`, lastKnown };
   }
-  if (trouble === "no-majority") {
+  if (trouble === "quorum-lost") {
     return { ...about, ...bothOf(`No majority${spanSince(cluster.noMajoritySince)}`) };
   }
   if (trouble === "two-leaders") return { ...about, ...bothOf(leadersText(claimants.map(nameOf))) };
-  if (trouble === "no-leader") {
+  if (trouble === "leaderless") {
     const headline = `No leader${spanSince(cluster.leaderlessSince)}`;
     return { ...about, ...bothOf(headline), ...(viewer && { viewer: nameOf(viewer) }) };
   }
@@ -124,10 +124,10 @@ function troubleOf(
   { leadership, majority, spare }: Assessment,
   { counts }: Cluster,
 ): Trouble | undefined {
-  if (majority === "no") return "no-majority";
-  if (leadership === "none") return "no-leader";
+  if (majority === "no") return "quorum-lost";
+  if (leadership === "none") return "leaderless";
   if (leadership === "several") return "two-leaders";
-  return spare === 0 && counts.voters > 2 ? "at-risk" : undefined;
+  return spare === 0 && counts.voters > 2 ? "quorum-at-risk" : undefined;
 }
 
 function levelOf(

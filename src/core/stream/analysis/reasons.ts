@@ -7,8 +7,8 @@ import {
   nameOf,
 } from "../cluster/index.ts";
 
-/** The worst that is known to be wrong, or is about to be. */
-export type Trouble = "no-majority" | "no-leader" | "two-leaders" | "at-risk";
+/** The worst that is known to be wrong, or is about to be: the type of its incident. */
+export type Trouble = "quorum-lost" | "leaderless" | "two-leaders" | "quorum-at-risk";
 
 /** `claimants`: the nodes that claim to lead. Empty if the present state does not tell. */
 export function causeOf(
@@ -17,7 +17,7 @@ export function causeOf(
   claimants: readonly ClusterNode[],
 ): string {
   if (trouble === "two-leaders") return whoCannotCommit(claimants);
-  if (trouble !== "no-leader") return "";
+  if (trouble !== "leaderless") return "";
   const cutOff = claimants.find(isIsolated);
   if (cutOff !== undefined) return `${nameOf(cutOff)} is cut off`;
   for (const node of nodes.values()) {
@@ -33,10 +33,10 @@ export function outlookOf(
   { nodes }: Cluster,
   isView: boolean,
 ): string {
-  if (trouble === "no-majority") {
+  if (trouble === "quorum-lost") {
     return isView ? "It may be cut off" : "Nothing can be committed";
   }
-  return trouble === "no-leader" ? candidatesText({ nodes }) : "";
+  return trouble === "leaderless" ? candidatesText({ nodes }) : "";
 }
 
 /** Empty if nobody asks for votes. */

@@ -1,23 +1,15 @@
 /** Says what the silence of a source means: that nothing changed, or that nothing is known. */
 import type { Duration } from "../../base/index.ts";
 import type { Cluster } from "../cluster/index.ts";
-import { PRINTED_LINES } from "../protocol/index.ts";
+import { originTraits } from "../protocol/index.ts";
 import { type Freshness, freshnessOf } from "./freshness.ts";
 
-/** Kinds of origin, beside logs, whose silence says that nothing changed. */
-const REPORT_EACH_CHANGE: ReadonlySet<string | undefined> = new Set([
-  "simulation",
-  "Raft program",
-  PRINTED_LINES,
-]);
-
-/** Whoever makes a stream of logs names them as its origin: “etcd logs”. */
 export function isFromLogs({
   origin,
 }: {
   readonly origin?: Cluster["origin"] | undefined;
 }): boolean {
-  return origin?.kind.endsWith(" logs") === true;
+  return originTraits(origin).isLogs;
 }
 
 /** Healthy members may log nothing for hours. But so do members that have all stopped at once. */
@@ -42,10 +34,6 @@ export function isBlindPause(
   return (
     usual !== undefined &&
     freshnessOf(pause, usual) === "silent" &&
-    !reportsEachChange(source.cluster)
+    !originTraits(source.cluster.origin).reportsEachChange
   );
-}
-
-function reportsEachChange(cluster: Cluster): boolean {
-  return isFromLogs(cluster) || REPORT_EACH_CHANGE.has(cluster.origin?.kind);
 }

@@ -24,8 +24,8 @@ export function hasSameStatus(a: ClusterNode, b: ClusterNode): boolean {
 
 /**
  * Nobody would notice the change, but what is known of the cluster follows from it: a node is as it
- * was before the connection was lost, a `state` names it, a candidate begins another term, or a
- * node counts otherwise, as a ghost that replicates or a learner that gets a vote does.
+ * was before the connection was lost, a `state` names it, a candidate or leader has another
+ * term, or a node counts otherwise, as a ghost that replicates or a learner that gets a vote does.
  */
 export function isConfirmation({ before, after }: ClusterChange): boolean {
   if (before?.isPeer !== after?.isPeer) return true;
@@ -38,7 +38,7 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
     isUnasked(before) !== isUnasked(after) ||
     isSingleExporter(before) !== isSingleExporter(after) ||
     isTakingPart(before) !== isTakingPart(after) ||
-    (isCandidate(after) && before.raft?.term !== after.raft?.term)
+    ((isCandidate(after) || after.role === "leader") && before.raft?.term !== after.raft?.term)
   );
 }
 

@@ -1,6 +1,6 @@
 /** Finds leaders and members that nobody reported: their own messages give them away. */
 import { type Instant, since } from "../../base/index.ts";
-import { type EventMessage, PRINTED_LINES, requestKindOf } from "../protocol/index.ts";
+import { type EventMessage, originTraits, requestKindOf } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 
@@ -19,13 +19,6 @@ const LEADER_KINDS: ReadonlySet<string> = new Set([
 ]);
 /** Messages of an old leader, or of a node that was removed, arrive sooner. */
 const UNREPORTED_MS = 2_000;
-/** Other sources, such as bridges and simulations, name all their members. */
-const MAY_OMIT_MEMBERS: ReadonlySet<string | undefined> = new Set([
-  undefined,
-  "pfsd",
-  "recording",
-  PRINTED_LINES,
-]);
 const NONE: readonly ClusterNode[] = [];
 
 /** True if the event names no new node, and changes none. */
@@ -83,7 +76,7 @@ function isNewPeer(
 ): boolean {
   if (namedAt === undefined || isPeer === true || counts.listed === 0) return false;
   const replicates = outcome === "delivered" && LEADER_KINDS.has(requestKindOf(details));
-  return replicates && since(namedAt, at) >= UNREPORTED_MS && MAY_OMIT_MEMBERS.has(origin?.kind);
+  return replicates && since(namedAt, at) >= UNREPORTED_MS && originTraits(origin).mayOmitMembers;
 }
 
 /**

@@ -21,4 +21,4 @@ export { type NodeState, type NodeRole, parseNodeState, roleText } from "./node-
 export { KNOWN_KINDS, type KnownKind, isReply, requestKindOf } from "./kinds.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { RecentTexts } from "./recent-texts.ts";
-export { PRINTED_LINES } from "./origin.ts";
+export { PRINTED_LINES, originTraits } from "./origin.ts";

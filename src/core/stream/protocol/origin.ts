@@ -1,10 +1,49 @@
-/** Reads the `origin` of a stream: the system that its data comes from. */
+/** The `origin` of a stream: the system that its data comes from, and what follows from that. */
 import { copyString, isObject } from "../../base/index.ts";
 import type { Origin } from "./message.ts";
 import { own, textOf } from "./read-field.ts";
 
 /** The kind of origin of the lines that a Raft program printed: it prints each change. */
 export const PRINTED_LINES = "printed lines";
+
+export interface OriginTraits {
+  /** The stream was made of log files. */
+  readonly isLogs: boolean;
+  /** Its silence says that nothing has changed. */
+  readonly reportsEachChange: boolean;
+  /** The nodes report themselves, in order. Bridges and logs work messages out afterwards. */
+  readonly isDirect: boolean;
+  /** It may be somebody's own Raft, which has yet to show that it can elect a leader. */
+  readonly isProgram: boolean;
+  /** A node may have had roles between two that were reported. */
+  readonly maySkipRoles: boolean;
+  /** A node that sends Raft's messages may be missing from its list of members. */
+  readonly mayOmitMembers: boolean;
+}
+
+const BRIDGE: OriginTraits = {
+  isLogs: false,
+  reportsEachChange: false,
+  isDirect: false,
+  isProgram: false,
+  maySkipRoles: true,
+  mayOmitMembers: false,
+};
+const EXPORTER = { ...BRIDGE, isDirect: true, maySkipRoles: false, mayOmitMembers: true };
+const LOGS = { ...BRIDGE, isLogs: true, reportsEachChange: true };
+const TRAITS: ReadonlyMap<string | undefined, OriginTraits> = new Map([
+  [undefined, { ...EXPORTER, isProgram: true }],
+  ["pfsd", EXPORTER],
+  ["recording", EXPORTER],
+  [PRINTED_LINES, { ...EXPORTER, isProgram: true, reportsEachChange: true }],
+  ["Raft program", { ...BRIDGE, isDirect: true, isProgram: true, reportsEachChange: true }],
+  ["simulation", { ...BRIDGE, isDirect: true, maySkipRoles: false, reportsEachChange: true }],
+]);
+
+/** Whoever makes a stream of logs names them as its origin: “etcd logs”. */
+export function originTraits(origin: Origin | undefined): OriginTraits {
+  return TRAITS.get(origin?.kind) ?? (origin?.kind.endsWith(" logs") === true ? LOGS : BRIDGE);
+}
 
 /** The page keeps it for as long as the source is open. */
 const LENGTH_LIMIT = 256;

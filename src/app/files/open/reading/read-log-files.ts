@@ -6,12 +6,7 @@ import {
   noRaftText,
   readLogs,
 } from "../../../../core/inputs/index.ts";
-import {
-  type ReadLogs,
-  explanationsOf,
-  historyOf,
-  recordingText,
-} from "../../../../core/logs/index.ts";
+import { type ReadLogs, historyOf, recordingText } from "../../../../core/logs/index.ts";
 import type { HistoryChoice, ReadHistory } from "../../../logs/opened/index.ts";
 import type { OpenedFile } from "../../../store/index.ts";
 
@@ -78,7 +73,6 @@ function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHis
   return {
     type: "history",
     history,
-    explanations: explanationsOf(history),
     recording,
     unread: logs.unread,
     unreadCount: logs.unreadCount,

@@ -1,3 +1,4 @@
+import { TimelineHistory } from "../../../../core/history/fold/index.ts";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { windowWith } from "../../../../core/picture/axis/time-window.ts";
 import { instant } from "../../../../core/base/index.ts";
@@ -11,7 +12,7 @@ import {
 import { PALETTES } from "../../../../core/picture/theme/index.ts";
 import {
   composeTape,
-  createTape,
+  Tape,
   createTapeScene,
   tapeIncidentsOf,
 } from "../../../../core/picture/tape/index.ts";
@@ -44,7 +45,7 @@ function composed() {
   apply(draft, { type: "state", nodes }, instant(0), note);
   const gone = { uuid: "node-1", state: "inactive" };
   apply(draft, { type: "nodechange", action: "update", node: gone }, instant(20_000), note);
-  const tape = createTape(timeline);
+  const tape = new Tape(new TimelineHistory(timeline));
   tape.catchUp({ cluster: closeDraft(draft), until: timeline.next });
   const scene = createTapeScene();
   composeTape(scene, {

@@ -1,4 +1,5 @@
 /** Paints the tape: areas as pixels, then texts and thin lines with the canvas. */
+import { CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "../../../../core/history/fold/index.ts";
 import {
   type FillPattern,
   PALETTES,
@@ -6,13 +7,7 @@ import {
   STATUS_STYLES,
   type ThemeName,
 } from "../../../../core/picture/theme/index.ts";
-import {
-  type TapeStrip,
-  type TapeScene,
-  CUT_OFF,
-  STATUS_BY_PRIORITY,
-  withoutCutOff,
-} from "../../../../core/picture/tape/index.ts";
+import { type TapeStrip, type TapeScene } from "../../../../core/picture/tape/index.ts";
 import { mixPixels, pixelOf } from "../../../graph/paint/index.ts";
 import { type Area, type Pixels, fillArea } from "./pixels.ts";
 import { TAPE_COLORS, type TapeColors, writeTape } from "./text-painter.ts";
@@ -108,7 +103,7 @@ function areaOf(x0: number, x1: number, { y, height }: TapeStrip, scale: number)
 function drawLanes(fill: FillStrip, { runs, rows }: TapeScene, palette: Palette): void {
   const styles = STATUS_BY_PRIORITY.map((status) => ({
     color: pixelOf(palette.status[status]),
-    pattern: STATUS_STYLES[status].tape?.pattern ?? "line",
+    pattern: STATUS_STYLES[status].tapePattern ?? "line",
   }));
   const alarm = mixPixels(pixelOf(palette.alarm), pixelOf(palette.surface), 0.6);
   for (let n = 0; n < runs.count; n += 1) {

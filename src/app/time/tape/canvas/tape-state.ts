@@ -2,17 +2,16 @@
  * The state of the tape for one timeline: its lanes, incidents, window and markers. It lives as
  * long as the timeline, so that the tape is the same when it opens again.
  */
-import { type Instant, instant } from "../../../../core/base/index.ts";
+import type { Instant } from "../../../../core/base/index.ts";
 import type { Cluster } from "../../../../core/stream/cluster/index.ts";
-import { IncidentReader } from "../../../../core/history/incidents/index.ts";
+import { timelineHistory } from "../../../../core/history/fold/index.ts";
 import {
   type DayShift,
   type TapeMarker,
   type TapeIncidents,
   NO_INCIDENTS,
   type TimeRange,
-  type Tape,
-  createTape,
+  Tape,
   tapeIncidentsOf,
 } from "../../../../core/picture/tape/index.ts";
 import type { TimeWindow } from "../../../../core/picture/axis/time-window.ts";
@@ -82,8 +81,7 @@ export function tapeStateOf(timeline: Timeline, marks?: TapeMarks): TapeState {
 const READ_EVERY_MS = 200;
 
 function createTapeState(timeline: Timeline, marks: TapeMarks): TapeState {
-  const tape = createTape(timeline);
-  const incidentReader = new IncidentReader(timeline);
+  const tape = new Tape(timelineHistory(timeline));
   let incidents = NO_INCIDENTS;
   let version = -1;
   let readAt = -Infinity;
@@ -94,15 +92,16 @@ function createTapeState(timeline: Timeline, marks: TapeMarks): TapeState {
     },
     catchUp(source) {
       const liveTime = source.liveTime();
-      tape.catchUp({ cluster: source.cluster(), until: timeline.next }, source.from?.());
+      tape.catchUp({ cluster: source.cluster(), until: timeline.next }, source.from?.(), liveTime);
       const isOld = Math.abs(liveTime - readAt) >= READ_EVERY_MS;
       if (tape.version === version && !isOld) return;
       version = tape.version;
       readAt = liveTime;
-      // Records of one instant are read together, once it is over.
-      incidentReader.catchUp(instant(Math.max(liveTime, timeline.lastAt + 0.001)), tape.known);
       const confirmed = source.confirmedTime?.() ?? liveTime;
-      incidents = tapeIncidentsOf(incidentReader.list, confirmed < liveTime ? confirmed : Infinity);
+      incidents = tapeIncidentsOf(
+        tape.history.incidents,
+        confirmed < liveTime ? confirmed : Infinity,
+      );
     },
     window: undefined,
     isPut: false,

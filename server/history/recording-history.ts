@@ -1,0 +1,87 @@
+/** Feeds the entries of a recording to the history, and keeps the votes that it does not. */
+import { type Instant, START, displayText, instant } from "../../src/core/base/index.ts";
+import {
+  ELECTION_KINDS,
+  INCIDENTS_LIMIT,
+  MessageHistory,
+  TENURES_LIMIT,
+} from "../../src/core/history/fold/index.ts";
+import { EXPLANATIONS_LIMIT, Explanations } from "../../src/core/stream/observer/index.ts";
+import {
+  type EventMessage,
+  type Message,
+  decode,
+  originTraits,
+} from "../../src/core/stream/protocol/index.ts";
+import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
+import type { AccountElection } from "../logs/account.ts";
+
+type TermVote = AccountElection["votes"][number] & { readonly term: number };
+
+/** The most nodes and votes. Reading stops there, and at the limits of the history. */
+const NODES_LIMIT = 10_000;
+const VOTES_LIMIT = 200_000;
+
+export class RecordingHistory {
+  /** Unix time of the instant 0, if the recording says it. */
+  start: number | undefined;
+  /** It was made of logs: its messages have their own times, and explain every election. */
+  isOfLogs = false;
+  messages = 0;
+  unread = 0;
+  isFull = false;
+  readonly history = new MessageHistory();
+  readonly explanations = new Explanations();
+  /** By uuid. Each once, however often its reply was repeated. */
+  readonly votes = new Map<string, TermVote>();
+  #at = START;
+
+  readonly nameOf = (uuid: string): string =>
+    this.history.fold.tracks.nodes.get(uuid)?.name ?? displayText(uuid);
+
+  add(entry: RecordingEntry): void {
+    if (this.isFull) return;
+    if (entry.type === "header") this.start ??= entry.header.start;
+    else if (entry.type === "complaint" || entry.type === "end") this.unread += 1;
+    else if (entry.type === "gap") {
+      if (!this.isOfLogs) this.#at = entry.at;
+      this.history.connection(this.#at, entry.text === "lost" ? "lost" : "open");
+    } else if (entry.type === "frame") {
+      for (const decoded of decode(entry.text)) {
+        if (decoded.ok) this.#addMessage(decoded.value, entry.at);
+        else this.unread += 1;
+      }
+    }
+    const { tenures, tracks, incidentCount } = this.history.fold;
+    this.isFull =
+      tenures.count >= TENURES_LIMIT - 1 ||
+      incidentCount >= INCIDENTS_LIMIT ||
+      this.explanations.size >= EXPLANATIONS_LIMIT ||
+      tracks.nodes.size >= NODES_LIMIT ||
+      this.votes.size >= VOTES_LIMIT;
+    if (this.isFull) this.history.connection(this.#at, "ended");
+  }
+
+  #addMessage(message: Message, arrivedAt: Instant): void {
+    this.messages += 1;
+    if (message.type === "state") this.isOfLogs ||= originTraits(message.origin).isLogs;
+    const { ts } = message;
+    if (this.isOfLogs && ts !== undefined) {
+      this.start ??= ts;
+      this.#at = instant(ts - this.start);
+    } else this.#at = arrivedAt;
+    this.history.add(message, this.#at);
+    this.explanations.add(message, this.#at);
+    if (message.type === "event" && ELECTION_KINDS.includes(message.details))
+      this.#addVote(message);
+  }
+
+  #addVote({ source, target, payload = {} }: EventMessage): void {
+    const term = payload["term"] ?? payload["Term"];
+    const granted = payload["granted"] ?? payload["voteGranted"] ?? payload["VoteGranted"];
+    if (typeof term !== "number" || typeof granted !== "boolean" || source === "" || target === "")
+      return;
+    const vote = { term, from: source, for: target, granted };
+    this.votes.set(JSON.stringify(vote), vote);
+  }
+}

@@ -1,0 +1,55 @@
+/** The history of the open source, and the ways from it to an instant. */
+import { type Instant, START, instant } from "../../core/base/index.ts";
+import { type TimelineHistory, timelineHistory } from "../../core/history/fold/index.ts";
+import type { Incident } from "../../core/history/incidents/index.ts";
+import { instantOf } from "../../core/stream/timeline/index.ts";
+import type { Actions, Session } from "../store/index.ts";
+
+/** An incident is shown from so long before its beginning to so long after its end. */
+const AROUND_MS = 2_000;
+
+/** All that happened up to now, wherever the playhead is. */
+export function sessionHistory(session: Session): TimelineHistory {
+  const { fullTimeline, journal } = session;
+  const history = timelineHistory(fullTimeline);
+  history.reported = session;
+  return history.read(
+    { cluster: journal.observer.cluster, until: fullTimeline.next },
+    session.liveTime(),
+  );
+}
+
+/** The newest incident of that type that lasts at that instant. */
+export function incidentAt(
+  session: Session,
+  wanted: Incident["type"],
+  at: Instant,
+): Incident | undefined {
+  return sessionHistory(session).incidents.findLast(
+    ({ type, begin, end }) => type === wanted && begin <= at && (end === undefined || at <= end),
+  );
+}
+
+/** From a little before the incident to a little after it, as far as there is anything. */
+export function stretchAround(
+  session: Session,
+  { begin, end }: { readonly begin: Instant; readonly end?: Instant | undefined },
+): { readonly from: Instant; readonly to: Instant } {
+  const newest = session.liveTime();
+  const from = instant(Math.max(firstMessageAt(session), begin - AROUND_MS));
+  return { from, to: instant(Math.min(newest, (end ?? newest) + AROUND_MS)) };
+}
+
+/** Shows how an incident began: a little before its cause, paused, with its card open. */
+export function jumpToStart(actions: Actions, begin: Instant, session?: Session): void {
+  actions.openIncident(begin);
+  const from = session === undefined ? begin - AROUND_MS : stretchAround(session, { begin }).from;
+  void actions.seek(instant(Math.max(START, from)));
+}
+
+/** The instant of the oldest record that says something of the cluster. */
+function firstMessageAt({ fullTimeline }: Session): Instant {
+  let { first } = fullTimeline;
+  while (fullTimeline.noteAt(first)?.type === "connection") first += 1;
+  return instantOf(fullTimeline, first);
+}

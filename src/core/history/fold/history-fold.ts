@@ -1,0 +1,145 @@
+/**
+ * The one place that works out what happened: each node's status over time, who led, and the
+ * incidents. Changes of one instant count together: a `state` lists its nodes one after the other,
+ * and nothing in between was ever true.
+ */
+import { type Instant, START, instant } from "../../base/index.ts";
+import type { ClusterChange } from "../../stream/cluster/index.ts";
+import type { EventMessage } from "../../stream/protocol/index.ts";
+import {
+  type ClusterUpdate,
+  type Incident,
+  KINDS,
+  Members,
+  uuidOfChange,
+} from "../incidents/index.ts";
+import { NodeTracks } from "./node-tracks.ts";
+import { Series } from "./series.ts";
+import { Tenures } from "./tenures.ts";
+
+/** The most incidents in memory; the oldest is dropped first. */
+export const INCIDENTS_LIMIT = 10_000;
+/** The kinds of message that matter to elections. */
+export const ELECTION_KINDS: readonly string[] = [
+  "request-vote",
+  "request-vote-reply",
+  "timeout-now",
+];
+
+type ElectionEvent = Pick<EventMessage, "source" | "target" | "details" | "outcome" | "latencyMs">;
+
+export class HistoryFold {
+  readonly tracks = new NodeTracks();
+  readonly tenures = new Tenures();
+  readonly series = new Series();
+  /** Grows when the incidents may have changed. */
+  version = 0;
+  readonly #ended: Incident[] = [];
+  readonly #keep = (incident: Incident): void => {
+    this.#ended.push(incident);
+    if (this.#ended.length > INCIDENTS_LIMIT) this.#ended.shift();
+    this.version += 1;
+  };
+  readonly #members = new Members();
+  readonly #detectors = Object.values(KINDS).flatMap((kind) => kind.detector?.(this.#keep) ?? []);
+  #pending: (Omit<ClusterUpdate, "members"> & { readonly changes: ClusterChange[] }) | undefined;
+  /** The last two instants at which something arrived. */
+  #arrivals: readonly [before: Instant, last: Instant] = [START, START];
+  #gap: { readonly seq: number; readonly begin: Instant } | undefined;
+
+  /** By their beginnings. Ongoing incidents have no end. */
+  get incidents(): readonly Incident[] {
+    const ongoing = this.#detectors.flatMap((detector) => detector.ongoing);
+    if (this.#gap !== undefined) ongoing.push({ type: "gap", ...this.#gap });
+    return [...this.#ended, ...ongoing].toSorted(
+      (a, b) => a.begin - b.begin || (a.seq ?? 0) - (b.seq ?? 0),
+    );
+  }
+
+  /** Of those that have ended. */
+  get incidentCount(): number {
+    return this.#ended.length;
+  }
+
+  /** Something arrived. */
+  arrive(at: Instant): void {
+    const [, last] = this.#arrivals;
+    if (at > last) this.#arrivals = [last, at];
+  }
+
+  change(seq: number, change: ClusterChange): void {
+    this.advance(change.at);
+    this.arrive(change.at);
+    this.#pending ??= { seq, at: change.at, confirmedAt: this.#arrivals[0], changes: [] };
+    this.#pending.changes.push(change);
+    this.#members.apply(uuidOfChange(change), change);
+    this.tracks.change(change);
+  }
+
+  /** An event of one of `ELECTION_KINDS`. */
+  election(at: Instant, event: ElectionEvent): void {
+    const { source, target, details, outcome = "delivered", latencyMs = 0 } = event;
+    this.#settle();
+    this.version += 1;
+    const arrivesAt = outcome === "delivered" ? instant(at + latencyMs) : undefined;
+    const isAnswer = details === "request-vote-reply";
+    for (const detector of this.#detectors) {
+      if (details === "timeout-now") detector.transfer?.({ at, source, target });
+      else detector.vote?.({ at, source, target, isAnswer, arrivesAt });
+    }
+  }
+
+  /** Nothing came in this time: what lasted is cut off, and begins anew if it still holds. */
+  silence(seq: number, begin: Instant, end: Instant): void {
+    this.#settle();
+    this.#cutOff(begin);
+    this.tracks.silence(begin, end);
+    this.#pending = { seq, at: end, confirmedAt: end, changes: [] };
+  }
+
+  connection(seq: number, at: Instant, state: "open" | "lost" | "ended", knownUntil = at): void {
+    // A silence that ends with the connection confirms nothing.
+    if (this.#pending?.at === at && this.#pending.changes.length === 0) this.#pending = undefined;
+    this.#settle();
+    this.version += 1;
+    this.tracks.connection(at, state === "open");
+    if (state === "open") {
+      if (this.#gap !== undefined) this.#keep({ type: "gap", ...this.#gap, end: at });
+      this.#gap = undefined;
+      this.#members.markStale();
+      return;
+    }
+    if (this.#gap !== undefined) return;
+    this.#cutOff(knownUntil);
+    this.series.setActive(at, undefined);
+    // After the stream has ended, nothing is missed.
+    if (state === "lost") this.#gap = { seq, begin: at };
+  }
+
+  /** `now` is later than all changes so far. */
+  advance(now: Instant): void {
+    if (this.#pending !== undefined && now > this.#pending.at) this.#settle();
+    for (const detector of this.#detectors) detector.advance?.(now);
+  }
+
+  #cutOff(at: Instant): void {
+    this.tenures.cutOff(at);
+    for (const detector of this.#detectors) {
+      for (const incident of detector.ongoing) {
+        this.#keep({ ...incident, end: instant(Math.max(at, incident.begin)), cutOff: true });
+      }
+      detector.reset();
+    }
+  }
+
+  #settle(): void {
+    if (this.#pending === undefined) return;
+    const update = { ...this.#pending, members: this.#members };
+    this.#pending = undefined;
+    this.version += 1;
+    for (const detector of this.#detectors) detector.update(update);
+    this.tenures.update(update);
+    this.tracks.setLeaders(update.at, this.tenures.leaders);
+    this.series.setActive(update.at, this.#members.active);
+  }
+}

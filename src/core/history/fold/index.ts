@@ -1,0 +1,20 @@
+export { ELECTION_KINDS, INCIDENTS_LIMIT } from "./history-fold.ts";
+export { MessageHistory } from "./message-history.ts";
+export { countLosses } from "./message-losses.ts";
+export {
+  ABSENT,
+  CUT_OFF,
+  GHOST,
+  LEADERS,
+  type NodeTrack,
+  type NodeTracks,
+  type ObservationGap,
+  STATUS_BY_PRIORITY,
+  isMemberCode,
+  statusCodeOf,
+  withoutCutOff,
+} from "./node-tracks.ts";
+export { MIN_SPAN_MS, OTHER_KINDS, SPANS_LIMIT, type Series } from "./series.ts";
+export { TENURES_LIMIT, type Tenure } from "./tenures.ts";
+export { TimelineHistory, timelineHistory } from "./timeline-history.ts";
+export { Track } from "./track.ts";

@@ -1,0 +1,56 @@
+/** The history of messages that are read once and not stored: for the command line. */
+import { type Instant, START, instant } from "../../base/index.ts";
+import { type ClusterChange, hasSameStatus, isConfirmation } from "../../stream/cluster/index.ts";
+import { Observer } from "../../stream/observer/index.ts";
+import type { Message } from "../../stream/protocol/index.ts";
+import { ELECTION_KINDS, HistoryFold } from "./history-fold.ts";
+
+export class MessageHistory {
+  readonly observer = new Observer();
+  readonly fold = new HistoryFold();
+  #seq = 0;
+  #at = START;
+
+  constructor() {
+    this.observer.setStatus({ type: "open", at: START });
+  }
+
+  /** `onChange` is told of each node that the message changes. */
+  add(message: Message, at: Instant, onChange?: (change: ClusterChange) => void): void {
+    const [observer, fold] = [this.observer, this.fold];
+    const silentSince = observer.silentSince(at);
+    if (silentSince !== undefined) fold.silence(this.#seq++, silentSince, at);
+    this.#at = at;
+    observer.onMessage(at);
+    observer.apply({ ok: true, value: message }, at, (change) => {
+      onChange?.(change);
+      if (isNews(change)) fold.change(this.#seq++, change);
+    });
+    if (message.type !== "event") return;
+    fold.arrive(at);
+    if (ELECTION_KINDS.includes(message.details)) fold.election(at, message);
+  }
+
+  connection(at: Instant, state: "open" | "lost" | "ended"): void {
+    this.#at = at;
+    this.observer.setStatus({ type: state, at });
+    this.fold.connection(this.#seq++, at, state);
+  }
+
+  /** Takes the last instant as over. */
+  read(): HistoryFold {
+    this.fold.advance(instant(this.#at + 0.001));
+    return this.fold;
+  }
+}
+
+/** What the page keeps in its timeline: not a commit index that has moved. */
+function isNews(change: ClusterChange): boolean {
+  const { before, after } = change;
+  if (before === undefined || after === undefined) return true;
+  return (
+    before.isDescribed !== after.isDescribed ||
+    !hasSameStatus(before, after) ||
+    isConfirmation(change)
+  );
+}

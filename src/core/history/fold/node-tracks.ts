@@ -1,0 +1,159 @@
+/** Each node's status over time, who led, and the times without a connection. */
+import { type Instant, compareNames } from "../../base/index.ts";
+import {
+  type ClusterChange,
+  type ClusterNode,
+  type NodeStatus,
+  isCutOff,
+  nameOf,
+  statusOf,
+} from "../../stream/cluster/index.ts";
+import { Track } from "./track.ts";
+
+/** Where several statuses share a pixel, the lowest is drawn. */
+const PRIORITIES: Readonly<Record<Exclude<NodeStatus, "ghost">, number>> = {
+  leader: 0,
+  inactive: 1,
+  candidate: 2,
+  "pre-candidate": 3,
+  unknown: 4,
+  follower: 5,
+};
+
+/** A status's code is its index. */
+export const STATUS_BY_PRIORITY = (Object.keys(PRIORITIES) as (keyof typeof PRIORITIES)[]).toSorted(
+  (a, b) => PRIORITIES[a] - PRIORITIES[b],
+);
+/** The node is not in the cluster. */
+export const ABSENT: number = STATUS_BY_PRIORITY.length;
+/** Only events have named it, and it takes no part in Raft. */
+export const GHOST = ABSENT + 1;
+/** Added to the code of a node that is cut off. */
+export const CUT_OFF = GHOST + 1;
+/** Codes of `leadership`; the lowest of several in one pixel is drawn. */
+export const LEADERS = { none: 2, one: 1, several: 0 } as const;
+
+const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
+const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
+
+/** The code of the status alone. */
+export function withoutCutOff(code: number): number {
+  return code % CUT_OFF;
+}
+
+export function isMemberCode(code: number): boolean {
+  return code >= 0 && withoutCutOff(code) < ABSENT;
+}
+
+export function statusCodeOf(node: ClusterNode | undefined): number {
+  if (node === undefined) return ABSENT;
+  const status = statusOf(node);
+  if (status === "ghost") return node.isPeer === true ? UNKNOWN : GHOST;
+  return STATUS_BY_PRIORITY.indexOf(status) + (isCutOff(node) ? CUT_OFF : 0);
+}
+
+export interface NodeTrack {
+  readonly uuid: string;
+  /** The latest one, safe to display. */
+  name: string;
+  /** The fact is the term while the node leads. */
+  readonly track: Track<number | undefined>;
+}
+
+/** A time without a connection. */
+export interface ObservationGap {
+  readonly begin: Instant;
+  /** Absent while it lasts. */
+  readonly end?: Instant;
+}
+
+export class NodeTracks {
+  readonly nodes = new Map<string, NodeTrack>();
+  /** The fact is the leader's uuid, if there is one leader. */
+  readonly leadership = new Track<string | undefined>();
+  gaps: readonly ObservationGap[] = [];
+  /** Grows with every change. */
+  version = 0;
+  #byName: readonly NodeTrack[] | undefined;
+
+  get byName(): readonly NodeTrack[] {
+    return (this.#byName ??= [...this.nodes.values()].toSorted(
+      (a, b) => compareNames(a.name, b.name) || (a.uuid < b.uuid ? -1 : 1),
+    ));
+  }
+
+  change({ at, before, after }: ClusterChange): void {
+    const node = after ?? before;
+    if (node === undefined) return;
+    const { uuid } = node;
+    if (!this.nodes.has(uuid)) this.nodes.set(uuid, { uuid, name: "", track: new Track() });
+    this.rename(node);
+    const track = this.nodes.get(uuid)?.track;
+    const code = statusCodeOf(after);
+    const term = withoutCutOff(code) === LEADER ? node.raft?.term : undefined;
+    const last = (track?.length ?? 0) - 1;
+    // A leader's term may arrive after its role.
+    if (track?.codeOf(last) === code && track.factOf(last) === undefined)
+      track.replaceLastFact(term);
+    else track?.add(at, code, term);
+    this.version += 1;
+  }
+
+  rename(node: ClusterNode): void {
+    const known = this.nodes.get(node.uuid);
+    if (known === undefined || known.name === nameOf(node)) return;
+    known.name = nameOf(node);
+    this.#byName = undefined;
+    this.version += 1;
+  }
+
+  setLeaders(at: Instant, [sole, second]: readonly string[]): void {
+    if (sole === undefined && this.leadership.length === 0) return;
+    if (sole === undefined) this.leadership.add(at, LEADERS.none, undefined);
+    else if (second === undefined) this.leadership.add(at, LEADERS.one, sole);
+    else this.leadership.add(at, LEADERS.several, undefined);
+    this.version += 1;
+  }
+
+  /** Nothing is known of this time; afterwards all is as it was. */
+  silence(begin: Instant, end: Instant): void {
+    const last = [...this.nodes.values()].map(({ track }) => {
+      const index = track.length - 1;
+      return { track, code: track.codeOf(index), term: track.factOf(index) };
+    });
+    // Just after the last message, whose changes stay.
+    this.#markUnknown(Math.min(end, begin + 1) as Instant);
+    for (const { track, code, term } of last) track.add(end, code, term);
+  }
+
+  /** On a new connection nothing is known until it is reported again. */
+  connection(at: Instant, isOpen: boolean): void {
+    const last = this.gaps.at(-1);
+    const isBlind = last !== undefined && last.end === undefined;
+    if (isOpen) this.#markUnknown(at);
+    if (isOpen && isBlind) this.gaps = [...this.gaps.slice(0, -1), { ...last, end: at }];
+    else if (!isOpen && !isBlind) this.gaps = [...this.gaps, { begin: at }];
+    this.version += 1;
+  }
+
+  forgetBefore(from: Instant): void {
+    this.leadership.forgetBefore(from);
+    this.gaps = this.gaps.filter(({ end = Infinity }) => end > from);
+    for (const { uuid, track } of this.nodes.values()) {
+      track.forgetBefore(from);
+      if (track.length > 1 || track.codeOf(0) !== ABSENT) continue;
+      this.nodes.delete(uuid);
+      this.#byName = undefined;
+    }
+    this.version += 1;
+  }
+
+  #markUnknown(at: Instant): void {
+    for (const { track } of this.nodes.values()) {
+      const last = track.length - 1;
+      if (isMemberCode(track.codeOf(last)))
+        track.add(Math.max(at, track.beginOf(last)), UNKNOWN, undefined);
+    }
+    this.setLeaders(at, []);
+  }
+}

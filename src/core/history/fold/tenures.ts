@@ -1,0 +1,117 @@
+/** Who led from when to when. A leader that is cut off, or has no majority, leads nobody. */
+import { type Instant, instant } from "../../base/index.ts";
+import { hasMajority } from "../../stream/cluster/index.ts";
+import type { ClusterUpdate } from "../incidents/index.ts";
+
+export interface Tenure {
+  readonly uuid: string;
+  readonly term?: number;
+  readonly begin: Instant;
+  /** Absent while it is ongoing. */
+  readonly end?: Instant;
+  /** It may have led earlier. */
+  readonly beganUnseen?: true;
+  /** It may have led longer: the source lost sight of it. */
+  readonly cutOff?: true;
+  /** It led before, and has had no other role or term since: nobody elected it now. */
+  readonly hasReturned?: true;
+  /** It was reported as down at its end, and nothing was missed before the next leader. */
+  readonly wentDown?: true;
+}
+
+/** The most tenures in memory; the oldest is dropped first. */
+export const TENURES_LIMIT = 10_000;
+
+export class Tenures {
+  /** How many began with an election, or were seen for the first time. */
+  elected = 0;
+  readonly #ended: Tenure[] = [];
+  readonly #open = new Map<string, Tenure>();
+  /** The last term of each leader that has reported no other role since. */
+  readonly #unresigned = new Map<string, number | undefined>();
+  #wasBlind = false;
+
+  /** By their ends; ongoing tenures come last. */
+  get list(): readonly Tenure[] {
+    return [...this.#ended, ...this.#open.values()];
+  }
+
+  get count(): number {
+    return this.#ended.length + this.#open.size;
+  }
+
+  get leaders(): readonly string[] {
+    return [...this.#open.keys()];
+  }
+
+  update(update: ClusterUpdate): void {
+    const { members, changes } = update;
+    for (const { before, after } of changes) {
+      if (after?.role !== "leader" && after?.role !== "unknown")
+        this.#unresigned.delete(before?.uuid ?? "");
+    }
+    const canLead = hasMajority(members.counts) !== "no";
+    for (const tenure of this.#open.values()) this.#review(tenure, update, canLead);
+    for (const uuid of canLead ? members.leaders : [])
+      if (!this.#open.has(uuid)) this.#begin(uuid, update);
+    this.#wasBlind = false;
+  }
+
+  /** Ends all tenures because the connection was lost, or silent. */
+  cutOff(at: Instant): void {
+    const last = this.#ended.pop();
+    if (last !== undefined) {
+      const { wentDown: _, ...rest } = last;
+      this.#ended.push(rest);
+    }
+    for (const tenure of this.#open.values())
+      this.#end({ ...tenure, end: instant(Math.max(at, tenure.begin)), cutOff: true });
+    this.#wasBlind = true;
+  }
+
+  #review(tenure: Tenure, { at: end, members }: ClusterUpdate, canLead: boolean): void {
+    const { uuid } = tenure;
+    const node = members.get(uuid);
+    const term = node?.raft?.term;
+    if (node?.isInactive === true) this.#end({ ...tenure, end, wentDown: true });
+    else if (!members.leaders.has(uuid))
+      this.#end({ ...tenure, end, ...(node?.role === "unknown" && { cutOff: true }) });
+    else if (!canLead) {
+      // A single node that reaches no majority may be cut off itself.
+      const isHearsay = (members.exporter ?? uuid) !== uuid;
+      this.#end({ ...tenure, end, ...(isHearsay && { cutOff: true }) });
+    } else if (term !== undefined && tenure.term === undefined) {
+      this.#open.set(uuid, { ...tenure, term });
+      this.#unresigned.set(uuid, term);
+    } else if (term !== undefined && term !== tenure.term) this.#end({ ...tenure, end });
+  }
+
+  #begin(uuid: string, { at, members, changes }: ClusterUpdate): void {
+    const said = members.get(uuid)?.raft?.term;
+    const last = this.#unresigned.get(uuid);
+    const hasReturned = this.#unresigned.has(uuid) && (said ?? last) === (last ?? said);
+    const term = hasReturned ? (said ?? last) : said;
+    const change = changes.findLast(
+      ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
+    );
+    const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
+    const isNew = change !== undefined && (before === undefined || before.role === "unknown");
+    this.#open.set(uuid, {
+      uuid,
+      ...(term !== undefined && { term }),
+      begin: at,
+      ...((isNew || before?.isStale === true || (hasReturned && this.#wasBlind)) && {
+        beganUnseen: true,
+      }),
+      ...(hasReturned && { hasReturned }),
+    });
+    this.#unresigned.set(uuid, term);
+    if (!hasReturned) this.elected += 1;
+  }
+
+  #end(tenure: Tenure): void {
+    this.#open.delete(tenure.uuid);
+    this.#ended.push(tenure);
+    if (this.#ended.length > TENURES_LIMIT) this.#ended.shift();
+  }
+}

@@ -1,0 +1,33 @@
+/** The kinds of incident. A new one is a file in `kinds`, like `gap.ts`, and a line here. */
+import type { Incident, IncidentKind, IncidentType, IncidentsByType } from "./incident.ts";
+import { BROKEN_RULE } from "./kinds/broken-rule.ts";
+import { CHURN } from "./kinds/churn.ts";
+import { ELECTION } from "./kinds/election.ts";
+import { FLAPPING } from "./kinds/flapping.ts";
+import { GAP } from "./kinds/gap.ts";
+import { LEADER_CHANGE } from "./kinds/leader-change.ts";
+import { LEADERLESS } from "./kinds/leaderless.ts";
+import { MEMBER_EVENT } from "./kinds/member-event.ts";
+import { QUORUM_AT_RISK, QUORUM_LOST } from "./kinds/quorum.ts";
+import { TWO_LEADERS } from "./kinds/two-leaders.ts";
+
+/** The worst first: it names a group, and its alarm is shown. */
+export const KINDS: { readonly [Type in IncidentType]: IncidentKind<IncidentsByType[Type]> } = {
+  "quorum-lost": QUORUM_LOST,
+  "two-leaders": TWO_LEADERS,
+  leaderless: LEADERLESS,
+  "leader-change": LEADER_CHANGE,
+  gap: GAP,
+  "quorum-at-risk": QUORUM_AT_RISK,
+  flapping: FLAPPING,
+  churn: CHURN,
+  "broken-rule": BROKEN_RULE,
+  election: ELECTION,
+  "member-event": MEMBER_EVENT,
+};
+
+export const WORST_FIRST = Object.keys(KINDS) as readonly IncidentType[];
+
+export function kindOf({ type }: Pick<Incident, "type">): IncidentKind<Incident> {
+  return KINDS[type];
+}

@@ -1,0 +1,34 @@
+/** There was no connection: nobody knows what happened meanwhile. */
+import type { IncidentBase, IncidentKind } from "../incident.ts";
+
+interface GapIncident extends IncidentBase {
+  readonly type: "gap";
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    gap: GapIncident;
+  }
+}
+
+export const GAP: IncidentKind<GapIncident> = {
+  severity: "blind",
+  title: (_, span) => `No connection${span}`,
+  sentence: ({ end }) =>
+    end === undefined
+      ? "The connection to the exporter is lost: what happens is not known."
+      : "The connection to the exporter was lost: what happened is not known.",
+  band: () => ({ look: "gap", text: "no connection" }),
+  alarm: {
+    brief: "no data",
+    // Many connections are back sooner.
+    afterMs: () => 2_000,
+    isUrgent: () => true,
+    text: (_, span) => ({
+      title: `No data${span}`,
+      advice:
+        "Nobody sees what happens in the cluster. Check the exporter's process, its host, and " +
+        "the network from here to it.",
+    }),
+  },
+};

@@ -1,0 +1,206 @@
+/** Nobody leads: from the loss of a leader to the next election won. */
+import { type Instant, duration, plural, since } from "../../../base/index.ts";
+import { formatDuration } from "../../../stream/analysis/index.ts";
+import type { Candidacy } from "../election-rounds.ts";
+import {
+  type IncidentKind,
+  type IncidentStep,
+  type NameOfUuid,
+  type RankedStep,
+  type Story,
+  incidentDuration,
+} from "../incident.ts";
+import { lossSentence, lossSteps, lossSummary } from "../leader-loss.ts";
+import { type LeaderlessIncident, createLeaderlessDetector } from "../leaderless-detector.ts";
+import { isNoTime, lengthText, namesText, openEnd } from "../phrases.ts";
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    leaderless: LeaderlessIncident;
+  }
+}
+
+export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
+  severity: "outage",
+  detector: createLeaderlessDetector,
+  title: (_, span) => `No leader${span}`,
+  sentence,
+  steps: (incident, { nameOf }) => steps(incident, nameOf),
+  row: (incident, now, nameOf) => ({
+    title: rowTitle(incident, now, nameOf),
+    sentence: `${rowCause(incident, nameOf)} ${rowElection(incident, nameOf)}`,
+  }),
+  band: () => ({ look: "leaderless", text: "no leader" }),
+  isHandover: ({ lost, winner }) => winner !== undefined && lost?.transferredTo === winner,
+  alarm: {
+    brief: "no leader",
+    afterMs: (_, leaderlessMs) => leaderlessMs,
+    isUrgent: () => true,
+    text: (incident, span, nameOf) => ({
+      title: `No leader${span}${viewText(incident, nameOf)}`,
+      advice:
+        "Longer than elections usually take here. Nothing can be committed until there is a " +
+        "leader. Check whether a majority of the nodes is up and can reach each other. If " +
+        "elections keep failing, the election timeouts may be too short.",
+    }),
+  },
+};
+
+/** A source may need so long to learn that a leader which stopped answering is down. */
+const JUST_LOST_MS = 6_000;
+
+/** Otherwise the winner may have led all the time, and is only seen again. */
+function wasElected(incident: LeaderlessIncident): boolean {
+  const { begin, winner, lost, beganUnseen, hasReturned, candidacies } = incident;
+  if (winner === undefined || winner === lost?.uuid) return false;
+  const wasWatched = beganUnseen !== true || begin - (lost?.at ?? -Infinity) <= JUST_LOST_MS;
+  return (wasWatched && hasReturned !== true) || candidacies.some(({ uuid }) => uuid === winner);
+}
+
+function viewText({ exporter }: LeaderlessIncident, nameOf: NameOfUuid): string {
+  return exporter === undefined ? "" : `, as ${nameOf(exporter)} sees it`;
+}
+
+function unseenCause({ isMidStream }: LeaderlessIncident): string {
+  return isMidStream === true
+    ? "How it began was not seen."
+    : "There was no leader when Raftglass started watching.";
+}
+
+function sentence(incident: LeaderlessIncident, story: Story): string {
+  const { lost, winner, begin, end = story.now } = incident;
+  const { nameOf } = story;
+  if (lost?.transferredTo !== undefined && lost.transferredTo === winner) {
+    const span = formatDuration(duration(end - (lost.askedAt ?? begin)));
+    return `${nameOf(lost.uuid)} handed the lead to ${nameOf(winner)} in ${span}.`;
+  }
+  const cause = lost === undefined ? unseenCause(incident) : lossSentence(lost, story);
+  return `${cause} ${electionText(incident, story)}`.trim();
+}
+
+function electionText(
+  incident: LeaderlessIncident,
+  { group, nameOf, isSilent = false }: Story,
+): string {
+  const { winner, lost, rounds, end, cutOff, candidacies, exporter } = incident;
+  if (winner !== undefined) {
+    // Whether it was elected again, or only seen again, is not known.
+    if (winner === lost?.uuid) return "Then it led again.";
+    if (!wasElected(incident)) return `Then ${nameOf(winner)} led.`;
+    if (rounds > 1) return `${nameOf(winner)} won after at least ${rounds} rounds.`;
+    const hasAsked = candidacies.some(({ uuid }) => uuid === winner);
+    return `${nameOf(winner)} ${hasAsked ? "asked for votes and " : ""}was elected.`;
+  }
+  if (cutOff === true) return "How it ended was not seen.";
+  if (end !== undefined) return candidacies.length === 0 ? "" : "No candidate got a majority.";
+  if (isSilent) return "Whether there is a new one is not known.";
+  const voters = group.incidents.find(
+    (each) => each.type === "quorum-at-risk" && each.end === undefined,
+  );
+  const tried = rounds < 2 ? "" : " No candidate has got a majority so far.";
+  const up =
+    voters?.type !== "quorum-at-risk"
+      ? ""
+      : ` ${voters.active} of ${voters.voters} voters are up: they can elect one by themselves.`;
+  // The others may have a leader of whom it has not heard.
+  const nothing = exporter === undefined ? "Nothing" : `As ${nameOf(exporter)} sees it, nothing`;
+  return `${nothing} can be committed until there is a new one.${tried}${up}`;
+}
+
+function steps(incident: LeaderlessIncident, nameOf: NameOfUuid): readonly RankedStep[] {
+  const { begin, end, lost, winner, cutOff } = incident;
+  const all: RankedStep[] =
+    lost === undefined
+      ? [{ at: begin, status: "unknown", text: "nobody leads", rank: 3 }]
+      : lossSteps(lost, lost.at ?? begin, nameOf);
+  all.push(...candidacySteps(incident, nameOf));
+  if (end === undefined) all.push({ status: "candidate", text: nowText(incident), rank: 3 });
+  else if (winner !== undefined) {
+    const text = `${nameOf(winner)} ${winner === lost?.uuid ? "leads again" : "becomes leader"}`;
+    all.push({ at: end, status: "leader", text, rank: 3, node: winner });
+  } else if (cutOff === true) all.push(openEnd(end));
+  return all;
+}
+
+function candidacySteps(
+  { candidacies, winner }: LeaderlessIncident,
+  nameOf: NameOfUuid,
+): readonly RankedStep[] {
+  const [first] = candidacies;
+  if (first === undefined) return [];
+  const all: RankedStep[] = [
+    { ...candidate(first, `starts an election${termText(first)}`, nameOf), rank: 2 },
+  ];
+  const others = candidacies.filter(({ uuid }) => uuid !== first.uuid);
+  const [second] = others;
+  if (second !== undefined) {
+    const names = [...new Set(others.map(({ uuid }) => uuid))].map(nameOf);
+    const start = plural(names.length, "starts one", "start elections");
+    const text = `${namesText(names)} ${start}, too`;
+    all.push({ at: second.at, status: "candidate", text, rank: 1, node: second.uuid });
+  }
+  const again = candidacies.findLast(({ uuid }) => uuid === (winner ?? first.uuid));
+  const isFirstTime = candidacies.find(({ uuid }) => uuid === again?.uuid) === again;
+  if (again !== undefined && !isFirstTime) {
+    all.push({ ...candidate(again, `tries again${termText(again)}`, nameOf), rank: 1 });
+  }
+  return all;
+}
+
+function candidate({ uuid, at }: Candidacy, does: string, nameOf: NameOfUuid): IncidentStep {
+  return { at, status: "candidate", text: `${nameOf(uuid)} ${does}`, node: uuid };
+}
+
+function termText({ term }: Candidacy): string {
+  return term === undefined ? "" : `, term ${term}`;
+}
+
+function nowText({ candidacies, votesAsked, votesAnswered }: LeaderlessIncident): string {
+  if (votesAsked > 0) return `${votesAnswered} of ${votesAsked} vote requests answered`;
+  return candidacies.length === 0 ? "nobody has started an election yet" : "no leader yet";
+}
+
+/** “node-3 won after 8.2 s”. */
+function rowTitle(incident: LeaderlessIncident, now: Instant, nameOf: NameOfUuid): string {
+  const { winner, end, cutOff, beganUnseen } = incident;
+  const lasted = incidentDuration(incident, now);
+  const span = (word: string): string =>
+    end === undefined && isNoTime(lasted)
+      ? ""
+      : lengthText(word, lasted, cutOff ?? beganUnseen ?? false);
+  if (winner === undefined) return `No leader${span("for")}${viewText(incident, nameOf)}`;
+  return `${nameOf(winner)} ${wasElected(incident) ? "won" : "led"}${span("after")}`;
+}
+
+function rowCause(incident: LeaderlessIncident, nameOf: NameOfUuid): string {
+  return incident.lost === undefined ? unseenCause(incident) : lossSummary(incident.lost, nameOf);
+}
+
+function rowElection(incident: LeaderlessIncident, nameOf: NameOfUuid): string {
+  const { begin, candidacies, winner, cutOff, end } = incident;
+  if (winner !== undefined && !wasElected(incident)) return `Then ${nameOf(winner)} led.`;
+  const [first] = candidacies;
+  if (first === undefined) {
+    if (cutOff) return "How it ended was not seen.";
+    if (end === undefined) return "No node has started an election yet.";
+    return winner === undefined ? "" : `${nameOf(winner)} became leader; no candidate was seen.`;
+  }
+  const waited =
+    first.at < begin ? "before that" : `after ${formatDuration(since(begin, first.at))}`;
+  const others = [...new Set(candidacies.map(({ uuid }) => uuid))].slice(1);
+  const also = others.length === 0 ? "" : `, then ${namesText(others.map(nameOf))}`;
+  const started = `${nameOf(first.uuid)} started an election ${waited}${also}`;
+  return `${started}; ${outcomeOf(incident, nameOf)}`;
+}
+
+function outcomeOf(
+  { winner, rounds, cutOff, end }: LeaderlessIncident,
+  nameOf: NameOfUuid,
+): string {
+  if (winner !== undefined) {
+    const least = rounds <= 1 ? "the first round that was seen" : `round ${rounds} or later`;
+    return `${nameOf(winner)} won in ${least}.`;
+  }
+  if (cutOff) return "how it ended was not seen.";
+  return end === undefined ? "nobody has won yet." : "nobody won.";
+}

@@ -1,0 +1,265 @@
+/** The majority is lost, or at risk: only one more node may fail, or none. */
+import {
+  NO_VOTERS,
+  type VoterCounts,
+  hasMajority,
+  tolerableFailures,
+} from "../../../stream/cluster/index.ts";
+import type {
+  AlarmText,
+  IncidentBase,
+  IncidentKind,
+  NameOfUuid,
+  RankedStep,
+  Story,
+} from "../incident.ts";
+import type { IncidentDetector } from "../incident-detector.ts";
+import type { Members, NodeLoss } from "../members.ts";
+import { namesText, openEnd } from "../phrases.ts";
+
+export interface QuorumIncident extends IncidentBase {
+  readonly type: "quorum-at-risk" | "quorum-lost";
+  /** How many more nodes may fail: 1 or 0. 0 without a majority. */
+  readonly spare: number;
+  /** The fewest active voters, and the number of voters. */
+  readonly active: number;
+  readonly voters: number;
+  /** The active voters when it ended; absent if that is not known. */
+  readonly activeAfter?: number;
+  /** The voters that were down or cut off then; at most `LOST_LIMIT`. */
+  readonly lost: readonly NodeLoss[];
+  /** The voters of which that was not known; at most `LOST_LIMIT`, absent if none. */
+  readonly unknown?: readonly string[];
+  /** The node that reports this, if it is just one: it may itself be cut off. */
+  readonly exporter?: string;
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    "quorum-lost": QuorumIncident;
+    "quorum-at-risk": QuorumIncident;
+  }
+}
+
+/** Restarted nodes are back sooner. */
+const ALARM_AFTER_MS = 2_000;
+
+export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
+  severity: "outage",
+  title: (_, span) => `No majority${span}`,
+  sentence,
+  steps: (incident, { nameOf }) => quorumSteps(incident, true, nameOf),
+  band: ({ exporter }) => ({
+    look: "quorum-lost",
+    // A single node that reaches none may be cut off itself.
+    text: exporter === undefined ? "no majority" : "no majority in reach",
+  }),
+  alarm: {
+    brief: "no majority",
+    afterMs: () => ALARM_AFTER_MS,
+    isUrgent: () => true,
+    text: lostAlarm,
+  },
+};
+
+export const QUORUM_AT_RISK: IncidentKind<QuorumIncident> = {
+  severity: "risk",
+  detector,
+  title: ({ voters, active, lost }, span) =>
+    `${voters - active} of ${voters} voters ${howLost(lost)}${span}`,
+  sentence,
+  steps: (incident, { group, nameOf }) =>
+    quorumSteps(incident, incident === group.incidents[0], nameOf),
+  alarm: {
+    brief: "no more failures tolerated",
+    afterMs: () => ALARM_AFTER_MS,
+    key: ({ spare }) => `${spare}`,
+    isUrgent: ({ spare }) => spare === 0,
+    text: atRiskAlarm,
+  },
+};
+
+/** The most nodes that an incident names. */
+const LOST_LIMIT = 20;
+
+type QuorumProblem = Pick<QuorumIncident, "type" | "spare">;
+
+function detector(
+  onIncident: (incident: QuorumIncident) => void,
+): IncidentDetector<QuorumIncident> {
+  let open: QuorumIncident | undefined;
+  let last = NO_VOTERS;
+  return {
+    update({ seq, at, members }) {
+      const before = last;
+      last = { ...members.counts };
+      const problem = problemOf(members);
+      if (open !== undefined && !(open.type === problem?.type && open.spare === problem.spare)) {
+        const { up } = members.counts;
+        onIncident({
+          ...open,
+          end: at,
+          ...(isKnown(open, last) ? { activeAfter: up } : { cutOff: true }),
+        });
+        open = undefined;
+      }
+      if (problem === undefined) return;
+      const { voters, up } = members.counts;
+      const { exporter } = members;
+      // The incident keeps its worst moment.
+      const worst = open !== undefined && open.active <= up ? open : votersOf(members);
+      const beganUnseen = open === undefined ? !isKnown(problem, before) : open.beganUnseen;
+      open = {
+        ...worst,
+        ...problem,
+        seq: open?.seq ?? seq,
+        begin: open?.begin ?? at,
+        voters,
+        ...(beganUnseen === true && { beganUnseen }),
+        ...(exporter && { exporter }),
+      };
+    },
+    get ongoing() {
+      return open === undefined ? [] : [open];
+    },
+    reset() {
+      last = NO_VOTERS;
+      open = undefined;
+    },
+  };
+}
+
+/** Everybody but learners has a vote, as in the health line. */
+function problemOf({ counts }: Members): QuorumProblem | undefined {
+  if (hasMajority(counts) === "no") return { type: "quorum-lost", spare: 0 };
+  const spare = tolerableFailures(counts);
+  if (spare === undefined) return undefined;
+  // One or two nodes can never spare one; three active nodes can spare just one.
+  const isLess = spare === 0 ? counts.voters > 2 : spare === 1 && counts.down > 0;
+  return isLess ? { type: "quorum-at-risk", spare } : undefined;
+}
+
+function votersOf(members: Members): Pick<QuorumIncident, "active" | "lost" | "unknown"> {
+  const [lost, unknown] = [members.lostVoters(LOST_LIMIT), members.unknownVoters(LOST_LIMIT)];
+  return { active: members.counts.up, lost, ...(unknown.length > 0 && { unknown }) };
+}
+
+/** These counts say whether there is such a problem. */
+function isKnown({ type }: QuorumProblem, counts: VoterCounts): boolean {
+  return type === "quorum-lost"
+    ? hasMajority(counts) !== "unknown"
+    : tolerableFailures(counts) !== undefined;
+}
+
+function sentence(incident: QuorumIncident, story: Story): string {
+  const { nameOf } = story;
+  const { type, active, voters, spare, end, exporter, lost } = incident;
+  const isCutOff = lost.some(({ how }) => how === "was cut off");
+  const isOver = end !== undefined;
+  const [were, could] = isOver ? ["were", "could"] : ["are", "can"];
+  if (type === "quorum-lost" && exporter !== undefined && !isCutOff) {
+    return (
+      `${nameOf(exporter)} ${could} reach only ${active} of ${voters} voters, counting itself: ` +
+      `either the others ${were} down, or it ${isOver ? "was" : "is"} cut off from them.`
+    );
+  }
+  const up = `${votersLeft(incident)} ${were} ${isCutOff ? "left" : "up"}`;
+  const who = lostText(incident, withLeader(incident, story), isOver);
+  const first = who === "" ? `Only ${up}.` : `${who}: ${up}.`;
+  if (type === "quorum-lost") return `${first} Nothing ${could} be committed.`;
+  const failures = spare === 0 ? "no more failures" : "1 more failure";
+  return `${first} The cluster ${isOver ? "tolerated" : "tolerates"} ${failures}.`;
+}
+
+/** Marks the leader whose loss began the outage. */
+function withLeader({ begin }: QuorumIncident, { group, nameOf }: Story): NameOfUuid {
+  const last = group.incidents
+    .filter((each) => each.type === "leaderless")
+    .findLast((each) => each.begin <= begin);
+  return (uuid) => (uuid === last?.lost?.uuid ? `${nameOf(uuid)} (the leader)` : nameOf(uuid));
+}
+
+/** “a and b are down, c is cut off, the state of d is not known”. */
+function lostText({ lost, unknown }: QuorumIncident, nameOf: NameOfUuid, isOver = false): string {
+  const [is, are] = isOver ? ["was", "were"] : ["is", "are"];
+  const parts = ["down", "cut off"].flatMap((how) => {
+    const names = lost.filter((loss) => howLost([loss]) === how).map(({ uuid }) => nameOf(uuid));
+    return names.length === 0
+      ? []
+      : [`${namesText(names)} ${names.length === 1 ? is : are} ${how}`];
+  });
+  if (unknown !== undefined)
+    parts.push(`the state of ${namesText(unknown.map(nameOf))} ${is} not known`);
+  return parts.join(", ");
+}
+
+/** “2 of 5 voters”. Those that are not known may be up. */
+function votersLeft({ active, voters, lost, unknown }: QuorumIncident): string {
+  const left = unknown === undefined ? active : `at most ${voters - lost.length}`;
+  return `${left} of ${voters} voters`;
+}
+
+/** What the active voters are, if “up” would call the others down. */
+function activeAs({ lost, unknown }: QuorumIncident): string | undefined {
+  const word = lost.some(({ how }) => how === "was cut off") ? "connected" : undefined;
+  return unknown === undefined ? word : `known to be ${word ?? "up"}`;
+}
+
+function howLost(lost: readonly NodeLoss[]): string {
+  const causes = new Set(lost.map(({ how }) => (how === "was cut off" ? "cut off" : "down")));
+  return [...causes].toSorted().toReversed().join(" or ");
+}
+
+/** `isWorse`: more are down than before, not fewer. */
+function quorumSteps(
+  incident: QuorumIncident,
+  isWorse: boolean,
+  nameOf: NameOfUuid,
+): readonly RankedStep[] {
+  const { begin, end, lost, active, voters, cutOff, activeAfter = 0 } = incident;
+  const steps: RankedStep[] = [];
+  if (isWorse) {
+    const who = lost.length === 0 ? "" : `${lostText(incident, nameOf)}: `;
+    const text = `${who}${votersLeft(incident)} left`;
+    steps.push({ at: begin, status: "inactive", text, rank: 3 });
+  }
+  if (end !== undefined && cutOff === true) {
+    steps.push(openEnd(end));
+  } else if (end !== undefined && activeAfter > active) {
+    const text = `${activeAfter} of ${voters} voters up again`;
+    steps.push({ at: end, status: "follower", text, rank: 2 });
+  }
+  return steps;
+}
+
+function activeText(incident: QuorumIncident): string {
+  return `${incident.active} of ${incident.voters} voters are ${activeAs(incident) ?? "up"}`;
+}
+
+function lostAlarm(incident: QuorumIncident, span: string, nameOf: NameOfUuid): AlarmText {
+  const { exporter, active, voters } = incident;
+  const check = "Bring nodes back until a majority is up. Check hosts and network between them.";
+  if (exporter === undefined) {
+    const up = `${active === 0 ? "" : "Only "}${activeText(incident)}`;
+    return { title: `No majority${span}`, advice: `${up}: nothing can be committed. ${check}` };
+  }
+  const name = nameOf(exporter);
+  return {
+    title: `${name} reaches no majority`,
+    advice:
+      `${name} reaches ${active} of ${voters} voters, counting itself: the others are down, or ` +
+      `it is cut off. ${check}`,
+  };
+}
+
+function atRiskAlarm(incident: QuorumIncident): AlarmText {
+  const [up, isTight] = [activeText(incident), incident.spare === 0];
+  const risk = isTight
+    ? `Only ${up}. If another one fails, nothing can be committed.`
+    : `${up}. The cluster survives one more failure, not two.`;
+  const nodes = activeAs(incident) === undefined ? "nodes that are down" : "other nodes";
+  return {
+    title: `Tolerates ${isTight ? "no more failures" : "1 more failure"}`,
+    advice: `${risk} Check the ${nodes}: their processes, their hosts, the network to them.`,
+  };
+}

@@ -1,0 +1,187 @@
+/** Several nodes claim to lead. In different terms Raft allows that for a moment. */
+import { since } from "../../../base/index.ts";
+import { leadersText } from "../../../stream/analysis/index.ts";
+import type { ClusterChange } from "../../../stream/cluster/index.ts";
+import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep, Story } from "../incident.ts";
+import { type IncidentDetector, TRANSFER_MS, type Transfer } from "../incident-detector.ts";
+import { CAUSE_UNKNOWN, namesText, lossText, lossesIn } from "../phrases.ts";
+
+interface TwoLeadersIncident extends IncidentBase {
+  readonly type: "two-leaders";
+  /** In the order in which they became leaders. */
+  readonly leaders: readonly string[];
+  /** The first of them led before, was away, and still claimed to lead when it came back. */
+  readonly hasReturned?: true;
+  /** The first leader asked this node to take over. */
+  readonly transferredTo?: string;
+  /** The term, if all of them claim the same one. */
+  readonly sameTerm?: number;
+  /** Each of them is known to claim another term. */
+  readonly inDifferentTerms?: true;
+  /** The one that still leads after it. */
+  readonly remaining?: string;
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    "two-leaders": TwoLeadersIncident;
+  }
+}
+
+export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
+  severity: "outage",
+  detector,
+  title: ({ leaders }, span) => `${leaders.length === 2 ? "Two" : "Several"} leaders${span}`,
+  sentence,
+  steps: (incident, { nameOf }) => twoLeadersSteps(incident, nameOf),
+  band: ({ leaders }) => ({
+    look: "two-leaders",
+    // They may have claimed it one after the other.
+    text: leaders.length > 2 ? "several leaders" : "2 leaders",
+  }),
+  isHandover: ({ transferredTo, remaining }) =>
+    remaining !== undefined && transferredTo === remaining,
+  alarm: {
+    brief: "two leaders",
+    afterMs: () => 1_000,
+    isUrgent: () => true,
+    text: ({ leaders }, _, nameOf) => ({
+      title: leadersText(leaders.map(nameOf)),
+      advice:
+        "A leader of an older term can't commit, and may return stale data. Check the network " +
+        "between them. If they lead the same term, their program breaks a rule of Raft.",
+    }),
+  },
+};
+
+function detector(
+  onIncident: (incident: TwoLeadersIncident) => void,
+): IncidentDetector<TwoLeadersIncident> {
+  let open: TwoLeadersIncident | undefined;
+  let transfer: Transfer | undefined;
+  /** The newest term in which each node said that it leads. */
+  const terms = new Map<string, number>();
+  return {
+    update({ seq, at, members: { claimants: leaders }, changes }) {
+      for (const { after } of changes)
+        if (after?.role === "leader") terms.set(after.uuid, after.raft?.term ?? 0);
+      if (leaders.size > 1) {
+        const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
+        const first = returned === undefined ? [] : [returned];
+        const all = new Set([...(open?.leaders ?? first), ...leaders]);
+        const isTransfer =
+          transfer !== undefined &&
+          since(transfer.at, at) <= TRANSFER_MS &&
+          all.has(transfer.source) &&
+          all.has(transfer.target);
+        const transferredTo = open?.transferredTo ?? (isTransfer ? transfer?.target : undefined);
+        const claimed = new Set([...leaders].map((uuid) => terms.get(uuid) ?? 0));
+        const [term = 0, other] = claimed;
+        open = {
+          type: "two-leaders",
+          seq,
+          begin: at,
+          ...open,
+          leaders: [...all],
+          ...(term > 0 && other === undefined && { sameTerm: term }),
+          ...(claimed.size === leaders.size && !claimed.has(0) && { inDifferentTerms: true }),
+          ...(returned !== undefined && { hasReturned: true }),
+          ...(transferredTo !== undefined && { transferredTo }),
+        };
+      } else if (open !== undefined) {
+        const [remaining] = leaders;
+        onIncident({ ...open, end: at, ...(remaining !== undefined && { remaining }) });
+        open = undefined;
+      }
+    },
+    transfer(next) {
+      transfer = next;
+    },
+    get ongoing() {
+      return open === undefined ? [] : [open];
+    },
+    reset() {
+      open = undefined;
+      transfer = undefined;
+      terms.clear();
+    },
+  };
+}
+
+/** Who was down and led before the others: a node that is down keeps its role. */
+function returnedLeader(
+  changes: readonly ClusterChange[],
+  leaders: ReadonlySet<string>,
+  terms: ReadonlyMap<string, number>,
+): string | undefined {
+  const newest = Math.max(...[...leaders].map((uuid) => terms.get(uuid) ?? 0));
+  const back = changes.find(({ before, after }) => {
+    if (after === undefined || !leaders.has(after.uuid)) return false;
+    const isOlder = (terms.get(after.uuid) ?? 0) < newest;
+    return isOlder || (before?.role === "leader" && newest === 0);
+  });
+  return back?.after?.uuid;
+}
+
+/** So many messages must be lost before that explains anything. */
+const PROBABLE = { messages: 5, part: 0.8 };
+
+function sentence(
+  { leaders, hasReturned, transferredTo, remaining, end, sameTerm }: TwoLeadersIncident,
+  story: Story,
+): string {
+  const { nameOf, group } = story;
+  const [old = "", ...others] = leaders;
+  const next = namesText(others.map(nameOf));
+  const claims = end === undefined ? "still claims" : "still claimed";
+  if (sameTerm !== undefined) {
+    const all = `${namesText(leaders.map(nameOf))} ${end === undefined ? "claim" : "claimed"}`;
+    return `${all} to lead the same term, ${sameTerm}. Raft allows one leader a term.`;
+  }
+  if (hasReturned === true) {
+    const leads = end === undefined ? "leads" : "led";
+    return `${nameOf(old)} came back and ${claims} to lead, though ${next} ${leads} by then.`;
+  }
+  if (transferredTo !== undefined) {
+    return transferredTo === remaining
+      ? `${nameOf(old)} handed the lead to ${nameOf(transferredTo)}.`
+      : `${nameOf(old)} asked ${nameOf(transferredTo)} to take over.`;
+  }
+  const loss = group.incidents.find(
+    (incident) => incident.type === "leaderless" && incident.lost?.uuid === old,
+  );
+  const { total, lost } = lossesIn(old, story);
+  const isReported = loss?.type === "leaderless" && loss.lost?.how === "was cut off";
+  const isProbable = total >= PROBABLE.messages && lost >= PROBABLE.part * total;
+  if (isReported || isProbable) {
+    const how = isReported ? "was cut off" : "was probably cut off";
+    const losses = lossText(old, story);
+    return `${nameOf(old)}, the leader, ${how}${losses}. The others elected ${next}.`;
+  }
+  const outlook = end === undefined ? " Only a leader of the newest term can commit." : "";
+  return `${next} became leader while ${nameOf(old)} ${claims} to lead. ${CAUSE_UNKNOWN}${outlook}`;
+}
+
+function twoLeadersSteps(
+  { begin, end, leaders, hasReturned, remaining }: TwoLeadersIncident,
+  nameOf: NameOfUuid,
+): readonly RankedStep[] {
+  const [old = "", ...others] = leaders;
+  const came = hasReturned === true ? [old] : others.slice(0, 2);
+  const does = hasReturned === true ? "is back, and claims to lead" : "becomes leader";
+  const steps: RankedStep[] = came.map((uuid) => ({
+    at: begin,
+    status: "leader",
+    text: `${nameOf(uuid)} ${does}`,
+    rank: 3,
+    node: uuid,
+  }));
+  const gone = leaders.filter((uuid) => uuid !== remaining);
+  if (end === undefined) {
+    steps.push({ status: "leader", text: `${nameOf(old)} still claims to lead`, rank: 3 });
+  } else if (remaining !== undefined) {
+    const text = `${namesText(gone.map(nameOf))} no longer ${gone.length === 1 ? "leads" : "lead"}`;
+    steps.push({ at: end, status: "follower", text, rank: 3 });
+  }
+  return steps;
+}

@@ -1,0 +1,40 @@
+/** Phrases that the kinds of incident share. */
+import { type Duration, type Instant, listOf } from "../../base/index.ts";
+import { formatDuration } from "../../stream/analysis/index.ts";
+import type { MessageLosses, RankedStep, Story } from "./incident.ts";
+
+export const CAUSE_UNKNOWN = "The cause is unknown.";
+
+/** “ for 3.7 s or longer”; nothing if only a part was seen, and that had no length. */
+export function lengthText(word: string, lasted: Duration, isPart: boolean): string {
+  if (isPart && isNoTime(lasted)) return "";
+  return ` ${word} ${formatDuration(lasted)}${isPart ? " or longer" : ""}`;
+}
+
+/** It would be written as “0 ms”. */
+export function isNoTime(span: Duration): boolean {
+  return Math.round(span) === 0;
+}
+
+const NAMES = 4;
+
+/** “a, b and c”; “a, b, c and 9 more”. */
+export function namesText(names: readonly string[]): string {
+  const more = names.length - NAMES;
+  return listOf(more > 1 ? [...names.slice(0, NAMES), `${more} more`] : names);
+}
+
+export function openEnd(at: Instant): RankedStep {
+  return { at, status: "unknown", text: "what came next was not seen", rank: 3, isOpenEnd: true };
+}
+
+/** The messages to and from a node during a group. */
+export function lossesIn(uuid: string, { group, now, lossesOf }: Story): MessageLosses {
+  return lossesOf?.(uuid, group.begin, group.end ?? now) ?? { total: 0, lost: 0 };
+}
+
+/** “: 12 of 14 messages lost”, or empty. */
+export function lossText(uuid: string, story: Story): string {
+  const { lost, total } = lossesIn(uuid, story);
+  return lost === 0 ? "" : `: ${lost} of ${total} messages lost`;
+}

@@ -1,0 +1,47 @@
+/** Joins the incidents that messages show with what the source explains, and with broken rules. */
+import { firstIndexWhere } from "../../base/index.ts";
+import type { Explanation } from "../../stream/protocol/index.ts";
+import type { Violation } from "../violations/index.ts";
+import type { Incident } from "./incident.ts";
+import { kindOf } from "./kinds.ts";
+import { electionIncident } from "./kinds/election.ts";
+import { memberIncident } from "./kinds/member-event.ts";
+
+/** No more elections are under way when an outage begins. */
+const UNDER_WAY = 10;
+/** The same time of a log may give two instants that differ by so much. */
+const EXACT_MS = 0.01;
+
+/** An outage carries its elections; all else is an incident of its own. Lists are by time. */
+export function withReported(
+  observed: readonly Incident[],
+  explanations: readonly Explanation[],
+  violations: readonly Violation[],
+): readonly Incident[] {
+  if (explanations.length + violations.length === 0) return observed;
+  const elections = explanations.filter(({ type }) => type === "election");
+  const alone = new Set(explanations);
+  const explained = observed.map((incident): Incident => {
+    const own = kindOf(incident).severity === "outage" ? electionsIn(incident, elections) : [];
+    for (const election of own) alone.delete(election);
+    return own.length === 0 ? incident : ({ ...incident, explanations: own } as Incident);
+  });
+  const reported = [...alone].map((each) =>
+    each.type === "election" ? electionIncident(each) : memberIncident(each.type, each),
+  );
+  const broken = violations.map((violation): Incident => {
+    return { type: "broken-rule", begin: violation.at, end: violation.at, violation };
+  });
+  return [...explained, ...reported, ...broken].toSorted((a, b) => a.begin - b.begin);
+}
+
+function electionsIn(
+  { begin, end }: Incident,
+  elections: readonly Explanation[],
+): readonly Explanation[] {
+  const firstAfter = (at: number): number =>
+    firstIndexWhere(0, elections.length, (index) => (elections[index]?.at ?? 0) > at);
+  return elections
+    .slice(Math.max(0, firstAfter(begin) - UNDER_WAY), firstAfter((end ?? Infinity) + EXACT_MS))
+    .filter(({ at, until = at }) => until >= begin - EXACT_MS);
+}
