@@ -28,7 +28,7 @@ const CHECKS = [
   },
   {
     what: "what the page says of random clusters",
-    share: "truth:check -- --worlds 20 --from 10001",
+    share: "truth:check -- --worlds 100 --from 10001",
     whole: "truth:check -- --worlds 10000",
   },
   {
