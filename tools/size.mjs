@@ -61,7 +61,7 @@ const isScript = (source) => manifest[source]?.file.endsWith(".js") === true;
 const VISITS = {
   "first picture": { parts: ["index"], limit: PICTURE_LIMIT },
   "first visit to a cluster": {
-    parts: ["index", "render-page", "cards", "LegendRow"],
+    parts: ["index", "render-page", "IncidentsTab", "LegendRow"],
     limit: VISIT_LIMIT,
   },
   "first visit to the start page": {

@@ -1,6 +1,6 @@
 /** Collects what a check found: the first findings of each kind, and the total. */
 import type { Instant } from "../../src/core/base/index.ts";
-import type { RuleKind } from "../../src/core/history/violations/index.ts";
+import type { RuleKind } from "../../src/core/history/violations/violation.ts";
 
 export type FindingKind =
   | RuleKind
@@ -58,4 +58,18 @@ export function createFindings(): Findings {
       if (before < LISTED_LIMIT) list.push(finding);
     },
   };
+}
+
+/** Writes a finding for the terminal: what is wrong, and below it the messages that prove it. */
+export function findingLines(finding: Finding): readonly string[] {
+  const { level, at, sentence, section, proof = [] } = finding;
+  const source = section === undefined ? "" : ` (Raft paper, ${section})`;
+  return [
+    `${level} ${timeText(at)}  ${sentence}${source}`,
+    ...proof.map(({ atMs, message }) => `      ${timeText(atMs)}    ${message}`),
+  ];
+}
+
+function timeText(ms: number): string {
+  return `${(ms / 1_000).toFixed(3)} s`.padStart(12);
 }

@@ -7,7 +7,7 @@ import {
 } from "../../src/core/stream/analysis/index.ts";
 import { MessageHistory } from "../../src/core/history/fold/index.ts";
 import { LEADER_KINDS, RaftFields, RaftRules } from "../../src/core/history/rules/index.ts";
-import { type Violation, evidenceText } from "../../src/core/history/violations/index.ts";
+import { type Violation, evidenceText } from "../../src/core/history/violations/violation.ts";
 import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
 import {
   type Frame,

@@ -1,10 +1,10 @@
 /** `raftglass check`: finds problems in a recording, or in what an exporter sends now. */
 import { type Result, countOf, fail, instant, ok } from "../../src/core/base/index.ts";
-import { RAFT_PAPER } from "../../src/core/history/violations/index.ts";
+import { RAFT_PAPER } from "../../src/core/history/violations/violation.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { type RecordingEntry, readRecording } from "../../src/core/stream/recording/index.ts";
 import { exporterUrl } from "../http/address.ts";
-import { findingLines } from "../check/finding-lines.ts";
+import { findingLines } from "../check/findings.ts";
 import { type CheckReport, StreamCheck } from "../check/stream-check.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { connectToExporter, baseUrlOf } from "../exporter/exporter-client.ts";

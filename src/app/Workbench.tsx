@@ -1,7 +1,7 @@
 /** The page with a source: header, picture, panel, and the time bar below both. */
 import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "./graph/stage/index.ts";
-import { openedLogsOf } from "./logs/opened/index.ts";
+import { openedLogsOf } from "./logs/opened/opened-logs.ts";
 import { pageText } from "./parts/page.text.ts";
 import { Header } from "./header/Header.tsx";
 import {

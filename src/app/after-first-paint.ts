@@ -2,7 +2,8 @@
 import type { RunningApp } from "./app.ts";
 import { readAddress, setHash } from "./browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
-import { pageTitle } from "./title.ts";
+import { hostOf } from "./sources/index.ts";
+import type { SourceName } from "./store/index.ts";
 
 export interface PageSetupDeps {
   readonly app: RunningApp;
@@ -75,4 +76,10 @@ async function setUpOffline({ view, actions }: RunningApp): Promise<void> {
   } catch {
     // The page works without.
   }
+}
+
+/** Computes the page's title, which names the open source. */
+export function pageTitle(name: SourceName | undefined): string {
+  if (name === undefined) return "Raftglass";
+  return `${name.type === "live" ? hostOf(name.url) : name.title} · Raftglass`;
 }

@@ -13,7 +13,7 @@ import {
   startApp,
 } from "../../testing/app/app-fixture.ts";
 import { FakeEnvironment } from "../../testing/app/fake-environment.ts";
-import { pageTitle } from "./title.ts";
+import { pageTitle } from "./after-first-paint.ts";
 
 describe("the page, opened", () => {
   it("connects to what its server shows, and has the cluster without any stage", () => {

@@ -1,6 +1,6 @@
 /** Opened logs, for tests. */
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
-import type { HistoryChoice, OpenedLogs } from "../../src/app/logs/opened/index.ts";
+import type { HistoryChoice, OpenedLogs } from "../../src/app/logs/opened/opened-logs.ts";
 import { readerOf } from "../../src/app/logs/lines/line-file.ts";
 
 /** `files`: their texts, by their names. */

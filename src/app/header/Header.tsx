@@ -3,11 +3,12 @@ import { useState } from "react";
 import { headerText } from "./header.text.ts";
 import { pageText } from "../parts/page.text.ts";
 import { AlarmSettingsDialog, LessonList, ModifiedMark } from "../parts/lazy/nested-parts.tsx";
-import { useActions, useView } from "../parts/page/index.ts";
+import { useActions, usePage, useView } from "../parts/page/index.ts";
 import { Button, Icon, Logo } from "../parts/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
-import { SourceMenu, SourceName } from "./SourceMenu.tsx";
 import { Status } from "./Status.tsx";
+import { MenuButton } from "../parts/menu/MenuButton.tsx";
+import { originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";
 
 export function Header(props: { onSource: () => void; onHelp: () => void }) {
   const actions = useActions();
@@ -57,5 +58,35 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
       {dialog === "lessons" && <LessonList onClose={close} />}
       {dialog === "alarms" && <AlarmSettingsDialog onClose={close} />}
     </header>
+  );
+}
+
+/** The source's name, and a menu to change or leave it. */
+function SourceMenu({ onSource }: { onSource: () => void }) {
+  const { view, actions } = usePage();
+  const title = useView(sourceTitle);
+  return (
+    <MenuButton
+      name={headerText.source.menu(title)}
+      title={originTitle(view.getState())}
+      className="button quiet header-source"
+      groups={() => sourceGroups(view.getState(), actions, onSource)}
+    >
+      <SourceName />
+      <Icon name="down" />
+    </MenuButton>
+  );
+}
+
+/** A live source may be a simulation: then its stream says so. */
+function SourceName() {
+  const title = useView(sourceTitle);
+  const kind = useView(originKind);
+  const isAddress = useView((view) => view.session?.name.type === "live");
+  return (
+    <>
+      <bdi className={isAddress ? "mono ellipsis" : "header-title"}>{title}</bdi>
+      {kind !== "" && <bdi className="muted small ellipsis">{kind}</bdi>}
+    </>
   );
 }

@@ -4,7 +4,7 @@
  */
 import type { Instant } from "../../core/base/index.ts";
 import type { RaftRules } from "../../core/history/rules/index.ts";
-import type { Violation } from "../../core/history/violations/index.ts";
+import type { Violation } from "../../core/history/violations/violation.ts";
 import type { Message } from "../../core/stream/protocol/index.ts";
 import type { MessageListener } from "../store/index.ts";
 

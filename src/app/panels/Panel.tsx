@@ -1,6 +1,6 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
-import { openedLogsOf } from "../logs/opened/index.ts";
+import { openedLogsOf } from "../logs/opened/opened-logs.ts";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../parts/page.text.ts";
 import { useActions, useView } from "../parts/page/index.ts";

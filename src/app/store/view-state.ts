@@ -5,7 +5,7 @@
 import { type Cluster, EMPTY_CLUSTER } from "../../core/stream/cluster/index.ts";
 import type { Duration, Instant } from "../../core/base/index.ts";
 import type { Loop } from "../../core/history/playhead/index.ts";
-import type { Violation } from "../../core/history/violations/index.ts";
+import type { Violation } from "../../core/history/violations/violation.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { SourceStatus, Tap } from "../sources/index.ts";
 import {

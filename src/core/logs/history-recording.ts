@@ -4,8 +4,7 @@ import { encode } from "../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../stream/recording/index.ts";
 import { explained, explanationsOf } from "./explanations.ts";
 import { withoutRepeats } from "./history/elections.ts";
-import { historyEnd } from "./history-end.ts";
-import type { LogHistory } from "./log-history.ts";
+import { type LogHistory, historyEnd } from "./log-history.ts";
 import type { ReadLogs } from "./log-reader.ts";
 import { type TimedMessage, messagesOf } from "./to-recording.ts";
 

@@ -1,17 +1,22 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
-import { clockRunsOf } from "./clocks/clock-runs.ts";
+import { clockRunsOf, withoutRepeatedLines } from "./clocks/clock-runs.ts";
 import { JUMP_MS as OUT_OF_ORDER_MS } from "./clocks/clock-watch.ts";
 import { splitAtLeaps } from "./clocks/clock-leaps.ts";
 import { type Clocks, type RunClocks, alignClocks, clockOffsetAt } from "./clocks/clocks.ts";
 import { type LogMember, type MemberFact, type Members, findMembers } from "./members/members.ts";
 import { type LoggedFact, type ReadLogs, writerOf } from "./log-reader.ts";
 import { exchangesOf } from "./clocks/exchanges.ts";
-import { withoutRepeatedLines } from "./clocks/repeated-lines.ts";
 import { findElections } from "./history/elections.ts";
 import { eventsOf } from "./history/events.ts";
 import { FactIndex } from "./history/fact-index.ts";
-import { historyEnd, isEarlier } from "./history-end.ts";
-import type { LogHistory, MemberGap, TimeSpan, TimedFact } from "./log-history.ts";
+import {
+  type LogHistory,
+  type MemberGap,
+  type TimeSpan,
+  type TimedFact,
+  historyEnd,
+  isEarlier,
+} from "./log-history.ts";
 import { raftGroupsOf } from "./raft-groups.ts";
 import { withReasons } from "./history/reasons.ts";
 import { Lives } from "./history/lives.ts";

@@ -4,20 +4,20 @@ export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { nearestZone } from "./log-time.ts";
 export { looksLikeLog } from "./looks-like-log.ts";
 export { type LinePlace, LogReader, type ReadLogs } from "./log-reader.ts";
-export type {
-  CauseKind,
-  LogElection,
-  LogHistory,
-  MemberEvent,
-  MemberGap,
-  TimedFact,
+export {
+  type CauseKind,
+  type LogElection,
+  type LogHistory,
+  type MemberEvent,
+  type MemberGap,
+  type TimedFact,
+  historyEnd,
 } from "./log-history.ts";
 export { mixedLinesNote } from "./members/anonymous-sources.ts";
 export type { LogMember } from "./members/members.ts";
 export { LINE_OR_OBJECT_END } from "./log-lines.ts";
 export { unwrap } from "./unwrap.ts";
 export { historyOf } from "./history.ts";
-export { historyEnd } from "./history-end.ts";
 export { recordingText } from "./history-recording.ts";
 export { type TimedMessage, messagesOf } from "./to-recording.ts";
 export { natsPeerId } from "./systems/index.ts";

@@ -167,3 +167,16 @@ export interface LogHistory {
   /** Files in which JSON objects follow each other without line ends, and count as lines. */
   readonly objectFiles: ReadonlySet<string>;
 }
+
+/** Logs that were collected together do not end together. */
+const TOLERANCE = { ms: 1_000, part: 0.01 };
+
+/** Whether `at` is so far before `other` that a log is incomplete. `span`: the history's length. */
+export function isEarlier(at: number, other: number, span: number): boolean {
+  return at < other - Math.max(TOLERANCE.ms, TOLERANCE.part * span);
+}
+
+/** The last log's end: its last line about Raft may be much older. */
+export function historyEnd({ facts, ends }: Pick<LogHistory, "facts" | "ends">): number {
+  return Math.max(facts.at(-1)?.at ?? 0, ...[...ends.values()].filter(Number.isFinite));
+}

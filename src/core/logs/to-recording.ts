@@ -1,8 +1,13 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
 import type { EventMessage, Message, NodeChangeMessage, Origin } from "../stream/protocol/index.ts";
-import { historyEnd } from "./history-end.ts";
+import {
+  type LogHistory,
+  type MemberStatus,
+  type StatusChange,
+  type TimedFact,
+  historyEnd,
+} from "./log-history.ts";
 import type { LogFact } from "./log-fact.ts";
-import type { LogHistory, MemberStatus, StatusChange, TimedFact } from "./log-history.ts";
 
 export interface TimedMessage {
   /** Unix time in milliseconds, by the first member's clock. */

@@ -12,7 +12,7 @@ import {
   type ReadHistory,
   instantIn,
   openedLogsOf,
-} from "../../logs/opened/index.ts";
+} from "../../logs/opened/opened-logs.ts";
 import { openPlayhead } from "../../time/playback/index.ts";
 
 export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "environment"> {

@@ -1,6 +1,6 @@
 /** Plays a recording as the page's source, as soon as its first frame has been read. */
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
-import { type OpenedLogs, setOpenedLogs } from "../../logs/opened/index.ts";
+import { type OpenedLogs, setOpenedLogs } from "../../logs/opened/opened-logs.ts";
 import type { BrowserEnvironment, Source } from "../../sources/index.ts";
 import type { SourceName, ViewStore } from "../../store/index.ts";
 import { openPlayhead } from "../../time/playback/index.ts";

@@ -15,8 +15,7 @@ import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { Button, nodeLabel, withShortNames } from "../../parts/controls/index.ts";
 import { StatusSentence } from "../../parts/status/index.ts";
-import type { AlarmState } from "./alarm-monitor.ts";
-import { alarmKey, useAlarmText, useAlarms } from "./use-alarms.ts";
+import { type AlarmState, alarmKey, useAlarmText, useAlarms } from "./alarm-monitor.ts";
 
 const text = headerText.trouble;
 

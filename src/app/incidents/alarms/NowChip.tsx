@@ -4,8 +4,7 @@ import { alarmsText } from "../alarms.text.ts";
 import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { Button, Icon } from "../../parts/controls/index.ts";
-import type { LiveTrouble } from "./alarm-monitor.ts";
-import { useAlarms } from "./use-alarms.ts";
+import { type LiveTrouble, useAlarms } from "./alarm-monitor.ts";
 
 export function NowChip() {
   const { trouble } = useAlarms();

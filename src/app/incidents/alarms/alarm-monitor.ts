@@ -8,7 +8,7 @@ import {
   learnedLeaderlessThreshold,
 } from "../../../core/history/alarms/index.ts";
 import { type Duration, type Instant, START, duration } from "../../../core/base/index.ts";
-import { type Incident, kindOf } from "../../../core/history/incidents/index.ts";
+import { type AlarmText, type Incident, kindOf } from "../../../core/history/incidents/index.ts";
 import { healthOf, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
 import {
@@ -20,9 +20,11 @@ import {
 } from "../../store/index.ts";
 import { alarmsText } from "../alarms.text.ts";
 import { incidentAt, sessionHistory } from "../session-history.ts";
-import { nodeLabel } from "../../parts/controls/index.ts";
+import { nodeLabel, shortLabel } from "../../parts/controls/index.ts";
 import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
+import { useSyncExternalStore } from "react";
+import { usePage, useView } from "../../parts/page/index.ts";
 
 export interface LiveTrouble {
   /** “two leaders”. */
@@ -216,4 +218,25 @@ function checkSteadily(check: () => void): () => void {
     isStopped = true;
     stop();
   };
+}
+
+/** Gives components the current alarms, and the text of each. */
+export function useAlarms(): AlarmState & { readonly monitor: AlarmMonitor } {
+  const { view } = usePage();
+  const monitor = alarmMonitorOf(view);
+  return { ...useSyncExternalStore(monitor.subscribe, monitor.get), monitor };
+}
+
+/** An unconfirmed alarm has lasted until the last message: nothing is known since. */
+export function useAlarmText(): (alarm: Alarm, state: AlarmState) => AlarmText {
+  const cluster = useView((view) => view.tableCluster);
+  return (alarm, { now, lastMessageAt }) =>
+    alarmText(alarm, alarm.isUnconfirmed ? lastMessageAt : now, (uuid) =>
+      shortLabel(cluster, uuid),
+    );
+}
+
+/** Tells this alarm from a later one of the same type. */
+export function alarmKey({ key, begin }: Alarm): string {
+  return `${key} ${begin}`;
 }

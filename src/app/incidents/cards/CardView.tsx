@@ -6,8 +6,8 @@ import {
   groupExplanations,
   kindOf,
 } from "../../../core/history/incidents/index.ts";
-import { openedLogsOf } from "../../logs/opened/index.ts";
-import { type Session, instantFormat } from "../../store/index.ts";
+import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
+import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { keepUnits } from "../../parts/format.text.ts";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
@@ -15,8 +15,8 @@ import { LogEvidence } from "../../parts/lazy/nested-parts.tsx";
 import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { dayOf, useActions, useView } from "../../parts/page/index.ts";
 import { Button, StatusGlyph } from "../../parts/controls/index.ts";
-import { replay, showMessages } from "./card-actions.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
+import { stretchAround } from "../session-history.ts";
 
 export function CardView(props: {
   card: IncidentCard;
@@ -142,4 +142,28 @@ function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"
       <bdi dir="ltr">{keepUnits(text)}</bdi>
     </li>
   );
+}
+
+/** The actions of a card: play the incident in a loop, or list its messages. */
+async function replay(session: Session, actions: Actions, card: IncidentCard) {
+  const loop = stretchAround(session, card);
+  actions.openIncident(card.begin);
+  const playhead = await actions.openPlayhead();
+  if (playhead === undefined || loop.from >= loop.to) return;
+  playhead.seek(loop.from);
+  playhead.setSpeed(1);
+  playhead.setLoop(loop);
+  playhead.play();
+}
+
+async function showMessages(session: Session, actions: Actions, card: IncidentCard) {
+  // The panel of messages is loaded when it is first shown.
+  const { feedViewOf } = await import("../../panels/events/index.ts");
+  feedViewOf(session.fullTimeline).showStretch({
+    ...stretchAround(session, card),
+    opensAt: card.begin,
+  });
+  // The card goes, and its button with it.
+  document.querySelector<HTMLElement>('[data-tab="events"]')?.focus();
+  actions.setTab("events");
 }

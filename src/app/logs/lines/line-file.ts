@@ -1,6 +1,6 @@
 /** Reads a log file's lines by their numbers. Of its text only a few blocks stay in memory. */
 import { LINE_OR_OBJECT_END } from "../../../core/logs/index.ts";
-import type { LogLine, ReadLines } from "../opened/index.ts";
+import type { LogLine, ReadLines } from "../opened/opened-logs.ts";
 
 /** The offset of every block of this many lines is remembered. */
 const BLOCK_LINES = 256;

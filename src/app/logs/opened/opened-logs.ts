@@ -1,6 +1,6 @@
 /** The logs behind an open history: what they say, and their original lines. */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import type { LogHistory, ReadLogs } from "../../../core/logs/index.ts";
+import type { LogHistory, MemberGap, ReadLogs } from "../../../core/logs/index.ts";
 import type { SourceName } from "../../store/index.ts";
 
 export interface LogLine {
@@ -45,4 +45,25 @@ export function openedLogsOf(name: SourceName | undefined): OpenedLogs | undefin
 /** The page's instant of a corrected time: a history begins with its first fact. */
 export function instantIn({ facts }: LogHistory, at: number): Instant {
   return instant(at - (facts[0]?.at ?? 0));
+}
+
+/** The gaps of a history, on the page's clock. */
+export interface LogGap {
+  readonly member: string;
+  readonly why: MemberGap["why"];
+  readonly parts: readonly { readonly begin: Instant; readonly end: Instant }[];
+  /** The members whose logs tell of it meanwhile. */
+  readonly others: readonly string[];
+}
+
+export function logGapsOf({ history }: OpenedLogs): readonly LogGap[] {
+  return history.gaps.map(({ member, why, parts, others }) => ({
+    member: member.name,
+    why,
+    parts: parts.map(({ from, to }) => ({
+      begin: instantIn(history, from),
+      end: instantIn(history, to),
+    })),
+    others: others.map(({ name }) => name),
+  }));
 }

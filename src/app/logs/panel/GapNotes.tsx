@@ -1,6 +1,6 @@
 /** Says where a member's log has gaps, and whose logs fill them. */
 import { displayText, listOf } from "../../../core/base/index.ts";
-import { type OpenedLogs, logGapsOf } from "../opened/index.ts";
+import { type OpenedLogs, logGapsOf } from "../opened/opened-logs.ts";
 import { instantFormat } from "../../store/index.ts";
 import { logsText } from "../logs.text.ts";
 import { useView } from "../../parts/page/index.ts";

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import type { LinePlace } from "../../../core/logs/index.ts";
-import type { LogLine, OpenedLogs } from "../opened/index.ts";
+import type { LogLine, OpenedLogs } from "../opened/opened-logs.ts";
 import { LineTimes } from "../lines/index.ts";
 import { logsText } from "../logs.text.ts";
 import { CopyButton } from "../../parts/copy/CopyButton.tsx";

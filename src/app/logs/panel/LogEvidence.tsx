@@ -2,7 +2,7 @@
 import { displayText } from "../../../core/base/index.ts";
 import { addressOfLogLine } from "../../browser/index.ts";
 import type { Explanation } from "../../../core/stream/protocol/index.ts";
-import type { OpenedLogs } from "../opened/index.ts";
+import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { raftLinesOf } from "../lines/index.ts";
 import { logsText } from "../logs.text.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";

@@ -1,7 +1,7 @@
 /** The list of Raft groups: one of them is shown. */
 import { useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
-import type { OpenedLogs } from "../opened/index.ts";
+import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { Button, Icon, SearchField } from "../../parts/controls/index.ts";

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { readAddress } from "../../browser/index.ts";
 import { type SearchProgress, type TimedLine, raftLinesOf, searchLines } from "../lines/index.ts";
-import { type OpenedLogs, openedLogsOf } from "../opened/index.ts";
+import { type OpenedLogs, openedLogsOf } from "../opened/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { useActions, useView } from "../../parts/page/index.ts";

@@ -1,7 +1,7 @@
 /** The texts of a few lines, read from their files when they come into view. */
 import { useEffect, useState } from "react";
 import { type LinePlace, type LogHistory, unwrap } from "../../../core/logs/index.ts";
-import type { OpenedLogs } from "../opened/index.ts";
+import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { displayText } from "../../../core/base/index.ts";
 
 /** Those that have been read so far, in the same order. */

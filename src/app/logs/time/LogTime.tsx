@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { pageText } from "../../parts/page.text.ts";
 import { Button } from "../../parts/controls/index.ts";
 import type { Instant } from "../../../core/base/index.ts";
-import { openedLogsOf } from "../opened/index.ts";
+import { openedLogsOf } from "../opened/opened-logs.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 
 export interface LogTimeProps extends LoggedFact {

@@ -5,7 +5,7 @@ export const EventsTab = lazyPart(
   async () => (await import("../../panels/events/index.ts")).EventsTab,
 );
 export const IncidentsTab = lazyPart(
-  async () => (await import("../../incidents/cards/index.ts")).IncidentsTab,
+  async () => (await import("../../incidents/cards/IncidentsTab.tsx")).IncidentsTab,
 );
 export const InspectorSwitch = lazyPart(
   async () => (await import("../../panels/inspector/InspectorTab.tsx")).InspectorSwitch,

@@ -1,6 +1,6 @@
 /** The title that is proposed for a stretch: an incident in it, else who leads. */
 import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../../core/history/incidents/index.ts";
-import { type IncidentCard, incidentCards } from "../../incidents/cards/index.ts";
+import { type IncidentCard, incidentCards } from "../../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../../parts/controls/index.ts";
 import { type Session, type View, leadershipSentence, viewHealth } from "../../store/index.ts";
 import { type Stretch, type StretchName, sessionTitle } from "../files/index.ts";

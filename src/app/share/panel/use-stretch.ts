@@ -13,7 +13,7 @@ import {
   stretchesOf,
 } from "../files/index.ts";
 import type { Session, View } from "../../store/index.ts";
-import { type IncidentCard, cardAt, incidentCards } from "../../incidents/cards/index.ts";
+import { type IncidentCard, cardAt, incidentCards } from "../../incidents/cards/incident-cards.ts";
 import { usePage, useSampled, useView } from "../../parts/page/index.ts";
 import { nodeLabel } from "../../parts/controls/index.ts";
 

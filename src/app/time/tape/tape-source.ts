@@ -9,7 +9,7 @@ import {
   type ViewStore,
   confirmedTime,
 } from "../../store/index.ts";
-import { cardAt } from "../../incidents/cards/index.ts";
+import { cardAt } from "../../incidents/cards/incident-cards.ts";
 import { sessionHistory, stretchAround } from "../../incidents/session-history.ts";
 
 export function tapeSourceOf(view: ViewStore, session: Session, format: FormatInstant): TapeSource {

@@ -3,9 +3,8 @@ import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import type { Incident } from "../incidents/index.ts";
 import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "../../../../testing/core/index.ts";
-import { type Alarm, alarmText, isUrgent } from "./alarm.ts";
+import { type Alarm, alarmText, isUrgent, learnedLeaderlessThreshold } from "./alarm.ts";
 import { ALARMS_LIMIT, END_AFTER_MS } from "./alarm-fold.ts";
-import { learnedLeaderlessThreshold } from "./leaderless-threshold.ts";
 
 const FIVE = { ...THREE_NODES, d: "follower", e: "follower" };
 

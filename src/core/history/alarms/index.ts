@@ -1,8 +1,11 @@
-export { type Alarm, alarmText, compareUrgency, isUrgent } from "./alarm.ts";
-export { AlarmFold, type AlarmInput } from "./alarm-fold.ts";
 export {
+  type Alarm,
   DEFAULT_LEADERLESS_MS,
-  MIN_LEADERLESS_MS,
   MAX_LEADERLESS_MS,
+  MIN_LEADERLESS_MS,
+  alarmText,
+  compareUrgency,
+  isUrgent,
   learnedLeaderlessThreshold,
-} from "./leaderless-threshold.ts";
+} from "./alarm.ts";
+export { AlarmFold, type AlarmInput } from "./alarm-fold.ts";

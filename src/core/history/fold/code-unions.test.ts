@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { CodeUnions } from "./code-unions.ts";
+import { CodeUnions } from "./track.ts";
 
 describe("the sums of codes", () => {
   it("say of any stretch what a look at each says, after any pushes and pops", () => {

@@ -17,7 +17,7 @@ import {
   groupIncidents,
   withReported,
 } from "../incidents/index.ts";
-import type { Violation } from "../violations/index.ts";
+import type { Violation } from "../violations/violation.ts";
 import { ELECTION_KINDS, HistoryFold } from "./history-fold.ts";
 import type { NodeTracks } from "./node-tracks.ts";
 import type { Series } from "./series.ts";

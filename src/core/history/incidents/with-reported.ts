@@ -1,7 +1,7 @@
 /** Joins the incidents that messages show with what the source explains, and with broken rules. */
 import { firstIndexWhere } from "../../base/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
-import type { Violation } from "../violations/index.ts";
+import type { Violation } from "../violations/violation.ts";
 import type { Incident } from "./incident.ts";
 import { kindOf } from "./kinds.ts";
 import { electionIncident } from "./kinds/election.ts";

@@ -1,7 +1,7 @@
 /** Which entries may be committed, and that they stay: from what nodes report of themselves. */
 import type { LogPosition } from "./raft-fields.ts";
 import type { TermRecord } from "./term-record.ts";
-import type { Evidence, Report } from "../violations/index.ts";
+import type { Evidence, Report } from "../violations/violation.ts";
 
 /** What a node said of itself at one instant. */
 interface CommitReport {

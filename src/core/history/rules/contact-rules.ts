@@ -1,7 +1,7 @@
 /** Leaders that send no heartbeats any more, or go on in a term that they know is over. */
 import { type Instant, since } from "../../base/index.ts";
 import type { EventMessage, NodeReport } from "../../stream/protocol/index.ts";
-import type { Evidence, Report } from "../violations/index.ts";
+import type { Evidence, Report } from "../violations/violation.ts";
 
 /** A leader is silent after so many of its longest pauses, once it sent so many messages. */
 const PAUSES = 4;

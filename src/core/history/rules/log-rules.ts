@@ -2,7 +2,7 @@
 import { LogTerms } from "./log-terms.ts";
 import { type LogPosition, isBehind } from "./raft-fields.ts";
 import type { KnownPosition, TermRecord, TermRecords } from "./term-record.ts";
-import type { Evidence, Report } from "../violations/index.ts";
+import type { Evidence, Report } from "../violations/violation.ts";
 import { entryText } from "./vote-rules.ts";
 
 export class LogRules {

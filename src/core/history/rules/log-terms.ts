@@ -3,7 +3,7 @@
  * lies between two entries of one term is of that term, too.
  */
 import type { LogPosition } from "./raft-fields.ts";
-import type { Evidence } from "../violations/index.ts";
+import type { Evidence } from "../violations/violation.ts";
 
 interface Stretch {
   readonly term: number;

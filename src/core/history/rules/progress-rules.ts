@@ -6,7 +6,7 @@ import { type Instant, since } from "../../base/index.ts";
 import type { EventMessage } from "../../stream/protocol/index.ts";
 import { RaftFields } from "./raft-fields.ts";
 import type { TermRecords } from "./term-record.ts";
-import type { Evidence, Report } from "../violations/index.ts";
+import type { Evidence, Report } from "../violations/violation.ts";
 
 /** So many elections are won without any message of a leader in between. */
 const IDLE_WINS = 10;

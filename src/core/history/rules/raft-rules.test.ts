@@ -11,7 +11,7 @@ import {
 } from "../../teach/simulation/index.ts";
 import { frameInLine } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { type Violation, evidenceText } from "../violations/index.ts";
+import { type Violation, evidenceText } from "../violations/violation.ts";
 import { RaftRules } from "./raft-rules.ts";
 import { shortOrLong } from "../../../../testing/core/long.ts";
 

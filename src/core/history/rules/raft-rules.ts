@@ -19,7 +19,7 @@ import { ProgressRules } from "./progress-rules.ts";
 import { type LogPosition, RaftFields, positionOf } from "./raft-fields.ts";
 import { type TermRecord, TermRecords } from "./term-record.ts";
 import { TimerRules } from "./timer-rules.ts";
-import { type Evidence, type Report, SECTIONS, type Violation } from "../violations/index.ts";
+import { type Evidence, type Report, SECTIONS, type Violation } from "../violations/violation.ts";
 import { VoteRules } from "./vote-rules.ts";
 
 export const LEADER_KINDS: ReadonlySet<string> = new Set([

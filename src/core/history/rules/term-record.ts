@@ -1,7 +1,7 @@
 /** The facts that a stream has shown of one term. */
 import { LogTerms } from "./log-terms.ts";
 import type { LogPosition } from "./raft-fields.ts";
-import type { Evidence } from "../violations/index.ts";
+import type { Evidence } from "../violations/violation.ts";
 
 /** A position in the log of a node, and what showed it. */
 export interface KnownPosition extends LogPosition {

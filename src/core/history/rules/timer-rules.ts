@@ -2,7 +2,7 @@
 import { since } from "../../base/index.ts";
 import type { EventMessage, NodeReport } from "../../stream/protocol/index.ts";
 import { RaftFields } from "./raft-fields.ts";
-import type { Evidence, Report } from "../violations/index.ts";
+import type { Evidence, Report } from "../violations/violation.ts";
 
 /** How much longer than the longest timeout a node waits if its timer was restarted. */
 const TOO_LONG = 1.3;

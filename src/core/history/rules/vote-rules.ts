@@ -4,7 +4,7 @@
  */
 import { type LogPosition, isBehind } from "./raft-fields.ts";
 import type { KnownPosition, TermRecord } from "./term-record.ts";
-import type { Evidence, Report } from "../violations/index.ts";
+import type { Evidence, Report } from "../violations/violation.ts";
 
 /** What a node reported last. */
 interface LogReport {

@@ -1,5 +1,5 @@
 /** A broken rule of Raft, with the messages that prove it. */
-import type { Instant } from "../../base/index.ts";
+import { type Instant, displayText } from "../../base/index.ts";
 import type { EventMessage, NodeReport } from "../../stream/protocol/index.ts";
 
 export type RuleKind =
@@ -61,3 +61,33 @@ export type Report = (
   proof: readonly Evidence[],
   sentence: (names: (uuid: string) => string) => string,
 ) => void;
+
+const LENGTH = 160;
+
+/**
+ * Writes the message that proves something as one line of text. `nameOf`: how a node is called; by
+ * its uuid if absent.
+ */
+export function evidenceText(
+  { message }: Evidence,
+  nameOf: (uuid: string) => string = (uuid) => uuid,
+): string {
+  if ("type" in message) {
+    const { source, target, details, payload = {} } = message;
+    const fields = Object.entries(payload).map(([name, value]) => `${name} ${fieldText(value)}`);
+    return displayText(
+      [`${nameOf(source)} → ${nameOf(target)}: ${details}`, ...fields].join(", "),
+      LENGTH,
+    );
+  }
+  const { uuid, state, raft = {} } = message;
+  const facts = Object.entries(raft).map(([name, value]) => `${name} ${fieldText(value)}`);
+  return displayText(
+    `${nameOf(uuid)}: ${[state ?? "", ...facts].filter(Boolean).join(", ")}`,
+    LENGTH,
+  );
+}
+
+function fieldText(value: unknown): string {
+  return typeof value === "string" && value !== "" ? value : JSON.stringify(value);
+}

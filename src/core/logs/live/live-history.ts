@@ -4,10 +4,9 @@
  */
 import type { Explanation, Message, Origin } from "../../stream/protocol/index.ts";
 import { explanationsOf } from "../explanations.ts";
-import { historyEnd } from "../history-end.ts";
+import { type LogHistory, historyEnd } from "../log-history.ts";
 import { historyIn, settingOf } from "../history.ts";
 import { firstFrom } from "../history/fact-index.ts";
-import type { LogHistory } from "../log-history.ts";
 import type { ReadLogs } from "../log-reader.ts";
 import { type TimedMessage, messagesOf } from "../to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";

@@ -1,5 +1,10 @@
-/** Tells how fresh a stream is, compared with its own pace: clusters send 1 to 1,000 a second. */
+/**
+ * Tells how fresh a stream is, compared with its own pace: clusters send 1 to 1,000 a second. Its
+ * silence says either that nothing changed, or that nothing is known.
+ */
 import { type Duration, type Instant, clamp, duration } from "../../base/index.ts";
+import type { Cluster } from "../cluster/index.ts";
+import { originTraits } from "../protocol/index.ts";
 
 export interface MessagePace {
   record(at: Instant): void;
@@ -90,4 +95,38 @@ export function silenceLimits(usual: Duration | undefined): { quiet: Duration; s
 export function freshnessOf(age: Duration, usual: Duration | undefined): Freshness {
   const { quiet, silent } = silenceLimits(usual);
   return age >= silent ? "silent" : age >= quiet ? "quiet" : "live";
+}
+
+export function isFromLogs({
+  origin,
+}: {
+  readonly origin?: Cluster["origin"] | undefined;
+}): boolean {
+  return originTraits(origin).isLogs;
+}
+
+/** Healthy members may log nothing for hours. But so do members that have all stopped at once. */
+export const QUIET_LOGS_MS = 90_000;
+
+/** Logs have no pace, and are never silent for too long: only their state grows old. */
+export function sourceFreshness(
+  age: Duration,
+  usual: Duration | undefined,
+  cluster?: Cluster,
+): Freshness {
+  if (cluster === undefined || !isFromLogs(cluster)) return freshnessOf(age, usual);
+  return age < QUIET_LOGS_MS ? "live" : "quiet";
+}
+
+/** The source has a pace, and is far behind it: anything may have happened meanwhile. */
+export function isBlindPause(
+  pause: Duration,
+  usual: Duration | undefined,
+  source: { readonly cluster: Cluster },
+): boolean {
+  return (
+    usual !== undefined &&
+    freshnessOf(pause, usual) === "silent" &&
+    !originTraits(source.cluster.origin).reportsEachChange
+  );
 }

@@ -16,7 +16,7 @@ import {
 } from "../cluster/index.ts";
 import { formatDuration } from "./format-duration.ts";
 import { type Trouble, candidatesText, causeOf, leadersText, outlookOf } from "./reasons.ts";
-import { isFromLogs } from "./silence.ts";
+import { isFromLogs } from "./freshness.ts";
 
 export interface Health {
   /** `unknown`: too little was reported; `bad`: no leader, two, or no majority. */

@@ -4,9 +4,12 @@ export { type Narrator, type Sentence, createNarrator } from "./narrate.ts";
 export {
   type Freshness,
   type MessagePace,
+  QUIET_LOGS_MS,
   createMessagePace,
   freshnessOf,
+  isBlindPause,
+  isFromLogs,
   silenceLimits,
+  sourceFreshness,
 } from "./freshness.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";
-export { QUIET_LOGS_MS, isBlindPause, isFromLogs, sourceFreshness } from "./silence.ts";

@@ -1,5 +1,4 @@
-export type { ClusterNode } from "./cluster-node.ts";
-export { bytesOfNode } from "./node-bytes.ts";
+export { type ClusterNode, bytesOfNode } from "./cluster-node.ts";
 export {
   CLUSTER_LIMIT,
   type ClusterChange,

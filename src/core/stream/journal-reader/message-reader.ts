@@ -1,15 +1,16 @@
 /** Reads the messages of a journal. */
 import {
+  FLOAT_BYTES,
   LastNumbers,
   MESSAGE,
   type MessageWriter,
+  type NumberLog,
   REFUSAL,
   STATE,
+  type Template,
   type Templates,
 } from "../observer/index.ts";
 import type { DecodeResult, Message, NodeReport } from "../protocol/index.ts";
-import { fill } from "./fill-template.ts";
-import { NumberReader } from "./number-reader.ts";
 
 /** Reads what a writer has written, which may still write. */
 export class MessageReader {
@@ -58,5 +59,55 @@ export class MessageReader {
     }
     this.#lastNodes = nodes;
     return nodes;
+  }
+}
+
+/** Puts other numbers into the template's object. */
+function fill({ fields }: Template, numbers: readonly number[]): object {
+  let next = 0;
+  const copy = (from: Template["fields"]): object => {
+    const into: Record<string, unknown> = {};
+    for (const name of Object.keys(from)) {
+      const value = from[name];
+      if (typeof value === "number") into[name] = numbers[next++];
+      else into[name] = typeof value === "object" ? copy(value as Template["fields"]) : value;
+    }
+    return into;
+  };
+  return copy(fields);
+}
+
+const float = new Float64Array(1);
+const floatBytes = new Uint8Array(float.buffer);
+
+/** Reads a log that may still grow. */
+class NumberReader {
+  readonly #log: NumberLog;
+  #place = 0;
+
+  constructor(log: NumberLog) {
+    this.#log = log;
+  }
+
+  get isAtEnd(): boolean {
+    return this.#place >= this.#log.length;
+  }
+
+  readCount(): number {
+    const { bytes } = this.#log;
+    let count = 0;
+    for (let factor = 1; ; factor *= 0x80) {
+      const byte = bytes[this.#place++] ?? 0;
+      if (byte < 0x80) return count + byte * factor;
+      count += (byte - 0x80) * factor;
+    }
+  }
+
+  readNumber(last: number): number {
+    const code = this.readCount();
+    if (code > 0) return last + (code % 2 === 0 ? -code / 2 : (code - 1) / 2);
+    floatBytes.set(this.#log.bytes.subarray(this.#place, this.#place + FLOAT_BYTES));
+    this.#place += FLOAT_BYTES;
+    return float[0] ?? 0;
   }
 }

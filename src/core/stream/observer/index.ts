@@ -11,9 +11,4 @@ export {
 export { LastNumbers, MESSAGE, type MessageWriter, REFUSAL, STATE } from "./message-log.ts";
 export { FLOAT_BYTES, type NumberLog } from "./number-log.ts";
 export type { Template, Templates } from "./templates.ts";
-export {
-  type NumberedRefusal,
-  NO_COUNTS,
-  type ProtocolCounts,
-  REFUSALS_LIMIT,
-} from "./protocol-counts.ts";
+export { type NumberedRefusal, NO_COUNTS, type ProtocolCounts, REFUSALS_LIMIT } from "./tally.ts";

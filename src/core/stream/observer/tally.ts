@@ -2,7 +2,6 @@
 import { type Instant, duration } from "../../base/index.ts";
 import type { ClusterNode } from "../cluster/index.ts";
 import type { Message, Refusal, RefusalReason } from "../protocol/index.ts";
-import { type NumberedRefusal, type ProtocolCounts, REFUSALS_LIMIT } from "./protocol-counts.ts";
 
 export interface Tally {
   /** `bytes`: the frame's length as sent. */
@@ -115,3 +114,39 @@ function createRate(): (total: number, now: Instant) => number {
     return rate;
   };
 }
+
+export interface NumberedRefusal extends Refusal {
+  readonly at: Instant;
+  /** 1 for the first refusal of the session. */
+  readonly number: number;
+}
+
+/** Counts for authors of exporters: how much arrived, of which type, and what was refused. */
+export interface ProtocolCounts {
+  readonly frames: number;
+  /** Length of all frames in bytes, as sent. */
+  readonly bytes: number;
+  readonly messages: Readonly<Record<Message["type"], number>>;
+  readonly refused: number;
+  readonly refusedBy: ReadonlyMap<RefusalReason, number>;
+  /** The newest refusals first; at most `REFUSALS_LIMIT`. */
+  readonly refusals: readonly NumberedRefusal[];
+  readonly connections: number;
+  /** Messages per second, over the last few seconds. */
+  readonly rate: number;
+  /** Nodes whose last state claims several roles. */
+  readonly contradictions: number;
+}
+
+export const REFUSALS_LIMIT = 50;
+export const NO_COUNTS: ProtocolCounts = {
+  frames: 0,
+  bytes: 0,
+  messages: { state: 0, nodechange: 0, event: 0 },
+  refused: 0,
+  refusedBy: new Map(),
+  refusals: [],
+  connections: 0,
+  rate: 0,
+  contradictions: 0,
+};

@@ -6,7 +6,7 @@
  * `{"members":["S1","S2","S3"]}`.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
-import { encode, finite, own, raftFacts, textOf } from "../protocol/index.ts";
+import { PRINTED_LINES, encode, finite, own, raftFacts, textOf } from "../protocol/index.ts";
 
 /** Most other output has none of these, and is not parsed. */
 const LOOKS_RIGHT = /\{.*"(?:node|from|members|type)"\s*:.*\}\s*$/;
@@ -112,3 +112,6 @@ function timeOf(json: JsonObject): { readonly ts?: number } {
   const ts = finite(own(json, "ts")) ?? (time === undefined ? Number.NaN : Date.parse(time));
   return Number.isFinite(ts) ? { ts } : {};
 }
+
+/** A `state` without nodes says nothing of the cluster. */
+export const ORIGIN_FRAME = encode({ type: "state", nodes: [], origin: { kind: PRINTED_LINES } });

@@ -1,6 +1,6 @@
 /** Decodes the frames of one source. Most exporters repeat a few texts, which are decoded once. */
 import { type DecodeResult, decode } from "./decode.ts";
-import { RecentTexts } from "./recent-texts.ts";
+import { type Instant, copyString } from "../../base/index.ts";
 
 export class FrameDecoder {
   readonly #known = new RecentTexts<readonly DecodeResult[]>();
@@ -16,5 +16,50 @@ export class FrameDecoder {
   /** Forgets the texts. */
   clear(): void {
     this.#known.clear();
+  }
+}
+
+/** One WebSocket text frame and when it arrived. A recording is a file of frames. */
+export interface Frame {
+  readonly at: Instant;
+  /** The text exactly as it came off the wire. */
+  readonly wire: string;
+}
+
+const TEXTS_LIMIT = 4_096;
+/** Longer texts hardly ever repeat. */
+const LENGTH_LIMIT = 1_024;
+
+/**
+ * Caches results for texts that repeat. Many recordings repeat a few texts again and again; if a
+ * recording doesn't, the cache turns itself off.
+ */
+export class RecentTexts<Known> {
+  /** Too few texts repeated. */
+  isDisabled = false;
+  readonly #known = new Map<string, Known>();
+  /** Cache hits since the cache was last emptied. */
+  #found = 0;
+
+  get(text: string): Known | undefined {
+    if (this.isDisabled || text.length > LENGTH_LIMIT) return undefined;
+    const cached = this.#known.get(text);
+    if (cached !== undefined) this.#found += 1;
+    return cached;
+  }
+
+  set(text: string, cached: Known): void {
+    if (this.isDisabled || text.length > LENGTH_LIMIT) return;
+    if (this.#known.size >= TEXTS_LIMIT) {
+      this.isDisabled = this.#found < TEXTS_LIMIT;
+      this.clear();
+    }
+    // A copy, because a slice would hold on to a whole part of the file.
+    if (!this.isDisabled) this.#known.set(copyString(text), cached);
+  }
+
+  clear(): void {
+    this.#known.clear();
+    this.#found = 0;
   }
 }

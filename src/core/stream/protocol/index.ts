@@ -1,5 +1,5 @@
 export { type ExplainedPlace, type Explanation, readExplanation } from "./explanation.ts";
-export type { Frame } from "./frame.ts";
+export { type Frame, FrameDecoder, RecentTexts } from "./frame-decoder.ts";
 export type {
   EventMessage,
   Message,
@@ -19,6 +19,4 @@ export { RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
 export { finite, own, textOf } from "./read-field.ts";
 export { type NodeState, type NodeRole, parseNodeState, roleText } from "./node-state.ts";
 export { KNOWN_KINDS, type KnownKind, isReply, requestKindOf } from "./kinds.ts";
-export { FrameDecoder } from "./frame-decoder.ts";
-export { RecentTexts } from "./recent-texts.ts";
 export { PRINTED_LINES, originTraits } from "./origin.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { RecentTexts } from "./recent-texts.ts";
+import { RecentTexts } from "./frame-decoder.ts";
 
 it("returns the cached result when a text repeats", () => {
   const known = new RecentTexts<number>();

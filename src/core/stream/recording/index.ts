@@ -1,9 +1,11 @@
 export {
   LINE,
   type LineKind,
+  RECORDING_LIMITS,
   type RecordingHeader,
   createLineWriter,
   headerLine,
+  keyframeOf,
 } from "./recording-line.ts";
 export {
   COMPLAINTS_LIMIT,
@@ -16,6 +18,4 @@ export {
   parseRecording,
   readRecording,
 } from "./recording.ts";
-export { RECORDING_LIMITS } from "./recording-limits.ts";
 export { type RecordingLine, readRecordingLine } from "./read-recording-line.ts";
-export { keyframeOf } from "./keyframe.ts";

@@ -3,6 +3,7 @@
  * that was cut off plays up to the cut. Format: docs/recording.md.
  */
 import type { Instant } from "../../base/index.ts";
+import { type Cluster, snapshotFrame } from "../cluster/index.ts";
 
 /** Files are written in this version; newer ones can't be read. */
 export const RECORDING_VERSION = 1;
@@ -52,3 +53,19 @@ export function createLineWriter(): (at: Instant, kind: LineKind, text: string) 
     return `[${interval},"${kind}",${JSON.stringify(text)}]\n`;
   };
 }
+
+/** Undefined if no node was described yet. */
+export function keyframeOf(cluster: Cluster): string | undefined {
+  const isEmpty = [...cluster.nodes.values()].every((node) => !node.isDescribed);
+  return isEmpty ? undefined : snapshotFrame(cluster);
+}
+
+/**
+ * The largest recording that is read and written, by the page and on the command line: more than a
+ * night of 200 messages a second. `marks`: markers and changes of the connection.
+ */
+export const RECORDING_LIMITS = {
+  bytes: 3_000_000_000,
+  frames: 10_000_000,
+  marks: 10_000,
+} as const;

@@ -2,8 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { CAPTURE } from "../../../../testing/core/index.ts";
-import { RECORDING_LIMITS } from "./recording-limits.ts";
-import { LINE, createLineWriter, headerLine } from "./recording-line.ts";
+import { LINE, RECORDING_LIMITS, createLineWriter, headerLine } from "./recording-line.ts";
 import { COMPLAINTS_LIMIT, type Recording, parseRecording, readRecording } from "./recording.ts";
 
 function read(text: string): Recording {

@@ -1,8 +1,12 @@
 /** Reads recordings (docs/recording.md). Unreadable lines are reported and skipped. */
 import { type Instant, type Result, fail, instant, ok, displayText } from "../../base/index.ts";
 import { type Frame, RecentTexts } from "../protocol/index.ts";
-import { LINE, RECORDING_VERSION, type RecordingHeader } from "./recording-line.ts";
-import { RECORDING_LIMITS } from "./recording-limits.ts";
+import {
+  LINE,
+  RECORDING_LIMITS,
+  RECORDING_VERSION,
+  type RecordingHeader,
+} from "./recording-line.ts";
 import { type RecordingLine, readRecordingLine } from "./read-recording-line.ts";
 
 /** A marker or a gap, between the frames. */

@@ -2,9 +2,11 @@ export { type TimelineColumns, OUTCOME, RECORD } from "./columns.ts";
 export {
   type ClusterSnapshot,
   type InitialMembers,
+  TimelineCursor,
+  type TimelineListener,
   initialMembers,
   instantOf,
-} from "./initial-members.ts";
+} from "./timeline-cursor.ts";
 export type { Interner } from "./interner.ts";
 export type { Note } from "./notes.ts";
 export {
@@ -17,4 +19,3 @@ export {
   createTimeline,
 } from "./timeline.ts";
 export { EDGE_LIMIT, type Edges, NO_EDGE, type TrafficCounts } from "./traffic.ts";
-export { TimelineCursor, type TimelineListener } from "./timeline-cursor.ts";

@@ -6,7 +6,7 @@ import {
   type RecordingPart,
   openInputs,
 } from "../../../../core/inputs/index.ts";
-import type { HistoryChoice } from "../../../logs/opened/index.ts";
+import type { HistoryChoice } from "../../../logs/opened/opened-logs.ts";
 import type { OpenedFile } from "../../../store/index.ts";
 import type { ResumePoint } from "../stored-recordings.ts";
 import { BatchWriter, type EntryBatch } from "./batch.ts";

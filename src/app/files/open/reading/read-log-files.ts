@@ -7,7 +7,7 @@ import {
   readLogs,
 } from "../../../../core/inputs/index.ts";
 import { type ReadLogs, historyOf, recordingText } from "../../../../core/logs/index.ts";
-import type { HistoryChoice, ReadHistory } from "../../../logs/opened/index.ts";
+import type { HistoryChoice, ReadHistory } from "../../../logs/opened/opened-logs.ts";
 import type { OpenedFile } from "../../../store/index.ts";
 
 /** A history that can be played. */

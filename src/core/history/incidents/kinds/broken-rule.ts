@@ -1,5 +1,10 @@
 /** A rule of Raft that the messages show broken, with those that prove it. */
-import { RAFT_PAPER, type RuleKind, type Violation, evidenceText } from "../../violations/index.ts";
+import {
+  RAFT_PAPER,
+  type RuleKind,
+  type Violation,
+  evidenceText,
+} from "../../violations/violation.ts";
 import type { IncidentBase, IncidentKind } from "../incident.ts";
 
 interface BrokenRuleIncident extends IncidentBase {

@@ -1,2 +1,0 @@
-export { type IncidentCard, cardAt, incidentCards } from "./incident-cards.ts";
-export { IncidentsTab } from "./IncidentsTab.tsx";
