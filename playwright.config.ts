@@ -35,7 +35,8 @@ if (withoutFirefox && process.env["TEST_WORKER_INDEX"] === undefined) {
 export default defineConfig({
   testDir: "e2e",
   projects: [
-    // What most changes can break, in a few minutes; `npm run test:more` runs the rest.
+    // What most changes can break, and the main path of each everyday feature.
+    // `npm run test:more` runs the rest.
     { name: "page", testIgnore: "**/more/**" },
     {
       name: "more",
@@ -53,9 +54,8 @@ export default defineConfig({
   // Tests wait more than they compute: two cores are enough for three at once.
   workers: 3,
   forbidOnly: true,
-  // On a machine that others use, too, a browser may stand still for seconds. What passes the second
-  // time is told as flaky, by name; what fails twice has failed.
-  retries: process.env["CI"] === undefined ? 0 : 1,
+  // A test that passes only at the second try has failed.
+  retries: 0,
   // For what never comes, on a machine several times slower than ours.
   timeout: 120_000,
   expect: { timeout: 40_000 },

@@ -1,12 +1,13 @@
 /** A simulated cluster with a leader, paused, as tests of the simulation use it. */
-import { type Locator, type Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";
 import type { Raftglass } from "./raftglass.ts";
-import { committedWrites, playButton } from "./find.ts";
+import { playhead, speedValue } from "./find.ts";
 import { timeText } from "../src/app/time/time.text.ts";
-import { actionsText, nodeActionText } from "../src/app/teach/simulation.text.ts";
 
-export const FASTER = 5;
+/** node-1 starts an election and wins it, a write is committed, and the run ends after 20 s. */
+const RUN =
+  "!2,('pace':'classroom'),!!500000,'time-out-now',1*,!6500000,'write',1,'x','2'**,20000000e";
 /** More than there is to be reached on any page of ours. */
 const STOPS = 80;
 export const SECTIONS = ["Act", "Logs", "Why", "Break a rule", "Run"] as const;
@@ -27,16 +28,16 @@ export const node = (page: Page): Locator => page.getByLabel("Node", { exact: tr
 /** node-1 leads, and the time stands still. */
 export async function withLeader(raftglass: Raftglass): Promise<void> {
   const { page, health } = raftglass;
-  await begin(raftglass);
-  await node(page).selectOption("node-1");
-  await page.getByRole("button", { name: nodeActionText["time-out"].label }).click();
-  for (let n = 0; n < FASTER; n += 1) await playButton(strip(page)).press(">");
+  await raftglass.visit(`#run=${RUN}`);
   await expect(health).toContainText("node-1 leads");
-  await page.getByRole("button", { name: actionsText.writeHere }).click();
-  await section(page, "Logs");
-  await expect(committedWrites(page)).toHaveCount(5);
-  await section(page, "Act");
-  await page.getByRole("button", { name: timeText.pauseSimulation }).click();
+  await node(page).selectOption("node-1");
+  await expect(playhead(strip(page))).toHaveText("00:20.000");
+}
+
+/** From 1× to 50×. */
+export async function speedUp({ page, graph }: Raftglass): Promise<void> {
+  for (let n = 0; n < 5; n += 1) await graph.press(">");
+  await expect(speedValue(strip(page))).toHaveText("50×");
 }
 
 /** Presses Tab until the element has the focus. */

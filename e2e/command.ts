@@ -13,11 +13,9 @@ export interface Ended {
   readonly code: number | null;
   /** Everything it printed on stdout. */
   readonly out: string;
-  readonly tookMs: number;
 }
 
 export class Command {
-  /** When the first line was on stdout. */
   readonly #child: ChildProcess;
   readonly #exited: Promise<unknown[]>;
   #out: string;
@@ -72,9 +70,8 @@ export class Command {
   }
 
   async stop(signal: NodeJS.Signals = "SIGINT"): Promise<Ended> {
-    const since = Date.now();
     if (this.#child.exitCode === null && this.#child.signalCode === null) this.#child.kill(signal);
     await this.#exited;
-    return { code: this.#child.exitCode, out: this.#out, tookMs: Date.now() - since };
+    return { code: this.#child.exitCode, out: this.#out };
   }
 }

@@ -10,8 +10,6 @@ export interface ExporterOptions {
   readonly port?: number;
   /** What each viewer hears first. */
   readonly greeting?: readonly string[];
-  /** As pfsd: whoever connects last has the stream, the others stay open and silent. */
-  readonly oneClient?: boolean;
 }
 
 export class Exporter {
@@ -26,13 +24,10 @@ export class Exporter {
   readonly #server: Server;
   readonly #sockets: WebSocketServer;
   readonly #connections = new Set<Socket>();
-  readonly #oneClient: boolean;
-  #last: WebSocket | undefined;
   #beating: NodeJS.Timeout | undefined;
 
-  private constructor({ greeting = [state(...FIVE)], oneClient = false }: ExporterOptions) {
+  private constructor({ greeting = [state(...FIVE)] }: ExporterOptions) {
     this.greeting = greeting;
-    this.#oneClient = oneClient;
     this.#server = createServer((_request, response) => response.writeHead(426).end());
     this.#sockets = new WebSocketServer({ server: this.#server });
     this.#server.on("connection", (socket) => {
@@ -45,7 +40,6 @@ export class Exporter {
     });
     this.#sockets.on("connection", (viewer) => {
       viewer.on("error", () => {});
-      this.#last = viewer;
       this.mostAtOnce = Math.max(this.mostAtOnce, this.viewers);
       for (const text of this.greeting) viewer.send(text);
     });
@@ -71,9 +65,7 @@ export class Exporter {
   }
 
   send(...texts: readonly (string | Buffer)[]): void {
-    const { clients } = this.#sockets;
-    const hearing = this.#oneClient && this.#last !== undefined ? [this.#last] : clients;
-    for (const viewer of hearing) for (const text of texts) viewer.send(text);
+    for (const viewer of this.#sockets.clients) for (const text of texts) viewer.send(text);
   }
 
   /** Speaks every so often from now on, until it is closed or `quiet` is called. */

@@ -7,7 +7,8 @@ import { type BrowserContext, test as base, expect } from "@playwright/test";
 import { Command } from "./command.ts";
 import { Exporter } from "./exporter.ts";
 import { Raftglass } from "./raftglass.ts";
-import { type Listening, SUB_FOLDER, staticServer } from "./servers.ts";
+import { type Listening, SUB_FOLDER, staticServer, muteServer } from "./servers.ts";
+import { PageClock, ownClock } from "./page-clock.ts";
 
 export { expect } from "@playwright/test";
 
@@ -18,6 +19,8 @@ interface Fixtures {
   readonly plain: Raftglass;
   /** Five nodes, of which the first leads; says nothing more by itself. */
   readonly exporter: Exporter;
+  /** Lets time pass in the page, or stops it. */
+  readonly clock: PageClock;
   /** The page writes times since the source began: they don't depend on when the test runs. */
   readonly sinceStart: boolean;
   /** What else Chromium itself writes in this test, on purpose. */
@@ -70,10 +73,13 @@ export async function wrongsOf(
 export const test = base.extend<Fixtures, WorkerFixtures>({
   server: [
     async ({}, provide) => {
-      // Port 9 discards: whoever forgets to name an exporter gets none.
-      const command = await Command.start("serve", "--port", "0", "--exporter", "127.0.0.1:9");
+      // Whoever forgets to name an exporter gets one that never answers.
+      const mute = await muteServer();
+      const address = `127.0.0.1:${mute.port}`;
+      const command = await Command.start("serve", "--port", "0", "--exporter", address);
       await provide(command);
       await command.stop();
+      await mute.close();
     },
     { scope: "worker" },
   ],
@@ -94,9 +100,13 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
         if (location.origin !== "null") localStorage.setItem("raftglass.clock", '"elapsed"');
       });
     }
+    await ownClock(context);
     const wrongs = await wrongsOf(context, expected);
     await provide(context);
     expect(wrongs, "nothing throws, nothing breaks the policy").toEqual([]);
+  },
+  clock: async ({ page }, provide) => {
+    await provide(new PageClock(page));
   },
   raftglass: async ({ page, server }, provide) => {
     await provide(new Raftglass(page, server.page));
@@ -106,6 +116,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   },
   another: async ({ browser, server }, provide) => {
     const context = await browser.newContext();
+    await ownClock(context);
     const wrongs = await wrongsOf(context);
     await provide(new Raftglass(await context.newPage(), server.page));
     expect(wrongs, "nothing throws, nothing breaks the policy").toEqual([]);

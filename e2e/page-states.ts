@@ -1,5 +1,5 @@
 /**
- * Clusters and states of the page, always the same: `on-top.spec.ts` asks what covers what in them,
+ * Clusters and states of the page, always the same: `on-top.ts` asks what covers what in them,
  * and `npm run screenshots` takes their pictures.
  */
 import { type Page } from "@playwright/test";
@@ -12,6 +12,8 @@ import { headerText } from "../src/app/header/header.text.ts";
 import { shareText } from "../src/app/share/export.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
 import { timeText } from "../src/app/time/time.text.ts";
+import { later } from "./page-clock.ts";
+import { withLeader } from "./classroom.ts";
 
 /** More than these only listen. */
 const MOST_VOTERS = 15;
@@ -119,6 +121,7 @@ async function paused(opened: OpenPage): Promise<void> {
 async function silent(opened: OpenPage): Promise<void> {
   await calm(opened);
   opened.exporter.quiet();
+  opened.exporter.send(later(7_000));
   await expect(opened.page.getByRole("banner")).toContainText(/no data|silent/i);
 }
 
@@ -128,11 +131,9 @@ async function recording({ page, raftglass }: OpenPage): Promise<void> {
   await raftglass.complete();
 }
 
-async function simulation({ page, raftglass }: OpenPage): Promise<void> {
-  await raftglass.open();
-  await page.getByRole("button", { name: startText.simulation.start }).click();
+async function simulation({ raftglass }: OpenPage): Promise<void> {
+  await withLeader(raftglass);
   await raftglass.complete();
-  await expect(page.getByRole("banner")).toContainText("leads");
 }
 
 async function sharing(opened: OpenPage): Promise<void> {

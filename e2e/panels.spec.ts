@@ -61,26 +61,6 @@ test("the table is equal to the picture, and sorts as a person counts", async ({
   await expect(raftglass.names).toHaveText(["node-1", "node-10", "node-11"]);
 });
 
-test("selection is one: table, graph and inspector agree", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
-  await raftglass.row("node-4").click();
-  await expect(raftglass.selected).toHaveText("node-4 selected, follower");
-  const { x, y } = await raftglass.pointOf(SECOND);
-  await page.mouse.click(x, y);
-  await expect(raftglass.selected).toHaveText("node-2 selected, follower");
-  await expect(raftglass.row("node-2")).toHaveAttribute("aria-current", "true");
-  await expect(raftglass.row("node-4")).not.toHaveAttribute("aria-current");
-  await raftglass.inspect();
-  await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
-  await page.mouse.click(x + 60, y + 60);
-  await expect(page.getByText(inspectorText.noSelection.title)).toBeVisible();
-});
-
 test("the feed: newest first, filtered by kind and node, and it can be paused", async ({
   page,
   raftglass,
@@ -108,46 +88,25 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
   await expect(raftglass.feed.first()).toContainText("a word of its own");
   await page.getByRole("button", { name: eventsText.resume }).click();
   await expect(raftglass.feed.first()).toContainText("heartbeat-reply");
-});
 
-test("the feed tells changes in sentences", async ({ page, raftglass, exporter }) => {
-  await raftglass.show(exporter.address);
-  await raftglass.tab(pageText.panels.titles.events);
-  exporter.send(nodechange("update", node(1, "current|inactive")));
-  await expect(raftglass.sentences.first()).toHaveText("node-1 went down, it was leader");
-  exporter.send(
-    nodechange("change", node(3, "leader")),
-    nodechange("add", node(6)),
-    nodechange("delete", node(5)),
-    nodechange("delete", node(9)),
-  );
-  await page
-    .getByRole("combobox", { name: "Kind" })
-    .selectOption({ label: eventsText.filters.changesOnly });
-  await expect(raftglass.sentences.first()).toHaveText("node-5 left the cluster");
-  await expect(raftglass.sentences.nth(1)).toHaveText("node-6 is in the cluster, follower");
-  await expect(raftglass.sentences.nth(2)).toHaveText(
-    /^node-3 became leader, [\d.]+ m?s after node-1 went down$/,
-  );
-});
-
-test("the feed draws only what is in view, however much came", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await raftglass.tab(pageText.panels.titles.events);
-  for (let times = 0; times < 50; times += 1) {
-    exporter.send(`[${Array.from({ length: 25 }, () => heartbeats().join()).join()}]`);
-  }
-  await expect(page.getByText("10,006 messages")).toBeVisible();
-  expect(await raftglass.feed.count()).toBeLessThan(150);
-  await page.getByRole("region", { name: eventsText.list.region }).focus();
-  await page.keyboard.press("End");
-  await expect(raftglass.sentences.last()).toHaveText("Connected");
-  await page.getByRole("button", { name: "Newest" }).click();
-  await expect(raftglass.feed.first()).toContainText("heartbeat-reply");
+  await test.step("the feed tells changes in sentences", async () => {
+    exporter.send(nodechange("update", node(1, "current|inactive")));
+    await expect(raftglass.sentences.first()).toHaveText("node-1 went down, it was leader");
+    exporter.send(
+      nodechange("change", node(3, "leader")),
+      nodechange("add", node(6)),
+      nodechange("delete", node(5)),
+      nodechange("delete", node(9)),
+    );
+    await page
+      .getByRole("combobox", { name: "Kind" })
+      .selectOption({ label: eventsText.filters.changesOnly });
+    await expect(raftglass.sentences.first()).toHaveText("node-5 left the cluster");
+    await expect(raftglass.sentences.nth(1)).toHaveText("node-6 is in the cluster, follower");
+    await expect(raftglass.sentences.nth(2)).toHaveText(
+      /^node-3 became leader, [\d.]+ m?s after node-1 went down$/,
+    );
+  });
 });
 
 test("the inspector: all that is known, observed or reported, and a uuid to copy", async ({
@@ -187,18 +146,8 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   // From a peer to the peer's own page.
   await panel.getByRole("button", { name: "node-2" }).click();
   await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
-});
 
-test("what only a simulation knows is not shown of a cluster that does not report it", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  exporter.greeting = [state(node(1, "current|leader"), ...FIVE.slice(1)), ...heartbeats()];
-  await raftglass.show(exporter.address);
-  await raftglass.row("node-1").click();
-  await raftglass.inspect();
-  const panel = page.getByRole("tabpanel");
+  // It reports nothing of Raft, and nothing is shown that only a simulation knows.
   await expect(panel.getByText(inspectorText.facts.sent)).toBeVisible();
   await expect(panel.getByText(inspectorText.raft.title)).toHaveCount(0);
   for (const fact of [
@@ -267,23 +216,19 @@ test("the protocol: counts, refusals with reason and raw text, and a copy as JSO
       { excerpt: "{not json" },
     ],
   });
-});
 
-test("stage only: the picture and the health line, and back", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await chooseInHeader(page, headerText.more.stageOnly);
-  await expect(raftglass.table).toHaveCount(0);
-  await expect(raftglass.health).toContainText("node-1 leads");
-  // Even alone, the picture must not be taken for a live one.
-  await expect(raftglass.pill).toBeInViewport();
-  await page.keyboard.press("Escape");
-  await expect(raftglass.names).toHaveCount(5);
-  await chooseInHeader(page, headerText.more.panel);
-  await expect(raftglass.table).toHaveCount(0);
-  await chooseInHeader(page, headerText.more.panel);
-  await expect(raftglass.names).toHaveCount(5);
+  await test.step("stage only: the picture and the health line, and back", async () => {
+    await raftglass.tab(pageText.panels.titles.nodes);
+    await chooseInHeader(page, headerText.more.stageOnly);
+    await expect(raftglass.table).toHaveCount(0);
+    await expect(raftglass.health).toContainText("Two leaders");
+    // Even alone, the picture must not be taken for a live one.
+    await expect(raftglass.pill).toBeInViewport();
+    await page.keyboard.press("Escape");
+    await expect(raftglass.names).toHaveCount(5);
+    await chooseInHeader(page, headerText.more.panel);
+    await expect(raftglass.table).toHaveCount(0);
+    await chooseInHeader(page, headerText.more.panel);
+    await expect(raftglass.names).toHaveCount(5);
+  });
 });

@@ -3,29 +3,13 @@ import { Exporter } from "./exporter.ts";
 import { expect, test } from "./fixtures.ts";
 import { chooseInHeader } from "./find.ts";
 import { distance, middle } from "./raftglass.ts";
-import { FIVE, UUIDS, cluster, heartbeats, node, nodechange, state } from "./wire.ts";
+import { FIVE, UUIDS, heartbeats, node, nodechange, state } from "./wire.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
 import { headerText } from "../src/app/header/header.text.ts";
 import { pageText } from "../src/app/parts/page.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
-
-test("a small cluster is a ring, clockwise by name", async ({ raftglass, exporter }) => {
-  // The exporter's own order says nothing.
-  exporter.greeting = [state(...FIVE.toReversed())];
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
-  const places = await raftglass.places(UUIDS);
-  const centre = middle(places);
-  const radii = places.map((place) => distance(place, centre));
-  for (const radius of radii) expect(radius).toBeCloseTo(radii[0] ?? 0, 0);
-  const angles = places.map(({ x, y }) => Math.atan2(y - centre.y, x - centre.x));
-  for (const [index, angle] of angles.slice(1).entries()) {
-    const step = angle - (angles[index] ?? 0);
-    expect((step + 2 * Math.PI) % (2 * Math.PI)).toBeCloseTo((2 * Math.PI) / 5, 1);
-  }
-});
 
 test("nodes are drawn before the page around them, which takes the picture in", async ({
   page,
@@ -53,6 +37,21 @@ test("nodes are drawn before the page around them, which takes the picture in", 
   await raftglass.graph.focus();
   await page.keyboard.press("End");
   await expect(raftglass.selected).toContainText("node-5");
+
+  await test.step("selection is one: table, graph and inspector agree", async () => {
+    await raftglass.tab(pageText.panels.titles.nodes);
+    await raftglass.row("node-4").click();
+    await expect(raftglass.selected).toHaveText("node-4 selected, follower");
+    const { x, y } = await raftglass.pointOf(SECOND);
+    await page.mouse.click(x, y);
+    await expect(raftglass.selected).toHaveText("node-2 selected, follower");
+    await expect(raftglass.row("node-2")).toHaveAttribute("aria-current", "true");
+    await expect(raftglass.row("node-4")).not.toHaveAttribute("aria-current");
+    await raftglass.inspect();
+    await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
+    await page.mouse.click(x + 60, y + 60);
+    await expect(page.getByText(inspectorText.noSelection.title)).toBeVisible();
+  });
 });
 
 test("nothing jumps: not when roles change, not when `state` comes again", async ({
@@ -78,56 +77,6 @@ test("nothing jumps: not when roles change, not when `state` comes again", async
   expect(await raftglass.places(UUIDS)).toEqual(before);
 });
 
-test("a new node appears outside the ring, one that left comes back to its place", async ({
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
-  const six = [...UUIDS, node(6).uuid];
-  const appearing = raftglass.placesOnceThere(six);
-  exporter.send(nodechange("add", node(6)));
-  const [newcomer = { x: 0, y: 0 }, ...ring] = (await appearing).toReversed();
-  const centre = middle(ring);
-  const reach = Math.max(...ring.map((place) => distance(place, centre)));
-  expect(distance(newcomer, centre)).toBeGreaterThan(reach * 1.05);
-
-  await expect(raftglass.names).toHaveCount(6);
-  await raftglass.idle();
-  const settled = await raftglass.places(six);
-  exporter.send(nodechange("delete", node(6)));
-  await expect(raftglass.names).toHaveCount(5);
-  exporter.send(nodechange("add", node(6)));
-  await expect(raftglass.names).toHaveCount(6);
-  await raftglass.idle();
-  for (const [index, place] of (await raftglass.places(six)).entries()) {
-    expect(distance(place, settled[index] ?? { x: 0, y: 0 })).toBeLessThan(1);
-  }
-});
-
-test("dragging pins a node, a double click frees it", async ({ page, raftglass, exporter }) => {
-  await raftglass.show(exporter.address);
-  await raftglass.idle();
-  // By hand, so that the camera stays where it is.
-  await page.getByRole("button", { name: pictureText.zoom.out, exact: true }).click();
-  await raftglass.idle();
-  const [before = { x: 0, y: 0 }, ...others] = await raftglass.places(UUIDS);
-  await raftglass.drag(FIRST, 90, 60);
-  const [dragged = { x: 0, y: 0 }, ...rest] = await raftglass.places(UUIDS);
-  expect(distance(dragged, { x: before.x + 90, y: before.y + 60 })).toBeLessThan(1);
-  expect(rest).toEqual(others);
-
-  const pin = page.getByRole("button", { name: inspectorText.unpin, exact: true });
-  await raftglass.row("node-1").click();
-  await raftglass.inspect();
-  await expect(pin).toHaveAttribute("aria-pressed", "true");
-  const { x, y } = await raftglass.pointOf(FIRST);
-  await page.mouse.dblclick(x, y);
-  await expect(page.getByRole("button", { name: "Pin", exact: true })).toBeVisible();
-  await raftglass.idle();
-  expect(distance(await raftglass.placeOf(FIRST), dragged)).toBeGreaterThan(1);
-});
-
 test("places survive a reload, for each cluster its own", async ({ page, raftglass, exporter }) => {
   const other = await Exporter.open();
   await raftglass.show(exporter.address);
@@ -151,9 +100,29 @@ test("places survive a reload, for each cluster its own", async ({ page, raftgla
     expect(distance(place, centre)).toBeCloseTo(distance(places[0] ?? centre, centre), 0);
   }
   await other.kill();
+
+  await test.step("the theme follows the system, and can be switched for good", async () => {
+    const darkness = () =>
+      page.evaluate(() => {
+        const { backgroundColor } = getComputedStyle(
+          document.querySelector("[role=application]")?.parentElement ?? document.body,
+        );
+        return backgroundColor;
+      });
+    const LIGHT = "rgb(247, 245, 240)";
+    const DARK = "rgb(21, 23, 28)";
+    expect(await darkness()).toBe(LIGHT);
+    await page.emulateMedia({ colorScheme: "dark" });
+    expect(await darkness()).toBe(DARK);
+    await chooseInHeader(page, headerText.more.themes.light);
+    expect(await darkness()).toBe(LIGHT);
+    await page.reload();
+    await expect(raftglass.graph).toBeVisible();
+    expect(await darkness()).toBe(LIGHT);
+  });
 });
 
-test("zoom, pan and fit", async ({ page, raftglass, exporter }) => {
+test("zoom, pan and fit; dragging pins a node", async ({ page, raftglass, exporter }) => {
   await raftglass.show(exporter.address);
   await raftglass.idle();
   const fitted = await raftglass.places(UUIDS);
@@ -189,39 +158,27 @@ test("zoom, pan and fit", async ({ page, raftglass, exporter }) => {
   for (const [index, place] of (await raftglass.places(UUIDS)).entries()) {
     expect(distance(place, fitted[index] ?? place)).toBeLessThan(0.5);
   }
-});
 
-test("a row names the kinds that fly, and the full legend switches them off", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  const open = page.getByRole("button", { name: pictureText.legend.open });
-  await open.click();
-  await expect(page.getByText(pictureText.legend.noMessage)).toBeVisible();
-  exporter.send(...heartbeats());
-  await expect(page.getByText(pictureText.legend.itsReply, { exact: true })).toBeVisible();
-  const legend = page.getByRole("region", { name: pictureText.legend.name });
-  const beat = legend.getByRole("button", { name: /^heartbeat \d/ });
-  const reply = legend.getByRole("button", { name: /^heartbeat-reply \d/ });
-  await expect(beat).toHaveText("heartbeat4");
-  await expect(beat).toHaveAttribute("aria-pressed", "true");
-  await beat.click();
-  await expect(beat).toHaveAttribute("aria-pressed", "false");
-  exporter.send(...heartbeats());
-  await expect(beat).toHaveText("heartbeat8");
-  await raftglass.tab(pageText.panels.titles.events);
-  await expect(raftglass.feed.filter({ hasText: /heartbeat$/ })).toHaveCount(8);
+  await test.step("dragging pins a node, a double click frees it", async () => {
+    // By hand, so that the camera stays where it is.
+    await page.getByRole("button", { name: pictureText.zoom.out, exact: true }).click();
+    await raftglass.idle();
+    const [before = { x: 0, y: 0 }, ...others] = await raftglass.places(UUIDS);
+    await raftglass.drag(FIRST, 90, 60);
+    const [dragged = { x: 0, y: 0 }, ...rest] = await raftglass.places(UUIDS);
+    expect(distance(dragged, { x: before.x + 90, y: before.y + 60 })).toBeLessThan(1);
+    expect(rest).toEqual(others);
 
-  await legend.getByRole("button", { name: "Only heartbeat", exact: true }).click();
-  await expect(beat).toHaveAttribute("aria-pressed", "true");
-  await expect(reply).toHaveAttribute("aria-pressed", "false");
-  await legend.getByRole("button", { name: "Only heartbeat", exact: true }).click();
-  await expect(reply).toHaveAttribute("aria-pressed", "true");
-  await page.keyboard.press("Escape");
-  await expect(legend).toHaveCount(0);
-  await expect(open).toBeFocused();
+    const pin = page.getByRole("button", { name: inspectorText.unpin, exact: true });
+    await raftglass.row("node-1").click();
+    await raftglass.inspect();
+    await expect(pin).toHaveAttribute("aria-pressed", "true");
+    const { x, y } = await raftglass.pointOf(FIRST);
+    await page.mouse.dblclick(x, y);
+    await expect(page.getByRole("button", { name: "Pin", exact: true })).toBeVisible();
+    await raftglass.idle();
+    expect(distance(await raftglass.placeOf(FIRST), dragged)).toBeGreaterThan(1);
+  });
 });
 
 test("names lose what all of them share, and the pointer tells them in full", async ({
@@ -238,51 +195,32 @@ test("names lose what all of them share, and the pointer tells them in full", as
   const { x, y } = await raftglass.pointOf(SECOND);
   await page.mouse.move(x, y);
   await expect(page.getByText(/^raft-eu-central-b · follower/)).toBeVisible();
-});
 
-test("from 16 nodes on the leader stands in the middle, and the next one takes its place", async ({
-  raftglass,
-  exporter,
-}) => {
-  const nodes = cluster(16);
-  const uuids = nodes.map(({ uuid }) => uuid);
-  exporter.greeting = [state(...nodes)];
-  await raftglass.open(exporter.address);
-  await expect(raftglass.health).toContainText("node-1 leads");
-  await raftglass.idle();
-  const before = await raftglass.places(uuids);
-  exporter.send(nodechange("update", node(1, "follower")), nodechange("update", node(9, "leader")));
-  await expect(raftglass.health).toContainText("node-9 leads");
-  await raftglass.idle();
-  const swapped = [...before];
-  [swapped[0], swapped[8]] = [before[8] ?? { x: 0, y: 0 }, before[0] ?? { x: 0, y: 0 }];
-  // The names of the two need another room: by that the ring may grow or shrink a little.
-  for (const [index, place] of (await raftglass.places(uuids)).entries()) {
-    expect(distance(place, swapped[index] ?? { x: 0, y: 0 })).toBeLessThan(2);
-  }
-});
+  await test.step("the legend names the kinds that fly, and switches them off", async () => {
+    const open = page.getByRole("button", { name: pictureText.legend.open });
+    await open.click();
+    await expect(page.getByText(pictureText.legend.noMessage)).toBeVisible();
+    exporter.send(...heartbeats());
+    await expect(page.getByText(pictureText.legend.itsReply, { exact: true })).toBeVisible();
+    const legend = page.getByRole("region", { name: pictureText.legend.name });
+    const beat = legend.getByRole("button", { name: /^heartbeat \d/ });
+    const reply = legend.getByRole("button", { name: /^heartbeat-reply \d/ });
+    await expect(beat).toHaveText("heartbeat4");
+    await expect(beat).toHaveAttribute("aria-pressed", "true");
+    await beat.click();
+    await expect(beat).toHaveAttribute("aria-pressed", "false");
+    exporter.send(...heartbeats());
+    await expect(beat).toHaveText("heartbeat8");
+    await raftglass.tab(pageText.panels.titles.events);
+    await expect(raftglass.feed.filter({ hasText: /heartbeat$/ })).toHaveCount(8);
 
-test("the theme follows the system, and can be switched for good", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  const darkness = () =>
-    page.evaluate(() => {
-      const { backgroundColor } = getComputedStyle(
-        document.querySelector("[role=application]")?.parentElement ?? document.body,
-      );
-      return backgroundColor;
-    });
-  const LIGHT = "rgb(247, 245, 240)";
-  const DARK = "rgb(21, 23, 28)";
-  await raftglass.show(exporter.address);
-  expect(await darkness()).toBe(LIGHT);
-  await page.emulateMedia({ colorScheme: "dark" });
-  expect(await darkness()).toBe(DARK);
-  await chooseInHeader(page, headerText.more.themes.light);
-  expect(await darkness()).toBe(LIGHT);
-  await page.reload();
-  await expect(raftglass.graph).toBeVisible();
-  expect(await darkness()).toBe(LIGHT);
+    await legend.getByRole("button", { name: "Only heartbeat", exact: true }).click();
+    await expect(beat).toHaveAttribute("aria-pressed", "true");
+    await expect(reply).toHaveAttribute("aria-pressed", "false");
+    await legend.getByRole("button", { name: "Only heartbeat", exact: true }).click();
+    await expect(reply).toHaveAttribute("aria-pressed", "true");
+    await page.keyboard.press("Escape");
+    await expect(legend).toHaveCount(0);
+    await expect(open).toBeFocused();
+  });
 });

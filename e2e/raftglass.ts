@@ -93,6 +93,11 @@ export class Raftglass {
     await this.page.goto(`${this.#server}${query}`);
   }
 
+  /** Opens a link: `rest` is what follows the page's own address. */
+  async visit(rest: string): Promise<void> {
+    await this.page.goto(`${this.#server}${rest}`);
+  }
+
   /** Opens the page with the table of nodes, and waits until it shows so many. */
   async show(exporter: string, nodes = 5): Promise<void> {
     await this.open(exporter);

@@ -3,6 +3,9 @@ import { type Locator, type Page, expect } from "@playwright/test";
 import { FIVE, UUIDS, event, nodechange, state } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
 import { sideBySideText } from "../src/app/compare/side-by-side.text.ts";
+import type { ClockControls } from "./page-clock.ts";
+
+declare const window: { testClock: ClockControls };
 
 const NOON = 1_764_072_000_000;
 
@@ -29,13 +32,10 @@ function written(name: string, start: number | undefined, wires: Wires): Written
 const [first = "", second = "", third = ""] = UUIDS;
 
 /** Heartbeats of the first, ten a second; after `ms` the leader is another one. */
-function changed(ms: number, leader: string, length = 100): Wires {
-  const beats = Array.from({ length }, (_, n): readonly [number, string][] => {
+function changed(ms: number, leader: string): Wires {
+  const beats = Array.from({ length: 100 }, (_, n): readonly [number, string][] => {
     const at = (n + 1) * 100;
-    const beat = [
-      at === 100 ? 100 : 100,
-      event(first, UUIDS[1 + (n % 4)] ?? "", "heartbeat"),
-    ] as const;
+    const beat = [100, event(first, UUIDS[1 + (n % 4)] ?? "", "heartbeat")] as const;
     if (at !== ms) return [[...beat]];
     return [
       [...beat],
@@ -64,7 +64,6 @@ export const A = written("a.ndjson", NOON, changed(4_000, second));
 export const B = written("b.ndjson", NOON + 2_000, changed(6_000, third));
 /** As B, and node-4 is away from 5 s to 7.5 s of it. */
 export const AWAY = written("away.ndjson", NOON + 2_000, away(changed(6_000, third)));
-export const LATER = written("later.ndjson", NOON + 3_600_000, changed(4_000, third));
 
 /** A recording with markers, at instants after its beginning. */
 export function marked({ name, buffer }: Written, marks: readonly (readonly [number, string])[]) {
@@ -86,8 +85,6 @@ export function marked({ name, buffer }: Written, marks: readonly (readonly [num
   });
   return { ...A, name, buffer: Buffer.from(`${[header, ...all].join("\n")}\n`) };
 }
-
-export const LONG = written("long.ndjson", NOON, changed(4_000, second, 1_000));
 
 export const dialogOf = (page: Page): Locator =>
   page.getByRole("dialog", { name: "Two recordings side by side" });
@@ -121,24 +118,6 @@ export const end = (page: Page): Locator => dialogOf(page).getByText("00:12.000"
 
 export const timeOf = (page: Page, letter: "A" | "B"): Locator =>
   page.getByRole("status", { name: `Time of ${letter}`, exact: true });
-
-/** How far the two clocks are apart at most, in so many frames, in ms; and how far they went. */
-export function clocksApart(page: Page, frames: number): Promise<{ most: number; moved: number }> {
-  return page.evaluate(async (count) => {
-    const read = (letter: string): number => {
-      const text = document.querySelector(`output[aria-label="Time of ${letter}"]`)?.textContent;
-      const [minutes = NaN, seconds = NaN] = (text ?? "").split(":").map(Number);
-      return minutes * 60_000 + seconds * 1_000;
-    };
-    const from = read("A");
-    let most = 0;
-    for (let frame = 0; frame < count; frame += 1) {
-      await new Promise(requestAnimationFrame);
-      most = Math.max(most, Math.abs(read("A") - read("B")));
-    }
-    return { most, moved: read("A") - from };
-  }, frames);
-}
 
 /** Whether what is painted differs, once nothing moves any more. */
 export function picturesDiffer(page: Page): Promise<boolean> {
@@ -178,18 +157,16 @@ export interface Half {
   readonly leads: string;
   /** What can be read of each node: its name and what it is. */
   readonly nodes: readonly string[];
-  /** It has not begun, or is over: what it says then is as it began, or ended. */
-  readonly isAway: boolean;
 }
 
-/** Both halves in each of so many frames; where it `plays`, from the first on. */
+/** Both halves in each of so many frames; `stepMs` pass before each. */
 export function halves(
   page: Page,
   frames: number,
-  plays = false,
+  stepMs = 0,
 ): Promise<readonly (readonly [Half, Half])[]> {
   return page.evaluate(
-    async ([count, isToPlay]) => {
+    async ([count, step]) => {
       const half = (letter: string): Half => {
         const pane = document.querySelector(`[aria-label="Recording ${letter}"]`);
         const clock = pane?.querySelector("output")?.textContent ?? "";
@@ -201,19 +178,17 @@ export function halves(
           at: Math.round(minutes * 60_000 + seconds * 1_000),
           leads: texts[0]?.trim() ?? "",
           nodes: [...(pane?.querySelectorAll("li") ?? [])].map(({ textContent }) => textContent),
-          isAway: texts.some((text) => /^(Not |Begins in |Ended )/.test(text)),
         };
       };
-      const play = document.querySelector<HTMLElement>("dialog[open] button[aria-label=Play]");
-      if (isToPlay) play?.click();
       const seen: (readonly [Half, Half])[] = [];
       for (let frame = 0; frame < count; frame += 1) {
+        window.testClock.pass(step);
         await new Promise(requestAnimationFrame);
         seen.push([half("A"), half("B")]);
       }
       return seen;
     },
-    [frames, plays] as const,
+    [frames, stepMs] as const,
   );
 }
 

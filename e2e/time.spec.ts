@@ -1,8 +1,9 @@
 /** Looking at an earlier instant, and returning to the present. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
-import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "./wire.ts";
+import { UUIDS, event, heartbeats, node, nodechange } from "./wire.ts";
 import { playhead, speedValue } from "./find.ts";
+import { later } from "./page-clock.ts";
 import { incidentsText } from "../src/app/incidents/incidents.text.ts";
 import { timeText } from "../src/app/time/time.text.ts";
 import { pageText } from "../src/app/parts/page.text.ts";
@@ -12,9 +13,6 @@ const [FIRST = "", SECOND = ""] = UUIDS;
 const button = (name: string) => ({ name, exact: true }) as const;
 
 test.use({ sinceStart: true });
-
-/** Neither paused nor a replay; on a slow machine the exporter has been quiet for long. */
-const AT_PRESENT = /^(live|quiet|silent)$/;
 
 async function chooseSpeed(page: Page, speed: number): Promise<void> {
   await page.getByRole("button", { name: /^Speed / }).click();
@@ -27,9 +25,12 @@ test("pause, go back by changes, and be live again; a speed never leaks into liv
   page,
   raftglass,
   exporter,
+  clock,
 }) => {
   await raftglass.show(exporter.address);
-  await expect(raftglass.badge).toHaveText(AT_PRESENT);
+  await expect(raftglass.badge).toHaveText("live");
+  await raftglass.complete();
+  await raftglass.idle();
   const places = await raftglass.places(UUIDS);
   exporter.send(nodechange("update", node(1, "inactive")));
   await expect(raftglass.health).toContainText(incidentsText.figures.leaderless);
@@ -38,7 +39,7 @@ test("pause, go back by changes, and be live again; a speed never leaks into liv
 
   await page.getByRole("button", button("Pause")).click();
   await expect(raftglass.badge).toContainText("paused");
-  exporter.send(...heartbeats());
+  exporter.send(later(1_000), ...heartbeats());
   await expect(page.getByText(/^\d+ s behind$/)).toHaveAttribute("title", "8 new messages");
   await page.getByRole("button", button(timeText.previousChange)).click();
   await page.getByRole("button", button(timeText.previousChange)).click();
@@ -46,13 +47,16 @@ test("pause, go back by changes, and be live again; a speed never leaks into liv
   await page.getByRole("button", button(timeText.previousChange)).click();
   await expect(raftglass.health).toContainText("node-1 leads");
   expect(await raftglass.places(UUIDS)).toEqual(places);
+  // The replay must not reach the present by itself.
+  await clock.stop();
   await chooseSpeed(page, 0.5);
   await expect(raftglass.badge).toContainText("replay");
 
   await page.getByRole("button", button(timeText.goLive)).click();
-  await expect(raftglass.badge).toHaveText(AT_PRESENT);
+  await expect(raftglass.badge).toHaveText("live");
   await expect(raftglass.health).toContainText("node-2 leads");
   await expect(speedValue(page)).toHaveText("1×");
+  await clock.pass(1_000);
   await raftglass.idle();
   expect(await raftglass.places(UUIDS)).toEqual(places);
 });
@@ -85,6 +89,7 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
   page,
   raftglass,
   exporter,
+  clock,
 }) => {
   await raftglass.show(exporter.address);
   exporter.send(nodechange("update", node(1, "inactive")));
@@ -92,7 +97,7 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
   // The keys come with the strip.
   await expect(playhead(page)).toBeVisible();
   await page.locator("body").press(" ");
-  await expect(raftglass.badge).toHaveText(AT_PRESENT);
+  await expect(raftglass.badge).toHaveText("live");
 
   const graph = page.locator("#graph");
   await graph.press(" ");
@@ -103,6 +108,7 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
   await expect(raftglass.health).toContainText("node-1 leads");
   await graph.press("]");
   await expect(raftglass.health).toContainText(incidentsText.figures.leaderless);
+  await clock.stop();
   await graph.press("<");
   await graph.press("<");
   await expect(speedValue(page)).toHaveText("0.2×");
@@ -112,10 +118,19 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
   await expect(playhead(page)).toHaveText("00:00.000");
   await pause.press("r");
   await pause.press("End");
-  await expect(raftglass.badge).toHaveText(AT_PRESENT);
+  await expect(raftglass.badge).toHaveText("live");
+
+  await test.step("who goes live by keyboard can pause again at once", async () => {
+    await page.getByRole("button", button("Pause")).press("Space");
+    await expect(raftglass.badge).toContainText("paused");
+    await page.getByRole("button", button("Go live")).press("Enter");
+    await expect(raftglass.badge).toHaveText("live");
+    await page.keyboard.press("Space");
+    await expect(raftglass.badge).toContainText("paused");
+  });
 });
 
-test("each key of the strip goes where help says", async ({ page, plain }) => {
+test("each key of the strip goes where help says", async ({ page, plain, clock }) => {
   await plain.open();
   await page.getByRole("button", button(startText.recording.sample)).click();
   await plain.tab(pageText.panels.titles.nodes);
@@ -127,6 +142,7 @@ test("each key of the strip goes where help says", async ({ page, plain }) => {
     await expect(now).toHaveText(text);
   };
   await page.getByRole("button", button("Pause")).click();
+  await clock.stop();
   // Its end is known once all of it is read.
   await expect(() => goesTo("5", "00:37.170")).toPass();
   await goesTo("9", "01:06.906");
@@ -173,89 +189,18 @@ test("each key of the strip goes where help says", async ({ page, plain }) => {
   await play.press("l");
   await expect(loop).toHaveAttribute("aria-pressed", "false");
   await goesTo("End", "01:14.340");
-});
 
-test("slow motion goes down to a thousandth of the time", async ({ page, plain }) => {
-  await plain.open();
-  await page.getByRole("button", button(startText.recording.sample)).click();
-  await plain.tab(pageText.panels.titles.nodes);
-  await expect(plain.names).toHaveCount(5);
-  await page.getByRole("button", button("Pause")).click();
-  const play = page.getByRole("button", { name: /^(Pause|Play)$/ });
-  await play.press("0");
-  const speed = speedValue(page);
-  await expect(async () => {
+  await test.step("slow motion goes down to a thousandth of the time", async () => {
+    await play.press("0");
+    await expect(async () => {
+      await play.press("<");
+      await expect(speed).toHaveText("0.001×", { timeout: 50 });
+    }).toPass({ intervals: [50] });
     await play.press("<");
-    await expect(speed).toHaveText("0.001×", { timeout: 50 });
-  }).toPass({ intervals: [50] });
-  await play.press("<");
-  await expect(speed).toHaveText("0.001×");
-  // A speed that is chosen plays at once.
-  await expect(play).toHaveAccessibleName("Pause");
-  const now = playhead(page);
-  const shownSeconds = async (): Promise<number> =>
-    Number((await now.innerText()).replace("00:", ""));
-  const [from, began] = [await shownSeconds(), Date.now()];
-  await expect.poll(shownSeconds).toBeGreaterThan(from + 0.0015);
-  const [to, passed] = [await shownSeconds(), (Date.now() - began) / 1_000];
-  expect(passed / (to - from)).toBeGreaterThan(400);
-});
-
-test("who goes live by keyboard can pause again at once", async ({ page, raftglass, exporter }) => {
-  await raftglass.show(exporter.address);
-  exporter.beat();
-  await page.getByRole("button", button("Pause")).press("Space");
-  await expect(raftglass.badge).toContainText("paused");
-  await page.getByRole("button", button("Go live")).press("Enter");
-  await expect(raftglass.badge).toHaveText(AT_PRESENT);
-  await page.keyboard.press("Space");
-  await expect(raftglass.badge).toContainText("paused");
-});
-
-test("a stretch without a connection is greyed in the past too", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  exporter.dismiss(1001, "");
-  await expect(raftglass.badge).not.toContainText("live");
-  await expect(raftglass.health).toContainText("Last known");
-  await expect(raftglass.badge).toContainText("live", { timeout: 15_000 });
-  exporter.send(state(...FIVE));
-  await expect(raftglass.health).not.toContainText("Last known");
-  await page.getByRole("button", button("Pause")).click();
-  await raftglass.tab(pageText.panels.titles.events);
-  const back = page.getByRole("button", button(timeText.previousChange));
-  await back.click();
-  await expect(raftglass.sentences.first()).toContainText("Connected");
-  await back.click();
-  await expect(raftglass.sentences.first()).toContainText("Connection lost");
-  await expect(raftglass.health).toContainText("Last known");
-  await expect(raftglass.badge).toContainText("paused");
-});
-
-test("a stretch is repeated until the loop is switched off", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  const now = playhead(page);
-  // There must be something to repeat.
-  await expect.poll(async () => (await now.textContent()) ?? "").toMatch(/^00:0[2-9]/);
-  await page.getByRole("button", button("Pause")).click();
-  await chooseSpeed(page, 2);
-  const loop = page.getByRole("button", button(timeText.loop));
-  await loop.click();
-  const instants: string[] = [];
-  // It came back to an earlier instant.
-  await expect
-    .poll(async () => {
-      instants.push((await now.textContent()) ?? "");
-      return instants.some((at, i) => at < (instants[i - 1] ?? ""));
-    })
-    .toBe(true);
-  await loop.click();
-  await expect(loop).toHaveAttribute("aria-pressed", "false");
+    await expect(speed).toHaveText("0.001×");
+    // A speed that is chosen plays at once.
+    await expect(play).toHaveAccessibleName("Pause");
+    await clock.pass(5_000);
+    await expect(now).toHaveText("00:00.005");
+  });
 });

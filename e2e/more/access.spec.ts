@@ -1,11 +1,12 @@
 /** Strangers in a real browser: a rebound name, another site's page, a link without its token. */
 // oxlint-disable eslint/no-empty-pattern -- where Playwright reads what a fixture needs
 import { networkInterfaces } from "node:os";
+import { join } from "node:path";
 import { type Browser, type BrowserContext, type Page, test as base } from "@playwright/test";
 import { Command } from "../command.ts";
 import { expect } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
-import { type Listening, httpServer } from "../servers.ts";
+import { type Listening, httpServer, PAGE } from "../servers.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 
 interface Fixtures {
@@ -76,7 +77,7 @@ function read(page: Page, url: string, mode: RequestMode = "cors"): Promise<stri
 
 const portOf = (address: string): string => /:([0-9]+)/.exec(address)?.[1] ?? "";
 
-test("a name that was rebound to this machine gets nothing", async ({ rebound, local }) => {
+test("strangers get nothing", async ({ rebound, local, evil }) => {
   const pagePort = new URL(local.page).port;
   const page = await rebound.newPage();
   const answer = await page.goto(`http://evil.test:${pagePort}/`);
@@ -90,56 +91,52 @@ test("a name that was rebound to this machine gets nothing", async ({ rebound, l
   const exporterPort = portOf(local.exporter);
   expect(await firstMessage(page, `ws://evil.test:${exporterPort}`)).toBe("refused");
   expect(await firstMessage(page, `ws://127.0.0.1:${exporterPort}`)).toBe("refused");
-});
 
-test("another site's page hears nothing, and our own does", async ({ rebound, local, evil }) => {
-  const url = `ws://${local.exporter}`;
-  const page = await rebound.newPage();
-  for (const site of ["evil.test", "127.0.0.1.evil.test", "localhost.evil.test"]) {
-    await page.goto(`http://${site}:${evil.port}/`);
+  await test.step("another site's page hears nothing, and our own does", async () => {
+    const url = `ws://${local.exporter}`;
+    for (const site of ["evil.test", "127.0.0.1.evil.test", "localhost.evil.test"]) {
+      await page.goto(`http://${site}:${evil.port}/`);
+      expect(await firstMessage(page, url)).toBe("refused");
+      expect(await firstMessage(page, url.replace("127.0.0.1", "localhost"))).toBe("refused");
+    }
+    // A sandboxed frame and a data: page have no origin to be known by.
+    await page.goto("data:text/html,<h1>Evil</h1>");
     expect(await firstMessage(page, url)).toBe("refused");
-    expect(await firstMessage(page, url.replace("127.0.0.1", "localhost"))).toBe("refused");
-  }
-  // A sandboxed frame and a data: page have no origin to be known by.
-  await page.goto("data:text/html,<h1>Evil</h1>");
-  expect(await firstMessage(page, url)).toBe("refused");
-  // The same sockets, from a page of this machine: what is refused above is refused for its origin.
-  await page.goto(`http://localhost:${evil.port}/`);
-  expect(await firstMessage(page, url)).toContain('"type":"state"');
-});
+    // A page of this machine may open the same sockets: it was the origin that was refused.
+    await page.goto(`http://localhost:${evil.port}/`);
+    expect(await firstMessage(page, url)).toContain('"type":"state"');
+  });
 
-test("another site's page reads, shows and runs nothing of ours", async ({
-  rebound,
-  local,
-  evil,
-}) => {
-  const page = await rebound.newPage();
-  await page.goto(`http://evil.test:${evil.port}/`);
-  const script = /src="\.\/(assets\/[^"]+\.js)"/.exec(await (await fetch(local.page)).text())?.[1];
-  for (const path of ["", "icon.svg", script ?? ""]) {
-    expect(await read(page, `${local.page}${path}`), path).toBe("blocked");
-    expect(await read(page, `${local.page}${path}`, "no-cors"), path).toBe("blocked");
-  }
-  const loads = (tag: string, address: string): Promise<string> =>
-    page.evaluate(
-      ([name, src]) =>
-        new Promise<string>((resolve) => {
-          const element = document.createElement(name);
-          element.addEventListener("load", () => resolve("loaded"));
-          element.addEventListener("error", () => resolve("blocked"));
-          element.setAttribute("src", src);
-          document.body.append(element);
-        }),
-      [tag, address] as const,
-    );
-  expect(await loads("img", `${local.page}icon.svg`)).toBe("blocked");
-  expect(await loads("script", `${local.page}${script}`)).toBe("blocked");
-  // A frame fires its event for the browser's own page of refusal, too.
-  await loads("iframe", local.page);
-  const frame = page.frames().find((one) => one !== page.mainFrame());
-  await expect.poll(() => frame?.url()).toMatch(/^chrome-error:/);
-  // The exporter's answer to a plain request tells that something is there, and no more.
-  expect(await read(page, `http://${local.exporter}/`)).toBe("blocked");
+  await test.step("another site's page reads, shows and runs nothing of ours", async () => {
+    await page.goto(`http://evil.test:${evil.port}/`);
+    const script = /src="\.\/(assets\/[^"]+\.js)"/.exec(
+      await (await fetch(local.page)).text(),
+    )?.[1];
+    for (const path of ["", "icon.svg", script ?? ""]) {
+      expect(await read(page, `${local.page}${path}`), path).toBe("blocked");
+      expect(await read(page, `${local.page}${path}`, "no-cors"), path).toBe("blocked");
+    }
+    const loads = (tag: string, address: string): Promise<string> =>
+      page.evaluate(
+        ([name, src]) =>
+          new Promise<string>((resolve) => {
+            const element = document.createElement(name);
+            element.addEventListener("load", () => resolve("loaded"));
+            element.addEventListener("error", () => resolve("blocked"));
+            element.setAttribute("src", src);
+            document.body.append(element);
+          }),
+        [tag, address] as const,
+      );
+    expect(await loads("img", `${local.page}icon.svg`)).toBe("blocked");
+    expect(await loads("script", `${local.page}${script}`)).toBe("blocked");
+    // A frame fires its event for the browser's own page of refusal, too.
+    await loads("iframe", local.page);
+    const frame = page.frames().find((one) => one !== page.mainFrame());
+    await expect.poll(() => frame?.url()).toMatch(/^chrome-error:/);
+    // The exporter's answer to a plain request tells that something is there, and no more.
+    expect(await read(page, `http://${local.exporter}/`)).toBe("blocked");
+  });
 });
 
 /** An address of this machine that others reach, or all of its addresses. */
@@ -214,4 +211,19 @@ test("--no-token lets everyone in, and says so", async ({ rebound }) => {
   await raftglass.open();
   await expect(raftglass.badge).toHaveText("live");
   await command.stop();
+});
+
+test("an https page may not open ws://, and says so", async ({ rebound, evil }) => {
+  // Any site with a certificate, without one: the browser gets our files in its name.
+  const site = "https://raftglass.test/";
+  await rebound.route(`${site}**`, (route) => {
+    const name = new URL(route.request().url()).pathname.slice(1);
+    return route.fulfill({ path: join(PAGE, name === "" ? "index.html" : name) });
+  });
+  const raftglass = new Raftglass(await rebound.newPage(), site);
+  await raftglass.open(`ws://exporter.test:${evil.port}`);
+  await raftglass.page.getByRole("button", { name: "Connect", exact: true }).click();
+  await expect(raftglass.badge).toHaveText("blocked");
+  await expect(raftglass.banner).toContainText("a page from https:// may not open ws://");
+  await expect(raftglass.banner).toContainText("use wss://");
 });

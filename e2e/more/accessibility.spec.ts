@@ -1,7 +1,7 @@
 /** axe-core finds nothing in any view: both themes, desk and telephone, usual and large text. */
+import type { Locator } from "@playwright/test";
 import { changeSource, chooseInHeader, playButton } from "../find.ts";
-import { type Locator } from "@playwright/test";
-import { axeFinds } from "../axe.ts";
+import { LOOKS, expectAccessible } from "../axe.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Exporter } from "../exporter.ts";
 import type { Raftglass } from "../raftglass.ts";
@@ -13,22 +13,6 @@ import { headerText } from "../../src/app/header/header.text.ts";
 import { diagramText } from "../../src/app/sequence/diagram.text.ts";
 
 const [FIRST = ""] = UUIDS;
-
-interface Shape {
-  readonly title: string;
-  readonly width: number;
-  readonly height: number;
-  /** Size of text, in hundredths. */
-  readonly text: number;
-}
-
-const SHAPES: readonly Shape[] = [
-  { title: "1280x800", width: 1_280, height: 800, text: 100 },
-  { title: "390x844", width: 390, height: 844, text: 100 },
-  { title: "1280x800 at 200 % text", width: 1_280, height: 800, text: 200 },
-  { title: "390x844 at 200 % text", width: 390, height: 844, text: 200 },
-];
-const THEMES = ["light", "dark"] as const;
 
 /** Every standing, and something in every panel. */
 function busy(exporter: Exporter): void {
@@ -44,133 +28,121 @@ function busy(exporter: Exporter): void {
 
 /** A click would reach it: nothing lies on it. */
 function isUncovered(element: Locator): Promise<void> {
-  return element.click({ trial: true, timeout: 5_000 });
+  return element.click({ trial: true });
 }
 
-test.describe.configure({ timeout: 60_000 });
+for (const { viewport, colorScheme, text } of LOOKS) {
+  test.describe(`${viewport.width} pixels wide, ${colorScheme}, text at ${text} %`, () => {
+    test.use({ viewport, colorScheme });
 
-for (const { title, width, height, text } of SHAPES) {
-  for (const theme of THEMES) {
-    test.describe(`${title}, ${theme}`, () => {
-      test.use({ viewport: { width, height }, colorScheme: theme });
+    const look = async ({ page }: Raftglass, view: string): Promise<void> => {
+      await expect(page.locator("main")).toHaveCount(1);
+      await expectAccessible(page, text, view);
+    };
 
-      /** Looks at what is open: axe finds nothing, and nothing is wider than the window. */
-      const look = async ({ page }: Raftglass, view: string): Promise<void> => {
-        await expect(page.locator("main")).toHaveCount(1);
-        await page.evaluate((size) => {
-          document.documentElement.style.fontSize = `${size}%`;
-        }, text);
-        expect(await axeFinds(page), view).toEqual([]);
-        const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-        expect(wide, `${view} needs no scrolling sideways`).toBeLessThanOrEqual(width);
-      };
-
-      test("the start page", async ({ page, plain }) => {
-        await page.emulateMedia({ reducedMotion: "reduce" });
-        await plain.open();
-        await look(plain, "start");
-        await page.getByText(startText.exporter.question).click();
-        await page.getByLabel(startText.connect.label).fill("ftp://x");
-        await page.keyboard.press("Enter");
-        await expect(page.getByText("ftp:// is not a WebSocket")).toBeVisible();
-        await look(plain, "a problem");
-        await page.getByRole("button", { name: pageText.help }).click();
-        await expect(page.getByRole("dialog")).toBeVisible();
-        await look(plain, "help");
-        await plain.open("two words");
-        await expect(page.getByRole("alert")).toBeVisible();
-        await look(plain, "a complaint");
-        await plain.open("exporter.invalid:1");
-        await expect(page.getByText("A link wants to connect")).toBeVisible();
-        await look(plain, "a question");
-      });
-
-      test("the workbench", async ({ page, raftglass, exporter }) => {
-        busy(exporter);
-        await raftglass.show(exporter.address, 6);
-        await raftglass.row("node-1").click();
-        for (const tab of [
-          pageText.panels.titles.incidents,
-          pageText.panels.titles.nodes,
-          pageText.panels.titles.events,
-          pageText.panels.titles.protocol,
-        ] as const) {
-          await raftglass.tab(tab);
-          await expect(page.getByRole("tabpanel", { name: tab })).toBeVisible();
-          if (tab === pageText.panels.titles.protocol)
-            await page.locator("summary", { hasText: "not-json" }).click();
-          await look(raftglass, tab);
-        }
-        await raftglass.inspect();
-        await look(raftglass, "details of a node");
-        const toggle = page.getByRole("button", { name: pictureText.legend.open });
-        await toggle.click();
-        await expect(toggle).toHaveAttribute("aria-expanded", "true");
-        await look(raftglass, "legend open");
-        await toggle.click();
-        await changeSource(page);
-        await expect(page.getByRole("dialog")).toBeVisible();
-        await look(raftglass, "change source");
-        await page.keyboard.press("Escape");
-        await expect(page.getByRole("dialog")).toHaveCount(0);
-        await chooseInHeader(page, headerText.more.panel);
-        await expect(page.getByRole("tablist")).toHaveCount(0);
-        await look(raftglass, "panels hidden");
-        await isUncovered(raftglass.pill);
-        await chooseInHeader(page, headerText.more.stageOnly);
-        await expect(page.getByRole("button", { name: /^Show panels/ })).toBeVisible();
-        await look(raftglass, "stage only");
-        await isUncovered(raftglass.pill);
-      });
-
-      test("the diagram", async ({ page, raftglass, exporter }) => {
-        busy(exporter);
-        // Neither an alarm nor the notice of a silent stream comes over the diagram meanwhile.
-        exporter.greeting = exporter.greeting.filter((text) => !text.includes("nodechange"));
-        await raftglass.show(exporter.address, 6);
-        exporter.beat(1_000, () => [nodechange("update", node(2))]);
-        const views = page.getByRole("group", { name: diagramText.view });
-        await views.getByRole("button", { name: diagramText.viewModes.diagram }).click();
-        const diagram = page.getByRole("region", { name: diagramText.label, exact: true });
-        await expect(diagram).toContainText("9 messages in");
-        // Else they have gone by before all is looked at.
-        await playButton(page).click();
-        await look(raftglass, "diagram");
-        await isUncovered(views.getByRole("button", { name: diagramText.viewModes.both }));
-        await isUncovered(diagram.getByRole("button", { name: diagramText.menu }));
-        await diagram.getByRole("searchbox").fill("no:such");
-        await expect(diagram.getByText("Unknown filter “no:”")).toBeVisible();
-        await look(raftglass, "a search that is not understood");
-        await diagram.getByRole("searchbox").fill("");
-        await page.getByRole("application", { name: diagramText.canvas }).focus();
-        await page.keyboard.press("ArrowRight");
-        await expect(diagram.getByRole("region", { name: diagramText.selected })).toBeVisible();
-        await look(raftglass, "a selected message");
-        await isUncovered(diagram.getByRole("button", { name: diagramText.findSimilar }));
-        await views.getByRole("button", { name: diagramText.viewModes.both }).click();
-        await look(raftglass, "graph and diagram");
-        await isUncovered(diagram.getByRole("button", { name: diagramText.menu }));
-      });
-
-      test("the workbench when the stream is gone", async ({ raftglass, exporter }) => {
-        busy(exporter);
-        await raftglass.show(exporter.address, 6);
-        await exporter.kill();
-        await expect(raftglass.badge).toHaveText("unreachable");
-        await look(raftglass, "refused");
-        // On a phone the button is on the card alone.
-        await raftglass.tab(pageText.panels.titles.incidents);
-        const card = raftglass.banner.getByRole("button", { name: "Reconnect" });
-        const button = width < 600 ? card : raftglass.reconnect;
-        await button.scrollIntoViewIfNeeded();
-        await expect(button).toBeInViewport();
-        await raftglass.tab(pageText.panels.titles.nodes);
-        await raftglass.row("node-1").click();
-        await raftglass.inspect();
-        await look(raftglass, "inspector of the past");
-      });
+    test("the start page", async ({ page, plain }) => {
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await plain.open();
+      await look(plain, "start");
+      await page.getByText(startText.exporter.question).click();
+      await page.getByLabel(startText.connect.label).fill("ftp://x");
+      await page.keyboard.press("Enter");
+      await expect(page.getByText("ftp:// is not a WebSocket")).toBeVisible();
+      await look(plain, "a problem");
+      await page.getByRole("button", { name: pageText.help }).click();
+      await expect(page.getByRole("dialog")).toBeVisible();
+      await look(plain, "help");
+      await plain.open("two words");
+      await expect(page.getByRole("alert")).toBeVisible();
+      await look(plain, "a complaint");
+      await plain.open("exporter.invalid:1");
+      await expect(page.getByText("A link wants to connect")).toBeVisible();
+      await look(plain, "a question");
     });
-  }
+
+    test("the workbench", async ({ page, raftglass, exporter }) => {
+      busy(exporter);
+      await raftglass.show(exporter.address, 6);
+      await raftglass.row("node-1").click();
+      for (const tab of [
+        pageText.panels.titles.incidents,
+        pageText.panels.titles.nodes,
+        pageText.panels.titles.events,
+        pageText.panels.titles.protocol,
+      ] as const) {
+        await raftglass.tab(tab);
+        await expect(page.getByRole("tabpanel", { name: tab })).toBeVisible();
+        if (tab === pageText.panels.titles.protocol)
+          await page.locator("summary", { hasText: "not-json" }).click();
+        await look(raftglass, tab);
+      }
+      await raftglass.inspect();
+      await look(raftglass, "details of a node");
+      const toggle = page.getByRole("button", { name: pictureText.legend.open });
+      await toggle.click();
+      await expect(toggle).toHaveAttribute("aria-expanded", "true");
+      await look(raftglass, "legend open");
+      await toggle.click();
+      await changeSource(page);
+      await expect(page.getByRole("dialog")).toBeVisible();
+      await look(raftglass, "change source");
+      await page.keyboard.press("Escape");
+      await expect(page.getByRole("dialog")).toHaveCount(0);
+      await chooseInHeader(page, headerText.more.panel);
+      await expect(page.getByRole("tablist")).toHaveCount(0);
+      await look(raftglass, "panels hidden");
+      await isUncovered(raftglass.pill);
+      await chooseInHeader(page, headerText.more.stageOnly);
+      await expect(page.getByRole("button", { name: /^Show panels/ })).toBeVisible();
+      await look(raftglass, "stage only");
+      await isUncovered(raftglass.pill);
+    });
+
+    test("the diagram", async ({ page, raftglass, exporter }) => {
+      busy(exporter);
+      // Neither an alarm nor the notice of a silent stream comes over the diagram meanwhile.
+      exporter.greeting = exporter.greeting.filter((text) => !text.includes("nodechange"));
+      await raftglass.show(exporter.address, 6);
+      const views = page.getByRole("group", { name: diagramText.view });
+      await views.getByRole("button", { name: diagramText.viewModes.diagram }).click();
+      const diagram = page.getByRole("region", { name: diagramText.label, exact: true });
+      await expect(diagram).toContainText("9 messages in");
+      await playButton(page).click();
+      await look(raftglass, "diagram");
+      await isUncovered(views.getByRole("button", { name: diagramText.viewModes.both }));
+      await isUncovered(diagram.getByRole("button", { name: diagramText.menu }));
+      await diagram.getByRole("searchbox").fill("no:such");
+      await expect(diagram.getByText("Unknown filter “no:”")).toBeVisible();
+      await look(raftglass, "a search that is not understood");
+      await diagram.getByRole("searchbox").fill("");
+      await page.getByRole("application", { name: diagramText.canvas }).focus();
+      await page.keyboard.press("ArrowRight");
+      await expect(diagram.getByRole("region", { name: diagramText.selected })).toBeVisible();
+      await look(raftglass, "a selected message");
+      await isUncovered(diagram.getByRole("button", { name: diagramText.findSimilar }));
+      await views.getByRole("button", { name: diagramText.viewModes.both }).click();
+      await look(raftglass, "graph and diagram");
+      await isUncovered(diagram.getByRole("button", { name: diagramText.menu }));
+    });
+
+    test("the workbench when the stream is gone", async ({ raftglass, exporter }) => {
+      busy(exporter);
+      await raftglass.show(exporter.address, 6);
+      await exporter.kill();
+      await expect(raftglass.badge).toHaveText("unreachable");
+      await look(raftglass, "refused");
+      // On a phone the button is on the card alone.
+      await raftglass.tab(pageText.panels.titles.incidents);
+      const card = raftglass.banner.getByRole("button", { name: "Reconnect" });
+      const button = viewport.width < 600 ? card : raftglass.reconnect;
+      await button.scrollIntoViewIfNeeded();
+      await expect(button).toBeInViewport();
+      await raftglass.tab(pageText.panels.titles.nodes);
+      await raftglass.row("node-1").click();
+      await raftglass.inspect();
+      await look(raftglass, "inspector of the past");
+    });
+  });
 }
 
 test("with text of twice the size the picture is pointed at where it is", async ({
@@ -200,7 +172,6 @@ test("with text of twice the size the picture is pointed at where it is", async 
 
 test("on a telephone everything can be reached and used", async ({ page, raftglass, exporter }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  exporter.beat();
   await raftglass.show(exporter.address);
   await expect(raftglass.health).toBeInViewport();
   await expect(raftglass.pill).toBeInViewport();

@@ -1,11 +1,13 @@
 /** Alarms: what the header says while something is wrong, and who is called. */
+import type { Page } from "@playwright/test";
 import { UUIDS, event, node, nodechange, state } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
-import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../find.ts";
 import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { timeText } from "../../src/app/time/time.text.ts";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { later } from "../page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const follower = nodechange("update", node(1, "current|follower"));
@@ -34,8 +36,8 @@ test("no leader: the header says so, why, and how it began", async ({
   exporter.beat(200, votes);
   await setThreshold(page, 3);
   await page.keyboard.press("Escape");
-  exporter.send(follower);
-  await expect(raftglass.health).toContainText(/No leader for [1-9] s/);
+  exporter.send(follower, later(2_000), ...votes(), later(2_000), ...votes());
+  await expect(raftglass.health).toContainText(/No leader for \d+ s/);
   await expect(raftglass.health).toContainText("node-1 stepped down.");
   await expect(page.getByRole("alert")).toContainText("Nothing can be committed");
 
@@ -63,32 +65,37 @@ test("no leader: the header says so, why, and how it began", async ({
   await expect(page.getByText("Suggested for this cluster")).toBeVisible();
 });
 
-for (const { name, states, headline, sentence } of [
+const TROUBLES = [
   {
-    name: "two leaders",
     states: ["leader", "leader", "follower", "follower", "follower"],
     headline: "Two leaders: node-1, node-2",
     sentence: "Only a leader of the newest term can commit.",
   },
   {
-    name: "no majority",
     states: ["leader", "follower", "inactive", "inactive", "inactive"],
     headline: /No majority for \d+ s/,
     sentence: "2 of 5 voters up. Nothing can be committed.",
   },
   {
-    name: "at risk",
     states: ["leader", "follower", "follower", "inactive", "inactive"],
     headline: "node-1 leads",
     sentence: "3 of 5 voters up · tolerates no more failures",
   },
-]) {
-  test(`${name}: the header says so in one line`, async ({ page, raftglass, exporter }) => {
-    const all = (roles: readonly string[]) => state(...roles.map((role, i) => node(i + 1, role)));
-    exporter.greeting = [all(["leader", "follower", "follower", "follower", "follower"])];
-    await raftglass.show(exporter.address);
-    exporter.beat(200, votes);
-    exporter.send(all(states));
+];
+
+test("two leaders, no majority, at risk: the header says each in one line", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const all = (roles: readonly string[]) => state(...roles.map((role, i) => node(i + 1, role)));
+  const calm = all(["leader", "follower", "follower", "follower", "follower"]);
+  await raftglass.open(exporter.address);
+  await expect(raftglass.badge).toHaveText("live");
+  exporter.beat(200, votes);
+  for (const { states, headline, sentence } of TROUBLES) {
+    exporter.send(calm, later(2_000), ...votes(), later(2_000), ...votes(), later(2_000));
+    exporter.send(all(states), later(2_000), ...votes());
     await expect(raftglass.health).toContainText(headline);
     await expect(raftglass.health).toContainText(sentence);
     await expect(jump(page)).toBeVisible();
@@ -96,30 +103,34 @@ for (const { name, states, headline, sentence } of [
     await jump(page).click();
     await expect(raftglass.badge).toHaveText("paused");
     await expect(raftglass.health).toContainText("5 of 5 voters up");
-  });
-}
+    await page.getByRole("button", { name: timeText.goLive }).first().click();
+  }
+});
 
 test("what nobody confirms any more is called last known", async ({
   page,
+  clock,
   raftglass,
   exporter,
 }) => {
   await raftglass.show(exporter.address);
-  exporter.beat(200, votes);
-  exporter.send(follower);
-  await expect(raftglass.health).toContainText(/No leader for [3-5] s/, { timeout: 8_000 });
-  exporter.quiet();
-  await expect(raftglass.badge).toHaveText("quiet", { timeout: 10_000 });
+  await clock.stop();
+  exporter.send(follower, ...Array.from({ length: 16 }, () => [later(200), ...votes()]).flat());
+  await expect(raftglass.health).toContainText("No leader for 3 s");
+  await clock.pass(3_000);
+  await expect(raftglass.badge).toHaveText("quiet");
   await expect(raftglass.health).toContainText("Last known: no leader for");
   const headline = raftglass.health.locator("bdi").first();
   const lastKnown = await headline.textContent();
-  await expect(raftglass.badge).toHaveText("silent", { timeout: 20_000 });
+  await clock.pass(13_000);
+  await expect(raftglass.badge).toHaveText("silent");
   await expect(headline).toHaveText(lastKnown ?? "");
   await expect(jump(page)).toHaveCount(0);
-  exporter.beat(200, votes);
+  exporter.send(...votes());
   await expect(raftglass.badge).toHaveText("live");
-  // It has lasted all the time: so says the exporter, back again.
-  await expect(headline).toHaveText(/^No leader for (1[5-9]|[2-9]\d) s/);
+  // Whether it lasted through the silence is not known, so it is counted anew.
+  exporter.send(later(2_100), ...votes());
+  await expect(headline).toHaveText("No leader for 2 s");
   exporter.send(leads);
   await expect(raftglass.health).toContainText("node-2 leads");
 });
@@ -132,9 +143,8 @@ test("on a phone the header grows for a long headline", async ({ page, raftglass
   }));
   exporter.greeting = [state(...leaders, node(3, "follower"))];
   await raftglass.open(exporter.address);
-  exporter.beat(200, votes);
   await expect(raftglass.health).toContainText("Two leaders");
-  exporter.quiet();
+  exporter.send(later(7_000));
   await expect(raftglass.health).toContainText("Last known");
   const [header, text, graph] = await Promise.all(
     [raftglass.header, page.locator(".status-text"), page.locator("#graph")].map((part) =>
@@ -145,4 +155,37 @@ test("on a phone the header grows for a long headline", async ({ page, raftglass
   expect(text?.top).toBeGreaterThanOrEqual(header?.top ?? NaN);
   expect(text?.bottom).toBeLessThanOrEqual(header?.bottom ?? NaN);
   expect(header?.bottom).toBeLessThanOrEqual(graph?.top ?? NaN);
+});
+
+declare const window: { seconds: Set<string> };
+
+test("the open card counts the same seconds as the header", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  exporter.beat(200, () => [event(node(2).uuid, node(3).uuid, "request-vote")]);
+  await expect(page.getByText(/^No problems since /)).toBeVisible();
+  exporter.send(nodechange("update", node(1, "inactive")));
+  await expect(
+    page.getByRole("list", { name: incidentsText.list }).getByRole("heading"),
+  ).toHaveText([/^No leader/]);
+  // In every frame: both are drawn at once.
+  await page.evaluate(() => {
+    window.seconds = new Set();
+    const read = (): void => {
+      const texts = ["header .status-headline", ".card h3"].map(
+        (selector) => document.querySelector(selector)?.textContent ?? "",
+      );
+      if (texts[0]?.startsWith("No leader") === true) window.seconds.add(texts.join(", "));
+      requestAnimationFrame(read);
+    };
+    read();
+  });
+  await expect(
+    page.getByRole("list", { name: incidentsText.list }).getByRole("heading"),
+  ).toHaveText([/^No leader for ([2-9]|\d\d) s$/]);
+  const seconds = await page.evaluate(() => [...window.seconds]);
+  expect(seconds.filter((pair) => new Set(pair.split(", ")).size !== 1)).toEqual([]);
 });

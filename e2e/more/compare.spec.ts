@@ -23,14 +23,14 @@ test("two that agree, then differ, then one is gone and says nothing any more", 
   page,
   plain,
   exporter,
+  clock,
 }) => {
   const other = await Exporter.open();
   exporter.beat();
   other.beat();
   // The clock of a stream begins with it, and not with the page.
-  await page.clock.install();
   await plain.open();
-  await page.clock.fastForward(60_000);
+  await clock.pass(60_000);
   await page.getByLabel(startText.connect.label).fill(exporter.address);
   await page.keyboard.press("Enter");
   await plain.tab(pageText.panels.titles.nodes);

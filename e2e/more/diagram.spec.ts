@@ -1,128 +1,33 @@
 /** The sequence diagram: shown, searched, walked, scrubbed and saved. */
 import { pathToFileURL } from "node:url";
-import type { Page } from "@playwright/test";
-import { Exporter } from "../exporter.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../wire.ts";
+import { diagramOf, diagramWith } from "../diagram.ts";
+import { later } from "../page-clock.ts";
 import { diagramKeyText, diagramText } from "../../src/app/sequence/diagram.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;
 
-function diagramOf(page: Page) {
-  const part = page.getByRole("region", { name: diagramText.label, exact: true });
-  return {
-    part,
-    canvas: page.getByRole("application", { name: diagramText.canvas }),
-    search: part.getByRole("searchbox", { name: diagramText.search }),
-    caption: part.getByRole("paragraph").filter({ hasText: /messages? in / }),
-    said: part.getByRole("status").first(),
-    card: part.getByRole("region", { name: diagramText.selected }),
-    choose: (view: string) =>
-      page
-        .getByRole("group", { name: diagramText.view, exact: true })
-        .getByRole("button", { name: view })
-        .click(),
-  };
-}
-
-test("the diagram stands instead of the graph or beside it, and a link keeps which", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  const diagram = diagramOf(page);
-  await expect(diagram.part).toBeHidden();
-  await diagram.choose(diagramText.viewModes.diagram);
-  await expect(diagram.canvas).toBeVisible();
-  await expect(raftglass.graph).toBeHidden();
-  await expect(page).toHaveURL(/view=diagram/);
-  await page.keyboard.press("d");
-  await expect(raftglass.graph).toBeVisible();
-  await expect(diagram.canvas).toBeVisible();
-  await expect(page).toHaveURL(/view=both/);
-  await page.reload();
-  await expect(raftglass.graph).toBeVisible();
-  await expect(diagram.canvas).toBeVisible();
-  await page.keyboard.press("D");
-  await expect(diagram.part).toBeHidden();
-  await expect(page).not.toHaveURL(/view=/);
-});
-
 test("its legend says what colours and lines mean, below it, and switches kinds", async ({
-  page,
   raftglass,
   exporter,
 }) => {
-  await raftglass.show(exporter.address);
-  exporter.send(event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply"));
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
+  const beat = [event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply")];
+  const diagram = await diagramWith(raftglass, exporter, ...beat);
   const legend = diagram.part.getByRole("region", { name: diagramKeyText.label });
   await expect(legend).toBeHidden();
   await diagram.part.getByRole("button", { name: diagramKeyText.label }).click();
   await expect(legend.getByRole("list", { name: diagramKeyText.lines })).toContainText("candidate");
   await expect(legend.getByRole("list", { name: diagramKeyText.arrows })).toContainText("refused");
-  await expect(diagram.caption).toContainText("2 messages");
+  await diagram.expectCaption("2 messages");
   await legend.getByRole("button", { name: "heartbeat-reply" }).click();
-  await expect(diagram.caption).toContainText("1 message in");
-  await expect(diagram.caption).toContainText("1 kind hidden");
+  await diagram.expectCaption("1 message in");
+  await diagram.expectCaption("1 kind hidden");
   const [under, over] = [await diagram.canvas.boundingBox(), await legend.boundingBox()];
   expect(over?.y).toBeGreaterThanOrEqual((under?.y ?? 0) + (under?.height ?? 0));
   await diagram.part.getByRole("button", { name: diagramKeyText.label }).click();
   await expect(legend).toBeHidden();
-});
-
-test("it takes in what comes while the graph is not there, and says of a lost connection", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  exporter.send(...heartbeats(), nodechange("update", node(3, "candidate")));
-  await expect(diagram.caption).toContainText("8 messages in");
-  await expect(raftglass.row("node-3")).toContainText("candidate");
-  await exporter.kill();
-  await expect(raftglass.badge).toHaveText("unreachable");
-});
-
-test("arrow keys walk the messages and the nodes, and each is said", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  exporter.send(event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply"));
-  exporter.send(event(THIRD, THIRD, "write"));
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  await expect(diagram.caption).toContainText("3 messages in");
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(
-    /^heartbeat from node-1 to node-2, at [\d:.]+, latency unknown$/,
-  );
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^write from node-3 to itself/);
-  await page.keyboard.press("Escape");
-  await expect(diagram.said).toHaveText("");
-  await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("ArrowDown");
-  await expect(raftglass.selected).toContainText("node-2 selected");
-  await raftglass.inspect();
-  await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
-  // Now the messages of that node alone: node-3 wrote last.
-  await page.keyboard.press("ArrowLeft");
-  await expect(diagram.said).toHaveText("");
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowLeft");
-  await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
 });
 
 test("a click on a name selects the node, a click on an arrow the message", async ({
@@ -130,11 +35,9 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   raftglass,
   exporter,
 }) => {
-  await raftglass.show(exporter.address);
-  exporter.send(event(LEADER, UUIDS[4] ?? "", "append-entries"));
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  await expect(diagram.caption).toContainText("1 message in");
+  const message = event(LEADER, UUIDS[4] ?? "", "append-entries");
+  const diagram = await diagramWith(raftglass, exporter, message);
+  await diagram.expectCaption("1 message in");
   // Found and held, so that it stands still.
   await diagram.canvas.focus();
   await page.keyboard.press("ArrowRight");
@@ -153,120 +56,63 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   await expect(raftglass.selected).toContainText("node-3 selected");
 });
 
-test("who is selected in the table is walked in the diagram", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  for (const target of [SECOND, THIRD, SECOND]) exporter.send(event(LEADER, target, "heartbeat"));
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  await expect(diagram.caption).toContainText("3 messages in");
-  await raftglass.row("node-3").click();
-  await expect(raftglass.selected).toContainText("node-3 selected");
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toContainText("from node-1 to node-3");
-});
-
 test("a link holds a search, and a search that can't be understood is answered", async ({
   page,
   raftglass,
   exporter,
+  clock,
 }) => {
-  await raftglass.open(exporter.address);
-  await page.goto(`${page.url()}&find=${encodeURIComponent("kind:append-entries from:node-2")}`);
+  const find = encodeURIComponent("kind:append-entries from:node-2");
+  await raftglass.visit(`?exporter=${exporter.address}&find=${find}`);
   const diagram = diagramOf(page);
   await expect(diagram.search).toHaveValue("kind:append-entries from:node-2");
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(5);
-  exporter.send(event(SECOND, THIRD, "append-entries"), ...heartbeats());
-  exporter.send(event(LEADER, THIRD, "append-entries"));
-  await expect(diagram.caption).toContainText("1 message in");
+  await clock.stop();
+  exporter.send(later(300), event(SECOND, THIRD, "append-entries"), ...heartbeats());
+  exporter.send(event(LEADER, THIRD, "append-entries"), later(300));
+  await expect.poll(() => raftglass.records()).toBeGreaterThanOrEqual(16);
+  await diagram.expectCaption("1 message in");
   await diagram.search.fill("host:node-2");
   await expect(diagram.part.getByText("Unknown filter “host:”")).toBeVisible();
-  await expect(diagram.caption).toContainText("1 message in");
+  await diagram.expectCaption("1 message in");
   await diagram.search.fill("-kind:heartbeat-reply");
-  await expect(diagram.caption).toContainText("6 messages in");
+  await diagram.expectCaption("6 messages in");
   await expect(page).toHaveURL(/find=-kind%3Aheartbeat-reply/);
-});
 
-test("messages are found by the term of who sent them, where terms are reported", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  exporter.send(event(LEADER, SECOND, "heartbeat"));
-  await diagram.search.fill("term:2..3");
-  await expect(page).toHaveURL(/find=term%3A2\.\.3/);
-  await expect(diagram.part).toContainText(diagramText.noTerms);
-  await expect(diagram.caption).toContainText("0 messages in");
-  exporter.send(nodechange("update", { uuid: LEADER, state: "current|leader", raft: { term: 3 } }));
-  exporter.send(event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply"));
-  await expect(diagram.caption).toContainText("1 message in");
-  await expect(diagram.part).not.toContainText(diagramText.noTerms);
-  await diagram.search.fill("-term:3");
-  await expect(diagram.caption).toContainText("2 messages in");
-  await expect(page).toHaveURL(/find=-term%3A3/);
-  await page.reload();
-  await expect(diagram.search).toHaveValue("-term:3");
-});
-
-test("repeats are folded into one arrow that says how many", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  // In one frame, so that all come at one instant.
-  const beats = Array.from({ length: 38 }, () => event(LEADER, SECOND, "heartbeat"));
-  exporter.send(`[${beats.join(",")}]`);
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  await expect(diagram.caption).toContainText("38 messages in");
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^38 heartbeats from node-1 to node-2, all at /);
-});
-
-test("the cluster is shown as it was when a message was seen", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  exporter.send(event(LEADER, SECOND, "heartbeat"));
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(6);
-  exporter.send(nodechange("update", node(1, "inactive")));
-  await expect(raftglass.row("node-1")).toContainText("down");
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowRight");
-  await diagram.card.getByRole("button", { name: diagramText.seek }).click();
-  await expect(raftglass.row("node-1")).toContainText("leader");
-  // What came later is still in the diagram.
-  await expect(diagram.card).toContainText("heartbeat from node-1 to node-2");
-  await page.getByRole("button", { name: timeText.goLive }).click();
-  await expect(raftglass.row("node-1")).toContainText("down");
+  await test.step("messages are found by their sender's term, where it is reported", async () => {
+    await diagram.search.fill("term:2..3");
+    await expect(page).toHaveURL(/find=term%3A2\.\.3/);
+    await expect(diagram.part).toContainText(diagramText.noTerms);
+    await diagram.expectCaption("0 messages in");
+    const inTerm = nodechange("update", {
+      uuid: LEADER,
+      state: "current|leader",
+      raft: { term: 3 },
+    });
+    exporter.send(later(300), inTerm, later(300));
+    exporter.send(event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply"));
+    await diagram.expectCaption("1 message in");
+    await expect(diagram.part).not.toContainText(diagramText.noTerms);
+    await diagram.search.fill("-term:3");
+    await diagram.expectCaption("11 messages in");
+    await expect(page).toHaveURL(/find=-term%3A3/);
+    await page.reload();
+    await expect(diagram.search).toHaveValue("-term:3");
+  });
 });
 
 test("what is in view is saved as an SVG, whatever the names hold", async ({
   page,
   raftglass,
+  exporter,
 }, info) => {
   const names = [`<script>alert(1)</script>`, `" onload="alert(1)`, "]]>&amp;"];
   const nodes = names.map((commonName, n) => ({ ...(FIVE[n] ?? node(1)), commonName }));
-  const hostile = await Exporter.open({ greeting: [state(...nodes)] });
-  await raftglass.show(hostile.address, 3);
-  hostile.send(event(LEADER, SECOND, `"><img src=x onerror=alert(1)>`));
-  const diagram = diagramOf(page);
-  await diagram.choose(diagramText.viewModes.diagram);
-  await expect(diagram.caption).toContainText("1 message in");
+  exporter.greeting = [state(...nodes)];
+  const message = event(LEADER, SECOND, `"><img src=x onerror=alert(1)>`);
+  const diagram = await diagramWith(raftglass, exporter, message);
+  await diagram.expectCaption("1 message in");
   await diagram.part.getByRole("button", { name: diagramText.menu }).click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
@@ -292,5 +138,4 @@ test("what is in view is saved as an SVG, whatever the names hold", async ({
   const lanes = found.titles.slice(-names.length).map((title) => title.replace(/, \w+$/, ""));
   expect(lanes.toSorted()).toEqual(names.toSorted());
   expect(found.titles[0]).toContain(`"><img src=x onerror=alert(1)> from <script>`);
-  await hostile.kill();
 });

@@ -87,8 +87,11 @@ test("a lesson is loaded and played, and instead of none those are named that ex
   expect((await embedding.answer(2)).type).toBe("done");
   const leads = async (): Promise<boolean> =>
     /leads/.test((await embedding.said("state")).at(-1)?.sentence ?? "");
-  expect(await leads(), "the step begins before anyone is elected").toBe(false);
   await expect.poll(leads).toBe(true);
+  const sentences = (await embedding.said("state")).map(({ sentence }) => sentence);
+  expect(sentences, "the step begins before anyone is elected").toContainEqual(
+    expect.stringContaining("No leader"),
+  );
   const times = async (): Promise<readonly (number | undefined)[]> =>
     (await embedding.said("time")).map(({ at }) => at);
   await expect.poll(async () => new Set(await times()).size).toBeGreaterThan(2);
@@ -134,6 +137,7 @@ test("a run is loaded as it was left, and what is none is answered in words", as
   await embedding.ready();
   await embedding.say({ type: "load", simulation: { voters: 3, seed: 4 }, id: 1 });
   await embedding.answer(1);
+  await embedding.say({ type: "speed", speed: 20 });
   const state = async () => (await embedding.said("state")).at(-1);
   await expect.poll(async () => (await state())?.sentence).toContain("leads");
   await embedding.say({ type: "pause", id: 2 });
@@ -202,14 +206,14 @@ test("a live exporter is opened by a click in the frame, and nobody else learns 
   await expect(source(embedding.frame).getByRole("strong")).toHaveText("live");
   await embedding.say({ type: "ping", id: 2 });
   await embedding.answer(2);
-  // Ten looks later: the frame's own clock goes round as often as the one that looks.
+  // Four looks later: the frame's own clock goes round as often as the one that looks.
   await embedding.frame.locator("html").evaluate(
     () =>
       new Promise<void>((resolve) => {
         let rounds = 0;
         const timer = setInterval(() => {
           rounds += 1;
-          if (rounds < 10) return;
+          if (rounds < 4) return;
           clearInterval(timer);
           resolve();
         }, 200);

@@ -1,24 +1,28 @@
 /** Saved files: each is opened and checked. */
-import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../saving.ts";
 import { FIVE, state, takeover } from "../wire.ts";
 import { playButton, playhead, speedValue } from "../find.ts";
+import { later } from "../page-clock.ts";
 import { timeText } from "../../src/app/time/time.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 
-const { image, data, stretch, video } = shareText;
+const { image, data, stretch } = shareText;
 
 async function sample(page: Page, raftglass: Raftglass): Promise<void> {
   await raftglass.open();
   await page.getByRole("button", { name: startText.recording.sample }).click();
-  await raftglass.tab("Nodes");
-  await expect(raftglass.names).toHaveCount(5);
+  // Otherwise a slow machine would be somewhere else in it.
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await playButton(page).press("0");
+  await expect(playhead(page)).toHaveText("00:00.000");
+  for (let n = 0; n < 2; n += 1) await playButton(page).press("ArrowRight");
+  await expect(raftglass.health).toContainText("node-1 leads");
 }
 
 /** Chooses what is shared. */
@@ -35,9 +39,6 @@ test("an image shows the cluster with title, time of day and source below", asyn
   context,
 }) => {
   await sample(page, plain);
-  // Otherwise a slow machine takes its picture in an outage.
-  await page.getByRole("button", { name: "Pause", exact: true }).click();
-  await page.getByRole("button", { name: "Play", exact: true }).press("0");
   const panel = await share(page);
   await panel.getByRole("textbox", { name: shareText.name }).fill('A title with <b> & "signs"');
   const png = (await saved(page, "image", image.graphPng)).bytes;
@@ -62,19 +63,16 @@ test("an image shows the cluster with title, time of day and source below", asyn
   expect(parsed.caption[0]).toBe('A title with <b> & "signs"');
   expect(parsed.caption[1]).toMatch(/^node-\d leads$|^No leader/);
   expect(parsed.caption[2]).toMatch(/^\d+:\d\d.* · five nodes, three crashes$/);
-});
 
-test("the image of an outage shows the outage, though its card goes to the time before", async ({
-  page,
-  plain,
-}) => {
-  await sample(page, plain);
-  await plain.tab("Incidents");
-  await page.getByRole("button", { name: /^No leader for 8\.2 s/ }).click();
-  await expect(plain.health).toContainText("node-1 leads");
-  const svg = (await saved(page, "image", image.graphSvg)).bytes.toString();
-  expect(svg).toContain("node-1 went down: no leader for 8.2 s");
-  expect(svg).toContain("<desc>No leader for 4.1 s");
+  await test.step("that of an outage shows the outage, not the time before it", async () => {
+    await closeShare(page);
+    await plain.tab("Incidents");
+    await page.getByRole("button", { name: /^No leader for 8\.2 s/ }).click();
+    await expect(plain.health).toContainText("node-1 leads");
+    const svg = (await saved(page, "image", image.graphSvg)).bytes.toString();
+    expect(svg).toContain("node-1 went down: no leader for 8.2 s");
+    expect(svg).toContain("<desc>No leader for 4.1 s");
+  });
 });
 
 test("the incidents and figures as CSV and JSON, of all or of a stretch", async ({
@@ -98,6 +96,14 @@ test("the incidents and figures as CSV and JSON, of all or of a stretch", async 
   await choose(page, stretch.titles.recent);
   const part = (await saved(page, "data", data.csv)).bytes.toString().trimEnd().split("\r\n");
   expect(part.length).toBeLessThan(rows.length);
+
+  await test.step("a stretch as a recording opens again", async () => {
+    const { download } = await saved(page, "data", data.recording);
+    await plain.open();
+    await page.getByLabel("Recording").setInputFiles(await download.path());
+    await plain.tab(pageText.panels.titles.nodes);
+    await expect(plain.names).toHaveCount(5);
+  });
 });
 
 test("the sequence diagram as PNG and SVG, while it is shown", async ({ page, plain, context }) => {
@@ -135,13 +141,12 @@ test("a file replays a stretch from the disk, without a server, again and again"
   expect(download.suggestedFilename()).toBe("raftglass-replay.html");
   const replay = await replayed(context, download);
   await expect(replay.page).toHaveTitle(/The <first> crash/);
-  await replay.tab("Nodes");
   await replay.tab(pageText.panels.titles.nodes);
   await expect(replay.names).toHaveCount(5);
   const clock = playhead(replay.page);
   const before = await clock.textContent();
   await expect(clock).not.toHaveText(before ?? "");
-  await expect(replay.health).toContainText("leads", { timeout: 20_000 });
+  await expect(replay.health).toContainText("leads");
 });
 
 test("of a live cluster the file replays what is kept of the stream", async ({
@@ -154,50 +159,17 @@ test("of a live cluster the file replays what is kept of the stream", async ({
   await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
   exporter.send(...takeover());
   await expect(raftglass.health).toContainText("node-2 leads");
-  // Long enough to be seen before the file begins anew.
-  exporter.beat(100);
   const records = await raftglass.records();
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(records + 100);
+  exporter.send(later(2_000), ...takeover().slice(-1));
+  await expect.poll(() => raftglass.records()).toBe(records + 1);
   await choose(page, stretch.titles.all);
   const { download } = await saved(page, "replay");
   await exporter.kill();
   const replay = await replayed(context, download);
-  await replay.tab("Nodes");
   await replay.tab(pageText.panels.titles.nodes);
   await expect(replay.names).toHaveCount(5);
-  await expect(replay.health).toContainText("node-2 leads", { timeout: 20_000 });
-});
-
-test("a stretch as a recording opens again", async ({ page, plain }) => {
-  await sample(page, plain);
-  const { download } = await saved(page, "data", data.recording);
-  await plain.open();
-  await page.getByLabel("Recording").setInputFiles(await download.path());
-  await plain.tab("Nodes");
-  await plain.tab(pageText.panels.titles.nodes);
-  await expect(plain.names).toHaveCount(5);
-});
-
-test("a video shows the cluster and its caption, and can be stopped", async ({
-  page,
-  plain,
-  context,
-}) => {
-  await sample(page, plain);
-  const panel = await share(page);
-  const coming = page.waitForEvent("download");
-  await panel.getByRole("button", { name: video.title }).click();
-  const progress = panel.getByRole("progressbar", { name: shareText.progress });
-  await expect
-    .poll(() => progress.evaluate((bar) => (bar as HTMLProgressElement).value))
-    .toBeGreaterThan(0.03);
-  await panel.getByRole("button", { name: video.stop }).click();
-  const bytes = await readFile(await (await coming).path());
-  const film = await watchedFilm(await context.newPage(), bytes);
-  expect(film.duration, "players can seek in it").toBeCloseTo(film.length, 1);
-  expect(film.duration).toBeGreaterThan(0.1);
-  expect(film.width).toBeGreaterThanOrEqual(1_280);
-  expect(film.height).toBeGreaterThan(film.width / 3);
+  await playButton(replay.page).press("End");
+  await expect(replay.health).toContainText("node-2 leads");
 });
 
 /** Of a recording of 1.5 s all is filmed, in that time. */
@@ -206,6 +178,9 @@ async function filmedWhole(page: Page, blank: Page): Promise<void> {
   const { bytes } = await saved(page, "video");
   const film = await watchedFilm(blank, bytes);
   expect(film.length).toBeGreaterThan(1.2);
+  expect(film.duration, "players can seek in it").toBeCloseTo(film.length, 1);
+  expect(film.width).toBeGreaterThanOrEqual(1_280);
+  expect(film.height).toBeGreaterThan(film.width / 3);
   await closeShare(page);
   await expect(playhead(page)).toHaveText(/^00:01/);
   await expect(playButton(page)).toHaveAccessibleName("Play");
@@ -228,9 +203,7 @@ test("a film has its own pace, and leaves the viewer's speed and loop as they we
   await expect(playhead(page)).toHaveText(/^00:00/);
   const blank = await context.newPage();
   await page.bringToFront();
-  await filmedWhole(page, blank);
-
-  // It goes backwards still, and now a hundred times as fast, again and again.
+  // Backwards, a hundred times as fast, again and again.
   await plain.graph.press("l");
   await expect(speedValue(page)).toHaveText("−1×");
   for (let faster = 0; faster < 6; faster += 1) await plain.graph.press(">");

@@ -20,7 +20,12 @@ const test = base.extend<{ firefox: Firefox }>({
   },
 });
 
-test("shows a live cluster, and its past", async ({ firefox, server, exporter }) => {
+test("in Firefox: a live cluster and its past, a lesson, a file", async ({
+  firefox,
+  server,
+  exporter,
+  site,
+}) => {
   exporter.beat(200);
   await firefox.open(`${server.page}?exporter=${exporter.address}`);
   await expect.poll(() => firefox.text()).toContain("node-1 leads");
@@ -33,20 +38,20 @@ test("shows a live cluster, and its past", async ({ firefox, server, exporter })
   await firefox.click(timeText.goLive);
   await expect.poll(() => firefox.evaluate("raftglass.isPaused")).toBe(false);
   await expect.poll(() => firefox.evaluate("raftglass.records")).toBeGreaterThan(Number(before));
-});
 
-test("plays a lesson", async ({ firefox, site }) => {
-  await firefox.open(`http://127.0.0.1:${site.port}/tools/raft/#lesson=election`);
-  await expect.poll(() => firefox.text()).toContain(lessonText.onward.asking);
-  const before = Number(await firefox.evaluate("raftglass.records"));
-  await firefox.evaluate("document.querySelector('input[type=radio]').click()");
-  await firefox.click(lessonText.onward.chosen);
-  await expect.poll(() => firefox.evaluate("raftglass.records")).toBeGreaterThan(before);
-});
+  await test.step("plays a lesson", async () => {
+    await firefox.open(`http://127.0.0.1:${site.port}/tools/raft/#lesson=election`);
+    await expect.poll(() => firefox.text()).toContain(lessonText.onward.asking);
+    const before = Number(await firefox.evaluate("raftglass.records"));
+    await firefox.evaluate("document.querySelector('input[type=radio]').click()");
+    await firefox.click(lessonText.onward.chosen);
+    await expect.poll(() => firefox.evaluate("raftglass.records")).toBeGreaterThan(before);
+  });
 
-test("opens a file", async ({ firefox, site }) => {
-  await firefox.open(`http://127.0.0.1:${site.port}/tools/raft/`);
-  await firefox.chooseFile(CAPTURE);
-  await expect.poll(() => firefox.text()).toContain("node-1 leads");
-  await expect.poll(() => firefox.evaluate("raftglass.records")).toBeGreaterThan(10);
+  await test.step("opens a file", async () => {
+    await firefox.open(`http://127.0.0.1:${site.port}/tools/raft/`);
+    await firefox.chooseFile(CAPTURE);
+    await expect.poll(() => firefox.text()).toMatch(/node-\d leads/);
+    await expect.poll(() => firefox.evaluate("raftglass.records")).toBeGreaterThan(10);
+  });
 });

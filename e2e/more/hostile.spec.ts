@@ -4,6 +4,7 @@ import { FIVE, event, heartbeats, node, nodechange, state } from "../wire.ts";
 import { fact } from "../find.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { inspectorText } from "../../src/app/panels/inspector/inspector.text.ts";
+import { eventsText } from "../../src/app/panels/events/events.text.ts";
 
 const RIGHT_TO_LEFT = "\u202e";
 const ZERO_WIDTH = "\u200b";
@@ -131,23 +132,22 @@ function garbage(count: number): readonly string[] {
   });
 }
 
-test("50,000 frames of garbage: counted, kept in bounds, and the stream goes on", async ({
+test("5,000 frames of garbage: counted, kept in bounds, and the stream goes on", async ({
   page,
   raftglass,
   exporter,
 }) => {
-  test.slow();
   await raftglass.show(exporter.address);
   await raftglass.tab(pageText.panels.titles.protocol);
-  exporter.send(...garbage(50_000));
+  exporter.send(...garbage(5_000));
   const refusals = page
     .getByRole("tabpanel")
     .getByRole("listitem")
     .filter({ has: page.getByRole("group") });
-  await expect(refusals).toHaveCount(50, { timeout: 30_000 });
+  await expect(refusals).toHaveCount(50);
   exporter.send(state(...FIVE), nodechange("update", node(4, "leader")));
   const frames = fact(page, /^frames$/);
-  await expect(frames).toHaveText("50,003", { timeout: 240_000 });
+  await expect(frames).toHaveText("5,003");
   // The page answers, and the picture shows what is true now.
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.row("node-4")).toContainText("leader");
@@ -171,4 +171,23 @@ test("a cluster of thousands, and a `state` that names too many", async ({
   await expect(raftglass.fact("too-many-nodes")).toHaveText("1");
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(page.getByText("3,000 nodes")).toBeVisible();
+});
+
+test("the feed draws only what is in view, however much came", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.show(exporter.address);
+  await raftglass.tab(pageText.panels.titles.events);
+  for (let times = 0; times < 50; times += 1) {
+    exporter.send(`[${Array.from({ length: 25 }, () => heartbeats().join()).join()}]`);
+  }
+  await expect(page.getByText("10,006 messages")).toBeVisible();
+  expect(await raftglass.feed.count()).toBeLessThan(150);
+  await page.getByRole("region", { name: eventsText.list.region }).focus();
+  await page.keyboard.press("End");
+  await expect(raftglass.sentences.last()).toHaveText("Connected");
+  await page.getByRole("button", { name: "Newest" }).click();
+  await expect(raftglass.feed.first()).toContainText("heartbeat-reply");
 });

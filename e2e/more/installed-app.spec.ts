@@ -10,7 +10,7 @@ test.use({ serviceWorkers: "allow" });
 /** Resolves when the browser has kept everything. */
 async function isStored(page: Page): Promise<void> {
   await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), { timeout: 20_000 })
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
     .toBe("activated");
 }
 
@@ -27,11 +27,12 @@ interface Installer {
 test("the installed app opens the recording that was double-clicked", async ({
   playwright,
   launchOptions,
+  exporter,
 }, testInfo) => {
   // An app is installed in a profile, and the usual contexts have none.
   const profile = testInfo.outputPath("profile");
   const context = await playwright.chromium.launchPersistentContext(profile, launchOptions);
-  const command = await Command.start("serve", "--port", "0", "--exporter", "127.0.0.1:9");
+  const command = await Command.start("serve", "--port", "0", "--exporter", exporter.address);
   const page = await context.newPage();
   await page.goto(command.page);
   await isStored(page);

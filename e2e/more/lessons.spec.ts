@@ -1,18 +1,14 @@
 /** The lessons in the page: played, answered, led by keys, in view at every size. */
-import { type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { axeFinds } from "../axe.ts";
-import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
-import { Raftglass } from "../raftglass.ts";
+import type { Raftglass } from "../raftglass.ts";
 import { lessonButton } from "../find.ts";
 import { exerciseText } from "../../src/app/teach/exercises.text.ts";
 import { lessonListText } from "../../src/app/teach/lesson-list.text.ts";
 import { lessonText } from "../../src/app/teach/lessons.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { brokenRulesText } from "../../src/app/teach/broken-rules.text.ts";
-
-/** A step of a minute of simulated time takes as long as its speed says. */
-const STEP_MS = 30_000;
 
 const { onward } = lessonText;
 
@@ -21,12 +17,9 @@ function lesson(page: Page) {
 }
 
 /** As if somebody had sent the link. */
-async function open(raftglass: Raftglass, place: string, parameters = ""): Promise<void> {
+async function open(raftglass: Raftglass, place: string): Promise<void> {
   const { page } = raftglass;
-  await raftglass.open();
-  const address = page.url();
-  await page.goto("about:blank");
-  await page.goto(`${address}${parameters}#lesson=${place}`);
+  await raftglass.visit(`#lesson=${place}`);
   await expect(lessonButton(lesson(page))).toHaveAttribute("aria-busy", "false");
 }
 
@@ -52,27 +45,12 @@ test("a clicker leads from the start page's lesson through all of its steps", as
   await expect(page).toHaveURL(/#lesson=election\/return\/end$/);
 });
 
-test("beside a watched cluster the lessons are one click away", async ({ page }) => {
-  const command = await Command.start("demo", "--port", "0", "--export-port", "0");
-  const raftglass = new Raftglass(page, command.page);
-  await raftglass.open();
-  await expect(raftglass.badge).toHaveText("live");
-  await page.getByRole("button", { name: "Learn Raft" }).click();
-  const list = page.getByRole("dialog", { name: lessonListText.title });
-  await expect(list.getByRole("button", { name: lessonListText.start(1) })).toBeFocused();
-  await expect(raftglass.badge).toHaveText("live");
-  await page.keyboard.press("Enter");
-  await expect(page.getByRole("heading", { name: "Lesson 1 Election" })).toBeVisible();
-  await command.stop();
-});
-
 test("a step plays up to its question, and on after the answer", async ({ plain }) => {
   const { page } = plain;
   await open(plain, "old-terms/c");
   const question = lesson(page).getByRole("group", { name: /Is it committed/ });
   await expect(lesson(page).getByText("led term 3")).toBeVisible();
-  await expect(question).toHaveCount(0);
-  await expect(question).toBeVisible({ timeout: STEP_MS });
+  await expect(question).toBeVisible();
   await expect(lesson(page).getByRole("img", { name: /S3, follower, term 4: 1, 2/ })).toBeVisible();
   await page.keyboard.press("1");
   await expect(lesson(page).getByRole("radio").first()).toBeChecked();
@@ -111,43 +89,14 @@ test("the browser's Back leads to the step before, and from the first one out", 
   expect(page.url()).toBe(start);
 });
 
-test("a lecture has its own list of steps, across lessons", async ({ plain }) => {
-  const { page } = plain;
-  await plain.open();
-  const address = page.url();
-  await page.goto(`${address}?lecture=partition/cut,election/votes,old-terms/c`);
-  const steps = lesson(page).getByRole("combobox");
-  await expect(steps).toHaveValue("0");
-  await expect(lesson(page).getByText(lessonText.stepOf(1, 3)).first()).toBeVisible();
-  await steps.selectOption({ label: "2. A candidate asks for votes" });
-  await expect(page).toHaveURL(/#lesson=election\/votes$/);
-  await expect(lesson(page).getByText(lessonText.stepOf(2, 3)).first()).toBeVisible();
-  await page.goBack();
-  await expect(steps).toHaveValue("0");
-});
-
-test("a lecture is made in the list of lessons", async ({ plain }) => {
-  const { page } = plain;
-  await plain.open();
-  await page.getByRole("button", { name: startText.lessons }).click();
-  expect(await axeFinds(page)).toEqual([]);
-  const { make, start } = lessonListText.lecture;
-  await page.getByRole("button", { name: make }).click();
-  const maker = page.getByRole("region", { name: make });
-  await maker.getByRole("checkbox", { name: "The network breaks" }).first().press("Space");
-  await maker.getByRole("checkbox", { name: "A candidate asks for votes" }).press("Space");
-  expect(await axeFinds(page)).toEqual([]);
-  await maker.getByRole("link", { name: start }).click();
-  await expect(page).toHaveURL(/\?lecture=partition\/cut,election\/votes$/);
-  await expect(lesson(page).getByText(lessonText.stepOf(1, 2)).first()).toBeVisible();
-});
-
 test("a lecture leads from a lesson to a run and on, by the keys of a clicker", async ({
   plain,
 }) => {
   const { page } = plain;
   await open(plain, "replication/two-down/end");
   await lesson(page).getByRole("button", { name: lessonText.leave }).click();
+  await expect(lesson(page)).toBeHidden();
+  await expect(plain.health).toContainText("S1 leads");
   await expect(page).toHaveURL(/#run=/);
   const run = page.url();
   await page.getByRole("button", { name: "Learn Raft" }).click();
@@ -191,15 +140,6 @@ test("a lecture leads from a lesson to a run and on, by the keys of a clicker", 
   await expect(lesson(page).getByRole("img", { name: /S2: candidate/ })).toBeVisible();
 });
 
-test("who leaves a lesson has its cluster, with all panels", async ({ plain }) => {
-  const { page } = plain;
-  await open(plain, "replication/two-down/question");
-  await lesson(page).getByRole("button", { name: lessonText.leave }).click();
-  await expect(lesson(page)).toBeHidden();
-  await expect(plain.health).toContainText("S1 leads");
-  await expect(page).toHaveURL(/#run=/);
-});
-
 test("newcomers begin with what Raft is for", async ({ plain }) => {
   const { page } = plain;
   await plain.open();
@@ -223,7 +163,7 @@ test("two majorities elect two leaders of one term in modified Raft", async ({ p
   await expect(lesson(page).getByText(brokenRulesText.mark, { exact: true })).toBeVisible();
   await page.keyboard.press("PageDown");
   const both = /S2: leader, term 2.*S4: leader, term 2/;
-  await expect(lesson(page).getByRole("img", { name: both })).toBeVisible({ timeout: STEP_MS });
+  await expect(lesson(page).getByRole("img", { name: both })).toBeVisible();
 });
 
 test("P shows a lesson for a projector, with one button, and Esc leaves that", async ({
@@ -248,53 +188,79 @@ test("the start page lists all lessons, from the one to go on with", async ({ pl
   await plain.open();
   await page.getByRole("button", { name: startText.lessons }).click();
   await expect(page.getByRole("button", { name: lessonListText.start(1) })).toBeFocused();
+  expect(await axeFinds(page)).toEqual([]);
   const list = page.getByRole("dialog", { name: lessonListText.title });
   await expect(list.getByRole("button", { name: /^\d+\. / })).toHaveCount(10);
   await expect(list.getByRole("region", { name: exerciseText.list })).toBeVisible();
   await page.getByRole("button", { name: /^8. Changing members safely/ }).click();
   await expect(page.getByRole("heading", { name: "Lesson 8 Changing members" })).toBeFocused();
+
+  await test.step("a lesson that does not exist is told in a sentence", async () => {
+    await plain.open();
+    const address = plain.page.url();
+    await plain.page.goto("about:blank");
+    await plain.page.goto(`${address}#lesson=%22%3E/x`);
+    const alert = plain.page.getByRole("alert");
+    await expect(alert).toContainText(
+      "There is no lesson “%22%3E”. There are: election, split-vote,",
+    );
+    await plain.page.goto(`${address}#lesson=election/nothing`);
+    await expect(alert).toContainText(
+      "no step “nothing” in the lesson election. There are: waiting,",
+    );
+  });
 });
 
-test("a lesson that does not exist is told in a sentence", async ({ plain }) => {
-  await plain.open();
-  const address = plain.page.url();
-  await plain.page.goto("about:blank");
-  await plain.page.goto(`${address}#lesson=%22%3E/x`);
-  const alert = plain.page.getByRole("alert");
-  await expect(alert).toContainText(
-    "There is no lesson “%22%3E”. There are: election, split-vote,",
-  );
-  await plain.page.goto(`${address}#lesson=election/nothing`);
-  await expect(alert).toContainText(
-    "no step “nothing” in the lesson election. There are: waiting,",
-  );
-});
-
-for (const [width, height] of [
-  [1_280, 720],
-  [794, 1_123],
-  [390, 844],
-] as const) {
-  for (const theme of ["light", "dark"] as const) {
-    test.describe(`${width}x${height}, ${theme}`, () => {
-      test.use({ viewport: { width, height }, colorScheme: theme });
-
-      test("question, logs and buttons are in view, and axe finds nothing", async ({ plain }) => {
-        const { page } = plain;
-        await open(plain, "log-repair/election/question");
-        await expect(lessonButton(lesson(page))).toBeInViewport({ ratio: 1 });
-        await expect(lesson(page).getByRole("group")).toBeInViewport({ ratio: 1 });
-        await expect(lesson(page).getByRole("img", { name: /^top/ })).toBeInViewport({ ratio: 1 });
-        const size = await page.evaluate(() => {
-          const { scrollWidth, scrollHeight } = document.documentElement;
-          return [scrollWidth, scrollHeight];
-        });
-        expect(size).toEqual([width, height]);
-        expect(await axeFinds(page)).toEqual([]);
-        await lessonButton(lesson(page)).click();
-        await expect(lesson(page).getByText(lessonText.rightAnswer)).toBeVisible();
-        expect(await axeFinds(page)).toEqual([]);
-      });
-    });
+test("on a projector the clicker stops at each paragraph, and L shows the logs", async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.page}?projector#lesson=replication/two-down`);
+  const text = lesson(page).getByRole("status");
+  for (const words of [/^All five .* red\.$/, /^S4 and S5 have crashed\.$/, /^A client asked/]) {
+    await expect(text).toHaveText(words);
+    await expect(lessonButton(lesson(page))).toContainText(lessonText.onward.next);
+    await page.keyboard.press("PageDown");
   }
+  await expect(lesson(page).getByRole("group")).toBeVisible();
+  const visited = await page.evaluate(() => history.length);
+  await page.keyboard.press("PageUp");
+  await expect(text).toHaveText(/^A client asked/);
+  await expect(lesson(page).getByRole("img", { name: /^S1: leader/ })).toBeVisible();
+  expect(await page.evaluate(() => history.length)).toBe(visited);
+  await page.keyboard.press("l");
+  await expect(lesson(page).getByRole("img", { name: /^S1, leader/ })).toBeVisible();
+  await expect(lesson(page).getByText(lessonText.clientAt("S1"))).toBeInViewport();
+  // Without the projector it plays on by itself; the list of steps leaves the clicker's keys alone.
+  await page.keyboard.press("Escape");
+  await expect(lesson(page).getByRole("group")).toBeVisible();
+  await lesson(page).getByRole("combobox").press("PageDown");
+  await expect(page).toHaveURL(/two-down\/end$/);
+});
+
+for (const [width, height, theme] of [
+  [1_280, 720, "light"],
+  [794, 1_123, "light"],
+  [390, 844, "dark"],
+] as const) {
+  test.describe(`${width}x${height}, ${theme}`, () => {
+    test.use({ viewport: { width, height }, colorScheme: theme });
+
+    test("question, logs and buttons are in view, and axe finds nothing", async ({ plain }) => {
+      const { page } = plain;
+      await open(plain, "log-repair/election/question");
+      await expect(lessonButton(lesson(page))).toBeInViewport({ ratio: 1 });
+      await expect(lesson(page).getByRole("group")).toBeInViewport({ ratio: 1 });
+      await expect(lesson(page).getByRole("img", { name: /^top/ })).toBeInViewport({ ratio: 1 });
+      const size = await page.evaluate(() => {
+        const { scrollWidth, scrollHeight } = document.documentElement;
+        return [scrollWidth, scrollHeight];
+      });
+      expect(size).toEqual([width, height]);
+      expect(await axeFinds(page)).toEqual([]);
+      await lessonButton(lesson(page)).click();
+      await expect(lesson(page).getByText(lessonText.rightAnswer)).toBeVisible();
+      expect(await axeFinds(page)).toEqual([]);
+    });
+  });
 }

@@ -1,7 +1,7 @@
 /** Logs of a cluster's members, opened in the page. */
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import type { Page } from "@playwright/test";
+import type { Page, Locator } from "@playwright/test";
 import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { share } from "../saving.ts";
@@ -13,15 +13,6 @@ import { logsText } from "../../src/app/logs/logs.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
 const LOGS = fileURLToPath(new URL("../../testing/logs/", import.meta.url));
-
-test("three members' logs show who led, and why that changed", async ({ page, plain }) => {
-  await plain.open();
-  const input = page.getByLabel(startText.recording.input);
-  await input.setInputFiles(["a", "b", "c"].map((name) => `${LOGS}etcd-3.5-json/etcd-${name}.log`));
-  await expect(plain.health).toContainText("etcd-b");
-  await plain.tab(pageText.panels.titles.nodes);
-  await expect(plain.names).toHaveText(["etcd-b", "etcd-a", "etcd-c"]);
-});
 
 test("an arrow of the sequence and a step of an incident open their log lines", async ({
   page,
@@ -58,6 +49,8 @@ test("a link to logs keeps the reasons, and the names of the lines", async ({
   const input = page.getByLabel(startText.recording.input);
   await input.setInputFiles(["a", "b", "c"].map((name) => `${LOGS}etcd-3.5-json/etcd-${name}.log`));
   await expect(plain.health).toContainText("etcd-b");
+  await plain.tab(pageText.panels.titles.nodes);
+  await expect(plain.names).toHaveText(["etcd-b", "etcd-a", "etcd-c"]);
   await (await share(page)).getByRole("button", { name: shareText.link.copy }).click();
   await expect(page.getByRole("status").filter({ hasText: shareText.link.copied })).toBeVisible();
   await another.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
@@ -65,40 +58,38 @@ test("a link to logs keeps the reasons, and the names of the lines", async ({
   await expect(another.page.getByText(logsText.place("etcd-a.log", 12))).toBeVisible();
 });
 
-test("logs that are followed say why the leader changed", async ({ page }) => {
-  const files = ["a", "b", "c"].map((name) => `${LOGS}etcd-3.5-json/etcd-${name}.log`);
-  const texts = await Promise.all(files.map((file) => readFile(file, "utf8")));
-  const prefixed = texts.flatMap((text, index) =>
-    text
-      .trimEnd()
-      .split("\n")
-      .map((line) => `[pod/etcd-${"abc"[index]}/etcd] ${line}\n`),
-  );
-  const follower = await Command.reading(prefixed.join(""), "-", "--port=0", "--export-port=0");
-  await page.goto(follower.page);
-  await expectReason(page);
-  await follower.stop();
-});
-
 /** That of the newest election, in its open card. */
-async function expectReason(page: Page): Promise<void> {
+async function expectReason(page: Page): Promise<Locator> {
   const card = page
     .getByRole("list", { name: incidentsText.list })
     .getByRole("listitem")
     .filter({ hasText: /etcd-a probably stopped \(.+\), so etcd-b started an election/ });
   await card.getByRole("button").first().click();
   await expect(card.getByText(logsText.evidence.hints(2))).toBeVisible();
+  return card;
 }
 
-test("a file that is no recording and tells of no Raft is refused by name", async ({
-  page,
-  plain,
-}) => {
+test("a log without Raft is refused by name", async ({ page, plain }) => {
   await plain.open();
   const line = "2026-01-05 10:00:00 all is well\n";
   const file = { name: "notes.log", mimeType: "text/plain", buffer: Buffer.from(line) };
   await page.getByLabel(startText.recording.input).setInputFiles(file);
   await expect(page.getByText("no line mentions Raft")).toBeVisible();
+
+  await test.step("of several Raft groups one is chosen", async () => {
+    const files = ["n-a.log", "n-b.log", "n-c-debug-colours.log"].map(
+      (name) => `${LOGS}nats/${name}`,
+    );
+    await page.getByLabel(startText.recording.input).setInputFiles(files);
+    const groups = page.getByRole("list", { name: logsText.groups.list });
+    await expect(groups.getByRole("listitem")).toHaveText([/^_meta_2/, /^\$G > ORDERS1/, /AUDIT0/]);
+    await groups.getByRole("button", { name: "ORDERS" }).click();
+    const cards = page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
+    await expect(cards).toHaveText([/n-a restarted/, /n-b elected/]);
+    await plain.tab(pageText.panels.titles.logs);
+    await page.getByText(logsText.members.title).click();
+    await expect(page.getByText("the reference")).toBeVisible();
+  });
 });
 
 test("in a live view of logs, a click shows the line that says why", async ({ page, context }) => {
@@ -112,9 +103,8 @@ test("in a live view of logs, a click shows the line that says why", async ({ pa
   const text = lines.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b))).join("\n");
   const command = await Command.reading(`${text}\n`, "-", "--port", "0", "--export-port", "0");
   await page.goto(command.page);
-  const cards = page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
-  await cards.first().getByRole("button").click();
-  const link = cards.first().getByRole("link", { name: "stdin, line", exact: false }).first();
+  const card = await expectReason(page);
+  const link = card.getByRole("link", { name: "stdin, line", exact: false }).first();
   const number = Number(/line (\d+)/.exec((await link.textContent()) ?? "")?.[1]);
   const opening = context.waitForEvent("page");
   await link.click();

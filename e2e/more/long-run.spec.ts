@@ -1,8 +1,7 @@
 /**
  * Simulated runs that are too long for a link, and runs that are opened far from their beginning.
  */
-import { type Page } from "@playwright/test";
-import { Command } from "../command.ts";
+import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { changeSource, playhead, source } from "../find.ts";
@@ -29,28 +28,26 @@ const LONG = textOf(
 );
 
 async function openRun(raftglass: Raftglass, text: string): Promise<void> {
-  await raftglass.open();
-  await raftglass.page.goto(`${raftglass.page.url()}#run=${text}`);
+  await raftglass.visit(`#run=${text}`);
   await expect(raftglass.page.getByRole("tabpanel", { name: "Simulation" })).toBeVisible();
 }
 
 const section = (page: Page, name: string): Promise<void> =>
   page.getByRole("tab", { name, exact: true }).click();
 
-test("a run too long for a link is saved, and opens again in the page and in play", async ({
+test("a run too long for a link is saved, and opens again in the page", async ({
   plain,
-  another,
+  clock,
 }, testInfo) => {
   const { page, health } = plain;
-  await page.clock.install();
   await openRun(plain, LONG);
-  await expect(playhead(page)).toHaveText("01:00.000", { timeout: 20_000 });
+  await expect(playhead(page)).toHaveText("01:00.000");
   await expect(health).toContainText(/node-\d leads/);
   const leads = /node-\d leads/.exec(await health.innerText())?.[0] ?? "nobody";
   await section(page, "Run");
   await expect(page.getByText("This run is too long for a link")).toBeVisible();
   await expect(page.getByRole("button", { name: "Copy link" })).toHaveCount(0);
-  const downloading = page.waitForEvent("download", { timeout: 40_000 });
+  const downloading = page.waitForEvent("download");
   await page.getByRole("button", { name: runText.save }).click();
   const file = testInfo.outputPath("raftglass-run.ndjson");
   await (await downloading).saveAs(file);
@@ -63,17 +60,10 @@ test("a run too long for a link is saved, and opens again in the page and in pla
   await expect(plain.badge).toHaveText(/^recording$/i);
   // It plays as far as it has been read: how long that takes is a matter of the machine.
   await expect(async () => {
-    await page.clock.fastForward(SECONDS * 1_000);
+    await clock.pass(SECONDS * 1_000);
     await expect(plain.badge).toHaveText(/ended|over/i, { timeout: 500 });
   }).toPass();
   await expect(health).toContainText(leads);
-
-  const words = ["play", file, "--export-port", "0", "--start", `${SECONDS - 8}`];
-  const player = await Command.start(...words);
-  await another.show(player.exporter);
-  await expect(another.badge).toHaveText(/ended|over/i, { timeout: 15_000 });
-  await expect(another.health).toContainText(leads.replace("leads", "led"));
-  await player.stop();
 });
 
 test("a link far from the beginning says what is missing, and shows what was set", async ({

@@ -5,6 +5,7 @@ import { UUIDS, event, takeover } from "../wire.ts";
 import { listenToBrush, written } from "../written.ts";
 import { chooseFromTime, playButton, playhead } from "../find.ts";
 import { tapeText } from "../../src/app/time/time.text.ts";
+import { later } from "../page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 
@@ -25,20 +26,6 @@ async function setMemory(page: Page, messages: number): Promise<void> {
   await expect(history).toBeHidden();
 }
 
-test("what is kept can be made less, for the next visit, too", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await setMemory(page, CAP);
-  await page.reload();
-  const history = await openHistory(page);
-  await expect(history.getByRole("menuitemcheckbox", { checked: true })).toHaveText(
-    /65,536 messages/,
-  );
-});
-
 test("once the oldest messages are dropped the strip says where memory begins", async ({
   page,
   raftglass,
@@ -51,7 +38,7 @@ test("once the oldest messages are dropped the strip says where memory begins", 
   await setMemory(page, CAP);
   const memory = async (): Promise<string | undefined> =>
     (await written(page)).findLast((text) => text.startsWith("history begins "));
-  exporter.send(...takeover());
+  exporter.send(later(200), ...takeover());
   await expect(raftglass.health).toContainText("node-2 leads");
   expect(await memory(), "nothing is dropped yet").toBeUndefined();
 
@@ -62,10 +49,12 @@ test("once the oldest messages are dropped the strip says where memory begins", 
     const from = await raftglass.records();
     for (let n = 1; n <= batches; n += 1) {
       exporter.send(...Array.from({ length: BATCH / PER_FRAME }, () => frame));
-      await expect.poll(() => raftglass.records(), { timeout: 20_000 }).toBe(from + n * BATCH);
+      await expect.poll(() => raftglass.records()).toBe(from + n * BATCH);
     }
   };
   await sendMore(CAP / BATCH + 1);
+  // The tape is drawn again only while the clock runs.
+  exporter.beat(500, () => pulses.slice(0, 1));
   // To the beginning, and no further: by keys, by parts, by steps.
   const now = playhead(page);
   const play = playButton(page);
@@ -96,4 +85,11 @@ test("once the oldest messages are dropped the strip says where memory begins", 
   expect(Math.abs((at ?? 0) - (least ?? 0))).toBeLessThanOrEqual(1);
   // What was dropped is known to have happened: who led then is believed, and not forgotten.
   await expect(raftglass.health).toContainText("node-2 leads");
+
+  // The limit holds for the next visit, too.
+  await page.reload();
+  const history = await openHistory(page);
+  await expect(history.getByRole("menuitemcheckbox", { checked: true })).toHaveText(
+    /65,536 messages/,
+  );
 });

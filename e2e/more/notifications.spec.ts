@@ -5,12 +5,17 @@ import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../find.ts";
 import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
+import { later } from "../page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const follower = nodechange("update", node(1, "current|follower"));
 const leads = nodechange("update", node(2, "leader"));
 /** Somebody still speaks, though nobody leads. */
 const votes = (): readonly string[] => [event(SECOND, FIRST, "request-vote")];
+
+/** So many seconds in which only they are heard. */
+const voting = (seconds: number): readonly string[] =>
+  Array.from({ length: seconds * 5 }, () => [later(200), ...votes()]).flat();
 
 /** Lets an alarm rise after so many seconds without a leader. */
 async function setThreshold(page: Page, seconds: number): Promise<void> {
@@ -82,8 +87,8 @@ test("a hidden page calls by a notification and a sound, where they are allowed"
   await expect(sound).toHaveAttribute("aria-pressed", "true");
   await page.keyboard.press("Escape");
 
-  exporter.send(follower);
-  await expect(page.getByRole("alert")).toContainText("No leader", { timeout: 10_000 });
+  exporter.send(follower, ...voting(4));
+  await expect(page.getByRole("alert")).toContainText("No leader");
   await expect.poll(() => page.evaluate(() => window.tones)).toBeGreaterThanOrEqual(2);
   // Whoever looks at the page sees the header.
   expect(await page.evaluate(() => window.called)).toEqual([]);
@@ -94,9 +99,9 @@ test("a hidden page calls by a notification and a sound, where they are allowed"
     window.isHidden = true;
     return window.tones;
   });
-  exporter.send(nodechange("update", node(2, "follower")));
+  exporter.send(...voting(2), nodechange("update", node(2, "follower")), ...voting(4));
   const called = () => page.evaluate(() => window.called);
-  await expect.poll(called, { timeout: 20_000 }).toHaveLength(1);
+  await expect.poll(called).toHaveLength(1);
   const [first] = await called();
   expect(first?.title).toMatch(/^Raftglass: No leader for \d+ s/);
   expect(first?.body).toContain("Check whether a majority");
@@ -117,13 +122,13 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   await page.getByRole("button", { name: alarmsText.settings.notification }).click();
   await page.keyboard.press("Escape");
   // So many pauses that it is known how often this source speaks.
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(15);
+  exporter.send(...voting(2));
   await page.evaluate(() => void (window.isHidden = true));
   exporter.quiet();
-  exporter.send(follower);
+  exporter.send(follower, later(16_000));
   const titles = () => page.evaluate(() => window.called.map(({ title }) => title));
   // Silent is what has said nothing for 15 s.
-  await expect.poll(titles, { timeout: 40_000 }).toEqual([expect.stringContaining("No data")]);
+  await expect.poll(titles).toEqual([expect.stringContaining("No data")]);
   // The next message reports a leader: that there was none for so long nobody knew in time.
   exporter.send(leads);
   await page.evaluate(() => void (window.isHidden = false));
@@ -147,7 +152,7 @@ test("where notifications are refused the page says so, and none is shown", asyn
   await expect(notification).toHaveAttribute("aria-pressed", "false");
   await page.keyboard.press("Escape");
   await page.evaluate(() => void (window.isHidden = true));
-  exporter.send(follower);
-  await expect(page.getByRole("alert")).toContainText("No leader", { timeout: 10_000 });
+  exporter.send(follower, ...voting(4));
+  await expect(page.getByRole("alert")).toContainText("No leader");
   expect(await page.evaluate(() => [window.called.length, window.tones])).toEqual([0, 0]);
 });

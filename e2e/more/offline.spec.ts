@@ -11,6 +11,7 @@ import { source } from "../find.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { speedUp } from "../classroom.ts";
 
 test.use({ serviceWorkers: "allow" });
 
@@ -26,7 +27,7 @@ declare const window: {
 /** Resolves when the browser has kept everything. */
 async function isStored(page: Page): Promise<void> {
   await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), { timeout: 20_000 })
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
     .toBe("activated");
 }
 
@@ -64,25 +65,16 @@ test("with the network and the server gone it opens simulator, lesson and record
   await page.goto(`${command.page}?x`);
   await page.getByRole("button", { name: /Start a simulation/ }).click();
   await expect(raftglass.badge).toBeVisible();
-  await expect(raftglass.health).toContainText("leads", { timeout: 20_000 });
+  await speedUp(raftglass);
+  await expect(raftglass.health).toContainText("leads");
 });
 
-test("behind a proxy whose server has stopped the kept page opens", async ({ page }) => {
-  let isUp = true;
-  const site = await staticServer({}, () => isUp);
-  await page.goto(`http://127.0.0.1:${site.port}${SUB_FOLDER}`);
-  await isStored(page);
-  isUp = false;
-  await page.reload();
-  await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
-  await page.getByRole("button", { name: startText.recording.sample }).click();
-  await expect(source(page)).toContainText("five nodes");
-  await site.close();
-});
-
-test("files of another build are not kept, and the kept ones stay", async ({ page }) => {
+test("files of another build are not kept; the kept ones open when a proxy fails", async ({
+  page,
+}) => {
   const more: Record<string, string> = {};
-  const site = await staticServer(more);
+  let isUp = true;
+  const site = await staticServer(more, () => isUp);
   await page.goto(`http://127.0.0.1:${site.port}${SUB_FOLDER}`);
   await isStored(page);
   const before = await cacheNames(page);
@@ -103,10 +95,13 @@ test("files of another build are not kept, and the kept ones stay", async ({ pag
     return worker?.state;
   });
   expect(settled).toBe("redundant");
-  await site.close();
+  isUp = false;
   await page.reload();
   await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
   expect(await cacheNames(page)).toEqual(expect.arrayContaining([...before]));
+  await page.getByRole("button", { name: startText.recording.sample }).click();
+  await expect(source(page)).toContainText("five nodes");
+  await site.close();
 });
 
 const NEW_SCRIPT = "assets/build-another.js";
@@ -142,7 +137,7 @@ test("a new build is taken whole, once the old one has no page open", async ({ p
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
   const waiting = (): Promise<boolean> =>
     page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
-  await expect.poll(waiting, { timeout: 20_000 }).toBe(true);
+  await expect.poll(waiting).toBe(true);
 
   // The page that is open goes on with the files of its own build: both are kept, each by itself.
   expect(await cacheNames(page)).toHaveLength(2);

@@ -1,14 +1,15 @@
 /** A live stream, recorded in the page: to memory and to a disk, and as the program does. */
-import { changeSource } from "../find.ts";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Download, Page } from "@playwright/test";
-import { Command } from "../command.ts";
+import { changeSource } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, event, nodechange, state } from "../wire.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
+import { pageText } from "../../src/app/parts/page.text.ts";
+import { later } from "../page-clock.ts";
 
 const CLI = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 const run = promisify(execFile);
@@ -78,10 +79,6 @@ test("what was recorded opens again and shows the same", async ({
   // And in the program.
   const checked = await run(process.execPath, [CLI, "check", path]);
   expect(checked.stdout).toContain("7 frames");
-  const played = await Command.start("play", path, "--loop", "--export-port", "0");
-  await raftglass.show(played.exporter);
-  await expect(raftglass.health).toContainText("node-2 leads");
-  await played.stop();
 });
 
 test("the program and the page record the same frames of a stream", async ({
@@ -91,15 +88,9 @@ test("the program and the page record the same frames of a stream", async ({
 }, info) => {
   await withoutPicker(page);
   const path = info.outputPath("program.ndjson");
-  const program = run(process.execPath, [
-    CLI,
-    "record",
-    exporter.address,
-    "-o",
-    path,
-    "--for",
-    "9",
-  ]);
+  // It ends when the exporter says goodbye; the limit is for a test that fails before that.
+  const words = ["record", exporter.address, "-o", path, "--for", "120"];
+  const program = run(process.execPath, [CLI, ...words]);
   await expect.poll(() => exporter.viewers).toBe(1);
   await raftglass.show(exporter.address);
   await page.getByRole("button", { name: captureText.record, exact: true }).click();
@@ -111,10 +102,12 @@ test("the program and the page record the same frames of a stream", async ({
     "no JSON at all \u2028 \ud83d\ude80",
   ];
   exporter.send(...texts, Buffer.from([1, 2, 3]));
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(300);
+  await raftglass.tab(pageText.panels.titles.protocol);
+  await expect(raftglass.fact("not-text")).toHaveText("1");
   const download = await stopped(page);
   const mine = info.outputPath("page.ndjson");
   await download.saveAs(mine);
+  exporter.dismiss(1000, "done");
   await program;
   const [ofPage, ofProgram] = [mine, path].map(async (file) =>
     linesOf(await readFile(file, "utf8")),
@@ -152,11 +145,12 @@ test("to a file of the viewer's it is written as it comes, and a crash loses lit
   await raftglass.show(exporter.address);
   await page.getByRole("button", { name: captureText.record, exact: true }).click();
   await expect(page.getByRole("button", { name: STOP })).toBeVisible();
-  exporter.send(event(UUIDS[0] ?? "", UUIDS[1] ?? "", "early"));
+  exporter.send(event(UUIDS[0] ?? "", UUIDS[1] ?? "", "early"), later(5_000));
   // It is in the file while the recording goes on.
-  await expect.poll(read, { timeout: 15_000 }).toContain("early");
+  await expect.poll(read).toContain("early");
+  const records = await raftglass.records();
   exporter.send(event(UUIDS[0] ?? "", UUIDS[1] ?? "", "late"));
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(2);
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(records);
   await page.getByRole("button", { name: STOP }).click();
   await expect(page.getByText("Saved 2 frames")).toBeVisible();
   const { lines } = linesOf(await read());

@@ -106,7 +106,7 @@ test("a page that can't load what is spoken to a relay hears its plain stream", 
   const headers = receivedHeaders(page);
   await page.route(/relayed-socket/, (route) => route.abort());
   await raftglass.show(relay.exporter);
-  await expect(raftglass.badge).toHaveText("live", { timeout: 20_000 });
+  await expect(raftglass.badge).toHaveText("live");
   await raftglass.tab(pageText.panels.titles.events);
   exporter.send(event(ONE, TWO, "sent plainly"));
   await expect(raftglass.feed.filter({ hasText: "sent plainly" })).toHaveCount(1);
@@ -162,75 +162,45 @@ test("a relay that is restarted is found again, and its numbers begin anew", asy
   // While nobody looked, another one was elected.
   exporter.greeting = [state(...FIVE.map((_, i) => node(i + 1, i === 2 ? "leader" : "follower")))];
   const second = await relayOf(exporter, port);
-  await expect(raftglass.health).toContainText("node-3 leads", { timeout: 20_000 });
+  await expect(raftglass.health).toContainText("node-3 leads");
   await expect.poll(() => new Set(headers.map(({ epoch }) => epoch)).size).toBe(2);
   expect(exporter.mostAtOnce).toBe(1);
   await second.stop();
 });
 
-test("an exporter that is restarted behind the relay is seen again", async ({ page, exporter }) => {
-  const relay = await relayOf(exporter);
-  const raftglass = new Raftglass(page, relay.page);
-  await raftglass.show("");
-  exporter.dismiss(1001, "going away");
-  exporter.greeting = [state(...FIVE.map((_, i) => node(i + 1, i === 1 ? "leader" : "follower")))];
-  await expect(raftglass.health).toContainText("node-2 leads", { timeout: 20_000 });
-  await relay.stop();
-});
-
-test("a relay that has not reached its exporter says so, and shows it once it is there", async ({
+test("a relay says when it has no exporter; a silent restart is one outage", async ({
   page,
+  another,
+  exporter,
 }) => {
-  const exporter = await Exporter.open();
   await exporter.kill();
   const relay = await relayOf(exporter);
   const raftglass = new Raftglass(page, relay.page);
   await raftglass.open();
   await expect(raftglass.banner).toContainText(/The relay at \S+ is not connected to its exporter/);
-  const next = await Exporter.open({ port: exporter.port });
-  await expect(raftglass.health).toContainText("node-1 leads", { timeout: 20_000 });
-  await relay.stop();
-  await next.kill();
-});
-
-test("a page that is opened while the relay has no exporter does not call it live", async ({
-  page,
-  another,
-  exporter,
-}) => {
-  const relay = await relayOf(exporter);
-  const first = new Raftglass(page, relay.page);
-  await first.show("");
-  await expect(first.health).toContainText("node-1 leads");
-  await exporter.kill();
-  await another.show(relay.exporter);
-  for (const viewer of [first, another]) await expect(viewer.badge).toHaveText("offline");
-  const next = await Exporter.open({ port: exporter.port });
-  for (const viewer of [first, another]) {
-    await expect(viewer.badge).toHaveText("live", { timeout: 20_000 });
-    await expect(viewer.health).toContainText("node-1 leads");
-  }
-  await relay.stop();
-  await next.kill();
-});
-
-test("a silent restart of the exporter is one outage, with the last known leader", async ({
-  page,
-  exporter,
-}) => {
-  const relay = await relayOf(exporter);
-  const raftglass = new Raftglass(page, relay.page);
-  await raftglass.show("");
+  const first = await Exporter.open({ port: exporter.port });
+  first.beat();
   await expect(raftglass.health).toContainText("node-1 leads");
-  await exporter.kill();
-  await expect(page.getByRole("banner")).toContainText("is not connected to its exporter");
-  await expect(raftglass.health).toContainText("Last known: node-1 led");
-  const next = await Exporter.open({ port: exporter.port });
-  next.greeting = [];
-  await expect(raftglass.badge).toHaveText("waiting", { timeout: 20_000 });
-  await expect(raftglass.health).toContainText("Last known: node-1 led");
   await raftglass.tab(pageText.panels.titles.incidents);
-  await expect(page.getByRole("tabpanel").getByText(/^No connection for/)).toHaveCount(1);
+  const outages = page.getByRole("tabpanel").getByText(/^No connection for/);
+  const before = await outages.count();
+
+  await first.kill();
+  await expect(raftglass.header).toContainText("is not connected to its exporter");
+  await expect(raftglass.health).toContainText("Last known: node-1 led");
+  // Nor is it live for a page that is opened meanwhile.
+  await another.show(relay.exporter);
+  for (const viewer of [raftglass, another]) await expect(viewer.badge).toHaveText("offline");
+  const next = await Exporter.open({ port: exporter.port, greeting: [] });
+  await expect(raftglass.badge).toHaveText("waiting");
+  await expect(raftglass.health).toContainText("Last known: node-1 led");
+  await expect(outages).toHaveCount(before + 1);
+  next.send(state(...FIVE.map((_, i) => node(i + 1, i === 1 ? "leader" : "follower"))));
+  next.beat();
+  for (const viewer of [raftglass, another]) {
+    await expect(viewer.badge).toHaveText("live");
+    await expect(viewer.health).toContainText("node-2 leads");
+  }
   await relay.stop();
   await next.kill();
 });

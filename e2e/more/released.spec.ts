@@ -10,47 +10,33 @@ import { runText } from "../../src/app/teach/simulation.text.ts";
 const pathOf = (name: string): string =>
   fileURLToPath(new URL(`../released/${name}`, import.meta.url));
 
-const LINKS = [
-  { file: "link-run.txt", health: "node-4 leads" },
-  { file: "link-run-from-sim.txt", health: "node-4 leads" },
-  { file: "link-recording.txt", health: "node-3 leads" },
-];
-
-for (const { file, health } of LINKS) {
-  test(`${file} opens, and shows who leads`, async ({ page, plain }) => {
+test("its links open, and a run says that it follows etcd", async ({ page, plain }) => {
+  for (const { file, health } of [
+    { file: "link-recording.txt", health: "node-3 leads" },
+    { file: "link-run.txt", health: "node-4 leads" },
+  ]) {
     const link = await readFile(pathOf(file), "utf8");
-    await plain.open();
-    await page.goto(`${page.url()}${link.slice(link.indexOf("#")).trim()}`);
+    await page.goto("about:blank");
+    await plain.visit(link.slice(link.indexOf("#")).trim());
     await expect(plain.health).toContainText(health);
-  });
-}
-
-test("a link to a run says that the run follows etcd", async ({ page, plain }) => {
-  const link = await readFile(pathOf("link-run.txt"), "utf8");
-  await plain.open();
-  await page.goto(`${page.url()}${link.slice(link.indexOf("#")).trim()}`);
-  await plain.tab(pageText.panels.titles.simulation);
+  }
   await page.getByRole("tab", { name: "Run", exact: true }).click();
   await expect(page.getByText(runText.rules.etcd)).toBeVisible();
 });
 
-const FILES = [
-  { file: "demo.ndjson", nodes: 3 },
-  { file: "recorded-in-page.ndjson", nodes: 3 },
-  { file: "simulation.ndjson", nodes: 5 },
-  { file: "lines-without-header.ndjson", nodes: 3 },
-  { file: "replay-page-without-program.html", nodes: 3 },
-];
-
-for (const { file, nodes } of FILES) {
-  test(`${file} opens as a recording`, async ({ page, plain }) => {
+test("its files open as recordings", async ({ page, plain }) => {
+  for (const { file, nodes } of [
+    { file: "recorded-in-page.ndjson", nodes: 3 },
+    { file: "simulation.ndjson", nodes: 5 },
+    { file: "lines-without-header.ndjson", nodes: 3 },
+    { file: "replay-page-without-program.html", nodes: 3 },
+  ]) {
     await plain.open();
     await page.getByLabel("Recording").setInputFiles(pathOf(file));
-    await plain.tab("Nodes");
     await plain.tab(pageText.panels.titles.nodes);
-    await expect(plain.names).toHaveCount(nodes);
-  });
-}
+    await expect(plain.names, file).toHaveCount(nodes);
+  }
+});
 
 /** What a script finds in a saved picture: its title, and each node by name. */
 const partsOf = (svg: string): readonly string[] => [

@@ -51,48 +51,59 @@ const SIZES = [
   { width: 390, height: 844 },
 ];
 
-for (const viewport of SIZES) {
-  for (const theme of ["light", "dark"] as const) {
-    const name = `${viewport.width}x${viewport.height}-${theme}`;
-
-    test.describe(name, () => {
-      test.use({ viewport, colorScheme: theme });
-
-      test("the start page", async ({ page, plain }) => {
-        await page.emulateMedia({ reducedMotion: "reduce" });
-        await plain.open();
-        await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
-        await steady(page);
-        await expect(page).toHaveScreenshot(`start-${name}.png`, WRITTEN);
-      });
-
-      test("a still cluster with every role", async ({ page, raftglass, exporter }) => {
-        await page.emulateMedia({ reducedMotion: "reduce" });
-        await page.clock.install();
-        await wordless(page);
-        const messages = [
-          state(
-            node(1),
-            node(2, "candidate"),
-            node(3),
-            node(4, "inactive|leader"),
-            node(5, "unknown"),
-          ),
-          ...UUIDS.slice(1).map((uuid) => event(UUIDS[0] ?? "", uuid, "append-entries")),
-          event(UUIDS[1] ?? "", UUIDS[1] ?? "", "timeout-now"),
-          event(GHOST, UUIDS[2] ?? "", "request-vote-reply"),
-        ];
-        // In one frame: who comes later finds its place at the rim.
-        exporter.greeting = [`[${messages.join()}]`];
-        await raftglass.show(exporter.address, 6);
-        await steady(page);
-        // Far from both ends of a step of fading.
-        await page.clock.runFor(15_000);
-        await raftglass.idle();
-        // The strip of time is loaded late.
-        await expect(page.getByRole("slider", { name: tapeText.label })).toBeVisible();
-        await expect(page).toHaveScreenshot(`cluster-${name}.png`, DRAWN);
-      });
-    });
+async function expectInBothThemes(
+  page: Page,
+  name: string,
+  options: typeof DRAWN | typeof WRITTEN,
+) {
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page).toHaveScreenshot(`${name}-${colorScheme}.png`, options);
   }
+}
+
+for (const viewport of SIZES) {
+  const size = `${viewport.width}x${viewport.height}`;
+
+  test.describe(size, () => {
+    test.use({ viewport });
+
+    test("the start page, and a still cluster with every role", async ({
+      page,
+      clock,
+      plain,
+      raftglass,
+      exporter,
+    }) => {
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await plain.open();
+      await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
+      await steady(page);
+      await expectInBothThemes(page, `start-${size}`, WRITTEN);
+
+      await wordless(page);
+      const messages = [
+        state(
+          node(1),
+          node(2, "candidate"),
+          node(3),
+          node(4, "inactive|leader"),
+          node(5, "unknown"),
+        ),
+        ...UUIDS.slice(1).map((uuid) => event(UUIDS[0] ?? "", uuid, "append-entries")),
+        event(UUIDS[1] ?? "", UUIDS[1] ?? "", "timeout-now"),
+        event(GHOST, UUIDS[2] ?? "", "request-vote-reply"),
+      ];
+      // In one frame: who comes later finds its place at the rim.
+      exporter.greeting = [`[${messages.join()}]`];
+      await raftglass.show(exporter.address, 6);
+      await steady(page);
+      // Far from both ends of a step of fading.
+      await clock.pass(15_000);
+      await raftglass.idle();
+      // The strip of time is loaded late.
+      await expect(page.getByRole("slider", { name: tapeText.label })).toBeVisible();
+      await expectInBothThemes(page, `cluster-${size}`, DRAWN);
+    });
+  });
 }

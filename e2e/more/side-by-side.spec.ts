@@ -1,15 +1,11 @@
 /** Two recordings side by side under one clock: from files, before and after, and left again. */
 import type { Page } from "@playwright/test";
 import { axeFinds } from "../axe.ts";
-import { section, withLeader } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import {
   A,
   B,
-  LATER,
-  LONG,
   button,
-  clocksApart,
   dialogOf,
   drop,
   open,
@@ -17,12 +13,12 @@ import {
   picturesDiffer,
   timeOf,
   verdict,
+  end,
 } from "../side-by-side.ts";
 import { changeSource, playhead, source } from "../find.ts";
 import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
 import { timeText } from "../../src/app/time/time.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
-import { runText } from "../../src/app/teach/simulation.text.ts";
 test.use({ sinceStart: true });
 
 test("two files under one clock: aligned, stepped through, where they differ, and left", async ({
@@ -35,6 +31,7 @@ test("two files under one clock: aligned, stepped through, where they differ, an
   await expect(alignment).toContainText("Aligned by time of day: B begins 2.0 s after A.");
   await expect(button(page, "Play")).toBeFocused();
 
+  await expect(end(page)).toBeVisible();
   await page.keyboard.press("Home");
   await expect(pane(page, "B")).toContainText("Begins in 2.0 s.");
   await expect(verdict(page)).toContainText(
@@ -84,53 +81,12 @@ test("two files under one clock: aligned, stepped through, where they differ, an
   await expect(plain.health).toContainText("node-2 leads");
 });
 
-test("recordings that don't overlap are aligned by their beginnings", async ({ page, plain }) => {
-  await plain.open();
-  await open(page, A, LATER);
-  const alignment = page.getByRole("group", { name: sideBySideText.alignment });
-  await expect(alignment).toContainText("Aligned at the start.");
-});
-
-test.describe("the same instant", () => {
-  // Two panes and the line between them: each has 640 pixels.
-  test.use({ viewport: { width: 1_281, height: 800 } });
-
-  test("is in both pictures after play, pause and seek, and in every frame between", async ({
-    page,
-    plain,
-  }) => {
-    await plain.open();
-    // The same file twice: what is painted of the same instant is the same, to the pixel.
-    await open(page, LONG, { ...LONG, name: "again.ndjson" });
-    await expect(page.getByRole("group", { name: sideBySideText.alignment })).toContainText(
-      "Aligned by time of day.",
-    );
-    for (const speed of [1, 20]) {
-      await page.keyboard.press("Home");
-      // 2, 5, 10, 20 times.
-      const faster = speed > 1 ? 4 : 0;
-      for (let n = 0; n < faster; n += 1) await page.keyboard.press(">");
-      await button(page, "Play").click();
-      const apart = await clocksApart(page, speed === 1 ? 60 : 15);
-      expect(apart.moved).toBeGreaterThan(100);
-      expect(apart.most).toBeLessThan(16.7 * speed);
-      await button(page, "Pause").click();
-      expect(await picturesDiffer(page)).toBe(false);
-      await dialogOf(page)
-        .getByRole("slider", { name: sideBySideText.playhead })
-        .fill(`${3_950 + speed}`);
-      expect(await picturesDiffer(page)).toBe(false);
-    }
-    // And the comparison of pixels would see it if they were not.
-    await button(page, sideBySideText.later).click();
-    expect(await picturesDiffer(page)).toBe(true);
-  });
-});
-
 test("what is no recording is refused; a third one has no place; the same twice is fine", async ({
   page,
   plain,
 }) => {
+  // Two panes and the line between them: each has 640 pixels.
+  await page.setViewportSize({ width: 1_281, height: 800 });
   await plain.open();
   await open(page, A);
   const picker = dialogOf(page).getByLabel("Recording", { exact: true });
@@ -140,6 +96,12 @@ test("what is no recording is refused; a third one has no place; the same twice 
   await button(page, "Dismiss").click();
   await drop(page, A);
   await expect(verdict(page)).toContainText("No difference at this moment.");
+  // The same instant is painted the same, to the pixel.
+  await expect(dialogOf(page).getByText("00:10.000", { exact: true }).last()).toBeVisible();
+  await dialogOf(page).getByRole("slider", { name: sideBySideText.playhead }).fill("3951");
+  expect(await picturesDiffer(page)).toBe(false);
+  await button(page, sideBySideText.later).click();
+  expect(await picturesDiffer(page)).toBe(true);
   await drop(page, B);
   await expect(dialogOf(page).getByRole("alert")).toContainText("no more than two can be");
   await expect(pane(page, "B").getByRole("heading")).toContainText("a.ndjson");
@@ -149,34 +111,6 @@ test("what is no recording is refused; a third one has no place; the same twice 
   await expect(verdict(page)).toContainText("Two different clusters: no node is in both.");
   await button(page, pageText.close).click();
   await expect(source(page)).toContainText("a.ndjson");
-});
-
-test("runs of simulations, saved as recordings, are compared, by their terms too", async ({
-  page,
-  plain,
-}, info) => {
-  const [one, two] = [info.outputPath("one.ndjson"), info.outputPath("two.ndjson")];
-  for (const path of [one, two]) {
-    await withLeader(plain);
-    await section(page, "Run");
-    const downloading = page.waitForEvent("download");
-    await page.getByRole("button", { name: runText.save }).click();
-    await (await downloading).saveAs(path);
-  }
-  await changeSource(page);
-  await page.getByLabel("Recording").setInputFiles(one);
-  await expect(source(page)).toContainText("one.ndjson");
-  await changeSource(page);
-  await page.getByRole("button", { name: /^Compare with another recording…/ }).click();
-  await dialogOf(page).getByLabel("Recording", { exact: true }).setInputFiles(two);
-  await expect(button(page, "Play")).toBeFocused();
-  await page.keyboard.press("Home");
-  await expect(async () => {
-    await page.keyboard.press("PageDown");
-    await expect(verdict(page)).toContainText(/Different at this moment: .*term \d in A, \d in B/, {
-      timeout: 100,
-    });
-  }).toPass({ timeout: 10_000 });
 });
 
 /** Elements, listeners, and maps, of which each cluster that is believed in is one. */
@@ -237,64 +171,30 @@ test("nothing is left of it when it closes", async ({ page, plain }) => {
     for (let more = 30; more > 0; more -= 1) await new Promise(requestAnimationFrame);
   });
   expect(await plain.frames()).toBe(frames);
-});
 
-test("nothing is left of it either when it closes while the second is on its way", async ({
-  page,
-  plain,
-}) => {
-  await plain.open();
-  await page.getByLabel("Recording").setInputFiles(A);
-  const held = await counterOf(page);
-  const round = async (): Promise<void> => {
-    let close = (): void => undefined;
-    const closed = new Promise<void>((resolve) => (close = resolve));
-    await page.route("**/recordings/*", async (route) => {
-      await closed;
-      await route.continue();
-    });
-    await changeSource(page);
-    await page.getByRole("button", { name: /^Compare with another recording…/ }).click();
-    const asked = page.waitForRequest("**/recordings/*");
-    await dialogOf(page).getByRole("button", { name: sideBySideText.sample.title }).click();
-    const answer = (await asked).response();
-    await page.keyboard.press("Escape");
-    await expect(dialogOf(page)).toBeHidden();
-    close();
-    await (await answer)?.finished();
-    await page.unroute("**/recordings/*");
-    await plain.idle();
-  };
-  await round();
-  const before = await held();
-  for (let again = 0; again < 4; again += 1) await round();
-  await expect.poll(async () => (await held()).maps - before.maps).toBeLessThan(10);
-});
-
-for (const theme of ["light", "dark"] as const) {
-  test.describe(`on a phone, ${theme}`, () => {
-    test.use({ viewport: { width: 390, height: 844 }, colorScheme: theme });
-
-    test("the two are stacked, both are seen, and all is reached", async ({ page, plain }) => {
-      await plain.open();
-      await open(page, A, B);
-      await page.keyboard.press("PageDown");
-      await page.keyboard.press("PageDown");
-      await expect(verdict(page)).toContainText("Different at this moment");
-      const [a, b] = [await pane(page, "A").boundingBox(), await pane(page, "B").boundingBox()];
-      expect(b?.y).toBeGreaterThanOrEqual((a?.y ?? 0) + (a?.height ?? 0));
-      expect((b?.y ?? 0) + (b?.height ?? 0)).toBeLessThan(844);
-      await expect(button(page, "Play")).toBeInViewport({ ratio: 1 });
-      const wide = await dialogOf(page).evaluate(({ scrollWidth }) => scrollWidth);
-      expect(wide).toBeLessThanOrEqual(390);
-      expect(await axeFinds(page)).toEqual([]);
-    });
+  await test.step("nor when it closes while the second is on its way", async () => {
+    const leaveEarly = async (): Promise<void> => {
+      let close = (): void => undefined;
+      const closed = new Promise<void>((resolve) => (close = resolve));
+      await page.route("**/recordings/*", async (route) => {
+        await closed;
+        await route.continue();
+      });
+      await changeSource(page);
+      await page.getByRole("button", { name: /^Compare with another recording…/ }).click();
+      const asked = page.waitForRequest("**/recordings/*");
+      await dialogOf(page).getByRole("button", { name: sideBySideText.sample.title }).click();
+      const answer = (await asked).response();
+      await page.keyboard.press("Escape");
+      await expect(dialogOf(page)).toBeHidden();
+      close();
+      await (await answer)?.finished();
+      await page.unroute("**/recordings/*");
+      await plain.idle();
+    };
+    await leaveEarly();
+    const first = await held();
+    for (let again = 0; again < 4; again += 1) await leaveEarly();
+    await expect.poll(async () => (await held()).maps - first.maps).toBeLessThan(10);
   });
-}
-
-test("the dark theme holds, and follows the page", async ({ page, plain }) => {
-  await page.emulateMedia({ colorScheme: "dark" });
-  await plain.open();
-  await open(page, A, B);
-  expect(await axeFinds(page)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Looking back in a simulation: the usual controls of time, and those of simulations alone. */
 import type { Locator, Page } from "@playwright/test";
 import { EmbeddingPage, pageServer } from "../embedding-page.ts";
-import { section, strip, withLeader } from "../classroom.ts";
+import { section, strip, withLeader, speedUp } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import { SUB_FOLDER } from "../servers.ts";
 import { committedWrites, health, logRows, playhead, speedValue } from "../find.ts";
@@ -53,30 +53,44 @@ test("back to the beginning and forth by what changed: all is as it was then", a
   await expect(plain.badge).toHaveText(PRESENT);
   await expect(now(page)).toHaveText(present);
   await expect(committed).toHaveCount(5);
-});
 
-test("a speed of the past never leaks into the present, which goes on as it was", async ({
-  page,
-  plain,
-}) => {
-  await withLeader(plain);
-  const speed = speedValue(strip(page));
-  await button(page, timeText.playSimulation).click();
-  await expect(button(page, timeText.pauseSimulation)).toBeVisible();
-  await plain.graph.press("PageUp");
-  await expect(plain.badge).toHaveText(PAST);
-  await expect(speed).toHaveText("1×");
-  await plain.graph.press("<");
-  await expect(plain.badge).toHaveText(/^simulation replay$/i);
-  await expect(speed).toHaveText("0.5×");
-  await plain.graph.press("r");
-  await expect(plain.badge).toHaveText(/^simulation rewinding$/i);
-  await expect(speed).toHaveText("−0.5×");
-  await button(page, timeText.toPresent).click();
-  await expect(speed).toHaveText("50×");
-  await expect(button(page, timeText.pauseSimulation)).toBeVisible();
-  const since = await now(page).innerText();
-  await expect(now(page)).not.toHaveText(since);
+  await test.step("after the last message comes the present, and then the next event", async () => {
+    const next = button(page, timeText.stepSimulation);
+    const on = button(page, timeText.nextMessage);
+    await button(page, timeText.previousMessage).click();
+    await expect(plain.badge).toHaveText(PAST);
+    await expect(now(page)).not.toHaveText(present);
+    await expect(async () => {
+      if (await on.isVisible()) await on.click();
+      await expect(next).toBeVisible({ timeout: 500 });
+    }).toPass();
+    await expect(now(page)).toHaveText(present);
+    // The first events may come within the same millisecond.
+    await expect(async () => {
+      await next.click();
+      await expect(now(page)).not.toHaveText(present, { timeout: 500 });
+    }).toPass();
+    await expect(plain.badge).toHaveText(PRESENT);
+  });
+
+  await test.step("a stretch of it is repeated", async () => {
+    await button(page, timeText.loop).click();
+    await expect(button(page, timeText.loop)).toHaveAttribute("aria-pressed", "true");
+    for (let n = 0; n < 3; n += 1) await plain.graph.press(">");
+    const instants: string[] = [];
+    // It came back to an earlier instant.
+    await expect
+      .poll(
+        async () => {
+          instants.push(await now(page).innerText());
+          return instants.some((at, i) => at < (instants[i - 1] ?? ""));
+        },
+        { intervals: [50] },
+      )
+      .toBe(true);
+    await button(page, timeText.loop).click();
+    await expect(button(page, timeText.loop)).toHaveAttribute("aria-pressed", "false");
+  });
 });
 
 test("a key that is pressed in the instant of the first look back waits for it", async ({
@@ -84,8 +98,8 @@ test("a key that is pressed in the instant of the first look back waits for it",
   plain,
 }) => {
   await withLeader(plain);
+  await speedUp(plain);
   const speed = speedValue(strip(page));
-  await expect(speed).toHaveText("50×");
   // In one task: nothing can have come in between.
   await plain.graph.evaluate((graph) => {
     for (const key of ["PageUp", "<", "<"]) {
@@ -97,49 +111,25 @@ test("a key that is pressed in the instant of the first look back waits for it",
   await expect(speed).toHaveText("0.2×");
   await button(page, timeText.toPresent).click();
   await expect(speed).toHaveText("50×");
-});
 
-test("a stretch of it is repeated", async ({ page, plain }) => {
-  await withLeader(plain);
-  await plain.idle();
-  await button(page, timeText.loop).click();
-  await expect(button(page, timeText.loop)).toHaveAttribute("aria-pressed", "true");
-  await plain.graph.press(">");
-  const instants: string[] = [];
-  // It came back to an earlier instant.
-  await expect
-    .poll(async () => {
-      instants.push(await now(page).innerText());
-      return instants.some((at, i) => at < (instants[i - 1] ?? ""));
-    })
-    .toBe(true);
-  await button(page, timeText.loop).click();
-  await expect(button(page, timeText.loop)).toHaveAttribute("aria-pressed", "false");
-});
-
-test("after the last message comes the present, and then the next event", async ({
-  page,
-  plain,
-}) => {
-  await withLeader(plain);
-  await plain.idle();
-  const present = await now(page).innerText();
-  const next = button(page, timeText.stepSimulation);
-  const on = button(page, timeText.nextMessage);
-  await button(page, timeText.previousMessage).click();
-  await expect(plain.badge).toHaveText(PAST);
-  await expect(now(page)).not.toHaveText(present);
-  await expect(async () => {
-    if (await on.isVisible()) await on.click();
-    await expect(next).toBeVisible({ timeout: 500 });
-  }).toPass();
-  await expect(now(page)).toHaveText(present);
-  // The first events may come within the same millisecond.
-  await expect(async () => {
-    await next.click();
-    await expect(now(page)).not.toHaveText(present, { timeout: 500 });
-  }).toPass();
-  await expect(plain.badge).toHaveText(PRESENT);
+  await test.step("a speed of the past never leaks into the present", async () => {
+    await button(page, timeText.playSimulation).click();
+    await expect(button(page, timeText.pauseSimulation)).toBeVisible();
+    await plain.graph.press("PageUp");
+    await expect(plain.badge).toHaveText(PAST);
+    await expect(speed).toHaveText("1×");
+    await plain.graph.press("<");
+    await expect(plain.badge).toHaveText(/^simulation replay$/i);
+    await expect(speed).toHaveText("0.5×");
+    await plain.graph.press("r");
+    await expect(plain.badge).toHaveText(/^simulation rewinding$/i);
+    await expect(speed).toHaveText("−0.5×");
+    await button(page, timeText.toPresent).click();
+    await expect(speed).toHaveText("50×");
+    await expect(button(page, timeText.pauseSimulation)).toBeVisible();
+    const since = await now(page).innerText();
+    await expect(now(page)).not.toHaveText(since);
+  });
 });
 
 test("an act in the past forks: what came after is kept, and comes back", async ({
@@ -177,19 +167,6 @@ test("an act in the past forks: what came after is kept, and comes back", async 
   await expect(plain.health).toContainText(incidentsText.figures.leaderless);
 });
 
-test("who continues from the past plays on from there", async ({ page, plain }) => {
-  await withLeader(plain);
-  await toBeginning(page);
-  await expect(plain.badge).toHaveText(PAST);
-  await expect(now(page)).toHaveText("00:00.000");
-  await button(page, timeText.continueHere).click();
-  await expect(plain.badge).toHaveText(PRESENT);
-  await expect(button(page, timeText.pauseSimulation)).toBeVisible();
-  // No node's election is started by hand in it.
-  await expect(plain.health).toContainText(/node-\d leads/);
-  await expect(button(page, timeText.reopenRun)).toBeVisible();
-});
-
 test("a way that is gone once it is taken leaves the focus where the keys of time work", async ({
   page,
   plain,
@@ -210,6 +187,7 @@ test("a way that is gone once it is taken leaves the focus where the keys of tim
   await button(page, "Continue from here").press("Enter");
   await expect(plain.badge).toHaveText(PRESENT);
   await expect(pause).toBeFocused();
+  await expect(now(page)).not.toHaveText("00:00.000");
   await keyboard.press("Space");
   await expect(play).toBeFocused();
 

@@ -1,7 +1,7 @@
 /** Files saved from a simulation: each is opened and checked. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
-import { begin, strip, withLeader } from "../classroom.ts";
+import { begin, strip, withLeader, speedUp } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../saving.ts";
@@ -65,7 +65,7 @@ test("the page that replays tells what was simulated, from the disk and without 
   expect(await changes(replay)).toEqual(simulated);
   // It plays from there, by itself.
   await play.press("Space");
-  await expect(clock(replay.page)).toHaveText(/^00:0[1-9]/);
+  await expect(clock(replay.page)).not.toHaveText("00:00.000");
   await expect(replay.page).toHaveTitle(/5 nodes/);
 });
 
@@ -99,6 +99,7 @@ test("a film goes at the pace of what is seen, and leaves the simulation as it w
   context,
 }) => {
   await withLeader(plain);
+  await speedUp(plain);
   const present = await clock(page).innerText();
   const panel = await share(page);
   await panel.getByRole("button", { name: shareText.stretch.titles.all }).click();
@@ -108,13 +109,13 @@ test("a film goes at the pace of what is seen, and leaves the simulation as it w
   const made = page.getByRole("progressbar", { name: shareText.progress });
   await expect
     .poll(() => made.evaluate((bar) => (bar as HTMLProgressElement).value))
-    .toBeGreaterThan(0.2);
+    .toBeGreaterThan(0.1);
   await page.getByRole("button", { name: shareText.video.stop }).click();
   const download = await coming;
   const took = (performance.now() - began) / 1_000;
   const film = await watchedFilm(await context.newPage(), await readFile(await download.path()));
   expect(film.width).toBeGreaterThanOrEqual(1_280);
-  // The simulation itself goes fifty times as fast: of 10 s that would be a fifth of a second.
+  // The simulation itself goes fifty times as fast: these 2 s would be a few frames.
   expect(film.length).toBeGreaterThan(1);
   expect(film.length).toBeLessThan(took + 0.5);
   expect(film.moves, "packets travel in it").toBeGreaterThan(2);

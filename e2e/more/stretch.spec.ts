@@ -2,14 +2,19 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "../fixtures.ts";
 import { saved, share, sharePanel } from "../saving.ts";
-import { UUIDS, event, takeover } from "../wire.ts";
+import { UUIDS, event, takeover, heartbeats } from "../wire.ts";
 import { changeSource, source, sourceMenu } from "../find.ts";
+import { later, PageClock } from "../page-clock.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { tapeText, timeText } from "../../src/app/time/time.text.ts";
 
 const { link } = shareText;
+
+/** Two seconds of a calm cluster. */
+const calm = (): readonly string[] =>
+  Array.from({ length: 4 }, () => [later(500), ...heartbeats()]).flat();
 
 test("a link carries title and stretch, and plays it again and again elsewhere", async ({
   page,
@@ -22,9 +27,7 @@ test("a link carries title and stretch, and plays it again and again elsewhere",
   await raftglass.open(exporter.address);
   await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
   // A while of it, so that it can be seen again.
-  exporter.beat(100);
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(100);
-  exporter.send(...takeover());
+  exporter.send(...calm(), ...takeover(), later(2_000), ...takeover().slice(-1));
   await expect(raftglass.health).toContainText("node-2 leads");
   const panel = await share(page);
   await panel.getByRole("textbox", { name: shareText.name }).fill("node-2 took <over> 🎉");
@@ -39,10 +42,15 @@ test("a link carries title and stretch, and plays it again and again elsewhere",
   await expect(sourceMenu(another.page)).toContainText("node-2 took <over> 🎉");
   await another.tab(pageText.panels.titles.nodes);
   await expect(another.names).toHaveCount(5);
-  await expect(another.health).toContainText("node-2 leads");
   // It begins anew after its end.
-  await expect(another.health).toContainText("node-1 leads");
-  await expect(another.health).toContainText("node-2 leads");
+  const clock = new PageClock(another.page);
+  await clock.stop();
+  for (const leads of ["node-2 leads", "node-1 leads"]) {
+    await expect(async () => {
+      await clock.pass(1_000);
+      await expect(another.health).toContainText(leads, { timeout: 200 });
+    }).toPass({ intervals: [0] });
+  }
   expect(exporter.attempts).toBe(attempts);
 });
 
@@ -52,8 +60,10 @@ test("a marked stretch has its own title, whatever happened since", async ({
   exporter,
 }) => {
   await raftglass.open(exporter.address);
-  exporter.beat(100);
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(100);
+  await raftglass.complete();
+  exporter.send(...calm());
+  exporter.beat(500);
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(32);
   const tape = page.getByRole("slider", { name: tapeText.label });
   await tape.press("b");
   for (let step = 0; step < 3; step++) await tape.press("ArrowLeft");
@@ -95,8 +105,9 @@ test("the last seconds go on with the live view, until they have a title", async
   exporter,
 }) => {
   await raftglass.open(exporter.address);
-  exporter.beat(100);
+  exporter.beat(500);
   const panel = await share(page);
+  await expect(panel).toBeFocused();
   const { titles } = shareText.stretch;
   const range = panel.getByText(/^\d\d:\d\d:\d\d to /);
   const chosen = panel.getByRole("button", { pressed: true });
@@ -106,18 +117,11 @@ test("the last seconds go on with the live view, until they have a title", async
   await expect(chosen).toHaveText(titles.marked);
   const held = (await range.textContent()) ?? "";
   const records = await raftglass.records();
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(records + 150);
+  exporter.send(...calm());
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(records + 40);
   await expect(range).toHaveText(held);
-});
 
-test("Esc closes the panel, and the focus goes back to the button that opened it", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.open(exporter.address);
-  const panel = await share(page);
-  await expect(panel).toBeFocused();
+  // Esc closes the panel, and the focus goes back to the button that opened it.
   await page.keyboard.press("Escape");
   await expect(sharePanel(page)).toBeHidden();
   await expect(page.getByRole("button", { name: /^Share/ }).first()).toBeFocused();

@@ -30,15 +30,14 @@ async function simulate(world: string): Promise<Simulated> {
   return JSON.parse(stdout) as Simulated;
 }
 
-// A hundred nodes on a busy machine.
-test.describe.configure({ timeout: 90_000 });
-
-for (const world of WORLDS) {
-  test(`raftglass sim ${world} has the same trace in the page`, async ({ page, server }) => {
+test("raftglass sim has the same traces as the page", async ({ page, raftglass }) => {
+  test.slow();
+  for (const world of WORLDS) {
     const { run, hash } = await simulate(world);
-    await page.goto(`${server.page}#run=${run}`);
+    await page.goto("about:blank");
+    await raftglass.visit(`#run=${run}`);
     await page.getByRole("tab", { name: "Run", exact: true }).click();
     await page.getByRole("button", { name: runText.computeHash }).click();
-    await expect(page.getByRole("code")).toHaveText(hash, { timeout: 30_000 });
-  });
-}
+    await expect(page.getByRole("code"), world).toHaveText(hash);
+  }
+});

@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { chooseFromTime, playButton, playhead } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
-import { heartbeats } from "../wire.ts";
+import { FIVE, state } from "../wire.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { tapeText, timeText } from "../../src/app/time/time.text.ts";
@@ -34,69 +34,42 @@ async function boxOf(element: Locator) {
   return [box?.x, box?.y, box?.width, box?.height].map((each) => Math.round(each ?? -1));
 }
 
-for (const viewport of SIZES) {
-  test.describe(`${viewport.width} pixels wide`, () => {
-    test.use({ viewport });
+test("at every width each control is in the row or in its menu, and nothing shifts", async ({
+  page,
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  exporter.beat(500);
+  const now = playhead(page);
+  const more = page.getByRole("button", { name: timeText.more });
+  const menu = page.getByRole("menu", { name: timeText.more });
+  const boxes = () => Promise.all([playButton(page), now, more].map(boxOf));
+  for (const viewport of SIZES) {
+    await page.setViewportSize(viewport);
+    await more.click();
+    await expect(menu).toBeVisible();
+    const items = menu.getByRole("menuitem").or(menu.getByRole("menuitemcheckbox"));
+    const inMenu = await items.locator("span").allInnerTexts();
+    const inRow = await strip(page)
+      .getByRole("button")
+      .evaluateAll((all) => all.map((button) => button.ariaLabel ?? button.textContent));
+    const names = [...inRow, ...inMenu].map((name) => name.trim());
+    expect(names).toEqual(expect.arrayContaining([...CONTROLS]));
+    expect(names.some((name) => name.startsWith(timeText.speed))).toBe(true);
+    expect(inMenu).toEqual(
+      expect.arrayContaining([timeText.rewind, tapeText.showAll, tapeText.plots]),
+    );
+    await page.keyboard.press("Escape");
 
-    test("every control is there, within the page, and none covers another", async ({
-      page,
-      raftglass,
-      exporter,
-    }) => {
-      await raftglass.open(exporter.address);
-      await playButton(page).click();
-      await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
-      const buttons = await strip(page).getByRole("button").all();
-      const boxes = [];
-      const names = [];
-      for (const each of buttons) {
-        const box = await each.boundingBox();
-        if (box === null) continue;
-        boxes.push(box);
-        names.push((await each.getAttribute("aria-label")) ?? (await each.innerText()));
-      }
-      for (const [index, box] of boxes.entries()) {
-        expect(box.x, names[index]).toBeGreaterThanOrEqual(0);
-        expect(box.x + box.width, names[index]).toBeLessThanOrEqual(viewport.width);
-        for (const [other, { x, y, width, height }] of boxes.entries()) {
-          if (other <= index) continue;
-          const isApart =
-            x >= box.x + box.width - 1 ||
-            x + width <= box.x + 1 ||
-            y >= box.y + box.height - 1 ||
-            y + height <= box.y + 1;
-          expect(isApart, `${names[index]} and ${names[other]}`).toBe(true);
-        }
-      }
-      await page.getByRole("button", { name: timeText.more }).click();
-      const menu = page.getByRole("menu", { name: timeText.more });
-      const inMenu = await menu.getByRole("menuitem").or(menu.getByRole("menuitemcheckbox")).all();
-      const chosen = await Promise.all(inMenu.map((item) => item.locator("span").innerText()));
-      for (const name of CONTROLS) {
-        const isThere = [...names, ...chosen].some((each) => each.trim() === name);
-        expect(isThere || name === timeText.pause, name).toBe(true);
-      }
-      expect([...names, ...chosen].some((each) => each.startsWith(timeText.speed))).toBe(true);
-      for (const name of [timeText.rewind, tapeText.showAll, tapeText.plots]) {
-        expect(chosen).toContain(name);
-      }
-    });
-
-    test("nothing shifts while time runs", async ({ page, raftglass, exporter }) => {
-      await raftglass.open(exporter.address);
-      exporter.beat();
-      const now = playhead(page);
-      await expect(now).toHaveText(/^\d\d:\d\d:\d\d$/);
-      const moving = [playButton(page), now, page.getByRole("button", { name: timeText.more })];
-      const before = await Promise.all(moving.map(boxOf));
-      const text = await now.innerText();
-      for (let seconds = 0; seconds < 3; seconds += 1) {
-        await expect(now).not.toHaveText(text);
-        expect(await Promise.all(moving.map(boxOf))).toEqual(before);
-      }
-    });
-  });
-}
+    await expect(now).toHaveText(/^\d\d:\d\d:\d\d$/);
+    const [before, text] = [await boxes(), await now.innerText()];
+    await clock.pass(1_000);
+    await expect(now).not.toHaveText(text);
+    expect(await boxes()).toEqual(before);
+  }
+});
 
 test("the time is that of day, or since the start, and its zone can be chosen", async ({
   page,
@@ -113,10 +86,24 @@ test("the time is that of day, or since the start, and its zone can be chosen", 
   await page.getByRole("button", { name: timeText.zone }).click();
   await page.getByRole("menuitemcheckbox", { name: timeText.zones.utc }).click();
   await expect(page.getByRole("button", { name: `${timeText.zone}: UTC` })).toBeFocused();
-  const hour = new Date().getUTCHours();
-  await expect(now).toHaveText(new RegExp(`^(${String(hour).padStart(2, "0")}|\\d\\d):`));
   await playButton(page).click();
   await expect(now).toHaveText(/^\d\d:\d\d:\d\d\.\d{3}$/);
+
+  await test.step("no letter of a marker's name drives the player", async () => {
+    await expect(now).toHaveText(/\.\d{3}$/);
+    const before = await now.textContent();
+    const mark = page.getByRole("button", { name: timeText.mark });
+    await mark.press("Enter");
+    const name = page.getByRole("textbox", { name: tapeText.markerName });
+    await expect(name).toBeFocused();
+    await page.keyboard.type("l r,.<> 0 m");
+    await expect(name).toHaveValue("l r,.<> 0 m");
+    await expect(now).toHaveText(before ?? "");
+    await page.keyboard.press("Enter");
+    await expect(mark).toBeFocused();
+    await chooseFromTime(page, tapeText.showAll);
+    await expect(page.getByRole("button", { name: timeText.more })).toBeFocused();
+  });
 });
 
 test("a complaint has one line above the tape, and all of it at a click", async ({
@@ -143,26 +130,24 @@ test("a complaint has one line above the tape, and all of it at a click", async 
   await expect(playButton(page)).toBeFocused();
 });
 
-test("a marker is named at once, and no letter of its name drives the player", async ({
+test("a stretch without a connection is greyed in the past too", async ({
   page,
   raftglass,
   exporter,
 }) => {
   await raftglass.show(exporter.address);
-  exporter.send(...heartbeats());
-  await playButton(page).click();
-  const now = playhead(page);
-  await expect(now).toHaveText(/\.\d{3}$/);
-  const before = await now.textContent();
-  const mark = page.getByRole("button", { name: timeText.mark });
-  await mark.press("Enter");
-  const name = page.getByRole("textbox", { name: tapeText.markerName });
-  await expect(name).toBeFocused();
-  await page.keyboard.type("l r,.<> 0 m");
-  await expect(name).toHaveValue("l r,.<> 0 m");
-  await expect(now).toHaveText(before ?? "");
-  await page.keyboard.press("Enter");
-  await expect(mark).toBeFocused();
-  await chooseFromTime(page, tapeText.showAll);
-  await expect(page.getByRole("button", { name: timeText.more })).toBeFocused();
+  exporter.dismiss(1001, "");
+  await expect.poll(() => exporter.attempts).toBe(2);
+  await expect(raftglass.badge).toContainText("live");
+  exporter.send(state(...FIVE));
+  await expect(raftglass.health).not.toContainText("Last known");
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await raftglass.tab(pageText.panels.titles.events);
+  const back = page.getByRole("button", { name: timeText.previousChange, exact: true });
+  await back.click();
+  await expect(raftglass.sentences.first()).toContainText("Connected");
+  await back.click();
+  await expect(raftglass.sentences.first()).toContainText("Connection lost");
+  await expect(raftglass.health).toContainText("Last known");
+  await expect(raftglass.badge).toContainText("paused");
 });

@@ -32,6 +32,20 @@ describe("raftglass demo", () => {
     expect(running.err).toEqual([]);
   });
 
+  it.each([
+    [[], true],
+    [["--no-chaos"], false],
+  ])("with %j, a node fails: %s", async (options, fails) => {
+    const words = ["demo", "--port", "0", "--export-port", "0", "--speed", "100", ...options];
+    const running = startCommand(words, await pageFolder());
+    const viewer = await watch(addressIn(await running.firstOutput, "ws"));
+    // Heartbeats of much longer than the first leader lasts.
+    await viewer.received(600);
+    running.stop();
+    await running.code;
+    expect(viewer.texts.some((text) => text.includes("inactive"))).toBe(fails);
+  });
+
   it("shows the exporter that is named instead", async () => {
     const page = await pageFolder();
     const running = startCommand(["demo", "--port", "0", "--exporter", "pfsd-1"], page);

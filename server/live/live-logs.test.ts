@@ -195,6 +195,25 @@ describe("the clock of followed logs", () => {
     expect(viewer.messages[0]?.at).toBe(real(lines[0]!.at));
   });
 
+  it("tells each leader in turn, second by second, and never two at once", () => {
+    const viewer = new Viewer(calm, calm.at(-1)!.at);
+    const led: string[] = [];
+    for (const end = Date.parse("2026-12-26T02:11:24Z"); viewer.now < end;) {
+      const { now } = viewer;
+      viewer.add(lines.filter(({ at }) => at > now && at <= now + 1_000));
+      viewer.update(now + 1_000);
+      const cluster = viewer.messages.reduce(
+        (before, { at, message }) => reduce(before, message, instant(at)),
+        EMPTY_CLUSTER,
+      );
+      const names = assess(cluster)
+        .claimants.map(({ uuid }) => uuid)
+        .join();
+      if (names !== led.at(-1)) led.push(names);
+    }
+    expect(led).toEqual(["ash", "", "birch", "", "cedar", ""]);
+  });
+
   it("ends a candidacy that is not repeated, though no line comes", () => {
     const some = until("02:10:11");
     const viewer = new Viewer(some, some.at(-1)!.at);

@@ -1,11 +1,11 @@
 /** A message in flight, chosen by a click in the picture or by keyboard alone. */
 import { type Page } from "@playwright/test";
-import { strip, tabTo, withLeader } from "./classroom.ts";
-import { expect, test } from "./fixtures.ts";
-import type { Raftglass } from "./raftglass.ts";
-import { fact, inFlight } from "./find.ts";
-import { messageText } from "../src/app/teach/simulation.text.ts";
-import { timeText } from "../src/app/time/time.text.ts";
+import { strip, tabTo, withLeader } from "../classroom.ts";
+import { expect, test } from "../fixtures.ts";
+import type { Raftglass } from "../raftglass.ts";
+import { fact, inFlight } from "../find.ts";
+import { messageText } from "../../src/app/teach/simulation.text.ts";
+import { timeText } from "../../src/app/time/time.text.ts";
 
 /** Clicks on its way from node to node until a message is hit. */
 async function clickMessage(raftglass: Raftglass, from: string, to: string): Promise<void> {
@@ -39,39 +39,33 @@ async function messageInFlight(page: Page): Promise<readonly [string, string]> {
   throw new Error("no message is long enough under way");
 }
 
-for (const [width, height] of [
-  [1_280, 800],
-  [390, 844],
-] as const) {
-  test.describe(`${width}x${height}`, () => {
-    test.use({ viewport: { width, height } });
-
-    test("a message is clicked in the picture, read, delayed and dropped", async ({
-      page,
-      plain,
-    }) => {
-      await withLeader(plain);
-      await page.locator("summary", { hasText: "in flight" }).click();
-      const [from, to] = await messageInFlight(page);
-      await plain.idle();
-      await clickMessage(plain, from, to);
-      const message = page.getByRole("region", { name: messageText.label });
-      // An answer may fly close beside it.
-      const ends = await message
-        .getByRole("definition")
-        .filter({ hasText: /^node-/ })
-        .allInnerTexts();
-      expect(ends.toSorted()).toEqual([from, to].toSorted());
-      await expect(fact(message, "Term")).toContainText("1");
-      const arrives = fact(message, messageText.arrives);
-      const before = await arrives.innerText();
-      await message.getByRole("button", { name: messageText.delay }).click();
-      await expect(arrives).not.toHaveText(before);
-      await message.getByRole("button", { name: messageText.drop }).click();
-      await expect(message).toContainText("no longer in flight");
-    });
-  });
-}
+test("on a phone a message is clicked in the picture, read, delayed and dropped", async ({
+  page,
+  plain,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await withLeader(plain);
+  await page.locator("summary", { hasText: "in flight" }).click();
+  const [from, to] = await messageInFlight(page);
+  await plain.idle();
+  await clickMessage(plain, from, to);
+  const message = page.getByRole("region", { name: messageText.label });
+  // An answer may fly close beside it.
+  const ends = await message
+    .getByRole("definition")
+    .filter({ hasText: /^node-/ })
+    .allInnerTexts();
+  expect(ends.toSorted()).toEqual([from, to].toSorted());
+  await expect(fact(message, "Term")).toContainText("1");
+  const arrives = fact(message, messageText.arrives);
+  const before = await arrives.innerText();
+  await message.getByRole("button", { name: messageText.delay }).click();
+  await expect(arrives).not.toHaveText(before);
+  await message.getByRole("button", { name: messageText.drop }).click();
+  await expect(message).toContainText("no longer in flight");
+  await message.getByRole("button", { name: messageText.close }).click();
+  await expect(message).toHaveCount(0);
+});
 
 test("keyboard alone: a message is opened, delayed and dropped", async ({ page, plain }) => {
   await withLeader(plain);
