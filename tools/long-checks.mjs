@@ -43,7 +43,7 @@ const CHECKS = [
   },
   {
     what: "random handshakes and frames to all that listens",
-    share: "fuzz -- --count 5000",
+    share: "fuzz -- --count 20000",
     whole: "fuzz",
   },
   { what: "the logs of real clusters that go through faults", whole: "history:check" },

@@ -15,6 +15,7 @@ import { parseRecording } from "../../../core/stream/recording/index.ts";
 import { reportOf } from "../../share/files/index.ts";
 import { cardSentence, incidentCards } from "./incident-cards.ts";
 import { sessionHistory } from "../session-history.ts";
+import { shortOrLong } from "../../../../testing/core/long.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);
@@ -59,7 +60,7 @@ describe.each(trueOutages())("$name", ({ lines }) => {
     });
     fc.assert(property, {
       examples: [[lines.length]],
-      numRuns: Number(process.env["RAFTGLASS_CUTS"] ?? 3),
+      numRuns: shortOrLong(3, 100),
     });
   });
 });
