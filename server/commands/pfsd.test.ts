@@ -61,7 +61,9 @@ describe("raftglass pfsd", () => {
     // On the daemon's clock, longer than the first election takes.
     const doctor = startCommand(["doctor", url, "--wait", "0.5"]);
     expect(await doctor.code).toBe(0);
-    expect(doctor.out).toContainEqual(expect.stringMatching(/^noted +first frame +Nothing came/));
+    expect(doctor.out).toContainEqual(
+      expect.stringMatching(/^noted +first frame +Received nothing/),
+    );
   });
 
   it.each([
