@@ -103,6 +103,8 @@ export class Raftglass {
     await this.open(exporter);
     await this.tab(pageText.panels.titles.nodes);
     await expect(this.names).toHaveCount(nodes);
+    // The late parts make the picture smaller, and bring the keys.
+    await this.complete();
   }
 
   /** Waits for the parts that come late: a server may stop after that. */

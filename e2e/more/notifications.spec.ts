@@ -113,6 +113,7 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   context,
   raftglass,
   exporter,
+  clock,
 }) => {
   await listening(page);
   await context.grantPermissions(["notifications"]);
@@ -123,12 +124,16 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   await page.keyboard.press("Escape");
   // So many pauses that it is known how often this source speaks.
   exporter.send(...voting(2));
-  await page.evaluate(() => void (window.isHidden = true));
   exporter.quiet();
-  exporter.send(follower, later(16_000));
+  exporter.send(follower);
+  await expect(raftglass.health).toContainText(/no leader/i);
+  await page.evaluate(() => void (window.isHidden = true));
   const titles = () => page.evaluate(() => window.called.map(({ title }) => title));
-  // Silent is what has said nothing for 15 s.
-  await expect.poll(titles).toEqual([expect.stringContaining("No data")]);
+  // How long a silence must last depends on the pace of the source.
+  await expect(async () => {
+    await clock.pass(15_000);
+    expect(await titles()).toEqual([expect.stringContaining("No data")]);
+  }).toPass({ intervals: [1_100] });
   // The next message reports a leader: that there was none for so long nobody knew in time.
   exporter.send(leads);
   await page.evaluate(() => void (window.isHidden = false));
