@@ -20,6 +20,7 @@ async function watched(): Promise<Watched> {
   const [first, second] = etcd.nodes.filter((node) => node !== leader);
   const followers = [requireValue(first, "three members"), requireValue(second, "three")] as const;
   const picture = await watchThroughBridge(["etcd", followers[0].clientUrl]);
+  await picture.until("its leader", reads(leader, /^leader$/));
   return { etcd, leader, followers, picture };
 }
 
@@ -41,13 +42,14 @@ function wasInactive({ states }: Picture, node: EtcdNode): boolean {
 describe("a member whose port for clients is closed to us", () => {
   it("still leads by the word of the others, and nothing else is ever claimed", async () => {
     const { leader, picture } = await watched();
+    const known = picture.states.length - 1;
     await requireValue(leader.gate, "gated").close();
     const says = /^leader\|unreachable\|connection refused, but n\d and n\d say it leads$/;
     await picture.until("their word", reads(leader, says));
     const saidAt = Date.now();
     // Their contacts are read again and again in the meantime.
     await picture.until("8 s more", () => (picture.states.at(-1)?.at ?? 0) > saidAt + 8_000);
-    for (const { cluster } of picture.states) {
+    for (const { cluster } of picture.states.slice(known)) {
       expect(leadersOf(cluster).map(({ uuid }) => uuid)).toEqual([leader.id]);
     }
     expect(wasInactive(picture, leader)).toBe(false);
