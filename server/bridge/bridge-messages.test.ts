@@ -163,3 +163,20 @@ it.each<[string, Partial<MemberFacts>]>([
 ])("the state of a node reads %s", (state, facts) => {
   expect(nodeOf(member("a", facts)).state).toBe(state);
 });
+
+it("derives an election once, though a silent winner's term falls back for a while", () => {
+  const common = { name: "", addr: "", learner: false };
+  const factsWith = (winner: Partial<MemberFacts>): ClusterFacts => ({
+    at: 0,
+    members: [
+      { ...common, id: "a", term: 2, votedFor: "b", ...winner },
+      { ...common, id: "b", term: 2, votedFor: "b", silent: "connection refused" },
+    ],
+  });
+  const won = { term: 3, votedFor: "a" };
+  const reporter = createFactsReporter(factsWith({}));
+  const events = [{ ...won, silent: "late" }, { silent: "late" }, won]
+    .flatMap((winner) => reporter.messagesFor(factsWith(winner)))
+    .filter(({ type }) => type === "event");
+  expect(events).toMatchObject([{ source: "a", target: "b", details: "request-vote" }]);
+});

@@ -68,7 +68,7 @@ export function createFactsReporter(first: ClusterFacts): FactsReporter {
         ...left.map((member) => change("delete", member, now.at)),
       ];
       for (const { id } of left) sent.delete(id);
-      before = now;
+      before = { ...now, members: now.members.map((member) => withLatestVote(member, earlier)) };
       if (messages.length === 0 && Math.abs(now.at - sentAt) >= SIGN_OF_LIFE_MS) {
         messages.push(...signOfLife(now));
       }
@@ -76,6 +76,19 @@ export function createFactsReporter(first: ClusterFacts): FactsReporter {
       return messages;
     },
   };
+}
+
+/**
+ * The others may report a newer term for a silent member, and then fall silent too. Comparing with
+ * the member's own older term would then derive its election a second time.
+ */
+function withLatestVote(
+  member: MemberFacts,
+  earlier: ReadonlyMap<string, MemberFacts>,
+): MemberFacts {
+  const { term = 0, votedFor } = earlier.get(member.id) ?? {};
+  if (member.silent === undefined || term <= (member.term ?? Infinity)) return member;
+  return { ...member, ...definedFields({ term, votedFor }) };
 }
 
 /** A change without fields changes nothing. */
