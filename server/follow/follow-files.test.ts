@@ -52,6 +52,17 @@ describe.each(["file", "folder"])("a log whose %s is followed", (named) => {
     expect(sink.notes).toEqual([]);
   });
 
+  it("is still read in its old file while two processes write", async () => {
+    const { log, sink, isRead } = await start();
+    log.write();
+    log.rotate();
+    log.write();
+    await isRead();
+    fs.appendFileSync(`${log.path}.1`, "late\n");
+    await sink.holds({ [log.path]: `${log.text}late\n` });
+    expect(sink.notes).toEqual([]);
+  });
+
   it("loses nothing in several rotations and compressions between two polls", async () => {
     const { log, isRead } = await start();
     for (let round = 0; round < 12; round += 1) {

@@ -140,7 +140,9 @@ it("a closed connection that is replaced at once ends no leadership", () => {
 it("logs that don't say their writers' ids don't tell how many members there are", () => {
   const lines = linesOf("late-vote-counted-a");
   expect(historyOfLines(byFile(lines)).areAllMembersKnown).toBe(true);
-  const late = lines.filter(({ text }) => /02:08:3[23]/.test(text));
+  const late = lines.filter(
+    ({ text }) => /02:08:3[23]/.test(text) && !text.includes("established"),
+  );
   expect(historyOfLines(byFile(late)).areAllMembersKnown).toBe(false);
 });
 

@@ -147,8 +147,8 @@ export class RotatingLog {
       listed.findLast(({ role }) => role === wanted);
     const current = last("current");
     this.#watched = new Map(listed.length > 0 ? [[this.#path, current?.stamp]] : []);
-    if (this.#current !== undefined) return;
-    for (const old of [last("pinned"), last("rotated")])
+    // An old process may go on writing to the rotated file, even after a new one has begun.
+    for (const old of [this.#current === undefined ? last("pinned") : undefined, last("rotated")])
       if (old !== undefined) this.#watched.set(old.path, old.stamp);
   }
 

@@ -55,6 +55,8 @@ export type LogFact =
     }
   /** Its process started. `isLate`: its Raft may log some seconds before this line. */
   | { readonly type: "started"; readonly isLate?: true }
+  /** Its process has exited at once, because another one has its port: probably the member. */
+  | { readonly type: "port-taken" }
   /** Its Raft started, which may happen again within one process. */
   | { readonly type: "raft-started" }
   /**
@@ -133,6 +135,8 @@ export interface LogSystem {
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */
   readonly paceMs?: number;
+  /** A member has a new port at each start. */
+  readonly changesPort?: true;
   /** A candidate that does not campaign again within this time has silently found a leader. */
   readonly candidacyMs?: number;
 }

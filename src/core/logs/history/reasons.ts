@@ -26,6 +26,7 @@ import { STARTING_MS } from "./lives.ts";
 /** Events up to this long before an election may have caused it. */
 const BEFORE_MS = 15_000;
 const TOGETHER_MS = 5_000;
+const WHOLE_SECOND_MS = 999;
 const EVIDENCE_LIMIT = 5;
 
 /** The most certain causes come first. */
@@ -128,7 +129,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   const lost: LostLeader = {
     leader,
     from,
-    electionAt: at,
+    electionAt: stoodAt(election, index),
     candidates,
     index,
     writers: writers.length,
@@ -152,6 +153,14 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     disconnected(lost) ??
     fellSilent(lost, sources)
   );
+}
+
+/** With times in whole seconds, a voter's line may seem to come before the candidate's own. */
+function stoodAt({ at, candidates }: PlainElection, index: FactIndex): number {
+  const own = candidates
+    .flatMap((candidate) => index.own(candidate, at, at + WHOLE_SECOND_MS))
+    .filter(({ fact }) => fact.type === "role" && fact.role.endsWith("candidate"));
+  return own.length === 0 ? at : Math.min(...own.map((timed) => timed.at));
 }
 
 /** Nobody won and the leader stayed alive, so the candidate had lost contact with it. */

@@ -2,6 +2,7 @@
 import type { LoggedFact } from "../log-reader.ts";
 import { groupBy } from "../../base/index.ts";
 import { joinByElimination, joinByHost, joinByTerm, joinLateLogs } from "./unnamed-writers.ts";
+import { systemNamed } from "../systems/index.ts";
 import { ownersOf } from "./owners.ts";
 import { SameNames } from "./same-names.ts";
 import { type LogSource, namesOfSources } from "./source-names.ts";
@@ -32,6 +33,9 @@ export interface Members {
 const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
 const ADDRESS = /^(?:\w+:)?[\w.-]+:\d+$/;
 
+/** A process that can't have its port exits within this time. */
+const FAILS_MS = 1_000;
+
 type NamedFact = LoggedFact & { readonly owner: string };
 
 /** What is known beside the facts. */
@@ -44,7 +48,8 @@ export interface MemberClues {
   readonly anonymous?: ReadonlySet<string>;
 }
 
-export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = {}): Members {
+export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): Members {
+  const logged = withoutFailedStarts(all);
   const { known = [] } = clues;
   const groups = new SameNames();
   for (const { names } of known) for (const name of names) groups.join(names[0] ?? name, name);
@@ -94,6 +99,22 @@ export function findMembers(logged: readonly LoggedFact[], clues: MemberClues = 
   };
 }
 
+/** Somebody has started a member that was already running: that process never took part. */
+function withoutFailedStarts(facts: readonly LoggedFact[]): readonly LoggedFact[] {
+  const failures = groupBy(
+    facts.filter(({ fact }) => fact.type === "port-taken"),
+    ({ source }) => source,
+  );
+  if (failures.size === 0) return facts;
+  const kept = facts.filter(({ fact, source, time: { at } }) => {
+    const isExit = fact.type === "trouble" && fact.trouble === "shutdown";
+    const isOfStart = isExit || ["started", "named", "port-taken"].includes(fact.type);
+    const endsIt = ({ time }: LoggedFact): boolean => time.at >= at && time.at - at <= FAILS_MS;
+    return !isOfStart || failures.get(source)?.some(endsIt) !== true;
+  });
+  return kept.length > 0 ? kept : facts;
+}
+
 /** A restore gives every member a new id, so in each log one writer takes over from another. */
 function joinRestored(facts: readonly NamedFact[], groups: SameNames): void {
   const successions = [...groupBy(facts, ({ source }) => source).values()].flatMap((own) => {
@@ -128,10 +149,12 @@ function outsideNames(
 ): ReadonlyMap<string, string> {
   const owners = new Map<LogSource, string>();
   for (const [source, own] of groupBy(facts, (fact) => fact.source)) {
-    const [{ owner, file, time }] = own;
+    const [{ owner, file, time, system }] = own;
     const names = groups.of(owner);
     if (own.some((fact) => !names.has(fact.owner))) continue;
-    const identity = owner === source && names.size === 1 ? undefined : names;
+    // Addresses that change at each start don't tell two members' logs apart.
+    const isNameless = names.size === 1 || systemNamed(system)?.changesPort === true;
+    const identity = owner === source && isNameless ? undefined : names;
     const span = { from: time.at, to: own.at(-1)?.time.at ?? time.at };
     owners.set({ file, host: source.slice(file.length + 1), identity, ...span }, owner);
   }

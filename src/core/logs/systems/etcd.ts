@@ -136,6 +136,11 @@ const SERVER: readonly LinePattern[] = [
     read: () => by(undefined, { type: "started" }),
   },
   {
+    pattern: /^(?:listen tcp .*|discovery failed|creating peer listener failed)$/,
+    read: ([whole = ""], { error = whole }) =>
+      text(error).endsWith("address already in use") ? by(undefined, { type: "port-taken" }) : [],
+  },
+  {
     pattern: line(String.raw`starting an etcd server$`),
     read: (_, { name }) => [
       ...by(undefined, { type: "started" }),
@@ -192,6 +197,14 @@ const SERVER: readonly LinePattern[] = [
     read: ([, peer], fields) => change("reconnected", peer ?? fields["peer-id"]),
   },
   {
+    // A stale stream may be closed after the peer became active again. Then it is read anew.
+    pattern: line("established (?:a )?TCP streaming connection with (?:remote )?peer(?: ID)?"),
+    read: ([whole = "", peer], fields) =>
+      whole.endsWith("reader)") || "stream-reader-type" in fields
+        ? change("reconnected", peer ?? fields["remote-peer-id"])
+        : [],
+  },
+  {
     pattern: line(String.raw`added member(?!.* from store)(?: ID)?`),
     read: ([, peer], fields) => change("added", peer ?? fields["added-peer-id"]),
   },
@@ -235,6 +248,7 @@ export const ETCD: LogSystem = {
     "Running",
     "Version: ",
     "used environment",
+    "already in use",
     "name\\s=",
     "heartbeat",
     "quorum",

@@ -63,6 +63,7 @@ export const PFSD: LogSystem = {
   looksLikeRaft: /^(?:Started leading|Node elected leader) /,
   // A minute between pings, and some seconds more for each address that does not answer.
   paceMs: 90_000,
+  changesPort: true,
   // Election timeouts are 3 to 6 s, and times have whole seconds.
   candidacyMs: 8_000,
 };
