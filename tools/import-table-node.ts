@@ -63,7 +63,7 @@ export const AROUND_THE_PAGE: Table = {
     folders: rooms(
       "core base",
       "stream protocol printed cluster analysis",
-      "history fold rules violations",
+      "history incidents fold rules violations",
     ),
   },
   "server/doctor": {

@@ -26,7 +26,7 @@ async function setMemory(page: Page, messages: number): Promise<void> {
   await expect(history).toBeHidden();
 }
 
-test("once the oldest messages are dropped the strip says where memory begins", async ({
+test("once the oldest messages are dropped the timeline says where memory begins", async ({
   page,
   raftglass,
   exporter,
@@ -53,8 +53,8 @@ test("once the oldest messages are dropped the strip says where memory begins", 
     }
   };
   await sendMore(CAP / BATCH + 1);
-  // The tape is drawn again only while the clock runs.
-  exporter.beat(500, () => pulses.slice(0, 1));
+  // The tape is drawn only while the clock runs. Old news keeps it running, and drops no message.
+  exporter.beat(500, () => takeover().slice(1, 2));
   // To the beginning, and no further: by keys, by parts, by steps.
   const now = playhead(page);
   const play = playButton(page);

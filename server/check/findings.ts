@@ -20,7 +20,7 @@ export interface Finding {
   readonly sentence: string;
   /** The uuids of the nodes concerned. */
   readonly nodes: readonly string[];
-  /** Of the Raft paper, if it is a rule from there. */
+  /** The section of the Raft paper, if the rule is from there. */
   readonly section?: string;
   /** The messages that prove it. */
   readonly proof?: readonly { readonly atMs: number; readonly message: string }[];

@@ -245,3 +245,34 @@ test("a double vote that messages and states show is named once, with its proof"
   );
   expect(findings.map(({ kind, proof = [] }) => [kind, proof.length])).toEqual([["two-votes", 2]]);
 });
+
+describe("a sound handover with a late demotion is not wrong", () => {
+  const led: At = [0, state(["a", "leader", { term: 1 }], ["b", "follower"], ["c", "follower"])];
+  const beats = [100, 200, 300, 400, 500].map((at): At => [at, event()]);
+  test.each<[string, readonly At[]]>([
+    [
+      "after a report of the leader without its term",
+      [[9_900, update("a", "leader", { commitIndex: 3 })]],
+    ],
+    ["after a silence", beats],
+  ])("%s", (_, before) => {
+    const { findings } = checked(
+      led,
+      ...before,
+      [20_000, update("b", "candidate", { term: 2 })],
+      [20_010, update("b", "leader", { term: 2 })],
+      [20_600, update("a", "follower", { term: 2 })],
+    );
+    expect(findings.filter(({ kind }) => kind === "two-leaders")).toMatchObject([
+      { level: "noted" },
+    ]);
+  });
+});
+
+test("leaders that follow each other within one instant all count", () => {
+  const terms = ["a", "b", "c"].flatMap((name, index): At[] => [
+    [5, update(name, "leader", { term: index + 1 })],
+    [5, update(name, "follower", { term: index + 2 })],
+  ]);
+  expect(checked(...terms).leaders).toBe(3);
+});

@@ -6,6 +6,7 @@ import {
   formatDuration,
 } from "../../src/core/stream/analysis/index.ts";
 import { MessageHistory } from "../../src/core/history/fold/index.ts";
+import type { Incident } from "../../src/core/history/incidents/index.ts";
 import { LEADER_KINDS, RaftFields, RaftRules } from "../../src/core/history/rules/index.ts";
 import { type Violation, evidenceText } from "../../src/core/history/violations/violation.ts";
 import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
@@ -49,8 +50,8 @@ export class StreamCheck {
     this.#findings.add(findingOf(violation));
   });
   readonly #pace = createMessagePace();
-  #history = new MessageHistory();
   #origin: Origin | undefined;
+  #history = this.#newHistory();
   /** How often a node became leader in the clusters before this one. */
   #elected = 0;
   /** How often a node began to send a leader's messages, and by uuid the last term of that. */
@@ -71,6 +72,7 @@ export class StreamCheck {
     // It is our own, and no line of the program.
     if (wire === ORIGIN_FRAME) {
       this.#origin ??= { kind: PRINTED_LINES };
+      if (this.#messages === 0) this.#history = this.#newHistory();
       return;
     }
     const at = this.#sinceFirstFrame(when);
@@ -180,29 +182,36 @@ export class StreamCheck {
     this.#senders += 1;
   }
 
-  /** Takes what the history of a cluster shows, and begins another. */
   #endCluster(at: Instant): void {
-    const history = this.#history;
-    history.connection(at, "ended");
-    const { incidents, tenures, tracks } = history.read();
-    this.#elected += tenures.elected;
-    for (const incident of incidents) {
-      if (incident.type !== "two-leaders") continue;
-      const { begin, end = at, leaders, inDifferentTerms = false } = incident;
-      if (end - begin < HAND_OVER_MS) continue;
-      const names = leaders.slice(0, 5).map((uuid) => tracks.nodes.get(uuid)?.name);
-      const span = formatDuration(since(begin, end));
-      const why = inDifferentTerms ? ", in different terms: the older does not know yet" : "";
-      this.#findings.add({
-        level: inDifferentTerms ? "noted" : "wrong",
-        kind: "two-leaders",
-        at: begin,
-        sentence: `${names.join(" and ")} lead at once, for ${span}${why}.`,
-        nodes: leaders,
-      });
-    }
-    this.#history = new MessageHistory();
+    this.#history.connection(at, "ended");
+    this.#elected += this.#history.read().tenures.elected;
+    this.#history = this.#newHistory();
     this.#sentIn.clear();
+  }
+
+  /** It knows the origin, which says what a silence means. */
+  #newHistory(): MessageHistory {
+    const history = new MessageHistory((incident) => this.#checkTwoLeaders(incident));
+    const origin = this.#origin;
+    if (origin !== undefined) history.add({ type: "state", nodes: [], origin }, START);
+    return history;
+  }
+
+  #checkTwoLeaders(incident: Incident): void {
+    if (incident.type !== "two-leaders") return;
+    const { begin, end = begin, leaders, inDifferentTerms = false } = incident;
+    if (end - begin < HAND_OVER_MS) return;
+    const { nodes } = this.#history.fold.tracks;
+    const names = leaders.slice(0, 5).map((uuid) => nodes.get(uuid)?.name);
+    const span = formatDuration(since(begin, end));
+    const why = inDifferentTerms ? ", in different terms: the older does not know yet" : "";
+    this.#findings.add({
+      level: inDifferentTerms ? "noted" : "wrong",
+      kind: "two-leaders",
+      at: begin,
+      sentence: `${names.join(" and ")} lead at once, for ${span}${why}.`,
+      nodes: leaders,
+    });
   }
 
   /** A program that does nothing breaks no rule, and must not pass for a sound one. */

@@ -121,6 +121,14 @@ describe("a recording", () => {
     ]);
   });
 
+  it("calls a node by its latest name", async () => {
+    const renamed = {
+      type: "nodechange",
+      data: { action: "update", node: { uuid: "a", commonName: "alpha" } },
+    };
+    expect((await jsonOf(linesOf([LED, renamed]))).leaders).toMatchObject([{ name: "alpha" }]);
+  });
+
   it("claims nothing about the time without a connection", async () => {
     const { leaders, elections } = await jsonOf(
       linesOf([LED, "lost", "open", change("b", "leader", 5)]),

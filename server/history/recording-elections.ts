@@ -56,7 +56,8 @@ function explainedElections({
 
 function observedElections(recording: RecordingHistory): readonly AccountElection[] {
   const { nameOf } = recording;
-  const { incidents } = recording.history.read();
+  const ongoing = recording.history.read().incidents.filter(({ end }) => end === undefined);
+  const incidents = [...recording.outages, ...ongoing];
   const leaderless = incidents.filter((incident) => incident.type === "leaderless");
   const unmatched = new Map(leaderless.map((each) => [`${each.end} ${each.winner}`, each]));
   const overlaps = new Map(

@@ -6,6 +6,7 @@ import {
   MessageHistory,
   TENURES_LIMIT,
 } from "../../src/core/history/fold/index.ts";
+import type { Incident } from "../../src/core/history/incidents/index.ts";
 import { EXPLANATIONS_LIMIT, Explanations } from "../../src/core/stream/observer/index.ts";
 import {
   type EventMessage,
@@ -30,7 +31,12 @@ export class RecordingHistory {
   messages = 0;
   unread = 0;
   isFull = false;
-  readonly history = new MessageHistory();
+  /** The incidents that tell of elections, once they have ended. */
+  readonly outages: Incident[] = [];
+  readonly history = new MessageHistory((incident) => {
+    if (incident.type === "leaderless" || incident.type === "two-leaders")
+      this.outages.push(incident);
+  });
   readonly explanations = new Explanations();
   /** By uuid. Each once, however often its reply was repeated. */
   readonly votes = new Map<string, TermVote>();
@@ -52,10 +58,10 @@ export class RecordingHistory {
         else this.unread += 1;
       }
     }
-    const { tenures, tracks, incidentCount } = this.history.fold;
+    const { tenures, tracks } = this.history.fold;
     this.isFull =
       tenures.count >= TENURES_LIMIT - 1 ||
-      incidentCount >= INCIDENTS_LIMIT ||
+      this.outages.length >= INCIDENTS_LIMIT ||
       this.explanations.size >= EXPLANATIONS_LIMIT ||
       tracks.nodes.size >= NODES_LIMIT ||
       this.votes.size >= VOTES_LIMIT;

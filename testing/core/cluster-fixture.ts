@@ -34,7 +34,7 @@ export function createClusterFixture(capacity?: number) {
     timeline.appendNote(instant(at), { type: "connection", at: instant(at), state, sentence: "" });
     if (state === "open") cluster = markStale(cluster);
   };
-  const nameOf = (uuid: string): string => cluster.nodes.get(uuid)?.commonName ?? uuid;
+  const nameOf = (uuid: string): string => cluster.nodes.get(uuid)?.commonName || uuid;
   return {
     timeline,
     history,

@@ -235,7 +235,7 @@ function isMajority(some: readonly MemberReport[], all: readonly MemberReport[])
 }
 
 /**
- * Of a member that has long known no leader. It is isolated if others have one, or if it lacks a
+ * For a member that has long had no leader. It is isolated if others have one, or if it lacks a
  * majority because of members that are not known to be down. A majority that really reaches each
  * other would have elected one: its connections prove nothing.
  */

@@ -39,7 +39,7 @@ export interface Reachability {
   readonly leader?: ServerReport;
   /** Servers that answer and are cut off from the others, with the one that reports it. */
   readonly isolated: ReadonlyMap<string, ServerReport>;
-  /** Those that answer have long known no leader: they may be cut off from each other. */
+  /** The reachable servers have long had no leader: they may be cut off from each other. */
   readonly isDivided: boolean;
   readonly conditionOf: (member: SilentMember) => KnownCondition | undefined;
   /** A server that reports this member as leader, unless another report contradicts it. */

@@ -9,7 +9,7 @@ import { LineDecoder } from "../line-decoder.ts";
 const OVERLAP_BYTES = 1_024;
 
 export class LogSegment {
-  /** Of the file in which it was found. */
+  /** The id of the file in which it was found. */
   readonly fileId: string;
   readonly #add: (lines: string) => void;
   readonly #decoder = new LineDecoder();

@@ -17,7 +17,7 @@ export interface LogSurroundings {
   readonly stop: AbortSignal;
   readonly open: (path: string) => FollowedLog;
   readonly cannotRead: (path: string, cause: string) => void;
-  /** Of all logs. */
+  /** The segments of all logs. */
   readonly segments: () => readonly LogSegment[];
 }
 

@@ -50,7 +50,7 @@ export class RuleWatch implements MessageListener {
     this.#waiting = this.#lastState === undefined ? [first] : [this.#lastState, first];
     const { RaftRules } = await import("../../core/history/rules/index.ts");
     const rules = new RaftRules((violation) => {
-      // Of other programs the terms and roles come from different instants.
+      // Other sources sample terms and roles at different instants.
       if (rules.isDirect) this.found.push(violation);
     });
     for (const { message, at } of this.#waiting) rules.add(message, at);

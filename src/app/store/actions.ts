@@ -14,7 +14,7 @@ export interface OpenedFile {
 export interface Actions {
   /** Connects to the exporter that the viewer typed; returns a sentence if it can't be used. */
   connect(text: string): string | undefined;
-  /** Of any kind: a recording, messages, logs. Several files belong together. */
+  /** Opens a recording, messages or logs. Several files are opened together. */
   openRecording(title: string, data: string | Blob | readonly OpenedFile[]): Promise<void>;
   openAddress(href: string): Promise<void>;
   openSample(): Promise<void>;

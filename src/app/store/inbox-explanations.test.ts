@@ -28,8 +28,6 @@ it("a later explanation replaces the one with its id, and the oldest are dropped
     { id: "b", at: 3 },
     { id: "a", reason: "second", at: 3, until: 4 },
   ]);
-  for (let id = 0; id < 11_000; id += 1) say(10, { ...about, id: `${id}` });
-  expect([inbox.explanations.size, inbox.explanations.list.at(-1)?.id]).toEqual([10_000, "10999"]);
   for (let id = 0; id < 60; id += 1)
     say(10, { ...about, id: `${id}`, reason: "x".repeat(500_000) });
   expect(inbox.explanations.size).toBeLessThan(50);

@@ -15,7 +15,7 @@ export interface RaftGroup {
   readonly members: Members;
 }
 
-/** Those with most elections first. */
+/** The groups with the most elections come first. */
 export function raftGroupsOf({ facts, begins }: ReadLogs): readonly RaftGroup[] {
   const files = [...begins.keys()];
   const systems = groupBy(oldestFirst(ofRaftPrograms(facts)), ({ system }) => system);

@@ -32,7 +32,7 @@ export type OpenedData = string | Blob | readonly OpenedFile[];
 
 /** After a failure the current source stays open, and `View.complaint` says why. */
 export interface RecordingOpener {
-  /** Of any kind; several belong together. */
+  /** Files of any kind; several are opened together. */
   openFile(title: string, data: OpenedData): Promise<void>;
   openSample(): Promise<void>;
   /** Opens the recording in an address of this page: `?recording=` or `#recording=`. */

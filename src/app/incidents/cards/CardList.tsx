@@ -24,7 +24,7 @@ export function CardList({ session }: { session: Session }) {
   const format = useView(instantFormat);
   const playheadTime = useSampled((_view, now) => now, Object.is, EVERY_MS, viewedSession);
   const isLive = useView((view) => view.time === undefined);
-  // Of a silent source nobody knows whether it is well.
+  // While a source is silent, nobody knows whether the cluster is healthy.
   const isConfirmed = useSampled((view, now) => lastConfirmation(view, now) === undefined);
   // Renders together with the header, so that both count the same seconds.
   useStatusLine();

@@ -23,7 +23,7 @@ export function LeaderFigures({ session }: { session: Session }) {
   const cluster = useView((view) => view.tableCluster);
   const until = useView((view) => view.version);
   const watched = useSampled(lastWatched, Object.is, EVERY_MS);
-  // Of the time in which a source is silent nobody knows who led.
+  // Nobody knows who led while the source was silent.
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);

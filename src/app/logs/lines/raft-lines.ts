@@ -66,7 +66,7 @@ export class LineTimes {
 
 export interface ShownFact {
   readonly at: Instant;
-  /** Who sent the message, or changed. */
+  /** The node that sent the message, or changed. */
   readonly node?: string | undefined;
   readonly target?: string | undefined;
 }

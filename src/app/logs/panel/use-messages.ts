@@ -4,7 +4,7 @@ import { type LinePlace, type LogHistory, unwrap } from "../../../core/logs/inde
 import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { displayText } from "../../../core/base/index.ts";
 
-/** Those that have been read so far, in the same order. */
+/** The messages that have been read so far, in the same order. */
 export function useMessages(
   logs: OpenedLogs,
   lines: readonly LinePlace[],

@@ -25,7 +25,7 @@ export function LogTime({ className, children, ...fact }: LogTimeProps) {
 /** A message or a change that is shown. */
 interface LoggedFact {
   readonly at: Instant;
-  /** Who sent the message, or changed. */
+  /** The node that sent the message, or changed. */
   readonly node?: string | undefined;
   readonly target?: string | undefined;
 }

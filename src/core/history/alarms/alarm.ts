@@ -47,9 +47,9 @@ const ELECTIONS = 31;
 
 /**
  * Derives from past elections how long a cluster may lack a leader before an alarm is raised, for
- * viewers whose alarm settings do not say it./ `electionTimeouts`: as the nodes report them, in
+ * viewers whose alarm settings do not say it. `electionTimeouts`: as the nodes report them, in
  * milliseconds. `usualPause`: between messages, since an election can't be seen faster than the
- * cluster sends. Returns whole seconds./
+ * cluster sends. Returns whole seconds.
  */
 export function learnedLeaderlessThreshold(
   incidents: readonly Incident[],

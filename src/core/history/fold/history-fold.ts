@@ -39,13 +39,20 @@ export class HistoryFold {
     this.#ended.push(incident);
     if (this.#ended.length > INCIDENTS_LIMIT) this.#ended.shift();
     this.version += 1;
+    this.#onIncident?.(incident);
   };
+  readonly #onIncident: ((incident: Incident) => void) | undefined;
   readonly #members = new Members();
   readonly #detectors = Object.values(KINDS).flatMap((kind) => kind.detector?.(this.#keep) ?? []);
   #pending: (Omit<ClusterUpdate, "members"> & { readonly changes: ClusterChange[] }) | undefined;
   /** The last two instants at which something arrived. */
   #arrivals: readonly [before: Instant, last: Instant] = [START, START];
   #gap: { readonly seq: number; readonly begin: Instant } | undefined;
+
+  /** `onIncident` is told of each one that ends, also of those that are dropped later. */
+  constructor(onIncident?: (incident: Incident) => void) {
+    this.#onIncident = onIncident;
+  }
 
   /** By their beginnings. Ongoing incidents have no end. */
   get incidents(): readonly Incident[] {
@@ -56,11 +63,6 @@ export class HistoryFold {
     );
   }
 
-  /** Of those that have ended. */
-  get incidentCount(): number {
-    return this.#ended.length;
-  }
-
   /** Something arrived. */
   arrive(at: Instant): void {
     const [, last] = this.#arrivals;
@@ -69,6 +71,7 @@ export class HistoryFold {
 
   change(seq: number, change: ClusterChange): void {
     this.advance(change.at);
+    if (this.#endsNewLeader(change)) this.#settle();
     this.arrive(change.at);
     this.#pending ??= { seq, at: change.at, confirmedAt: this.#arrivals[0], changes: [] };
     this.#pending.changes.push(change);
@@ -120,6 +123,15 @@ export class HistoryFold {
   advance(now: Instant): void {
     if (this.#pending !== undefined && now > this.#pending.at) this.#settle();
     for (const detector of this.#detectors) detector.advance?.(now);
+  }
+
+  /** With coarse times, a whole leadership may lie within one instant. */
+  #endsNewLeader({ before, after }: ClusterChange): boolean {
+    if (before?.role !== "leader") return false;
+    const isOver =
+      after?.role !== "leader" || (after.raft?.term ?? 0) > (before.raft?.term ?? Infinity);
+    const began = (change: ClusterChange): boolean => change.after?.uuid === before.uuid;
+    return isOver && this.#pending?.changes.some(began) === true;
   }
 
   #cutOff(at: Instant): void {

@@ -3,15 +3,17 @@ import { type Instant, START, instant } from "../../base/index.ts";
 import { type ClusterChange, hasSameStatus, isConfirmation } from "../../stream/cluster/index.ts";
 import { Observer } from "../../stream/observer/index.ts";
 import type { Message } from "../../stream/protocol/index.ts";
+import type { Incident } from "../incidents/index.ts";
 import { ELECTION_KINDS, HistoryFold } from "./history-fold.ts";
 
 export class MessageHistory {
   readonly observer = new Observer();
-  readonly fold = new HistoryFold();
+  readonly fold: HistoryFold;
   #seq = 0;
   #at = START;
 
-  constructor() {
+  constructor(onIncident: (incident: Incident) => void = () => {}) {
+    this.fold = new HistoryFold(onIncident);
     this.observer.setStatus({ type: "open", at: START });
   }
 
@@ -25,6 +27,8 @@ export class MessageHistory {
     observer.apply({ ok: true, value: message }, at, (change) => {
       onChange?.(change);
       if (isNews(change)) fold.change(this.#seq++, change);
+      else if (change.after && change.after.commonName !== change.before?.commonName)
+        fold.tracks.rename(change.after);
     });
     if (message.type !== "event") return;
     fold.arrive(at);

@@ -10,7 +10,7 @@ const JOIN_MS = 1_000;
 /** Oldest first. `incidents`: by their beginnings. */
 export function groupIncidents(incidents: readonly Incident[]): readonly IncidentGroup[] {
   const grouping = new Grouping();
-  // Of one instant, the outage comes first: the node that went down is a part of it.
+  // Within one instant the outage comes first: the node that went down is a part of it.
   const isAtRisk = ({ type }: Incident): number => (type === "quorum-at-risk" ? 1 : 0);
   const sorted = incidents.toSorted((a, b) => a.begin - b.begin || isAtRisk(a) - isAtRisk(b));
   for (const incident of sorted) grouping.add(incident);

@@ -106,7 +106,7 @@ export interface Story extends GroupContext {
 export interface IncidentStep {
   /** Absent for what is true now. */
   readonly at?: Instant;
-  /** Of the node that the step is about. */
+  /** The status of the node that the step is about. */
   readonly status?: NodeStatus;
   readonly text: string;
   /** The uuid of the node that changed, if it is one. */

@@ -1,4 +1,4 @@
-/** The kinds of incident. A new one is a file in `kinds`, like `gap.ts`, and a line here. */
+/** The kinds of incident. A new one is a file in `kinds`, like `flapping.ts`, and a line here. */
 import type { Incident, IncidentKind, IncidentType, IncidentsByType } from "./incident.ts";
 import { BROKEN_RULE } from "./kinds/broken-rule.ts";
 import { CHURN } from "./kinds/churn.ts";

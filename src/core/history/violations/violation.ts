@@ -30,7 +30,7 @@ export interface Violation {
   readonly sentence: string;
   /** The uuids of the nodes concerned. */
   readonly nodes: readonly string[];
-  /** Of the Raft paper: "§5.4.1". */
+  /** The section of the Raft paper: "§5.4.1". */
   readonly section: string;
   readonly proof: readonly Evidence[];
 }

@@ -44,7 +44,7 @@ export class LostPackets {
     if (this.#lost.length > MOST) this.#lost = this.#lost.slice(-MOST);
   }
 
-  /** Those that are crossed out at the instant, and when others will be. */
+  /** The packets that are crossed out at the instant, and when others will be. */
   crossesAt(
     at: Instant,
     paths: PacketPaths,

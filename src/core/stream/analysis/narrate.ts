@@ -109,7 +109,7 @@ function contactText(before: ClusterNode, after: ClusterNode, name: string): str
     return isIsolated(after) ? `${name} is cut off from the others` : `${name} is connected again`;
   }
   if (isUnreachable(after) === isUnreachable(before)) return undefined;
-  // Of a node that does not answer, only others report a role: that it leads.
+  // If a node does not answer, only others can report its role, and only that it leads.
   const { role } = isUnreachable(after) ? after : before;
   if (role !== "unknown" && role !== "leader") {
     return isUnreachable(after)

@@ -3,7 +3,7 @@ import type { Instant, JsonObject } from "../../base/index.ts";
 import { type Explanation, type Message, readExplanation } from "../protocol/index.ts";
 
 /** The most explanations and letters in memory; the oldest are dropped first. */
-export const EXPLANATIONS_LIMIT = 10_000;
+export const EXPLANATIONS_LIMIT = 100_000;
 const LETTERS_LIMIT = 25_000_000;
 
 export class Explanations {

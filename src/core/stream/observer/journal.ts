@@ -31,7 +31,7 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
   /** The live observer, whose frames are logged here. */
   readonly observer: Observer<Status>;
   readonly #timeline: SharedMemory;
-  /** Of all segments but the last. */
+  /** Counts all segments but the last. */
   #bytes = 0;
   #lastAt = 0 as Instant;
 

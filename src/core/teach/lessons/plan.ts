@@ -37,7 +37,7 @@ export interface PlannedStep {
   readonly paragraphs: readonly Paragraph[];
   /** Kinds of messages in flight at some time of the step. */
   readonly kinds: ReadonlySet<string>;
-  /** Of the whole run so far, oldest first. */
+  /** For the whole run so far, oldest first. */
   readonly requests: readonly ClientRequest[];
   /** From the beginning of the lesson to the end of this step. */
   readonly run: Run;

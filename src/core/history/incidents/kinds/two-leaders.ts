@@ -63,8 +63,12 @@ function detector(
   const terms = new Map<string, number>();
   return {
     update({ seq, at, members: { claimants: leaders }, changes }) {
-      for (const { after } of changes)
-        if (after?.role === "leader") terms.set(after.uuid, after.raft?.term ?? 0);
+      for (const { before, after } of changes) {
+        if (after?.role !== "leader") continue;
+        // A leader's later reports may leave its term out.
+        const goesOn = before?.role === "leader" && !before.isStale;
+        terms.set(after.uuid, after.raft?.term ?? (goesOn ? terms.get(after.uuid) : 0) ?? 0);
+      }
       if (leaders.size > 1) {
         const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
         const first = returned === undefined ? [] : [returned];
@@ -103,12 +107,11 @@ function detector(
     reset() {
       open = undefined;
       transfer = undefined;
-      terms.clear();
     },
   };
 }
 
-/** Who was down and led before the others: a node that is down keeps its role. */
+/** The leader that was down and led before the others: a node that is down keeps its role. */
 function returnedLeader(
   changes: readonly ClusterChange[],
   leaders: ReadonlySet<string>,
