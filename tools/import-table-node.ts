@@ -21,7 +21,7 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["ws", "node:"],
   },
   "server/logs": {
-    folders: rooms("core base logs inputs", "stream protocol recording"),
+    folders: rooms("core base logs inputs", "stream protocol recording", "history incidents fold"),
     packages: ["node:"],
   },
   "server/recording": {

@@ -59,6 +59,11 @@ export function recordingLines(recording: RecordingHistory): readonly string[] {
     ...tenures.map(({ begin, end = begin }) => end),
   ];
   const { heading, time } = clockOf(recording, instants);
+  const leaderless = recording.history
+    .read()
+    .incidents.find(
+      ({ type, end }) => recording.isOfLogs && type === "leaderless" && end === undefined,
+    );
   const last = recording.isOfLogs ? "the end of the logs" : "the last message";
   return [
     heading,
@@ -71,6 +76,7 @@ export function recordingLines(recording: RecordingHistory): readonly string[] {
       const until = end === undefined ? last : `${time(end)}${cutOff ? " or later" : ""}`;
       return leaderLine({ name: recording.nameOf(uuid), term, span: `${from} to ${until}` });
     }),
+    ...(leaderless === undefined ? [] : [`  No leader from ${time(leaderless.begin)} to ${last}.`]),
     ...(recording.unread > 0
       ? ["", "Some lines or messages can't be read: raftglass check lists them."]
       : []),

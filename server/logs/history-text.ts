@@ -1,11 +1,14 @@
 /** The history of a cluster as lines for a terminal. */
-import { displayText } from "../../src/core/base/index.ts";
+import { displayText, firstIndexWhere, instant } from "../../src/core/base/index.ts";
+import { MessageHistory } from "../../src/core/history/fold/index.ts";
+import type { Incident } from "../../src/core/history/incidents/index.ts";
 import {
   type LogHistory,
   type LogMember,
   type MemberEvent,
   type ReadLogs,
   historyEnd,
+  messagesOf,
   mixedLinesNote,
   placesOf,
 } from "../../src/core/logs/index.ts";
@@ -31,17 +34,12 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
   const lines = [`${days}, ${zone}${group === undefined ? "" : `, group ${group}`}`];
   for (const election of electionsOf(history)) lines.push(...electionLines(election, time));
   lines.push("", "Leaders:");
+  const minorities = minoritiesIn(history);
   for (const reign of leaders) {
     const { leader, term, from, isAlone } = reign;
     const remark = isAlone ? " (in its own one-member cluster)" : "";
-    lines.push(
-      leaderLine({
-        name: leader.name,
-        term,
-        remark,
-        span: `${time(from)} ${endText(reign, time)}`,
-      }),
-    );
+    const span = `${time(from)} ${endText(reign, time)}${minorityText(reign, minorities, time)}`;
+    lines.push(leaderLine({ name: leader.name, term, remark, span }));
   }
   lines.push(...lastWords(history, time));
   const events = history.events.filter(({ type }) => type !== "started");
@@ -70,6 +68,26 @@ export function historyLines(history: LogHistory, logs: ReadLogs): readonly stri
       );
   }
   return lines;
+}
+
+/** When the page says "No majority": it shows nobody as leader then, whoever claims to be. */
+function minoritiesIn(history: LogHistory): readonly Incident[] {
+  const page = new MessageHistory();
+  for (const { at, message } of messagesOf(history, { kind: "Raft logs" }))
+    page.add(message, instant(at));
+  return page.read().incidents.filter(({ type }) => type === "quorum-lost");
+}
+
+function minorityText(
+  { from, until = Infinity }: LogHistory["leaders"][number],
+  minorities: readonly Incident[],
+  time: (at: number) => string,
+): string {
+  const isLater = (index: number): boolean => (minorities[index]?.begin ?? 0) > from;
+  const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
+  if (lost === undefined || lost.begin >= until) return "";
+  const { begin, end = Infinity } = lost;
+  return `; no majority from ${time(begin)}${end < until ? ` to ${time(end)}` : ""}`;
 }
 
 function endText(

@@ -230,3 +230,9 @@ describe("where some logs end", () => {
     expect(assess(clusterAt(history, historyEnd(history))).leadership).toBe(leadership);
   });
 });
+
+it("a leader that has lost its majority is not said to have led as usual", () => {
+  expect(textOf(byFile(linesOf("etcd-3.5.30-cuts")))).toContain(
+    "to 04:11:37.203; no majority from 04:11:35.216\n",
+  );
+});

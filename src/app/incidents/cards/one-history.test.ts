@@ -49,6 +49,16 @@ describe.each(trueOutages())("$name", ({ lines }) => {
       // A leader that has lost its majority, and got it back, has a second tenure.
       const leaders = history.leaders.map(({ leader, term }) => [leader.name, term]);
       for (const [uuid, term] of shown) expect(leaders).toContainEqual([uuid, term]);
+      // A tenure ends with its reign, or where the majority is lost.
+      const ends = [
+        ...history.leaders.map(({ until = Infinity }) => until - start),
+        ...page.incidents.flatMap(({ type, begin }) => (type === "quorum-lost" ? begin : [])),
+      ];
+      for (const { end = Infinity } of page.tenures)
+        expect(
+          ends.some((at) => at === end || Math.abs(at - end) < 0.01),
+          `${end}`,
+        ).toBe(true);
       const explained = new Set(cards.flatMap(groupExplanations).map(({ id }) => id));
       expect(explained).toEqual(new Set(explanationsOf(history).map(({ id }) => id)));
       expect(commandLine.tenures.list).toEqual(page.tenures);
