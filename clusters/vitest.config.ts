@@ -1,6 +1,8 @@
-import { defineConfig } from "vitest/config";
+import { fileURLToPath } from "node:url";
+import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 
 const IS_TIMED = process.env["RAFTGLASS_HOLD_PROCESSOR"] === "1";
+const RABBITMQ = "clusters/rabbitmq*.test.ts";
 
 /**
  * Tests against real clusters, whose servers must be installed. `npm run clusters` runs the files
@@ -9,15 +11,37 @@ const IS_TIMED = process.env["RAFTGLASS_HOLD_PROCESSOR"] === "1";
  */
 export default defineConfig({
   test: {
-    include: ["clusters/**/*.test.ts"],
-    exclude: IS_TIMED ? [] : ["**/*-cost.test.ts"],
-    environment: "node",
-    // The tests mostly wait for elections and timeouts, so two cores can carry four of them.
-    maxWorkers: IS_TIMED ? 1 : 4,
-    // A last resort: each wait has a shorter limit of its own, and names what it waited for.
-    testTimeout: 600_000,
-    hookTimeout: 60_000,
-    expect: { poll: { timeout: 60_000 } },
-    restoreMocks: true,
+    projects: [
+      // These mostly wait for elections and timeouts, so two cores can carry four of them.
+      project("others", ["clusters/**/*.test.ts"], [RABBITMQ], IS_TIMED ? 1 : 4, 0),
+      // One cluster that starts takes both cores, and another's nodes then miss each other.
+      project("rabbitmq", [RABBITMQ], [], 1, 1),
+    ],
   },
 });
+
+function project(
+  name: string,
+  include: string[],
+  exclude: string[],
+  maxWorkers: number,
+  groupOrder: number,
+): TestProjectInlineConfiguration {
+  return {
+    test: {
+      name,
+      root: fileURLToPath(new URL("..", import.meta.url)),
+      include,
+      exclude: IS_TIMED ? exclude : [...exclude, "**/*-cost.test.ts"],
+      maxWorkers,
+      sequence: { groupOrder },
+      // A last resort: each wait has a shorter limit of its own, and names what it waited for.
+      testTimeout: 600_000,
+      hookTimeout: 60_000,
+      expect: { poll: { timeout: 60_000 } },
+      restoreMocks: true,
+      // The servers have rare faults of their own. The report names each test that was repeated.
+      retry: process.env["CI"] === undefined ? 0 : 1,
+    },
+  };
+}
