@@ -1,5 +1,5 @@
 /** Keeps the facts and the signs of problems that lines have given, with the place of each. */
-import { FactRecord, keptOf, termIn } from "./records/fact-record.ts";
+import { FactRecord, termIn } from "./records/fact-record.ts";
 import { sharedName } from "./records/shared-names.ts";
 import {
   type PackedFacts,
@@ -17,6 +17,7 @@ import { SignLog } from "./signs/sign-log.ts";
 import type { LoggedSign } from "./records/sign-record.ts";
 import { factsOfSign, signsIn } from "./signs/signs-in-line.ts";
 import { SYSTEMS, systemsFrom } from "./systems/index.ts";
+import { keptOf } from "./records/kept-facts.ts";
 
 export type FactPlace = Pick<LoggedFact, "file" | "line" | "time" | "source">;
 
@@ -109,8 +110,9 @@ export class FactLog {
     const { pid } = unwrapped;
     for (const { fact, member, group } of facts) {
       const logged = { file, line, time, source, system: system.name, program, pid, member, group };
-      this.#keep(new FactRecord(logged, undefined, keptOf(fact), termIn(fact)));
-      this.#signs.notice(source, fact);
+      const kept = keptOf(fact, unwrapped.alike);
+      this.#keep(new FactRecord(logged, undefined, kept, termIn(fact)));
+      this.#signs.notice(source, kept);
     }
     return true;
   }

@@ -63,7 +63,8 @@ export class FileContext {
   /** All that decides how a line is read. It is the same object for as long as nothing changes. */
   get habits(): Habits {
     const { year, zoneMs, prefixWords } = this;
-    const [writerKey, known] = [this.writerKey?.key, this.#habits];
+    const writerKey = this.writerKey?.key;
+    const known = this.#habits;
     const isSameTime = known?.year === year && known.zoneMs === zoneMs;
     if (isSameTime && known.prefixWords === prefixWords && known.writerKey === writerKey)
       return known;

@@ -1,11 +1,11 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
 import { only } from "../base/index.ts";
-import { clockKeyOf, clockRunsOf, withoutRepeatedLines } from "./clocks/clock-runs.ts";
-import { JUMP_MS as OUT_OF_ORDER_MS } from "./clocks/clock-watch.ts";
+import { clockRunsOf, withoutRepeatedLines } from "./clocks/clock-runs.ts";
+import { timed } from "./clocks/one-clock.ts";
 import { splitAtLeaps } from "./clocks/clock-leaps.ts";
 import { type Clocks, type RunClocks, alignClocks } from "./clocks/clocks.ts";
 import { type StepBack, outerStepsOf } from "./clocks/steps-back.ts";
-import { type MemberFact, type Members, findMembers } from "./members/members.ts";
+import { type Members, findMembers } from "./members/members.ts";
 import { endsOf } from "./members/member-ends.ts";
 import { plainFact } from "./records/fact-record.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "./log-reader.ts";
@@ -88,8 +88,9 @@ export function settingOf(
   const runs = splitAtLeaps(members, exchanges, written);
   const runClocks = alignClocks(members, exchanges, runs, clocksByHand);
   const clocks = firstClocks(runClocks);
+  const isAnyOff = [...runClocks.values()].some(({ offsetMs }) => offsetMs !== 0);
   const facts = timed(members, (_, index) => {
-    const run = runs[index];
+    const run = isAnyOff ? runs[index] : undefined;
     return (run && runClocks.get(run)?.offsetMs) ?? 0;
   });
   return {
@@ -217,53 +218,5 @@ function jumpsIn(clocks: RunClocks, facts: readonly TimedFact[]): LogHistory["cl
 export function isOfGroup({ fact, group }: LoggedFact, { key }: Pick<Setting, "key">): boolean {
   if (group === undefined || group === key) return true;
   const isShutdown = fact.type === "trouble" && fact.trouble === "shutdown";
-  return fact.type === "started" || fact.type === "named" || isShutdown || "isAddress" in fact;
-}
-
-/**
- * Puts all facts on one clock, in place. `offsetOf`: how far each fact's clock was ahead. Lines
- * from one clock keep their order if their timestamps are only slightly out of order.
- */
-export function timed(
-  { facts }: Members,
-  offsetOf: (fact: TimedFact, index: number) => number,
-): readonly TimedFact[] {
-  const latest = new Map<string, { at: number }>();
-  const all = facts as readonly (MemberFact & { at: number })[];
-  all.forEach((fact, index) => {
-    const raw = fact.time.at - offsetOf(fact, index);
-    const key = clockKeyOf(fact);
-    let last = latest.get(key);
-    if (last === undefined) latest.set(key, (last = { at: -Infinity }));
-    fact.at = last.at = last.at - raw > OUT_OF_ORDER_MS ? raw : Math.max(raw, last.at);
-  });
-  return inOrder(all);
-}
-
-/**
- * Sorts the facts of all members. Each log's facts keep their order. Equal timestamps, which are
- * common with whole seconds, are sorted by term.
- */
-function inOrder(facts: readonly TimedFact[]): readonly TimedFact[] {
-  const latest = new Map<TimedFact["owner"], number>();
-  // The memory of a typed array would not go back to the system.
-  const [times, stages] = [facts.map(({ at }) => at), facts.map(stageOf)];
-  const timeOf = (index: number): number => times[index] as number;
-  const indexes = facts.map((timed, index) => {
-    const before = latest.get(timed.owner) ?? index;
-    if (timeOf(before) === timeOf(index))
-      stages[index] = Math.max(stages[before] ?? 0, stages[index] ?? 0);
-    latest.set(timed.owner, index);
-    return index;
-  });
-  indexes.sort((a, b) => timeOf(a) - timeOf(b) || (stages[a] ?? 0) - (stages[b] ?? 0));
-  return indexes.map((index) => facts[index] as TimedFact);
-}
-
-/** Within a term: a candidate asks, the others vote, it wins, and they learn of that. */
-function stageOf({ fact, term: own = 0 }: TimedFact): number {
-  const term = 4 * own;
-  if (fact.type === "follows") return term + (fact.leader === undefined ? 0 : 3);
-  if (fact.type === "role") return term + (fact.role === "leader" ? 2 : 0);
-  return term + (fact.type === "was-requested" || fact.type === "voted" ? 1 : 0);
+  return fact.type === "started" || fact.type === "named" || isShutdown || fact.isAddress === true;
 }

@@ -55,4 +55,4 @@ export { possibleWriters } from "./members/possible-writers.ts";
 export { isAddress } from "./members/addresses.ts";
 export { placeIn } from "./forms/turned-log.ts";
 export { ENDS_TOO_SOON } from "./groups/untried-win.ts";
-export { firstReignFrom } from "./history/fact-index.ts";
+export { firstFrom, firstReignFrom } from "./history/fact-index.ts";

@@ -112,7 +112,8 @@ export class LineIntake {
 
   /** A narrow terminal leaves “at term 500” of the 50024 in the writer's line before. */
   #endsInCutTerm({ source }: FactPlace, { text, found }: CandidateLine): boolean {
-    const [own, last] = [found?.facts?.[0], this.#log.facts.at(-1)];
+    const own = found?.facts?.[0];
+    const last = this.#log.facts.at(-1);
     const term = own && termIn(own.fact);
     if (term === undefined || last?.term === undefined || 10 * term > last.term) return false;
     const isSame =

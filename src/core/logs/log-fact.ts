@@ -139,10 +139,16 @@ interface PeerAddress {
   readonly isAddress?: true;
 }
 
-type WithoutTerm<Fact> = Fact extends unknown ? Omit<Fact, "term"> : never;
+type FieldOf<Fact> = Fact extends unknown ? Exclude<keyof Fact, "term"> : never;
+type Kept<Fact> = Fact extends unknown
+  ? Omit<Fact, "term"> & { readonly [Field in Exclude<FieldOf<LogFact>, keyof Fact>]?: undefined }
+  : never;
 
-/** A fact as it is kept. Without their terms, a million facts are a few dozen different ones. */
-export type KeptFact = WithoutTerm<LogFact>;
+/**
+ * A fact as it is kept. Without their terms, a million facts are a few dozen different ones. It may
+ * have the fields of other types, without values: don't ask with `in`.
+ */
+export type KeptFact = Kept<LogFact>;
 
 /** Its process started, or its Raft did. */
 export function startsUp({ type }: KeptFact): boolean {

@@ -1,13 +1,13 @@
 /** Tells apart the Raft groups in logs: of several systems, clusters, streams or queues. */
 import { groupBy } from "../base/index.ts";
 import { oldestFirst } from "./forms/oldest-first.ts";
-import { groupRuns } from "./records/group-runs.ts";
+import { groupStretches, stretchesOf } from "./records/stretches.ts";
 import { NOTICED_MS } from "./history/lives.ts";
 import type { LoggedFact, ReadLogs } from "./log-reader.ts";
 import { type MemberFact, type Members, findMembers, othersIn } from "./members/members.ts";
 import { SameNames } from "./members/same-names.ts";
 import { productOf } from "./products.ts";
-import { besideElections } from "./records/fact-kinds.ts";
+import { besideElections, distinctFacts } from "./records/fact-kinds.ts";
 
 export interface RaftGroup {
   /** Absent if there is only one group and the lines don't name it. */
@@ -27,11 +27,10 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   const { facts, begins } = logs;
   const files = [...begins.keys()];
   const kept = withoutStaleLeaders(oldestFirst(withoutObservers(ofRaftPrograms(facts)), logs));
-  const programs = new Set<string | undefined>();
-  kept.forEach(({ program }) => program === undefined || programs.add(program));
+  const programs = new Set(stretchesOf(kept).map(({ program }) => program));
   const products = new Set([...Array.from(programs, productOf), ...logs.products.values()]);
   products.delete(undefined);
-  const systems = groupRuns(kept, ({ system, program, source }) => {
+  const systems = groupStretches(kept, ({ system, program, source }) => {
     const isShared = products.size > 1 && system === "hashicorp/raft";
     return (isShared ? (productOf(program) ?? logs.products.get(source)) : undefined) ?? system;
   });
@@ -40,13 +39,14 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   );
   return clusters
     .flatMap(({ system, members }) => {
-      const groups = groupRuns(members.facts, ({ group }) => group);
+      const groups = groupStretches(members.facts, ({ group }) => group);
       if (groups.size > 1) groups.delete(undefined);
       const cluster = clusters.length > 1 ? `${system} of ${members.all[0]?.name}` : undefined;
       return Array.from(groups, ([key, own]) => ({
         name: key ?? cluster,
         key,
-        elections: electionsIn(own),
+        // Only named groups are listed or compared.
+        elections: (key ?? cluster) === undefined ? 0 : electionsIn(own),
         get members() {
           return system === "TiKV" ? withPeersOf(own, members) : members;
         },
@@ -64,6 +64,11 @@ function withPeersOf(region: readonly MemberFact[], members: Members): Members {
 
 /** Any program may log a shutdown. It counts only if the program also logs roles or votes. */
 function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
+  const [first] = facts;
+  const areAlike = stretchesOf(facts).every(
+    ({ system, program }) => system === first?.system && program === first.program,
+  );
+  if (areAlike) return facts;
   const programs = new Map<string, Set<string | undefined>>();
   const isOfRaft = ({ system, program }: LoggedFact): boolean =>
     programs.get(system)?.has(program) === true;
@@ -79,16 +84,14 @@ function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
 
 /** Kafka's brokers only watch. They stay, as learners, while most voters' logs are missing. */
 function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  if (!besideElections(facts).some(({ fact }) => "isObserver" in fact)) return facts;
+  if (!besideElections(facts).some(({ fact }) => fact.isObserver)) return facts;
   const lists = facts.flatMap(({ fact }) => (fact.type === "members" && fact.learners ? fact : []));
   const voters = new Set(
     lists.flatMap(({ names, learners }) => names.filter((name) => !learners?.includes(name))),
   );
   const ofVoters = facts.filter(({ member = "" }) => voters.has(member));
   if (2 * new Set(ofVoters.map(({ member }) => member)).size <= voters.size) return facts;
-  const observers = facts.filter(
-    ({ fact, member = "" }) => "isObserver" in fact && !voters.has(member),
-  );
+  const observers = facts.filter(({ fact, member = "" }) => fact.isObserver && !voters.has(member));
   const names = new Set(observers.map(({ member }) => member));
   const sources = new Set(observers.map(({ source }) => source));
   return facts.filter(({ member, source }) => !(member ? names.has(member) : sources.has(source)));
@@ -99,7 +102,7 @@ function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
  * term, or with the old one, and then it finds at once that this leader is still gone.
  */
 function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  if (!facts.some(({ system }) => system === "RabbitMQ")) return facts;
+  if (!stretchesOf(facts).some(({ system }) => system === "RabbitMQ")) return facts;
   const latest = new Map<string, readonly [leader: string, logged: LoggedFact]>();
   /** Each writer's last line, if that names the leader of its term once more. */
   const repeats = new Map<string, LoggedFact>();
@@ -129,9 +132,9 @@ function clustersOf(members: Members): readonly Members[] {
   const { all, facts, named } = members;
   // Each cluster has the logs of two members at least.
   if (all.filter(({ files }) => files.length > 0).length < 4) return [members];
-  if (facts.some(({ group }) => group !== undefined)) return [members];
+  if (stretchesOf(facts).some(({ group }) => group !== undefined)) return [members];
   const linked = new SameNames();
-  for (const { owner, fact } of facts)
+  for (const { owner, fact } of distinctFacts(facts))
     for (const name of othersIn(fact)) linked.join(owner.name, named(name).name);
   const parts = [...groupBy(all, ({ name }) => linked.of(name)).values()];
   const [, ...others] = parts.filter(

@@ -113,7 +113,7 @@ function ballotsIn(
   const name = other?.name ?? fact.other;
   const payload = {
     ...(term !== undefined && { term }),
-    ...("granted" in fact && { voteGranted: fact.granted }),
+    ...(fact.granted !== undefined && { voteGranted: fact.granted }),
   };
   const sent = (source: string, target: string): readonly EventMessage[] => [
     { type: "event", source, target, details: kind, ts: at, payload },

@@ -89,7 +89,7 @@ export function lineOf(history: LogHistory, shown: ShownFact): TimedLine | undef
       fact.type !== "mentions" && Math.abs(instantIn(history, at) - shown.at) <= EXACT_MS,
   );
   const place = then.find(({ fact, owner }) => {
-    const other = "other" in fact ? named(fact.other ?? "") : undefined;
+    const other = fact.other !== undefined ? named(fact.other) : undefined;
     if (shown.target === undefined)
       return fact.type === "role" && (shown.node ?? owner.name) === owner.name;
     const isSent = fact.type === "requested" || fact.type === "voted";

@@ -32,17 +32,14 @@ export function answerLines(answer: Answer): TerminalAnswer {
     numbered(`${sections.evidenceTitle}:`, sections.evidence, (lines, lead) =>
       lines.flatMap((line, index) => evidenceLines(line, index === 0 ? lead : blank(lead), clock)),
     ),
-    titled(
-      "History:",
-      history.episodes.flatMap((episode) =>
-        episodeLines(episode, clock.exact(episode.at).padStart(timeWidth)),
-      ),
-    ),
   ];
-  // There may be very many leaders, so their lines are made one at a time.
+  // There may be very many episodes and leaders, so their lines are made one at a time.
   function* lines(): Generator<string> {
     yield* wrapped(ending, "");
     for (const block of blocks) if (block.length > 0) yield* ["", ...block];
+    if (history.episodes.length > 0) yield* ["", "History:"];
+    for (const episode of history.episodes)
+      yield* episodeLines(episode, clock.exact(episode.at).padStart(timeWidth));
     const [first] = leaders;
     if (first !== undefined) yield* ["", "Leaders:"];
     for (const line of leaders) yield* wrapped(line, "  ", "    ");
@@ -153,6 +150,7 @@ function episodeLines({ sentences, places }: Episode, time: string): readonly st
 }
 
 function safe(text: string): string {
+  if (text.length <= COLUMNS && PLAIN_WORDS.test(text)) return text;
   return displayText(text.replaceAll("\t", " "), TEXT_LIMIT);
 }
 
@@ -165,8 +163,7 @@ const PLAIN_WORDS = /^[!-~]+(?: [!-~]+)*$/;
 
 /** No text can indent itself, and so pass for a command. */
 function wrapped(text: string, lead: string, indent = blank(lead)): readonly string[] {
-  if (lead.length + text.length <= COLUMNS && PLAIN_WORDS.test(text))
-    return [[lead, text].join("")];
+  if (lead.length + text.length <= COLUMNS && PLAIN_WORDS.test(text)) return [lead + text];
   return filled(safe(text).split(/\s+/).filter(Boolean), lead, indent);
 }
 

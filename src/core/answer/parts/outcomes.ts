@@ -1,6 +1,5 @@
 /** Tells the win of an election from the failed tries before it. */
-import { firstIndexWhere } from "../../base/index.ts";
-import { type ElectionTry, firstReignFrom } from "../../logs/index.ts";
+import { firstFrom, firstReignFrom } from "../../logs/index.ts";
 import type { Account, AccountElection } from "../account.ts";
 
 /** The winning try, with its pre-vote, takes no longer. */
@@ -11,22 +10,16 @@ export function nextWin({ leaders }: Account, at: number): number | undefined {
   return leaders[firstReignFrom(leaders, at)]?.from;
 }
 
-function triesBetween(
-  tries: readonly ElectionTry[],
-  from: number,
-  to: number,
-): readonly ElectionTry[] {
-  const firstAt = (at: number): number =>
-    firstIndexWhere(0, tries.length, (index) => (tries[index]?.at ?? 0) >= at);
-  return tries.slice(firstAt(from), firstAt(to));
-}
-
 /** Where terms don't grow with each try, one election holds the failed tries before its win. */
 export function electionsByOutcome(account: Account): readonly AccountElection[] {
   const all: AccountElection[] = [];
   for (const election of account.elections) {
     const { at, winner, candidates, reason, confidence, evidence } = election;
-    const tries = triesBetween(account.tries, at, (nextWin(account, at) ?? at) + 1);
+    const until = (nextWin(account, at) ?? at) + 1;
+    const tries = account.tries.slice(
+      firstFrom(account.tries, at),
+      firstFrom(account.tries, until),
+    );
     const own = tries.filter(({ name }) => name === winner);
     const last = own.find((tried) => tried.at > (own.at(-1)?.at ?? 0) - ROUND_MS);
     const isOne = last === undefined || own.indexOf(last) < 2;

@@ -168,9 +168,8 @@ function troubleIn(account: Account, status: AnswerStatus): UnexplainedTrouble |
 
 /** The leader that a member missed just before an election, in lines that begin too late for it. */
 function missedBefore({ logs }: Account, at: number): string | undefined {
-  const first = logs?.facts.find((timed) => "lost" in timed.fact || timed.at > at);
-  const lost =
-    first && Math.abs(at - first.at) < ELECTION_MS && "lost" in first.fact && first.fact.lost;
+  const first = logs?.facts.find((timed) => timed.fact.lost !== undefined || timed.at > at);
+  const lost = first && Math.abs(at - first.at) < ELECTION_MS && first.fact.lost;
   return logs?.members.find(({ names }) => lost && names.includes(lost))?.name;
 }
 

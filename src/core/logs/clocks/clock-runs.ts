@@ -2,11 +2,12 @@
  * Finds where a member's clock jumped back, which shows as its log going back in time. The stretch
  * between two jumps is a run, and has its own offset.
  */
-import { groupRuns } from "../records/group-runs.ts";
+import { groupStretches } from "../records/stretches.ts";
 import { JUMP_MS, type TimeJump, isAfterJump, isNewestFirst } from "./clock-watch.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../log-reader.ts";
 import type { LogMember, MemberFact } from "../members/members.ts";
 import type { StepBack } from "./steps-back.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** A log of no more lines than this may be excerpts that somebody has put together. */
 export const PASTE_LINES = 100;
@@ -55,28 +56,30 @@ export function clockRunsOf(
   { timeJumps }: Pick<ReadLogs, "timeJumps">,
   onOlder: (step: StepBack) => void,
 ): readonly ClockRun[] {
-  const firstRuns = new Map<LogMember, ClockRun>();
-  const parts = new Map<string, Part>();
+  const firstRuns = new PerMember((member): ClockRun => ({ member }));
+  const clockOf = perClock(({ file }): { jumps: readonly TimeJump[] | undefined; part?: Part } => ({
+    jumps: timeJumps.get(file),
+  }));
   let rests: readonly Rest[] | undefined;
-  const shared = sharedSources(facts);
+  let shared: ReadonlySet<string> | undefined;
   return facts.map((timed, index) => {
     const { owner, time } = timed;
-    let run = firstRuns.get(owner);
-    if (run === undefined) firstRuns.set(owner, (run = { member: owner }));
-    const before = parts.get(clockKeyOf(timed));
+    const clock = clockOf(timed);
+    const { jumps, part: before } = clock;
     // Where one member's log follows another's, the first lines can't be attributed.
-    if (before !== undefined && timed.member === undefined && shared.has(timed.source))
+    if (before && timed.member === undefined && (shared ??= sharedSources(facts)).has(timed.source))
       return before.run;
     let part = before;
-    const jumps = timeJumps.get(timed.file);
     const mayJump = before !== undefined && (before.last > time.at || jumps?.length !== 0);
     const jump = mayJump ? jumpBefore(timed, before, jumps) : undefined;
     if (part === undefined || jump !== undefined) {
       const isSet = jump !== undefined && !isOlder((rests ??= restsOf(facts))[index], jump.before);
       if (jump !== undefined && !isSet) onOlder({ ...jump.place, byMs: jump.byMs });
-      const next = isSet ? { member: owner, jump: { ...jump, before: jump.before.run } } : run;
+      const next = isSet
+        ? { member: owner, jump: { ...jump, before: jump.before.run } }
+        : firstRuns.of(owner);
       part = { run: next, first: time.at, last: time.at, line: timed.line, term: 0 };
-      parts.set(clockKeyOf(timed), part);
+      clock.part = part;
     }
     part.last = Math.max(part.last, time.at);
     part.line = timed.line;
@@ -127,13 +130,23 @@ function sharedSources(facts: readonly MemberFact[]): ReadonlySet<string> {
   return shared;
 }
 
-let lastKey = { source: "", name: "", key: "\n" };
+/** One clock wrote these lines. */
+function clockKeyOf({ source, owner: { name } }: MemberFact): string {
+  return `${source}\n${name}`;
+}
 
-/** One clock wrote these lines. Most have the key of the line before, which is quick to look up. */
-export function clockKeyOf({ source, owner: { name } }: MemberFact): string {
-  if (source !== lastKey.source || name !== lastKey.name)
-    lastKey = { source, name, key: `${source}\n${name}` };
-  return lastKey.key;
+/** Returns a function that gives the same for all facts of one clock. Most follow their like. */
+export function perClock<Value>(make: (first: MemberFact) => Value): (fact: MemberFact) => Value {
+  const all = new Map<string, Value>();
+  let last: (Pick<MemberFact, "source" | "owner"> & { readonly value: Value }) | undefined;
+  return (fact) => {
+    const { source, owner } = fact;
+    if (last?.source === source && last.owner === owner) return last.value;
+    const key = clockKeyOf(fact);
+    last = { source, owner, value: all.get(key) ?? make(fact) };
+    all.set(key, last.value);
+    return last.value;
+  };
 }
 
 /** Each Raft group has its own terms, so they can't be compared. */
@@ -164,7 +177,7 @@ function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
 const STEPS_LIMIT = 20;
 
 export function withoutRepeatedLines(logs: ReadLogs): ReadLogs {
-  const sources = groupRuns(logs.facts, ({ source }) => source);
+  const sources = groupStretches(logs.facts, ({ source }) => source);
   const repeated = new Set([...sources.values()].flatMap(repeatedIn));
   if (repeated.size === 0) return logs;
   const [timeJumps, stepsBack] = [new Map(logs.timeJumps), new Map(logs.stepsBack)];

@@ -3,6 +3,7 @@
  */
 import type { LogMember, MemberFact, Members } from "../members/members.ts";
 import { isBallot } from "../records/fact-kinds.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** Messages, which can't be received before they are sent. The lists have an item for each. */
 export interface Exchanges {
@@ -30,20 +31,15 @@ function rounds(): (term: number, group: string | undefined) => number {
 }
 
 export function exchangesOf({ facts, named }: Members): Exchanges {
-  const links = new Map<string, Map<string, Sent>>();
-  const sentBy = ({ name: from }: LogMember, { name: to }: LogMember): Sent => {
-    let sent = links.get(from)?.get(to);
-    if (sent !== undefined) return sent;
-    sent = { requested: [], voted: [] };
-    links.set(from, (links.get(from) ?? new Map<string, Sent>()).set(to, sent));
-    return sent;
-  };
+  const links = new PerMember(() => new PerMember((): Sent => ({ requested: [], voted: [] })));
+  const sentBy = (from: LogMember, to: LogMember): Sent => links.of(from).of(to);
   const roundOf = rounds();
   let length = 0;
   facts.forEach(({ fact, term, owner, group }, index) => {
     if (isBallot(fact) && fact.type !== "requested") length += 1;
     if ((fact.type !== "requested" && fact.type !== "voted") || term === undefined) return;
-    sentBy(owner, named(fact.other))[fact.type][roundOf(term, group)] ??= index;
+    const { requested, voted } = sentBy(owner, named(fact.other));
+    (fact.type === "voted" ? voted : requested)[roundOf(term, group)] ??= index;
   });
   const all = {
     sent: new Int32Array(length),

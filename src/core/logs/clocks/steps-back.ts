@@ -4,7 +4,7 @@
  */
 import { displayText } from "../../base/index.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../log-reader.ts";
-import { groupRuns } from "../records/group-runs.ts";
+import { groupStretches } from "../records/stretches.ts";
 import { fileName } from "../unread-lines.ts";
 import { isAfterJump } from "./clock-watch.ts";
 
@@ -20,7 +20,7 @@ export function outerStepsOf(
 ): readonly StepBack[] {
   const files = [...stepsBack].filter(([, jumps]) => jumps.length > 0);
   if (files.length === 0) return [];
-  const sources = groupRuns(facts, ({ source }) => source);
+  const sources = groupStretches(facts, ({ source }) => source);
   return files.flatMap(([file, jumps]) =>
     jumps.flatMap((jump) => {
       const own = sources.get(`${file}\n${jump.host ?? ""}`);

@@ -1,31 +1,29 @@
 /** Puts the facts of each file in the order in which they were written. */
 import { isNewestFirst } from "../clocks/clock-watch.ts";
 import type { LoggedFact, ReadLogs } from "../log-reader.ts";
-import { groupRuns } from "../records/group-runs.ts";
+import { groupStretches } from "../records/stretches.ts";
 import { stepOf } from "./ties.ts";
 
 export function oldestFirst(
   facts: readonly LoggedFact[],
   { unordered, turned }: Pick<ReadLogs, "unordered" | "turned">,
 ): readonly LoggedFact[] {
-  const files = Array.from(
-    groupRuns(facts, ({ file }) => file),
-    ([file, read]) => {
-      const own = turned.has(file) ? read.toSorted((a, b) => a.line - b.line) : read;
-      const isTurned =
-        turned.has(file) || isNewestFirst(own, ({ time }) => time.at) || isTurnedTie(own);
-      const { forward = 0, backward = 0 } = isTurned ? stepsInTies(own) : {};
-      // Sorted newest first, Elasticsearch still returns lines with the same time oldest first.
-      const keepsTies = forward > backward;
-      const lines = isTurned && !keepsTies ? own.toSorted((a, b) => b.line - a.line) : own;
-      return keepsTies || unordered.has(file)
-        ? lines.toSorted((a, b) => a.time.at - b.time.at)
-        : lines;
-    },
-  );
+  const asRead = groupStretches(facts, ({ file }) => file);
+  const files = Array.from(asRead, ([file, read]) => {
+    const own = turned.has(file) ? read.toSorted((a, b) => a.line - b.line) : read;
+    const isTurned =
+      turned.has(file) || isNewestFirst(own, ({ time }) => time.at) || isTurnedTie(own);
+    const { forward = 0, backward = 0 } = isTurned ? stepsInTies(own) : {};
+    // Sorted newest first, Elasticsearch still returns lines with the same time oldest first.
+    const keepsTies = forward > backward;
+    const lines = isTurned && !keepsTies ? own.toSorted((a, b) => b.line - a.line) : own;
+    return keepsTies || unordered.has(file)
+      ? lines.toSorted((a, b) => a.time.at - b.time.at)
+      : lines;
+  });
   let next = 0;
   const isAsBefore = (own: readonly LoggedFact[]): boolean =>
-    own.every((each) => each === facts[next++]);
+    own === asRead.get(own[0]?.file ?? "") && own.at(-1) === facts[(next += own.length) - 1];
   return files.every(isAsBefore) ? facts : ([] as LoggedFact[]).concat(...files);
 }
 

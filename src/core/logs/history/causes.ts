@@ -1,6 +1,6 @@
 /** Finds what happened to a leader before an election: a function for each kind of cause. */
 import { displayText, extended } from "../../base/index.ts";
-import type { FactIndex } from "./fact-index.ts";
+import { type FactIndex, justAfter } from "./fact-index.ts";
 import type { Trouble } from "../log-fact.ts";
 import type { CauseKind, TimedFact } from "../log-history.ts";
 import type { LinePlace } from "../log-reader.ts";
@@ -62,6 +62,8 @@ export const INFERRED = { isProven: false, isInferred: true } as const;
 export const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble[]): TimedFact[] =>
   facts.filter(({ fact }) => fact.type === "trouble" && kinds.includes(fact.trouble));
 
+const isWin = ({ fact }: TimedFact): boolean => fact.role === "leader";
+
 /** Whether any line but those of elections may tell what became of the leader. */
 export function hasEventsNear({ leader, from, electionAt, index }: LostLeader): boolean {
   const next = index.next(leader, electionAt)?.at ?? electionAt;
@@ -71,26 +73,30 @@ export function hasEventsNear({ leader, from, electionAt, index }: LostLeader): 
 export function transferred(lost: LostLeader): Cause | undefined {
   const { leader, electionAt, candidates, index } = lost;
   const from = Math.max(lost.from, electionAt - TRANSFER_MS);
-  const given = index.events(leader, from, electionAt + ANSWER_MS).filter(({ fact, at }) => {
-    if (fact.type !== "transfer") return fact.type === "transferred";
-    // A transfer to any other member must have failed.
-    const { to } = fact;
-    const isTaken = to === undefined || candidates.some(({ names }) => names.includes(to));
-    return isTaken && at <= electionAt + 1;
-  });
+  // Once it leads again, its lines are about another handover.
+  const again = index.find(leader, justAfter(electionAt), electionAt + ANSWER_MS, isWin);
+  const given = index
+    .events(leader, from, again?.at ?? electionAt + ANSWER_MS)
+    .filter(({ fact, at }) => {
+      if (fact.type !== "transfer") return fact.type === "transferred";
+      // A transfer to any other member must have failed.
+      const { to } = fact;
+      const isTaken = to === undefined || candidates.some(({ names }) => names.includes(to));
+      return isTaken && at <= electionAt + 1;
+    });
   const taken = candidates.flatMap((candidate) =>
     index.events(candidate, from, electionAt + 1).filter(({ fact }) => fact.type === "was-handed"),
   );
   const evidence = [...given, ...taken];
   if (evidence.length === 0) return undefined;
-  const stops = troubles(index.events(leader, from - TRANSFER_MS, electionAt), "shutdown");
-  const isProven = evidence.some(({ fact }) => !("isLikely" in fact));
+  const stops = troubles(index.troubles(leader, from - TRANSFER_MS, electionAt), "shutdown");
+  const isProven = evidence.some(({ fact }) => !fact.isLikely);
   const common = { culprit: leader, isWhole: true, isProven, isInferred: !isProven } as const;
   const to = candidates.map(({ name }) => name).join(" and ");
   const handed = isProven ? "handed" : "probably handed";
   if (stops.length === 0) {
     const what = `${leader.name} ${handed} the lead to ${to}`;
-    return { ...common, cause: "transfer", what, evidence };
+    return extended(common, { cause: "transfer", what, evidence });
   }
   const what = `${leader.name} was shut down and ${handed} the lead to ${to}`;
   return { ...common, cause: "shutdown", what, evidence: [...stops, ...evidence] };
@@ -110,7 +116,7 @@ export function removed({ leader, from, electionAt, index }: LostLeader): Cause 
 }
 
 export function shutDown({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = troubles(index.events(leader, from, electionAt), "shutdown");
+  const evidence = troubles(index.troubles(leader, from, electionAt), "shutdown");
   if (evidence.length === 0) return undefined;
   const what = `${leader.name} was shut down`;
   return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
@@ -129,7 +135,7 @@ export function sealed({ leader, from, electionAt, index }: LostLeader): Cause |
 export function stopped({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
   const closed = index
     .about(leader, from, electionAt + STARTING_MS)
-    .filter(({ fact, owner }) => owner !== leader && "loss" in fact && fact.loss === "closed");
+    .filter(({ fact, owner }) => owner !== leader && fact.loss === "closed");
   const restart = restartOf(leader, { from, electionAt, index });
   const common = { cause: "stopped", culprit: leader } as const;
   if (restart !== undefined) {
@@ -180,19 +186,14 @@ export function stalled({ leader, from, electionAt, index }: LostLeader): Cause 
   );
   if (stalls.length === 0) return undefined;
   const longest = (...kinds: readonly Trouble[]): number =>
-    Math.max(
-      0,
-      ...troubles(stalls, ...kinds).map(({ fact }) => ("forMs" in fact ? (fact.forMs ?? 0) : 0)),
-    );
+    Math.max(0, ...troubles(stalls, ...kinds).map(({ fact }) => fact.forMs ?? 0));
   const silentMs = longest("late-heartbeat", "stood-still");
   // If the stall outlasted the start of the election, the leader can't have sent heartbeats.
-  const isProven = stalls.some(
-    ({ fact, at }) => at >= electionAt && "forMs" in fact && (fact.forMs ?? 0) >= LONG_MS,
-  );
+  const isProven = stalls.some(({ fact, at }) => at >= electionAt && (fact.forMs ?? 0) >= LONG_MS);
   const common = { culprit: leader, isProven, evidence: stalls };
   const lasting = (ms: number): string => (ms > 0 ? ` for ${(ms / 1_000).toFixed(1)} s` : "");
   if (troubles(stalls, "stood-still").length > 0) {
-    const how = stalls.some(({ fact }) => "isBusy" in fact) ? "too busy to answer" : "frozen";
+    const how = stalls.some(({ fact }) => fact.isBusy) ? "too busy to answer" : "frozen";
     const what = `${leader.name} was ${how}${lasting(longest("stood-still"))}`;
     return { ...common, cause: "paused", what };
   }
@@ -213,9 +214,9 @@ export function lostMajority({ leader, from, electionAt, index }: LostLeader): C
 }
 
 export function resigned({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = troubles(index.events(leader, from, electionAt), "resigned");
+  const evidence = troubles(index.troubles(leader, from, electionAt), "resigned");
   if (evidence.length === 0) return undefined;
-  const [why] = evidence.flatMap(({ fact }) => ("why" in fact ? (fact.why ?? []) : []));
+  const [why] = evidence.flatMap(({ fact }) => fact.why ?? []);
   const detail = why !== undefined && { detail: displayText(why, 100) };
   const what = `${leader.name} gave up the lead`;
   return { cause: "resigned", culprit: leader, what, ...detail, isProven: true, evidence };
@@ -232,7 +233,7 @@ export function unreachable({
     .about(leader, from, electionAt + NOTICED_MS)
     .filter(({ fact, owner }) => owner !== leader && fact.type === "trouble");
   if (evidence.length === 0) return undefined;
-  const silent = evidence.filter(({ fact }) => "loss" in fact && fact.loss === "silent");
+  const silent = evidence.filter(({ fact }) => fact.loss === "silent");
   const by = new Set(silent.map(({ owner }) => owner));
   const isProven = by.size > 1 && 2 * by.size >= writers;
   const what = `The others ${isProven ? "" : "probably "}lost contact with ${leader.name}`;

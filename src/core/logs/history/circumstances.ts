@@ -21,7 +21,7 @@ export function circumstance(
 ): Cause | undefined {
   const begin = Math.max(from, electionAt - DISTURBS_MS);
   const slow = troubles(index.events(leader, begin, electionAt + OVER_MS), "slow-apply").filter(
-    ({ fact, at }) => at - ("forMs" in fact ? (fact.forMs ?? 0) : 0) <= electionAt,
+    ({ fact, at }) => at - (fact.forMs ?? 0) <= electionAt,
   );
   if (slow.length > 0) {
     const what = `${leader.name} was slow to apply entries`;
@@ -56,19 +56,19 @@ export function disconnected(
 ): Cause | undefined {
   const until = firstFrom(facts, justAfter(electionAt));
   const near = facts.slice(Math.max(firstFrom(facts, from), until - NEAR_LIMIT), until);
-  const said = near.filter(({ fact }) => "isDisconnected" in fact);
+  const said = near.filter(({ fact }) => fact.isDisconnected);
   const first = said.find(({ owner }) => owner === candidates[0]) ?? said[0];
   if (first === undefined) return undefined;
   const evidence = said.filter(({ owner }) => owner === first.owner);
-  if (!("isShutDown" in first.fact)) {
+  if (!first.fact.isShutDown) {
     const what = `${first.owner.name} lost its connection to the leader`;
     return { cause: "unreachable", what, isProven: false, evidence };
   }
   // The leader's node closes its connections soon after.
   const closed = facts
     .slice(firstFrom(facts, first.at), firstFrom(facts, first.at + DISTURBS_MS))
-    .find(({ fact }) => "loss" in fact && fact.loss === "closed");
-  const other = closed && "other" in closed.fact ? closed.fact.other : undefined;
+    .find(({ fact }) => fact.loss === "closed");
+  const other = closed?.fact.other;
   const culprit = leader ?? (other === undefined ? undefined : members.named(other));
   const who = leader?.name ?? (culprit ? `The leader, probably ${culprit.name},` : "The leader");
   return {

@@ -35,7 +35,7 @@ export function lonely(
     return { cause: "removed", culprit: candidate, what, isProven: true, evidence: removals };
   }
   const [own, others] = [index.own(candidate, ...near), index.about(candidate, ...near)].map(
-    (facts) => facts.filter(({ fact }) => "loss" in fact && fact.loss === "silent"),
+    (facts) => facts.filter(({ fact }) => fact.loss === "silent"),
   );
   const evidence = [...(own ?? []).slice(0, 2), ...(others ?? []).slice(0, 2)];
   if (evidence.length === 0) return undefined;

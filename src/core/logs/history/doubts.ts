@@ -9,7 +9,7 @@ interface Doubt {
   /** The member only lost a connection to a peer, which may or may not be the leader. */
   readonly isVague: boolean;
   /** The hosts of those peers. */
-  readonly hosts: Set<string>;
+  hosts?: Set<string>;
   /** The leader was still alive afterwards, so it was this member that was cut off. */
   isRefuted: boolean;
 }
@@ -33,15 +33,15 @@ export class Doubts {
       known === undefined ||
       (known.isVague && (known.isRefuted || !isVague)) ||
       (known.isRefuted && !this.#lasts(known, at));
-    if (isNew)
-      this.#doubts.set(member, { at, lastAt: at, isVague, hosts: new Set(), isRefuted: false });
+    if (isNew) this.#doubts.set(member, { at, lastAt: at, isVague, isRefuted: false });
     else known.lastAt = at;
   }
 
   /** The member has lost its connection to this address, which may be the leader's. */
   suspect(member: LogMember, at: number, address: string): void {
     this.add(member, at, true);
-    this.#doubts.get(member)?.hosts.add(hostOf(address));
+    const doubt = this.#doubts.get(member);
+    if (doubt !== undefined) (doubt.hosts ??= new Set()).add(hostOf(address));
   }
 
   /**

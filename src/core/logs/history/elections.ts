@@ -168,13 +168,15 @@ function eachTerm(
     const asked = candidate && candidacies.get(candidate);
     return asked && at - asked.at <= ANSWER_MS ? electionTermOf(asked) : undefined;
   };
+  let known: ReturnType<typeof terms.get>;
   facts.forEach((timed, index) => {
     const { fact, owner, at } = timed;
-    if (fact.type === "role" && fact.role === "candidate") candidacies.set(owner, timed);
+    if (fact.role === "candidate") candidacies.set(owner, timed);
     const term = electionTermOf(timed) ?? answeredTerm(timed);
     if (term === undefined) return;
-    const known = terms.get(keyOf(term, at));
-    if (known === undefined) terms.set(keyOf(term, at), { term, first: index, last: index });
+    const key = keyOf(term, at);
+    if (key !== known?.term) known = terms.get(key);
+    if (known === undefined) terms.set(key, (known = { term, first: index, last: index }));
     else known.last = next[known.last] = index;
   });
   terms.forEach(({ term, first }, key) => {
@@ -224,6 +226,7 @@ function lastAttemptIn(facts: readonly TimedFact[], won: Reign | undefined): num
     ({ fact, at }, index) =>
       fact.type === "role" &&
       at <= (won?.from ?? 0) &&
+      index > 0 &&
       at - (facts[index - 1]?.at ?? at) > PAUSE_MS,
   );
 }
@@ -258,7 +261,8 @@ function votesIn(
   for (const { fact, owner } of facts) {
     if (fact.type !== "voted" && fact.type !== "received-vote") continue;
     const other = named(fact.other);
-    const [from, to] = fact.type === "voted" ? [owner, other] : [other, owner];
+    const from = fact.type === "voted" ? owner : other;
+    const to = fact.type === "voted" ? other : owner;
     if (isCounted && fact.type === "voted" && fact.granted && to === won?.leader) continue;
     const vote = { from, for: to, granted: fact.granted };
     if (!votes.some((known) => isSameVote(known, vote))) votes.push(vote);

@@ -3,10 +3,10 @@ import { firstIndexWhere } from "../../base/index.ts";
 import type { TimedFact } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
 import { besideElections } from "../records/fact-kinds.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** More facts than this add nothing to the explanation of one election. */
 const LIMIT = 200;
-const NEAR = 16;
 
 /** No log has timestamps finer than a microsecond. */
 export function justAfter(at: number): number {
@@ -14,31 +14,53 @@ export function justAfter(at: number): number {
 }
 
 export class FactIndex {
-  readonly #own = new Map<LogMember, FactList>();
-  readonly #events = new Map<LogMember, FactList>();
-  readonly #about = new Map<LogMember, FactList>();
+  readonly #own = new PerMember((): TimedFact[] => []);
+  readonly #events = new PerMember((): TimedFact[] => []);
+  readonly #troubles = new PerMember((): TimedFact[] => []);
+  readonly #about = new PerMember((): TimedFact[] => []);
   readonly #allEvents: readonly TimedFact[];
 
   /** `facts`: in the order of time. */
-  constructor(facts: readonly TimedFact[], named: (name: string) => LogMember | undefined) {
-    facts.forEach((timed) => push(this.#own, timed.owner, timed));
+  constructor(facts: readonly TimedFact[], named: (name: string) => LogMember) {
+    facts.forEach((timed) => this.#own.of(timed.owner).push(timed));
     this.#allEvents = besideElections(facts);
-    for (const timed of this.#allEvents) {
+    this.#allEvents.forEach((timed) => {
       const { fact, owner } = timed;
-      push(this.#events, owner, timed);
-      const other = "other" in fact && fact.other !== undefined ? named(fact.other) : undefined;
-      if (other !== undefined) push(this.#about, other, timed);
-    }
+      this.#events.of(owner).push(timed);
+      if (fact.type === "trouble") this.#troubles.of(owner).push(timed);
+      if (fact.other !== undefined) this.#about.of(named(fact.other)).push(timed);
+    });
   }
 
   /** What a member logged between two times; only the last `LIMIT` facts if there are more. */
   own(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return this.#own.get(member)?.between(from, to) ?? [];
+    return between(this.#own.of(member), from, to);
   }
 
-  /** The same without roles, leaders that it follows, and ballots. */
+  /** The first such fact that it logged between two times, unless `LIMIT` others come before. */
+  find(
+    member: LogMember,
+    from: number,
+    to: number,
+    isWanted: (timed: TimedFact) => boolean,
+  ): TimedFact | undefined {
+    const own = this.#own.of(member);
+    const first = firstFrom(own, from);
+    for (let index = first; index < Math.min(own.length, first + LIMIT); index += 1) {
+      const timed = own[index] as TimedFact;
+      if (timed.at >= justAfter(to)) break;
+      if (isWanted(timed)) return timed;
+    }
+    return undefined;
+  }
+
+  /** Like `own`, without roles, leaders that it follows, and ballots. */
   events(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return this.#events.get(member)?.between(from, to) ?? [];
+    return between(this.#events.of(member), from, to);
+  }
+
+  troubles(member: LogMember, from: number, to: number): readonly TimedFact[] {
+    return between(this.#troubles.of(member), from, to);
   }
 
   /** In any log. */
@@ -48,68 +70,63 @@ export class FactIndex {
 
   /** The events that mention a member, including those in its own log. */
   about(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return this.#about.get(member)?.between(from, to) ?? [];
+    return between(this.#about.of(member), from, to);
   }
 
   /** The member's last fact before that time. */
   last(member: LogMember, before: number): TimedFact | undefined {
-    const list = this.#own.get(member);
-    return list?.facts[list.firstFrom(before) - 1];
+    const own = this.#own.of(member);
+    return own[firstFrom(own, before) - 1];
   }
 
   /** The member's first fact at or after that time. */
   next(member: LogMember, from: number): TimedFact | undefined {
-    const list = this.#own.get(member);
-    return list?.facts[list.firstFrom(from)];
+    const own = this.#own.of(member);
+    return own[firstFrom(own, from)];
   }
 }
 
-function push(map: Map<LogMember, FactList>, member: LogMember, fact: TimedFact): void {
-  let list = map.get(member);
-  if (list === undefined) map.set(member, (list = new FactList()));
-  list.facts.push(fact);
+function between(facts: readonly TimedFact[], from: number, to: number): readonly TimedFact[] {
+  const end = firstFrom(facts, justAfter(to));
+  const least = Math.max(0, end - LIMIT);
+  let begin = end;
+  while (begin > least && (facts[begin - 1] as TimedFact).at >= from) begin -= 1;
+  return begin === end ? [] : facts.slice(begin, end);
 }
 
-/** Questions follow the course of time, so most answers are near the one before. */
-class FactList {
-  readonly facts: TimedFact[] = [];
-  #found = 0;
-
-  firstFrom(time: number): number {
-    const { facts } = this;
-    const low = Math.max(0, this.#found - NEAR);
-    const high = Math.min(facts.length - 1, this.#found + NEAR);
-    const isNear = (facts[low]?.at ?? time) < time && (facts[high]?.at ?? time) >= time;
-    return (this.#found = isNear ? firstFrom(facts, time, low, high) : firstFrom(facts, time));
-  }
-
-  between(from: number, to: number): readonly TimedFact[] {
-    const end = this.firstFrom(justAfter(to));
-    const least = Math.max(0, end - LIMIT);
-    let begin = end;
-    while (begin > least && (this.facts[begin - 1] as TimedFact).at >= from) begin -= 1;
-    return this.facts.slice(begin, end);
-  }
-}
+/**
+ * Questions follow the course of time, so a search begins where the last one ended. Lists are told
+ * apart by their lengths; a wrong guess only costs time.
+ */
+const lastFound = new Int32Array(1_021);
 
 /** The index of the first item at or after `time`, in a list sorted by time. */
-export function firstFrom(
-  sorted: readonly { readonly at: number }[],
-  time: number,
-  low = 0,
-  high = sorted.length,
-): number {
-  let from = low;
-  let to = high;
+export function firstFrom(sorted: readonly { readonly at: number }[], time: number): number {
+  const { length } = sorted;
+  const guess = Math.min(length, lastFound[length % lastFound.length] as number);
+  let from = guess;
+  let to = guess;
+  for (let step = 1; to < length && (sorted[to]?.at ?? time) < time; step *= 2) {
+    from = to + 1;
+    to = Math.min(length, to + step);
+  }
+  for (let step = 1; from > 0 && to <= guess && (sorted[from - 1]?.at ?? time) >= time; step *= 2) {
+    to = from - 1;
+    from = Math.max(0, from - step);
+  }
   while (from < to) {
     const middle = (from + to) >>> 1;
     if ((sorted[middle]?.at ?? time) >= time) to = middle;
     else from = middle + 1;
   }
-  return from;
+  return (lastFound[length % lastFound.length] = from);
 }
+
+let lastReign = 0;
 
 /** The same for reigns, by their beginnings. */
 export function firstReignFrom(reigns: readonly { readonly from: number }[], time: number): number {
-  return firstIndexWhere(0, reigns.length, (index) => (reigns[index]?.from ?? time) >= time);
+  const low = lastReign > 2 && (reigns[lastReign - 2]?.from ?? time) < time ? lastReign - 1 : 0;
+  const isLater = (index: number): boolean => (reigns[index]?.from ?? time) >= time;
+  return (lastReign = firstIndexWhere(low, reigns.length, isLater));
 }

@@ -9,6 +9,7 @@ import type { LogMember, Members } from "../members/members.ts";
 import { systemNamed } from "../systems/index.ts";
 import { type FactIndex, firstFrom, justAfter } from "./fact-index.ts";
 import { besideElections, isBallot } from "../records/fact-kinds.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** A process may log for this long before the line that announces its start. */
 export const STARTING_MS = 2_000;
@@ -42,6 +43,14 @@ export interface LifeSources {
   readonly lacksStarts: boolean;
 }
 
+interface Life {
+  readonly starts: readonly TimedFact[];
+  readonly lastStart: number;
+  /** Of its logs. */
+  readonly end: number;
+  readonly downtimes: Downtime[];
+}
+
 export class Lives {
   /** When the last of the logs ends. */
   readonly end: number;
@@ -49,8 +58,7 @@ export class Lives {
   readonly lacksStarts: boolean;
   readonly #sources: LifeSources;
   readonly #paceMs: number | undefined;
-  readonly #starts: ReadonlyMap<LogMember, readonly TimedFact[]>;
-  readonly #downtimes = new Map<LogMember, Downtime[]>();
+  readonly #lives: PerMember<Life>;
   /** The downtimes during which the member's connections were closed. */
   readonly #exits = new Set<Downtime>();
   readonly #removed = new Set<LogMember>();
@@ -63,16 +71,22 @@ export class Lives {
     this.#paceMs = systemNamed(facts[0]?.system)?.paceMs;
     this.freshMs = this.#paceMs ?? FRESH_MS;
     const starts = besideElections(facts).filter(({ fact }) => fact.type === "started");
-    this.#starts = groupBy(starts, ({ owner }) => owner);
+    const byMember = groupBy(starts, ({ owner }) => owner);
+    this.#lives = new PerMember((member): Life => ({
+      starts: byMember.get(member) ?? [],
+      lastStart: byMember.get(member)?.at(-1)?.at ?? -Infinity,
+      end: ends.get(member) ?? -Infinity,
+      downtimes: [],
+    }));
     facts.forEach((timed) => this.#add(timed));
     for (const [member, at] of ends) this.#logsAgain(member, at);
   }
 
   /** The time of the last line from the process that was running, or had last run, at that time. */
   lastLine(member: LogMember, at: number): number {
-    const next = this.nextStart(member, at);
-    if (next === Infinity) return this.#sources.ends.get(member) ?? -Infinity;
-    return this.#sources.index.last(member, next)?.at ?? -Infinity;
+    const { lastStart, end } = this.#lives.of(member);
+    if (lastStart < justAfter(at) || lastStart === -Infinity) return end;
+    return this.#sources.index.last(member, this.nextStart(member, at))?.at ?? -Infinity;
   }
 
   /** Whether its log is silent by that time, and later lines show that its process had exited. */
@@ -90,23 +104,23 @@ export class Lives {
   /** Its logs can't be fetched, and end before that time. */
   isUnfetched(member: LogMember, at: number): boolean {
     const { unfetched, ends } = this.#sources;
-    return unfetched.has(member) && at >= (ends.get(member) ?? 0);
+    return unfetched.size > 0 && unfetched.has(member) && at >= (ends.get(member) ?? 0);
   }
 
   downtimes(member: LogMember): readonly Downtime[] {
-    return this.#downtimes.get(member) ?? [];
+    return this.#lives.of(member).downtimes;
   }
 
   downtimeAt(member: LogMember, at: number): Downtime | undefined {
-    const all = this.#downtimes.get(member);
-    const last = all?.[firstFrom(all, justAfter(at)) - 1];
+    const all = this.downtimes(member);
+    const last = all.length === 0 ? undefined : all[firstFrom(all, justAfter(at)) - 1];
     return last !== undefined && at < last.until ? last : undefined;
   }
 
   /** The first downtime that begins at or after that time. */
   nextDowntime(member: LogMember, from: number): Downtime | undefined {
-    const all = this.#downtimes.get(member);
-    return all?.[firstFrom(all, from)];
+    const all = this.downtimes(member);
+    return all.length === 0 ? undefined : all[firstFrom(all, from)];
   }
 
   #add(timed: TimedFact): void {
@@ -116,7 +130,7 @@ export class Lives {
     const down = this.#lasting(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
     if (fact.type === "role" || fact.type === "follows") return this.#runs(owner, at);
-    const name = "other" in fact ? fact.other : undefined;
+    const name = fact.other;
     const other = name === undefined ? undefined : this.#sources.members.named(name);
     if (fact.type !== "trouble") {
       const isSign = fact.type === "reconnected" || fact.type === "pinged";
@@ -148,7 +162,7 @@ export class Lives {
     if (last === -Infinity || this.#lasting(member) !== undefined) return false;
     if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
     const isOverdue = at - last > (this.#paceMs ?? Infinity);
-    return isOverdue || ("loss" in fact && fact.loss === "closed");
+    return isOverdue || fact.loss === "closed";
   }
 
   #logsAgain(member: LogMember, at: number): void {
@@ -161,7 +175,7 @@ export class Lives {
     if (down === undefined) return;
     const isSameProcess = this.nextStart(member, down.at) > at + STOPPING_MS;
     if (down.how === "stopped" && isConnected && isSameProcess && at - down.at <= RECONNECT_MS) {
-      this.#downtimes.get(member)?.pop();
+      this.#lives.of(member).downtimes.pop();
       return;
     }
     const hasExited = down.how === "stopped" || (isConnected && this.#exits.has(down));
@@ -169,18 +183,16 @@ export class Lives {
   }
 
   nextStart(member: LogMember, after: number): number {
-    const starts = this.#starts.get(member);
-    return starts?.[firstFrom(starts, justAfter(after))]?.at ?? Infinity;
+    const { starts } = this.#lives.of(member);
+    return starts[firstFrom(starts, justAfter(after))]?.at ?? Infinity;
   }
 
   #lasting(member: LogMember): Downtime | undefined {
-    const last = this.#downtimes.get(member)?.at(-1);
+    const last = this.downtimes(member).at(-1);
     return last?.until === Infinity ? last : undefined;
   }
 
   #begin(member: LogMember, at: number, how: HowDown): void {
-    const all = this.#downtimes.get(member) ?? [];
-    this.#downtimes.set(member, all);
-    all.push({ at, until: Infinity, how });
+    this.#lives.of(member).downtimes.push({ at, until: Infinity, how });
   }
 }

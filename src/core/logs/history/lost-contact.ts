@@ -1,7 +1,6 @@
 /** Finds when members had no contact with the others, because they were cut off or frozen. */
-import { firstIndexWhere } from "../../base/index.ts";
 import { troubles } from "./causes.ts";
-import { type FactIndex, firstFrom } from "./fact-index.ts";
+import { type FactIndex, firstFrom, firstReignFrom } from "./fact-index.ts";
 import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { besideElections } from "../records/fact-kinds.ts";
@@ -127,8 +126,6 @@ function withoutLeader(
   facts: readonly TimedFact[],
   { leaders, index, voters }: CutSources,
 ): readonly MemberEvent[] {
-  const firstReignFrom = (at: number): number =>
-    firstIndexWhere(0, leaders.length, (place) => (leaders[place]?.from ?? at) >= at);
   const ledOn = (reign: Reign | undefined, lost: TimedFact, backAt: number): boolean => {
     if (reign === undefined || reign.leader === lost.owner) return false;
     const { leader, until = Infinity } = reign;
@@ -157,13 +154,13 @@ function withoutLeader(
     const lost = isBack ? alone.get(owner) : undefined;
     if (lost === undefined) return;
     alone.delete(owner);
-    const place = firstReignFrom(lost.at);
+    if (lost.fact.type !== "trouble" && at - lost.at < LED_ON_MS) return;
+    const place = firstReignFrom(leaders, lost.at);
     // Some systems don't log whom they follow, so nothing shows when the member reconnected.
-    const previous = leaders[firstReignFrom(at) - 1];
+    const previous = leaders[firstReignFrom(leaders, at) - 1];
     const isUnsaid = isLeading(fact) && (previous?.leader ?? owner) !== owner;
     const isCut =
-      lost.fact.type === "trouble" ||
-      (at - lost.at >= LED_ON_MS && ledOn(leaders[place - 1], lost, at) && !wasHeard(lost, at));
+      lost.fact.type === "trouble" || (ledOn(leaders[place - 1], lost, at) && !wasHeard(lost, at));
     if (isCut)
       cuts.push(
         cutOff(

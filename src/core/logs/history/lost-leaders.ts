@@ -3,7 +3,7 @@ import type { Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { systemNamed } from "../systems/index.ts";
 import { AGAIN_MS, type PlainElection } from "./elections.ts";
-import type { FactIndex } from "./fact-index.ts";
+import { type FactIndex, justAfter } from "./fact-index.ts";
 import { STARTING_MS } from "./lives.ts";
 
 export interface LeaderSources {
@@ -40,9 +40,8 @@ export function leadersBefore(
     const { until = Infinity, untilLatest = until } = before ?? { until: -Infinity };
     const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
     const isLate = at - Math.max(untilLatest, failed?.at ?? 0) > AGAIN_MS;
-    const own =
-      candidate === undefined ? [] : index.own(candidate, at - AT_ONCE_MS, at + AT_ONCE_MS);
-    const name = own.map(lostLeaderIn).find((each) => each !== undefined);
+    const since = Math.max(at - AT_ONCE_MS, justAfter(latest?.from ?? -Infinity));
+    const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
     const lost = name === undefined ? undefined : members.named(name);
     const isOver = until < at && (failed === undefined ? isSkipped && isLate : isSkipped || isLate);
     // A member that was cut off may name an outdated leader.
@@ -60,8 +59,8 @@ export function isStepDown({ fact, system }: TimedFact): boolean {
   return groups === undefined || groups.logsStepDown === true;
 }
 
-function lostLeaderIn({ fact }: TimedFact): string | undefined {
-  return fact.type === "follows" && fact.leader === undefined ? fact.lost : undefined;
+function isLoss({ fact }: TimedFact): boolean {
+  return fact.leader === undefined && fact.lost !== undefined;
 }
 
 /** Whom a line shows to have led until it was written. */

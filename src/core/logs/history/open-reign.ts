@@ -215,7 +215,7 @@ export class OpenReign {
     const about = index.about(leader, alive, before);
     const closed = about
       .slice(about.findLastIndex(({ fact }) => fact.type === "reconnected") + 1)
-      .find(({ fact }) => "loss" in fact && fact.loss === "closed");
+      .find(({ fact }) => fact.loss === "closed");
     return closed?.at ?? Infinity;
   }
 

@@ -169,7 +169,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
 function stoodAt({ at, candidates }: PlainElection, index: FactIndex): number {
   let first = Infinity;
   for (const candidate of candidates) {
-    const own = index.own(candidate, at, at + WHOLE_SECOND_MS).find(isCandidate);
+    const own = index.find(candidate, at, at + WHOLE_SECOND_MS, isCandidate);
     first = Math.min(first, own?.at ?? Infinity);
   }
   return first === Infinity ? at : first;
@@ -183,6 +183,7 @@ function allStarted(
 ): Cause | undefined {
   const from = Math.max(before?.from ?? -Infinity, election.at - 4 * BEFORE_MS);
   const recent = starts.slice(firstFrom(starts, from), firstFrom(starts, election.at + 1));
+  if (recent.length === 0) return undefined;
   const evidence =
     before === undefined
       ? recent
@@ -212,7 +213,7 @@ function starters({ candidates, at }: PlainElection, index: FactIndex): readonly
     (member, place) =>
       place === 0 ||
       member.files.length === 0 ||
-      index.own(member, at, at + TOGETHER_MS).some(isCandidate),
+      index.find(member, at, at + TOGETHER_MS, isCandidate) !== undefined,
   );
 }
 

@@ -9,6 +9,7 @@ import { NOTICED_MS, STARTING_MS } from "./lives.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenReign, type ReignSources } from "./open-reign.ts";
 import { isBallot } from "../records/fact-kinds.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** With times in whole seconds, a candidacy may seem to follow the win that ended it. */
 const SAME_ELECTION_MS = 1_000;
@@ -33,8 +34,6 @@ interface MemberState {
   resetAt: number;
   /** Members of different sides don't replace each other's leaders. */
   side: object;
-  /** It has named another member, or another has named it. */
-  isKnown: boolean;
   /** It began as a one-member cluster and has not joined the others yet. */
   isAlone: boolean;
   hasLed: boolean;
@@ -45,14 +44,20 @@ class ReignReader {
   /** The last of them, with all that was known while they lasted. */
   readonly #recent: OpenReign[] = [];
   #open: OpenReign[] = [];
-  readonly #states = new Map<LogMember, MemberState>();
-  #checkedAt = -Infinity;
   readonly #firstSide = {};
+  readonly #states = new PerMember((): MemberState => {
+    const side = this.#firstSide;
+    return { resetAt: -Infinity, side, isAlone: false, hasLed: false };
+  });
+  /** Those that have named no other member so far, and that no other has named. */
+  readonly #strangers: Set<LogMember>;
+  #checkedAt = -Infinity;
   readonly #members: Members;
   readonly #sources: ReignSources;
 
   constructor(members: Members, sources: ReignSources) {
     this.#members = members;
+    this.#strangers = new Set(members.all);
     this.#sources = sources;
   }
 
@@ -70,7 +75,7 @@ class ReignReader {
       for (const open of this.#open) {
         if (open.reign.leader === named) open.confirm(at);
         if (open.reign.leader === owner) this.#hearLeader(open, timed);
-        else this.#hearOther(open, timed);
+        else if (!isBallot(fact)) this.#hearOther(open, timed);
       }
       this.#hearFormerLeader(timed);
     }
@@ -83,25 +88,16 @@ class ReignReader {
     return this.#reigns;
   }
 
-  #stateOf(member: LogMember): MemberState {
-    let state = this.#states.get(member);
-    if (state === undefined) {
-      const side = this.#firstSide;
-      state = { resetAt: -Infinity, side, isKnown: false, isAlone: false, hasLed: false };
-      this.#states.set(member, state);
-    }
-    return state;
-  }
-
   #note({ fact, term, owner, at }: TimedFact): void {
-    const state = this.#stateOf(owner);
+    const state = this.#states.of(owner);
     if (fact.type === "role" && term !== undefined) {
       if (term < (state.term ?? 0)) state.resetAt = at;
       state.term = term;
     }
+    if (this.#strangers.size === 0) return;
     for (const name of othersIn(fact)) {
       const other = this.#members.named(name);
-      if (other !== owner) state.isKnown = this.#stateOf(other).isKnown = true;
+      if (other !== owner) for (const member of [owner, other]) this.#strangers.delete(member);
     }
   }
 
@@ -118,7 +114,7 @@ class ReignReader {
 
   /** A member's own claim to lead is never dropped. */
   #win(leader: LogMember, at: number, said: number | undefined): void {
-    const state = this.#stateOf(leader);
+    const state = this.#states.of(leader);
     // hashicorp/raft names the term only when somebody starts an election.
     const term = said ?? state.term;
     state.hasLed = true;
@@ -143,19 +139,20 @@ class ReignReader {
         this.#recent.pop()?.stepDown(at);
       }
     }
-    this.#begin({ leader, from: at, ...(term !== undefined && { term }) }).isOwnWord = true;
+    const reign = term === undefined ? { leader, from: at } : { leader, term, from: at };
+    this.#begin(reign).isOwnWord = true;
   }
 
   #follow({ owner, at }: TimedFact, leader: LogMember, term: number | undefined): void {
-    const state = this.#stateOf(owner);
+    const state = this.#states.of(owner);
     const isIt = ({ reign }: OpenReign): boolean =>
       reign.leader === leader && (term === undefined || term === (reign.term ?? term));
     const open = this.#open.find(isIt) ?? this.#newsOf({ owner, at }, leader, term);
     if (open === undefined || owner === leader) return;
     for (const other of this.#open) if (other.reign.leader === owner) other.stepDown(at);
     open.follow(owner, at);
-    state.side = this.#stateOf(leader).side;
-    state.isAlone = this.#stateOf(leader).isAlone = false;
+    state.side = this.#states.of(leader).side;
+    state.isAlone = this.#states.of(leader).isAlone = false;
   }
 
   /** Undefined if the member is only hearing late of a former leader. */
@@ -170,7 +167,7 @@ class ReignReader {
       if (this.#speaksForItself(leader, at, isBack)) return undefined;
       return this.#begin({ leader, from: at, ...(isBack && { isResumed: true }) });
     }
-    const { resetAt } = this.#stateOf(owner);
+    const { resetAt } = this.#states.of(owner);
     const before = this.#recent.findLast(
       ({ reign }, index, { length }) =>
         index >= length - REMEMBERED && reign.isAlone !== true && reign.term !== undefined,
@@ -191,26 +188,26 @@ class ReignReader {
     const soon = index.own(leader, at, at + STARTING_MS);
     if (soon.some(({ fact }) => fact.type === "role" && fact.role === "leader")) return true;
     if (lives.downtimeAt(leader, at) !== undefined) return true;
-    return !isBack && this.#stateOf(leader).hasLed && index.next(leader, at) !== undefined;
+    return !isBack && this.#states.of(leader).hasLed && index.next(leader, at) !== undefined;
   }
 
   #begin(reign: Reign): OpenReign {
     const { leader, term, from } = reign;
     const { roster } = this.#sources;
-    const state = this.#stateOf(leader);
+    const state = this.#states.of(leader);
     for (const other of this.#open.filter(({ isOpen }) => isOpen)) {
       const rival = other.reign.leader;
       const isLater = term === undefined || term > (other.reign.term ?? -1);
       const isForced = roster.isSoleVoter(leader) || roster.isSoleVoter(rival);
-      const isSameSide = this.#stateOf(rival).side === state.side;
+      const isSameSide = this.#states.of(rival).side === state.side;
       if (rival === leader || (isSameSide && isLater && !isForced)) {
         other.replace(from, term);
         continue;
       }
       if (isSameSide) state.side = {};
-      state.isAlone ||= !state.isKnown;
+      state.isAlone ||= this.#strangers.has(leader);
       if (!state.isAlone && other.reign.isAlone !== true) other.meetRival(from, leader);
-      if (!other.isOpen) state.side = this.#stateOf(rival).side;
+      if (!other.isOpen) state.side = this.#states.of(rival).side;
     }
     const open = new OpenReign(state.isAlone ? { ...reign, isAlone: true } : reign, this.#sources);
     this.#reigns.push(open.reign);
@@ -252,7 +249,7 @@ class ReignReader {
   #hearOther(open: OpenReign, { fact, term, owner, at }: TimedFact): void {
     const { doubts, reign } = open;
     const { named, all } = this.#members;
-    if (this.#stateOf(owner).side !== this.#stateOf(reign.leader).side) return;
+    if (this.#states.of(owner).side !== this.#states.of(reign.leader).side) return;
     // A member that was removed, or forced to be a cluster of one, hears no more of the leader.
     const { roster } = this.#sources;
     const isRemoved = !roster.present.has(owner) && roster.present.has(reign.leader);

@@ -2,6 +2,7 @@
 import type { TimedFact } from "../log-history.ts";
 import { type LogMember, type Members, othersIn } from "../members/members.ts";
 import { besideElections, isBallot } from "../records/fact-kinds.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** A member that starts logs all its old configurations within this time. */
 const REPLAY_MS = 1_000;
@@ -17,7 +18,7 @@ export class Roster {
   /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
-  readonly #terms = new Map<LogMember, number>();
+  readonly #terms = new PerMember(() => ({ term: 0 }));
 
   constructor(facts: readonly TimedFact[], { all, named }: Members) {
     this.#named = named;
@@ -34,13 +35,20 @@ export class Roster {
   /** Takes facts in the order of time. */
   add(timed: TimedFact): void {
     const { fact, term, owner } = timed;
-    if (isBallot(fact)) return;
-    const list = this.#lists.get(timed);
-    if (fact.type === "role" && term !== undefined) {
+    if (fact.type === "role") {
+      const last = this.#terms.of(owner);
       // If terms were reset, the cluster was set up again.
-      if (term < (this.#terms.get(owner) ?? 0)) this.learners.clear();
-      this.#terms.set(owner, term);
-    }
+      if (term !== undefined && term < last.term) this.learners.clear();
+      last.term = term ?? last.term;
+      // Not every system logs that a learner has got its vote.
+      if (fact.role !== "follower") this.learners.delete(owner);
+      if (fact.role === "leader") this.present.add(owner);
+    } else if (!isBallot(fact) && fact.type !== "follows") this.#addChange(timed);
+  }
+
+  #addChange(timed: TimedFact): void {
+    const { fact, owner } = timed;
+    const list = this.#lists.get(timed);
     // That holds at once, even if another list follows.
     if (fact.type === "members" && fact.isObserver)
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
@@ -57,10 +65,6 @@ export class Roster {
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
     } else if (fact.type === "members" && fact.areVoters === true) {
       for (const name of fact.names) this.learners.delete(this.#named(name));
-    } else if (fact.type === "role" && fact.role !== "follower") {
-      // Not every system logs that a learner has got its vote.
-      this.learners.delete(owner);
-      if (fact.role === "leader") this.present.add(owner);
     } else if (fact.type === "removed" && this.#lists.size > 0) {
       // The list without it may be the first that this log has.
       const member = this.#named(fact.other);
@@ -68,6 +72,10 @@ export class Roster {
     } else if (this.#lists.size > 0) return;
     else if (fact.type === "removed") this.present.delete(this.#named(fact.other));
     else if (fact.type === "added") this.present.add(this.#named(fact.other));
+  }
+
+  isLearner(member: LogMember): boolean {
+    return this.learners.size > 0 && this.learners.has(member);
   }
 
   /** It needs no vote but its own. */
@@ -78,12 +86,15 @@ export class Roster {
 
   /** Whether the voters for which `isOut` holds leave too few for a majority, as `by` sees it. */
   leavesNoMajority(isOut: (member: LogMember) => boolean, by?: LogMember): boolean {
-    let [all, allOut, voters, votersOut] = [0, 0, 0, 0];
+    let all = 0;
+    let allOut = 0;
+    let voters = 0;
+    let votersOut = 0;
     for (const member of (by && this.#configurations.get(by)) ?? this.present) {
       const out = isOut(member) ? 1 : 0;
       all += 1;
       allOut += out;
-      if (this.learners.has(member)) continue;
+      if (this.isLearner(member)) continue;
       voters += 1;
       votersOut += out;
     }

@@ -2,6 +2,7 @@
 import { firstIndexWhere } from "../../base/index.ts";
 import type { MemberStatus, StatusChange, StatusChanges } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** A member's state at an instant. */
 export interface MemberState {
@@ -10,6 +11,17 @@ export interface MemberState {
   readonly role?: MemberStatus["role"] | undefined;
   readonly term?: number | undefined;
   readonly why?: MemberStatus["why"] | undefined;
+}
+
+/** All have the same fields, which makes them quick to read. */
+export function stateOf(
+  member: LogMember,
+  life: MemberState["life"],
+  why?: MemberState["why"],
+  role?: MemberState["role"],
+  term?: number,
+): MemberState {
+  return { member, life, why, role, term };
 }
 
 type Kind = StatusChanges["kinds"][number];
@@ -23,13 +35,12 @@ interface Told {
 
 export class StatusLog {
   readonly changes = { times: [] as number[], kinds: [] as Kind[], terms: [] as number[] };
-  readonly #told = new Map<LogMember, Told>();
+  readonly #told = new PerMember((): Told => ({ kinds: [] }));
 
   /** Most states are as before, and add nothing. */
   add(at: number, state: MemberState, isLearner: boolean, isLeaderless: boolean): void {
     const { member, life, role, term, why } = state;
-    let told = this.#told.get(member);
-    if (told === undefined) this.#told.set(member, (told = { kinds: [] }));
+    const told = this.#told.of(member);
     const isSame = told.kind !== undefined && fits(told.kind, state, isLearner, isLeaderless);
     if (isSame && told.term === term) return;
     let kind: Kind | undefined;

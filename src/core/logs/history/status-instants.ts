@@ -4,19 +4,18 @@ import type { Reign, TimedFact } from "../log-history.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { NOTICED_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** A live member counts as reconnected if nobody logs losing it again for this long. */
 export const LOSS_MS = 60_000;
-/** Only a running member causes these lines in another member's log. */
-export const SIGNS = new Set([
-  "reconnected",
-  "pinged",
-  "received-vote",
-  "was-requested",
-  "outdated",
-]);
 
-/** Sorted, each once. Signs of life expire only while some log continues. */
+/** Only a running member causes these lines in another member's log. */
+export function isSignOfLife({ type }: KeptFact): boolean {
+  const isOfVote = type === "received-vote" || type === "was-requested";
+  return isOfVote || type === "reconnected" || type === "pinged" || type === "outdated";
+}
+
+/** Sorted, without the facts' own times. Signs of life expire only while some log continues. */
 export function instantsOf(
   facts: readonly TimedFact[],
   leaders: readonly Reign[],
@@ -28,13 +27,12 @@ export function instantsOf(
     const isNew = at !== instants.at(-1) && at !== instants.at(-2);
     if (isNew && at <= lives.end && at > 0) instants.push(at);
   };
-  const writers = new Set<LogMember>();
+  const logs = new PerMember(() => ({ hasBegun: false }));
   /** While a member's own log goes on, it does not matter who has heard from it. */
   const writesAt = (member: LogMember, at: number): boolean =>
-    writers.has(member) && lives.lastLine(member, at) > at;
+    logs.of(member).hasBegun && lives.lastLine(member, at) > at;
   facts.forEach(({ fact, owner, at }) => {
-    writers.add(owner);
-    add(at);
+    logs.of(owner).hasBegun = true;
     if (fact.type === "started") add(lives.lastLine(owner, at - 1) + lives.freshMs);
     const heard = heardIn(fact);
     if (heard !== undefined && !writesAt(named(heard), at + lives.freshMs)) add(at + lives.freshMs);
@@ -49,17 +47,11 @@ export function instantsOf(
   }
   for (const { until = Infinity } of leaders) for (const at of [until, until + NOTICED_MS]) add(at);
   const start = facts[0]?.at ?? 0;
-  const sorted = new Float64Array(instants);
-  sorted.sort();
-  let count = 0;
-  sorted.forEach((at) => {
-    if (at >= start && at !== sorted[count - 1]) sorted[count++] = at;
-  });
-  return sorted.subarray(0, count);
+  return new Float64Array(instants.filter((at) => at >= start)).toSorted();
 }
 
 /** The member that its writer has heard from. */
 function heardIn(fact: KeptFact): string | undefined {
   if (fact.type === "follows") return fact.leader;
-  return SIGNS.has(fact.type) && "other" in fact ? fact.other : undefined;
+  return isSignOfLife(fact) ? fact.other : undefined;
 }

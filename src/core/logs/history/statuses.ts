@@ -8,23 +8,24 @@ import { type LogMember, type Members, othersIn } from "../members/members.ts";
 import { justAfter } from "./fact-index.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
-import { type MemberState, StatusLog } from "./status-changes.ts";
-import { LOSS_MS, SIGNS, instantsOf } from "./status-instants.ts";
+import { type MemberState, StatusLog, stateOf } from "./status-changes.ts";
+import { LOSS_MS, instantsOf, isSignOfLife } from "./status-instants.ts";
+import { PerMember } from "../members/per-member.ts";
 
 /** A member that was not cut off hears of a new leader within this time. */
 const ELECTION_MS = 5_000;
 
 /** What the lines so far say of a member. */
-interface Witnessed {
+class Witnessed {
   /** The role it last logged, or the one implied by another member's election. */
   role?: MemberStatus["role"];
   term?: number | undefined;
   /** When it last said that it has no leader; absent once it has one. */
   leaderlessAt?: number | undefined;
-  hasWritten: boolean;
-  heardAt: number;
+  hasWritten = false;
+  heardAt = -Infinity;
   /** When another member last saw it campaign, or come back with a higher term. */
-  stoodAt?: number;
+  stoodAt = -Infinity;
   /** Another member has lost its connection to it. */
   lost?: { readonly by: LogMember; readonly at: number } | undefined;
 }
@@ -36,11 +37,16 @@ export function statusesOf(
   sources: ReignSources,
 ): StatusChanges {
   const reader = new StatusReader(leaders, members, sources);
+  const instants = instantsOf(facts, leaders, members, sources);
   let next = 0;
-  instantsOf(facts, leaders, members, sources).forEach((at) => {
-    for (let timed = facts[next]; timed !== undefined && timed.at <= at; timed = facts[++next])
-      reader.add(timed);
-    reader.tell(at);
+  facts.forEach((timed, index) => {
+    reader.add(timed);
+    let { at } = timed;
+    const until = facts[index + 1]?.at ?? Infinity;
+    if (until === at) return;
+    if (at > 0) reader.tell(at);
+    for (; next < instants.length && (instants[next] as number) < until; next += 1)
+      if (instants[next] !== at) reader.tell((at = instants[next] as number));
   });
   return reader.log.changes;
 }
@@ -51,7 +57,7 @@ class StatusReader {
   readonly #members: Members;
   readonly #sources: ReignSources;
   readonly #lives: Lives;
-  readonly #known: ReadonlyMap<LogMember, Witnessed>;
+  readonly #known: PerMember<Witnessed | undefined>;
   #open: Reign[] = [];
   #nextReign = 0;
   /** The reign that ended last. */
@@ -64,15 +70,15 @@ class StatusReader {
     this.#members = members;
     this.#sources = sources;
     this.#lives = sources.lives;
-    const blank = (): Witnessed => ({ hasWritten: false, heardAt: -Infinity });
-    this.#known = new Map(members.all.map((member) => [member, blank()]));
+    const all = new Set(members.all);
+    this.#known = new PerMember((member) => (all.has(member) ? new Witnessed() : undefined));
     for (const { leader, isAlone } of leaders) if (isAlone === true) this.#alone.add(leader);
   }
 
   add(timed: TimedFact): void {
     const { fact, owner, at } = timed;
     const { named } = this.#members;
-    const own = this.#known.get(owner);
+    const own = this.#known.of(owner);
     if (own === undefined) return;
     this.#sources.roster.add(timed);
     own.hasWritten = true;
@@ -80,7 +86,7 @@ class StatusReader {
     if (startsUp(fact)) this.#become(own, "follower");
     else if (fact.type === "role") {
       this.#become(own, fact.role, timed.term);
-      if (fact.role.endsWith("candidate")) own.leaderlessAt = at;
+      if (isCampaigning(fact.role)) own.leaderlessAt = at;
       // Systems that name their leader log it when they have one again.
       else if (fact.role === "leader" || this.#mayHaveLeader(timed)) own.leaderlessAt = undefined;
     } else if (fact.type === "follows" && fact.leader === undefined) {
@@ -95,15 +101,15 @@ class StatusReader {
     } else if (fact.type === "trouble" && fact.trouble === "lost-connection") {
       const other = named(fact.other ?? "");
       // If the route's owner is unknown, it may be any member that is silent.
-      const isUnknown = fact.isRoute === true && !this.#known.has(other);
+      const isUnknown = fact.isRoute === true && this.#known.of(other) === undefined;
       for (const member of isUnknown ? this.#members.all : [other])
         if (member !== owner) this.#lose(member, timed, isUnknown);
-    } else if (SIGNS.has(fact.type) && "other" in fact) {
+    } else if (isSignOfLife(fact)) {
       const other = named(fact.other ?? "");
       if (other !== owner) this.#hear(other, at);
     }
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
-    const rival = isRival ? this.#known.get(named(fact.other)) : undefined;
+    const rival = isRival ? this.#known.of(named(fact.other)) : undefined;
     if (rival !== undefined) rival.stoodAt = at;
     if (fact.type === "started") own.leaderlessAt = own.lost = undefined;
   }
@@ -120,7 +126,7 @@ class StatusReader {
   }
 
   #add(at: number, state: MemberState, isLeaderless: boolean): void {
-    const isLearner = this.#sources.roster.learners.has(state.member);
+    const isLearner = this.#sources.roster.isLearner(state.member);
     this.log.add(at, state, isLearner, isLeaderless && state.life === "up");
   }
 
@@ -128,9 +134,12 @@ class StatusReader {
   #mayHaveLeader({ owner, at }: TimedFact): boolean {
     const { system, index } = this.#sources;
     if (system.namesLeader) return false;
-    const next = index
-      .own(owner, justAfter(at), at + ELECTION_MS)
-      .find(({ fact }) => fact.type === "follows")?.fact;
+    const next = index.find(
+      owner,
+      justAfter(at),
+      at + ELECTION_MS,
+      ({ fact }) => fact.type === "follows",
+    )?.fact;
     return next === undefined || othersIn(next).length > 0;
   }
 
@@ -141,7 +150,7 @@ class StatusReader {
   }
 
   #hear(member: LogMember, at: number): void {
-    const known = this.#known.get(member);
+    const known = this.#known.of(member);
     if (known === undefined) return;
     known.heardAt = at;
     known.lost = undefined;
@@ -150,7 +159,7 @@ class StatusReader {
   /** A member that is logging at that time counts as lost only if its leader says so. */
   #lose(member: LogMember, { owner: by, at }: TimedFact, isGuess: boolean): void {
     // A member that was removed loses all its connections.
-    const known = this.#sources.roster.present.has(by) ? this.#known.get(member) : undefined;
+    const known = this.#sources.roster.present.has(by) ? this.#known.of(member) : undefined;
     const next = this.#sources.index.next(member, isGuess ? at - STARTING_MS : at);
     const isSilent = next === undefined || next.at > at + STARTING_MS;
     if (known !== undefined && (isSilent || (this.#leads(by) && !isGuess))) known.lost = { by, at };
@@ -167,8 +176,9 @@ class StatusReader {
       this.#alone.delete(next.leader);
       if (this.#sources.system.namesLeader) continue;
       // The candidates that have lost may never say so.
-      for (const known of this.#known.values()) {
-        if (known.leaderlessAt !== undefined) this.#become(known, "follower");
+      for (const known of this.#known.all.values()) {
+        if (known?.leaderlessAt === undefined) continue;
+        this.#become(known, "follower");
         known.leaderlessAt = undefined;
       }
     }
@@ -179,11 +189,11 @@ class StatusReader {
   }
 
   #stateOf(member: LogMember, at: number): MemberState {
-    const known = this.#known.get(member);
+    const known = this.#known.of(member);
     const reign = this.#open.find(({ leader }) => leader === member);
-    const isMember = this.#sources.roster.present.has(member) && !this.#alone.has(member);
-    if (known === undefined || (!isMember && reign === undefined))
-      return { member, life: "absent" };
+    const isAlone = this.#alone.size > 0 && this.#alone.has(member);
+    const isMember = this.#sources.roster.present.has(member) && !isAlone;
+    if (known === undefined || (!isMember && reign === undefined)) return stateOf(member, "absent");
     const lives = this.#lives;
     const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
     const isUnfetched = lives.isUnfetched(member, at);
@@ -191,36 +201,35 @@ class StatusReader {
     const isHeard = Math.min(at, lives.end) < known.heardAt + lives.freshMs;
     const why = isUnfetched ? "unfetched" : member.files.length > 0 ? "silent" : "no log";
     if (reign !== undefined) {
-      const [role, { term }] = ["leader", reign] as const;
       return writes
-        ? { member, life: "up", role, term }
-        : { member, life: "unknown", role, term, why };
+        ? stateOf(member, "up", undefined, "leader", reign.term)
+        : stateOf(member, "unknown", why, "leader", reign.term);
     }
     const down = lives.downtimeAt(member, at);
     // It may have restarted while we can't read its log.
-    if (down !== undefined && !isUnfetched) return { member, life: "down", why: down.how };
+    if (down !== undefined && !isUnfetched) return stateOf(member, "down", down.how);
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + LOSS_MS || last < lost.at + LOSS_MS);
-    if (!writes && !isHeard) return { member, life: "unknown", why };
+    if (!writes && !isHeard) return stateOf(member, "unknown", why);
     const role = writes ? this.#roleOf(known, at) : undefined;
-    if (role === "leader") return { member, life: "unknown", why: "abandoned" };
-    const isCandidate = role?.endsWith("candidate") === true;
+    if (role === "leader") return stateOf(member, "unknown", "abandoned");
+    const isCandidate = isCampaigning(role);
     if (isLost && !isCandidate) {
       // Its own log would say so if it led.
-      return { member, life: "unknown", why: "lost", role };
+      return stateOf(member, "unknown", "lost", role);
     }
     const term = role === undefined ? undefined : known.term;
-    const [led] = this.#open;
-    if (led === undefined) return { member, life: "up", role, term };
+    const led = this.#open[0];
+    if (led === undefined) return stateOf(member, "up", undefined, role, term);
     // It is campaigning against a leader that stays leader, so it is not taking part.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
     if (isCandidate && leadsOn && (known.leaderlessAt ?? 0) > led.from + STARTING_MS)
-      return { member, life: "unknown", why: "lost", role, term };
+      return stateOf(member, "unknown", "lost", role, term);
     // Its last sign may be that it stood against this leader.
-    const { stoodAt = -Infinity, heardAt } = known;
+    const { stoodAt, heardAt } = known;
     const isRival = stoodAt > led.from - (stoodAt >= heardAt ? ELECTION_MS : 0);
     const mayFollow = !isRival || member.files.length > 0;
-    return { member, life: "up", role: role ?? (mayFollow ? "follower" : undefined), term };
+    return stateOf(member, "up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
   }
 
   #roleOf(known: Witnessed, at: number): MemberStatus["role"] {
@@ -241,7 +250,7 @@ class StatusReader {
     const isOut = (member: LogMember): boolean => {
       const { life } = states.find((state) => state.member === member) ?? {};
       return (
-        life === "down" || (life === "up" && this.#known.get(member)?.leaderlessAt !== undefined)
+        life === "down" || (life === "up" && this.#known.of(member)?.leaderlessAt !== undefined)
       );
     };
     const ended = this.#ended;
@@ -264,4 +273,8 @@ class StatusReader {
     const withinMs = next.leader.files.length > 0 ? NOTICED_MS : ELECTION_MS;
     return next.from - (ended.until ?? 0) <= withinMs;
   }
+}
+
+function isCampaigning(role: MemberStatus["role"]): boolean {
+  return role === "candidate" || role === "pre-candidate";
 }

@@ -1,6 +1,6 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
 import { factRecord } from "../records/fact-record.ts";
-import { type LogFact, startsUp } from "../log-fact.ts";
+import { startsUp } from "../log-fact.ts";
 import type { TimedFact } from "../log-history.ts";
 import { addressBook } from "../members/addresses.ts";
 import type { LogMember, Members } from "../members/members.ts";
@@ -126,7 +126,7 @@ function firstOfStart(
 
 /** Resolves addresses to members, and drops failures that say nothing about a member. */
 function withTruePeers(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
-  if (!besideElections(facts).some(({ fact }) => "isAddress" in fact)) return facts;
+  if (!besideElections(facts).some(({ fact }) => fact.isAddress)) return facts;
   const ownerOf = addressBook(
     new Map(members.all.flatMap((member) => member.names.map((name) => [name, member] as const))),
   );
@@ -137,14 +137,14 @@ function withTruePeers(facts: readonly TimedFact[], members: Members): readonly 
     const { fact, owner, at } = timed;
     if (fact.type === "named" && fact.isSole && ADDRESS.test(fact.name))
       addresses.set(owner, fact.name);
-    if (!("isAddress" in fact) || fact.other === undefined) return timed;
+    if (!fact.isAddress || fact.other === undefined) return timed;
     const peer = ownerOf(fact.other);
     if (fact.type === "reconnected") connectedAt.set(owner, at);
     if (fact.type === "pinged" && peer !== undefined) addresses.set(peer, fact.other);
-    const isSpare = "isRoute" in fact && at - (connectedAt.get(owner) ?? -Infinity) <= SPARE_MS;
+    const isSpare = fact.isRoute === true && at - (connectedAt.get(owner) ?? -Infinity) <= SPARE_MS;
     const isFormer = peer !== undefined && (addresses.get(peer) ?? fact.other) !== fact.other;
     if (peer === owner || isSpare || isFormer) return [];
-    const named: LogFact = { ...fact, other: peer?.names[0] ?? fact.other };
+    const named = { ...fact, other: peer?.names[0] ?? fact.other };
     return factRecord(timed, owner, named);
   });
 }

@@ -5,7 +5,8 @@
 import { JUMP_MS } from "../clocks/clock-watch.ts";
 import { clockOffsetAt } from "../clocks/clocks.ts";
 import { factRecord } from "../records/fact-record.ts";
-import { type Setting, isOfGroup, timed } from "../history.ts";
+import { timed } from "../clocks/one-clock.ts";
+import { type Setting, isOfGroup } from "../history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { Reign, TimedFact } from "../log-history.ts";
 import { writerOf } from "../fact-log.ts";
@@ -116,7 +117,7 @@ function kindOf(logged: LoggedFact): string {
 
 function meaningOf({ source, owner, fact }: TimedFact): string {
   // The ports of connections are new each time.
-  const other = "other" in fact ? fact.other?.replace(/:\d{5}$/, "") : undefined;
+  const other = fact.other?.replace(/:\d{5}$/, "");
   return `${source}\n${owner.name}\n${JSON.stringify({ ...fact, other, forMs: 0 })}`;
 }
 

@@ -1,6 +1,6 @@
 /** Finds files that mix the lines of several members without saying who wrote them. */
 import { JUMP_MS } from "../clocks/clock-watch.ts";
-import { groupRuns } from "../records/group-runs.ts";
+import { groupStretches } from "../records/stretches.ts";
 import type { LoggedFact } from "../log-reader.ts";
 import {
   PING_ROUND_MS,
@@ -41,7 +41,7 @@ export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<stri
     changesPeers,
     hasThreeLogs,
   ];
-  const sources = [...groupRuns(facts, ({ source }) => source)];
+  const sources = [...groupStretches(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
       !namesWriters(own) && signs.some((sign) => sign(own)) ? source : [],

@@ -8,9 +8,9 @@ export function labelsIn(
   const labels = new Map<string, Set<string>>();
   const addresses = new Map<string, string>();
   for (const { fact } of facts) {
-    if ("address" in fact && fact.address !== undefined && fact.other !== undefined)
+    if (fact.address !== undefined && fact.other !== undefined)
       addresses.set(fact.other, fact.address);
-    for (const [name, address] of ("labels" in fact && fact.labels) || [])
+    for (const [name, address] of fact.labels || [])
       labels.set(address, (labels.get(address) ?? new Set()).add(name));
   }
   return (names) => {

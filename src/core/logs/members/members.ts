@@ -1,6 +1,6 @@
 /** Finds out which names mean the same member: ids, addresses, names, and the files themselves. */
 import { ownedBy } from "../records/fact-record.ts";
-import { groupRuns } from "../records/group-runs.ts";
+import { groupStretches } from "../records/stretches.ts";
 import type { LoggedFact } from "../log-reader.ts";
 import { groupBy } from "../../base/index.ts";
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
@@ -12,7 +12,8 @@ import { labelsIn } from "./labels.ts";
 import { ownersOf } from "./owners.ts";
 import { SameNames } from "./same-names.ts";
 import { type LogSource, namesOfSources } from "./source-names.ts";
-import { besideElections } from "../records/fact-kinds.ts";
+import { besideElections, distinctFacts } from "../records/fact-kinds.ts";
+import { withoutBystanders } from "./bystanders.ts";
 
 export interface LogMember {
   readonly name: string;
@@ -41,9 +42,6 @@ export interface Members {
 
 const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
 
-/** A process that can't have its port exits within this time. */
-const FAILS_MS = 1_000;
-
 type NamedFact = LoggedFact & { readonly owner: string };
 
 /** What is known beside the facts. */
@@ -57,15 +55,16 @@ export interface MemberClues {
 }
 
 export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): Members {
-  const logged = withoutFailedStarts(withoutClients(all));
+  const logged = withoutBystanders(all);
   const { known = [] } = clues;
   const groups = new SameNames();
   for (const { names } of known) for (const name of names) groups.join(names[0] ?? name, name);
-  const { owners, mixed } = ownersOf(logged, clues.anonymous);
-  const facts = withOwners(logged, owners);
+  const { ownerAt, mixed } = ownersOf(logged, clues.anonymous);
+  const facts = withOwners(logged, ownerAt);
   const ownNames = new Map<string, Set<string>>();
   const files = new Map<string, Set<string>>();
-  facts.forEach(({ fact, file, owner }) => {
+  const distinct = distinctFacts(facts);
+  distinct.forEach(({ fact, file, owner }) => {
     if (files.get(owner)?.has(file) !== true) {
       files.set(owner, (files.get(owner) ?? new Set()).add(file));
       groups.add(owner);
@@ -78,12 +77,15 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
     } else for (const name of othersIn(fact)) groups.add(name);
   });
   const cut = joinCutIds(groups);
-  joinRestored(facts, groups);
+  const writers = groupBy(distinct, ({ source }) => source);
+  const hasOneWriter = (source: string): boolean =>
+    new Set(writers.get(source)?.map(({ owner }) => groups.of(owner))).size === 1;
+  if (![...writers.keys()].every(hasOneWriter)) joinRestored(facts, groups);
   joinStrangers(facts, groups);
-  const outside = outsideNames(facts, groups, clues.files ?? []);
+  const outside = outsideNames(facts, groups, hasOneWriter, clues.files ?? []);
   for (const [owner, name] of outside) groups.join(owner, name);
   joinByHost(outside, groups);
-  joinUnnamed(facts, groups);
+  joinUnnamed(facts, distinct, groups);
   const isOnlyWriter = new Set([...files.keys()].map((owner) => groups.of(owner))).size === 1;
   const byRoot = new Map<string, LogMember>();
   for (const names of groups.all()) {
@@ -113,18 +115,18 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
     unowned:
       facts.length === logged.length
         ? []
-        : logged.filter((_, index) => owners[index] === undefined),
+        : logged.filter((_, index) => ownerAt(index) === undefined),
   };
 }
 
 /** It is the same list if it has the same records: what is known of it need not be found again. */
 function withOwners(
   facts: readonly LoggedFact[],
-  owners: readonly (string | undefined)[],
+  ownerAt: (index: number) => string | undefined,
 ): readonly NamedFact[] {
   let copy: LoggedFact[] | undefined;
   facts.forEach((fact, index) => {
-    const owner = owners[index];
+    const owner = ownerAt(index);
     const owned = owner === undefined ? undefined : ownedBy(fact, owner);
     if (owned !== fact) copy ??= facts.slice(0, index);
     if (owned !== undefined) copy?.push(owned);
@@ -132,14 +134,18 @@ function withOwners(
   return (copy ?? facts) as readonly NamedFact[];
 }
 
-function joinUnnamed(facts: readonly NamedFact[], groups: SameNames): void {
+function joinUnnamed(
+  facts: readonly NamedFact[],
+  distinct: readonly NamedFact[],
+  groups: SameNames,
+): void {
   if (facts[0]?.system === "hashicorp/raft") {
-    joinByDomain(facts, groups);
+    joinByDomain(distinct, groups);
     joinByOwnVote(facts, groups);
   }
-  joinByTerm(facts, groups);
-  if (facts[0]?.system === "etcd") joinLateLogs(facts, groups, othersIn);
-  else joinByElimination(facts, groups);
+  if (distinct.some(({ owner, source }) => owner === source)) joinByTerm(facts, groups);
+  if (facts[0]?.system === "etcd") joinLateLogs(facts, distinct, groups, othersIn);
+  else joinByElimination(distinct, groups);
 }
 
 /** A closure within `findMembers` would keep all of its lists in memory. */
@@ -157,52 +163,6 @@ function giveLabels(byName: Map<string, LogMember>, labelOf: ReturnType<typeof l
     const labelled = { ...member, name };
     for (const each of member.names) byName.set(each, labelled);
   }
-}
-
-/** A client's output may follow a server's in one paste. It is kept if there is nothing else. */
-function withoutClients(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  if (!besideElections(facts).some(({ fact }) => fact.type === "client")) return facts;
-  const dropped = new Set<LoggedFact>();
-  for (const own of groupBy(facts, ({ source }) => source).values()) {
-    /** What its latest process has logged that a client logs too. */
-    let process: LoggedFact[] = [];
-    let isClient = false;
-    for (const logged of own) {
-      const { type } = logged.fact;
-      const isShutdown = type === "trouble" && logged.fact.trouble === "shutdown";
-      const isOfAny = isShutdown || ["started", "named", "mentions", "client"].includes(type);
-      if (type === "started" || !isOfAny) [process, isClient] = [[], false];
-      if (isOfAny) process.push(logged);
-      isClient ||= type === "client";
-      if (isClient) for (const each of process.splice(0)) dropped.add(each);
-    }
-  }
-  return dropped.size < facts.length ? facts.filter((each) => !dropped.has(each)) : facts;
-}
-
-/** Somebody has started a member that was already running: that process never took part. */
-function withoutFailedStarts(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  const failures = besideElections(facts).filter(({ fact }) => fact.type === "port-taken");
-  if (failures.length === 0) return facts;
-  const bySource = groupBy(failures, ({ source }) => source);
-  /** The sources in which such a process has started, and has not failed yet. */
-  const failing = new Set<string>();
-  /** With whole seconds, the next start may have the time of a failure. */
-  const past = new Set<LoggedFact>();
-  const kept = facts.filter((logged) => {
-    const { fact, source, time } = logged;
-    const endsIt = (failure: LoggedFact): boolean =>
-      !past.has(failure) && failure.time.at >= time.at && failure.time.at - time.at <= FAILS_MS;
-    if (fact.type === "port-taken") failing.delete(source);
-    // The shutdown before its start is that of the member itself.
-    if (fact.type === "trouble") return fact.trouble !== "shutdown" || !failing.has(source);
-    if (!["started", "named", "port-taken"].includes(fact.type)) return true;
-    const fails = bySource.get(source)?.some(endsIt) === true;
-    if (fact.type === "port-taken") past.add(logged);
-    if (fails && fact.type === "started") failing.add(source);
-    return !fails;
-  });
-  return kept.length > 0 ? kept : facts;
 }
 
 /** A restore gives every member a new id, so in each log one writer takes over from another. */
@@ -227,7 +187,7 @@ function joinStrangers(facts: readonly NamedFact[], groups: SameNames): void {
   if (!besideElections(facts).some(({ fact }) => fact.type === "met-stranger")) return;
   const ids = new Map<string, string>();
   for (const { fact } of facts) {
-    if (!("address" in fact) || fact.address === undefined || fact.other === undefined) continue;
+    if (fact.address === undefined || fact.other === undefined) continue;
     groups.join(ids.get(fact.address) ?? fact.other, fact.other);
     ids.set(fact.address, fact.other);
   }
@@ -259,13 +219,14 @@ function bestName(
 function outsideNames(
   facts: readonly NamedFact[],
   groups: SameNames,
+  hasOneWriter: (source: string) => boolean,
   files: readonly string[],
 ): ReadonlyMap<string, string> {
   const owners = new Map<LogSource, string>();
-  for (const [source, own] of groupRuns(facts, (fact) => fact.source)) {
+  for (const [source, own] of groupStretches(facts, (fact) => fact.source)) {
     const [{ owner, file, time, system }] = own;
     const names = groups.of(owner);
-    if (own.some((fact) => !names.has(fact.owner))) continue;
+    if (!hasOneWriter(source)) continue;
     // Addresses that change at each start don't tell two members' logs apart.
     const isNameless = names.size === 1 || systemNamed(system)?.changesPort === true;
     const identity = owner === source && isNameless ? undefined : names;
@@ -287,5 +248,5 @@ export function othersIn(fact: LoggedFact["fact"]): readonly string[] {
   if (fact.type === "transfer") return fact.to === undefined ? [] : [fact.to];
   // Connections may have addresses that nobody else has.
   if (fact.type === "trouble" || fact.type === "reconnected" || fact.type === "pinged") return [];
-  return "other" in fact && fact.other !== undefined ? [fact.other] : [];
+  return fact.other !== undefined ? [fact.other] : [];
 }

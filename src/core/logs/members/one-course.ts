@@ -122,7 +122,7 @@ function endOf(run: Run): number {
 }
 
 function addressIn({ fact }: LoggedFact): readonly string[] {
-  return "isAddress" in fact && fact.other !== undefined ? [fact.other] : [];
+  return fact.isAddress === true && fact.other !== undefined ? [fact.other] : [];
 }
 
 function hostOf(address: string): string {

@@ -15,8 +15,15 @@ const TOGETHER_MS = 10;
 export function ownersOf(
   facts: readonly LoggedFact[],
   anonymous = anonymousSources(facts),
-): { readonly owners: readonly (string | undefined)[]; readonly mixed: ReadonlySet<string> } {
+): {
+  readonly ownerAt: (index: number) => string | undefined;
+  readonly mixed: ReadonlySet<string>;
+} {
   const merged = sourcesOfSeveral(besideElections(facts));
+  const sole = merged.size + anonymous.size === 0 ? soleWritersOf(facts) : undefined;
+  const sourceAt = (index: number): string => facts[index]?.source ?? "";
+  if (sole !== undefined)
+    return { ownerAt: (index) => sole.get(sourceAt(index)) ?? sourceAt(index), mixed: new Set() };
   const said = facts.map(({ member, source, line }, index) => {
     if (member !== undefined || !merged.has(source)) return member;
     let first = index;
@@ -54,11 +61,21 @@ export function ownersOf(
     else if (isStart || owners[index] === undefined)
       owners[index] = next?.name ?? owners[index] ?? source;
   }
-  if (anonymous.size === 0) return { owners, mixed };
-  const named = owners.map((owner, index) =>
-    anonymous.has(facts[index]?.source ?? "") ? undefined : owner,
-  );
-  return { owners: named, mixed };
+  return {
+    ownerAt: (index) => (anonymous.has(sourceAt(index)) ? undefined : owners[index]),
+    mixed,
+  };
+}
+
+/** The name that each source gives its writer; undefined if one gives several. */
+function soleWritersOf(facts: readonly LoggedFact[]): ReadonlyMap<string, string> | undefined {
+  const names = new Map<string, string>();
+  const areSole = facts.every(({ source, member }) => {
+    const known = member === undefined ? member : names.get(source);
+    if (known === undefined && member !== undefined) names.set(source, member);
+    return known === undefined || known === member;
+  });
+  return areSole ? names : undefined;
 }
 
 /** The others notice it at once, so the next line may be anybody's. */

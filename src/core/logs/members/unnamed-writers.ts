@@ -31,7 +31,6 @@ const AT_ONCE_MS = 100;
 
 /** A term has one leader: the writer that won it is the member that the others follow in it. */
 export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
-  if (!facts.some(({ owner, source }) => owner === source)) return;
   const followed = new Map<
     string,
     Pick<WrittenFact, "owner" | "time"> & { readonly leader: string }
@@ -98,13 +97,14 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
  */
 export function joinLateLogs(
   facts: readonly WrittenFact[],
+  distinct: readonly WrittenFact[],
   names: SameNames,
   idsIn: (fact: KeptFact) => readonly string[],
 ): void {
-  if (facts.every(({ member }) => member !== undefined)) return;
   const ids = new Set<string>();
-  for (const { fact, member } of facts)
+  for (const { fact, member } of distinct)
     for (const id of [...idsIn(fact), peerIn(fact), member]) if (id !== undefined) ids.add(id);
+  if (distinct.every(({ owner }) => ids.has(owner))) return;
   const logs = [...groupBy(facts, ({ owner }) => names.of(owner)).values()].map((own) => ({
     own,
     owner: own[0].owner,
@@ -153,5 +153,5 @@ export function peerIn(fact: KeptFact): string | undefined {
   if (fact.type === "follows") return fact.lost;
   if (fact.type === "mentions") return fact.other;
   const isPeer = ["pre-voted", "trouble", "reconnected", "outdated", "voted"].includes(fact.type);
-  return isPeer && "other" in fact ? fact.other : undefined;
+  return isPeer ? fact.other : undefined;
 }

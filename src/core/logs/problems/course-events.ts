@@ -28,5 +28,5 @@ export function eventOf(fact: KeptFact): string | undefined {
 /** Whom its writer is in touch with. */
 export function contactIn(fact: KeptFact): string | undefined {
   if (fact.type === "follows") return fact.leader;
-  return CONTACTS.has(fact.type) && "other" in fact ? fact.other : undefined;
+  return CONTACTS.has(fact.type) ? fact.other : undefined;
 }

@@ -16,7 +16,7 @@ function lostLeaderAt(at: number, course: Course): string | undefined {
   const { fact } =
     facts
       .slice(firstFrom(facts, at - WIN_MS), firstFrom(facts, at + WIN_MS))
-      .find(({ fact, owner }) => owner.name === candidate && "lost" in fact) ?? {};
+      .find(({ fact, owner }) => owner.name === candidate && fact.lost !== undefined) ?? {};
   const lost = fact?.type === "follows" && !fact.isShutDown ? fact.lost : undefined;
   const leader = members.find(({ names }) => names.includes(lost ?? ""))?.name;
   return leader === candidate ? undefined : leader;

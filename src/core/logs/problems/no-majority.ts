@@ -151,7 +151,8 @@ function hasJustBegun({ from, until }: Span, causes: readonly Finding[], course:
   const late = course.lastMoment(until);
   if (late - from >= WIN_MS || staleTerms(course, from, until) !== undefined) return false;
   const gone = outAt(causes, late).filter(({ kind }) => kind === "unreachable");
-  const isLoss = ({ fact }: TimedFact): boolean => fact.type === "follows" && "lost" in fact;
+  const isLoss = ({ fact }: TimedFact): boolean =>
+    fact.type === "follows" && fact.lost !== undefined;
   return gone.length === 1 && course.history.facts.some(isLoss);
 }
 

@@ -1,5 +1,5 @@
 /** Most facts of a long history are of its elections. Searches for any other kind skip them. */
-import type { KeptFact } from "../log-fact.ts";
+import type { KeptFact, LoggedFact } from "../log-fact.ts";
 
 type Ballot = Extract<
   KeptFact,
@@ -34,4 +34,24 @@ export function besideElections<Item extends { readonly fact: KeptFact }>(
     found.set(all, (known = { length: all.length, facts }));
   }
   return known.facts as readonly Item[];
+}
+
+/** So many writers of one fact are remembered, and so many facts. */
+const SEEN = { writers: 9, facts: 10_000 } as const;
+
+/** Without most of those that their writer has logged before, in any term. */
+export function distinctFacts<Item extends LoggedFact & { readonly owner: unknown }>(
+  all: readonly Item[],
+): readonly Item[] {
+  const seen = new Map<KeptFact, Item[]>();
+  return all.filter((logged) => {
+    const { fact, owner, source, member } = logged;
+    const earlier = seen.get(fact) ?? [];
+    for (const each of earlier)
+      if (each.owner === owner && each.source === source && each.member === member) return false;
+    if (earlier.unshift(logged) > SEEN.writers) earlier.pop();
+    if (seen.size >= SEEN.facts) seen.clear();
+    seen.set(fact, earlier);
+    return true;
+  });
 }

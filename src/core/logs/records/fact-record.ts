@@ -1,10 +1,11 @@
 /** Makes the objects that hold facts. Each is made once, with room for what later stages add. */
 import { LineRecord, type LoggedLine } from "./line-record.ts";
 import type { KeptFact, LogFact, LoggedFact } from "../log-fact.ts";
+import { keptOf } from "./kept-facts.ts";
 
 export class FactRecord<Owner> extends LineRecord implements LoggedFact {
-  readonly fact: KeptFact;
-  readonly term: number | undefined;
+  declare readonly fact: KeptFact;
+  declare readonly term: number | undefined;
 
   constructor(logged: LoggedLine, owner: Owner, fact: KeptFact, term: number | undefined) {
     super(logged, owner);
@@ -25,7 +26,7 @@ export class FactRecord<Owner> extends LineRecord implements LoggedFact {
 export function factRecord<Owner>(
   logged: LoggedFact & { readonly at?: number },
   owner: Owner,
-  fact?: LogFact,
+  fact?: LogFact | KeptFact,
 ): FactRecord<Owner> {
   const record =
     fact === undefined
@@ -55,32 +56,6 @@ export function plainFact<Owner>(timed: TimedRecord<Owner>): TimedRecord<Owner> 
 /** That of a fact that a line has just given. */
 export function termIn(fact: KeptFact): number | undefined {
   return (fact as { readonly term?: number }).term;
-}
-
-/** So many facts of each type are remembered. */
-const RECENT_FACTS = 12;
-const recent = new Map<string, KeptFact[]>();
-
-/** Mostly one that was returned before. */
-export function keptOf(fact: LogFact): KeptFact {
-  let known = recent.get(fact.type);
-  if (known === undefined) recent.set(fact.type, (known = []));
-  for (const kept of known) if (isKeptOf(kept, fact)) return kept;
-  const { term: _, ...kept } = fact as KeptFact & { readonly term?: number };
-  if (known.unshift(kept) > RECENT_FACTS) known.pop();
-  return kept;
-}
-
-function isKeptOf(one: KeptFact, other: LogFact): boolean {
-  const [kept, fact] = [one as Record<string, unknown>, other as Record<string, unknown>];
-  let more = 0;
-  for (const key in fact) {
-    if (key === "term") continue;
-    if (kept[key] !== fact[key] || (fact[key] === undefined && !(key in kept))) return false;
-    more += 1;
-  }
-  for (const _ in kept) more -= 1;
-  return more === 0;
 }
 
 export function hasSameFields<Fields extends object>(a: Fields, b: Fields): boolean {

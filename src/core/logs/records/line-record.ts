@@ -26,7 +26,7 @@ let openPage: Page | undefined;
 /** What many lines have in common: where they are from, and the form of their times. */
 interface Origin extends Omit<LoggedLine, "line" | "time" | "group"> {
   readonly system: string;
-  readonly form: Omit<LogTime, "at">;
+  readonly form: Omit<LogTime, "at" | "lacks"> & { readonly lacks?: LogTime["lacks"] };
   readonly page: Page;
   /** Who has written them, once that is known. */
   readonly writer: unknown;
@@ -60,8 +60,9 @@ function timeOf({ precisionMs, hasZone, lacks }: Origin["form"], at: number): Lo
 }
 
 export class LineRecord {
-  private origin: Origin;
-  private readonly row: number;
+  // Without `declare`, each field would be set twice.
+  declare private origin: Origin;
+  declare private readonly row: number;
 
   constructor(logged: LoggedLine, writer: unknown) {
     const { time, group } = logged;
@@ -76,7 +77,7 @@ export class LineRecord {
   }
 
   static pack(records: readonly LineRecord[]): PackedLines {
-    const rows = Uint16Array.from(records, ({ row }) => row);
+    const rows = new Uint16Array(records.map(({ row }) => row));
     return { origins: records.map(({ origin }) => origin), rows };
   }
 
@@ -86,7 +87,9 @@ export class LineRecord {
 
   protected set writer(writer: unknown) {
     const { origin } = this;
-    this.origin = originOf(origin, origin.form, origin.page, writer);
+    if (rewritten.from !== origin || rewritten.to?.writer !== writer)
+      rewritten = { from: origin, to: originOf(origin, origin.form, origin.page, writer) };
+    this.origin = rewritten.to as Origin;
   }
 
   get line(): number {
@@ -155,6 +158,8 @@ export class LineRecord {
 const ORIGINS_LIMIT = 16;
 /** The newest first. */
 const origins: Origin[] = [];
+/** The last change of a writer. The next record mostly makes the same. */
+let rewritten: { readonly from?: Origin; readonly to?: Origin } = {};
 
 function originOf(
   logged: Omit<LoggedLine, "line" | "time">,
@@ -169,7 +174,9 @@ function originOf(
     const isSameLog = known.source === source && known.file === file && known.system === system;
     if (isSameWriter && isSameLog && isSameForm(known.form, form)) return known;
   }
-  const origin = { file, source, system, program, pid, member, form, page, writer };
+  // Times come in many shapes, which would be slow to read.
+  const own = { precisionMs: form.precisionMs, hasZone: form.hasZone, lacks: form.lacks };
+  const origin = { file, source, system, program, pid, member, form: own, page, writer };
   if (origins.unshift(origin) > ORIGINS_LIMIT) origins.pop();
   return origin;
 }

@@ -7,9 +7,12 @@ import { FactRecord } from "./fact-record.ts";
 import { sharedName } from "./shared-names.ts";
 import { LineRecord, type PackedLines, lineAt } from "./line-record.ts";
 import { SignRecord, type Told } from "./sign-record.ts";
+import { keptOf } from "./kept-facts.ts";
 
 export interface PackedFacts extends PackedLines {
   readonly facts: readonly KeptFact[];
+  /** For each record, the index of its fact. */
+  readonly kinds: Uint32Array;
   /** NaN for none. */
   readonly terms: Float64Array;
 }
@@ -20,16 +23,23 @@ export interface PackedSigns extends PackedLines {
 
 export function packFacts(records: readonly FactRecord<unknown>[]): PackedFacts {
   const terms = new Float64Array(records.length);
-  records.forEach(({ term = Number.NaN }, index) => (terms[index] = term));
-  return { ...LineRecord.pack(records), facts: records.map(({ fact }) => fact), terms };
+  const kinds = new Uint32Array(records.length);
+  const indexes = new Map<KeptFact, number>();
+  records.forEach(({ fact, term = Number.NaN }, index) => {
+    terms[index] = term;
+    kinds[index] = indexes.get(fact) ?? indexes.set(fact, indexes.size).size - 1;
+  });
+  return { ...LineRecord.pack(records), facts: [...indexes.keys()], kinds, terms };
 }
 
 export function unpackFacts(
   packed: PackedFacts,
   onFact: (fact: FactRecord<unknown>) => void,
 ): void {
-  for (const each of [...new Set(packed.facts), ...new Set(packed.origins)]) shareTexts(each);
-  packed.facts.forEach((fact, index) => {
+  for (const each of [...packed.facts, ...new Set(packed.origins)]) shareTexts(each);
+  const facts = packed.facts.map((fact) => keptOf(fact));
+  packed.kinds.forEach((kind, index) => {
+    const fact = facts[kind] as KeptFact;
     const term = packed.terms[index] as number;
     // A small whole number needs no object of its own.
     const own = Number.isNaN(term) ? undefined : term === (term | 0) ? term | 0 : term;

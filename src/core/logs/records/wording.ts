@@ -20,7 +20,8 @@ const CHANGES_LIMIT = 32;
 /** `text`: the line. `said`: its message with its error. `model`: that of a line of its kind. */
 export function wordingOf(text: string, said: string, model: Model | undefined): Wording {
   // Mostly it stands where the model's does.
-  const isThere = model !== undefined && text.startsWith(said, model.saidFrom);
+  const isThere =
+    model !== undefined && text.slice(model.saidFrom, model.saidFrom + said.length) === said;
   const inside = isThere ? model.saidFrom : text.lastIndexOf(said);
   const [letters, saidFrom] = inside < 0 ? [text + said, text.length] : [text, inside];
   const fits =

@@ -20,9 +20,10 @@ interface Model {
   readonly messageAt: number;
   /** Of the line that last followed one like it. */
   nextHash: number;
+  isUsed: boolean;
 }
 
-const LIMITS = { letters: 1_000, hashes: 300, perHash: 12 } as const;
+const LIMITS = { letters: 1_000, hashes: 300, perHash: 12, retry: 97 } as const;
 /** A line that is found earns a credit, and a model costs some: where none repeats, few exist. */
 const CREDIT = { most: 2_000, model: 8, miss: 0.125 } as const;
 /** The upper four bits, which all digits share. */
@@ -31,6 +32,7 @@ const ANY_DIGIT = 0xf0;
 export class AlikeLines {
   readonly #models = new Map<number, Model[]>();
   #credit: number = CREDIT.most;
+  #inVain = 0;
   /** That of the line before. */
   #last: Model | undefined;
   /** Those with which the models were unwrapped. */
@@ -69,10 +71,11 @@ export class AlikeLines {
       const time = line.time && timeByClocks(clocks, line.time, block.bytes, from);
       if (time === undefined || !context.goOn(time)) continue;
       this.#last = model;
+      model.isUsed = true;
       this.#credit = Math.min(CREDIT.most, this.#credit + 1);
       const message =
         messageAt < 0 ? line.message : text.slice(messageAt, messageAt + line.message.length);
-      return { ...line, message, time };
+      return lineLike(line, message, time);
     }
     return undefined;
   }
@@ -87,12 +90,16 @@ export class AlikeLines {
   ): void {
     this.#credit += CREDIT.miss;
     if (this.#credit < CREDIT.model || line.time === undefined || !isFit(text, to - from)) return;
+    const [models, hash] = [this.#modelsOf(context), hashOf(block.view, from, to)];
+    const others = models.get(hash) ?? [];
+    // A field of this statement is new each time, such as a duration.
+    const isInVain = others.length === LIMITS.perHash && !others.some(({ isUsed }) => isUsed);
+    if (isInVain && ++this.#inVain % LIMITS.retry !== 0) return;
     this.#credit -= CREDIT.model;
     const model = modelOf(text, line, block.bytes.subarray(from, to));
     if (model === undefined) return;
-    const [models, hash] = [this.#modelsOf(context), hashOf(block.view, from, to)];
     if (models.size >= LIMITS.hashes) models.clear();
-    models.set(hash, [model, ...(models.get(hash) ?? [])].slice(0, LIMITS.perHash));
+    models.set(hash, [model, ...others].slice(0, LIMITS.perHash));
   }
 
   #modelsOf(context: FileContext): Map<number, Model[]> {
@@ -101,6 +108,21 @@ export class AlikeLines {
     this.#habits = habits;
     return this.#models;
   }
+}
+
+/** A spread would take several times as long. */
+function lineLike(
+  line: UnwrappedLine,
+  message: string,
+  time: UnwrappedLine["time"],
+): UnwrappedLine {
+  const { own, host, program, pid, zoneMs, fields, labels, isInside, prefixWords, isCut, alike } =
+    line;
+  // oxfmt-ignore
+  return {
+    message, time, own, host, program, pid, zoneMs, fields, labels, isInside, prefixWords, isCut,
+    alike,
+  };
 }
 
 /** With a byte for each letter, a place in the text is the same in its bytes. */
@@ -127,8 +149,8 @@ function modelOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Model | 
     const same = masks.getInt32(at, true);
     bits.set([same, same & view.getInt32(at, true)], index);
   }
-  const known = { ...line, alike: new AlikeMessages() };
-  return { bits, length: text.length, line: known, clocks, messageAt, nextHash: 0 };
+  const known = lineLike({ ...line, alike: new AlikeMessages() }, message, line.time);
+  return { bits, length: text.length, line: known, clocks, messageAt, nextHash: 0, isUsed: false };
 }
 
 /** Negative if it does not stand there as it is, or if its digits may say more than it does. */

@@ -53,7 +53,9 @@ export function timeByClocks(
   bytes: Uint8Array,
   begin: number,
 ): LogTime | undefined {
-  let [at, least, most] = [Number.NaN, Infinity, -Infinity];
+  let at = Number.NaN;
+  let least = Infinity;
+  let most = -Infinity;
   for (const { from, to, midnight, isExact } of clocks) {
     const shown = readClock(bytes, begin + from, begin + to, midnight);
     if (isExact && !Number.isNaN(at) && shown !== at) return undefined;

@@ -3,7 +3,7 @@
  * repeats are counted, and only the first of a run keeps its line.
  */
 import { hasSameFields } from "../records/fact-record.ts";
-import type { LogFact } from "../log-fact.ts";
+import type { KeptFact } from "../log-fact.ts";
 import { type LoggedSign, SignRecord } from "../records/sign-record.ts";
 import { type Wording, saidOf, withoutNumbers, wordingOf } from "../records/wording.ts";
 import type { Sign } from "./sign.ts";
@@ -95,7 +95,7 @@ export class SignLog {
   }
 
   /** What follows a start or a reconnection is no repeat of what came before. */
-  notice(source: string, { type }: LogFact): void {
+  notice(source: string, { type }: KeptFact): void {
     if (type === "started" || type === "reconnected" || type === "follows")
       this.#turns.set(source, (this.#turns.get(source) ?? 0) + 1);
   }

@@ -39,11 +39,11 @@ export function signsOf(
   const factNear = neighboursAmong(facts, (place) => placeIn(turned, place));
   const dropped = new Set(
     besideElections(facts)
-      .filter(({ fact }) => "isAddress" in fact)
+      .filter(({ fact }) => fact.isAddress)
       .map(keyOf),
   );
   for (const timed of besideElections(kept))
-    if ("isAddress" in timed.fact) dropped.delete(keyOf(timed));
+    if (timed.fact.isAddress === true) dropped.delete(keyOf(timed));
   const known = new Map(
     members.all.flatMap(({ name, names }) => names.map((each) => [each, name])),
   );

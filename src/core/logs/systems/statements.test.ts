@@ -12,6 +12,7 @@ function readingOf(line: string): string {
   const told = facts.filter(({ fact }) => fact.type !== "named" && fact.type !== "mentions");
   const words = told.map(({ fact, term }) =>
     Object.values<unknown>(fact)
+      .filter((value) => value !== undefined)
       .toSpliced(2, 0, ...(term === undefined ? [] : [term]))
       .join(" ")
       .trim(),
@@ -239,7 +240,7 @@ statements(
     => trouble resigned it fell behind; role follower
   RAFT [abc - _meta_] Detected another leader with higher term, will stepdown => role follower
   10.0.0.1:6222 - rid:16 - Router connection closed: Client Closed - Remote: n
-    => trouble lost-connection true n true closed
+    => trouble lost-connection n closed true true
   RAFT [abc - _meta_] AppendEntry updating leader to "def" =>
   RAFT [abc - _meta_] The leader has done something new => unread
   JetStream cluster has a new kind of leader => unread`,

@@ -1,0 +1,61 @@
+/** Keeps one copy of each fact that recurs, without its term. */
+import type { KeptFact, LogFact } from "../log-fact.ts";
+
+/** A fact as a line has given it, and as it is kept. */
+export interface KnownFact {
+  readonly told: KeptFact;
+  readonly kept: KeptFact;
+}
+
+/** So many facts of each type are remembered. */
+const RECENT_FACTS = 24;
+const recent = new Map<string, KnownFact[]>();
+
+/** Mostly one that was returned before. `alike`: the messages like the one that gave it. */
+export function keptOf(
+  fact: LogFact | KeptFact,
+  alike?: { lastFact: KnownFact | undefined },
+): KeptFact {
+  if (alike === undefined) return knownOf(fact).kept;
+  if (alike.lastFact === undefined || !isSameFact(alike.lastFact.told, fact))
+    alike.lastFact = knownOf(fact);
+  return alike.lastFact.kept;
+}
+
+function knownOf(told: KeptFact): KnownFact {
+  let all = recent.get(told.type);
+  if (all === undefined) recent.set(told.type, (all = []));
+  for (const known of all) if (isSameFact(known.told, told)) return known;
+  const { term: _, ...fields } = told as KeptFact & { readonly term?: number };
+  const known = { told, kept: Object.assign(blankOf(told.type), fields) };
+  if (all.unshift(known) > RECENT_FACTS) all.pop();
+  return known;
+}
+
+function isSameFact(one: KeptFact, other: KeptFact): boolean {
+  let more = 0;
+  for (const key in one) {
+    if (key !== "term" && one[key as "type"] !== other[key as "type"]) return false;
+    if (key !== "term" && one[key as "type"] !== undefined) more += 1;
+  }
+  for (const key in other) if (key !== "term" && other[key as "type"] !== undefined) more -= 1;
+  return more === 0;
+}
+
+/** Engines read a field quickly only from objects of up to four shapes, so facts have three. */
+// oxfmt-ignore
+function blankOf(type: KeptFact["type"]): Partial<Record<keyof KeptFact, unknown>> {
+  const _ = undefined;
+  if (type === "members")
+    return { type, names: _, also: _, learners: _, areVoters: _, isObserver: _ };
+  if (type === "trouble")
+    return {
+      type, trouble: _, other: _, loss: _, forMs: _, isBusy: _, why: _, isRoute: _, mayBeLater: _,
+      isAddress: _,
+    };
+  return {
+    type, role: _, other: _, leader: _, lost: _, granted: _, isDisconnected: _, isShutDown: _,
+    leads: _, isTally: _, isLate: _, to: _, isLikely: _, address: _, isAddress: _, labels: _,
+    name: _, isSole: _,
+  };
+}

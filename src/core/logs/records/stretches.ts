@@ -1,0 +1,46 @@
+/**
+ * A stretch is a row of facts from one source, system, program and group: often a whole log. A
+ * question about those needs only one fact of each.
+ */
+import type { LoggedFact } from "../log-fact.ts";
+
+type Stretch = Pick<LoggedFact, "file" | "source" | "system" | "program" | "group">;
+type Group<Item> = readonly [Item, ...Item[]];
+
+const found = new WeakMap<readonly Stretch[], readonly number[]>();
+
+/** The index after each stretch. Each list is searched only once, unless it grows. */
+function endsIn(facts: readonly Stretch[]): readonly number[] {
+  const known = found.get(facts);
+  if (known?.at(-1) === facts.length) return known;
+  const ends: number[] = [];
+  facts.forEach(({ source, system, program, group }, index) => {
+    const next = facts[index + 1];
+    const isSameLog = next?.source === source && next.system === system;
+    if (!isSameLog || next.program !== program || next.group !== group) ends.push(index + 1);
+  });
+  found.set(facts, ends);
+  return ends;
+}
+
+export function stretchesOf(facts: readonly Stretch[]): readonly Stretch[] {
+  return endsIn(facts).map((end) => facts[end - 1] as Stretch);
+}
+
+/** Like `groupBy`, but it copies a first run at once, and nothing if there is only one. */
+export function groupStretches<Item extends Stretch, Key>(
+  facts: readonly Item[],
+  keyOf: (stretch: Stretch) => Key,
+): Map<Key, Group<Item>> {
+  const groups = new Map<Key, Item[]>();
+  let from = 0;
+  for (const to of endsIn(facts)) {
+    const key = keyOf(facts[from] as Item);
+    if (to < facts.length && keyOf(facts[to] as Item) === key) continue;
+    const known = groups.get(key);
+    if (known !== undefined) for (let at = from; at < to; at += 1) known.push(facts[at] as Item);
+    else groups.set(key, to - from === facts.length ? (facts as Item[]) : facts.slice(from, to));
+    from = to;
+  }
+  return groups as Map<Key, readonly Item[]> as Map<Key, Group<Item>>;
+}
