@@ -1,6 +1,6 @@
 /** Runs the program in this process: connects its output, signals and exit code. */
 import { fstatSync } from "node:fs";
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { setFlagsFromString } from "node:v8";
 import {
   EXIT,
   type Installation,
@@ -13,24 +13,17 @@ import { progressLine } from "../shared/progress-line.ts";
 import { listenForSignals } from "../shared/signals.ts";
 import { runCommandLine } from "./program.ts";
 
-const HEAP_BYTES = { small: 48e6, large: 110e6 } as const;
-
 /**
- * V8 would let the heap grow to four times what is in use before it collects the garbage. Here
- * it may grow until it is large, and then by a tenth. A small heap is left alone.
+ * V8 would let the heap grow to four times what is in use before it collects the garbage, and
+ * take 48 MB for new objects.
  */
-function collectSoonerOnceLarge(): void {
-  const timer = setInterval(() => {
-    const used = getHeapStatistics().used_heap_size;
-    if (used < HEAP_BYTES.small) return;
-    const percent = Math.max(10, Math.round(100 * (HEAP_BYTES.large / used - 1)));
-    if (percent === 10) clearInterval(timer);
-    setFlagsFromString(`--heap-growing-percent=${percent}`);
-  }, 50).unref();
+function keepHeapSmall(): void {
+  setFlagsFromString("--heap-growing-percent=15");
+  setFlagsFromString("--semi-space-growth-factor=1");
 }
 
 export async function start(installed: Installation, threadScript: URL): Promise<void> {
-  if (process.argv[2] === "history") collectSoonerOnceLarge();
+  if (process.argv[2] === "history") keepHeapSmall();
   const stopping = new AbortController();
   const unread = new AbortController();
   const progress = progressLine(process.stderr, () => performance.now());
@@ -41,14 +34,15 @@ export async function start(installed: Installation, threadScript: URL): Promise
       stream.write(`${line}\n`);
     };
   const lines = escapedLinesTo({ out: to(process.stdout), err: to(process.stderr) });
+  const write = (text: string): Promise<void> => {
+    progress("");
+    // The listener below gets any error.
+    return new Promise((resolve) => void process.stdout.write(text, () => resolve()));
+  };
   const io = {
     ...lines,
-    outAll: escapedBatchesTo(to(process.stdout)),
-    outInParts: escapedPartsTo((text) => {
-      progress("");
-      // The listener below gets any error.
-      return new Promise((resolve) => void process.stdout.write(text, () => resolve()));
-    }),
+    outAll: escapedBatchesTo(write),
+    outInParts: escapedPartsTo(write),
     progress,
     threadScript,
     stop: stopping.signal,

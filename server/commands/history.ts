@@ -1,7 +1,6 @@
 /** `raftglass history`: what is wrong and who led when, by logs, a recording or an exporter. */
 import { createWriteStream, existsSync } from "node:fs";
 import { pipeline } from "node:stream/promises";
-import { setTimeout as sleep } from "node:timers/promises";
 import { createGzip } from "node:zlib";
 import {
   type Account,
@@ -87,7 +86,7 @@ export async function history(
   io.progress?.("Working out the history");
   if ("logs" in opened.value) {
     io.stopAtOnce?.();
-    return print(await ofLogs(opened.value.logs, group), flags, io);
+    return print(ofLogs(opened.value.logs, group), flags, io);
   }
   const { recording, notes } = opened.value;
   try {
@@ -118,15 +117,10 @@ function refuse({ sentence, logs }: OpenFailure, flags: HistoryFlags, io: Io): E
   return EXIT.failed;
 }
 
-async function ofLogs(
-  logs: ReadLogs,
-  group: string | undefined,
-): Promise<Result<HistoryForms, string>> {
+function ofLogs(logs: ReadLogs, group: string | undefined): Result<HistoryForms, string> {
   const found = group === undefined ? wholeHistoryOf(logs) : historyOf(logs, group);
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
-  // The timer that keeps the heap small must see how large it has become.
-  await sleep(0);
   const account = accountOfLogs(found, logs);
   // The older fields of the JSON, and the recording, are about one group.
   const single = (): LogHistory => (found.allGroups ? historyOf(logs) : found);
@@ -201,7 +195,7 @@ async function print(
     const { headline, lines } = answerLines(answer);
     for (const line of headline) io.out(line, { isBold: io.isTerminal === true });
     if (io.outAll === undefined) for (const line of lines) io.out(line);
-    else io.outAll(lines);
+    else await io.outAll(lines);
   }
   return EXIT.done;
 }

@@ -8,7 +8,7 @@ export interface Io {
   /** Like `out`, for a line that is too long to hold at once. */
   readonly outInParts?: (parts: Iterable<string>) => Promise<void>;
   /** Like `out` for each of many lines, with few writes. */
-  readonly outAll?: (lines: Iterable<string>) => void;
+  readonly outAll?: (lines: Iterable<string>) => Promise<void>;
   /** Prints a line to stderr, for the user. Control characters are escaped. */
   err(line: string): void;
   /** Prints a line to stdout byte for byte. Never to a terminal. */
@@ -63,12 +63,15 @@ export function escapedPartsTo(
 }
 
 /** The same for many lines. */
-export function escapedBatchesTo(out: Streams["out"]): NonNullable<Io["outAll"]> {
-  return (lines) => {
+export function escapedBatchesTo(
+  write: (text: string) => Promise<void>,
+): NonNullable<Io["outAll"]> {
+  return async (lines) => {
     const batch: string[] = [];
     for (const line of lines)
-      if (batch.push(terminalText(line)) === BATCH_LINES) out(batch.splice(0).join("\n"));
-    if (batch.length > 0) out(batch.join("\n"));
+      if (batch.push(terminalText(line)) === BATCH_LINES)
+        await write(`${batch.splice(0).join("\n")}\n`);
+    if (batch.length > 0) await write(`${batch.join("\n")}\n`);
   };
 }
 

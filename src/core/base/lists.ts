@@ -61,3 +61,14 @@ export function mapSome<Item, Result>(
   });
   return results;
 }
+
+/** `Map.getOrInsertComputed`, which Node 20 lacks. */
+export function entryOf<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
+  key: Key,
+  make: () => NoInfer<Value>,
+): Value {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = make()));
+  return value;
+}

@@ -12,15 +12,17 @@ import {
 import type { LogSystem, LoggedFact, OwnedFact } from "./log-fact.ts";
 import type { LogTime } from "./log-time.ts";
 import type { CandidateLine } from "./message-finder.ts";
-import { Products } from "./products.ts";
+import { Products, productIn } from "./products.ts";
 import { SignLog } from "./signs/sign-log.ts";
 import type { LoggedSign } from "./records/sign-record.ts";
 import { factsOfSign, signsIn } from "./signs/signs-in-line.ts";
 import { SYSTEMS, systemsFrom } from "./systems/index.ts";
 import { keptOf } from "./records/kept-facts.ts";
+import type { Repeat } from "./search/statement.ts";
 
 export type FactPlace = Pick<LoggedFact, "file" | "line" | "time" | "source">;
 
+const NO_FACTS: readonly OwnedFact[] = [];
 const ELECTION_WEIGHT = 3;
 /** What stands in a name's place where the line was cut. */
 const CUT_NAME = /^["{]|^\[cut|>$/;
@@ -87,9 +89,15 @@ export class FactLog {
     const program = sharedName(unwrapped.program) ?? this.#productOf(source, candidate);
     const writer = writerOf({ source, program });
     const known = found?.facts?.length ? found.system : this.#writers.get(writer);
-    let facts = found?.facts ?? [];
+    let facts = found?.facts ?? NO_FACTS;
     if (isCut) facts = survivorsOfCut(facts);
-    const told = signsIn(candidate, unwrapped, facts, known);
+    const { pid, alike, repeat } = unwrapped;
+    const isRepeated = repeat?.facts === facts && repeat.writer === known;
+    const told = isRepeated ? repeat.told : signsIn(candidate, unwrapped, facts, known);
+    if (repeat && !isRepeated) {
+      const kept = facts.map(({ fact }) => keptOf(fact));
+      Object.assign(repeat, { facts, writer: known, told, kept });
+    }
     if (known === undefined && found?.facts !== undefined) this.#suspects.set(writer, found.system);
     const isFatal = known === undefined && told?.signs.some((sign) => sign.isFatal) === true;
     const system = known ?? told?.system ?? (isFatal ? this.#suspects.get(writer) : undefined);
@@ -107,10 +115,10 @@ export class FactLog {
       this.#systems.add(system.name);
       this.#writers.set(writer, system);
     }
-    const { pid } = unwrapped;
-    for (const { fact, member, group } of facts) {
+    for (let at = 0; at < facts.length; at += 1) {
+      const { fact, member, group } = facts[at] as OwnedFact;
       const logged = { file, line, time, source, system: system.name, program, pid, member, group };
-      const kept = keptOf(fact, unwrapped.alike);
+      const kept = repeat?.kept[at] ?? keptOf(fact, alike?.lastFacts, at);
       this.#keep(new FactRecord(logged, undefined, kept, termIn(fact)));
       this.#signs.notice(source, kept);
     }
@@ -138,13 +146,16 @@ export class FactLog {
       this.#elections.add((this.#lastElection = term ?? -this.facts.length));
   }
 
-  #productOf(source: string, { found, text }: CandidateLine): string | undefined {
-    if (found?.system.name === "hashicorp/raft") this.#noticeProduct(source, text);
+  #productOf(source: string, { found, text, line }: CandidateLine): string | undefined {
+    if (found?.system.name === "hashicorp/raft") {
+      const known: Partial<Repeat> = line.repeat ?? {};
+      this.#noticeProduct(source, (known.product ??= productIn(text)));
+    }
     return this.#products.writing(source);
   }
 
-  #noticeProduct(source: string, text: string): void {
-    this.#products.notice(source, text, (product) => {
+  #noticeProduct(source: string, shown: string): void {
+    this.#products.notice(source, shown, (product) => {
       for (const each of [...this.facts, ...this.#signs.signs])
         if (each.source === source) Object.assign(each, { program: each.program ?? product });
     });

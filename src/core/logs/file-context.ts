@@ -192,7 +192,7 @@ export class FileContext {
     const own = this.unwrap(text).time;
     if (this.hasYear || this.#hasLookedAhead || (own && own.lacks !== "year")) return undefined;
     this.#hasLookedAhead = true;
-    const at = this.#linesAfter(around).find(({ time }) => time && !time.lacks)?.time?.at;
+    const at = [...this.#linesAfter(around)].find(({ time }) => time && !time.lacks)?.time?.at;
     if (at === undefined) return undefined;
     this.year = this.#firstYear = Number(writeLogTime(at).slice(0, 4));
     this.hasYear = true;
@@ -214,12 +214,17 @@ export class FileContext {
     const earlier = this.unwrap(before.slice(before.lastIndexOf("\n") + 1));
     // A paste may begin with lines that have no time.
     const isFirst = (this.#last ?? earlier.time) === undefined && this.#undated++ < BANNER_LINES;
-    const later = isFirst || isBanner || isNewestFirst ? this.#linesAfter(around) : [];
-    const timed = later.filter(({ time }) => time);
-    // In merged output, other members' lines may come between.
-    const own = timed.find((line) => host === undefined || line.host === host);
+    let [first, own]: (UnwrappedLine | undefined)[] = [];
+    for (const line of isFirst || isBanner || isNewestFirst ? this.#linesAfter(around) : []) {
+      if (line.time === undefined) continue;
+      first ??= line;
+      // In merged output, other members' lines may come between.
+      if (host !== undefined && line.host !== host) continue;
+      own = line;
+      break;
+    }
     this.hasLateBanner ||= own === undefined && /^==> (?:Starting|\w+ server conf)/.test(message);
-    return own ?? timed[0] ?? earlier;
+    return own ?? first ?? earlier;
   }
 
   #lagIn({ later }: LinesAround): number {
@@ -230,8 +235,7 @@ export class FileContext {
     return lags.find((lag) => lag > PROMPT_MS) ?? median(lags) ?? 0;
   }
 
-  #linesAfter({ later }: LinesAround): readonly UnwrappedLine[] {
-    const lines = later(NEAR_LETTERS).split("\n", BANNER_LINES);
-    return lines.map((text) => this.unwrap(text));
+  *#linesAfter({ later }: LinesAround): Iterable<UnwrappedLine> {
+    for (const text of later(NEAR_LETTERS).split("\n", BANNER_LINES)) yield this.unwrap(text);
   }
 }

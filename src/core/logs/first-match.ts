@@ -1,7 +1,6 @@
 /** Finds the first of a table's patterns that a message fits. An outage repeats a few messages. */
 import { copyString } from "../base/index.ts";
 import { sharedName } from "./records/shared-names.ts";
-import type { KnownFact } from "./records/kept-facts.ts";
 
 interface Row {
   readonly pattern: RegExp;
@@ -78,7 +77,6 @@ export function digitsIn(message: string): readonly number[] {
 
 /** Messages that differ only in `digitsIn` fit the same patterns, at the same places. */
 export class AlikeMessages {
-  lastFact: KnownFact | undefined;
   readonly #known: AlikeMatch[] = [];
 
   firstMatch<Line extends Row>(table: readonly Line[], message: string): Match<Line> | undefined {

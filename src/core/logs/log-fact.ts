@@ -1,6 +1,6 @@
 /** The facts about Raft in one line of a log. Members are named as the line names them. */
 import type { LogTime } from "./log-time.ts";
-import type { TellingLine } from "./signs/sign.ts";
+import type { Sign, TellingLine } from "./signs/sign.ts";
 
 export type LogRole = "follower" | "pre-candidate" | "candidate" | "leader";
 
@@ -241,4 +241,12 @@ const SILENT = /timed? ?out|no route to host|unreachable|deadline exceeded|inact
 export function lossIn(error: string): { readonly loss?: Loss } {
   if (CLOSED.test(error)) return { loss: "closed" };
   return SILENT.test(error) ? { loss: "silent" } : {};
+}
+
+export interface LineSigns {
+  readonly signs: readonly Sign[];
+  /** Absent if any system may write such a line. */
+  readonly system: LogSystem | undefined;
+  /** The message, and the error or alarm that its fields give. */
+  readonly said: string;
 }

@@ -8,6 +8,8 @@ import { labelsIn, placesIn } from "./wrappers/prefix-words.ts";
 import { isOwnRecord } from "./wrappers/records.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";
 import { type LabelledLine, writerKeyIn } from "./wrappers/writer-labels.ts";
+import { only } from "../base/index.ts";
+import type { Statement } from "./search/statement.ts";
 
 /** What only Raft says, in any of the systems. */
 const RAFT_WORDS = new RegExp(
@@ -60,7 +62,7 @@ export class MessageFinder {
   learnFrom(block: LineBlock): void {
     const isWorthIt = !this.#isBegun || block.bytes.length >= BLOCK_BYTES;
     if (!isWorthIt || this.#context.writerKey || this.#sample.length > SAMPLE.most) return;
-    const lines = block.found.marked.filter(({ marks }) => (marks & MARK.raft) !== 0);
+    const lines = only(block.found.marked, ({ marks }) => (marks & MARK.raft) !== 0);
     const step = Math.ceil(lines.length / (this.#isBegun ? SAMPLE.later : SAMPLE.first));
     const counts = new Set<number>();
     for (const { from, to, marks } of lines.filter((_, at) => at % step === 0)) {
@@ -84,7 +86,12 @@ export class MessageFinder {
     likely: readonly LogSystem[],
   ): FoundMessage {
     const systems = systemsMarked(marks, likely);
-    const found = factsIn(line, systems);
+    const { repeat } = line;
+    const found = repeat?.systems === systems ? repeat.found : factsIn(line, systems);
+    if (repeat !== undefined) {
+      repeat.systems = systems;
+      repeat.found = found;
+    }
     const whole = { line, prefix: "", found };
     if (found?.facts !== undefined) {
       if (found.facts.length > 0) this.#prefixed -= 1;
@@ -95,7 +102,8 @@ export class MessageFinder {
     if (!isRaft && this.#prefixed <= 0 && !this.#namesLogger(line, text, marks, systems))
       return whole;
     for (const place of placesIn(line.message)) {
-      const inner = { ...line, message: messageAt(line.message, place), alike: undefined };
+      const message = messageAt(line.message, place);
+      const inner = { ...line, message, alike: undefined, repeat: undefined };
       const behind = factsIn(inner, systems);
       if (behind?.facts === undefined && !beginsSign(inner.message, marks, systems)) continue;
       if (isRaft) this.#prefixed += 1;
@@ -118,8 +126,9 @@ export class MessageFinder {
 }
 
 /** The fields of a program's own record may quote anything. */
-export function hasRaftWords({ message, fields }: UnwrappedLine, text: string): boolean {
-  return RAFT_WORDS.test(isOwnRecord(fields) ? message : text);
+export function hasRaftWords({ message, fields, alike }: UnwrappedLine, text: string): boolean {
+  const known: Partial<Statement> = alike ?? {};
+  return (known.hasRaftWords ??= RAFT_WORDS.test(isOwnRecord(fields) ? message : text));
 }
 
 /** It holds several lines about Raft, of which only one is read: their line ends were lost. */
@@ -153,9 +162,12 @@ export function hasPagerMark({ message }: UnwrappedLine): boolean {
 }
 
 /** Its end is missing, or is in the next line. */
-export function isCutOff({ message, isCut }: UnwrappedLine): boolean {
-  if (isCut || message.endsWith(CUT_MARK)) return true;
-  return (message.includes('="') || message.includes("{")) && LEFT_OPEN.test(message);
+export function isCutOff({ message, isCut, alike }: UnwrappedLine): boolean {
+  const known: Partial<Statement> = alike ?? {};
+  return (known.isCutOff ??=
+    isCut ||
+    message.endsWith(CUT_MARK) ||
+    ((message.includes('="') || message.includes("{")) && LEFT_OPEN.test(message)));
 }
 
 function messageAt(text: string, place: number): string {

@@ -11,17 +11,21 @@ export function productOf(program: string | undefined): string | undefined {
   return /^(?:consul|nomad|vault|bao)(?=$|\.service)/.exec(program ?? "")?.[0];
 }
 
+/** Of a line of their library. Empty if it doesn't show. */
+export function productIn(text: string): string {
+  const [found, consul, nomad] = SIGNATURE.exec(text) ?? [];
+  return found === undefined ? "" : consul ? "consul" : nomad ? "nomad" : "vault";
+}
+
 /** Tells them apart in a source whose lines name no program. */
 export class Products {
   /** By source. */
   readonly latest = new Map<string, string>();
   readonly #shared = new Set<string>();
 
-  /** Takes a line of their library. `onShared` gets the writer of the source's lines so far. */
-  notice(source: string, text: string, onShared: (product: string) => void): void {
-    const [found, consul, nomad] = SIGNATURE.exec(text) ?? [];
-    if (found === undefined) return;
-    const product = consul ? "consul" : nomad ? "nomad" : "vault";
+  /** `onShared` gets the writer of the source's lines so far. */
+  notice(source: string, product: string, onShared: (product: string) => void): void {
+    if (product === "") return;
     const before = this.latest.get(source) ?? product;
     this.latest.set(source, product);
     if (before === product || this.#shared.has(source)) return;

@@ -1,5 +1,5 @@
 /** The history in words. Failed elections in a row are one episode, and so is a time of churn. */
-import { countOf, firstIndexWhere, groupBy, listOf } from "../../base/index.ts";
+import { countOf, during, firstIndexWhere, groupBy, listOf } from "../../base/index.ts";
 import { type FailedRun, failedCount, failedRuns, isEpisode, isInChurn } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account, AccountElection, AccountEvent } from "../account.ts";
@@ -142,7 +142,7 @@ function ofElection(election: AccountElection, news?: string): Episode {
 }
 
 function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode {
-  const { clock, end, isOfLogs, leaders, problems } = account;
+  const { clock, end, isOfLogs, problems } = account;
   const { at, lastAt, elections, tries } = run;
   const [first] = elections;
   const names = [
@@ -163,8 +163,8 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
   const mayLack = tries.length === 0 || (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
   const isOver =
-    leaders.some(({ from }) => from >= lastAt) ||
-    problems.some(({ from, until = Infinity }) => from <= lastAt && lastAt < until && until <= end);
+    nextWin(account, lastAt) !== undefined ||
+    during(problems, lastAt).some(({ until = Infinity }) => lastAt < until && until <= end);
   const isLast =
     isOfLogs && !isOver && end - lastAt <= Math.max(1_000, (2 * (lastAt - at)) / count);
   const until = lastAt === at ? "" : `, until ${isLast ? "the logs end" : clock.time(lastAt)}`;

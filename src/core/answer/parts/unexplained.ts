@@ -1,5 +1,5 @@
 /** When no cause is recognised: the warnings and errors near the trouble, and where to read on. */
-import { listOf, plural } from "../../base/index.ts";
+import { during, listOf, plural } from "../../base/index.ts";
 import {
   type FrequentWarning,
   type ReadLogs,
@@ -121,10 +121,7 @@ function ofAll(found: readonly FrequentWarning[], clock: AnswerClock): Unexplain
 /** A problem that may have caused the trouble between these times was recognised. */
 export function hasCauseNear(problems: readonly Problem[], begin: number, end: number): boolean {
   const span = aroundTrouble(begin, end);
-  return problems.some(
-    ({ kind, from, until = Infinity }) =>
-      !EFFECTS.has(kind) && from <= span.to && until >= span.from,
-  );
+  return during(problems, span.from, span.to).some(({ kind }) => !EFFECTS.has(kind));
 }
 
 interface UnexplainedTrouble {

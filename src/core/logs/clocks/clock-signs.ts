@@ -1,8 +1,9 @@
 /** Finds evidence of clock offsets other than votes that both ends logged. */
-import { firstIndexWhere, groupBy } from "../../base/index.ts";
-import { startsUp } from "../log-fact.ts";
+import { entryOf, firstIndexWhere, groupBy, mapSome } from "../../base/index.ts";
+import { type KeptFact, startsUp } from "../log-fact.ts";
 import type { MemberFact, Members } from "../members/members.ts";
 import type { ClockRun } from "./clock-runs.ts";
+import { PerMember } from "../members/per-member.ts";
 
 export interface ClockSign {
   /**
@@ -25,86 +26,122 @@ export interface ClockSign {
 interface RunFact {
   readonly logged: MemberFact;
   readonly run: ClockRun;
+  /** As it was written. */
+  readonly at: number;
 }
 
 /** A line without a term is compared with this many events before it, and as many after. */
 const NEAREST = 8;
+/** Beyond so many signs of one type between two clocks, only those that say more are kept. */
+const ENOUGH = 500;
 
 /** `runs`: the run of each fact, in the same order. */
 export function clockSignsOf(
   { facts, named }: Members,
   runs: readonly ClockRun[],
 ): readonly ClockSign[] {
-  const all = runs.flatMap((run, index) => {
+  const byTime = mapSome(runs, (run, index) => {
     const logged = facts[index];
-    return logged === undefined ? [] : [{ logged, run }];
+    return logged && mayTell(logged.fact) ? { logged, run, at: logged.time.at } : undefined;
   });
-  const byTime = all.toSorted((a, b) => a.logged.time.at - b.logged.time.at);
-  return [...sameEvents(byTime, named), ...drifts(all, named), ...successions(byTime)];
+  byTime.sort((a, b) => a.at - b.at);
+  const signs = new Signs();
+  const groups = groupBy(byTime, ({ logged }) => logged.group);
+  addSameEvents(signs, byTime, named);
+  addDrifts(signs, { facts, named }, runs);
+  for (const own of groups.values()) addSuccessions(signs, own);
+  return signs.all;
 }
 
-function signOf(
-  type: ClockSign["type"],
-  firsts: readonly RunFact[],
-  second: RunFact,
-): readonly ClockSign[] {
-  const [first] = firsts;
-  if (first === undefined || first.run.member === second.run.member) return [];
-  const [one, other] = [first.logged.time, second.logged.time];
-  return [
-    {
+function mayTell(fact: KeptFact): boolean {
+  return fact.type === "role" || startsUp(fact) || noticedIn(fact) !== undefined;
+}
+
+/** The candidate or leader that its writer has heard of. */
+function noticedIn(fact: KeptFact): string | undefined {
+  if (fact.type === "follows") return fact.leader;
+  const { type, other } = fact;
+  return type === "voted" || type === "was-requested" || type === "pre-voted" ? other : undefined;
+}
+
+type Tallies = Partial<Record<ClockSign["type"], { count: number; least: number }>>;
+
+class Signs {
+  readonly all: ClockSign[] = [];
+  readonly #tallies = new Map<ClockRun, Map<ClockRun, Tallies>>();
+
+  add(type: ClockSign["type"], firsts: readonly RunFact[], second: RunFact, ms?: number): void {
+    const first = firsts[0];
+    if (first === undefined || first.run.member === second.run.member) return;
+    const differences = mapSome(firsts, ({ run, at }) =>
+      run === first.run ? (ms ?? second.at - at) : undefined,
+    );
+    const others = entryOf(this.#tallies, first.run, () => new Map<ClockRun, Tallies>());
+    const tallies = entryOf(others, second.run, (): Tallies => ({}));
+    const tally = (tallies[type] ??= { count: 0, least: Infinity });
+    // The closest bound says most, and the event that both logged most nearly at once.
+    const least = differences.reduce(
+      (best, each) => Math.min(best, type === "after" ? each : Math.abs(each)),
+      tally.least,
+    );
+    if (++tally.count > ENOUGH && least === tally.least && type !== "drift") return;
+    tally.least = least;
+    const [one, other] = [first.logged.time, second.logged.time];
+    this.all.push({
       type,
       first: first.run,
       second: second.run,
-      differences: firsts
-        .filter(({ run }) => run === first.run)
-        .map(({ logged }) => other.at - logged.time.at),
-      at: other.at,
+      differences,
+      at: second.at,
       precisionMs: Math.max(one.precisionMs, other.precisionMs),
       mayBeLocal: !one.hasZone || !other.hasZone,
-    },
-  ];
+    });
+  }
 }
 
 /** A member becomes a candidate or the leader, and the others notice it. */
-function sameEvents(facts: readonly RunFact[], named: Members["named"]): readonly ClockSign[] {
-  const roles = facts.flatMap((each) => {
-    const { fact, owner, group } = each.logged;
-    if (fact.type !== "role") return [];
-    return Array.from(new Set([undefined, each.logged.term]), (term) => ({
-      ...each,
-      key: [group, owner.name, fact.role, term].join("\n"),
-    }));
-  });
-  const events = groupBy(roles, ({ key }) => key);
-  return facts.flatMap((each) => {
-    const { fact, term, group, time } = each.logged;
-    const isAsked =
-      fact.type === "voted" || fact.type === "was-requested" || fact.type === "pre-voted";
-    const name = isAsked ? fact.other : fact.type === "follows" ? fact.leader : undefined;
-    if (name === undefined) return [];
-    const key = [group, named(name).name, isAsked ? "candidate" : "leader", term].join("\n");
-    const own: readonly RunFact[] = events.get(key) ?? [];
-    const next = firstIndexWhere(0, own.length, (at) => (own[at]?.logged.time.at ?? 0) > time.at);
-    const near = own.slice(Math.max(0, next - NEAREST), next + NEAREST);
+function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["named"]): void {
+  const keyOf = (group: string | undefined, name: string, role: string | undefined): string =>
+    `${role === "leader" ? "+" : "?"}${name}\n${group ?? ""}`;
+  const events = groupBy(
+    facts.filter(({ logged: { fact } }) => fact.role === "candidate" || fact.role === "leader"),
+    ({ logged: { group, owner, fact } }) => keyOf(group, owner.name, fact.role),
+  );
+  const byTerm = new Map<string, ReadonlyMap<number | undefined, readonly RunFact[]>>();
+  facts.forEach((each) => {
+    const { fact, term, group } = each.logged;
+    const name = noticedIn(fact);
+    if (name === undefined) return;
+    const isAsked = fact.type !== "follows";
+    const key = keyOf(group, named(name).name, isAsked ? "candidate" : "leader");
+    let own: readonly RunFact[] = events.get(key) ?? [];
+    if (term !== undefined)
+      own = entryOf(byTerm, key, () => groupBy(own, ({ logged }) => logged.term)).get(term) ?? [];
+    const next = firstIndexWhere(0, own.length, (at) => (own[at]?.at ?? 0) > each.at);
     // Its own round may be missing from the candidate's log, and among many some fit by chance.
-    if (isAsked && term === undefined && own.length > NEAREST && next % own.length === 0) return [];
-    const after = term === undefined ? [] : signOf("after", own.slice(0, 1), each);
-    return [...signOf("together", near, each), ...after];
+    if (isAsked && term === undefined && own.length > NEAREST && next % own.length === 0) return;
+    signs.add("together", own.slice(Math.max(0, next - NEAREST), next + NEAREST), each);
+    if (term !== undefined) signs.add("after", own.slice(0, 1), each);
   });
 }
 
 /** Only the member whose clock is ahead logs it. */
-function drifts(facts: readonly RunFact[], named: Members["named"]): readonly ClockSign[] {
-  const latest = new Map(facts.map((each) => [each.run.member, each]));
-  return facts.flatMap((each) => {
-    const { fact } = each.logged;
-    if (fact.type !== "trouble" || fact.trouble !== "clock-drift") return [];
-    const other = latest.get(named(fact.other ?? ""));
-    const [sign] = other === undefined ? [] : signOf("drift", [other], each);
-    return sign === undefined || fact.forMs === undefined
-      ? []
-      : [{ ...sign, differences: [fact.forMs] }];
+function addDrifts(
+  signs: Signs,
+  { facts, named }: Pick<Members, "facts" | "named">,
+  runs: readonly ClockRun[],
+): void {
+  const latest = new PerMember((member) => runs.findLastIndex((run) => run.member === member));
+  const runFactAt = (index: number): RunFact | undefined => {
+    const [logged, run] = [facts[index], runs[index]];
+    return logged && run && { logged, run, at: logged.time.at };
+  };
+  facts.forEach(({ fact }, index) => {
+    if (fact.type !== "trouble" || fact.trouble !== "clock-drift") return;
+    const member = named(fact.other ?? "");
+    if (fact.forMs === undefined || member.files.length === 0) return;
+    const [other, own] = [runFactAt(latest.of(member)), runFactAt(index)];
+    if (other && own) signs.add("drift", [other], own, fact.forMs);
   });
 }
 
@@ -120,23 +157,18 @@ interface Candidacy {
  * A leader requests votes after the leader of an earlier term has won. When it wins, the old leader
  * and its rivals become followers.
  */
-function successions(facts: readonly RunFact[]): readonly ClockSign[] {
-  return [...groupBy(facts, ({ logged }) => logged.group).values()].flatMap((own) => {
-    const all = candidaciesIn(own).toSorted((a, b) => a.term - b.term);
-    const winners = all.filter(({ won }) => won !== undefined);
-    const after = winners.flatMap(({ term, asked }, index) => {
-      const before = winners[index - 1];
-      return before?.won === undefined || before.term === term
-        ? []
-        : signOf("after", [before.won], asked);
-    });
-    const together = all.flatMap(({ term, won, ended }) => {
-      const least = won === undefined ? term : term + 1;
-      const win =
-        winners[firstIndexWhere(0, winners.length, (at) => (winners[at]?.term ?? 0) >= least)]?.won;
-      return win === undefined || ended === undefined ? [] : signOf("together", [win], ended);
-    });
-    return [...after, ...together];
+function addSuccessions(signs: Signs, facts: readonly RunFact[]): void {
+  const all = candidaciesIn(facts).toSorted((a, b) => a.term - b.term);
+  const winners = all.filter(({ won }) => won !== undefined);
+  winners.forEach(({ term, asked }, index) => {
+    const before = winners[index - 1];
+    if (before?.won !== undefined && before.term !== term) signs.add("after", [before.won], asked);
+  });
+  all.forEach(({ term, won, ended }) => {
+    const least = won === undefined ? term : term + 1;
+    const win =
+      winners[firstIndexWhere(0, winners.length, (at) => (winners[at]?.term ?? 0) >= least)]?.won;
+    if (win !== undefined && ended !== undefined) signs.add("together", [win], ended);
   });
 }
 

@@ -1,5 +1,5 @@
 /** The groups that a server stopped leading: what became of them, and what that says of it. */
-import { duration, groupBy } from "../../base/index.ts";
+import { duration, during, groupBy } from "../../base/index.ts";
 import type { Finding, GroupNoun } from "../../diagnosis/index.ts";
 import { formatWholeSeconds } from "../../stream/analysis/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
@@ -64,12 +64,8 @@ export function silentServers(
     const lost = wave.filter(({ at }) => at < until - STARTING_MS).length;
     const isSilent =
       until < Infinity || (course.endOf(server) > -Infinity && course.endOf(server) < from);
-    const isKnown = found.some(
-      (each) =>
-        each.effect === "no-vote" &&
-        each.members.includes(server) &&
-        each.from <= until &&
-        from <= (each.until ?? Infinity),
+    const isKnown = during(found, from, until).some(
+      ({ effect, members }) => effect === "no-vote" && members.includes(server),
     );
     const stalledAt = stalls[firstFrom(stalls, from - STARTING_MS)]?.at ?? Infinity;
     if (!logsStepDown && stalledAt > Math.min(until, from + 2 * NOTICED_MS)) return [];

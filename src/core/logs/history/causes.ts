@@ -64,6 +64,11 @@ export const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble
 
 const isWin = ({ fact }: TimedFact): boolean => fact.role === "leader";
 
+/** So long after the election, unless it leads again before: its lines are then about that. */
+function soonAfter({ leader, electionAt, index }: LostLeader, ms: number): number {
+  return index.find(leader, justAfter(electionAt), electionAt + ms, isWin)?.at ?? electionAt + ms;
+}
+
 /** Whether any line but those of elections may tell what became of the leader. */
 export function hasEventsNear({ leader, from, electionAt, index }: LostLeader): boolean {
   const next = index.next(leader, electionAt)?.at ?? electionAt;
@@ -73,23 +78,19 @@ export function hasEventsNear({ leader, from, electionAt, index }: LostLeader): 
 export function transferred(lost: LostLeader): Cause | undefined {
   const { leader, electionAt, candidates, index } = lost;
   const from = Math.max(lost.from, electionAt - TRANSFER_MS);
-  // Once it leads again, its lines are about another handover.
-  const again = index.find(leader, justAfter(electionAt), electionAt + ANSWER_MS, isWin);
   const given = index
-    .events(leader, from, again?.at ?? electionAt + ANSWER_MS)
+    .events(leader, "transfer", from, soonAfter(lost, ANSWER_MS))
     .filter(({ fact, at }) => {
-      if (fact.type !== "transfer") return fact.type === "transferred";
+      if (fact.type !== "transfer") return true;
       // A transfer to any other member must have failed.
       const { to } = fact;
       const isTaken = to === undefined || candidates.some(({ names }) => names.includes(to));
       return isTaken && at <= electionAt + 1;
     });
-  const taken = candidates.flatMap((candidate) =>
-    index.events(candidate, from, electionAt + 1).filter(({ fact }) => fact.type === "was-handed"),
-  );
-  const evidence = [...given, ...taken];
+  const taken = candidates.map((one) => index.events(one, "was-handed", from, electionAt + 1));
+  const evidence = given.concat(...taken);
   if (evidence.length === 0) return undefined;
-  const stops = troubles(index.troubles(leader, from - TRANSFER_MS, electionAt), "shutdown");
+  const stops = index.events(leader, "shutdown", from - TRANSFER_MS, electionAt);
   const isProven = evidence.some(({ fact }) => !fact.isLikely);
   const common = { culprit: leader, isWhole: true, isProven, isInferred: !isProven } as const;
   const to = candidates.map(({ name }) => name).join(" and ");
@@ -109,23 +110,22 @@ export function removalsIn(facts: readonly TimedFact[]): readonly TimedFact[] {
 }
 
 export function removed({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = removalsIn(index.about(leader, from, electionAt));
+  const evidence = removalsIn(index.events(leader, "membership", from, electionAt));
   if (evidence.length === 0) return undefined;
   const what = `${leader.name} was removed from the cluster`;
   return { cause: "removed", culprit: leader, what, isProven: true, evidence };
 }
 
 export function shutDown({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = troubles(index.troubles(leader, from, electionAt), "shutdown");
+  const evidence = index.events(leader, "shutdown", from, electionAt);
   if (evidence.length === 0) return undefined;
   const what = `${leader.name} was shut down`;
   return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
 }
 
 export function sealed({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const own = index.events(leader, from, electionAt);
-  const evidence = troubles(own, "sealed");
-  if (evidence.length === 0 || own.some(({ fact, at }) => fact.type === "started" && at > from))
+  const evidence = index.events(leader, "sealed", from, electionAt);
+  if (evidence.length === 0 || index.events(leader, "started", justAfter(from), electionAt)[0])
     return undefined;
   const what = `${leader.name} was sealed`;
   return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
@@ -133,9 +133,7 @@ export function sealed({ leader, from, electionAt, index }: LostLeader): Cause |
 
 /** The leader's log goes silent and then shows a restart, or its port refused connections. */
 export function stopped({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const closed = index
-    .about(leader, from, electionAt + STARTING_MS)
-    .filter(({ fact, owner }) => owner !== leader && fact.loss === "closed");
+  const closed = index.events(leader, "closed", from, electionAt + STARTING_MS);
   const restart = restartOf(leader, { from, electionAt, index });
   const common = { cause: "stopped", culprit: leader } as const;
   if (restart !== undefined) {
@@ -165,25 +163,24 @@ function restartOf(
   { from, electionAt, index }: Pick<LostLeader, "from" | "electionAt" | "index">,
 ): { readonly last: TimedFact; readonly next: TimedFact } | undefined {
   const before = index
-    .events(leader, from, electionAt)
-    .find(({ fact, at }) => fact.type === "started" && index.last(leader, at - STARTING_MS));
+
+    .events(leader, "started", from, electionAt)
+    .find(({ at }) => index.last(leader, at - STARTING_MS));
   const next = before ?? index.next(leader, electionAt);
   if (next === undefined) return undefined;
-  const soon = index.events(leader, next.at, next.at + STARTING_MS);
-  const last = index.last(leader, next.at);
-  const isStart = soon.some(({ fact }) => fact.type === "started");
-  return isStart && last !== undefined ? { last, next } : undefined;
+  const [start] = index.events(leader, "started", next.at, next.at + STARTING_MS);
+  const last = start && index.last(leader, next.at);
+  return last && { last, next };
 }
 
 /** A slow disk, late heartbeats or a frozen process. The log lines give the duration. */
 export function stalled({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const own = index.events(leader, from, electionAt + STALL_MS);
-  const stalls = troubles(own, "slow-disk", "late-heartbeat", "stood-still").filter(
-    ({ fact, at }) => {
+  const stalls = index
+    .events(leader, "stall", from, electionAt + STALL_MS)
+    .filter(({ fact, at }) => {
       const forMs = fact.type === "trouble" ? (fact.forMs ?? 0) : 0;
       return forMs === 0 ? at <= electionAt : forMs >= LATE_MS && at - forMs <= electionAt;
-    },
-  );
+    });
   if (stalls.length === 0) return undefined;
   const longest = (...kinds: readonly Trouble[]): number =>
     Math.max(0, ...troubles(stalls, ...kinds).map(({ fact }) => fact.forMs ?? 0));
@@ -205,16 +202,16 @@ export function stalled({ leader, from, electionAt, index }: LostLeader): Cause 
   return { ...common, cause: "late-heartbeats", what };
 }
 
-export function lostMajority({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const own = index.events(leader, from, electionAt + STEP_DOWN_MS);
-  const evidence = troubles(own, "lost-majority");
+export function lostMajority(lost: LostLeader): Cause | undefined {
+  const { leader, from, index } = lost;
+  const evidence = index.events(leader, "lost-majority", from, soonAfter(lost, STEP_DOWN_MS));
   if (evidence.length === 0) return undefined;
   const what = `${leader.name} lost contact with the majority and stepped down`;
   return { cause: "lost-majority", culprit: leader, what, isProven: true, evidence };
 }
 
 export function resigned({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = troubles(index.troubles(leader, from, electionAt), "resigned");
+  const evidence = index.events(leader, "resigned", from, electionAt);
   if (evidence.length === 0) return undefined;
   const [why] = evidence.flatMap(({ fact }) => fact.why ?? []);
   const detail = why !== undefined && { detail: displayText(why, 100) };

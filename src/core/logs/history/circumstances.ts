@@ -2,7 +2,7 @@
 import type { LogHistory } from "../log-history.ts";
 import { timeOfDay } from "../log-time.ts";
 import type { LogMember } from "../members/members.ts";
-import { type Cause, INFERRED, type LostLeader, troubles } from "./causes.ts";
+import { type Cause, INFERRED, type LostLeader } from "./causes.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
 import type { LeaderSources } from "./lost-leaders.ts";
 
@@ -20,9 +20,9 @@ export function circumstance(
   { events, clockJumps }: Pick<LogHistory, "events" | "clockJumps">,
 ): Cause | undefined {
   const begin = Math.max(from, electionAt - DISTURBS_MS);
-  const slow = troubles(index.events(leader, begin, electionAt + OVER_MS), "slow-apply").filter(
-    ({ fact, at }) => at - (fact.forMs ?? 0) <= electionAt,
-  );
+  const slow = index
+    .events(leader, "slow-apply", begin, electionAt + OVER_MS)
+    .filter(({ fact, at }) => at - (fact.forMs ?? 0) <= electionAt);
   if (slow.length > 0) {
     const what = `${leader.name} was slow to apply entries`;
     return { cause: "slow-apply", culprit: leader, what, isProven: false, evidence: slow };

@@ -29,7 +29,7 @@ export function lonely(
   const [candidate] = candidates;
   if (candidate === undefined) return undefined;
   const near = [at - BEFORE_MS, at + BEFORE_MS] as const;
-  const removals = removalsIn(index.about(candidate, 0, at));
+  const removals = removalsIn(index.events(candidate, "membership", 0, at));
   if (removals.length > 0) {
     const what = `${candidate.name} did not know that it had been removed from the cluster`;
     return { cause: "removed", culprit: candidate, what, isProven: true, evidence: removals };

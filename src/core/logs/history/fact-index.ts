@@ -1,9 +1,10 @@
 /** Finds facts by member and time, however many there are. */
-import { firstIndexWhere } from "../../base/index.ts";
+import { entryOf, firstIndexWhere } from "../../base/index.ts";
 import type { TimedFact } from "../log-history.ts";
 import type { LogMember } from "../members/members.ts";
 import { besideElections } from "../records/fact-kinds.ts";
 import { PerMember } from "../members/per-member.ts";
+import type { KeptFact, Trouble } from "../log-fact.ts";
 
 /** More facts than this add nothing to the explanation of one election. */
 const LIMIT = 200;
@@ -13,10 +14,21 @@ export function justAfter(at: number): number {
   return at + 0.001;
 }
 
+/** A member's own lines, except for `closed` and `membership`, which any member logs of it. */
+type Topic = KeptFact["type"] | Trouble | "stall" | "closed" | "membership";
+
+const NONE: readonly TimedFact[] = [];
+
+function topicOf(fact: KeptFact): Topic {
+  if (fact.type !== "trouble") return fact.type === "transferred" ? "transfer" : fact.type;
+  const { trouble } = fact;
+  const isLate = trouble === "late-heartbeat" || trouble === "stood-still";
+  return isLate || trouble === "slow-disk" ? "stall" : trouble;
+}
+
 export class FactIndex {
   readonly #own = new PerMember((): TimedFact[] => []);
-  readonly #events = new PerMember((): TimedFact[] => []);
-  readonly #troubles = new PerMember((): TimedFact[] => []);
+  readonly #events = new PerMember(() => new Map<Topic, TimedFact[]>());
   readonly #about = new PerMember((): TimedFact[] => []);
   readonly #allEvents: readonly TimedFact[];
 
@@ -24,11 +36,17 @@ export class FactIndex {
   constructor(facts: readonly TimedFact[], named: (name: string) => LogMember) {
     facts.forEach((timed) => this.#own.of(timed.owner).push(timed));
     this.#allEvents = besideElections(facts);
+    const add = (member: LogMember, topic: Topic, timed: TimedFact): unknown =>
+      entryOf(this.#events.of(member), topic, () => []).push(timed);
     this.#allEvents.forEach((timed) => {
       const { fact, owner } = timed;
-      this.#events.of(owner).push(timed);
-      if (fact.type === "trouble") this.#troubles.of(owner).push(timed);
-      if (fact.other !== undefined) this.#about.of(named(fact.other)).push(timed);
+      if (fact.type === "members" || fact.type === "named") return;
+      add(owner, topicOf(fact), timed);
+      if (fact.other === undefined) return;
+      const other = named(fact.other);
+      this.#about.of(other).push(timed);
+      if (fact.loss === "closed" && other !== owner) add(other, "closed", timed);
+      if (fact.type === "added" || fact.type === "removed") add(other, "membership", timed);
     });
   }
 
@@ -54,13 +72,10 @@ export class FactIndex {
     return undefined;
   }
 
-  /** Like `own`, without roles, leaders that it follows, and ballots. */
-  events(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return between(this.#events.of(member), from, to);
-  }
-
-  troubles(member: LogMember, from: number, to: number): readonly TimedFact[] {
-    return between(this.#troubles.of(member), from, to);
+  /** Like `own`, for one topic: a flood of other lines hides none. Not for those of elections. */
+  events(member: LogMember, topic: Topic, from: number, to: number): readonly TimedFact[] {
+    const all = this.#events.of(member).get(topic);
+    return all === undefined ? NONE : between(all, from, to);
   }
 
   /** In any log. */

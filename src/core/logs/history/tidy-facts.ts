@@ -6,6 +6,7 @@ import { addressBook } from "../members/addresses.ts";
 import type { LogMember, Members } from "../members/members.ts";
 import { STARTING_MS } from "./lives.ts";
 import { besideElections } from "../records/fact-kinds.ts";
+import { mapSome } from "../../base/index.ts";
 
 /** RabbitMQ logs its start within this time after its Raft has started. */
 const BOOT_MS = 10_000;
@@ -28,7 +29,7 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
     if (fact.type === "role" && fact.role === "follower") followers.add(owner);
   }
   const lastRole = facts.findLast(({ fact }) => fact.type === "role");
-  return facts.flatMap((timed) => {
+  return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner } = timed;
     if (fact.type !== "noticed") return timed;
     // Pasted lines may end between the two.
@@ -37,7 +38,8 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
       (lastRole?.at ?? 0) <= timed.at &&
       lastRole?.fact.type === "role" &&
       lastRole.fact.role === "candidate";
-    if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner))) return [];
+    if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner)))
+      return undefined;
     return factRecord(timed, owner, { type: "role", role: fact.leads ? "leader" : "follower" });
   });
 }
@@ -133,7 +135,7 @@ function withTruePeers(facts: readonly TimedFact[], members: Members): readonly 
   /** The current address of each member that gets a new one at every start. */
   const addresses = new Map<LogMember, string>();
   const connectedAt = new Map<LogMember, number>();
-  return facts.flatMap((timed) => {
+  return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, at } = timed;
     if (fact.type === "named" && fact.isSole && ADDRESS.test(fact.name))
       addresses.set(owner, fact.name);
@@ -143,7 +145,7 @@ function withTruePeers(facts: readonly TimedFact[], members: Members): readonly 
     if (fact.type === "pinged" && peer !== undefined) addresses.set(peer, fact.other);
     const isSpare = fact.isRoute === true && at - (connectedAt.get(owner) ?? -Infinity) <= SPARE_MS;
     const isFormer = peer !== undefined && (addresses.get(peer) ?? fact.other) !== fact.other;
-    if (peer === owner || isSpare || isFormer) return [];
+    if (peer === owner || isSpare || isFormer) return undefined;
     const named = { ...fact, other: peer?.names[0] ?? fact.other };
     return factRecord(timed, owner, named);
   });

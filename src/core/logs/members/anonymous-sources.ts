@@ -9,6 +9,7 @@ import {
   hasThreeLogs,
   runsOf,
 } from "./one-course.ts";
+import { mapSome } from "../../base/index.ts";
 
 /** One member does not hear of one election twice within this time. */
 const AT_ONCE_MS = 20;
@@ -117,13 +118,13 @@ function followsItself(facts: readonly LoggedFact[]): boolean {
 /** One election is logged twice, anywhere in the file. An identical timestamp means a copy. */
 function hasTwoViews(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, number>();
-  const views = facts.flatMap((logged) => {
+  const views = mapSome(facts, (logged) => {
     const view = viewOf(logged);
-    return view === undefined ? [] : { ...view, group: logged.group, at: logged.time.at };
+    return view && { view, group: logged.group, at: logged.time.at };
   });
   return views
     .toSorted((a, b) => a.at - b.at)
-    .some(({ key, excludes, withinMs, group, at }) => {
+    .some(({ view: { key, excludes, withinMs }, group, at }) => {
       const isSecond = excludes.some((other) => {
         const apart = at - (latest.get(`${group} ${other}`) ?? -Infinity);
         return apart <= withinMs && (apart > 0 || other !== key);

@@ -2,7 +2,7 @@
 import { ownedBy } from "../records/fact-record.ts";
 import { groupStretches } from "../records/stretches.ts";
 import type { LoggedFact } from "../log-reader.ts";
-import { groupBy } from "../../base/index.ts";
+import { entryOf, groupBy } from "../../base/index.ts";
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
 import { joinByElimination, joinByHost, joinByTerm, joinLateLogs } from "./unnamed-writers.ts";
 import { systemNamed } from "../systems/index.ts";
@@ -150,7 +150,10 @@ function joinUnnamed(
 
 /** A closure within `findMembers` would keep all of its lists in memory. */
 function finderIn(byName: ReadonlyMap<string, LogMember>): Members["named"] {
-  return (name) => byName.get(name) ?? { name, names: [name], files: [] };
+  const strangers = new Map<string, LogMember>();
+  const strangerOf = (name: string): LogMember =>
+    entryOf(strangers, name, () => ({ name, names: [name], files: [] }));
+  return (name) => byName.get(name) ?? strangerOf(name);
 }
 
 /** A member that was replaced may have had the same label, and names must stay apart. */

@@ -1,5 +1,5 @@
 /** Answers what the search for problems asks of a history: who led then, who was down or back. */
-import { firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
 import { PASTE_LINES } from "../clocks/clock-runs.ts";
 import { type ElectionTry, triesIn } from "../history/election-runs.ts";
 import { firstFrom, firstReignFrom, justAfter } from "../history/fact-index.ts";
@@ -38,6 +38,8 @@ interface Moment {
 export class Course {
   readonly history: LogHistory;
   readonly system: LogSystem | undefined;
+  /** Which of them count. */
+  readonly hints: Sign["hint"];
   readonly begin: number;
   readonly end: number;
   /** Up to this time nothing more was logged: the end, unless the logs are followed. */
@@ -58,11 +60,12 @@ export class Course {
   readonly #ends: ReadonlyMap<string, number>;
   /** The times of each kind of event that was asked for, by its kind, then by its members. */
   readonly #moments = new Map<string, ReadonlyMap<string, readonly Moment[]>>();
+  readonly #asked = new Map<string, readonly Moment[]>();
 
-  /** `hints`: which of them count. */
   constructor(history: LogHistory, present: number, hints?: Sign["hint"]) {
     const { facts, leaders, statuses, signs, ends } = history;
     this.history = history;
+    this.hints = hints;
     this.system = systemNamed(facts[0]?.system);
     this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
@@ -210,15 +213,15 @@ export class Course {
 
   /** When it is next dropped from the member list. */
   nextAbsence(name: string, after: number): number {
-    return this.#absences.get(name)?.find(({ at }) => at > after)?.at ?? Infinity;
+    const all = this.#absences.get(name) ?? [];
+    return all[firstFrom(all, justAfter(after))]?.at ?? Infinity;
   }
 
   #momentsOf(event: string): readonly Moment[] {
-    const space = `${event} `.indexOf(" ");
-    const kind = event.slice(0, space);
-    let byWho = this.#moments.get(kind);
-    if (byWho === undefined) this.#moments.set(kind, (byWho = this.#find(kind)));
-    return byWho.get(event.slice(space + 1)) ?? [];
+    return entryOf(this.#asked, event, () => {
+      const [kind = "", ...who] = event.split(" ");
+      return entryOf(this.#moments, kind, () => this.#find(kind)).get(who.join(" ")) ?? [];
+    });
   }
 
   #find(kind: string): ReadonlyMap<string, readonly Moment[]> {
@@ -235,8 +238,7 @@ export class Course {
     const { facts, members } = this.history;
     const names = new Map(members.flatMap(({ name, names }) => names.map((each) => [each, name])));
     const byWho = new Map<string, Moment[]>();
-    const momentsOf = (who: string): Moment[] =>
-      byWho.get(who) ?? byWho.set(who, []).get(who) ?? [];
+    const momentsOf = (who: string): Moment[] => entryOf(byWho, who, () => []);
     /** For each writer and each name that it has used, the lists that such a line belongs to. */
     const known = new Map<LogMember, Map<string, readonly Moment[][]>>();
     facts.forEach((timed) => {

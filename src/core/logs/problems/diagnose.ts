@@ -1,7 +1,7 @@
 /**
  * Says what is wrong with a cluster, or was, from the history and the telling lines of its logs.
  */
-import { displayText, groupBy } from "../../base/index.ts";
+import { displayText, during, entryOf, extended, groupBy } from "../../base/index.ts";
 import {
   type Finding,
   KINDS,
@@ -117,12 +117,24 @@ function withCrashLoops(findings: readonly Finding[]): readonly Finding[] {
   return [...findings.filter((each) => !isPastCrash(each)), ...loops];
 }
 
+type Troubles = Readonly<Record<"causes" | "outages", readonly Finding[]>>;
+
+/** They are asked for to explain elections, for the answer, and for a recording. */
+const troubles = new WeakMap<LogHistory, Troubles>();
+
 export function findingsIn(course: Course): readonly Finding[] {
+  const isUsual = course.now === course.end && course.hints === undefined;
+  const find = (): Troubles => troublesIn(course);
+  const { causes, outages } = isUsual ? entryOf(troubles, course.history, find) : find();
+  return [...causes, ...outages, ...findInReigns(course, causes)];
+}
+
+function troublesIn(course: Course): Troubles {
   const found = [...withoutNameless(findStated(course)), ...findUnreachable(course)];
   const causes = mostSpecific(
-    found.map((each) => ({ ...each, effect: each.effect ?? KINDS[each.kind].effect })),
+    found.map((each) => extended(each, { effect: each.effect ?? KINDS[each.kind].effect })),
   );
-  return [...causes, ...findNoMajority(course, causes), ...findInReigns(course, causes)];
+  return { causes, outages: findNoMajority(course, causes) };
 }
 
 /** Lines that don't say whom it happened to are probably about the member that others name. */
@@ -131,8 +143,8 @@ function withoutNameless(findings: readonly Finding[]): readonly Finding[] {
     findings.filter(({ members }) => members.length > 0),
     ({ kind }) => kind,
   );
-  const isTold = (nameless: Finding): boolean =>
-    named.get(nameless.kind)?.some((other) => overlap(nameless, other)) === true;
+  const isTold = ({ kind, from, until = Infinity }: Finding): boolean =>
+    during(named.get(kind) ?? [], from - SETTLING_MS, until + SETTLING_MS).length > 0;
   return findings.filter((each) => each.members.length > 0 || !isTold(each));
 }
 
@@ -146,13 +158,12 @@ export function diagnosisFrom(all: readonly Finding[], course: Course): LogDiagn
       finding.effect === "no-vote" && finding.until === undefined ? finding.members : [];
     const lastSigns = silent.flatMap((name) => lastSignOf(name, course));
     return problemOf(
-      { ...finding, lastSigns },
-      {
-        ...setup,
+      extended(finding, { lastSigns }),
+      extended(setup, {
         isUndated: isUndated(finding.from),
         voters: votersAt(course, finding.from),
-        isLearner: (name) => course.statusAt(name, at)?.isLearner === true,
-      },
+        isLearner: (name: string) => course.statusAt(name, at)?.isLearner === true,
+      }),
     );
   });
   const lastSigns = course.history.members.flatMap(({ name }) => lastSignOf(name, course));
@@ -169,20 +180,24 @@ function mostSpecific(findings: readonly Finding[]): readonly Finding[] {
   return [...groupBy(findings, ({ members }) => members[0]).values()].flatMap((own) => {
     const kept: Finding[] = [];
     const causes: Finding[] = [];
-    for (const finding of own.toSorted((a, b) => rank(a) - rank(b))) {
-      const isSymptom = keepsOut(finding) || finding.kind === "slow-network";
-      const parts = causes.reduce(
-        (left, cause, index) =>
-          isSymptom && cause.kind !== finding.kind
-            ? left.flatMap((part) => {
-                if (!overlap(part, cause)) return part;
-                causes[index] = withLinksOf(part, causes[index] ?? cause);
-                return outside(part, cause);
-              })
-            : left,
-        [finding],
-      );
-      (keepsOut(finding) ? causes : kept).push(...parts);
+    for (const ofKind of groupBy(
+      own.toSorted((a, b) => rank(a) - rank(b)),
+      rank,
+    ).values()) {
+      const earlier = causes.map(({ from, until }, index) => ({ from, until, index }));
+      for (const finding of ofKind) {
+        const { kind, from, until = Infinity } = finding;
+        const above = keepsOut(finding) || kind === "slow-network" ? earlier : [];
+        let parts: readonly Finding[] = [finding];
+        for (const { index } of during(above, from - SETTLING_MS, until + SETTLING_MS))
+          parts = parts.flatMap((part) => {
+            const cause = causes[index] as Finding;
+            if (!overlap(part, cause)) return part;
+            causes[index] = withLinksOf(part, cause);
+            return outside(part, cause);
+          });
+        (keepsOut(finding) ? causes : kept).push(...parts);
+      }
     }
     return [...causes, ...kept];
   });

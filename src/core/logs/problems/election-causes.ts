@@ -7,10 +7,13 @@ import type { Problem } from "../../stream/protocol/index.ts";
 import type { LogElection, LogHistory } from "../log-history.ts";
 import { Course } from "./course.ts";
 import { diagnosisFrom, findingsIn } from "./diagnose.ts";
+import { during } from "../../base/index.ts";
+import { firstReignFrom } from "../history/fact-index.ts";
 
 /** These are only effects, or the history has a cause of its own for them. */
 const NO_CAUSES: ReadonlySet<string> = new Set(["unreachable", "no-majority", "leads", "added"]);
 
+/** Changes the history in place, so that the diagnosis finds what is known of it already. */
 export function withProblemsAsCauses(history: LogHistory): LogHistory {
   const { elections, signs, leaders } = history;
   const hasCrash = signs.some(({ sign }) => sign.isFatal);
@@ -23,9 +26,10 @@ export function withProblemsAsCauses(history: LogHistory): LogHistory {
   const course = new Course(history, 0);
   const findings = findingsIn(course);
   const causesAmong = (some: readonly Finding[]): readonly Problem[] =>
-    diagnosisFrom(some, course).problems.filter(
-      ({ kind, effect }) => effect === "no-vote" && !NO_CAUSES.has(kind),
-    );
+    diagnosisFrom(
+      some.filter(({ kind }) => !NO_CAUSES.has(kind)),
+      course,
+    ).problems.filter(({ effect }) => effect === "no-vote");
   const causes = causesAmong(findings);
   // Later crashes have not caused the election.
   const crashes = causesAmong(
@@ -35,19 +39,12 @@ export function withProblemsAsCauses(history: LogHistory): LogHistory {
     const { at, winner, candidates, culprit } = election;
     const hasStopped = election.cause === "stopped";
     const lasting = isOpen(election, index)
-      ? (hasStopped ? crashes : causes).filter(
-          ({ from, until = Infinity }) => from <= at && at < until,
-        )
+      ? during(hasStopped ? crashes : causes, at).filter(({ until }) => until !== at)
       : [];
     if (lasting.length === 0) return election;
     // A member with a problem asks in vain; a leader with one is replaced.
-    const concerned =
-      winner === undefined
-        ? candidates
-        : leaders
-            .filter(({ from }) => from < at)
-            .slice(-1)
-            .map(({ leader }) => leader);
+    const before = leaders[firstReignFrom(leaders, at) - 1];
+    const concerned = winner === undefined ? candidates : before ? [before.leader] : [];
     const names = culprit === undefined ? concerned.map(({ name }) => name) : [culprit];
     const cause = lasting.find(({ members }) => names.some((name) => members.includes(name)));
     if (cause === undefined) return election;
@@ -58,5 +55,5 @@ export function withProblemsAsCauses(history: LogHistory): LogHistory {
     const brief = hasStopped ? `${culprit} ${cause.label}` : cause.title;
     return { ...election, reason: cause.sentence, brief, confidence, evidence };
   });
-  return { ...history, elections: explained };
+  return Object.assign(history, { elections: explained });
 }

@@ -2,7 +2,7 @@
  * Finds when links failed. Both ends of such a link complain of each other, so it is also decided
  * which of them it has happened to.
  */
-import { groupBy } from "../../base/index.ts";
+import { during, groupBy } from "../../base/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import { NOTICED_MS } from "../history/lives.ts";
 import type { HowDown, MemberEvent, TimedSign } from "../log-history.ts";
@@ -14,8 +14,6 @@ import type { CourseEvent } from "./course-events.ts";
 export const TOGETHER_MS = 1_000;
 /** etcd reports its probes this often. */
 const PROBED_MS = 30_000;
-/** With more failures of links than this, each is put down to the member that does not answer. */
-const COMPARED_LIMIT = 1_000;
 
 /** A time in which a member was down, or in which `by` could not reach `peer`. */
 export interface Spell {
@@ -174,8 +172,8 @@ function blamed(spell: Spell, all: readonly Spell[], course: Course): Spell {
   if (isDown || course.leads(by, late) || hasOtherLeader || !isRunning) return spell;
   const linksOf = (name: string): number =>
     new Set(
-      all.flatMap(({ link, from, until }) => {
-        if (link === undefined || from > late + TOGETHER_MS || until <= late) return [];
+      during(all, late, late + TOGETHER_MS).flatMap(({ link, until }) => {
+        if (link === undefined || until <= late) return [];
         return link.by === name ? link.peer : link.peer === name ? link.by : [];
       }),
     ).size;
@@ -185,11 +183,13 @@ function blamed(spell: Spell, all: readonly Spell[], course: Course): Spell {
     course.leads(peer, late) &&
     course.isWithLeader(by, late) &&
     course.endOf(peer) > spell.from + TOGETHER_MS &&
-    !all.some(({ link, from, until }) => link?.peer === by && from <= late && until > spell.from);
+    !during(all, spell.from, late).some(
+      ({ link, until }) => link?.peer === by && until > spell.from,
+    );
   if (follows) return spell;
   const isOwn = course.leads(peer, late)
     ? late - spell.from > SETTLING_MS / 2 ||
       (course.leads(peer, late + SETTLING_MS / 2) && course.end > late + SETTLING_MS / 2)
-    : all.length < COMPARED_LIMIT && linksOf(by) > linksOf(peer);
+    : linksOf(by) > linksOf(peer);
   return isOwn ? { ...spell, member: by, until } : spell;
 }

@@ -9,6 +9,7 @@ import { type Course, SETTLING_MS, unlessLasting } from "./course.ts";
 import { evidenceOf } from "./evidence.ts";
 import { type Span, TOGETHER_MS, roundsIn, roundsOf, signsIn, staleTerms } from "./rounds.ts";
 import { REPEATED_MS, WIN_MS, beginningOf } from "./leader-loss.ts";
+import { during } from "../../base/index.ts";
 
 /** Assume at least this many voters when no line lists all members. */
 const LEAST_VOTERS = 3;
@@ -63,7 +64,10 @@ function tooFewVoters(course: Course, all: readonly Finding[]): readonly Span[] 
     };
     if (!isTooFew(open)) continue;
     const elected = course.nextWin(justAfter(from));
-    const near = [...open, ...causes.filter((each) => each.from > from && each.from < elected)];
+    const later = during(causes, from, elected).filter(
+      (each) => each.from > from && each.from < elected,
+    );
+    const near = [...open, ...later];
     const ends = near.map(({ until = Infinity }) => until).toSorted((a, b) => a - b);
     const until = Math.min(elected, ends.find((at) => !isTooFew(outAt(near, at))) ?? Infinity);
     const late = Math.min(until, course.end);

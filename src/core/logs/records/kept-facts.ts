@@ -11,15 +11,12 @@ export interface KnownFact {
 const RECENT_FACTS = 24;
 const recent = new Map<string, KnownFact[]>();
 
-/** Mostly one that was returned before. `alike`: the messages like the one that gave it. */
-export function keptOf(
-  fact: LogFact | KeptFact,
-  alike?: { lastFact: KnownFact | undefined },
-): KeptFact {
-  if (alike === undefined) return knownOf(fact).kept;
-  if (alike.lastFact === undefined || !isSameFact(alike.lastFact.told, fact))
-    alike.lastFact = knownOf(fact);
-  return alike.lastFact.kept;
+/** Mostly one that was returned before. `likely[place]` is tried first, and then set to it. */
+export function keptOf(fact: LogFact | KeptFact, likely?: KnownFact[], place = 0): KeptFact {
+  if (likely === undefined) return knownOf(fact).kept;
+  const last = likely[place];
+  if (last !== undefined && isSameFact(last.told, fact)) return last.kept;
+  return (likely[place] = knownOf(fact)).kept;
 }
 
 function knownOf(told: KeptFact): KnownFact {
@@ -35,11 +32,17 @@ function knownOf(told: KeptFact): KnownFact {
 function isSameFact(one: KeptFact, other: KeptFact): boolean {
   let more = 0;
   for (const key in one) {
-    if (key !== "term" && one[key as "type"] !== other[key as "type"]) return false;
+    if (key !== "term" && !isSame(one[key as "type"], other[key as "type"])) return false;
     if (key !== "term" && one[key as "type"] !== undefined) more += 1;
   }
   for (const key in other) if (key !== "term" && other[key as "type"] !== undefined) more -= 1;
   return more === 0;
+}
+
+function isSame(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (!Array.isArray(one) || !Array.isArray(other) || one.length !== other.length) return false;
+  return one.every((item, at) => isSame(item, other[at]));
 }
 
 /** Engines read a field quickly only from objects of up to four shapes, so facts have three. */

@@ -3,11 +3,12 @@
  * earlier one only in the digits of their time of day and of their message.
  */
 import type { FileContext } from "../file-context.ts";
-import { AlikeMessages, digitsIn } from "../first-match.ts";
+import { digitsIn } from "../first-match.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 import type { LineBlock } from "./line-block.ts";
 import { type LineClock, clocksIn, timeByClocks } from "./line-clocks.ts";
 import type { MarkedLine } from "./word-search.ts";
+import { Statement } from "./statement.ts";
 
 /** A line that stands for all that are like it. */
 interface Model {
@@ -121,7 +122,7 @@ function lineLike(
   // oxfmt-ignore
   return {
     message, time, own, host, program, pid, zoneMs, fields, labels, isInside, prefixWords, isCut,
-    alike,
+    alike, repeat: alike?.repeatOf(message),
   };
 }
 
@@ -149,7 +150,7 @@ function modelOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Model | 
     const same = masks.getInt32(at, true);
     bits.set([same, same & view.getInt32(at, true)], index);
   }
-  const known = lineLike({ ...line, alike: new AlikeMessages() }, message, line.time);
+  const known = lineLike({ ...line, alike: new Statement() }, message, line.time);
   return { bits, length: text.length, line: known, clocks, messageAt, nextHash: 0, isUsed: false };
 }
 

@@ -20,13 +20,19 @@ const EXACT_RUNS = 200;
 const TEXT_LIMIT = 2_000;
 /** The messages of about so many repeats are compared: a flood goes on as it has begun. */
 const COMPARED = 50;
-const RECENT_KEYS = 4;
+const RECENT_KEYS = 24;
 
 interface Runs {
   last: LoggedSign;
   count: number;
   /** How often its writer had made a new beginning by then. */
   turn: number;
+}
+
+interface RecentKey extends Pick<Sign, "kind" | "peer"> {
+  readonly sign: Sign;
+  readonly source: string;
+  readonly key: string;
 }
 
 export class SignLog {
@@ -36,7 +42,7 @@ export class SignLog {
   count = 0;
   readonly #runs = new Map<string, Runs>();
   readonly #turns = new Map<string, number>();
-  readonly #recent: { readonly sign: Sign; readonly source: string; readonly key: string }[] = [];
+  readonly #recent: RecentKey[] = [];
 
   /** Returns whether its writer has never logged this sign before. */
   add(logged: SignLine): boolean {
@@ -87,10 +93,13 @@ export class SignLog {
 
   /** A key that was used lately is much quicker to look up than a new string. */
   #keyOf(sign: Sign, source: string): string {
-    for (const known of this.#recent)
-      if (known.source === source && hasSameFields(known.sign, sign)) return known.key;
+    const { kind, peer } = sign;
+    for (const known of this.#recent) {
+      if (known.kind !== kind || known.peer !== peer || known.source !== source) continue;
+      if (known.sign === sign || hasSameFields(known.sign, sign)) return known.key;
+    }
     const key = keyOf(sign, source);
-    if (this.#recent.unshift({ sign, source, key }) > RECENT_KEYS) this.#recent.pop();
+    if (this.#recent.unshift({ kind, peer, sign, source, key }) > RECENT_KEYS) this.#recent.pop();
     return key;
   }
 

@@ -2,11 +2,12 @@
 import { isObject } from "../../base/index.ts";
 import { KINDS } from "../../diagnosis/index.ts";
 import { firstMatch } from "../first-match.ts";
-import type { LogFact, LogSystem, OwnedFact } from "../log-fact.ts";
+import type { LineSigns, LogFact, LogSystem, OwnedFact } from "../log-fact.ts";
 import { MARK } from "../search/line-block.ts";
 import { ANY_SYSTEM, type LineFacts, SYSTEMS, systemsFrom } from "../systems/index.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 import { type Sign, type TellingLine, type ValueOf, failedConnection } from "./sign.ts";
+import type { Statement } from "../search/statement.ts";
 
 /** The level of a line after which the process exits, in each way to write it. */
 const FATAL = new RegExp(
@@ -32,14 +33,6 @@ interface MarkedText {
   readonly marks: number;
 }
 
-export interface LineSigns {
-  readonly signs: readonly Sign[];
-  /** Absent if any system may write such a line. */
-  readonly system: LogSystem | undefined;
-  /** The message, and the error or alarm that its fields give. */
-  readonly said: string;
-}
-
 /** `known`: the system that this writer's earlier lines are of. */
 export function signsIn(
   { text, marks }: MarkedText,
@@ -54,7 +47,7 @@ export function signsIn(
   const told =
     (marks & MARK.sign) !== 0 ? toldIn(text, said, line, systemsToTry(known, facts)) : undefined;
   if (told !== undefined) {
-    const kept = keptOf(told.signs, text, message);
+    const kept = keptOf(told.signs, text, line);
     if (kept.length > 0) return { signs: kept, system: told.system, said };
   }
   // The word of a fatal level may be part of any other line.
@@ -67,9 +60,11 @@ export function signsIn(
 }
 
 /** A crash counts only in a fatal line, in which all other signs are fatal too. */
-function keptOf(told: readonly Sign[], text: string, message: string): readonly Sign[] {
+function keptOf(told: readonly Sign[], text: string, line: UnwrappedLine): readonly Sign[] {
   const signs = told.map(withPeer);
-  const isFatal = FATAL.test(text) || DYING.test(message) || signs.some((sign) => sign.isFatal);
+  const known: Partial<Statement> = line.alike ?? {};
+  known.isFatal ??= FATAL.test(text) || DYING.test(line.message);
+  const isFatal = known.isFatal || signs.some((sign) => sign.isFatal);
   if (!isFatal) return signs.filter(({ kind, isLasting }) => kind !== "crash" || isLasting);
   const isUndated = !TIME.test(text);
   return signs.map((sign) => (sign.kind === "settings" ? sign : { ...sign, isFatal, isUndated }));

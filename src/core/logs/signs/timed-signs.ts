@@ -1,5 +1,5 @@
 /** Finds who wrote each sign and whom it is about, and puts it on the clock of the history. */
-import { firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
 import { KINDS, type MemberSettings } from "../../diagnosis/index.ts";
 import type { LogHistory, TimedFact, TimedSign } from "../log-history.ts";
 import { writerOf } from "../fact-log.ts";
@@ -74,7 +74,7 @@ export function signsOf(
     // An error names the address that it has tried.
     const tried = sign.peer !== undefined &&
       sign.address !== undefined && { peerAddress: sign.address };
-    if (sign.settings || tried)
+    if (sign.settings || (tried && settings.get(name)?.peerAddress === undefined))
       settings.set(name, { ...tried, ...settings.get(name), ...sign.settings });
   }
   const memberAt = memberFinder(known, settings);
@@ -132,7 +132,9 @@ function memberFinder(
   const byAddress = addressBook(known);
   // `nats-1.nats.svc` is the host of the member `nats-1`.
   const byDomain = (host: string): string | undefined => known.get(host.split(".")[0] ?? "");
-  return (said) => byAddress(said) ?? byDomain(hostOf(said));
+  const found = new Map<string, string>();
+  return (said) =>
+    entryOf(found, said, () => byAddress(said) ?? byDomain(hostOf(said)) ?? "") || undefined;
 }
 
 /** What to call a peer that is no known member. The port of an incoming connection says nothing. */

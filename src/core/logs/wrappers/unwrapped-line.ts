@@ -1,6 +1,6 @@
 /** A line without its wrappers, and while they are taken off. */
 import type { JsonObject } from "../../base/index.ts";
-import type { AlikeMessages } from "../first-match.ts";
+import type { Repeat, Statement } from "../search/statement.ts";
 import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
 import type { Label } from "./records.ts";
 
@@ -30,7 +30,9 @@ export interface UnwrappedLine {
   /** It is JSON that has lost its beginning or its end. */
   readonly isCut: boolean;
   /** It is shared by the lines whose messages differ from this one only in digits. */
-  readonly alike: AlikeMessages | undefined;
+  readonly alike: Statement | undefined;
+  /** And this by those with the very same message. */
+  readonly repeat: Repeat | undefined;
 }
 
 export const PROMPT_MS = 60_000;
@@ -52,6 +54,7 @@ export function begun(message: string): Unwrapping {
     prefixWords: 0,
     isCut: false,
     alike: undefined,
+    repeat: undefined,
   };
 }
 

@@ -25,13 +25,25 @@ function line(
   return {
     pattern,
     read: (words, fields) => {
-      const pairs = (words[0] ?? "").matchAll(PAIR);
-      const values = new Map(Array.from(pairs, ([, key, quoted, bare]) => [key, quoted ?? bare]));
-      const valueOf: ValueOf = (...keys) =>
-        keys.map((key) => values.get(key) ?? textOf(fields[key])).find(Boolean) ?? "";
+      let pairs: ReadonlyMap<string, string> | undefined;
+      const valueOf: ValueOf = (...keys) => {
+        pairs ??= pairsIn(words[0] ?? "");
+        for (const key of keys) {
+          const value = pairs.get(key) ?? textOf(fields[key]);
+          if (value !== "") return value;
+        }
+        return "";
+      };
       return factsOf(words, valueOf).map((fact) => ({ fact }));
     },
   };
+}
+
+function pairsIn(message: string): ReadonlyMap<string, string> {
+  const pairs = new Map<string, string>();
+  // `matchAll` would copy the pattern each time.
+  for (let pair; (pair = PAIR.exec(message));) pairs.set(pair[1] ?? "", pair[2] ?? pair[3] ?? "");
+  return pairs;
 }
 
 /** A value of JSON, as the text format has it. */
@@ -50,9 +62,10 @@ function sameMember(id: string, address: string): readonly LogFact[] {
 /** `server`: `{Voter server-b 10.0.0.2:8300}`, an id or an address. */
 function about(server: string, factOf: (other: string) => LogFact): readonly LogFact[] {
   const [, id = server, address = ""] = /^\{\w+ (\S+) (\S+)\}/.exec(server) ?? [];
-  const vote = server.startsWith("{Voter ") && { areVoters: true as const };
-  const same = sameMember(id, address).map((fact) => ({ ...fact, ...vote }));
-  return id === "" ? [] : [...same, factOf(id)];
+  if (id === "") return [];
+  if (address === "" || !server.startsWith("{Voter "))
+    return [...sameMember(id, address), factOf(id)];
+  return [{ type: "members", names: [id], also: [address], areVoters: true }, factOf(id)];
 }
 
 function membersIn(text: string): readonly LogFact[] {

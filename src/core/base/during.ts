@@ -1,0 +1,33 @@
+/** Finds what went on at some time, among many things that last a while. */
+import { entryOf } from "./lists.ts";
+
+interface Span {
+  readonly from: number;
+  /** Absent while it lasts. */
+  readonly until?: number | undefined;
+}
+
+const BRANCHES = 16;
+/** For each list, a span around each `BRANCHES` of its items. */
+const outlines = new WeakMap<readonly Span[], readonly (Span & { readonly first: number })[]>();
+
+/**
+ * Those that touch this time, in their order. It is quick if neighbours in the list are mostly
+ * near in time. The list must not change afterwards.
+ */
+export function during<Item extends Span>(all: readonly Item[], from: number, to = from): Item[] {
+  const touches = (span: Span): boolean => span.from <= to && from <= (span.until ?? Infinity);
+  if (all.length <= BRANCHES) return all.filter(touches);
+  const outline = entryOf(outlines, all, () =>
+    Array.from({ length: Math.ceil(all.length / BRANCHES) }, (_, branch) => {
+      const first = branch * BRANCHES;
+      const spans = all.slice(first, first + BRANCHES);
+      const ends = spans.map(({ until = Infinity }) => until);
+      return { first, from: Math.min(...spans.map((span) => span.from)), until: Math.max(...ends) };
+    }),
+  );
+  const found: Item[] = [];
+  for (const { first } of during(outline, from, to))
+    found.push(...all.slice(first, first + BRANCHES).filter(touches));
+  return found;
+}
