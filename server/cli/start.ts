@@ -1,6 +1,6 @@
 /** Runs the program in this process: connects its output, signals and exit code. */
 import { fstatSync } from "node:fs";
-import { setFlagsFromString } from "node:v8";
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import {
   EXIT,
   type Installation,
@@ -13,17 +13,27 @@ import { progressLine } from "../shared/progress-line.ts";
 import { listenForSignals } from "../shared/signals.ts";
 import { runCommandLine } from "./program.ts";
 
+const HEAP_BYTES = { small: 48e6, large: 110e6 } as const;
+
 /**
- * V8 would let the heap grow to four times what is in use before it collects the garbage, and
- * take 48 MB for new objects.
+ * V8 would let the heap grow to four times what is in use before it collects the garbage. Here
+ * it may grow until it is large, and then by a tenth. A small heap is left alone, which is faster.
+ * Returns a function that treats it as large from then on.
  */
-function keepHeapSmall(): void {
-  setFlagsFromString("--heap-growing-percent=15");
-  setFlagsFromString("--semi-space-growth-factor=1");
+function collectSoonerOnceLarge(): () => void {
+  const growBy = (percent: number): void => {
+    if (percent <= 10) clearInterval(timer);
+    setFlagsFromString(`--heap-growing-percent=${Math.max(10, percent)}`);
+  };
+  const timer = setInterval(() => {
+    const used = getHeapStatistics().used_heap_size;
+    if (used >= HEAP_BYTES.small) growBy(Math.round(100 * (HEAP_BYTES.large / used - 1)));
+  }, 50).unref();
+  return () => growBy(10);
 }
 
 export async function start(installed: Installation, threadScript: URL): Promise<void> {
-  if (process.argv[2] === "history") keepHeapSmall();
+  const saveMemory = process.argv[2] === "history" ? collectSoonerOnceLarge() : undefined;
   const stopping = new AbortController();
   const unread = new AbortController();
   const progress = progressLine(process.stderr, () => performance.now());
@@ -44,6 +54,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
     outAll: escapedBatchesTo(write),
     outInParts: escapedPartsTo(write),
     progress,
+    saveMemory,
     threadScript,
     stop: stopping.signal,
     stopAtOnce: () => removeListeners(),

@@ -86,6 +86,7 @@ export async function history(
   io.progress?.("Working out the history");
   if ("logs" in opened.value) {
     io.stopAtOnce?.();
+    io.saveMemory?.();
     return print(ofLogs(opened.value.logs, group), flags, io);
   }
   const { recording, notes } = opened.value;

@@ -15,6 +15,8 @@ export interface Io {
   data(line: string): void;
   /** Shows how far a slow command is, on a terminal, until the next output or an empty text. */
   readonly progress?: (text: string) => void;
+  /** Before a long computation, during which no timer can watch the heap. */
+  readonly saveMemory?: (() => void) | undefined;
   /** The script of the threads that read logs; absent in tests. */
   readonly threadScript?: URL;
   /** Aborted when the user asks to stop. */
