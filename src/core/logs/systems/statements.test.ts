@@ -12,7 +12,7 @@ function readingOf(line: string): string {
   const told = facts.filter(({ fact }) => fact.type !== "named" && fact.type !== "mentions");
   const words = told.map(({ fact, term }) =>
     Object.values<unknown>(fact)
-      .filter((value) => value !== undefined)
+      .filter((value): boolean => value !== undefined)
       .toSpliced(2, 0, ...(term === undefined ? [] : [term]))
       .join(" ")
       .trim(),
@@ -281,6 +281,7 @@ statements(
   1a2b3c has received 2 MsgVoteResp votes and 0 vote rejections =>
   1a2b3c [term: 3] ignored a MsgApp message with lower term from 4d5e6f [term: 2] =>
   1a2b3c cannot campaign at term 3 since there are still pending configuration changes to apply =>
+  1a2b3c (leader false) A tick missed to fire. Node blocks too long! =>
   1a2b3c [commit: 9] restored snapshot [index: 9, term: 2] =>
   1a2b3c [term 3] prefers another leader => unread
   1 became witness at term 2 => unread`,
