@@ -163,7 +163,6 @@ function restartOf(
   { from, electionAt, index }: Pick<LostLeader, "from" | "electionAt" | "index">,
 ): { readonly last: TimedFact; readonly next: TimedFact } | undefined {
   const before = index
-
     .events(leader, "started", from, electionAt)
     .find(({ at }) => index.last(leader, at - STARTING_MS));
   const next = before ?? index.next(leader, electionAt);

@@ -27,7 +27,7 @@ const NO_NEWS = [
   "ignored a .* with lower term",
   "not forwarding to leader",
   "cannot campaign",
-  ".*A tick missed to fire",
+  String.raw`(?:\(leader \w+\) )?A tick missed to fire`,
   "is unpromotable",
   "ignoring conf change",
   "sen[dst]+ MsgTimeoutNow",
