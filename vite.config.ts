@@ -3,7 +3,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import react from "@vitejs/plugin-react";
 import { type Plugin, defineConfig } from "vite";
 import { contentSecurityPolicy } from "./server/http/content-security-policy.ts";
-import { CLASSROOM_FILE, createClassroomPage } from "./src/app/share/page-file.ts";
+import {
+  CLASSROOM_FILE,
+  createClassroomPage,
+  createExporterPage,
+} from "./src/app/share/page-file.ts";
+import { exporterFiles } from "./tools/exporter-files.ts";
 import { offlineFiles } from "./tools/offline-files.ts";
 
 /**
@@ -61,6 +66,7 @@ export default defineConfig({
     executableProgram,
     offlineFiles("src/app/offline/service-worker.ts"),
     classroomFile,
+    exporterFiles(createExporterPage),
   ],
   builder: {},
   environments: {

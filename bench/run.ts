@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { benchDiagram } from "./diagram.ts";
 import { benchDrawing } from "./drawing.ts";
 import { benchEveryday } from "./everyday.ts";
+import { benchExporterCost } from "./exporter-cost.ts";
 import { servePages } from "./pages-server.ts";
 import { closeWithUs, startCommand, startExporter } from "./processes.ts";
 import { benchFollow } from "./follow.ts";
@@ -45,6 +46,7 @@ const BENCHES: Readonly<Record<string, (sites: Sites) => Promise<boolean> | bool
   "time-page": benchTimePage,
   logs: benchLogs,
   follow: benchFollow,
+  "exporter-cost": benchExporterCost,
 };
 /** The exit code of a benchmark's process that ran to its end and missed a target. */
 const MISSED = 20;

@@ -15,11 +15,11 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** What may be in the package. */
 const PACKED = [
   /^package\.json$|^LICENSE$|^(README|CHANGELOG|CONTRIBUTING|bench\/README)\.md$/,
-  /^(clients|docs|deploy|dist\/server|dist\/page)\/[^.]/,
+  /^(clients|docs|deploy|dist\/(server|page|exporter))\/[^.]/,
 ];
 /** What npm runs on the machine of whoever installs the package. */
 const INSTALL_SCRIPTS = new Set(["preinstall", "install", "postinstall"]);
-const BYTES_LIMIT = 2_000_000;
+const BYTES_LIMIT = 4_000_000;
 const WAIT_MS = 60_000;
 
 if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dist/page"))) {
@@ -47,6 +47,10 @@ const strange = packed.files
   .map(({ path }) => path)
   .filter((path) => !PACKED.some((known) => known.test(path)));
 assert.deepEqual(strange, [], "the package holds what is served, and nothing else");
+for (const file of ["pfsd/export.go", "pfsd/exportapi/page_files.go", "hashicorp/transport.go"]) {
+  const isPacked = packed.files.some(({ path }) => path === `dist/exporter/${file}`);
+  assert.ok(isPacked, `the package has the exporter's ${file}`);
+}
 assert.ok(packed.size < BYTES_LIMIT, `the package is small: ${packed.size} bytes`);
 
 const home = join(folder, "empty");

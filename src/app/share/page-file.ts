@@ -1,6 +1,6 @@
 /**
- * Builds one HTML file with the page in it, which needs no server and may connect to nothing:
- * a recording that replays, or the whole classroom. Each script is a data: module in an import map.
+ * Builds one HTML file with the page in it, which needs no server: a recording that replays, the
+ * whole classroom, or the page of an exporter. Each script is a data: module in an import map.
  * The build calls this too, so only `readPageFile` may use the page.
  */
 
@@ -27,6 +27,7 @@ export type LoadPageFile = (path: string) => Promise<string>;
 interface PageContent {
   readonly title: string;
   readonly hasSimulation: boolean;
+  readonly mayConnect?: boolean;
   /** HTML: the element that says what the page opens. */
   readonly opens: string;
 }
@@ -49,8 +50,13 @@ export function createClassroomPage(place: string, load: LoadPageFile): Promise<
   return createPage({ title: "Learn Raft", hasSimulation: true, opens }, load);
 }
 
+/** A daemon serves this page, which must keep all its parts when that daemon dies. */
+export function createExporterPage(load: LoadPageFile): Promise<Blob> {
+  return createPage({ title: "Cluster", hasSimulation: true, mayConnect: true, opens: "" }, load);
+}
+
 async function createPage(content: PageContent, load: LoadPageFile): Promise<Blob> {
-  const { title, hasSimulation, opens } = content;
+  const { title, hasSimulation, mayConnect = false, opens } = content;
   const { files } = JSON.parse(await load(FILE_LIST)) as { readonly files: readonly string[] };
   const wanted = files.filter(
     (path) => !NEVER_SAVED.test(path) && (hasSimulation || !NOT_REPLAYED.test(path)),
@@ -66,6 +72,7 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
   const nonce = base64(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(18))));
   const policy =
     `default-src 'none'; script-src 'nonce-${nonce}' data:; style-src 'nonce-${nonce}'; ` +
+    (mayConnect ? "connect-src ws: wss: http: https:; " : "") +
     "worker-src data:; img-src data:; base-uri 'none'; form-action 'none'";
   const licenses = escapeScriptText(await load(LICENSES));
   const html = [

@@ -1,0 +1,267 @@
+// Merges the members' reports into one account of the cluster, with causes before their effects.
+
+package exportapi
+
+import (
+	"sort"
+	"time"
+)
+
+// Reports arrive on separate connections, so they wait this long to be sorted by time.
+const reorderDelay = 100 * time.Millisecond
+
+const maxPending = 16 * queueSize
+
+// memberView is what this exporter knows of one member.
+type memberView struct {
+	identity identity
+	state    *State // the last that it reported
+	absence  string // why it does not report; empty while it does, and until it was first asked
+	heardAt  time.Duration
+	// Another member has reported a message from it since it was found to be absent.
+	activeUntil time.Duration
+}
+
+func (m *memberView) isReporting() bool { return m != nil && m.absence == "" && m.state != nil }
+
+type pendingItem struct {
+	observation
+	reporter string
+	absence  string
+	isFirst  bool
+}
+
+type cluster struct {
+	self          Member
+	members       []Member
+	views         map[string]*memberView
+	pending       []pendingItem
+	skippingUntil time.Duration
+}
+
+func newCluster(self Member) *cluster {
+	return &cluster{self: self, views: map[string]*memberView{self.ID: {}}}
+}
+
+func (c *cluster) receive(id string, news peerNews) {
+	view, r := c.views[id], news.report
+	if view == nil {
+		return
+	} else if r == nil {
+		c.pending = append(c.pending, pendingItem{observation{At: news.at}, id, news.absence, false})
+		return
+	}
+	view.heardAt = news.at
+	if r.Identity != nil {
+		view.identity = *r.Identity
+	}
+	for other, name := range r.Names {
+		if named := c.views[other]; named != nil && named.identity.Name == "" {
+			named.identity.Name = name
+		}
+	}
+	isFull := len(c.pending) >= maxPending
+	if r.HasSkipped || isFull {
+		c.skippingUntil = news.at + 5*time.Second
+	}
+	for _, o := range r.Observations {
+		if news.isFirst {
+			c.discardAbsences(id)
+		}
+		if o.State != nil || !isFull {
+			c.pending = append(c.pending, pendingItem{o, id, "", news.isFirst})
+		}
+	}
+}
+
+// The first state of a connection may be older than the last failed attempt to connect.
+func (c *cluster) discardAbsences(id string) {
+	for i := range c.pending {
+		if c.pending[i].reporter == id {
+			c.pending[i].absence = ""
+		}
+	}
+}
+
+// advance applies what has waited long enough. It calls emit with each message, and with nil
+// after each change of a member.
+func (c *cluster) advance(now time.Duration, emit func(time.Duration, *message)) {
+	sort.SliceStable(c.pending, func(i, j int) bool { return c.pending[i].At < c.pending[j].At })
+	for len(c.pending) > 0 && c.pending[0].At <= now-reorderDelay {
+		item := c.pending[0]
+		c.pending = c.pending[1:]
+		if c.apply(item) {
+			emit(item.At, nil)
+		}
+		if item.Message != nil {
+			emit(item.At, item.Message)
+		}
+	}
+}
+
+func (c *cluster) apply(item pendingItem) (hasChanged bool) {
+	view := c.views[item.reporter]
+	switch {
+	case view == nil:
+		return false
+	case item.Message != nil:
+		return c.learnFrom(item.Message, item.At)
+	case item.absence != "":
+		view.absence = item.absence
+	case item.State != nil:
+		// A message may have shown a newer term already. Terms go back only with a restart.
+		if !item.isFirst && view.state != nil && item.State.Facts.Term < view.state.Facts.Term {
+			return false
+		}
+		view.state, view.absence, view.activeUntil = item.State, "", 0
+		c.updateMembers()
+	}
+	return true
+}
+
+// learnFrom gives a message's sender the role in which it sent it, which polling shows only later.
+func (c *cluster) learnFrom(m *message, at time.Duration) (hasChanged bool) {
+	sender := c.views[m.Source]
+	if !sender.isReporting() {
+		if sender != nil && sender.absence == Inactive {
+			sender.activeUntil = at + 3*silenceLimit
+			return true
+		}
+		return false
+	}
+	term := m.number("term")
+	if m.Details == RequestVote && term > sender.state.Facts.Term {
+		// A whole candidacy can lie between two polls.
+		state := *sender.state
+		state.Role, state.Facts.Term, state.Facts.VotedFor = Candidate, term, ""
+		state.Facts.LastLogIndex, state.Facts.LastLogTerm = m.number("lastLogIndex"), m.number("lastLogTerm")
+		sender.state = &state
+		return true
+	}
+	if (m.Details == Heartbeat || m.Details == AppendEntries) && sender.state.Role == Candidate {
+		// The message alone is no proof: a deposed pfsd leader may send one in its successor's term.
+		if next := c.nextStateOf(m.Source); next != nil && next.Role == Leader && next.Facts.Term == term {
+			sender.state = next
+			return true
+		}
+	}
+	return false
+}
+
+func (c *cluster) nextStateOf(id string) *State {
+	for _, item := range c.pending {
+		if item.reporter == id && item.State != nil {
+			return item.State
+		}
+	}
+	return nil
+}
+
+// updateMembers adopts the newest configuration. This member's own may be old, since a removed
+// member is often never told.
+func (c *cluster) updateMembers() {
+	newest := c.views[c.self.ID].state
+	for _, member := range c.members {
+		if view := c.views[member.ID]; view.isReporting() && hasNewerConfiguration(view.state, newest) {
+			newest = view.state
+		}
+	}
+	if newest == nil || len(newest.Members) == 0 {
+		return
+	}
+	c.members = newest.Members
+	c.updateViews()
+}
+
+// updateViews keeps a view of each peer, and returns the peers. They include those that a leader
+// is about to add, so that their names are known by then.
+func (c *cluster) updateViews() map[string]Member {
+	peers := c.peers()
+	for _, item := range c.pending {
+		if item.State == nil || item.State.Role != Leader {
+			continue
+		}
+		for _, member := range item.State.Members {
+			if _, ok := peers[member.ID]; !ok && member.ID != c.self.ID && len(peers) < maxMembers {
+				peers[member.ID] = member
+			}
+		}
+	}
+	for id := range peers {
+		if c.views[id] == nil {
+			c.views[id] = &memberView{}
+		}
+	}
+	for id := range c.views {
+		if _, ok := peers[id]; !ok && id != c.self.ID {
+			delete(c.views, id)
+		}
+	}
+	return peers
+}
+
+// The newest term's leader has the newest configuration; else the most up-to-date log has it.
+func hasNewerConfiguration(a, b *State) bool {
+	if b == nil {
+		return true
+	}
+	rank := func(s *State) (term, index uint64) {
+		if s.Role == Leader {
+			return s.Facts.Term, ^uint64(0)
+		}
+		return s.Facts.LastLogTerm, s.Facts.LastLogIndex
+	}
+	aTerm, aIndex := rank(a)
+	bTerm, bIndex := rank(b)
+	return aTerm > bTerm || aTerm == bTerm && aIndex > bIndex
+}
+
+// peers returns the other members, at the addresses that this member itself uses, if it has any.
+func (c *cluster) peers() map[string]Member {
+	peers := map[string]Member{}
+	for _, member := range c.members {
+		peers[member.ID] = member
+	}
+	if own := c.views[c.self.ID].state; own != nil {
+		for _, member := range own.Members {
+			if peer, ok := peers[member.ID]; ok {
+				peer.Address = member.Address
+				peers[member.ID] = peer
+			}
+		}
+	}
+	delete(peers, c.self.ID)
+	return peers
+}
+
+func (c *cluster) names() map[string]string {
+	names := map[string]string{}
+	for id, view := range c.views {
+		names[id] = view.identity.Name
+	}
+	return names
+}
+
+func (c *cluster) isComplete() bool {
+	for _, view := range c.views {
+		if view.state == nil && view.absence == "" {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *cluster) forgetPeers() {
+	var own []pendingItem
+	for _, item := range c.pending {
+		if item.reporter == c.self.ID {
+			own = append(own, item)
+		}
+	}
+	c.pending = own
+	for id, view := range c.views {
+		if id != c.self.ID {
+			c.views[id] = &memberView{identity: view.identity}
+		}
+	}
+}

@@ -1,0 +1,184 @@
+// Package exportapi serves the Export API and the Raftglass page from within a member of a Raft
+// cluster. Each member reports its own state and calls, and collects its peers' reports, so that
+// any one of them shows the whole cluster.
+//
+// Raft's goroutines only put a message into a queue, or leave it out if the queue is full.
+// Everything else runs in the exporter's goroutines, where a panic stops only the exporter.
+package exportapi
+
+import (
+	"context"
+	"log"
+	"runtime/debug"
+	"strconv"
+	"sync/atomic"
+	"time"
+)
+
+// DefaultPort is the port that the Export API specifies.
+const DefaultPort = 10100
+
+// The states of a node, in the words of the Export API.
+const (
+	Follower     = "follower"
+	PreCandidate = "candidate|pre-candidate"
+	Candidate    = "candidate"
+	Leader       = "leader"
+	Inactive     = "inactive"
+	unknown      = "unknown"
+	unreachable  = "unreachable"
+)
+
+const (
+	maxViewers = 200
+	maxMembers = 100
+	maxText    = 255 // bytes of an id, name or address
+	queueSize  = 4096
+)
+
+// Member is an entry of the cluster's configuration.
+type Member struct {
+	ID        string `json:"id"`
+	Address   string `json:"address"` // host:port of its Raft server
+	IsLearner bool   `json:"isLearner,omitempty"`
+}
+
+// Facts are the Export API's `raft` field of a node.
+type Facts struct {
+	Term         uint64 `json:"term"`
+	VotedFor     string `json:"votedFor,omitempty"`
+	CommitIndex  uint64 `json:"commitIndex"`
+	LastApplied  uint64 `json:"lastApplied"`
+	LastLogIndex uint64 `json:"lastLogIndex"`
+	LastLogTerm  uint64 `json:"lastLogTerm"`
+}
+
+// State is what a member knows of itself.
+type State struct {
+	Role    string   `json:"role"`
+	Facts   Facts    `json:"facts"`
+	Members []Member `json:"members"`
+}
+
+// Node connects the exporter to one Raft implementation.
+type Node struct {
+	System string // such as "pfsd"
+	Self   Member
+	// State is polled from one goroutine. It may wait for Raft's locks.
+	State func() State
+	// Follow passes a peer's reports, as its ServeReports sends them, to receive until ctx ends.
+	// It returns ErrNoExporter if the peer has none. If nil, reports use the export port.
+	Follow func(ctx context.Context, peer Member, receive func([]byte)) error
+}
+
+// Options are the operator's choices. Every field may be left out.
+type Options struct {
+	// Listen is the host:port of the page and the Export API; ":10100" by default.
+	Listen string
+	// Name is this member's name in the page; its host name by default.
+	Name string
+	// AllowOrigins names the pages that may watch beside those of members and loopback, such as
+	// "https://wiki.example.org".
+	AllowOrigins []string
+	// PeerAddress returns the host:port of a peer's exporter; its host and our port by default.
+	PeerAddress func(Member) string
+	// Logf is log.Printf by default.
+	Logf func(format string, args ...interface{})
+}
+
+// Exporter does nothing until it is started.
+type Exporter struct {
+	calls   uint64 // first, because atomic access needs it aligned on 32-bit machines
+	running int32
+	node    Node
+	options Options
+	ctx     context.Context
+	cancel  func()
+	began   time.Time
+	run     string // makes the ids of messages unique across members and restarts
+	address string // where it listens; empty if it could not
+
+	limiter   callLimiter
+	own       chan observation
+	heard     chan peerNews
+	viewers   *broadcast
+	peers     *broadcast
+	identity  atomic.Value // of this member
+	directory atomic.Value
+}
+
+// New returns an exporter that can be given to Raft's hooks before the node exists.
+func New() *Exporter {
+	ctx, cancel := context.WithCancel(context.Background())
+	began := time.Now()
+	e := &Exporter{
+		ctx: ctx, cancel: cancel, began: began, run: strconv.FormatInt(began.UnixNano(), 36),
+		own: make(chan observation, queueSize), heard: make(chan peerNews, maxMembers),
+		viewers: newBroadcast(maxViewers), peers: newBroadcast(2 * maxMembers),
+	}
+	e.directory.Store(directory{})
+	return e
+}
+
+// Start begins to export; call it once. If the port can't be opened it returns the error, but
+// still reports to the peers that reach it through ServeReports.
+func (e *Exporter) Start(node Node, options Options) error {
+	if options.Listen == "" {
+		options.Listen = ":" + strconv.Itoa(DefaultPort)
+	}
+	if options.Logf == nil {
+		options.Logf = log.Printf
+	}
+	e.node, e.options = node, options
+	listener, err := listen(options.Listen)
+	if err == nil {
+		e.address = listener.Addr().String()
+	}
+	e.identify()
+	atomic.StoreInt32(&e.running, 1)
+	e.spawn(e.pollState)
+	e.spawn(newHub(e).run)
+	if err == nil {
+		e.spawn(func() { e.serveHTTP(listener) })
+	}
+	return err
+}
+
+// Address returns the host:port where the exporter listens.
+func (e *Exporter) Address() string { return e.address }
+
+// Close disconnects viewers and peers, and frees the port. Raft is not affected.
+func (e *Exporter) Close() {
+	atomic.StoreInt32(&e.running, 0)
+	e.cancel()
+}
+
+func (e *Exporter) spawn(work func()) {
+	go func() {
+		defer e.closeOnPanic()
+		work()
+	}()
+}
+
+// closeOnPanic must be deferred. An exporter that went on after a fault might report falsely.
+func (e *Exporter) closeOnPanic() {
+	if fault := recover(); fault != nil {
+		e.Close()
+		e.options.Logf("The exporter stopped because of an internal error: %v\n%s", fault, debug.Stack())
+	}
+}
+
+// now is the time since New, which does not jump when the system's clock is set.
+func (e *Exporter) now() time.Duration { return time.Since(e.began) }
+
+// sleep returns false if ctx ended first.
+func sleep(ctx context.Context, duration time.Duration) bool {
+	timer := time.NewTimer(duration)
+	defer timer.Stop()
+	select {
+	case <-ctx.Done():
+		return false
+	case <-timer.C:
+		return true
+	}
+}

@@ -1,0 +1,111 @@
+// What exporters tell each other, as JSON. Members are upgraded one by one, so only add fields.
+
+package exportapi
+
+import (
+	"encoding/json"
+	"errors"
+	"time"
+)
+
+const maxReportBytes = 4 << 20
+
+// report is sent whenever something happened, and at least once in keepAliveInterval.
+type report struct {
+	From         string        `json:"from"`
+	SentAt       time.Duration `json:"sentAt"` // by the sender's clock, like all times in it
+	Identity     *identity     `json:"identity,omitempty"`
+	Observations []observation `json:"observations,omitempty"`
+	HasSkipped   bool          `json:"hasSkipped,omitempty"`
+	// Names of the members by id, for an exporter that starts while some of them are down.
+	Names map[string]string `json:"names,omitempty"`
+}
+
+// observation holds either a state or a message.
+type observation struct {
+	At      time.Duration `json:"at"`
+	State   *State        `json:"state,omitempty"`
+	Message *message      `json:"message,omitempty"`
+}
+
+// message is also the `data` of the Export API's `event`.
+type message struct {
+	Source  string `json:"source"`
+	Target  string `json:"target"`
+	Details string `json:"details"`
+	ID      string `json:"id"`
+	Payload Fields `json:"payload,omitempty"`
+}
+
+// sanitize removes the fields that are neither numbers nor booleans. It returns false if the
+// message is too large to be one of Raft's.
+func (m *message) sanitize() bool {
+	for name, value := range m.Payload {
+		switch value.(type) {
+		case bool, int, int64, uint64, float64:
+			if !areShort(name) {
+				return false
+			}
+		default:
+			delete(m.Payload, name)
+		}
+	}
+	return len(m.Payload) <= 16 && areShort(m.Source, m.Target, m.Details, m.ID)
+}
+
+func (m *message) number(field string) uint64 {
+	if decoded, ok := m.Payload[field].(float64); ok {
+		return uint64(decoded)
+	}
+	own, _ := m.Payload[field].(uint64)
+	return own
+}
+
+func (s *State) isValid() bool {
+	for _, member := range s.Members {
+		if member.ID == "" || !areShort(member.ID, member.Address) {
+			return false
+		}
+	}
+	return len(s.Members) <= maxMembers && s.Role != "" && areShort(s.Role, s.Facts.VotedFor)
+}
+
+func areShort(texts ...string) bool {
+	for _, text := range texts {
+		if len(text) > maxText {
+			return false
+		}
+	}
+	return true
+}
+
+var errBadReport = errors.New("not a report of this member")
+
+func decodeReport(data []byte, from string) (*report, error) {
+	var r report
+	if len(data) > maxReportBytes || json.Unmarshal(data, &r) != nil || r.From != from {
+		return nil, errBadReport
+	}
+	isValid := len(r.Observations) <= 2*queueSize
+	if id := r.Identity; id != nil {
+		isValid = isValid && len(id.Hosts) <= maxHosts && areShort(id.Hosts...) && areShort(id.Name, id.Listen)
+	}
+	for _, name := range r.Names {
+		isValid = isValid && areShort(name)
+	}
+	for _, o := range r.Observations {
+		isValid = isValid && (o.State == nil || o.State.isValid()) && (o.Message == nil || o.Message.sanitize())
+	}
+	if !isValid {
+		return nil, errBadReport
+	}
+	return &r, nil
+}
+
+func encode(value interface{}) []byte {
+	data, err := json.Marshal(value)
+	if err != nil {
+		panic(err)
+	}
+	return data
+}

@@ -1,0 +1,190 @@
+package exportapi
+
+import (
+	"flag"
+	"fmt"
+	"io/ioutil"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"golang.org/x/net/websocket"
+)
+
+var alone = Member{ID: "a", Address: "127.0.0.1:1"}
+
+// startAlone starts the exporter of a cluster of one. onPoll runs whenever its state is read.
+func startAlone(t *testing.T, onPoll func()) (*Exporter, <-chan string) {
+	t.Parallel()
+	e, logged := New(), make(chan string, 100)
+	t.Cleanup(e.Close)
+	state := func() State {
+		onPoll()
+		return State{Role: Leader, Facts: Facts{Term: 1}, Members: []Member{alone}}
+	}
+	expect(t, e.Start(Node{System: "test", Self: alone, State: state}, Options{
+		Listen: "127.0.0.1:0", Name: "node-1",
+		Logf: func(format string, args ...interface{}) { logged <- fmt.Sprintf(format, args...) },
+	}), nil)
+	return e, logged
+}
+
+func watch(t *testing.T, e *Exporter) *websocket.Conn {
+	socket, err := websocket.Dial("ws://"+e.Address()+"/", "", "http://localhost")
+	expect(t, err, nil)
+	t.Cleanup(func() { socket.Close() })
+	socket.SetDeadline(time.Now().Add(time.Minute))
+	return socket
+}
+
+// await returns the next message that contains part.
+func await(t *testing.T, socket *websocket.Conn, part string) (text string) {
+	t.Helper()
+	for !strings.Contains(text, part) {
+		expect(t, websocket.Message.Receive(socket, &text), nil)
+	}
+	return text
+}
+
+func get(t *testing.T, e *Exporter, host string, headers http.Header) (int, string) {
+	request, _ := http.NewRequest("GET", "http://"+e.Address()+"/", nil)
+	request.Host, request.Header = host, headers
+	response, err := new(http.Transport).RoundTrip(request)
+	expect(t, err, nil)
+	defer response.Body.Close()
+	body, err := ioutil.ReadAll(response.Body)
+	expect(t, err, nil)
+	return response.StatusCode, string(body)
+}
+
+func TestMessagesHaveTheSpecifiedShapesAndNoContent(t *testing.T) {
+	e, _ := startAlone(t, func() {})
+	socket := watch(t, e)
+	node := `{"uuid":"a","commonName":"node-1","addr":"127.0.0.1:1","state":"current|`
+	expect(t, strings.HasPrefix(await(t, socket, "{"), `{"type":"state","data":{"nodes":[`+node), true)
+	await(t, socket, `{"type":"nodechange","data":{"action":"update","node":`+node+`leader"`)
+	e.Request("b", "a", WriteRequest, func() Fields { return Fields{"path": "/diary", "data": []byte("dear"), "bytes": 4} })
+	event := await(t, socket, `{"type":"event","data":{"source":"b","target":"a","details":"write-request",`)
+	expect(t, strings.Contains(event, `"payload":{"bytes":4}`), true)
+}
+
+func TestAStalledViewerIsDroppedAndOthersGoOn(t *testing.T) {
+	e, logged := startAlone(t, func() {})
+	watch(t, e)
+	reader := watch(t, e)
+	await(t, reader, "leader")
+	for round := 0; len(logged) == 0; round++ {
+		for i := 0; i < callBurst; i++ {
+			e.Request(strings.Repeat("a", maxText), fmt.Sprint(round), Heartbeat, func() Fields { return nil })
+		}
+		await(t, reader, fmt.Sprintf(`"target":"%d"`, round))
+	}
+	expect(t, strings.Contains(<-logged, "did not keep up"), true)
+	await(t, reader, "nodechange")
+}
+
+func TestAFullQueueDoesNotBlockRaft(t *testing.T) {
+	e := New()
+	e.running = 1 // Nothing empties the queue.
+	for i := 0; i < 2*queueSize; i++ {
+		e.Request("a", fmt.Sprint(i), Heartbeat, func() Fields { return nil }).Reply(func() Fields { return nil })
+	}
+	expect(t, e.limiter.takeSkipped(), true)
+}
+
+func TestAPanicStopsOnlyTheExporter(t *testing.T) {
+	for _, place := range []string{"poll", "request", "reply"} {
+		place := place
+		t.Run(place, func(t *testing.T) {
+			var isArmed int32
+			fail := func(here string) Fields {
+				if here == place && atomic.LoadInt32(&isArmed) == 1 {
+					panic("planted")
+				}
+				return nil
+			}
+			e, logged := startAlone(t, func() { fail("poll") })
+			socket := watch(t, e)
+			atomic.StoreInt32(&isArmed, 1)
+			e.Request("a", "b", Heartbeat, func() Fields { return fail("request") }).Reply(func() Fields { return fail("reply") })
+			expect(t, strings.Contains(<-logged, "internal error: planted"), true)
+			_, err := ioutil.ReadAll(socket)
+			expect(t, err, nil)
+		})
+	}
+}
+
+func TestAStateThatCannotBeReadBecomesUnknown(t *testing.T) {
+	lock := make(chan bool, 1)
+	e, _ := startAlone(t, func() { lock <- true; <-lock })
+	socket := watch(t, e)
+	await(t, socket, "current|leader")
+	lock <- true
+	await(t, socket, "current|unknown")
+	<-lock
+	await(t, socket, "current|leader")
+}
+
+func TestViewersAreLimited(t *testing.T) {
+	e, _ := startAlone(t, func() {})
+	for i := 0; i < maxViewers; i++ {
+		watch(t, e)
+	}
+	status, body := get(t, e, "localhost", http.Header{"Upgrade": {"websocket"}})
+	expect(t, status, http.StatusServiceUnavailable)
+	expect(t, strings.Contains(body, "200 viewers"), true)
+}
+
+func TestOrigins(t *testing.T) {
+	e := New()
+	e.options.AllowOrigins = []string{"https://wiki.example.org/"}
+	e.identity.Store(&identity{Hosts: []string{"one.example.org"}})
+	e.directory.Store(directory{hosts: []string{"10.0.0.2", "Two.example.org"}})
+	for origin, isAllowed := range map[string]bool{
+		"http://localhost:5173": true, "http://[::1]": true, "http://10.0.0.2:10100": true,
+		"http://one.example.org": true, "http://two.example.org:1": true, "https://wiki.example.org": true,
+		"http://wiki.example.org": false, "http://none.example.org": false, "http://localhost.example.org": false,
+		"http://10.0.0.22": false, "null": false, "file://": false, "http://": false,
+	} {
+		expect(t, fmt.Sprint(origin, e.allowsOrigin(origin, "10.0.0.1:10100")), fmt.Sprint(origin, isAllowed))
+	}
+	for host, isAllowed := range map[string]bool{"pfsd-host:1": true, "203.0.113.9:1": true, "rebound.example.org:1": false} {
+		expect(t, fmt.Sprint(host, e.allowsOrigin("http://"+host, host)), fmt.Sprint(host, isAllowed))
+	}
+}
+
+func TestThePageNamesItsExporterAndStrangersAreRefused(t *testing.T) {
+	e, _ := startAlone(t, func() {})
+	_, unpacked := get(t, e, "pfsd-host:10100", http.Header{})
+	_, plain := get(t, e, "pfsd-host:10100", http.Header{"Accept-Encoding": {"identity"}})
+	expect(t, unpacked == plain, true)
+	expect(t, strings.Contains(plain, `<meta name="raftglass-exporter" content="ws://pfsd-host:10100/" />`), true)
+	status, _ := get(t, e, "rebound.example.org", http.Header{})
+	expect(t, status, http.StatusForbidden)
+	status, _ = get(t, e, "localhost", http.Header{"Upgrade": {"websocket"}, "Origin": {"https://example.org"}})
+	expect(t, status, http.StatusForbidden)
+}
+
+func TestFlagsAndVariables(t *testing.T) {
+	listensOn := func(args ...string) (string, error) {
+		var enabled *Flags
+		set := flag.NewFlagSet("", flag.PanicOnError)
+		err := DefineFlags(set, "TEST_", func(f *Flags) { enabled = f })
+		if set.Parse(args); enabled == nil || !enabled.IsEnabled() {
+			return "off", err
+		}
+		return enabled.Options().Listen, err
+	}
+	expect(t, fmt.Sprint(listensOn("-export-port", "1")), "off<nil>")
+	expect(t, fmt.Sprint(listensOn("-enable-export")), ":10100<nil>")
+	t.Setenv("TEST_ENABLE_EXPORT", "1")
+	t.Setenv("TEST_EXPORT_ADDRESS", "::1")
+	t.Setenv("TEST_EXPORT_PORT", "7")
+	expect(t, fmt.Sprint(listensOn()), "[::1]:7<nil>")
+	expect(t, fmt.Sprint(listensOn("-export-port", "8")), "[::1]:8<nil>")
+	expect(t, fmt.Sprint(listensOn("-enable-export=false")), "off<nil>")
+	t.Setenv("TEST_EXPORT_PORT", "x")
+	expect(t, fmt.Sprint(listensOn()), `offTEST_EXPORT_PORT="x" is not a valid value for -export-port`)
+}

@@ -1,0 +1,129 @@
+// Writes the Export API's messages: the events, and the differences between two pictures.
+
+package exportapi
+
+import (
+	"fmt"
+	"math"
+	"reflect"
+	"time"
+)
+
+// While nothing happens a node is repeated, so that viewers can tell a calm from a frozen exporter.
+const idleInterval = 500 * time.Millisecond
+
+type object = map[string]interface{}
+
+type envelope struct {
+	Type string      `json:"type"`
+	Data interface{} `json:"data"`
+	TS   float64     `json:"ts"`
+	Seq  uint64      `json:"seq"`
+}
+
+type stream struct {
+	system     string
+	self       string
+	began      time.Time
+	epoch      int64 // began, in Unix nanoseconds
+	hasViewers bool
+	shown      picture
+	seq        uint64
+	sentAt     time.Duration
+	latest     time.Duration // no message is dated before this
+	batch      [][]byte
+}
+
+func (s *stream) sendEvent(at time.Duration, m *message) {
+	s.send(at, envelope{Type: "event", Data: m})
+}
+
+func (s *stream) sendChanges(at time.Duration, next picture) {
+	before := s.shown
+	s.shown = next
+	if before.isPartial && !next.isPartial {
+		// The others were members all along, and must not seem to be added.
+		s.send(at, s.state())
+		return
+	}
+	remaining := map[string]exportedNode{}
+	for _, node := range before.nodes {
+		remaining[node.UUID] = node
+	}
+	// A leader comes last, so that its predecessor's change is never sent after it.
+	for _, leads := range []bool{false, true} {
+		for _, node := range next.nodes {
+			if leads != (node.State == Leader || node.State == "current|"+Leader) {
+				continue
+			}
+			if old, ok := remaining[node.UUID]; !ok {
+				s.sendNode(at, "add", node)
+			} else if !reflect.DeepEqual(old, node) {
+				s.sendNode(at, "update", node)
+			}
+			delete(remaining, node.UUID)
+		}
+	}
+	for _, node := range remaining {
+		s.sendNode(at, "delete", node)
+	}
+	if before.isSkipping != next.isSkipping || !reflect.DeepEqual(before.exporters, next.exporters) {
+		s.send(at, s.state())
+	}
+}
+
+func (s *stream) sendNode(at time.Duration, action string, node exportedNode) {
+	s.send(at, envelope{Type: "nodechange", Data: object{"action": action, "node": node}})
+}
+
+func (s *stream) state() envelope {
+	origin := object{"kind": s.system, "exporters": append([]string{}, s.shown.exporters...)}
+	if s.shown.isSkipping {
+		origin["warning"] = fmt.Sprintf(
+			"Not all messages are shown: at most %d a second of each kind to each member.", callsPerSecond)
+	}
+	data := object{"nodes": s.shown.nodes, "origin": origin}
+	if s.shown.isPartial {
+		data["partial"] = true
+	}
+	return envelope{Type: "state", Data: data}
+}
+
+// greeting is a new viewer's first message. It takes the place of the last one sent.
+func (s *stream) greeting(at time.Duration) []byte { return s.stamp(at, s.state()) }
+
+func (s *stream) takeBatch(at time.Duration) [][]byte {
+	if at-s.sentAt >= idleInterval {
+		node := s.shown.nodes[0]
+		for _, other := range s.shown.nodes {
+			if other.UUID == s.self {
+				node = other
+			}
+		}
+		s.sendNode(at, "update", node)
+	}
+	batch := s.batch
+	s.batch = nil
+	return batch
+}
+
+func (s *stream) send(at time.Duration, e envelope) {
+	if s.hasViewers {
+		s.seq++
+		s.batch = append(s.batch, s.stamp(at, e))
+		s.sentAt = s.latest
+	}
+}
+
+func (s *stream) stamp(at time.Duration, e envelope) []byte {
+	if at > s.latest {
+		s.latest = at
+	}
+	// Follow the system's clock when it was set, or the machine slept.
+	now := time.Now()
+	if epoch := now.Add(-now.Sub(s.began)).UnixNano(); math.Abs(float64(epoch-s.epoch)) > float64(time.Second) {
+		s.epoch = epoch
+	}
+	e.TS, e.Seq = float64((s.epoch+int64(s.latest))/1e3)/1e3, s.seq
+	return encode(e)
+}

@@ -1,0 +1,224 @@
+// Gives a node of github.com/hashicorp/raft the Export API. This file belongs in the folder
+// exportapi, and needs Go 1.18.
+
+package exportapi
+
+import (
+	"errors"
+	"io"
+	"reflect"
+	"strconv"
+	"sync"
+	"sync/atomic"
+
+	"github.com/hashicorp/raft"
+)
+
+// Transport reports the calls that a node sends, and their replies.
+type Transport struct {
+	raft.Transport
+	Exporter    *Exporter
+	id          string
+	hasPreVote  bool
+	isPreVoting int32
+}
+
+// WrapTransport returns the transport to give to raft.NewRaft. It reports nothing until Export.
+func WrapTransport(id raft.ServerID, inner raft.Transport) *Transport {
+	return &Transport{Transport: inner, Exporter: New(), id: string(id)}
+}
+
+// Export starts the exporter, which runs until the transport is closed.
+func (t *Transport) Export(node *raft.Raft, options Options) error {
+	if reflect.ValueOf(t.Transport).MethodByName("RequestPreVote").IsValid() && !t.hasPreVote {
+		return errors.New("the wrapper has switched pre-vote off: " +
+			"give exportapi.WithPreVote(wrapped, transport.RequestPreVote) to raft.NewRaft")
+	}
+	if options.Name == "" {
+		options.Name = t.id
+	}
+	self := Member{ID: t.id, Address: string(t.LocalAddr())}
+	err := t.Exporter.Start(Node{System: "hashicorp/raft", Self: self, State: func() State { return t.readState(node) }}, options)
+	if err != nil {
+		t.Exporter.Close()
+	}
+	return err
+}
+
+// Close implements raft.WithClose, which Raft calls when it has shut down.
+func (t *Transport) Close() error {
+	defer t.Exporter.Close()
+	if inner, ok := t.Transport.(raft.WithClose); ok {
+		return inner.Close()
+	}
+	return nil
+}
+
+var hashicorpRoles = map[string]string{"Follower": Follower, "Candidate": Candidate, "Leader": Leader, "Shutdown": Inactive}
+
+func (t *Transport) readState(node *raft.Raft) (state State) {
+	if future := node.GetConfiguration(); future.Error() == nil {
+		for _, server := range future.Configuration().Servers {
+			state.Members = append(state.Members, Member{string(server.ID), string(server.Address), server.Suffrage != raft.Voter})
+		}
+	}
+	stats := node.Stats()
+	for stats["state"] != node.State().String() { // Stats reads the role before the term.
+		stats = node.Stats()
+	}
+	number := func(name string) uint64 {
+		value, _ := strconv.ParseUint(stats[name], 10, 64)
+		return value
+	}
+	last := "last_log"
+	if number("last_snapshot_index") > number("last_log_index") {
+		last = "last_snapshot"
+	}
+	state.Facts = Facts{Term: number("term"), CommitIndex: number("commit_index"), LastApplied: number("applied_index"),
+		LastLogIndex: number(last + "_index"), LastLogTerm: number(last + "_term")}
+	if state.Role = hashicorpRoles[stats["state"]]; state.Role == Candidate && atomic.LoadInt32(&t.isPreVoting) == 1 {
+		state.Role = PreCandidate
+	}
+	return state
+}
+
+// finish reports the reply, if there is one. An error does not tell whether the request arrived.
+func finish(call *Call, err error, reply func() Fields) error {
+	if err == nil {
+		call.Reply(reply)
+	}
+	return err
+}
+
+// RequestVote implements raft.Transport.
+func (t *Transport) RequestVote(id raft.ServerID, target raft.ServerAddress, args *raft.RequestVoteRequest, reply *raft.RequestVoteResponse) error {
+	atomic.StoreInt32(&t.isPreVoting, 0)
+	call := t.Exporter.Request(t.id, string(id), RequestVote, voteFields(args))
+	return finish(call, t.Transport.RequestVote(id, target, args, reply), voteFields(reply))
+}
+
+// AppendEntries implements raft.Transport.
+func (t *Transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, reply *raft.AppendEntriesResponse) error {
+	call := t.reportAppend(id, args)
+	return finish(call, t.Transport.AppendEntries(id, target, args, reply), appendReplyFields(reply))
+}
+
+// InstallSnapshot implements raft.Transport.
+func (t *Transport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, reply *raft.InstallSnapshotResponse, data io.Reader) error {
+	call := t.Exporter.Request(t.id, string(id), InstallSnapshot, func() Fields {
+		return Fields{"term": args.Term, "lastIncludedIndex": args.LastLogIndex, "lastIncludedTerm": args.LastLogTerm, "bytes": args.Size}
+	})
+	return finish(call, t.Transport.InstallSnapshot(id, target, args, reply, data), func() Fields {
+		return Fields{"term": reply.Term, "success": reply.Success}
+	})
+}
+
+// TimeoutNow implements raft.Transport.
+func (t *Transport) TimeoutNow(id raft.ServerID, target raft.ServerAddress, args *raft.TimeoutNowRequest, reply *raft.TimeoutNowResponse) error {
+	none := func() Fields { return nil }
+	call := t.Exporter.Request(t.id, string(id), TimeoutNow, none)
+	return finish(call, t.Transport.TimeoutNow(id, target, args, reply), none)
+}
+
+func (t *Transport) reportAppend(to raft.ServerID, args *raft.AppendEntriesRequest) *Call {
+	kind := AppendEntries
+	if len(args.Entries) == 0 {
+		kind = Heartbeat
+	}
+	return t.Exporter.Request(t.id, string(to), kind, func() Fields {
+		if kind == Heartbeat && args.PrevLogEntry == 0 { // It says nothing of the log.
+			return Fields{"term": args.Term}
+		}
+		return Fields{"term": args.Term, "prevLogIndex": args.PrevLogEntry, "prevLogTerm": args.PrevLogTerm,
+			"entryCount": len(args.Entries), "leaderCommit": args.LeaderCommitIndex}
+	})
+}
+
+func appendReplyFields(reply *raft.AppendEntriesResponse) func() Fields {
+	return func() Fields { return Fields{"term": reply.Term, "success": reply.Success} }
+}
+
+// voteFields reads the requests and replies of votes and pre-votes, by the names of their fields.
+func voteFields(message any) func() Fields {
+	return func() Fields {
+		fields := Fields{}
+		for name, key := range map[string]string{"Term": "term", "LastLogIndex": "lastLogIndex", "LastLogTerm": "lastLogTerm", "Granted": "granted"} {
+			if field := reflect.ValueOf(message).Elem().FieldByName(name); field.IsValid() {
+				fields[key] = field.Interface()
+			}
+		}
+		return fields
+	}
+}
+
+// WithPreVote adds the method that hashicorp/raft looks for from version 1.7 on. It is generic so
+// that this file also compiles with older versions, which lack the types.
+func WithPreVote[Args, Reply any](t *Transport, send func(raft.ServerID, raft.ServerAddress, *Args, *Reply) error) raft.Transport {
+	t.hasPreVote = true
+	return preVoteTransport[Args, Reply]{t, send}
+}
+
+type preVoteTransport[Args, Reply any] struct {
+	*Transport
+	send func(raft.ServerID, raft.ServerAddress, *Args, *Reply) error
+}
+
+func (t preVoteTransport[Args, Reply]) RequestPreVote(id raft.ServerID, target raft.ServerAddress, args *Args, reply *Reply) error {
+	atomic.StoreInt32(&t.isPreVoting, 1)
+	call := t.Exporter.Request(t.id, string(id), PreVote, voteFields(args))
+	return finish(call, t.send(id, target, args, reply), voteFields(reply))
+}
+
+// AppendEntriesPipeline implements raft.Transport.
+func (t *Transport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
+	inner, err := t.Transport.AppendEntriesPipeline(id, target)
+	if err != nil {
+		return nil, err
+	}
+	p := &pipeline{AppendPipeline: inner, transport: t, to: id, replies: make(chan raft.AppendFuture), closed: make(chan struct{})}
+	go p.forwardReplies()
+	return p, nil
+}
+
+type pipeline struct {
+	raft.AppendPipeline
+	transport *Transport
+	to        raft.ServerID
+	calls     sync.Map // the reported calls that await a reply, by their request
+	replies   chan raft.AppendFuture
+	closed    chan struct{}
+	closing   sync.Once
+}
+
+func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, reply *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+	if call := p.transport.reportAppend(p.to, args); call != nil {
+		p.calls.Store(args, call)
+	}
+	return p.AppendPipeline.AppendEntries(args, reply)
+}
+
+func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.replies }
+
+func (p *pipeline) Close() error {
+	p.closing.Do(func() { close(p.closed) })
+	return p.AppendPipeline.Close()
+}
+
+// forwardReplies goes on after the exporter has stopped, because replication depends on it.
+func (p *pipeline) forwardReplies() {
+	for replies := p.AppendPipeline.Consumer(); ; {
+		select {
+		case future := <-replies:
+			if call, ok := p.calls.LoadAndDelete(future.Request()); ok {
+				finish(call.(*Call), future.Error(), appendReplyFields(future.Response()))
+			}
+			select {
+			case p.replies <- future:
+			case <-p.closed:
+				return
+			}
+		case <-p.closed:
+			return
+		}
+	}
+}

@@ -1,0 +1,64 @@
+package exportapi
+
+import (
+	"io"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// The race detector sees the wrapper and the links between exporters only within one process.
+func TestThreeNodesInOneProcess(t *testing.T) {
+	t.Parallel()
+	var exporters sync.Map
+	var servers []raft.Server
+	var node *raft.Raft
+	var wrapped *Transport
+	for _, id := range []raft.ServerID{"a", "b", "c"} {
+		config := raft.DefaultConfig()
+		config.LocalID, config.LogOutput = id, io.Discard
+		tcp, err := raft.NewTCPTransport("127.0.0.1:0", nil, 3, time.Second, io.Discard)
+		expect(t, err, nil)
+		wrapped = WrapTransport(id, tcp)
+		store := raft.NewInmemStore()
+		node, err = raft.NewRaft(config, &raft.MockFSM{}, store, store, raft.NewInmemSnapshotStore(), wrapped)
+		expect(t, err, nil)
+		defer func(node *raft.Raft) { node.Shutdown().Error() }(node)
+		expect(t, wrapped.Export(node, Options{Listen: "127.0.0.1:0", PeerAddress: func(peer Member) string {
+			address, _ := exporters.Load(peer.ID)
+			return address.(string)
+		}}), nil)
+		exporters.Store(string(id), wrapped.Exporter.Address())
+		servers = append(servers, raft.Server{ID: id, Address: tcp.LocalAddr()})
+	}
+	socket := watch(t, wrapped.Exporter)
+	await(t, socket, `"partial":true`)
+	expect(t, node.BootstrapCluster(raft.Configuration{Servers: servers}).Error(), nil)
+	for _, part := range []string{`"granted":true`, `leader"`, `"state":"follower"`, "heartbeat-reply"} {
+		await(t, socket, part)
+	}
+}
+
+// preVoting stands for a transport of version 1.7, which Debian does not have.
+type preVoting struct{ raft.Transport }
+
+func (preVoting) RequestPreVote(_ raft.ServerID, _ raft.ServerAddress, args *raft.RequestVoteRequest, reply *raft.RequestVoteResponse) error {
+	reply.Term, reply.Granted = args.Term, true
+	return nil
+}
+
+func TestPreVoteIsNeverSwitchedOffSilently(t *testing.T) {
+	wrapped := WrapTransport("a", preVoting{})
+	expect(t, strings.Contains(wrapped.Export(nil, Options{}).Error(), "WithPreVote"), true)
+
+	wrapped.Exporter.running = 1
+	sender := WithPreVote(wrapped, preVoting{}.RequestPreVote).(interface {
+		RequestPreVote(raft.ServerID, raft.ServerAddress, *raft.RequestVoteRequest, *raft.RequestVoteResponse) error
+	})
+	expect(t, sender.RequestPreVote("b", "", &raft.RequestVoteRequest{Term: 2}, &raft.RequestVoteResponse{}), nil)
+	expect(t, (<-wrapped.Exporter.own).Message.Details, PreVote)
+	expect(t, (<-wrapped.Exporter.own).Message.Payload, Fields{"term": uint64(2), "granted": true})
+}

@@ -1,0 +1,183 @@
+// Gives pfsd the Export API. This file belongs in pfsd's main package, beside the folder exportapi.
+
+package main
+
+import (
+	stdcontext "context"
+	"flag"
+	"fmt"
+	"net"
+	"os"
+	"time"
+	_ "unsafe" // for go:linkname
+
+	"github.com/cpssd/paranoid/pfsd/exportapi"
+	"github.com/cpssd/paranoid/pfsd/globals"
+	rpb "github.com/cpssd/paranoid/proto/raft"
+	"github.com/cpssd/paranoid/raft"
+	"golang.org/x/net/context"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+)
+
+// pfsd has no hook for calls, so the exporter changes its gRPC service before it is registered.
+//
+//go:linkname raftService github.com/cpssd/paranoid/proto/raft._RaftNetwork_serviceDesc
+var raftService grpc.ServiceDesc
+
+// Reports travel on the Raft port, with its TLS settings, as the Data of SnapshotRequests.
+const reportsMethod = "ExportReports"
+
+func init() {
+	err := exportapi.DefineFlags(flag.CommandLine, "PFSD_", func(flags *exportapi.Flags) {
+		exporter := exportapi.New()
+		hookRaftService(exporter)
+		go runExporter(exporter, flags)
+	})
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "Exporter:", err)
+	}
+}
+
+func runExporter(exporter *exportapi.Exporter, flags *exportapi.Flags) {
+	// pfsd does not announce its Raft node. By the time that it exists, flags and log are set up.
+	for globals.RaftNetworkServer == nil {
+		if time.Sleep(20 * time.Millisecond); globals.NetworkOff {
+			log.Warn("There is nothing to export, because networking is off.")
+			return
+		}
+	}
+	if !flags.IsEnabled() {
+		return
+	}
+	options := flags.Options()
+	options.Logf = func(format string, args ...interface{}) { log.Warn(fmt.Sprintf(format, args...)) }
+	self := exportapi.Member{ID: globals.ThisNode.UUID, Address: net.JoinHostPort(globals.ThisNode.IP, globals.ThisNode.Port)}
+	node := exportapi.Node{System: "pfsd", Self: self, State: readRaftState, Follow: followReports}
+	if err := exporter.Start(node, options); err != nil {
+		log.Warn("The exporter can't listen, so this daemon can be watched only through its peers:", err)
+	} else {
+		log.Info("The exporter listens on", exporter.Address())
+	}
+	// pfsd often hangs while it shuts down. Report that it is inactive, then free the port.
+	<-globals.Quit
+	time.Sleep(300 * time.Millisecond)
+	exporter.Close()
+}
+
+var exportedRoles = map[int]string{
+	raft.FOLLOWER: exportapi.Follower, raft.CANDIDATE: exportapi.Candidate,
+	raft.LEADER: exportapi.Leader, raft.INACTIVE: exportapi.Inactive,
+}
+
+// Never call GetMatchIndex or GetNextIndex here: they end the process if a member was just removed.
+func readRaftState() (state exportapi.State) {
+	node, facts := globals.RaftNetworkServer.State, &state.Facts
+	for _, member := range node.Configuration.GetNodesList() {
+		// After a restart the configuration has old ports, and the discovery server the current ones.
+		if found, err := globals.Nodes.GetNode(member.NodeID); err == nil && member.NodeID != node.NodeId {
+			member.IP, member.Port = found.IP, found.Port
+		}
+		state.Members = append(state.Members, exportapi.Member{ID: member.NodeID, Address: net.JoinHostPort(member.IP, member.Port)})
+	}
+	// Each getter locks by itself, so read again if a term has changed meanwhile.
+	for state.Role == "" || facts.Term != node.GetCurrentTerm() || facts.LastLogTerm != node.Log.GetMostRecentTerm() {
+		facts.Term, facts.LastLogTerm = node.GetCurrentTerm(), node.Log.GetMostRecentTerm()
+		state.Role, facts.VotedFor = exportedRoles[node.GetCurrentState()], node.GetVotedFor()
+		facts.LastApplied, facts.CommitIndex = node.GetLastApplied(), node.GetCommitIndex()
+		facts.LastLogIndex = node.Log.GetMostRecentIndex()
+	}
+	select {
+	case <-globals.Quit: // A leader keeps its role while it shuts down.
+		state.Role = exportapi.Inactive
+	default:
+	}
+	return state
+}
+
+func hookRaftService(exporter *exportapi.Exporter) {
+	intercept := func(ctx context.Context, request interface{}, _ *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (interface{}, error) {
+		from, kind, fields := describeRequest(request)
+		call := exporter.Request(from, globals.ThisNode.UUID, kind, func() exportapi.Fields { return fields })
+		reply, err := handle(ctx, request)
+		call.Reply(func() exportapi.Fields { return describeReply(reply, err) })
+		return reply, err
+	}
+	for i, method := range raftService.Methods {
+		handler := method.Handler
+		raftService.Methods[i].Handler = func(server interface{}, ctx context.Context, decode func(interface{}) error, _ grpc.UnaryServerInterceptor) (interface{}, error) {
+			return handler(server, ctx, decode, intercept) // pfsd has no interceptor of its own.
+		}
+	}
+	raftService.Streams = append(raftService.Streams, grpc.StreamDesc{
+		StreamName: reportsMethod, ServerStreams: true,
+		Handler: func(_ interface{}, stream grpc.ServerStream) error {
+			err := exporter.ServeReports(stream.Context(), func(report []byte) error {
+				return stream.SendMsg(&rpb.SnapshotRequest{Data: report})
+			})
+			if err == exportapi.ErrNoExporter {
+				return grpc.Errorf(codes.Unimplemented, "%v", err)
+			}
+			return nil
+		},
+	})
+}
+
+func followReports(ctx stdcontext.Context, peer exportapi.Member, receive func([]byte)) error {
+	host, port, _ := net.SplitHostPort(peer.Address)
+	conn, err := globals.RaftNetworkServer.Dial(&raft.Node{IP: host, Port: port}, raft.HEARTBEAT_TIMEOUT)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	method := "/" + raftService.ServiceName + "/" + reportsMethod
+	stream, err := grpc.NewClientStream(ctx, &grpc.StreamDesc{ServerStreams: true}, conn, method)
+	for err == nil {
+		var report rpb.SnapshotRequest
+		if err = stream.RecvMsg(&report); err == nil {
+			receive(report.Data)
+		}
+	}
+	if grpc.Code(err) == codes.Unimplemented {
+		return exportapi.ErrNoExporter
+	}
+	return err
+}
+
+// Entries and snapshots hold the names and contents of files, so they are only counted.
+func describeRequest(request interface{}) (from, kind string, fields exportapi.Fields) {
+	switch r := request.(type) {
+	case *rpb.RequestVoteRequest:
+		return r.CandidateId, exportapi.RequestVote, exportapi.Fields{
+			"term": r.Term, "lastLogIndex": r.LastLogIndex, "lastLogTerm": r.LastLogTerm}
+	case *rpb.AppendEntriesRequest:
+		if kind = exportapi.AppendEntries; len(r.Entries) == 0 {
+			kind = exportapi.Heartbeat
+		}
+		return r.LeaderId, kind, exportapi.Fields{"term": r.Term, "prevLogIndex": r.PrevLogIndex,
+			"prevLogTerm": r.PrevLogTerm, "entryCount": len(r.Entries), "leaderCommit": r.LeaderCommit}
+	case *rpb.SnapshotRequest:
+		return r.LeaderId, exportapi.InstallSnapshot, exportapi.Fields{"term": r.Term, "offset": r.Offset,
+			"lastIncludedIndex": r.LastIncludedIndex, "lastIncludedTerm": r.LastIncludedTerm, "bytes": len(r.Data), "done": r.Done}
+	case *rpb.EntryRequest:
+		if r.Entry.GetConfig() != nil {
+			return r.SenderId, "membership-request", nil
+		}
+		return r.SenderId, exportapi.WriteRequest, nil
+	}
+	return "", fmt.Sprintf("%T", request), nil
+}
+
+func describeReply(reply interface{}, err error) exportapi.Fields {
+	if err == nil {
+		switch r := reply.(type) {
+		case *rpb.RequestVoteResponse:
+			return exportapi.Fields{"term": r.Term, "granted": r.VoteGranted}
+		case *rpb.AppendEntriesResponse:
+			return exportapi.Fields{"term": r.Term, "success": r.Success}
+		case *rpb.SnapshotResponse:
+			return exportapi.Fields{"term": r.Term}
+		}
+	}
+	return exportapi.Fields{"success": err == nil}
+}

@@ -1,0 +1,108 @@
+// One member of a hashicorp/raft cluster: member ID [off]. It prints its Raft and export addresses,
+// then answers each command on stdin with one line. With "off" it has no exporter and no wrapper.
+package main
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"exportapi"
+)
+
+const secret = "top-secret-content"
+
+type machine struct{}
+
+func (machine) Apply(*raft.Log) interface{}         { return nil }
+func (machine) Snapshot() (raft.FSMSnapshot, error) { return machine{}, nil }
+func (machine) Restore(file io.ReadCloser) error    { return file.Close() }
+func (machine) Release()                            {}
+
+func (machine) Persist(sink raft.SnapshotSink) error {
+	io.WriteString(sink, secret)
+	return sink.Close()
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+func main() {
+	config := raft.DefaultConfig()
+	config.LocalID, config.LogOutput, config.TrailingLogs = raft.ServerID(os.Args[1]), io.Discard, 1
+	config.LeaderLeaseTimeout = config.HeartbeatTimeout
+	tcp, err := raft.NewTCPTransport("127.0.0.1:0", nil, 3, 10*time.Second, io.Discard)
+	must(err)
+	wrapped := exportapi.WrapTransport(config.LocalID, tcp)
+	var transport raft.Transport = wrapped
+	isOff := len(os.Args) > 2
+	if isOff {
+		transport = tcp
+	}
+	store := raft.NewInmemStore()
+	node, err := raft.NewRaft(config, machine{}, store, store, raft.NewInmemSnapshotStore(), transport)
+	must(err)
+	var exporters sync.Map
+	if !isOff {
+		must(wrapped.Export(node, exportapi.Options{Listen: "127.0.0.1:0", PeerAddress: func(peer exportapi.Member) string {
+			address, _ := exporters.Load(peer.ID)
+			return fmt.Sprint(address)
+		}}))
+	}
+	fmt.Println(tcp.LocalAddr(), wrapped.Exporter.Address())
+
+	var known []raft.Server
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var answer interface{}
+		switch words := strings.Fields(lines.Text()); words[0] {
+		case "meet":
+			known = append(known, raft.Server{ID: raft.ServerID(words[1]), Address: raft.ServerAddress(words[2])})
+			exporters.Store(words[1], words[3])
+		case "bootstrap":
+			answer = node.BootstrapCluster(raft.Configuration{Servers: known}).Error()
+		case "status":
+			answer = strings.ToLower(node.State().String()) + " " + node.Stats()["term"]
+		case "add":
+			answer = node.AddVoter(raft.ServerID(words[1]), raft.ServerAddress(words[2]), 0, 0).Error()
+		case "remove":
+			answer = node.RemoveServer(raft.ServerID(words[1]), 0, 0).Error()
+		case "snapshot":
+			answer = node.Snapshot().Error()
+		case "write":
+			duration, err := time.ParseDuration(words[1])
+			must(err)
+			answer = write(node, duration)
+		}
+		if answer == nil {
+			answer = "ok"
+		}
+		fmt.Println(answer)
+	}
+}
+
+// write returns how many writes eight clients committed, each waiting for its last one.
+func write(node *raft.Raft, duration time.Duration) (count int64) {
+	var clients sync.WaitGroup
+	end := time.Now().Add(duration)
+	for i := 0; i < 8; i++ {
+		clients.Add(1)
+		go func() {
+			defer clients.Done()
+			for time.Now().Before(end) && node.Apply([]byte(secret), 0).Error() == nil {
+				atomic.AddInt64(&count, 1)
+			}
+		}()
+	}
+	clients.Wait()
+	return count
+}
