@@ -4,6 +4,7 @@ import { type Table, rooms } from "./import-row.ts";
 export const WATCHING = rooms(
   "core base diagnosis logs inputs answer",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
+  "stream failover",
   "history playhead incidents fold rules violations figures alarms compare report",
   "picture axis theme pen layout labels scene problems tape diagram",
 );
@@ -77,7 +78,7 @@ export const AROUND_THE_PAGE: Table = {
   "server/relay": {
     folders: rooms(
       "core base",
-      "stream protocol cluster observer relay analysis",
+      "stream protocol cluster observer relay analysis failover",
       "server http shared exporter commands",
     ),
     packages: ["ws", "node:"],

@@ -20,6 +20,7 @@ export const TABLE: Table = {
   "src/core/stream/recording": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/analysis": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/observer": { folders: rooms("core base", "stream protocol cluster analysis") },
+  "src/core/stream/failover": { folders: rooms("core base", "stream protocol cluster observer") },
   "src/core/stream/journal-reader": { folders: rooms("core base", "stream protocol observer") },
 
   // What is wrong with a cluster and what to check next, in words: for logs and bridges alike.
@@ -143,7 +144,7 @@ export const TABLE: Table = {
 
   // THE PAGE. Its features may use each other, but only load what teaches, when somebody opens it.
   "src/app/keys": { folders: [] },
-  "src/app/sources": { folders: rooms("core base", "stream protocol relay") },
+  "src/app/sources": { folders: rooms("core base", "stream protocol relay failover") },
   "src/app/store": {
     folders: rooms(
       "core base",

@@ -106,8 +106,11 @@ test("a link asks before it connects; what is no address is refused", async ({
   await compareWith(page, exporter.address);
   await expect(page.getByText("That is the exporter that is shown")).toBeVisible();
 
-  // Who looks elsewhere hears nobody.
+  // It stands by until the source is closed.
   await raftglass.tab(pageText.panels.titles.nodes);
+  await exporter.kill();
+  await page.getByRole("button", { name: other.address }).click();
+  await page.getByRole("menuitem", { name: "Disconnect" }).click();
   await expect.poll(() => other.viewers).toBe(0);
   await other.kill();
 });

@@ -165,7 +165,7 @@ function withDefaultCommand(
 /** A file, stdin or an address, rather than a mistyped command. */
 function isTarget(word: string): boolean {
   if (word.startsWith("-")) return word === "-";
-  return word === "localhost" || /[:./\\]/.test(word) || existsSync(word);
+  return word === "localhost" || /[:.,/\\]/.test(word) || existsSync(word);
 }
 
 function addShow(
@@ -213,7 +213,11 @@ function addRelay(program: Command, action: CommandAction<RelayFlags>): void {
   const command = program
     .command("relay")
     .description("connect to an exporter once, and serve the page and the stream to many viewers")
-    .argument("<ADDRESS>", "the exporter: host, host:port, ws://…", read.exporter);
+    .argument(
+      "<ADDRESS...>",
+      "one or more exporters of a cluster: host, host:port, ws://…",
+      read.exporters,
+    );
   addPageOptions(command);
   addExportPortOption(command);
   addListenOptions(command);

@@ -1,6 +1,6 @@
-/** `raftglass WHAT…`: shows files, what is piped in, or an exporter, whichever it is. */
+/** `raftglass WHAT…`: shows files, what is piped in, or a cluster's exporters, whichever it is. */
 import { existsSync } from "node:fs";
-import { displayText } from "../../src/core/base/index.ts";
+import { displayText, parseAddresses } from "../../src/core/base/index.ts";
 import { exporterUrl } from "../http/address.ts";
 import { STDIN, isFileName } from "../logs/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
@@ -25,9 +25,10 @@ export async function show(
   }
   const missing = targets.find((target) => !existsSync(target));
   if (missing === undefined) return serveFiles(targets, flags, folder, io);
-  const exporter = exporterUrl(first);
-  if (more.length > 0 || isFileName(first) || !exporter.ok) {
-    const reason = exporter.ok || isFileName(missing) ? "" : ` ${exporter.error}`;
+  const exporter = parseAddresses(targets.join(", "), exporterUrl);
+  const hasFile = targets.some((target) => isFileName(target) || existsSync(target));
+  if (hasFile || !exporter.ok) {
+    const reason = exporter.ok || hasFile ? "" : ` ${exporter.error}`;
     return exitWith(io, `${displayText(missing, 200)}: there is no such file.${reason}`);
   }
   return serve({ ...flags, exporter: exporter.value }, folder, io);

@@ -1,7 +1,7 @@
 /** Creates the secret token of a link, finds it in requests, and compares it in constant time. */
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
-import { type Result, fail, ok } from "../../src/core/base/index.ts";
+import { type Result, fail, joinAddresses, ok, splitAddresses } from "../../src/core/base/index.ts";
 
 /** The name of the parameter in an address. */
 export const TOKEN_PARAMETER = "token";
@@ -53,7 +53,8 @@ export function withoutToken(address: string): string {
 
 /** Another exporter's address with its token hidden, to be printed. */
 export function hideToken(address: string): string {
-  return address.replace(/([?&]token=)[^&]*/g, "$1…");
+  const urls = splitAddresses(address);
+  return joinAddresses(urls.map((url) => url.replace(/([?&]token=)[^&]*/g, "$1…")));
 }
 
 /** Scripts can't read the cookie, and other sites can't send it, except by a link to the page. */

@@ -1,8 +1,8 @@
-/** Connects to one exporter and serves it to any number of viewers. */
+/** Connects to the exporters of a cluster and serves one stream to any number of viewers. */
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
-import { type Result } from "../../src/core/base/index.ts";
+import { type Result, splitAddresses } from "../../src/core/base/index.ts";
 import { RELAY_PROTOCOL } from "../../src/core/stream/relay/index.ts";
 import {
   type ExporterOptions,
@@ -11,9 +11,9 @@ import {
 } from "../exporter/exporter-server.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
-import { hideToken } from "../http/token.ts";
 import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
-import { connectUpstream, type ConnectUpstream, Upstream } from "./upstream.ts";
+import { connectUpstream, type ConnectUpstream } from "./upstream.ts";
+import { openUpstreams } from "./upstreams.ts";
 import { RelayFeed } from "./feed.ts";
 import type { RelayLog } from "./relay-log.ts";
 import { RelayHub } from "./relay-hub.ts";
@@ -22,7 +22,7 @@ import type { RelayViewer, ViewerLimits } from "./subscriber.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
 
 export interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
-  /** The exporter's WebSocket URL. */
+  /** The exporter's WebSocket URL, or a list of several. */
   readonly url: string;
   readonly log: RelayLog;
   readonly clock?: Clock;
@@ -42,11 +42,9 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
   const { connect = connectUpstream, name = randomBytes(NAME_BYTES).toString("hex") } = options;
   const feed = new RelayFeed({ name, exporter: () => upstream.link() });
   const hub = new RelayHub({ feed, clock, log, ...(limits && { limits }) });
-  const upstream = new Upstream({
-    url,
+  const upstream = openUpstreams(splitAddresses(url), {
     connect,
     clock,
-    loggedUrl: hideToken(url),
     random: Math.random,
     log,
     onFrame: (bytes) => hub.addFrame(bytes),

@@ -2,7 +2,7 @@
 import { PACKET_FORMAT, SSE_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
 import type { RelayFeed } from "./feed.ts";
 import type { RelayHub } from "./relay-hub.ts";
-import type { Upstream } from "./upstream.ts";
+import type { RelaySource } from "./upstreams.ts";
 
 /** The labels between the braces, and the value. */
 type MetricSample = readonly [labels: string, value: number];
@@ -86,5 +86,5 @@ function metric(
 export interface RelayState {
   readonly feed: RelayFeed;
   readonly hub: RelayHub;
-  readonly upstream: Upstream;
+  readonly upstream: RelaySource;
 }

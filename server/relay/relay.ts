@@ -1,5 +1,5 @@
 /** `raftglass relay`: serves the page, and one exporter's stream to many viewers. */
-import { ok } from "../../src/core/base/index.ts";
+import { ok, splitAddresses } from "../../src/core/base/index.ts";
 import { RELAY_PARAMETER } from "../../src/core/stream/relay/index.ts";
 import { hostInUrl, isLoopback } from "../http/address.ts";
 import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
@@ -12,10 +12,10 @@ export interface RelayFlags extends Omit<PageFlags, "exporter"> {
   readonly logFormat: LogFormat;
 }
 
-/** `url` is the exporter's WebSocket URL; `folder` holds the built page. */
+/** `url` is the exporter's WebSocket URL, or a list of several; `folder` holds the built page. */
 export function relay(url: string, flags: RelayFlags, folder: string, io: Io): Promise<ExitCode> {
   const { host, exportPort, logFormat } = flags;
-  if (isItself(url, flags)) {
+  if (splitAddresses(url).some((each) => isItself(each, flags))) {
     const other = exportPort + 100;
     io.err(
       `The relay can't listen on the exporter's own address, ${hostInUrl(host)}:${exportPort}. ` +

@@ -1,5 +1,5 @@
 /**
- * The relay's one connection to its exporter. It sends an origin, because the Go exporter refuses
+ * The relay's connection to one exporter. It sends an origin, because the Go exporter refuses
  * clients without one. It never pings, because that exporter never answers. It reads everything at
  * once, because that exporter freezes when its reader stalls. And it always reconnects.
  */
@@ -47,6 +47,8 @@ export interface UpstreamDeps {
   readonly onConnected: () => void;
   /** An open connection was lost. */
   readonly onLost: () => void;
+  /** An attempt to connect has failed. */
+  readonly onNotReached?: () => void;
 }
 
 /** A connection that ends sooner counts as another failure, so that the delay keeps growing. */
@@ -184,6 +186,7 @@ export class Upstream {
     log.warn(event, { url: loggedUrl, why, "next-try-ms": Math.round(wait) });
     this.#cancelTimer = clock.after(wait, () => this.#connect());
     if (wasOpen) onLost();
+    else this.#deps.onNotReached?.();
   }
 }
 

@@ -64,6 +64,7 @@ Examples:
   raftglass etcd-a.log etcd-b.log etcd-c.log   who led when, and why that changed
   raftglass must-gather.tar.gz                 the same, from an archive
   raftglass pfsd-1:10100                       an exporter
+  raftglass pfsd-1:10100 pfsd-2:10100          the same, going on with the next if one fails
   raftglass --follow /var/log/etcd             live, including files that appear later
   raftglass -f h1:etcd.log root@h2:etcd.log    live, through your ssh
   raftglass --kubectl component=etcd -n kube-system
@@ -164,6 +165,7 @@ answers /healthz, /readyz, /metrics and /events.
 Examples:
   raftglass relay pfsd-1                              show a pfsd host to everybody on this machine
   raftglass relay ws://pfsd-1:10100 --host 0.0.0.0    let others in the network watch, too
+  raftglass relay pfsd-1 pfsd-2 pfsd-3                go on with another host if one fails
   raftglass relay pfsd-1 --log-format json            write the log as JSON
   curl -N http://127.0.0.1:${EXPORT_PORT}/events            the stream, as server-sent events
 ${SERVING_EXIT_CODES}`;

@@ -54,10 +54,10 @@ export function addPageOptions(command: Command): void {
 export function addPageAndExporterOptions(command: Command, conflicting: readonly string[]): void {
   const exporter = new Option(
     "--exporter <address>",
-    "the exporter to show: host, host:port, ws://…",
+    "the exporter to show: host, host:port, ws://…; or A,B,C",
   );
   addPageOptions(command);
-  command.addOption(exporter.argParser(read.exporter).conflicts([...conflicting]));
+  command.addOption(exporter.argParser((text) => read.exporters(text)).conflicts([...conflicting]));
 }
 
 export function addListenOptions(command: Command): void {

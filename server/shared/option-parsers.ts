@@ -1,5 +1,6 @@
 /** Parses the values of options. Each returns a usable value, or throws a sentence for the user. */
 import { InvalidArgumentError } from "commander";
+import { parseAddresses } from "../../src/core/base/index.ts";
 import { exporterUrl, hostInUrl } from "../http/address.ts";
 
 export function port(text: string): number {
@@ -37,6 +38,13 @@ export function exporter(text: string): string {
   const url = exporterUrl(text);
   if (url.ok) return url.value;
   throw new InvalidArgumentError(url.error);
+}
+
+/** A list of one cluster's exporters. `before`: those of the earlier arguments. */
+export function exporters(text: string, before?: string): string {
+  const list = parseAddresses(before === undefined ? text : `${before}, ${text}`, exporterUrl);
+  if (list.ok) return list.value;
+  throw new InvalidArgumentError(list.error);
 }
 
 /** Below this nothing seems to move; above, a capture is over at once. */

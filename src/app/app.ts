@@ -1,4 +1,5 @@
 /** Puts the app together without React, so that tests can run all of it; main.ts adds React. */
+import { joinAddresses, splitAddresses } from "../core/base/index.ts";
 import { viewActionsOf } from "./view-actions.ts";
 import type { RecordingOpener } from "./files/open/index.ts";
 import { type Preferences, RECENT_LIMIT } from "./browser/index.ts";
@@ -6,9 +7,11 @@ import { SessionController } from "./session-controller.ts";
 import type * as simulation from "./teach/simulation/index.ts";
 import {
   type BrowserEnvironment,
+  ClusterConnection,
+  exportersIn,
   hasPast,
   liveSource,
-  parseExporter,
+  parseExporters,
   sourceWithPast,
   withoutToken,
 } from "./sources/index.ts";
@@ -107,19 +110,42 @@ function openFirstSource(app: AppContext, actions: Actions): void {
   }
 }
 
-function openLive(url: string, app: AppContext): void {
-  const { view, preferences, controller, environment } = app;
-  const safeUrl = withoutToken(url);
-  const others = view.getState().recent.filter((item) => item !== safeUrl);
-  const recent = [safeUrl, ...others].slice(0, RECENT_LIMIT);
+/** `list`: the URLs of one or more exporters of one cluster. */
+function openLive(list: string, app: AppContext): void {
+  const { controller, environment, visit } = app;
+  rememberExporters(list, app);
+  const urls = splitAddresses(list);
+  const [first = list] = urls;
+  const url = withoutToken(first);
+  if (hasPast(first)) {
+    const open = (): void => controller.open({ type: "live", url }, source);
+    const source = sourceWithPast(
+      liveSource(first, environment),
+      () => environment.unixTime(),
+      open,
+    );
+    return open();
+  }
+  const name = { type: "live" as const, url };
+  const options = {
+    urls,
+    served: exportersIn(visit.servedExporter),
+    // The session is recognised by this object, so it must stay the same.
+    onWatch: (next: string) => void Object.assign(name, { url: withoutToken(next), firstUrl: url }),
+    onNamed: (named: readonly string[]) => rememberExporters(joinAddresses(named), app),
+  };
+  controller.open(name, { open: (sink) => new ClusterConnection(options, environment, sink) });
+}
+
+function rememberExporters(list: string, app: AppContext): void {
+  const { view, preferences } = app;
+  const safeList = withoutToken(list);
+  const others = view.getState().recent.filter((item) => item !== safeList);
+  const recent = [safeList, ...others].slice(0, RECENT_LIMIT);
   view.setState({ recent });
   preferences.saveRecent(recent);
-  app.showInAddress(url);
-  app.rememberApproved(safeUrl);
-  const live = liveSource(url, environment);
-  const open = (): void => controller.open({ type: "live", url: safeUrl }, source);
-  const source = hasPast(url) ? sourceWithPast(live, () => environment.unixTime(), open) : live;
-  open();
+  app.showInAddress(list);
+  app.rememberApproved(safeList);
 }
 
 function sourceActionsOf(app: AppContext) {
@@ -136,7 +162,7 @@ function sourceActionsOf(app: AppContext) {
     openSample: () => load((opener) => opener.openSample()),
     openAddress: (href) => load((opener) => opener.openAddress(href)),
     connect(text) {
-      const parsed = parseExporter(text);
+      const parsed = parseExporters(text);
       if (!parsed.ok) return parsed.error;
       openLive(parsed.value, app);
       return undefined;

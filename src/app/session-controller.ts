@@ -98,6 +98,7 @@ export class SessionController {
       ...(name.type !== "simulation" && { unixTimeAt }),
       isPaused: () => opened.isPaused?.() ?? false,
       retry: () => opened.retry(),
+      ...(opened.exporters && { exporters: opened.exporters }),
       ...(controls && { controls }),
     };
     this.#view.setState({ session });

@@ -1,5 +1,6 @@
 /** The page's address: this file alone knows its `?parameters` and what may stand after `#`. */
-import { parseExporter, withoutToken } from "../sources/index.ts";
+import { joinAddresses } from "../../core/base/index.ts";
+import { exportersIn, withoutToken } from "../sources/index.ts";
 import type { LessonPlace } from "../store/index.ts";
 
 type Parameter =
@@ -139,8 +140,7 @@ export function withSource(
   exporter: string | undefined,
   served: string | undefined,
 ): string {
-  const parsed = served === undefined ? undefined : parseExporter(served);
-  const isServed = parsed?.ok === true && parsed.value === exporter;
+  const isServed = joinAddresses(exportersIn(served)) === exporter;
   const address = new URL(
     withParameters(href, {
       exporter: exporter === undefined || isServed ? undefined : withoutToken(exporter),

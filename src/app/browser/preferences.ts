@@ -1,6 +1,6 @@
 /** The theme, the last exporters and the nodes' positions, as the browser remembers them. */
 import type { NodePosition } from "../../core/base/index.ts";
-import { parseExporter, withoutToken } from "../sources/index.ts";
+import { parseExporters, withoutToken } from "../sources/index.ts";
 import type { SourceName, Theme, TimeFormat } from "../store/index.ts";
 import { type Storages, readStoredJson, writeStored } from "./storage.ts";
 
@@ -44,7 +44,7 @@ export function createPreferences(storages?: Storages): Preferences {
     loadRecent() {
       const urls = new Set<string>();
       for (const item of listOf(read("recent"))) {
-        const parsed = typeof item === "string" ? parseExporter(item) : undefined;
+        const parsed = typeof item === "string" ? parseExporters(item) : undefined;
         if (parsed?.ok === true) urls.add(withoutToken(parsed.value));
       }
       return [...urls].slice(0, RECENT_LIMIT);
@@ -71,7 +71,9 @@ export function announcesAlarms(storages?: Storages): boolean {
 }
 
 function keyOf(name: SourceName): string {
-  return name.type === "live" ? name.url : `${name.type} ${name.title}`.slice(0, 200);
+  return name.type === "live"
+    ? (name.firstUrl ?? name.url)
+    : `${name.type} ${name.title}`.slice(0, 200);
 }
 
 function listOf(json: unknown): readonly unknown[] {

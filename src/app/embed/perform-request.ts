@@ -1,6 +1,6 @@
 /** Performs a request of the embedding page; returns a sentence if that is impossible. */
 import { instant } from "../../core/base/index.ts";
-import { parseExporter } from "../sources/index.ts";
+import { parseExporters } from "../sources/index.ts";
 import type { Actions, LessonPlace, ViewStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 
@@ -42,7 +42,7 @@ async function open(
 ): Promise<string | undefined> {
   actions.dismissComplaint();
   if (load.type === "exporter") {
-    const parsed = parseExporter(load.value);
+    const parsed = parseExporters(load.value);
     if (!parsed.ok) return parsed.error;
     if (isSameOrigin) return actions.connect(load.value);
     // The viewer is asked, in the frame: docs/security.md says why.

@@ -41,6 +41,13 @@ export const headerText = {
     more: (count: number) => `+${count} more`,
     moreHint: "Shows all in the Incidents panel",
   },
+  /** The cluster's other exporters, when the watched one is gone. */
+  exporters: {
+    offer: (host: string) => `Try ${host}`,
+    connecting: (host: string) => `Waiting for ${host}.`,
+    unreachable: (host: string) => `${host} doesn’t answer either.`,
+    "other-cluster": (host: string) => `${host} lists no member of this cluster.`,
+  },
   source: {
     name: "Source",
     menu: (title: string) => `Source: ${title}`,

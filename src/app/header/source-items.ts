@@ -1,5 +1,5 @@
 /** The menu items of the source: choose another one, or leave it. */
-import { displayText } from "../../core/base/index.ts";
+import { displayText, splitAddresses } from "../../core/base/index.ts";
 import { hostOf } from "../sources/index.ts";
 import type { Actions, View } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
@@ -43,11 +43,13 @@ export function sourceGroups(
   onSource: () => void,
 ): readonly MenuGroup[] {
   const { recent, session } = view;
-  const open = session?.name.type === "live" ? hostOf(session.name.url) : undefined;
-  const others = recent.filter((url) => hostOf(url) !== open).slice(0, RECENT);
+  const open =
+    session?.name.type === "live" ? hostOf(session.name.firstUrl ?? session.name.url) : undefined;
+  const hostsIn = (list: string): string[] => splitAddresses(list).map(hostOf);
+  const others = recent.filter((url) => hostsIn(url)[0] !== open).slice(0, RECENT);
   const recentItems = others.map((url) => ({
     id: url,
-    label: displayText(hostOf(url), TITLE_LENGTH),
+    label: displayText(hostsIn(url).join(", "), TITLE_LENGTH),
     onChoose: () => void actions.connect(url),
   }));
   return [

@@ -1,5 +1,13 @@
 /** Turns what a viewer typed, or a link holds, into the WebSocket URL of an exporter. */
-import { type Result, fail, ok, displayText } from "../../core/base/index.ts";
+import {
+  type Result,
+  fail,
+  ok,
+  displayText,
+  joinAddresses,
+  parseAddresses,
+  splitAddresses,
+} from "../../core/base/index.ts";
 import { addressSpaceOf } from "./address-space.ts";
 
 export const DEFAULT_PORT = 10_100;
@@ -24,6 +32,21 @@ export function parseExporter(text: string): Result<string, string> {
   if (SPACE.test(typed)) return fail("An address holds no spaces; take them out.");
   const scheme = SCHEME.exec(typed)?.[1]?.toLowerCase();
   return scheme === undefined ? parseHostAndPort(typed) : parseUrl(typed, scheme);
+}
+
+/** One address, or several with commas between them, as a list of normal URLs. */
+export function parseExporters(text: string): Result<string, string> {
+  return parseAddresses(text, parseExporter);
+}
+
+/** The URLs of those addresses that are valid, each once. */
+export function validExporters(addresses: readonly string[]): readonly string[] {
+  return [...new Set(addresses.map(parseExporter).flatMap((url) => (url.ok ? url.value : [])))];
+}
+
+/** The same for a list from the page's server or its storage: one bad address spoils no other. */
+export function exportersIn(list = ""): readonly string[] {
+  return validExporters(splitAddresses(list));
 }
 
 function parseUrl(typed: string, scheme: string): Result<string, string> {
@@ -97,8 +120,13 @@ export function hostOf(url: string): string {
   return displayText(`${hostname}:${port === "" ? (protocol === "wss:" ? 443 : 80) : port}`, 80);
 }
 
-/** A URL from `parseExporter` without its secret token: only this may be stored or displayed. */
-export function withoutToken(url: string): string {
+/** A list from `parseExporters` without secret tokens: only this may be stored or displayed. */
+export function withoutToken(list: string): string {
+  return joinAddresses(splitAddresses(list).map(removeToken));
+}
+
+function removeToken(url: string): string {
+  if (!URL.canParse(url)) return url;
   const address = new URL(url);
   // Deleting what is not there would still rewrite the rest of the query.
   if (!address.searchParams.has("token")) return url;

@@ -4,6 +4,9 @@ export {
   hostOf,
   isLoopback,
   parseExporter,
+  parseExporters,
+  validExporters,
+  exportersIn,
   withoutToken,
 } from "./address.ts";
 export type { PageLocation, AddressSpace } from "./address-space.ts";
@@ -14,11 +17,13 @@ export type {
   SocketClosed,
   SocketHandlers,
 } from "./environment.ts";
+export { ClusterConnection } from "./cluster-source.ts";
 export { liveSource } from "./live.ts";
 export { hasPast, sourceWithPast } from "./source-with-past.ts";
 export type {
   BlockedReason,
   Close,
+  ClusterExporters,
   OfflineReason,
   OpenSource,
   Sink,

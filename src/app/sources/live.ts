@@ -19,10 +19,10 @@ import {
 } from "./reconnection.ts";
 import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
 
-export function liveSource(url: string, environment: BrowserEnvironment): Source {
-  const limits = connectionLimitsOf(environment.page, url);
+/** `start`: the time of instant 0, where several connections share it. */
+export function liveSource(url: string, environment: BrowserEnvironment, start?: number): Source {
   return {
-    open: (sink) => new LiveConnection(url, limits, environment, sink).begin(),
+    open: (sink) => new LiveConnection(url, environment, sink, start).begin(),
   };
 }
 
@@ -46,12 +46,12 @@ class LiveConnection {
   #cancelInquiry = nothing;
   #stopListening: readonly Close[] = [];
 
-  constructor(url: string, limits: ConnectionLimits, environment: BrowserEnvironment, sink: Sink) {
+  constructor(url: string, environment: BrowserEnvironment, sink: Sink, start = environment.now()) {
     this.#url = url;
-    this.#limits = limits;
+    this.#limits = connectionLimitsOf(environment.page, url);
     this.#environment = environment;
     this.#sink = sink;
-    this.#start = environment.now();
+    this.#start = start;
     this.#memory = new URL(url).searchParams.has(RELAY_PARAMETER) ? { isRelay: true } : {};
     this.#phase = firstPhase(this.#context());
   }

@@ -1,6 +1,7 @@
 /** The interface of a source: a live exporter, a recording or a simulation, which emits frames. */
 import type { Duration, Instant } from "../../core/base/index.ts";
-import type { Frame, Refusal } from "../../core/stream/protocol/index.ts";
+import type { ExporterState } from "../../core/stream/failover/index.ts";
+import type { DecodeResult, Frame, Refusal } from "../../core/stream/protocol/index.ts";
 
 /** Ends what the call that returned it began. Calling it twice is harmless. */
 export type Close = () => void;
@@ -20,11 +21,27 @@ export interface OpenSource {
   isPaused?(): boolean;
   /** Connects at once, or plays a recording again. */
   retry(): void;
+  readonly exporters?: ClusterExporters;
+}
+
+/** The exporters of a live cluster. Their URLs may contain tokens: never display them. */
+export interface ClusterExporters {
+  now(): Instant;
+  /** Those that are not watched. */
+  others(): ReadonlyMap<string, ExporterState>;
+  /** Adds one, which takes over if it lists a known member. */
+  moveTo(url: string): void;
+  /** Those that the viewer compares with. They stand by, too. */
+  setCompared(urls: readonly string[]): void;
+  /** Shares the connection to a standby, because an exporter may serve only one viewer. */
+  listen(url: string, sink: Sink): Close;
 }
 
 export interface Sink {
-  /** A text arrived. */
-  onFrame(frame: Frame): void;
+  /** A text arrived. `messages`: what it says, if the source has decoded it. */
+  onFrame(frame: Frame, messages?: readonly DecodeResult[]): void;
+  /** From this instant on, and without a gap, the frames are those of another exporter. */
+  onSwitch?(at: Instant): void;
   /** Something other than text arrived, or was left out; `data`: its content, if complete. */
   onRefusal(at: Instant, refusal: Refusal, bytes: number, data?: ArrayBuffer): void;
   onStatus(status: SourceStatus): void;

@@ -1,6 +1,7 @@
 /** Asks whether a link may open something from another server. */
 import { useEffect, useId, useRef } from "react";
-import { displayText } from "../../core/base/index.ts";
+import { displayText, splitAddresses } from "../../core/base/index.ts";
+import { withoutToken } from "../sources/index.ts";
 import { startText } from "./start.text.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { useActions } from "../parts/page/index.ts";
@@ -22,14 +23,18 @@ export function LinkQuestionDialog({ url }: { url: string }) {
 export function LinkQuestion({ url }: { url: string }) {
   const actions = useActions();
   const title = useId();
-  const { action, warning, accept } = url.startsWith("http") ? link.recording : link.exporter;
+  const isRecording = url.startsWith("http");
+  // Each is shortened by itself, so that a long address can't hide the next one.
+  const addresses = isRecording ? [url] : splitAddresses(withoutToken(url));
+  const shown = addresses.map((address) => displayText(address, URL_LENGTH)).join(", ");
+  const { action, warning, accept } = isRecording ? link.recording : link.exporter;
   const decline = useRef<HTMLButtonElement>(null);
   // So that Enter, pressed by mistake, connects to nothing.
   useEffect(() => decline.current?.focus(), []);
   return (
     <section className="question" aria-labelledby={title}>
       <h2 id={title}>
-        {link.question} {action} <bdi className="mono">{displayText(url, URL_LENGTH)}</bdi>
+        {link.question} {action} <bdi className="mono">{shown}</bdi>
       </h2>
       <p>{warning}</p>
       <div className="buttons">

@@ -10,7 +10,7 @@ export const startText = {
   },
   connect: {
     label: "Connect to a running cluster",
-    example: "host:10100",
+    example: "host:10100, another-host",
     submit: "Connect",
     recent: "Recent",
     forget: (url: string) => `Forget ${url}`,
@@ -61,7 +61,7 @@ export const startText = {
     steps: [
       "Run `pfsd` on one of the cluster’s hosts with the flag `-enable-export`. It listens on " +
         "port 10100; `-export-port` chooses another one. Then connect to that host here.",
-      "The exporter of pfsd serves one viewer at a time: whoever connects last has the stream. " +
+      "Name several hosts, separated by commas, and the page goes on when one of them fails. " +
         "Without a cluster, `raftglass play FILE` is an exporter that plays a recording.",
     ],
   },

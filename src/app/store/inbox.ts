@@ -166,6 +166,12 @@ export class Inbox implements Sink {
     this.#markDirty();
   }
 
+  onSwitch(at: Instant): void {
+    this.#clock?.restart(at);
+    // Two exporters may report the same messages in a different order, which breaks no rule.
+    this.#listener?.onGap();
+  }
+
   onCut(at: Instant): void {
     if (this.#firstFrameAt !== undefined && at < this.#firstFrameAt) this.#firstFrameAt = undefined;
     this.#timeline.cut(at);

@@ -1,8 +1,9 @@
 /** Decides what the page does when it is opened: connect, ask, or wait. */
-import { isLoopback, parseExporter } from "../sources/index.ts";
+import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
+import { exportersIn, isLoopback, parseExporters } from "../sources/index.ts";
 
 export interface PageVisit {
-  /** `?exporter=` of the address. */
+  /** `?exporter=` of the address. Like every URL here, it may be a list. */
   readonly requestedExporter: string | undefined;
   readonly servedExporter: string | undefined;
   /** Sec-Fetch-Site of the request for the page, where the server reports it. */
@@ -30,19 +31,21 @@ export function decideVisit(visit: PageVisit): VisitDecision {
 
 function decideUnframedVisit(visit: PageVisit): VisitDecision {
   const { requestedExporter, servedExporter, recent } = visit;
-  const servedUrl = servedExporter === undefined ? undefined : parseExporter(servedExporter);
+  const served = exportersIn(servedExporter);
   if (requestedExporter === undefined || requestedExporter.trim() === "") {
-    return servedUrl?.ok === true ? { type: "connect", url: servedUrl.value } : { type: "wait" };
+    return served.length > 0 ? { type: "connect", url: joinAddresses(served) } : { type: "wait" };
   }
-  const parsed = parseExporter(requestedExporter);
+  const parsed = parseExporters(requestedExporter);
   if (!parsed.ok) return { type: "wait", complaint: parsed.error };
-  const url = parsed.value;
-  if (servedUrl?.ok === true && servedUrl.value === url) return { type: "connect", url };
-  if (visit.approvedUrl === url) return { type: "connect", url };
-  if (isFromElsewhere(visit) || isFromNowhere(visit)) return { type: "ask", url };
+  const approved = new Set([...served, ...exportersIn(visit.approvedUrl)]);
+  const earlier = new Set(recent.flatMap(splitAddresses));
   // Typed, bookmarked or reloaded. Anything but the viewer's own machine and earlier exporters may
   // be a link from a chat, which a browser can't tell from typing.
-  return isLoopback(url) || recent.includes(url) ? { type: "connect", url } : { type: "ask", url };
+  const isTyped = !isFromElsewhere(visit) && !isFromNowhere(visit);
+  const isAllowed = (url: string): boolean =>
+    approved.has(url) || (isTyped && (isLoopback(url) || earlier.has(url)));
+  const url = parsed.value;
+  return { type: splitAddresses(url).every(isAllowed) ? "connect" : "ask", url };
 }
 
 /** Connecting can take the stream from another viewer (pfsd serves one): such a link has to ask. */

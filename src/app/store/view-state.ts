@@ -7,7 +7,7 @@ import type { Duration, Instant } from "../../core/base/index.ts";
 import type { Loop } from "../../core/history/playhead/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
-import type { SourceStatus, Tap } from "../sources/index.ts";
+import type { ClusterExporters, SourceStatus, Tap } from "../sources/index.ts";
 import {
   type Explanations,
   type ObserverJournal,
@@ -23,7 +23,13 @@ import { createStore } from "zustand/vanilla";
 
 /** What is open: an exporter, a recording, or a simulated cluster. */
 export type SourceName =
-  | { readonly type: "live"; readonly url: string; readonly isPrinted?: never }
+  /** `url` changes when another exporter takes over; `firstUrl` is then the original one. */
+  | {
+      readonly type: "live";
+      readonly url: string;
+      readonly firstUrl?: string;
+      readonly isPrinted?: never;
+    }
   /**
    * `isLogged`: made of logs, which speak when something changes and not at regular intervals.
    * `isPrinted`: made of the lines that a Raft program printed, which have a picture of their own.
@@ -71,6 +77,7 @@ export interface Session {
   /** The clock is stopped: nothing moves until somebody acts. */
   isPaused?(): boolean;
   retry(): void;
+  readonly exporters?: ClusterExporters;
   readonly controls?: PlaybackControls;
 }
 

@@ -15,3 +15,4 @@ export { entryOf, groupBy, only, joinBytes, mapSome, median } from "./lists.ts";
 export { shortNames } from "./short-names.ts";
 export { WallClock } from "./wall-clock.ts";
 export { countOf, listOf, plural } from "./words.ts";
+export { ADDRESSES_LIMIT, joinAddresses, parseAddresses, splitAddresses } from "./address-list.ts";

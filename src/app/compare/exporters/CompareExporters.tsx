@@ -1,9 +1,9 @@
 /** Compares what other exporters report about the cluster; only for a live source. */
-import { type SubmitEvent, useEffect, useId, useState } from "react";
+import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { useView } from "../../parts/page/index.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { hostOf } from "../../sources/index.ts";
+import { hostOf, withoutToken } from "../../sources/index.ts";
 import { exportersText } from "../exporters.text.ts";
 import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";
@@ -23,9 +23,19 @@ export function CompareExporters() {
 }
 
 function ComparisonSection({ url, isPast }: { url: string; isPast: boolean }) {
-  const { urls, requested } = useStore(exporterChoice);
+  const { urls: chosen, requested } = useStore(exporterChoice);
+  // One of them may have taken over.
+  const urls = useMemo(() => chosen.filter((other) => withoutToken(other) !== url), [chosen, url]);
+  const exporters = useView(({ session }) => session?.exporters);
+  const firstUrl = useView(({ session }) =>
+    session?.name.type === "live" ? session.name.firstUrl : undefined,
+  );
   const [isOpen, setOpen] = useState(urls.length + requested.length > 0);
-  useEffect(() => setOwnExporter(url), [url]);
+  useEffect(() => {
+    setOwnExporter(firstUrl ?? url);
+    exporters?.setCompared(exporterChoice.getState().urls);
+    return exporterChoice.subscribe((choice) => exporters?.setCompared(choice.urls));
+  }, [exporters, firstUrl, url]);
   return (
     <details
       className="compare"

@@ -1,9 +1,10 @@
 /** Connects to further exporters of the same cluster, to compare what they report. */
 import {
-  type BrowserEnvironment,
+  type ClusterExporters,
   type OpenSource,
   type Sink,
   type SourceStatus,
+  browserEnvironment,
   liveSource,
 } from "../../sources/index.ts";
 import { type Instant, fail } from "../../../core/base/index.ts";
@@ -13,11 +14,12 @@ import { type Frame, type Refusal, FrameDecoder } from "../../../core/stream/pro
 import { type Connection, describeConnection } from "../../store/index.ts";
 
 export class OtherExporters {
-  readonly #environment: BrowserEnvironment;
+  readonly #shared: ClusterExporters | undefined;
   #list: readonly OtherExporter[] = [];
 
-  constructor(environment: BrowserEnvironment) {
-    this.#environment = environment;
+  /** `shared`: the connections that the page's source has to them, if it has standbys. */
+  constructor(shared: ClusterExporters | undefined) {
+    this.#shared = shared;
   }
 
   get list(): readonly OtherExporter[] {
@@ -31,8 +33,7 @@ export class OtherExporters {
     }
     this.#list = urls.map(
       (url) =>
-        this.#list.find((exporter) => exporter.url === url) ??
-        new OtherExporter(url, this.#environment),
+        this.#list.find((exporter) => exporter.url === url) ?? new OtherExporter(url, this.#shared),
     );
   }
 
@@ -47,11 +48,14 @@ export class OtherExporter implements Sink {
   readonly url: string;
   readonly #decoder = new FrameDecoder();
   readonly #observer = new Observer<SourceStatus>();
-  readonly #source: OpenSource;
+  readonly #source: Pick<OpenSource, "now" | "close">;
 
-  constructor(url: string, environment: BrowserEnvironment) {
+  constructor(url: string, shared: ClusterExporters | undefined) {
     this.url = url;
-    this.#source = liveSource(url, environment).open(this);
+    this.#source =
+      shared === undefined
+        ? liveSource(url, browserEnvironment()).open(this)
+        : { now: () => shared.now(), close: shared.listen(url, this) };
   }
 
   onFrame({ at, wire }: Frame): void {

@@ -1,5 +1,5 @@
 /** Compares the clusters of several exporters a few times a second. */
-import { useEffect, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { type Instant, START, instant } from "../../../core/base/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import {
@@ -9,9 +9,8 @@ import {
   hasCommonNodes,
 } from "../../../core/history/compare/index.ts";
 import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
-import { browserEnvironment } from "../../sources/index.ts";
 import { type Connection, type View, connectionOf } from "../../store/index.ts";
-import { usePage } from "../../parts/page/index.ts";
+import { usePage, useView } from "../../parts/page/index.ts";
 
 /** More nodes than these are only counted. */
 const NODES_LIMIT = 100;
@@ -37,7 +36,8 @@ export interface ExporterComparison {
 
 export function useComparison(urls: readonly string[]): ExporterComparison {
   const { view } = usePage();
-  const [exporters] = useState(() => new OtherExporters(browserEnvironment()));
+  const shared = useView(({ session }) => session?.exporters);
+  const exporters = useMemo(() => new OtherExporters(shared), [shared]);
   const [comparison, setComparison] = useState<ExporterComparison>(() => ({
     columns: [],
     nodes: compareClusters([], NODES_LIMIT),

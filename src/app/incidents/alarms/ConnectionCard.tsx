@@ -1,5 +1,6 @@
 /** The connection's problem, its cause, and what to do: on top of the incidents. */
 import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
+import { ExporterOffers } from "../../header/ExporterOffers.tsx";
 import { alarmsText } from "../alarms.text.ts";
 import { useActions, useConnection, useSampled, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
@@ -34,6 +35,7 @@ export function ConnectionAdvice({ className }: { className: string }) {
     >
       <h3 className="wrap">{sentence}</h3>
       {advice !== "" && <p className="wrap">{advice}</p>}
+      {isStale && <ExporterOffers />}
       <NextAttempt connection={described} isRetrying={described === failure} />
     </section>
   );

@@ -34,6 +34,8 @@ export interface Origin {
   readonly inconclusive?: true;
   /** What else was assumed of the logs, such as a year, and what could not be read. */
   readonly notes?: readonly string[];
+  /** The WebSocket URLs of the cluster's other exporters. */
+  readonly exporters?: readonly string[];
 }
 
 interface Stamped {

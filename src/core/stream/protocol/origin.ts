@@ -1,5 +1,5 @@
 /** The `origin` of a stream: the system that its data comes from, and what follows from that. */
-import { copyString, isObject } from "../../base/index.ts";
+import { ADDRESSES_LIMIT, copyString, isObject } from "../../base/index.ts";
 import type { Origin } from "./message.ts";
 import { own, textOf } from "./read-field.ts";
 
@@ -33,11 +33,14 @@ const BRIDGE: OriginTraits = {
   mayOmitMembers: false,
 };
 const EXPORTER = { ...BRIDGE, isDirect: true, maySkipRoles: false, mayOmitMembers: true };
+/** It sees each message, but polls the roles. */
+const POLLING = { ...EXPORTER, maySkipRoles: true };
 const PRINTED = { isDirect: true, isProgram: true, isPrinted: true, reportsEachChange: true };
 const LOGS = { ...BRIDGE, isLogs: true, reportsEachChange: true };
 const TRAITS: ReadonlyMap<string | undefined, OriginTraits> = new Map([
   [undefined, { ...EXPORTER, isProgram: true }],
-  ["pfsd", EXPORTER],
+  ["pfsd", POLLING],
+  ["hashicorp/raft", POLLING],
   ["recording", EXPORTER],
   [PRINTED_LINES, { ...EXPORTER, ...PRINTED }],
   ["Raft program", { ...BRIDGE, ...PRINTED }],
@@ -69,6 +72,7 @@ export function originOf(json: unknown): Origin | undefined {
   const notes = Array.isArray(listed)
     ? listed.slice(0, NOTES_LIMIT).flatMap((each) => short(each) ?? [])
     : [];
+  const exporters = own(json, "exporters");
   return {
     kind,
     ...(name !== undefined && { name }),
@@ -77,5 +81,13 @@ export function originOf(json: unknown): Origin | undefined {
     ...(own(json, "zoneAssumed") === true && { zoneAssumed: true }),
     ...(own(json, "inconclusive") === true && { inconclusive: true }),
     ...(notes.length > 0 && { notes }),
+    ...(Array.isArray(exporters) && {
+      exporters: exporters.slice(0, ADDRESSES_LIMIT).filter(isPlainUrl),
+    }),
   };
+}
+
+/** A user name or a query may hold a secret, and the origin is shown and shared. */
+function isPlainUrl(url: unknown): url is string {
+  return typeof url === "string" && url.length <= LENGTH_LIMIT && /^wss?:\/\/[^\s@?#,]+$/.test(url);
 }

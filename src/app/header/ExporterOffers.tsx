@@ -1,0 +1,36 @@
+/** When the watched exporter is gone: why no other took over, and buttons to try more. */
+import { Button } from "../parts/controls/index.ts";
+import { useSampled, useView } from "../parts/page/index.ts";
+import { hostOf } from "../sources/index.ts";
+import { headerText } from "./header.text.ts";
+import { describeOtherExporters, offerExporters } from "./other-exporters.ts";
+
+const SENTENCES_LIMIT = 4;
+
+export function ExporterOffers() {
+  const exporters = useView((view) => (view.time ? undefined : view.session?.exporters));
+  // As texts, so that nothing is rendered again while they stay the same.
+  const others = useSampled((view) =>
+    describeOtherExporters(view).slice(-SENTENCES_LIMIT).join(" "),
+  );
+  const offers = useSampled((view) => offerExporters(view).join(" "));
+  if (exporters === undefined) return null;
+  return (
+    <>
+      {others !== "" && <p className="wrap">{others}</p>}
+      {offers !== "" && (
+        <div className="buttons">
+          {offers.split(" ").map((url) => (
+            <Button
+              key={url}
+              className="button exporter-offer"
+              onClick={() => exporters.moveTo(url)}
+            >
+              {headerText.exporters.offer(hostOf(url))}
+            </Button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}

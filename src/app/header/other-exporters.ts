@@ -1,0 +1,36 @@
+/** The cluster's other exporters: how the named ones are doing, and which else could be tried. */
+import { originTraits } from "../../core/stream/protocol/index.ts";
+import { hostOf, validExporters } from "../sources/index.ts";
+import type { View } from "../store/index.ts";
+import { headerText } from "./header.text.ts";
+
+const OFFERS_LIMIT = 3;
+
+/** One sentence for each named exporter that can't take over. */
+export function describeOtherExporters({ session }: View): readonly string[] {
+  return [...(session?.exporters?.others() ?? [])].flatMap(([url, state]) =>
+    state === "ready" || state === "reserve" ? [] : headerText.exporters[state](hostOf(url)),
+  );
+}
+
+/** These addresses come from the stream, so the page connects to one only after a click. */
+export function offerExporters({ session, cluster }: View): readonly string[] {
+  if (session?.name.type !== "live" || session.exporters === undefined) return [];
+  const { url } = session.name;
+  const named = new Set([url, ...session.exporters.others().keys()].map(hostOf));
+  const urls = validExporters(cluster.origin?.exporters ?? guessExporters(cluster, url));
+  return urls.filter((other) => !named.has(hostOf(other))).slice(0, OFFERS_LIMIT);
+}
+
+/** The other members' hosts with the watched exporter's port, and never with its token. */
+function guessExporters({ nodes, origin }: View["cluster"], watched: string): readonly string[] {
+  const { isDirect, reportsEachChange } = originTraits(origin);
+  // The members behind a bridge, logs or a simulation have no exporters.
+  if (!isDirect || reportsEachChange || origin?.kind === "recording") return [];
+  const { protocol, port } = new URL(watched);
+  return [...nodes.values()]
+    .filter(({ isExporter }) => !isExporter)
+    .toSorted((a, b) => Number(a.isInactive) - Number(b.isInactive))
+    .flatMap(({ addr }) => /^(\[[\da-f:.]+\]|[\w.-]+)(?::\d+)?$/i.exec(addr)?.[1] ?? [])
+    .map((host) => `${protocol}//${host}:${port}/`);
+}

@@ -1,0 +1,1 @@
+export { type ExporterState, Failover, type Handover, type LinkEvents } from "./failover.ts";
