@@ -8,7 +8,6 @@ import type * as simulation from "./teach/simulation/index.ts";
 import {
   type BrowserEnvironment,
   ClusterConnection,
-  exportersIn,
   hasPast,
   liveSource,
   parseExporters,
@@ -24,6 +23,7 @@ import {
   type ViewStore,
   createViewStore,
   decideVisit,
+  trustedExporters,
 } from "./store/index.ts";
 
 export interface AppDeps {
@@ -129,7 +129,7 @@ function openLive(list: string, app: AppContext): void {
   const name = { type: "live" as const, url };
   const options = {
     urls,
-    served: exportersIn(visit.servedExporter),
+    served: trustedExporters(visit),
     // The session is recognised by this object, so it must stay the same.
     onWatch: (next: string) => void Object.assign(name, { url: withoutToken(next), firstUrl: url }),
     onNamed: (named: readonly string[]) => rememberExporters(joinAddresses(named), app),

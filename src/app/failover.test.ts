@@ -34,7 +34,8 @@ const election = (id?: string): string[] => [
 ];
 
 function watch(hosts: readonly string[], options: AppOptions = {}) {
-  const all = startApp({ visit: { servedExporter: hosts.map(urlOf).join() }, ...options });
+  const visit = { servedExporter: hosts.map(urlOf).join(), ownOrigin: "http://a:10100" };
+  const all = startApp({ visit, ...options });
   const { environment, view } = all;
   const socket = (host: string) => environment.alive.find(({ url }) => url.startsWith(urlOf(host)));
   const session = () => requireValue(view().session, "a session");
@@ -189,9 +190,9 @@ describe("several exporters", () => {
 
 describe("addresses", () => {
   it("from an exporter that the page's server named need no click, unless it is a relay", () => {
-    const [direct, relayed] = [watch(["a"]), watch(["a"])];
-    relayed.send("a");
-    relayed.socket("a")?.reportLink({ connected: true });
+    // A relay, or a player of a stranger's recording, serves the page on another port.
+    const visit = { servedExporter: urlOf("a"), ownOrigin: "http://a:10101" };
+    const [direct, relayed] = [watch(["a"]), watch(["a"], { visit })];
     for (const { send } of [direct, relayed]) send("a", stateOf("a", ["x"]));
     expect([direct.socket("x")?.state, relayed.socket("x")]).toEqual(["connecting", undefined]);
   });

@@ -14,7 +14,7 @@ import type { Close, ClusterExporters, OpenSource, Sink, SourceStatus } from "./
 export interface ClusterSourceOptions {
   /** The exporters that were named; the first is tried first. */
   readonly urls: readonly string[];
-  /** Those that the page's own server has named. The peers that they list need no click. */
+  /** Those named by a daemon that served the page. The peers that they list need no click. */
   readonly served: readonly string[];
   readonly onWatch: (url: string) => void;
   /** The viewer has named one more. */
@@ -95,9 +95,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   }
 
   #learn(urls: readonly string[]): void {
-    // A relay passes the list on, but is there to keep viewers away from the exporters.
-    const isRelay = this.#status?.type === "open" && this.#status.relayed !== undefined;
-    if (isRelay || !this.#options.served.includes(this.#failover.watched)) return;
+    if (![...this.#options.served, ...this.#peers].includes(this.#failover.watched)) return;
     this.#peers = validExporters(urls);
     this.#update();
   }

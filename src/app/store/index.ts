@@ -14,7 +14,7 @@ export { allProblems, lastingProblems } from "./view-problems.ts";
 export { type StatusLine, statusLineOf } from "./status-line.ts";
 export { type FormatInstant, instantFormat } from "./instant-format.ts";
 export { createAnnouncer } from "./announcer.ts";
-export { type PageVisit, type VisitDecision, decideVisit } from "./page-visit.ts";
+export { type PageVisit, type VisitDecision, decideVisit, trustedExporters } from "./page-visit.ts";
 export { Inbox, type MessageListener } from "./inbox.ts";
 export {
   type NumberedRefusal,

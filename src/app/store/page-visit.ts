@@ -29,6 +29,17 @@ export function decideVisit(visit: PageVisit): VisitDecision {
     : decision;
 }
 
+/**
+ * The exporters that a daemon has named in the page that it serves. Any other server's exporter may
+ * play a stranger's recording, so the addresses in its stream are not trusted.
+ */
+export function trustedExporters(
+  visit: Pick<PageVisit, "servedExporter" | "ownOrigin">,
+): readonly string[] {
+  const served = exportersIn(visit.servedExporter);
+  return served[0] === `${visit.ownOrigin.replace(/^http/, "ws")}/` ? served : [];
+}
+
 function decideUnframedVisit(visit: PageVisit): VisitDecision {
   const { requestedExporter, servedExporter, recent } = visit;
   const served = exportersIn(servedExporter);
@@ -48,7 +59,7 @@ function decideUnframedVisit(visit: PageVisit): VisitDecision {
   return { type: splitAddresses(url).every(isAllowed) ? "connect" : "ask", url };
 }
 
-/** Connecting can take the stream from another viewer (pfsd serves one): such a link has to ask. */
+/** Some exporters serve only the newest viewer, so a link from another site has to ask. */
 function isFromElsewhere({ fetchSite, referrer, ownOrigin }: PageVisit): boolean {
   if (fetchSite === "cross-site" || fetchSite === "same-site") return true;
   if (referrer === "") return false;
