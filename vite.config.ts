@@ -70,11 +70,9 @@ export default defineConfig({
   ],
   builder: {},
   environments: {
-    // The manifest tells the size gate which script imports which.
     client: {
       build: {
         outDir: "dist/page",
-        manifest: true,
         rolldownOptions: {
           // The first picture must not load all that an index.ts exports, such as the unpackers.
           treeshake: {

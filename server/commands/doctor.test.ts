@@ -108,7 +108,7 @@ describe("raftglass doctor", () => {
       dialect: expect.stringContaining(
         "The Go exporter's (events nested, empty siblings)",
       ) as string,
-      ping: "noted: No reply to a ping in 2 s (normal for pfsd).",
+      ping: "noted: No reply to a ping in 2 s (some exporters never reply).",
       "second client": "noted: The second viewer took over the stream: it serves one at a time.",
       "no origin": expect.stringContaining("HTTP 401 instead of opening a WebSocket") as string,
     });
@@ -247,7 +247,7 @@ describe("raftglass doctor", () => {
     const url = await exporter({ serve: (viewer) => viewer.close(1011) });
     const { code, out, err } = await runCommand(["doctor", url, "--wait", "0.2"]);
     expect(code).toBe(4);
-    expect(err).toBe(`Checking ${url}. If this is pfsd, its current viewer loses the stream.`);
+    expect(err).toBe(`Checking ${url}. If it serves only one viewer, that one is cut off.`);
     expect(out.split("\n").slice(0, 1)).toEqual([
       "good   name           127.0.0.1 is an IP address.",
     ]);

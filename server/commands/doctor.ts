@@ -19,7 +19,7 @@ const PING_MS = 2_000;
 
 export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<ExitCode> {
   const place = baseUrlOf(url);
-  io.err(`Checking ${place}. If this is pfsd, its current viewer loses the stream.`);
+  io.err(`Checking ${place}. If it serves only one viewer, that one is cut off.`);
   const steps: DoctorStep[] = [];
   const ended = untilStopped(io.stop).then(() => "stopped" as const);
   const all = examine(url, flags, io.stop);
@@ -101,7 +101,7 @@ async function checkPing(probe: ExporterProbe): Promise<DoctorStep> {
   return {
     step: "ping",
     verdict: "noted",
-    found: `No reply to a ping in ${PING_MS / 1_000} s (normal for pfsd).`,
+    found: `No reply to a ping in ${PING_MS / 1_000} s (some exporters never reply).`,
     advice: "Raftglass needs no replies. A proxy in front of it must not require them either.",
   };
 }

@@ -144,7 +144,7 @@ Exit codes:
 
 export const DOCTOR_EXAMPLES = `
 It tests name, port, certificate, handshake with and without an Origin, first frame, dialect and
-ping. A pfsd serves one viewer: another one loses the stream to this test, and must connect again.
+ping. If the exporter serves only one viewer, that one loses the stream and must connect again.
 
 Examples:
   raftglass doctor pfsd-1                                 port ${EXPORT_PORT}

@@ -59,8 +59,8 @@ export const startText = {
     question: "How do I start an exporter?",
     /** Code is between backticks. */
     steps: [
-      "Run `pfsd` on one of the cluster’s hosts with the flag `-enable-export`. It listens on " +
-        "port 10100; `-export-port` chooses another one. Then connect to that host here.",
+      "Copy Raftglass’s `dist/exporter/pfsd` into pfsd’s source and build it. Start each daemon " +
+        "with `-enable-export`: it listens on port 10100. Then connect to any of their hosts.",
       "Name several hosts, separated by commas, and the page goes on when one of them fails. " +
         "Without a cluster, `raftglass play FILE` is an exporter that plays a recording.",
     ],
