@@ -166,13 +166,13 @@ describe("the picture of an etcd cluster", () => {
     saidAt = await etcd.answering(late);
     const isNamed = ({ nodes }: Cluster): boolean => nodes.get(late.id)?.commonName === "late";
     await picture.until("its name", (cluster) => isNamed(cluster) && active(late)(cluster), saidAt);
-    await expect.poll(() => picture.node(late.id)?.otherWords).toEqual(["learner"]);
+    await expect.poll(() => picture.node(late.id)?.flags).toEqual(["learner"]);
 
     const byLearner = watchThroughBridge(["etcd", late.clientUrl]);
     await expect(byLearner).rejects.toThrow("Give the URL of a voting member.");
 
     saidAt = await etcd.change("promote", late.id);
-    const isVoter = ({ nodes }: Cluster): boolean => nodes.get(late.id)?.otherWords.length === 0;
+    const isVoter = ({ nodes }: Cluster): boolean => nodes.get(late.id)?.flags.length === 0;
     expectSeenWithin(await picture.until("a voter", isVoter, saidAt), WITHIN_MS);
 
     saidAt = await etcd.change("remove", late.id);

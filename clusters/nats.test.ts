@@ -205,9 +205,7 @@ describe("a bridge with the URL of one server", () => {
     const picture = await watchThroughBridge(["nats", follower.url]);
     await picture.until("the named leader", leads(leader), 0);
     // From 2.11 on the follower also says when it heard it last, so that it is not "unreachable".
-    const words = picture
-      .node(peerOf(leader.name))
-      ?.otherWords.filter((word) => word !== "unreachable" && word !== "unasked");
+    const words = picture.node(peerOf(leader.name))?.otherWords;
     expect(assess(picture.now()).spare).toBeUndefined();
     expect(words).toEqual([`not asked; ${follower.name} says that it leads`]);
     const killedAt = await nats.kill(leader);

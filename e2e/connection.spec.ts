@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
 import { Exporter } from "./exporter.ts";
-import { FIVE, UUIDS, event, nodechange, state, node } from "./wire.ts";
+import { FIVE, KEEP_ALIVE, UUIDS, event, nodechange, state, node } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
 import { headerText } from "../src/app/header/header.text.ts";
 import { pageText } from "../src/app/parts/page.text.ts";
@@ -32,6 +32,13 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
   const leader = { x, y: y + 14 };
   const colourful = await raftglass.chromaAt(leader);
   expect(colourful).toBeGreaterThan(60);
+
+  // The Export API promises no message while nothing changes.
+  await clock.pass(40_000);
+  await expect(raftglass.health).toContainText(/node-1 leads.*no change for 4\d s/);
+  await expect(raftglass.badge).toHaveText("live");
+  exporter.send(KEEP_ALIVE);
+  await expect(raftglass.health).not.toContainText("no change");
 
   await clock.pass(8_000);
   await expect(raftglass.badge).toHaveText("quiet");

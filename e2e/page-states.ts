@@ -121,7 +121,7 @@ async function paused(opened: OpenPage): Promise<void> {
 async function silent(opened: OpenPage): Promise<void> {
   await calm(opened);
   opened.exporter.quiet();
-  opened.exporter.send(later(7_000));
+  opened.exporter.send(nodechange("update", { uuid: "node-1" }), later(7_000));
   await expect(opened.page.getByRole("banner")).toContainText(/no data|silent/i);
 }
 

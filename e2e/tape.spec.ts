@@ -33,8 +33,9 @@ test("a click shows that instant, and one behind the present is live again", asy
   await showAll();
   const early = await at(failed - 2_000);
   await page.mouse.click(early.x, early.y);
-  // No message had come for a while by then.
-  await whileClockRuns(page, (soon) => expect(raftglass.health).toContainText("node-1 led", soon));
+  await whileClockRuns(page, (soon) =>
+    expect(raftglass.health).toContainText("node-1 leads", soon),
+  );
   await expect(tape).toHaveAttribute("aria-valuetext", / · node-1 leads · 5 nodes up$/);
   // A column is a few dozen milliseconds.
   expect(Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);

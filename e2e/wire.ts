@@ -43,6 +43,9 @@ export const FIVE = cluster(5);
 export const UUIDS: readonly string[] = FIVE.map(({ uuid }) => uuid);
 const [LEADER = ""] = UUIDS;
 
+/** An exporter that sends this promises to go on, so that its silence is a fault. */
+export const KEEP_ALIVE = nodechange("update", { uuid: LEADER });
+
 /** What a leader says in a second of a quiet cluster, and what it hears. */
 export function heartbeats(): readonly string[] {
   return UUIDS.slice(1).flatMap((uuid) => [

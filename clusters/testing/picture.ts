@@ -143,8 +143,8 @@ function addTexts(before: StateTexts, message: Message): StateTexts {
   return new Map([...before, ...said]);
 }
 
-function wordsOf({ commonName, role, isInactive, otherWords }: ClusterNode): string {
-  return [commonName, role, isInactive ? "inactive" : "", ...otherWords].join(" ");
+function wordsOf({ commonName, role, isInactive, flags, otherWords }: ClusterNode): string {
+  return [commonName, role, isInactive ? "inactive" : "", ...flags, ...otherWords].join(" ");
 }
 
 /** When it held first, no earlier than `since`. */

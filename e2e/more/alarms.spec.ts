@@ -1,6 +1,6 @@
 /** Alarms: what the header says while something is wrong, and who is called. */
 import type { Page } from "@playwright/test";
-import { UUIDS, event, node, nodechange, state } from "../wire.ts";
+import { UUIDS, event, node, nodechange, state, KEEP_ALIVE } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
 import { chooseInHeader } from "../find.ts";
 import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
@@ -115,6 +115,7 @@ test("what nobody confirms any more is called last known", async ({
 }) => {
   await raftglass.show(exporter.address);
   await clock.stop();
+  exporter.send(KEEP_ALIVE);
   exporter.send(follower, ...Array.from({ length: 16 }, () => [later(200), ...votes()]).flat());
   await expect(raftglass.health).toContainText("No leader for 3 s");
   await clock.pass(3_000);
@@ -144,7 +145,7 @@ test("on a phone the header grows for a long headline", async ({ page, raftglass
   exporter.greeting = [state(...leaders, node(3, "follower"))];
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("Two leaders");
-  exporter.send(later(7_000));
+  exporter.send(KEEP_ALIVE, later(7_000));
   await expect(raftglass.health).toContainText("Last known");
   const [header, text, graph] = await Promise.all(
     [raftglass.header, page.locator(".status-text"), page.locator("#graph")].map((part) =>

@@ -1,5 +1,5 @@
 /** Who is called when nobody looks at the page. In a Chromium that has notifications. */
-import { UUIDS, event, node, nodechange } from "../wire.ts";
+import { UUIDS, event, node, nodechange, KEEP_ALIVE } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../find.ts";
@@ -123,7 +123,7 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   await page.getByRole("button", { name: alarmsText.settings.notification }).click();
   await page.keyboard.press("Escape");
   // So many pauses that it is known how often this source speaks.
-  exporter.send(...voting(2));
+  exporter.send(KEEP_ALIVE, ...voting(2));
   exporter.quiet();
   exporter.send(follower);
   await expect(raftglass.health).toContainText(/no leader/i);

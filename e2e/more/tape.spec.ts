@@ -92,8 +92,7 @@ test("plots stand under the same time: a click on them shows that instant", asyn
     await page.mouse.click(early.x, (box?.y ?? 0) + 20);
     expect(Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);
   }).toPass();
-  // No message had come for a while by then.
-  await expect(raftglass.health).toContainText("node-1 led");
+  await expect(raftglass.health).toContainText("node-1 leads");
   await page.mouse.click(early.x, early.y);
   await expect.poll(async () => Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);
   await expect(tape).toHaveAttribute("aria-valuetext", / · node-1 leads · 5 nodes up$/);

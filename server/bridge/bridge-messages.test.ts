@@ -131,10 +131,10 @@ it("a viewer reads what the facts say: role, learner, silence and its reason, Ra
     { kind: "etcd", name: "f00" },
   );
   const { nodes, origin } = reduce(EMPTY_CLUSTER, state, instant(0));
-  const read = [...nodes.values()].map(({ role, isInactive, otherWords }) => ({
+  const read = [...nodes.values()].map(({ role, isInactive, flags, otherWords }) => ({
     role,
     inactive: isInactive,
-    others: otherWords,
+    others: [...flags, ...otherWords],
   }));
   expect(read).toEqual([
     { role: "leader", inactive: false, others: [] },
@@ -154,7 +154,7 @@ it.each<[string, Partial<MemberFacts>]>([
   ["unreachable|refused", { silent: "refused", role: "leader" }],
   ["leader|unreachable|refused", { silent: "refused", role: "follower", isNamedLeader: true }],
   [
-    "refused, but a hears from it",
+    "running|refused, but a hears from it",
     { silent: "refused, but a hears from it", condition: "running" },
   ],
   ["inactive|learner|refused", { silent: "refused", condition: "down", learner: true }],

@@ -158,6 +158,7 @@ function stateText(member: MemberFacts): string {
   const { learner, silent, remark } = member;
   const reason = silent ?? remark;
   const words = [...roleWords(member), ...conditionWords(member)];
+  if (words.length === 0 && reason !== undefined) words.push("running");
   if (member.isUnasked === true) words.push("unasked");
   if (learner) words.push("learner");
   if (reason !== undefined) words.push(plain(reason));

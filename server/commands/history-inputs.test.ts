@@ -10,6 +10,8 @@ import { type WebSocket, WebSocketServer } from "ws";
 import { startRefusingServer } from "../../testing/server/refusing-server.ts";
 import { runCommand, startCommand } from "../../testing/server/run-command.ts";
 import { folderOf } from "../../testing/server/temporary.ts";
+import { keepAlive } from "../../testing/core/messages.ts";
+import { encode } from "../../src/core/stream/protocol/index.ts";
 
 const ETCD = fileURLToPath(new URL("../../testing/logs/etcd-3.5-json", import.meta.url));
 const HEADER = `{"format":"raftglass-recording","version":1,"start":${Date.UTC(2026, 0, 5, 10)}}\n`;
@@ -74,7 +76,9 @@ describe("a recording", () => {
   it("does not know who led during a long silence", async () => {
     const beat = event("a", "b", "heartbeat");
     const late = `${JSON.stringify([600_000, "f", JSON.stringify(beat)])}\n`;
-    const { leaders } = await jsonOf(HEADER + linesOf([LED, beat, beat, beat, beat]) + late);
+    const { leaders } = await jsonOf(
+      HEADER + linesOf([LED, JSON.parse(encode(keepAlive("a"))), beat, beat, beat]) + late,
+    );
     expect(leaders).toEqual([
       { name: "a", term: 1, from: second(0), until: second(4), firstSeen: true, lastSeen: true },
       { name: "a", term: 1, from: second(604), firstSeen: true },

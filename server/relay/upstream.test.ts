@@ -89,8 +89,15 @@ describe("the connection to the exporter", () => {
     expect(upstream.problem()).toContain("not connected");
     last().onOpen();
     expect(upstream.problem()).toContain("has sent nothing yet");
-    for (let sent = 0; sent < 10; sent += 1) {
-      last().onText(Buffer.from("{}"));
+    const send = (details: string): void =>
+      last().onText(
+        Buffer.from(JSON.stringify({ type: "event", data: { source: "a", target: "b", details } })),
+      );
+    send("write");
+    clock.advance(40_000);
+    expect(upstream.problem()).toBeUndefined();
+    for (let sent = 0; sent < 12; sent += 1) {
+      send("heartbeat");
       clock.advance(1_000);
     }
     expect(upstream.problem()).toBeUndefined();

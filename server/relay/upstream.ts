@@ -5,7 +5,7 @@
  */
 import { backoffDelay, duration, instant } from "../../src/core/base/index.ts";
 import {
-  createMessagePace,
+  HeartbeatPace,
   formatDuration,
   freshnessOf,
 } from "../../src/core/stream/analysis/index.ts";
@@ -16,6 +16,7 @@ import { isUtf8 } from "node:buffer";
 import { WebSocket } from "ws";
 import { originOf } from "../exporter/exporter-client.ts";
 import { type FrameLimit, limitMessages } from "../exporter/frame-limit.ts";
+import { decode } from "../../src/core/stream/protocol/index.ts";
 
 /** The events of one connection. `onClose` comes once, after all others. */
 export interface UpstreamHandlers {
@@ -75,7 +76,7 @@ export class Upstream {
   #lastFrameAt: number | undefined;
   /** Frames on this connection. */
   #frames = 0;
-  readonly #pace = createMessagePace();
+  readonly #pace = new HeartbeatPace();
   #disconnect = (): void => {};
   #cancelTimer = (): void => {};
 
@@ -107,7 +108,7 @@ export class Upstream {
     if (quietMs === undefined || this.#frames === 0)
       return "The exporter is connected, but has sent nothing yet.";
     const age = duration(quietMs);
-    return freshnessOf(age, this.#pace.usualPause) === "silent"
+    return this.#pace.isRegular && freshnessOf(age, this.#pace.usualPause) === "silent"
       ? `The exporter is connected, but has sent nothing for ${formatDuration(age)}.`
       : undefined;
   }
@@ -134,6 +135,7 @@ export class Upstream {
       },
       onText: (bytes) => {
         this.#onFrame();
+        if (!this.#pace.isRegular) this.#lookForHeartbeats(bytes);
         onFrame(bytes);
       },
       onTooLong: (bytes) => {
@@ -158,6 +160,11 @@ export class Upstream {
     this.#lastFrameAt = now;
     this.#frames += 1;
     this.#pace.record(instant(now));
+  }
+
+  #lookForHeartbeats(bytes: Buffer): void {
+    const at = instant(this.#deps.clock.now());
+    for (const read of decode(bytes.toString())) if (read.ok) this.#pace.note(read.value, at);
   }
 
   /** Reconnects if a lively connection has become silent. */

@@ -14,6 +14,7 @@ import {
 } from "../../testing/app/app-fixture.ts";
 import { FakeEnvironment } from "../../testing/app/fake-environment.ts";
 import { pageTitle } from "./after-first-paint.ts";
+import { keepAlive } from "../../testing/core/messages.ts";
 
 describe("the page, opened", () => {
   it("connects to what its server shows, and has the cluster without any stage", () => {
@@ -188,6 +189,7 @@ describe("a connection that breaks", () => {
 
   it("by silence is greyed too, without a message to say so", () => {
     const { environment, view } = startLiveApp();
+    environment.socket.send(encode(keepAlive("a")));
     environment.pass(31_000);
     expect([view().status?.type, view().greyed]).toEqual(["open", true]);
   });

@@ -17,7 +17,7 @@ export const state = (...nodes: readonly Node[]): string =>
 export const update = (...node: Node): string =>
   JSON.stringify({ type: "nodechange", data: { action: "update", node: nodeOf(node) } });
 export const event = (seq?: number): string =>
-  JSON.stringify({ type: "event", seq, data: { source: "id-a", target: "id-b", details: "x" } });
+  JSON.stringify({ type: "event", seq, data: { source: "id-a", target: "id-b", details: "ping" } });
 
 export type At = readonly [at: number, wire: string];
 /** Checks frames that come at these milliseconds. */

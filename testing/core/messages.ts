@@ -102,3 +102,8 @@ export const anyMessage: fc.Arbitrary<Message> = fc
     { weight: 3, arbitrary: event },
   )
   .map((message) => without(message) as Message);
+
+/** What an exporter sends each idle second. After one of these, a silence is a fault. */
+export function keepAlive(uuid: string): Message {
+  return { type: "nodechange", action: "update", node: { uuid } };
+}

@@ -168,6 +168,7 @@ function withoutTerm(raft: unknown): unknown {
   const entries = Object.entries(raft ?? {}).filter(([name]) => !/^(term|votedFor)$/.test(name));
   return entries.length > 0 ? Object.fromEntries(entries) : undefined;
 }
+const FLAGS = ["isolated", "unreachable", "learner"];
 const ROLES = ["leader", "candidate", "follower"];
 
 /** Rule 4, and the row about `unknown`. */
@@ -178,9 +179,8 @@ function readState(node: Believed, text: string): void {
     .filter((word) => word !== "");
   const has = (word: string): boolean => words.some((other) => other.toLowerCase() === word);
   const claimed = ROLES.filter((role) => has(role));
-  const strange = words.filter(
-    (word) => ![...ROLES, "inactive", "current", "unknown"].includes(word.toLowerCase()),
-  );
+  const known = new Set([...ROLES, ...FLAGS, "inactive", "current", "unknown"]);
+  const strange = [...FLAGS.filter(has), ...words.filter((word) => !known.has(word.toLowerCase()))];
   const forgotten = node.fromBefore;
   node.fromBefore = false;
   if (claimed.length === 0 && has("unknown")) {

@@ -97,7 +97,7 @@ export function naive(script: readonly Came[], now: number, spanMs: number) {
     if (!isLast || !isChanged) continue;
     isChanged = false;
     const nodes = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
-    const voters = nodes.filter(({ otherWords }) => !otherWords.includes("learner"));
+    const voters = nodes.filter(({ flags }) => !flags.includes("learner"));
     const isUnknown = voters.some(({ isStale }) => isStale);
     const active = voters.filter(({ isInactive }) => !isInactive).length;
     const leaders = nodes.filter(isLeading).map(({ uuid }) => uuid);

@@ -100,10 +100,10 @@ export function fold(texts: readonly string[]): Cluster {
 export function describedState(cluster: Cluster): string {
   const nodes = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
   const state = nodes.map(
-    ({ uuid, commonName, addr, isStale, role, isInactive, isExporter, otherWords }) =>
+    ({ uuid, commonName, addr, isStale, role, isInactive, isExporter, flags, otherWords }) =>
       isStale
-        ? [uuid, commonName, addr, "unknown", false, false, []]
-        : [uuid, commonName, addr, role, isInactive, isExporter, otherWords],
+        ? [uuid, commonName, addr, "unknown", false, false, [], []]
+        : [uuid, commonName, addr, role, isInactive, isExporter, flags, otherWords],
   );
   return JSON.stringify(state.toSorted(([a], [b]) => (String(a) < String(b) ? -1 : 1)));
 }

@@ -23,10 +23,11 @@ import {
   type ViewStore,
   confirmedTime,
   createViewStore,
+  idleSince,
   lastConfirmation,
 } from "../../src/app/store/index.ts";
 
-/** What the page says at an instant; undefined while it only repeats the last known state. */
+/** What the page says at an instant; undefined while it dates that to an earlier message. */
 export interface Claims extends Pick<Assessment, "leadership" | "majority" | "spare"> {
   readonly leaders: readonly string[];
   /** The nodes that are shown as active, and those shown as down or cut off. */
@@ -138,7 +139,8 @@ export class Page {
       if (this.#ended.has(incident)) continue;
       if (incident.end !== undefined) this.#ended.add(incident);
       else this.#calm = undefined;
-      const countsTo = confirmedTime(this.#session) + silenceLimits(pace.usualPause).quiet;
+      const saidAt = idleSince(this.#view.getState(), this.#now) ?? confirmedTime(this.#session);
+      const countsTo = saidAt + silenceLimits(pace.usualPause).quiet;
       const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
       const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
       const hasSeenLoss =
@@ -166,7 +168,8 @@ export class Page {
   claims(): Claims | undefined {
     this.#inbox.publish(this.#now);
     const view = this.#view.getState();
-    if (view.lastFrameAt === undefined || lastConfirmation(view, this.#now) !== undefined) {
+    const datedTo = lastConfirmation(view, this.#now) ?? idleSince(view, this.#now);
+    if (view.lastFrameAt === undefined || datedTo !== undefined) {
       this.#leader = undefined;
       return undefined;
     }

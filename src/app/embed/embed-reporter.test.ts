@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import { fakePage } from "../../../testing/app/fake-session.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
+import { keepAlive } from "../../../testing/core/messages.ts";
+import { encode } from "../../core/stream/protocol/index.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
 const EVENT = '{"type":"event","data":{"source":"a","target":"a","details":"write"}}';
+const ALIVE = encode(keepAlive("a"));
 
 test("the level is unknown while the exporter is silent or lost, and that is sent once", () => {
   const page = fakePage();
@@ -11,7 +14,13 @@ test("the level is unknown while the exporter is silent or lost, and that is sen
   const reporter = new EmbedReporter(page.view, (update) => {
     if (update.type === "state") sent.push(`${update.level}: ${update.sentence}`);
   });
-  const steps = [[0, STATE], [20_000], [21_000], [22_000, EVENT], [23_000, "lost"]] as const;
+  const steps = [
+    [0, `[${STATE},${ALIVE}]`],
+    [20_000],
+    [21_000],
+    [22_000, EVENT],
+    [23_000, "lost"],
+  ] as const;
   for (const [at, wire] of steps) {
     page.advance(at, wire);
     reporter.reportChanges();
@@ -36,6 +45,7 @@ test("a node has a remark where its role is not the whole truth", () => {
     state,
   }));
   page.advance(0, JSON.stringify({ type: "state", data: { nodes } }));
+  page.advance(0, encode(keepAlive("leader")));
   reporter.reportChanges();
   page.advance(20_000);
   reporter.reportChanges();

@@ -14,8 +14,6 @@ export const incidentsText = {
   later: "after this moment",
   now: "now",
   steps: "What happened",
-  votes: (asked: number, answered: number) =>
-    `${formatCount(asked, "vote request")}, ${answered === 1 ? "1 reply" : `${answered} replies`}`,
   replay: "Replay",
   showMessages: "Show messages",
   share: "Share…",

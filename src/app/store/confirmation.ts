@@ -1,6 +1,11 @@
 /** Whether messages still confirm the state in view, and until when they did. */
 import { type Instant, since } from "../../core/base/index.ts";
-import { isFromLogs, sourceFreshness } from "../../core/stream/analysis/index.ts";
+import {
+  freshnessOf,
+  isFromLogs,
+  mayBeIdle,
+  sourceFreshness,
+} from "../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { connectionOf } from "./connection.ts";
 import type { Session, SourceName, View } from "./view-state.ts";
@@ -36,4 +41,11 @@ export function lastConfirmation(view: View, now: Instant): Instant | undefined 
   if (needsNoConfirmation(session?.name, view.cluster) || arrivedAt === undefined) return undefined;
   const isConfirmed = sourceFreshness(since(arrivedAt, now), usualPause, view.cluster) === "live";
   return isConfirmed && !connectionOf(view, now).isStale ? undefined : arrivedAt;
+}
+
+/** The last message of an exporter without heartbeats, once it is old enough to mention. */
+export function idleSince(view: View, now: Instant): Instant | undefined {
+  const { session, usualPause, cluster, lastMessageAt = now } = view;
+  if (session?.name.type !== "live" || !mayBeIdle(usualPause, cluster)) return undefined;
+  return freshnessOf(since(lastMessageAt, now), usualPause) === "live" ? undefined : lastMessageAt;
 }

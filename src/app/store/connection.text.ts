@@ -27,6 +27,7 @@ export const connectionText = {
     `${host} still sends, but for ${inSeconds(age)} nothing could be understood.`,
   seeProtocol: "The Protocol panel shows what came, and why it was refused.",
   quiet: (age: Duration) => `Nothing for ${inSeconds(age)}, longer than usual.`,
+  noChange: (age: string) => `no change for ${age}`,
   mayElect: "Still connected. A cluster that is electing a leader may send nothing.",
   quietLogs: "No new lines. That is normal for a healthy cluster, and for one that is all down.",
   stopped: (host: string) => `${host} has stopped sending.`,

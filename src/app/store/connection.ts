@@ -3,6 +3,7 @@ import {
   freshnessOf,
   isBlindPause,
   isFromLogs,
+  mayBeIdle,
   sourceFreshness,
 } from "../../core/stream/analysis/index.ts";
 import { type Duration, type Instant, duration, since } from "../../core/base/index.ts";
@@ -148,13 +149,16 @@ function receiving(
   now: Instant,
 ): Connection {
   const age = since(lastMessageAt, now);
-  const state = sourceFreshness(age, usualPause, cluster);
+  const frameAge = since(lastFrameAt ?? lastMessageAt, now);
+  const stillSends = freshnessOf(frameAge, usualPause) === "live";
+  // An exporter that sends what we can't read is not idle.
+  const isUnread = stillSends && mayBeIdle(usualPause, cluster);
+  const state = isUnread ? freshnessOf(age, usualPause) : sourceFreshness(age, usualPause, cluster);
   const common = { ...CONNECTED, state, badge: state };
   if (state === "live") return { ...common, sentence: text.connected(host), canRetry: false };
   if (cluster !== undefined && isFromLogs(cluster))
     return { ...common, sentence: text.quietLogs, canRetry: false };
-  const frameAge = since(lastFrameAt ?? lastMessageAt, now);
-  if (freshnessOf(frameAge, usualPause) === "live") return notUnderstood(state, age, host);
+  if (stillSends) return notUnderstood(state, age, host);
   if (state === "silent") {
     if (isRelayed(status)) {
       const sentence = text.exporterSilent(host, age);

@@ -4,7 +4,7 @@
  * back-pressure slows the exporter down, so that a flood can't fill the memory.
  */
 import { createNarrator, silenceLimits } from "../../core/stream/analysis/index.ts";
-import { type Instant, fail, instant, since } from "../../core/base/index.ts";
+import { type Instant, fail, instant, ok, since } from "../../core/base/index.ts";
 import {
   Explanations,
   Observer,
@@ -114,8 +114,8 @@ export class Inbox implements Sink {
       understood = true;
       const message = decoded.value;
       this.#listener?.onMessage(message, at);
+      for (const each of observer.interpret(message, at)) if (each.type !== "event") take(ok(each));
       if (message.type !== "event") {
-        take(decoded);
         this.explanations.add(message, at);
         this.problems.add(message, at);
         this.#hasChange ||= message.problems !== undefined;

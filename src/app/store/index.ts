@@ -8,7 +8,7 @@ export type {
 export type { LessonPlace, PanelTab, Theme, TimeFormat } from "./view-choices.ts";
 export { connectionOf, describeConnection } from "./connection.ts";
 export type { Connection, ConnectionState } from "./connection-state.ts";
-export { confirmedTime, lastConfirmation, outdatedAt } from "./confirmation.ts";
+export { confirmedTime, idleSince, lastConfirmation, outdatedAt } from "./confirmation.ts";
 export { type ViewHealth, leadershipSentence, viewHealth } from "./view-health.ts";
 export { allProblems, lastingProblems } from "./view-problems.ts";
 export { type StatusLine, statusLineOf } from "./status-line.ts";

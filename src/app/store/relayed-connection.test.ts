@@ -42,7 +42,7 @@ function openAtRelay() {
 
 test("behind a relay, the stream is as old as the exporter's last frame", () => {
   const { environment, socket, connection } = openAtRelay();
-  socket.reportLink({ connected: true, quietMs: 40_000 });
+  socket.reportLink({ connected: true, quietMs: 40_000, usualPauseMs: 1_000 });
   expect(connection()).toMatchObject({
     state: "silent",
     sentence: "The relay at host:10100 answers, but its exporter has sent nothing for 40 s.",
@@ -60,7 +60,7 @@ test.each([
   [{ quietMs: 16_000, usualPauseMs: 1_000 }, "silent"],
   [{ quietMs: 3_000, usualPauseMs: 1_000 }, "quiet"],
   [{ quietMs: 40_000, usualPauseMs: 20_000 }, "live"],
-  [{ quietMs: 16_000 }, "quiet"],
+  [{ quietMs: 16_000 }, "live"],
 ])("a late page judges a pause by the relay's pace: %j is %s", (link, state) => {
   const { socket, connection } = openAtRelay();
   socket.reportLink({ connected: true, ...link });

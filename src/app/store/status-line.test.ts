@@ -99,7 +99,7 @@ describe("now", () => {
     [
       "not known",
       ["leader", "", "unreachable", "unreachable", "unreachable"],
-      "Live | node-1 leads | 2 of 5 reachable, 3 not known",
+      "Live | node-1 claims to lead | No majority in reach · 2 of 5 reachable, 3 not known",
     ],
   ])("%s", (_, states, text) => {
     expect(written(lineAt(5_900, { cluster: clusterOf(...states) }))).toBe(text);

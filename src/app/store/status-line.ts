@@ -1,5 +1,5 @@
 /** The page's header in words: when, what, why. As true for the present as for the past. */
-import { type Duration, type Instant, since } from "../../core/base/index.ts";
+import { type Duration, type Instant, capital, since } from "../../core/base/index.ts";
 import {
   type ClusterState,
   type Trouble,
@@ -12,7 +12,7 @@ import {
 import { connectionText } from "./connection.text.ts";
 import { formatColumnAge } from "../parts/format.text.ts";
 import { headerText } from "../header/header.text.ts";
-import { lastConfirmation } from "./confirmation.ts";
+import { idleSince, lastConfirmation } from "./confirmation.ts";
 import type { Connection, ConnectionState } from "./connection-state.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type ViewHealth, viewHealth } from "./view-health.ts";
@@ -72,7 +72,8 @@ export function statusLineOf(view: View, now: Instant, connection: Connection): 
     since: why === undefined ? sinceText(view, health) : "",
     cause: why === undefined ? byTest || (health.cause && `${health.cause}.`) : "",
     problem: why === undefined ? health.problem : "",
-    sentence: why ?? (byTest ? "" : isTight ? health.voters : sentenceOf(health)),
+    sentence:
+      why ?? (byTest ? "" : withIdleTime(isTight ? health.voters : sentenceOf(health), view, now)),
     warning: [isTight && health.tolerance, !isBroken && view.cluster.origin?.warning]
       .filter(Boolean)
       .join(" · "),
@@ -147,7 +148,17 @@ function sentenceOf(health: ViewHealth): string {
   return cause === "" ? quorum : "";
 }
 
-/** Only while one connection has shown it: nobody knows who led while there was none. */
+/** An exporter without heartbeats may also be frozen, so the header says how old its word is. */
+function withIdleTime(sentence: string, view: View, now: Instant): string {
+  const lastMessageAt = idleSince(view, now);
+  if (lastMessageAt === undefined) return sentence;
+  const idle = connectionText.noChange(wholeAge(lastMessageAt, now));
+  return sentence === "" || sentence.endsWith(".")
+    ? `${sentence} ${capital(idle)}.`.trim()
+    : `${sentence} · ${idle}`;
+}
+
+/** Omits “since” after a reconnect: the leader may have changed meanwhile. */
 function sinceText(view: View, health: ViewHealth): string {
   const { trouble, ledSince } = health;
   if (ledSince === undefined || isTrouble(health) || trouble === "problem") return "";

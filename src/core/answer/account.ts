@@ -71,6 +71,8 @@ export interface Account {
   readonly elections: readonly AccountElection[];
   readonly tries: readonly ElectionTry[];
   readonly leaders: readonly AccountLeader[];
+  /** The changes that a problem of churn counts, unless the source counted them itself. */
+  readonly leaderChanges?: readonly { readonly at: number; readonly winner: string }[];
   readonly events: readonly AccountEvent[];
   /** What a reader should know about the input. */
   readonly notes: readonly string[];

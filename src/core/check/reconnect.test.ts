@@ -8,6 +8,8 @@ import {
   findingsIn,
   update,
 } from "../../../testing/core/check-fixture.ts";
+import { keepAlive } from "../../../testing/core/messages.ts";
+import { encode } from "../stream/protocol/index.ts";
 
 describe("the number of leaders", () => {
   const leadersIn = (...frames: readonly At[]): number => checked(...frames).leaders;
@@ -55,19 +57,20 @@ test("a report covers the time until the connection was lost", () => {
 });
 
 describe("a silence", () => {
-  const silence = "wrong gap: Nothing came for 1 min 0 s.";
+  const silence = "wrong gap: Nothing came for 1 min 0 s; usually something comes every 1.0 s.";
+  const alive: At = [0, encode(keepAlive("id-a"))];
   const lost = "wrong gap: The connection was lost and not made again.";
 
   test("counts when it ends in a loss", () => {
-    expect(findingsIn([0, START_STATE], [60_000, "lost"])).toEqual([silence, lost]);
+    expect(findingsIn([0, START_STATE], alive, [60_000, "lost"])).toEqual([silence, lost]);
+  });
+
+  test("is no fault of an exporter that sends only changes", () => {
+    expect(findingsIn([0, START_STATE], [60_000, event()])).toEqual([]);
   });
 
   test("counts from the reconnect on", () => {
-    const frames: readonly At[] = [
-      [0, START_STATE],
-      [1_000, "lost"],
-      [2_000, "open"],
-    ];
+    const frames: readonly At[] = [[0, START_STATE], alive, [1_000, "lost"], [2_000, "open"]];
     const reopened = "wrong gap: The connection was lost for 1.0 s.";
     expect(findingsIn(...frames, [62_000, "lost"])).toEqual([reopened, silence, lost]);
     expect(findingsIn(...frames, [62_000, event()])).toEqual([reopened, silence]);

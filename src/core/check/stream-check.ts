@@ -1,6 +1,6 @@
 /** Looks for problems in a stream of frames, whether from a file or from a live exporter. */
 import { type Instant, START, countOf, instant, since } from "../base/index.ts";
-import { createMessagePace, freshnessOf, formatDuration } from "../stream/analysis/index.ts";
+import { HeartbeatPace, freshnessOf, formatDuration } from "../stream/analysis/index.ts";
 import { MessageHistory } from "../history/fold/index.ts";
 import type { Incident } from "../history/incidents/index.ts";
 import { type CheckedRule, RaftRules, type TestResult } from "../history/rules/index.ts";
@@ -60,7 +60,7 @@ export class StreamCheck {
       for (const note of notes) this.#addViolation(note);
     },
   );
-  readonly #pace = createMessagePace();
+  readonly #pace = new HeartbeatPace();
   #origin: Origin | undefined;
   #history = this.#newHistory();
   /** How often a node became leader in the clusters before this one. */
@@ -194,6 +194,7 @@ export class StreamCheck {
     const isOurs = message.type === "nodechange" && isInferred(message.node);
     if (!isOurs) this.#messages += 1;
     this.#checkSequence(message, at);
+    this.#pace.note(message, at);
     this.#rules.add(message, at);
     if (message.type === "state") this.#origin = message.origin ?? this.#origin;
     // Another cluster may have nodes of the same names: one after the other in a test's output.
@@ -271,16 +272,10 @@ export class StreamCheck {
     if (this.#quietSince === undefined || originTraits(this.#origin).reportsEachChange) return;
     const pause = since(this.#quietSince, at);
     const { usualPause } = this.#pace;
-    if (freshnessOf(pause, usualPause) !== "silent") return;
-    const rhythm =
-      usualPause === undefined
-        ? ""
-        : `; usually something comes every ${formatDuration(usualPause)}`;
-    this.#addProblem(
-      "gap",
-      this.#quietSince,
-      `Nothing came for ${formatDuration(pause)}${rhythm}.`,
-    );
+    if (usualPause === undefined || freshnessOf(pause, usualPause) !== "silent") return;
+    const rhythm = `usually something comes every ${formatDuration(usualPause)}`;
+    const sentence = `Nothing came for ${formatDuration(pause)}; ${rhythm}.`;
+    this.#addProblem("gap", this.#quietSince, sentence);
   }
 
   #addProblem(kind: Finding["kind"], at: Instant, sentence: string): void {

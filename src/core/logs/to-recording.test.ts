@@ -31,7 +31,10 @@ function lastStates(): unknown {
   const cluster = openDraft(EMPTY_CLUSTER);
   for (const { at, message } of messages) apply(cluster, message, instant(at - 1_767_607_200_000));
   return Object.fromEntries(
-    [...cluster.nodes.values()].map(({ uuid, role, otherWords }) => [uuid, [role, ...otherWords]]),
+    [...cluster.nodes.values()].map(({ uuid, role, flags, otherWords }) => [
+      uuid,
+      [role, ...flags, ...otherWords],
+    ]),
   );
 }
 

@@ -34,8 +34,11 @@ export function CardList({ session }: { session: Session }) {
   const isConfirmed = useSampled((view, now) => lastConfirmation(view, now) === undefined);
   // Renders together with the header, so that both count the same seconds.
   useStatusLine();
-  const nameOf: NameOfUuid = (uuid) => shortLabel(cluster, uuid);
-  const { groups, from } = sessionHistory(session);
+  const { groups, from, tracks } = sessionHistory(session);
+  // Only the history still has the name of a member that was removed.
+  const nameOf: NameOfUuid = (uuid) =>
+    (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
+    shortLabel(cluster, uuid);
   const { isOpen, toggle } = useOpenCards(session, groups, isLive);
   const hasProblem = groups.some(isFirstCard);
   const hasFirst = hasProblem || needsAnswer(openedLogsOf(session.name));

@@ -6,6 +6,7 @@ import {
   groupExplanations,
   isProblem,
   kindOf,
+  votesText,
 } from "../../../core/history/incidents/index.ts";
 import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
@@ -74,12 +75,7 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
   const buttons = useRef<HTMLDivElement>(null);
   usePassFocusOn(buttons);
   const first = steps[0]?.at ?? begin;
-  let [asked, answered] = [0, 0];
-  for (const incident of incidents) {
-    if (incident.type !== "leaderless") continue;
-    asked += incident.votesAsked;
-    answered += incident.votesAnswered;
-  }
+  const votes = votesText(card);
   return (
     <>
       {problems.length > 0 && <ProblemDetails problems={problems} />}
@@ -102,9 +98,7 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
           </a>
         </p>
       )}
-      {asked > 0 && end !== undefined && (
-        <p className="small">{incidentsText.votes(asked, answered)}</p>
-      )}
+      {votes !== "" && end !== undefined && <p className="small">{votes}</p>}
       <div ref={buttons} className="buttons">
         {(end !== undefined || session.name.type === "recording") && (
           <Button

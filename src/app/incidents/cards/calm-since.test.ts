@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
 import { fakePage } from "../../../../testing/app/fake-session.ts";
 import { calmSince } from "./calm-since.ts";
+import { keepAlive } from "../../../../testing/core/messages.ts";
 
 /** A number is a pause in milliseconds. */
 type Step = Message | number;
@@ -19,7 +20,7 @@ const become = (uuid: string, text: string): Message => ({
 const BEAT: Step[] = [1_000, { type: "event", source: "a", target: "b", details: "heartbeat" }];
 const BEATS = Array.from({ length: 5 }, () => BEAT).flat();
 const THREE = state("leader", "follower", "follower");
-const CALM = [THREE, ...BEATS];
+const CALM = [THREE, keepAlive("a"), ...BEATS];
 const UNKNOWN = state("unknown", "unknown", "unknown");
 
 function calmAfter(steps: readonly Step[]): number | undefined {

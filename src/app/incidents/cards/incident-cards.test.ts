@@ -5,6 +5,8 @@ import { captureFrames } from "../../../../testing/core/index.ts";
 import { Inbox, type Session, createViewStore } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
+import { keepAlive } from "../../../../testing/core/messages.ts";
+import { encode } from "../../../core/stream/protocol/index.ts";
 
 /** A live session that the test feeds. */
 function openSession() {
@@ -50,6 +52,7 @@ describe("the cards of a session", () => {
       session.receive(at, nodes("leader", "follower", "follower"));
     }
     session.receive(5_000, change("n1", "inactive"));
+    session.receive(5_000, encode(keepAlive("n2")));
     const shown = (): readonly string[] => {
       const [card] = incidentCards(session.live, nameOf);
       if (card === undefined) return [];
@@ -95,6 +98,7 @@ describe("the cards of a session", () => {
     const session = openSession();
     session.receive(100, nodes("leader", "follower", "follower"));
     session.receive(5_000, change("n1", "inactive"));
+    session.receive(5_000, encode(keepAlive("n2")));
     const titles = [6_500, 8_500, 12_000, 60_000].map((now) => {
       session.pass(now);
       return incidentCards(session.live, nameOf)[0]?.title ?? "";

@@ -4,6 +4,7 @@ import { instant } from "../../../core/base/index.ts";
 import { encode } from "../../../core/stream/protocol/index.ts";
 import { fakePage } from "../../../../testing/app/fake-session.ts";
 import { incidentCards } from "./incident-cards.ts";
+import { keepAlive } from "../../../../testing/core/messages.ts";
 
 const state = (...states: string[]): string =>
   encode({
@@ -21,6 +22,7 @@ it.each([
 ])("a card says “%s” after %d ms without a message", (title, pauseMs, last) => {
   const { live, advance } = fakePage();
   advance(0, state("leader", "follower", "follower"));
+  advance(0, encode(keepAlive("a")));
   for (let at = 1_000; at <= 5_000; at += 1_000) advance(at, HEARTBEAT);
   advance(5_000, last);
   advance(5_000 + pauseMs);

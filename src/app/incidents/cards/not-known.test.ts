@@ -9,6 +9,7 @@ import { type SourceName, connectionOf, statusLineOf } from "../../store/index.t
 import { fakePage } from "../../../../testing/app/fake-session.ts";
 import { summaryOf } from "../../../core/history/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
+import { keepAlive } from "../../../../testing/core/messages.ts";
 
 const statusesOf = (history: TimelineHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;
@@ -37,7 +38,7 @@ const sends = (source: string, details = "heartbeat"): Step[] =>
     { type: "event", source, target: "b", details },
   ]).flat();
 const THREE = state("leader", "follower", "follower");
-const CALM = [THREE, ...sends("a")];
+const CALM = [THREE, keepAlive("a"), ...sends("a")];
 const UNKNOWN = state("unknown", "unknown", "unknown");
 
 function shown(steps: readonly Step[], name?: SourceName) {
@@ -62,7 +63,10 @@ function shown(steps: readonly Step[], name?: SourceName) {
     diagram: tape.history,
     header: `${headline}; ${sentence}`,
     isGrey: connection.isStale,
-    lastNote: timeline.noteAt(timeline.next - 1)?.sentence,
+    lastNote: Array.from(
+      { length: timeline.next },
+      (_, seq) => timeline.noteAt(seq)?.sentence,
+    ).findLast(Boolean),
     cards: cards.map((card) => `${card.title}: ${cardSentence(live, card, String)}`),
     steps: cards.flatMap((card) => cardSteps(live, card, String).map(({ text }) => text)),
     ...summaryOf(tape.history, at),

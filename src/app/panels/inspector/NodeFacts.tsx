@@ -41,9 +41,9 @@ export function NodeFacts(props: { node: ClusterNode; timeline: Timeline | undef
           </span>
         </Fact>
       )}
-      {node.otherWords.length > 0 && (
+      {remarksOn(node).length > 0 && (
         <Fact title={facts.otherWords}>
-          {node.otherWords.map((word) => (
+          {remarksOn(node).map((word) => (
             <bdi key={word} className="word mono wrap">
               {displayText(word, WORD_LENGTH)}
             </bdi>
@@ -61,6 +61,11 @@ export function NodeFacts(props: { node: ClusterNode; timeline: Timeline | undef
       </Fact>
     </dl>
   );
+}
+
+/** That a node runs is not worth a remark. */
+function remarksOn({ flags, otherWords }: ClusterNode): readonly string[] {
+  return [...flags.filter((flag) => flag !== "running"), ...otherWords];
 }
 
 function LastChange({ node }: { node: ClusterNode }) {

@@ -37,7 +37,7 @@ export function historyIn(account: Account): AnswerHistory {
   const failures = runs.map((run) => ofFailures(run, account));
   const episodes = [
     ...[...groupBy(wins, ({ at }) => churnOf(at))].flatMap(([churn, own]) =>
-      churn === undefined ? own.map((win) => ofWin(win, account)) : ofChurn(own, account),
+      churn === undefined ? own.map((win) => ofWin(win, account)) : ofChurn(churn, own, account),
     ),
     ...failures,
     ...ofHearsay(account, failures),
@@ -198,15 +198,17 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
   };
 }
 
-function ofChurn(wins: readonly AccountElection[], account: Account): Episode {
-  const [at, until] = [wins[0]?.at ?? 0, wins.at(-1)?.at ?? 0];
-  const winners = [...groupBy(wins, ({ winner }) => winner)]
+function ofChurn(churn: Problem, wins: readonly AccountElection[], account: Account): Episode {
+  const counted: readonly Pick<AccountElection, "at" | "winner">[] =
+    account.leaderChanges?.filter(({ at }) => isInChurn(at, churn)) ?? wins;
+  const [at, until] = [counted[0]?.at ?? 0, counted.at(-1)?.at ?? 0];
+  const winners = [...groupBy(counted, ({ winner }) => winner)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([name, own], index) => `${name} ${index === 0 ? "won " : ""}${timesText(own.length)}`);
-  const changes = `${countOf(wins.length, "leader change")}, until ${account.clock.time(until)}.`;
+  const changes = countOf(counted.length, "leader change");
   return {
     at,
-    sentences: [`${changes} ${listOf(winners)}.`],
+    sentences: [`${changes}, until ${account.clock.time(until)}. ${listOf(winners)}.`],
     places: placeRanges(wins.flatMap(({ evidence }) => evidence)),
   };
 }

@@ -6,7 +6,12 @@ import {
   clausesOf,
   leadersText,
 } from "../../stream/analysis/index.ts";
-import { hasMajority, isSingleExporter, isTakingPart } from "../../stream/cluster/index.ts";
+import {
+  hasMajority,
+  isSingleExporter,
+  isTakingPart,
+  seesOnlyMinority,
+} from "../../stream/cluster/index.ts";
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
 import { isUndated, possibleWriters, systemNamed } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
@@ -98,17 +103,21 @@ function degraded(found: StatusCase): StatusWords {
     nodes,
   } = account.cluster;
   const voteless = lasting.filter(({ effect }) => effect === "no-vote");
-  const worst = voteless[0] ?? lasting[0];
+  const absent = lasting.filter(({ members }) => members.some((uuid) => nodes.get(uuid)?.absence));
+  const worst = voteless[0] ?? absent[0] ?? lasting[0];
   const out = [...nodes.values()].filter((node) => isTakingPart(node) === "no");
   const how = out.every(({ isInactive }) => isInactive) ? "down" : "down or cut off";
   const who =
     out.length > 3 ? `${out.length} members` : listOf(out.map(({ uuid }) => account.nameOf(uuid)));
+  const unheard = [...nodes.keys()].filter((uuid) => nodes.get(uuid)?.absence).map(account.nameOf);
   const but =
-    clausesOf(voteless, account.cluster)[0] ??
+    clausesOf(voteless.length > 0 ? voteless : absent, account.cluster)[0] ??
     worst?.brief ??
     (out.length > 0
       ? `${who} ${plural(out.length, "is", "are")} ${how}`
-      : "a leader of an older term hasn't stepped down");
+      : unheard.length > 0
+        ? `nothing is heard from ${listOf(unheard)}`
+        : "a leader of an older term hasn't stepped down");
   const more = lost > 0 ? " more" : "";
   const tolerance =
     spare === undefined || spare < 0
@@ -180,8 +189,11 @@ function unknown({ account, leaders }: StatusCase): StatusWords {
     isUnplaced && missingLogs(account).length === 0 ? undefined : missingLogs(account);
   const witnesses = witnessesIn(account);
   if (witnesses !== undefined) return ofWitnesses(witnesses, missing, account);
-  const viewer = [...cluster.nodes.values()].find(isSingleExporter);
-  if (viewer !== undefined && hasMajority(cluster.counts) === "no") {
+  const isMinority = seesOnlyMinority(cluster.counts);
+  const viewer = [...cluster.nodes.values()].find((node) =>
+    isMinority ? node.isExporter : isSingleExporter(node),
+  );
+  if (viewer !== undefined && (isMinority || hasMajority(cluster.counts) === "no")) {
     const reach = `${cluster.counts.up} of ${countOf(cluster.counts.voters, "voter")}`;
     const sentence = `${nameOf(viewer.uuid)} can reach only ${reach}, counting itself.`;
     return { sentence: `${sentence} The others may have a leader.` };

@@ -42,10 +42,13 @@ function folded(history: LogHistory): unknown {
   const { nodes, counts, leaderlessSince, noMajoritySince } = page.observer.cluster;
   const lost = page.read().incidents.filter(({ type }) => type === "quorum-lost");
   return {
-    nodes: Array.from(nodes.values(), ({ uuid, role, otherWords, isInactive, changedAt }) => [
-      [uuid, role, otherWords],
-      isInactive && changedAt,
-    ]),
+    nodes: Array.from(
+      nodes.values(),
+      ({ uuid, role, flags, otherWords, isInactive, changedAt }) => [
+        [uuid, role, flags, otherWords],
+        isInactive && changedAt,
+      ],
+    ),
     ends: [counts, leaderlessSince, noMajoritySince],
     lost: lost.map(({ begin, end }) => [begin, end]),
   };

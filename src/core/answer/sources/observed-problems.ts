@@ -36,7 +36,7 @@ export function observedProblems(
     members: [...nodes.keys()],
     voters: counts.listed > 0 ? counts.voters : undefined,
     nameOf,
-    isLearner: (uuid) => isLearner(nodes.get(uuid) ?? { otherWords: [] }),
+    isLearner: (uuid) => isLearner(nodes.get(uuid) ?? { flags: [] }),
     lacksLog: () => false,
     settingsOf: (uuid) => ({ peerAddress: nodes.get(uuid)?.addr ?? "" }),
     time,
@@ -55,8 +55,9 @@ export function observedProblems(
   return [
     ...[...tracks.nodes.values()].flatMap((node) => absencesOf(node, viewer, downfalls)),
     ...incidents.flatMap((incident) => ofIncident(incident, triesIn)),
+    ...recording.unreachable.findings,
     ...recording.lags.findings,
-    ...churnsIn(tenures, incidents, end, originTraits(origin).maySkipRoles),
+    ...churnsIn(leaderChangesIn(recording), end),
   ].map((finding) => problemOf(finding, setup));
 }
 
@@ -108,22 +109,25 @@ function ofIncident(incident: Incident, triesIn: (of: Incident) => number): read
   return [{ ...span, kind: "split-brain", members: incident.leaders, count: 1, confidence }];
 }
 
-/** `maySkipRoles`: the source shows no handovers, so each quick change may be one. */
-function churnsIn(
-  tenures: readonly Tenure[],
-  incidents: readonly Incident[],
-  end: number,
-  maySkipRoles: boolean,
-): readonly Finding[] {
+/** The tenures that took the lead from another node, other than by a handover. */
+export function leaderChangesIn(recording: RecordingHistory): readonly Tenure[] {
+  const [tenures, { incidents }] = [tenuresIn(recording), recording.history.read()];
+  const { isDirect } = originTraits(recording.history.observer.cluster.origin);
   const handovers = incidents.filter((each) => kindOf(each).isHandover?.(each) === true);
   const handed = new Set(handovers.flatMap((each) => [each.begin, each.end]));
-  const changes = tenures.flatMap(({ uuid, begin }, index) => {
-    const before = tenures[index - 1];
-    if (before === undefined || before.uuid === uuid || handed.has(begin)) return [];
-    return maySkipRoles && begin - (before.end ?? begin) < HANDOVER_MS ? [] : begin;
+  // An old leader that comes back, and has yet to step down, takes nothing.
+  const elected = tenures.filter(({ hasReturned, term }) => !hasReturned || term === undefined);
+  return elected.filter(({ uuid, begin }, index) => {
+    const before = elected[index - 1];
+    if (before === undefined || before.uuid === uuid || handed.has(begin)) return false;
+    // Other sources show no handovers, so each quick change may be one.
+    return isDirect || begin - (before.end ?? begin) >= HANDOVER_MS;
   });
-  return churnRuns(changes, Number).map((run) => {
-    const [from = 0, last = 0] = [run[0], run.at(-1)];
+}
+
+function churnsIn(changes: readonly Tenure[], end: number): readonly Finding[] {
+  return churnRuns(changes, ({ begin }) => begin).map((run) => {
+    const [from = 0, last = 0] = [run[0]?.begin, run.at(-1)?.begin];
     const span = { from, until: end - last >= QUIET_MS ? last : undefined, forMs: last - from };
     return { ...SEEN, ...span, kind: "churn", members: [], count: run.length };
   });

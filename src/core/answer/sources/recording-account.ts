@@ -5,17 +5,18 @@ import { isTakingPart } from "../../stream/cluster/index.ts";
 import type { Account } from "../account.ts";
 import { clockOf } from "../answer-clock.ts";
 import { keptStatusOf } from "./kept-status.ts";
-import { observedProblems } from "./observed-problems.ts";
+import { leaderChangesIn, observedProblems } from "./observed-problems.ts";
 import { electionsIn, tenuresIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { withStalls } from "./stalls.ts";
 
 const UNREAD = "Some lines or messages can't be read: raftglass check lists them.";
+const LOST = "The connection was lost after the last message. What happened then is not known.";
 const NO_ZONE = "The times in the logs had no zone, and are taken as written.";
 
 export function accountOfRecording(recording: RecordingHistory): Account {
   const { start, isOfLogs, nameOf, end, explanations } = recording;
-  const { cluster } = recording.history.observer;
+  const { cluster, status } = recording.history.observer;
   const hasZone = cluster.origin?.zoneAssumed !== true;
   const clock = clockOf(start, 0, end, hasZone);
   const last = isOfLogs ? "the end of the logs" : "the last message";
@@ -37,10 +38,18 @@ export function accountOfRecording(recording: RecordingHistory): Account {
     lastSigns: isOfLogs ? [] : running.map(({ uuid }) => ({ member: uuid, at: end })),
     ...(isOfLogs && keptStatusOf(recording.status, start ?? 0, end)),
     elections: electionsIn(recording),
+    ...(!recording.reportsProblems && {
+      leaderChanges: leaderChangesIn(recording).map(({ begin, uuid }) => ({
+        at: begin,
+        winner: nameOf(uuid),
+      })),
+    }),
     tries: [],
-    leaders: tenuresIn(recording).map(({ uuid, term, begin, end: until, beganUnseen, cutOff }) => {
+    leaders: tenuresIn(recording).map((tenure) => {
+      const { uuid, term, begin, end: until, beganUnseen, cutOff, endedUnseen } = tenure;
+      const unsure = cutOff ? " or later" : endedUnseen ? " or earlier" : "";
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
-      const to = until === undefined ? last : `${clock.exact(until)}${cutOff ? " or later" : ""}`;
+      const to = until === undefined ? last : `${clock.exact(until)}${unsure}`;
       const span = `${from} to ${to}`;
       return {
         name: nameOf(uuid),
@@ -48,6 +57,7 @@ export function accountOfRecording(recording: RecordingHistory): Account {
         from: begin,
         until,
         beganUnseen,
+        ...(endedUnseen && { endedUnseen }),
         mayHaveLedOn: cutOff,
         span,
       };
@@ -59,6 +69,7 @@ export function accountOfRecording(recording: RecordingHistory): Account {
     ),
     notes: [
       ...(recording.unread > 0 ? [UNREAD] : []),
+      ...(status?.type === "lost" && !isOfLogs ? [LOST] : []),
       ...(hasZone ? [] : [NO_ZONE]),
       ...(cluster.origin?.notes ?? []).map((note) => displayText(note, 300)),
     ],

@@ -4,6 +4,7 @@ import { type Election, type Tenure, electionsOf } from "../../history/fold/inde
 import { CAUSE_UNKNOWN, type NameOfUuid, groupSentence } from "../../history/incidents/index.ts";
 import type { AccountElection } from "../account.ts";
 import type { RecordingHistory } from "./recording-history.ts";
+import { isFromMembers } from "../../stream/protocol/index.ts";
 
 export function electionsIn(recording: RecordingHistory): readonly AccountElection[] {
   const explained = explainedElections(recording);
@@ -15,9 +16,17 @@ export function electionsIn(recording: RecordingHistory): readonly AccountElecti
   );
 }
 
-/** By their beginnings. */
+/** A leader that was frozen or cut off learns of its successor within this time. */
+const STALE_CLAIM_MS = 1_000;
+
+/** By their beginnings, without the last claim of a leader that comes back only to step down. */
 export function tenuresIn({ history }: RecordingHistory): readonly Tenure[] {
-  return history.read().tenures.list.toSorted((a, b) => a.begin - b.begin);
+  const tenures = history.read().tenures.list.toSorted((a, b) => a.begin - b.begin);
+  if (!isFromMembers(history.observer.cluster.origin)) return tenures;
+  return tenures.filter(
+    ({ hasReturned, term, begin, end = Infinity }) =>
+      !hasReturned || term === undefined || end - begin >= STALE_CLAIM_MS,
+  );
 }
 
 function explainedElections({

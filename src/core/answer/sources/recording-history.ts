@@ -1,11 +1,6 @@
 /** Feeds the entries of a recording to the history, and keeps the votes that it does not. */
 import { type Instant, START, displayText, instant } from "../../base/index.ts";
-import {
-  ELECTION_KINDS,
-  INCIDENTS_LIMIT,
-  MessageHistory,
-  TENURES_LIMIT,
-} from "../../history/fold/index.ts";
+import { INCIDENTS_LIMIT, MessageHistory, TENURES_LIMIT } from "../../history/fold/index.ts";
 import type { Incident } from "../../history/incidents/index.ts";
 import { EXPLANATIONS_LIMIT, Explanations, Problems } from "../../stream/observer/index.ts";
 import {
@@ -13,10 +8,12 @@ import {
   type Message,
   decode,
   originTraits,
+  isVoteGranted,
 } from "../../stream/protocol/index.ts";
 import type { RecordingEntry } from "../../stream/recording/index.ts";
 import type { AccountElection } from "../account.ts";
 import { RecordingLags } from "./recording-lags.ts";
+import { UnreachableMembers } from "./unreachable-members.ts";
 
 type TermVote = AccountElection["votes"][number] & { readonly term: number };
 
@@ -42,6 +39,7 @@ export class RecordingHistory {
   });
   readonly explanations = new Explanations();
   readonly problems = new Problems();
+  readonly unreachable = new UnreachableMembers();
   readonly lags = new RecordingLags();
   /** The source looks for problems itself, even if it has found none. */
   reportsProblems = false;
@@ -87,19 +85,20 @@ export class RecordingHistory {
       this.start ??= ts;
       this.#at = instant(ts - this.start);
     } else this.#at = arrivedAt;
-    this.history.add(message, this.#at);
+    for (const each of this.history.observer.interpret(message, this.#at))
+      this.history.add(each, this.#at, (change) => this.unreachable.add(change));
     this.explanations.add(message, this.#at);
     this.problems.add(message, this.#at);
     this.reportsProblems ||= message.type !== "event" && message.problems !== undefined;
     if (!this.reportsProblems) this.lags.add(message, this.history.observer, this.#at);
     this.end = this.#at;
-    if (message.type === "event" && ELECTION_KINDS.includes(message.details))
-      this.#addVote(message);
+    if (message.type === "event") this.#addVote(message);
   }
 
-  #addVote({ source, target, payload = {} }: EventMessage): void {
+  #addVote(event: EventMessage): void {
+    const { source, target, payload = {} } = event;
     const term = payload["term"] ?? payload["Term"];
-    const granted = payload["granted"] ?? payload["voteGranted"] ?? payload["VoteGranted"];
+    const granted = isVoteGranted(event);
     if (typeof term !== "number" || typeof granted !== "boolean" || source === "" || target === "")
       return;
     const vote = { term, from: source, for: target, granted };

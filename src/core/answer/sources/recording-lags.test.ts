@@ -23,7 +23,7 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
   const update = (node: NodeReport): Message => ({ type: "nodechange", action: "update", node });
   const leader = { uuid: "m2", state: "leader", raft: { commitIndex: 7_010 } };
   const nodes = [m1(8), leader, { uuid: "m3", state: "follower" }];
-  expect(after(0, { type: "state", nodes })).toMatchObject({
+  expect(after(0, { type: "state", nodes, origin: { kind: "etcd" } })).toMatchObject({
     status: { state: "degraded" },
     problems: [{ kind: "behind", brief: "m1 is 7,002 entries behind" }],
     header: "m2 leads · m1 is far behind · 2 of 3 voters · tolerates no more failures",

@@ -242,6 +242,7 @@ describe("an alarm in words", () => {
   const about = {
     begin: instant(1_000),
     raisedAt: instant(2_000),
+    firstAt: instant(1_000),
     lastAt: instant(4_000),
     lost: [],
   } as const;

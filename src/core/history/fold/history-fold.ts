@@ -5,7 +5,7 @@
  */
 import { type Instant, START, instant, extended } from "../../base/index.ts";
 import type { ClusterChange } from "../../stream/cluster/index.ts";
-import type { EventMessage } from "../../stream/protocol/index.ts";
+import { type EventMessage, electionKindOf } from "../../stream/protocol/index.ts";
 import {
   type ClusterUpdate,
   type Incident,
@@ -21,12 +21,6 @@ import { Tenures } from "./tenures.ts";
 
 /** The most incidents in memory; the oldest is dropped first. */
 export const INCIDENTS_LIMIT = 10_000;
-/** The kinds of message that matter to elections. */
-export const ELECTION_KINDS: readonly string[] = [
-  "request-vote",
-  "request-vote-reply",
-  "timeout-now",
-];
 
 type ElectionEvent = Pick<EventMessage, "source" | "target" | "details" | "outcome" | "latencyMs">;
 
@@ -85,16 +79,17 @@ export class HistoryFold {
     this.tracks.change(change);
   }
 
-  /** An event of one of `ELECTION_KINDS`. */
-  election(at: Instant, event: ElectionEvent): void {
+  /** An event that has an `electionKindOf`. */
+  election(at: Instant, event: ElectionEvent, isGranted: boolean | undefined): void {
     const { source, target, details, outcome = "delivered", latencyMs = 0 } = event;
     this.#settle();
     this.version += 1;
     const arrivesAt = outcome === "delivered" ? instant(at + latencyMs) : undefined;
-    const isAnswer = details === "request-vote-reply";
+    const kind = electionKindOf(details);
     for (const detector of this.#detectors) {
-      if (details === "timeout-now") detector.transfer?.({ at, source, target });
-      else detector.vote?.({ at, source, target, isAnswer, arrivesAt });
+      if (kind === "transfer") detector.transfer?.({ at, source, target });
+      else
+        detector.vote?.({ at, source, target, isAnswer: kind === "reply", isGranted, arrivesAt });
     }
   }
 

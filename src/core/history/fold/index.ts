@@ -1,5 +1,5 @@
 export { type Election, electionsOf } from "./elections.ts";
-export { ELECTION_KINDS, INCIDENTS_LIMIT } from "./history-fold.ts";
+export { INCIDENTS_LIMIT } from "./history-fold.ts";
 export { MessageHistory } from "./message-history.ts";
 export { countLosses } from "./message-losses.ts";
 export {

@@ -2,9 +2,9 @@
 import { type Instant, START, instant } from "../../base/index.ts";
 import { type ClusterChange, hasSameStatus, isConfirmation } from "../../stream/cluster/index.ts";
 import { Observer } from "../../stream/observer/index.ts";
-import type { Message } from "../../stream/protocol/index.ts";
+import { type Message, electionKindOf, isVoteGranted } from "../../stream/protocol/index.ts";
 import type { Incident } from "../incidents/index.ts";
-import { ELECTION_KINDS, HistoryFold } from "./history-fold.ts";
+import { HistoryFold } from "./history-fold.ts";
 
 export class MessageHistory {
   readonly observer = new Observer();
@@ -35,7 +35,7 @@ export class MessageHistory {
     });
     if (message.type !== "event") return;
     fold.arrive(at);
-    if (ELECTION_KINDS.includes(message.details)) fold.election(at, message);
+    if (electionKindOf(message.details)) fold.election(at, message, isVoteGranted(message));
   }
 
   connection(at: Instant, state: "open" | "lost" | "ended"): void {

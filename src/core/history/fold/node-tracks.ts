@@ -128,6 +128,8 @@ export class NodeTracks {
   rename(node: ClusterNode): void {
     const known = this.nodes.get(node.uuid);
     if (known === undefined || known.name === nameOf(node)) return;
+    // A late message makes a ghost of a member that was removed.
+    if (!node.isDescribed && known.name !== "") return;
     known.name = nameOf(node);
     this.#byName = undefined;
     this.version += 1;

@@ -1,6 +1,7 @@
 /** Who led from when to when. A leader that is cut off, or has no majority, leads nobody. */
 import { type Instant, instant, extended } from "../../base/index.ts";
 import type { ClusterUpdate } from "../incidents/index.ts";
+import { seesOnlyMinority } from "../../stream/cluster/index.ts";
 
 export interface Tenure {
   readonly uuid: string;
@@ -12,6 +13,8 @@ export interface Tenure {
   readonly beganUnseen?: true;
   /** It may have led longer: the source lost sight of it. */
   readonly cutOff?: true;
+  /** It may have ended earlier: the source noticed late that the leader was gone. */
+  readonly endedUnseen?: true;
   /** It led before, and has had no other role or term since: nobody elected it now. */
   readonly hasReturned?: true;
   /** It was reported as down at its end, and nothing was missed before the next leader. */
@@ -49,8 +52,12 @@ export class Tenures {
       if (after?.role !== "leader" && after?.role !== "unknown")
         this.#unresigned.delete(before?.uuid ?? "");
     }
-    const canLead = members.assessment.majority !== "no";
+    const canLead = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
     for (const tenure of this.#open.values()) this.#review(tenure, update, canLead);
+    for (const { before, after } of changes) {
+      const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
+      if (wasLast && after?.absence?.isLeftBehind === true) this.#confirmEnd(after.uuid);
+    }
     for (const uuid of canLead ? members.leaders : [])
       if (!this.#open.has(uuid)) this.#begin(uuid, update);
     this.#wasBlind = false;
@@ -73,11 +80,18 @@ export class Tenures {
     const node = members.get(uuid);
     const term = node?.raft?.term;
     if (node?.isInactive === true) this.#end(extended(tenure, { end, wentDown: true }));
+    else if (node?.absence !== undefined)
+      this.#end({
+        ...tenure,
+        end: instant(Math.max(tenure.begin, node.absence.since)),
+        cutOff: true,
+        ...(node.absence.since === end && { endedUnseen: true }),
+      });
     else if (!members.leaders.has(uuid))
       this.#end(extended(tenure, node?.role === "unknown" ? { end, cutOff: true } : { end }));
     else if (!canLead) {
       // A single node that reaches no majority may be cut off itself.
-      const isHearsay = (members.exporter ?? uuid) !== uuid;
+      const isHearsay = (members.exporter ?? uuid) !== uuid || seesOnlyMinority(members.counts);
       this.#end({ ...tenure, end, ...(isHearsay && { cutOff: true }) });
     } else if (term !== undefined && tenure.term === undefined) {
       this.#open.set(uuid, { ...tenure, term });
@@ -94,7 +108,9 @@ export class Tenures {
       ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
     );
     const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
-    const isNew = change !== undefined && (before === undefined || before.role === "unknown");
+    const isNew =
+      change !== undefined &&
+      (before === undefined || before.role === "unknown" || change.after?.isFirstSight === true);
     this.#open.set(uuid, {
       uuid,
       ...(term !== undefined && { term }),
@@ -106,6 +122,14 @@ export class Tenures {
     });
     this.#unresigned.set(uuid, term);
     if (!hasReturned) this.elected += 1;
+  }
+
+  /** The leader did not lead on after the source lost sight of it. */
+  #confirmEnd(uuid: string): void {
+    const last = this.#ended.at(-1);
+    if (last?.uuid !== uuid) return;
+    const { cutOff: _, ...rest } = last;
+    this.#ended[this.#ended.length - 1] = rest;
   }
 
   #end(tenure: Tenure): void {

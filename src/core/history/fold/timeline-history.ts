@@ -5,6 +5,7 @@ import {
   type Explanation,
   type ReportedProblem,
   originTraits,
+  electionKindOf,
 } from "../../stream/protocol/index.ts";
 import {
   type ClusterSnapshot,
@@ -22,7 +23,7 @@ import {
   withReported,
 } from "../incidents/index.ts";
 import type { Violation } from "../violations/violation.ts";
-import { ELECTION_KINDS, HistoryFold } from "./history-fold.ts";
+import { HistoryFold } from "./history-fold.ts";
 import type { NodeTracks } from "./node-tracks.ts";
 import type { Series } from "./series.ts";
 import type { Tenure } from "./tenures.ts";
@@ -51,8 +52,8 @@ export class TimelineHistory implements TimelineListener {
   readonly #cursor: TimelineCursor;
   #fold = new HistoryFold();
   #cluster: Cluster | undefined;
-  /** The numbers of `ELECTION_KINDS`, once the timeline has them. */
-  #electionKinds: readonly (number | undefined)[] = [];
+  /** By the number of a kind: whether it matters to elections. */
+  readonly #isOfElection: boolean[] = [];
   /** The numbers of the notes that were read, from `#notesHead` on. */
   #notes: number[] = [];
   #notesHead = 0;
@@ -133,8 +134,6 @@ export class TimelineHistory implements TimelineListener {
     known: ClusterSnapshot,
     end = Math.min(known.until, this.timeline.next),
   ): this {
-    const { timeline } = this;
-    this.#electionKinds = ELECTION_KINDS.map((kind) => timeline.kinds.find(kind));
     if (!this.#cursor.catchUp(known, end)) {
       this.#cursor.restart(known);
       this.#cursor.catchUp(known, end);
@@ -171,8 +170,9 @@ export class TimelineHistory implements TimelineListener {
     const [at, kind] = [instant(columns.at[index] ?? 0), columns.kind[index] ?? 0];
     this.#fold.arrive(at);
     this.series.message(at, kinds.textOf(kind));
-    const event = this.#electionKinds.includes(kind) ? this.timeline.eventAt(seq) : undefined;
-    if (event !== undefined) this.#fold.election(at, { ...event, details: kinds.textOf(kind) });
+    this.#isOfElection[kind] ??= electionKindOf(kinds.textOf(kind)) !== undefined;
+    const event = this.#isOfElection[kind] ? this.timeline.eventAt(seq) : undefined;
+    if (event !== undefined) this.#fold.election(at, event, event.isGranted);
   }
 
   #forget(): void {

@@ -1,5 +1,5 @@
 /** Says of a group of incidents what happened and why: in a title, a sentence and timed steps. */
-import { type Instant, duration } from "../../base/index.ts";
+import { type Instant, countOf, duration } from "../../base/index.ts";
 import { formatDuration, stopsWrites } from "../../stream/analysis/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
 import {
@@ -123,6 +123,29 @@ export function groupSentence(group: IncidentGroup, context: GroupContext): stri
   if (first?.type === "election" && main?.type !== "problem")
     return electionSentence(first, explanations.at(-1));
   return main === undefined ? "" : kindOf(main).sentence(main, { ...context, group });
+}
+
+/** “3 vote requests, 1 granted, 2 refused”. No count is 0: the source may not report replies. */
+export function votesText({ incidents }: IncidentGroup): string {
+  const elections = incidents.filter((incident) => incident.type === "leaderless");
+  const total = (name: `votes${"Asked" | "Answered" | "Granted" | "Refused"}`): number =>
+    elections.reduce((sum, election) => sum + (election[name] ?? 0), 0);
+  const [asked, granted, refused] = [
+    total("votesAsked"),
+    total("votesGranted"),
+    total("votesRefused"),
+  ];
+  if (asked === 0) return "";
+  const rest = total("votesAnswered") - granted - refused;
+  const other = granted + refused > 0 ? "other " : "";
+  return [
+    countOf(asked, "vote request"),
+    granted > 0 && `${granted} granted`,
+    refused > 0 && `${refused} refused`,
+    rest > 0 && countOf(rest, `${other}reply`, `${other}replies`),
+  ]
+    .filter(Boolean)
+    .join(", ");
 }
 
 /** The most lines of a card; the least important ones are left out. */

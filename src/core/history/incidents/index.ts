@@ -22,6 +22,7 @@ export {
   groupSentence,
   groupSteps,
   groupTitle,
+  votesText,
   incidentRow,
   isHandover,
   isOutage,

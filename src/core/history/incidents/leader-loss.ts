@@ -1,6 +1,6 @@
 /** How a leader was lost: remembered while it is not known whether another leads, and in words. */
 import { type Instant, since } from "../../base/index.ts";
-import { isIsolated, isUnreachable } from "../../stream/cluster/index.ts";
+import { isIsolated, isUnreachable, seesOnlyMinority } from "../../stream/cluster/index.ts";
 import type { NameOfUuid, RankedStep, Story } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
@@ -36,6 +36,8 @@ export class LastLoss {
   transfer: Transfer | undefined;
   #last: { readonly lost: LeaderLoss; readonly at: Instant } | undefined;
   #firstAt: Instant | undefined;
+  /** The last time in which the leader had only a minority in sight. */
+  #minority: { readonly from: Instant; readonly until?: Instant } | undefined;
 
   /** `leader`: the one before this update. */
   update(leader: string | undefined, update: ClusterUpdate): void {
@@ -43,7 +45,18 @@ export class LastLoss {
     if (members.counts.members > 0) this.#firstAt ??= at;
     if (leader === undefined) return;
     const lost = members.leaders.has(leader) ? undefined : lossOf(leader, update, this.transfer);
-    this.#last = lost && { lost, at };
+    const { from, until = at } = this.#minority ?? {};
+    // It learns only now that the others have long replaced it.
+    const wasApart =
+      lost?.how === "stepped down" && from !== undefined && since(until, at) <= NOTICES_MS;
+    this.#last = lost && {
+      lost: wasApart ? { uuid: leader, how: "lost contact with the majority", at: from } : lost,
+      at,
+    };
+    if (lost !== undefined) this.#minority = undefined;
+    else if (seesOnlyMinority(members.counts))
+      this.#minority = { from: until === at ? (from ?? at) : at };
+    else if (from !== undefined) this.#minority = { from, until };
   }
 
   /** A loss explains one incident. */
@@ -51,7 +64,7 @@ export class LastLoss {
     const last = this.#last;
     this.#last = undefined;
     if (last === undefined || since(last.at, at) > EXPLAINS_MS) return undefined;
-    return last.at === at ? last.lost : { ...last.lost, at: last.at };
+    return last.at === at ? last.lost : { at: last.at, ...last.lost };
   }
 
   /** How a time without a leader began, which is known from this update on. */
@@ -68,11 +81,11 @@ export class LastLoss {
   }
 
   reset(): void {
-    this.transfer = this.#last = undefined;
+    this.transfer = this.#last = this.#minority = undefined;
   }
 }
 
-function lossOf(
+export function lossOf(
   uuid: string,
   { at, members, changes }: ClusterUpdate,
   transfer: Transfer | undefined,
@@ -82,7 +95,7 @@ function lossOf(
   if (node.isInactive) return { uuid, how: "went inactive" };
   if (isIsolated(node)) return { uuid, how: "was cut off" };
   if (isUnreachable(node)) return { uuid, how: "stopped answering" };
-  if (node.role === "unknown") return undefined;
+  if (node.role === "unknown") return node.absence && { uuid, how: "fell silent" };
   const isTransfer = transfer?.source === uuid && since(transfer.at, at) <= TRANSFER_MS;
   const change = changes.find(({ before, after }) => before !== undefined && after?.uuid === uuid);
   const term = node.raft?.term ?? 0;
@@ -100,6 +113,8 @@ export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
   "was cut off": "was cut off",
   "stepped down": "stepped down",
   "stopped answering": "stopped answering",
+  "fell silent": "fell silent",
+  "lost contact with the majority": "lost contact with the majority",
   left: "left the cluster",
 };
 
@@ -117,7 +132,9 @@ export function lossSentence(lost: LeaderLoss, story: Story): string {
     case "went inactive":
       return `${name} went down while it was leader.`;
     case "stopped answering":
-      return `${name}, the leader, stopped answering.`;
+    case "fell silent":
+    case "lost contact with the majority":
+      return `${name}, the leader, ${lost.how}.`;
     case "left":
       return `${name} left the cluster while it was leader.`;
     case "was cut off":
@@ -144,6 +161,13 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
   }
   if (how === "stopped answering") {
     return [{ at, status: "unknown", text: `${name}, the leader, does not answer`, rank: 3, node }];
+  }
+  if (how === "fell silent") {
+    return [{ at, status: "unknown", text: `${name}, the leader, falls silent`, rank: 3, node }];
+  }
+  if (how === "lost contact with the majority") {
+    const text = `${name}, the leader, loses contact with the majority`;
+    return [{ at, status: "leader", text, rank: 3, node }];
   }
   if (how === "left") {
     const text = `${name}, the leader, leaves the cluster`;

@@ -1,13 +1,35 @@
 /** Detects times without a leader, with all elections in them, and other changes of leader. */
 import { type Instant, instant, extended } from "../../base/index.ts";
-import { type ClusterChange, isCandidate, isTakingPart } from "../../stream/cluster/index.ts";
+import {
+  type ClusterChange,
+  isCandidate,
+  isTakingPart,
+  type Answer,
+} from "../../stream/cluster/index.ts";
 import type { IncidentBase } from "./incident.ts";
-import { type IncidentDetector, type ClusterUpdate, uuidOfChange } from "./incident-detector.ts";
+import {
+  type IncidentDetector,
+  type ClusterUpdate,
+  type Vote,
+  uuidOfChange,
+} from "./incident-detector.ts";
 import { type Candidacy, ElectionRounds } from "./election-rounds.ts";
-import { type Beginning, LastLoss, type LeaderLoss } from "./leader-loss.ts";
+import { type Beginning, LastLoss, type LeaderLoss, lossOf } from "./leader-loss.ts";
+
+interface VoteCounts {
+  /** Vote requests, and replies that arrived, as seen. */
+  votesAsked: number;
+  votesAnswered: number;
+  /** The replies that say their answer; absent if there are none. */
+  votesGranted?: number;
+  votesRefused?: number;
+}
+
+/** Each member reports by itself, so the votes for a winner may come this long after its win. */
+const LATE_VOTE_MS = 1_000;
 
 /** No leader: from the loss of one (or from the first message) to the next election won. */
-export interface LeaderlessIncident extends IncidentBase, Beginning {
+export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<VoteCounts> {
   readonly type: "leaderless";
   /** In order; a node may be a candidate several times. */
   readonly candidacies: readonly Candidacy[];
@@ -21,9 +43,6 @@ export interface LeaderlessIncident extends IncidentBase, Beginning {
   readonly hasReturned?: true;
   /** The node that reports this, if it is just one: others may have a leader. */
   readonly exporter?: string;
-  /** Vote requests, and replies that arrived, as seen. */
-  readonly votesAsked: number;
-  readonly votesAnswered: number;
 }
 
 /** Another node leads; for how long none did is not known. It ends when it begins. */
@@ -33,26 +52,28 @@ export interface LeaderChangeIncident extends IncidentBase {
   readonly winner: string;
 }
 
-interface OngoingElection extends Beginning {
+interface OngoingElection extends Beginning, VoteCounts {
   readonly seq: number;
   readonly begin: Instant;
   readonly exporter: string | undefined;
   readonly rounds: ElectionRounds;
-  votesAsked: number;
-  votesAnswered: number;
 }
 
 export function createLeaderlessDetector(
   onIncident: (incident: LeaderlessIncident | LeaderChangeIncident) => void,
 ): IncidentDetector<LeaderlessIncident> {
   let open: OngoingElection | undefined;
+  /** It began when the leader became absent, and counts once the others have left that one. */
+  let suspected: OngoingElection | undefined;
+  let ended: LeaderlessIncident | undefined;
   let leaders: readonly string[] = [];
   let ledTerm = 0;
   const loss = new LastLoss();
   const candidates: Candidates = new Map();
 
   const close = (end: Ending): void => {
-    if (open !== undefined) onIncident(extended(incidentOf(open), end));
+    ended = open && extended(incidentOf(open), end);
+    if (ended !== undefined) onIncident(ended);
     open = undefined;
   };
 
@@ -62,37 +83,35 @@ export function createLeaderlessDetector(
       const now = [...members.leaders];
       const winner = now.find((uuid) => !leaders.includes(uuid));
       loss.update(leaders[0], clusterUpdate);
+      const isKnown = members.assessment.leaderless;
+      if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate);
+      const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
+      if (verdict === "yes") {
+        open = suspected;
+        loss.take(at);
+      }
+      if (verdict !== "unknown") suspected = undefined;
       if (open !== undefined && winner !== undefined) {
         close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
       } else if (winner !== undefined) {
         const lost = loss.take(at);
-        const wasUnknown = lost?.at !== undefined || lost?.how === "stopped answering";
-        if (wasUnknown && lost.uuid !== winner) {
+        if (lost !== undefined && leavesUnknownTime(lost) && lost.uuid !== winner) {
           onIncident({ type: "leader-change", seq, begin: at, end: at, lost, winner });
         }
       }
-      const isKnown = members.assessment.leaderless;
       if (isKnown === "yes" && open === undefined) {
-        const began = loss.takeBeginning(clusterUpdate);
-        const rounds = new ElectionRounds();
-        const { exporter } = members;
-        open = { seq, begin: at, ...began, exporter, rounds, votesAsked: 0, votesAnswered: 0 };
+        open = beginElection(clusterUpdate, at, loss.takeBeginning(clusterUpdate));
       } else if (isKnown === "unknown" && open !== undefined) {
         close({ end: instant(Math.max(open.begin, confirmedAt)), cutOff: true });
       }
       leaders = now;
       for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
-      followCandidates(clusterUpdate, candidates, open?.rounds);
+      followCandidates(clusterUpdate, candidates, (open ?? suspected)?.rounds);
     },
-    vote({ at, source, target, isAnswer, arrivesAt }) {
-      if (open === undefined) return;
-      if (!isAnswer) {
-        open.votesAsked += 1;
-        open.rounds.requestVote(source, target, at, arrivesAt !== undefined);
-      } else if (arrivesAt !== undefined) {
-        open.votesAnswered += 1;
-        open.rounds.receiveVote(source, target, arrivesAt);
-      }
+    vote(vote) {
+      const election = open ?? suspected;
+      if (election !== undefined) noteVote(election, vote);
+      else if (ended !== undefined && isLateVote(vote, ended)) countVote(ended, vote);
     },
     transfer(next) {
       loss.transfer = next;
@@ -101,13 +120,76 @@ export function createLeaderlessDetector(
       return open === undefined ? [] : [incidentOf(open)];
     },
     reset() {
-      open = undefined;
+      open = suspected = ended = undefined;
       leaders = [];
       ledTerm = 0;
       loss.reset();
       candidates.clear();
     },
   };
+}
+
+function beginElection(
+  { seq, members: { exporter } }: ClusterUpdate,
+  begin: Instant,
+  began: Beginning,
+): OngoingElection {
+  const rounds = new ElectionRounds();
+  return { seq, begin, ...began, exporter, rounds, votesAsked: 0, votesAnswered: 0 };
+}
+
+/** The election that may follow, if the only leader has just become absent. */
+function afterAbsence(
+  leader: string | undefined,
+  update: ClusterUpdate,
+): OngoingElection | undefined {
+  const { absence } =
+    update.changes.find(({ after }) => after?.uuid === leader && after?.absence?.isLastLeader)
+      ?.after ?? {};
+  if (leader === undefined || absence === undefined) return undefined;
+  const lost = lossOf(leader, update, undefined);
+  // Unless its last message is known, the source has noticed it late.
+  const isLate = absence.since === update.at;
+  return (
+    lost &&
+    beginElection(
+      update,
+      absence.since,
+      isLate ? { lost: { ...lost, at: update.at }, beganUnseen: true } : { lost },
+    )
+  );
+}
+
+/** Whether the cluster has been without a leader since the last one became absent. */
+function judgeSuspicion({ lost, rounds }: OngoingElection, { members }: ClusterUpdate): Answer {
+  const { absence } = members.get(lost?.uuid ?? "") ?? {};
+  const { leaderless } = members.assessment;
+  if (leaderless === "unknown" && absence?.isLastLeader === true) return "unknown";
+  const isWon = absence?.isLeftBehind === true && rounds.candidacies.length > 0;
+  return leaderless === "yes" || isWon ? "yes" : "no";
+}
+
+function leavesUnknownTime({ at, how }: LeaderLoss): boolean {
+  return at !== undefined || how === "stopped answering" || how === "fell silent";
+}
+
+function noteVote(election: OngoingElection, vote: Vote): void {
+  const { at, source, target, isAnswer, arrivesAt } = vote;
+  countVote(election, vote);
+  if (!isAnswer) election.rounds.requestVote(source, target, at, arrivesAt !== undefined);
+  else if (arrivesAt !== undefined) election.rounds.receiveVote(source, target, arrivesAt);
+}
+
+function countVote(counts: VoteCounts, { isAnswer, isGranted, arrivesAt }: Vote): void {
+  if (!isAnswer) counts.votesAsked += 1;
+  if (!isAnswer || arrivesAt === undefined) return;
+  counts.votesAnswered += 1;
+  if (isGranted === true) counts.votesGranted = (counts.votesGranted ?? 0) + 1;
+  if (isGranted === false) counts.votesRefused = (counts.votesRefused ?? 0) + 1;
+}
+
+function isLateVote(vote: Vote, { winner, end = vote.at }: LeaderlessIncident): boolean {
+  return (vote.isAnswer ? vote.target : vote.source) === winner && vote.at - end <= LATE_VOTE_MS;
 }
 
 function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessIncident {
@@ -153,7 +235,9 @@ function followCandidates(
   }
   if (rounds === undefined) return;
   for (const [uuid, candidacy] of candidates) {
-    rounds.becomeCandidate({ uuid, ...candidacy }, members.get(uuid)?.raft?.term);
+    const { role, raft } = members.get(uuid) ?? {};
+    // A pre-candidate still has the old leader's term, which is no round.
+    rounds.becomeCandidate({ uuid, ...candidacy }, role === "candidate" ? raft?.term : undefined);
   }
 }
 

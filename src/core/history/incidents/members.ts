@@ -17,7 +17,14 @@ import {
 /** How a node stopped taking part, or leading. */
 export interface NodeLoss {
   readonly uuid: string;
-  readonly how: "went inactive" | "was cut off" | "stepped down" | "left" | "stopped answering";
+  readonly how:
+    | "went inactive"
+    | "was cut off"
+    | "stepped down"
+    | "left"
+    | "stopped answering"
+    | "fell silent"
+    | "lost contact with the majority";
 }
 
 export class Members {

@@ -120,9 +120,10 @@ function factsAt(
     ),
     ...(unknown > 0 ? [`${unknown} of ${nodes.length} not known`] : []),
   ];
+  const isLed = tape.leadership.factOf(tape.leadership.indexAt(at)) !== undefined;
   const candidates = withStatus(CANDIDATE).map(({ name }) => `${name} is a candidate`);
   return [
-    leaderText(withStatus(LEADER), leaderless, minority !== undefined),
+    leaderText(withStatus(LEADER), leaderless, minority !== undefined || !isLed),
     ...(minority === undefined || isMinorityTold ? [] : [minority]),
     // There may be members that nobody has named.
     ...(troubles.length > 0 ? troubles : [`${countOf(nodes.length, "node")} up`]),

@@ -4,7 +4,7 @@
  */
 import { type Duration, type Instant, clamp, duration } from "../../base/index.ts";
 import type { Cluster } from "../cluster/index.ts";
-import { originTraits } from "../protocol/index.ts";
+import { type Origin, isFromBridge, originTraits } from "../protocol/index.ts";
 
 export interface MessagePace {
   record(at: Instant): void;
@@ -108,12 +108,33 @@ export function isFromLogs({
 /** Healthy members may log nothing for hours. But so do members that have all stopped at once. */
 export const QUIET_LOGS_MS = 90_000;
 
+/** An exporter that lists its peers also sends while nobody leads. */
+function sendsEachSecond(origin: Origin | undefined): boolean {
+  return origin?.exporters !== undefined;
+}
+
+/** After a pause this long, such an exporter may have missed a whole election. */
+const FROZEN_MS = 5_000;
+
+/** Our own sources keep sending, or have their own rules for silence. */
+export function promisesMessages(origin: Origin | undefined): boolean {
+  return isFromBridge(origin) || sendsEachSecond(origin) || originTraits(origin).reportsEachChange;
+}
+
+/** The source has described its cluster and has no heartbeats: silence means no change. */
+export function mayBeIdle(usual: Duration | undefined, cluster?: Cluster): boolean {
+  return (
+    usual === undefined && cluster?.isDescribed !== false && !promisesMessages(cluster?.origin)
+  );
+}
+
 /** Logs have no pace, and are never silent for too long: only their state grows old. */
 export function sourceFreshness(
   age: Duration,
   usual: Duration | undefined,
   cluster?: Cluster,
 ): Freshness {
+  if (mayBeIdle(usual, cluster)) return "live";
   if (cluster === undefined || !isFromLogs(cluster)) return freshnessOf(age, usual);
   return age < QUIET_LOGS_MS ? "live" : "quiet";
 }
@@ -124,9 +145,8 @@ export function isBlindPause(
   usual: Duration | undefined,
   source: { readonly cluster: Cluster },
 ): boolean {
-  return (
-    usual !== undefined &&
-    freshnessOf(pause, usual) === "silent" &&
-    !originTraits(source.cluster.origin).reportsEachChange
-  );
+  if (usual === undefined || freshnessOf(pause, usual) === "live") return false;
+  const { origin } = source.cluster;
+  if (originTraits(origin).reportsEachChange) return false;
+  return (sendsEachSecond(origin) && pause >= FROZEN_MS) || freshnessOf(pause, usual) === "silent";
 }

@@ -10,6 +10,7 @@ import {
   assess,
   isSingleExporter,
   nameOf,
+  seesOnlyMinority,
 } from "../cluster/index.ts";
 import type { Problem } from "../protocol/index.ts";
 import { farBehindText } from "./far-behind.ts";
@@ -158,9 +159,22 @@ function observedHealth(
   if (leadership !== "one" || leader === undefined) {
     // In logs, a member that asks for votes in vain may be all that is known of an outage.
     const outlook = isFromLogs(cluster) ? candidatesText(cluster) : about.outlook;
-    return { ...about, outlook, ...unknownLeaderText(cluster) };
+    return { ...about, outlook, ...unknownLeaderText(cluster), ...absenceText(cluster, leader) };
   }
   return { ...about, ...leadsText(leader) };
+}
+
+/** What can be said while absent members leave it open who leads. */
+function absenceText(cluster: Cluster, claimant: ClusterNode | undefined): Partial<Health> {
+  if (seesOnlyMinority(cluster.counts)) {
+    const outlook = "No majority in reach";
+    if (claimant === undefined) return { outlook };
+    const name = nameOf(claimant);
+    return { outlook, headline: `${name} claims to lead`, lastKnown: `${name} claimed to lead` };
+  }
+  if (cluster.counts.lastLeaders === 0) return {};
+  const outlook = candidatesText(cluster);
+  return { level: "warning", outlook, ...(outlook !== "" && bothOf("Election under way")) };
 }
 
 function joined(...parts: readonly string[]): string {
@@ -168,7 +182,7 @@ function joined(...parts: readonly string[]): string {
 }
 
 function leadsText(leader: ClusterNode): Pick<Health, "headline" | "lastKnown" | "ledSince"> {
-  const { changedAt: ledSince } = leader;
+  const ledSince = leader.isFirstSight === true ? undefined : leader.changedAt;
   const name = nameOf(leader);
   return {
     headline: `${name} leads`,

@@ -17,8 +17,10 @@ export {
   createMessagePace,
   freshnessOf,
   isBlindPause,
+  mayBeIdle,
   isFromLogs,
   silenceLimits,
   sourceFreshness,
 } from "./freshness.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";
+export { HeartbeatPace } from "./heartbeats.ts";

@@ -6,6 +6,8 @@ import {
   isCandidate,
   hasMajority,
   isIsolated,
+  isUnreachable,
+  lastLeaderOf,
   nameOf,
 } from "../cluster/index.ts";
 import type { Problem } from "../protocol/index.ts";
@@ -19,10 +21,13 @@ export type Trouble = "quorum-lost" | "leaderless" | "two-leaders" | "quorum-at-
 /** `claimants`: the nodes that claim to lead. Empty if the present state does not tell. */
 export function causeOf(
   trouble: Trouble | undefined,
-  { nodes, leaderlessSince }: Cluster,
+  { nodes, counts, leaderlessSince }: Cluster,
   claimants: readonly ClusterNode[],
 ): string {
   if (trouble === "two-leaders") return whoCannotCommit(claimants);
+  const absent = lastLeaderOf({ nodes, counts });
+  if (absent !== undefined)
+    return `${nameOf(absent)} ${isUnreachable(absent) ? "stopped answering" : "fell silent"}`;
   if (trouble !== "leaderless") return "";
   const cutOff = claimants.find(isIsolated);
   if (cutOff !== undefined) return `${nameOf(cutOff)} is cut off`;

@@ -10,6 +10,7 @@ import {
   isTakingPart,
   lacksLog,
   majorityOf,
+  seesOnlyMinority,
 } from "../cluster/index.ts";
 import type { Effect, Problem } from "../protocol/index.ts";
 import { farBehindIn } from "./far-behind.ts";
@@ -87,7 +88,8 @@ export function standingOf(cluster: Cluster, lasting: readonly Problem[]): Stand
     return { state: "no-writes", leaders, ...about };
   // It has failed, and nothing says yet who took over.
   if (leaders.some(({ uuid }) => out.has(uuid))) return { state: "unknown", leaders: [], ...about };
-  if (lasting.length + out.size > 0 || counts.membersDown > 0 || claimants.length > 1)
+  if (seesOnlyMinority(counts)) return { state: "unknown", leaders, ...about };
+  if (lasting.length + out.size + counts.membersDown + counts.absent > 0 || claimants.length > 1)
     return { state: "degraded", leaders, ...about };
   // Healthy members log nothing, and one that loses its leader says so. But a few lines of one
   // member may leave out most of a cluster.

@@ -12,6 +12,7 @@ import {
   isCutOff,
   isLeaderless,
   tolerableFailures,
+  seesOnlyMinority,
 } from "./voter-counts.ts";
 
 export interface Assessment {
@@ -36,7 +37,11 @@ export type CountsAssessment = Omit<Assessment, "claimants">;
 /** For readers that keep counts instead of a cluster. `claimants`: how many nodes claim to lead. */
 export function assessCounts(counts: VoterCounts, claimants: number): CountsAssessment {
   const [leaderless, majority] = [isLeaderless(counts), hasMajority(counts)];
-  const leadership = leadershipOf(claimants, leaderless, majority);
+  const leadership = leadershipOf(
+    claimants,
+    leaderless,
+    seesOnlyMinority(counts) ? "no" : majority,
+  );
   return { leadership, leaderless, majority, spare: tolerableFailures(counts) };
 }
 

@@ -1,6 +1,15 @@
 /** A node as an observer knows it, which may differ from the truth. */
 import type { Instant } from "../../base/index.ts";
-import type { NodeRole, RaftFacts } from "../protocol/index.ts";
+import type { NodeFlag, NodeRole, RaftFacts } from "../protocol/index.ts";
+
+/** The members report themselves, and nothing comes from this one. See `absences.ts`. */
+export interface Absence {
+  readonly since: Instant;
+  /** It led until then, and no successor was seen, or could have been elected out of sight. */
+  readonly isLastLeader: boolean;
+  /** The majority has gone on without it, so it doesn't lead. */
+  readonly isLeftBehind: boolean;
+}
 
 export interface ClusterNode {
   readonly uuid: string;
@@ -11,7 +20,8 @@ export interface ClusterNode {
   readonly role: NodeRole | "unknown";
   readonly isInactive: boolean;
   readonly isExporter: boolean;
-  /** Words of its state that the protocol does not know, as written. */
+  readonly flags: readonly NodeFlag[];
+  /** Words of its state that the protocol does not know, as written. They are only shown. */
   readonly otherWords: readonly string[];
   /** Its state claimed several roles at once. */
   readonly hasSeveralRoles: boolean;
@@ -29,6 +39,9 @@ export interface ClusterNode {
   readonly isStale: boolean;
   /** When its role or activity last changed while we watched; absent if it never did. */
   readonly changedAt?: Instant;
+  /** Its role was not known before `changedAt`, so it may be older than that. */
+  readonly isFirstSight?: boolean;
+  readonly absence?: Absence | undefined;
   /** Its number in order of appearance: decides where it is first drawn, and never changes. */
   readonly order: number;
   readonly raft?: RaftFacts;

@@ -32,6 +32,7 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
   return (
     before.isStale !== after.isStale ||
     before.isListed !== after.isListed ||
+    before.absence !== after.absence ||
     isLearner(before) !== isLearner(after) ||
     saysLeaderless(before) !== saysLeaderless(after) ||
     isUnasked(before) !== isUnasked(after) ||
@@ -53,7 +54,12 @@ export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
     a.isStale === b.isStale &&
     a.hasSeveralRoles === b.hasSeveralRoles &&
     a.raft === b.raft &&
-    a.otherWords.length === b.otherWords.length &&
-    a.otherWords.every((word, index) => word === b.otherWords[index])
+    a.absence === b.absence &&
+    sameWords(a.flags, b.flags) &&
+    sameWords(a.otherWords, b.otherWords)
   );
+}
+
+function sameWords(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((word, index) => word === b[index]);
 }

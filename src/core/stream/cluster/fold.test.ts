@@ -20,7 +20,7 @@ function stateOf(cluster: Cluster): object {
     role: node.role,
     inactive: node.isInactive,
     current: node.isExporter,
-    words: node.otherWords,
+    words: [...node.flags.filter((flag) => flag !== "running"), ...node.otherWords],
     torn: node.hasSeveralRoles,
     ghost: !node.isDescribed,
     fromBefore: node.isStale,

@@ -39,12 +39,13 @@ export {
   isUnreachable,
   lacksLog,
   saysLeaderless,
+  seesOnlyMinority,
   majorityOf,
   tolerableFailures,
 } from "./voter-counts.ts";
 export { type CutName, lettersThatFit, nameCutter } from "./cut-names.ts";
 export { type ShortNames, shortNames } from "./short-names.ts";
-export { snapshotFrame, snapshotOf } from "./snapshot-frame.ts";
+export { snapshotFrame, snapshotOf, stateText } from "./snapshot-frame.ts";
 export { saysNothingNew } from "./unreported-leader.ts";
 export {
   type Assessment,
@@ -55,3 +56,4 @@ export {
   obstacleOf,
 } from "./assessment.ts";
 export { hasSameStatus, isConfirmation } from "./compare-nodes.ts";
+export { lastLeaderOf } from "./absences.ts";

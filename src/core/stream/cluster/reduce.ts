@@ -1,16 +1,16 @@
 /**
- * Applies messages to the cluster's current state. Reading rules 1 to 4 of docs/wire-format.md.
+ * Applies messages to the cluster's current state. Source: docs/wire-format.md.
  * `reduce` is the pure form. A `ClusterDraft` is the same for a burst: it copies the map of nodes
  * once, not for each message, so that 20,000 changes a second stay cheap.
  */
-import { type Instant, copyString } from "../../base/index.ts";
+import type { Instant } from "../../base/index.ts";
 import {
   type Message,
   type NodeReport,
-  type NodeState,
   type StateMessage,
-  parseNodeState,
+  isFromMembers,
 } from "../protocol/index.ts";
+import { lastLeaderOf, reviewAbsences } from "./absences.ts";
 import {
   CLUSTER_LIMIT,
   type ClusterChange,
@@ -19,16 +19,14 @@ import {
   GHOST_LIMIT,
 } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
-import { isLeading } from "./cluster-status.ts";
-import { hasSameStatus, sameNode } from "./compare-nodes.ts";
-import { raftAfter } from "./raft-after.ts";
+import { sameNode } from "./compare-nodes.ts";
+import { type ReportContext, applyReport } from "./reported-node.ts";
 import { deposedLeaders, revisedBy, saysNothingNew, withoutDoubt } from "./unreported-leader.ts";
 import {
   type VoterCounts,
   countNode,
   countVoters,
   hasMajority,
-  isIsolated,
   isLeaderless,
 } from "./voter-counts.ts";
 
@@ -39,6 +37,8 @@ export interface ClusterDraft {
   leaderlessSince: Instant | undefined;
   noMajoritySince: Instant | undefined;
   nextOrder: number;
+  /** The source is reporting what happened during a silence. */
+  isCatchingUp?: boolean;
   readonly counts: { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
 }
 
@@ -117,6 +117,7 @@ export function apply(
         : { at, ...(before && { before }), ...(after && { after }) },
     );
   };
+  const lastLeader = message.type === "event" ? undefined : lastLeaderOf(draft);
   if (describesNodes(message)) draft.isDescribed = true;
   if (message.type === "event") {
     revise(draft, revisedBy(draft, message, at), onChange);
@@ -128,15 +129,18 @@ export function apply(
   } else if (message.action === "delete") remove(draft, message.node.uuid, onChange);
   else {
     // The list stays complete, also when all of its first members have left.
-    const isAdded = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
-    upsert(draft, message.node, at, onChange, isAdded);
+    const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
+    const { quietMs } = message;
+    upsert(draft, message.node, { at, isListed, quietMs }, onChange);
   }
   if (draft.counts.leaders > draft.counts.doubted) {
     revise(draft, deposedLeaders(draft, at), onChange);
   }
+  if (message.type !== "event" && isFromMembers(draft.origin))
+    revise(draft, reviewAbsences(draft, at), onChange);
   // Only now: a `state` lists its nodes one after the other, and nothing in between was ever true.
   if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
-  else draft.leaderlessSince ??= at;
+  else draft.leaderlessSince ??= (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? at;
   if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
   else draft.noMajoritySince ??= at;
 }
@@ -152,7 +156,8 @@ function replaceNodes(
   for (const uuid of draft.nodes.keys()) {
     if (partial !== true && !present.has(uuid)) remove(draft, uuid, onChange);
   }
-  for (const report of reports) upsert(draft, report, at, onChange, partial !== true);
+  const context = { at, isListed: partial !== true };
+  for (const report of reports) upsert(draft, report, context, onChange);
 }
 
 type OnNodeChange = (before: ClusterNode | undefined, after: ClusterNode | undefined) => void;
@@ -180,6 +185,7 @@ const BLANK = {
   role: "unknown",
   isInactive: false,
   isExporter: false,
+  flags: [],
   otherWords: [] as readonly string[],
   hasSeveralRoles: false,
   isDescribed: false,
@@ -197,9 +203,8 @@ function remove(draft: ClusterDraft, uuid: string, onChange: OnNodeChange): void
 function upsert(
   draft: ClusterDraft,
   report: NodeReport,
-  at: Instant,
+  context: ReportContext,
   onChange: OnNodeChange,
-  isListed = false,
 ): void {
   const before = draft.nodes.get(report.uuid);
   if (before === undefined && draft.nodes.size >= CLUSTER_LIMIT) return;
@@ -212,65 +217,9 @@ function upsert(
           order: before?.order ?? draft.nextOrder,
           isStale: before?.isStale ?? false,
         };
-  const state = report.state === undefined ? undefined : parseNodeState(report.state);
-  const fields = state && stateFields(base, state);
-  const raft = raftAfter(base, fields?.role ?? base.role, report.raft);
-  const known = fields && base.isDoubted === true ? withoutDoubt(base) : base;
-  // Not a spread, for the reason that `extended` gives.
-  let after: ClusterNode = Object.assign({}, known, fields, {
-    commonName: cut(report.commonName, NAME_LIMIT) ?? base.commonName,
-    addr: cut(report.addr, NAME_LIMIT) ?? base.addr,
-    isDescribed: true,
-    isListed: isListed || (base.isListed && !base.isStale),
-  });
-  if (raft !== undefined) Object.assign(after, { raft });
-  if (raft === undefined && base.raft !== undefined) {
-    const { raft: _, ...others } = after;
-    after = others;
-  }
+  const after = applyReport(base, report, context, draft);
   if (before === undefined) draft.nextOrder += 1;
   else if (sameNode(before, after)) return;
-  else if (before.isDescribed && !hasSameStatus(before, after) && !leadsOn(before, after)) {
-    Object.assign(after, { changedAt: at });
-  }
   draft.nodes.set(report.uuid, after);
   onChange(before, after);
-}
-
-/** It led before and does now, even if the source could not reach it in between. */
-function leadsOn(before: ClusterNode, after: ClusterNode): boolean {
-  const isLeader = ({ role, isInactive }: ClusterNode): boolean => role === "leader" && !isInactive;
-  return isLeader(before) && isLeader(after) && isIsolated(before) === isIsolated(after);
-}
-
-/** The longest name or address, and the longest word. */
-const NAME_LIMIT = 4_096;
-const WORD_LIMIT = 256;
-
-function cut<T extends string | undefined>(text: T, most: number): T | string {
-  return text === undefined || text.length <= most ? text : copyString(text.slice(0, most));
-}
-
-/** `unknown` is no information: the last role reported on this connection stays for now. */
-function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> {
-  const { role, isUnknown, isInactive, isExporter, hasSeveralRoles } = state;
-  // A copy, because a slice would hold on to the whole text.
-  const otherWords = state.otherWords.map((word) => copyString(word.slice(0, WORD_LIMIT)));
-  if (isUnknown && role === undefined && !base.isStale) {
-    return {
-      isInactive: isInactive || base.isInactive,
-      isExporter: isExporter || base.isExporter,
-      otherWords: otherWords.length > 0 ? otherWords : base.otherWords,
-      ...(isLeading(base) && !isInactive && { isDoubted: true }),
-    };
-  }
-  return {
-    role: role ?? (isInactive && !isUnknown ? base.role : "unknown"),
-    isInactive,
-    isExporter,
-    otherWords,
-    hasSeveralRoles,
-    isStale: false,
-    ...(isUnknown && role === "leader" && !isInactive && { isDoubted: true }),
-  };
 }

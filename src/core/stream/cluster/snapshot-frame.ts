@@ -43,7 +43,9 @@ function reportOf({ uuid, commonName, addr, raft, ...node }: ClusterNode): NodeR
 }
 
 /** The text that `parseNodeState` reads as the same role and flags. */
-function stateText(node: Omit<ClusterNode, "uuid" | "commonName" | "addr" | "raft">): string {
+export function stateText(
+  node: Omit<ClusterNode, "uuid" | "commonName" | "addr" | "raft">,
+): string {
   const words: string[] = [];
   if (node.isExporter) words.push("current");
   if (node.isInactive) words.push("inactive");
@@ -51,9 +53,9 @@ function stateText(node: Omit<ClusterNode, "uuid" | "commonName" | "addr" | "raf
   // Only the strongest of several claimed roles is known. Any weaker one repeats the contradiction.
   if (node.hasSeveralRoles) words.push("follower");
   if (node.isDoubted === true) words.push("unknown");
-  words.push(...node.otherWords);
-  // An empty text would mean follower.
-  if (node.role === "unknown" && !node.isInactive && node.otherWords.length === 0)
-    words.push("unknown");
+  words.push(...node.flags, ...node.otherWords);
+  // An empty text would mean follower, and `learner` alone one that runs.
+  const isBlank = node.otherWords.length === 0 && node.flags.every((flag) => flag === "learner");
+  if (node.role === "unknown" && !node.isInactive && isBlank) words.push("unknown");
   return words.join("|");
 }

@@ -1,6 +1,6 @@
 /** Finds leaders and members that nobody reported: their own messages give them away. */
 import { type Instant, since } from "../../base/index.ts";
-import { type EventMessage, originTraits, requestKindOf } from "../protocol/index.ts";
+import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 
@@ -10,13 +10,6 @@ type EventContext = Pick<Cluster, "nodes" | "counts"> & {
   readonly leaderlessSince?: Instant | undefined;
 };
 
-/** Only a leader sends these. */
-const LEADER_KINDS: ReadonlySet<string> = new Set([
-  "heartbeat",
-  "append-entries",
-  "install-snapshot",
-  "timeout-now",
-]);
 /** Messages of an old leader, or of a node that was removed, arrive sooner. */
 const UNREPORTED_MS = 2_000;
 const NONE: readonly ClusterNode[] = [];
@@ -40,12 +33,25 @@ export function revisedBy(
   const node = cluster.nodes.get(event.source);
   if (node === undefined) return NONE;
   if (isNewPeer(cluster, node, event, at)) return [{ ...node, isPeer: true }];
-  if (node.isInactive || !LEADER_KINDS.has(event.details)) return NONE;
+  if (node.isInactive || !isLeaderKind(event.details)) return NONE;
+  const endsAbsence = node.absence !== undefined || cluster.counts.lastLeaders > 0;
+  if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered")
+    return withHiddenLeader(cluster, node);
   if (node.isDoubted === true) return [withoutDoubt(node)];
   const deposed = deposedLeaders(cluster, at);
   const isHidden =
     node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));
   return isHidden ? [...deposed, withoutRole(node, at)] : deposed;
+}
+
+/** The source knows no role of this node, but others hear it lead. */
+function withHiddenLeader({ nodes }: EventContext, leader: ClusterNode): readonly ClusterNode[] {
+  return [...nodes.values()].flatMap((node): ClusterNode | [] => {
+    const { absence } = node;
+    if (absence === undefined) return [];
+    if (node === leader) return { ...node, absence: undefined };
+    return absence.isLastLeader ? { ...node, absence: { ...absence, isLastLeader: false } } : [];
+  });
 }
 
 /** The doubted leaders as they are once another node seems to lead. */
@@ -63,7 +69,7 @@ export function withoutDoubt(node: ClusterNode): ClusterNode {
   return others;
 }
 
-function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
+export function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
   return { ...withoutDoubt(node), role: "unknown", hasSeveralRoles: false, changedAt: at };
 }
 
@@ -75,7 +81,7 @@ function isNewPeer(
   at: Instant,
 ): boolean {
   if (namedAt === undefined || isPeer === true || counts.listed === 0) return false;
-  const replicates = outcome === "delivered" && LEADER_KINDS.has(requestKindOf(details));
+  const replicates = outcome === "delivered" && isLeaderKind(requestKindOf(details));
   return replicates && since(namedAt, at) >= UNREPORTED_MS && originTraits(origin).mayOmitMembers;
 }
 

@@ -24,6 +24,10 @@ export interface VoterCounts {
   readonly unasked: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
+  /** Voters with an `absence`, and those of them that are left behind, or led last. */
+  readonly absent: number;
+  readonly leftBehind: number;
+  readonly lastLeaders: number;
   /** Nodes that run, and of which the source knows that they have no leader, nor has any other. */
   readonly leaderless: number;
   /** Only events named them. */
@@ -51,6 +55,9 @@ export const NO_VOTERS: VoterCounts = {
   doubted: 0,
   unasked: 0,
   mayLead: 0,
+  absent: 0,
+  leftBehind: 0,
+  lastLeaders: 0,
   leaderless: 0,
   ghosts: 0,
   listed: 0,
@@ -83,6 +90,14 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (takesPart === "yes") counts.up += by;
   if (takesPart === "no") counts.down += by;
   else if (node.role === "unknown" || node.isStale) counts.mayLead += by;
+  countAbsence(counts, node, by);
+}
+
+function countAbsence(counts: MutableCounts, { absence, isStale }: ClusterNode, by: 1 | -1): void {
+  if (absence === undefined || isStale) return;
+  counts.absent += by;
+  if (absence.isLeftBehind) counts.leftBehind += by;
+  if (absence.isLastLeader) counts.lastLeaders += by;
 }
 
 export function countVoters(nodes: Iterable<ClusterNode>): VoterCounts {
@@ -101,16 +116,17 @@ export function isTakingPart(node: ClusterNode): Answer {
   if (node.isInactive || isIsolated(node)) return "no";
   // Others follow a leader, so it is up even if the source can't reach it.
   if (isUnreachable(node)) return node.role === "leader" ? "yes" : "unknown";
-  return node.role === "unknown" && node.otherWords.length === 0 ? "unknown" : "yes";
+  const runs = node.role !== "unknown" || node.flags.includes("running") || saysLeaderless(node);
+  return runs ? "yes" : "unknown";
 }
 
-export function isLearner(node: Pick<ClusterNode, "otherWords">): boolean {
-  return hasWord(node, "learner");
+export function isLearner(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("learner");
 }
 
 /** The node was last reported as cut off from the others. */
-export function isIsolated(node: Pick<ClusterNode, "otherWords">): boolean {
-  return hasWord(node, "isolated");
+export function isIsolated(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("isolated");
 }
 
 /** The node is known to run, and to be cut off from the others. */
@@ -119,26 +135,22 @@ export function isCutOff(node: ClusterNode): boolean {
 }
 
 /** The source can't reach the node: whether it is up is not known. */
-export function isUnreachable(node: Pick<ClusterNode, "otherWords">): boolean {
-  return hasWord(node, "unreachable");
+export function isUnreachable(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("unreachable");
 }
 
 /** The source does not learn from this node whom it hears. */
-export function isUnasked(node: Pick<ClusterNode, "otherWords">): boolean {
-  return isUnreachable(node) || hasWord(node, "unasked");
+export function isUnasked(node: Pick<ClusterNode, "flags">): boolean {
+  return isUnreachable(node) || node.flags.includes("unasked");
 }
 
 /** The source is logs, and has none of this node. */
-export function lacksLog(node: Pick<ClusterNode, "otherWords">): boolean {
-  return hasWord(node, "no log of its own");
+export function lacksLog(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("no log of its own");
 }
 
-export function saysLeaderless(node: Pick<ClusterNode, "otherWords">): boolean {
-  return hasWord(node, "leaderless");
-}
-
-function hasWord({ otherWords }: Pick<ClusterNode, "otherWords">, word: string): boolean {
-  return otherWords.some((other) => other.toLowerCase() === word);
+export function saysLeaderless(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("leaderless");
 }
 
 export function majorityOf({ voters }: VoterCounts): number {
@@ -149,6 +161,12 @@ export function hasMajority({ voters, up, down, listed }: VoterCounts): Answer {
   if (listed === 0) return "unknown";
   if (2 * up > voters) return "yes";
   return 2 * (voters - down) > voters ? "unknown" : "no";
+}
+
+/** Too many voters are absent for a majority. They may have formed one among themselves. */
+export function seesOnlyMinority(counts: VoterCounts): boolean {
+  const { voters, down, absent, listed } = counts;
+  return listed > 0 && hasMajority(counts) === "unknown" && 2 * (voters - down - absent) <= voters;
 }
 
 /** How many more voters may fail; negative without a majority, undefined if it is not known. */
@@ -167,6 +185,7 @@ export function tolerableFailures(counts: VoterCounts): number | undefined {
 export function isLeaderless(counts: VoterCounts): Answer {
   if (counts.leaders > 0) return "no";
   if (counts.leaderless > 0) return "yes";
-  if (counts.listed === 0 || counts.mayLead > 0 || counts.voters === 0) return "unknown";
+  if (counts.listed === 0 || counts.mayLead > counts.leftBehind || counts.voters === 0)
+    return "unknown";
   return counts.exporters > 0 && hasMajority(counts) !== "yes" ? "unknown" : "yes";
 }

@@ -72,7 +72,7 @@ function fill({ fields }: Template, numbers: readonly number[]): object {
       if (typeof value === "number") into[name] = numbers[next++];
       else into[name] = typeof value === "object" ? copy(value as Template["fields"]) : value;
     }
-    return into;
+    return Array.isArray(from) ? Object.values(into) : into;
   };
   return copy(fields);
 }

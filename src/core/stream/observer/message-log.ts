@@ -4,6 +4,7 @@ import {
   type EventMessage,
   KNOWN_KINDS,
   type NodeReport,
+  isHeartbeat,
   requestKindOf,
 } from "../protocol/index.ts";
 import { NumberLog } from "./number-log.ts";
@@ -147,7 +148,7 @@ export class LastNumbers {
 
 /** What an event says about the cluster: the nodes that it names, its kind and its outcome. */
 function summaryOf({ type, source, target, details, outcome }: EventMessage): EventMessage {
-  const kind = KINDS.has(requestKindOf(details)) ? details : "";
+  const kind = KINDS.has(requestKindOf(details)) ? details : isHeartbeat(details) ? "ping" : "";
   return { type, source, target, details: kind, ...(outcome && { outcome }) };
 }
 

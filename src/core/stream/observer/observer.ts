@@ -2,7 +2,7 @@
  * Everything that an observer knows at an instant: the cluster, the connection, counts and pace. A
  * copy goes on from there by itself; that is how an earlier state is rebuilt.
  */
-import { createMessagePace, isBlindPause, isFromLogs } from "../analysis/index.ts";
+import { HeartbeatPace, isBlindPause, isFromLogs } from "../analysis/index.ts";
 import { type Duration, type Instant, displayText, since } from "../../base/index.ts";
 import {
   type ClusterChange,
@@ -17,8 +17,9 @@ import {
   openDraft,
   markStale,
 } from "../cluster/index.ts";
-import type { DecodeResult, EventMessage, Refusal } from "../protocol/index.ts";
+import type { DecodeResult, EventMessage, Message, Refusal } from "../protocol/index.ts";
 import { createTally } from "./tally.ts";
+import { SilentMembers } from "./silent-members.ts";
 
 /** The connection's status: `open`, or another word of its source. */
 export interface ConnectionStatus {
@@ -32,6 +33,8 @@ export interface ConnectionStatus {
   };
 }
 
+/** After a silence, a source reports what it missed within this time. */
+const CATCH_UP_MS = 1_000;
 const UUID_LENGTH = 120;
 
 export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
@@ -40,11 +43,15 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   openedAt: Instant | undefined;
   /** The last frame that was understood on the open connection. */
   lastMessageAt: Instant | undefined;
+  /** The end of the last silence in which anything may have happened. */
+  resumedAt: Instant | undefined;
   connections = 0;
   /** A relay says that its exporter sends events: a late viewer may have seen none. */
   hasRelayedEvents = false;
   tally = createTally();
-  pace = createMessagePace();
+  pace = new HeartbeatPace();
+  /** Not copied: a journal has the changes that it inferred. */
+  readonly #silent = new SilentMembers();
   #cluster: Cluster = EMPTY_CLUSTER;
   /** Changes since `cluster` was last read. */
   #draft: ClusterDraft | undefined;
@@ -65,6 +72,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
 
   onMessage(at: Instant): void {
     if (this.silentSince(at) !== undefined) {
+      this.resumedAt = at;
       // Whether these lasted through the silence is not known.
       const draft = (this.#draft ??= openDraft(this.#cluster));
       if (draft.leaderlessSince !== undefined) draft.leaderlessSince = at;
@@ -76,7 +84,14 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
 
   /** The event changes nothing but counts. */
   saysNothingNew(event: EventMessage, at: Instant): boolean {
+    if (this.pace.learnsFrom(event.details, at)) return false;
     return saysNothingNew(this.#draft ?? this.#cluster, event, at);
+  }
+
+  /** What to apply for a message that has just arrived: changes that it reveals, then itself. */
+  interpret(message: Message, at: Instant): readonly Message[] {
+    const changes = this.#silent.changesBefore(message, at, this.#draft ?? this.#cluster);
+    return [...changes, this.#silent.amend(message, at)];
   }
 
   /** Applies a message, and reports each node that changed. */
@@ -85,9 +100,14 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
       this.tally.refusal(at, decoded.error);
       return;
     }
-    this.tally.message(decoded.value.type);
+    const message = decoded.value;
+    if (!("isInferred" in message)) this.tally.message(message.type);
+    this.pace.note(message, at);
+    if (message.type === "event" && this.saysNothingNew(message, at)) return;
+    if (this.silentSince(at) !== undefined) this.resumedAt = at;
     this.#draft ??= openDraft(this.#cluster);
-    apply(this.#draft, decoded.value, at, (change) => {
+    this.#draft.isCatchingUp = at - (this.resumedAt ?? -Infinity) < CATCH_UP_MS;
+    apply(this.#draft, message, at, (change) => {
       const { before, after } = change;
       if (after?.hasSeveralRoles === true && before?.hasSeveralRoles !== true) {
         this.tally.refusal(at, severalRolesRefusal(after));
@@ -112,6 +132,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.openedAt = next.at;
     this.lastMessageAt = undefined;
     this.pace.reset();
+    this.#silent.reset();
     if (this.connections === 1) return false;
     this.#cluster = markStale(this.cluster);
     return true;
@@ -122,6 +143,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     this.#draft = undefined;
     this.#cluster = EMPTY_CLUSTER;
     this.pace.reset();
+    this.#silent.reset();
   }
 
   /** The current cluster, with all messages applied. */

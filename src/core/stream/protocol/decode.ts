@@ -240,7 +240,7 @@ function decodeState(
   }
   const message: Writable<StateMessage> = { type: "state", nodes };
   if (own(data, "partial") === true) message.partial = true;
-  const origin = originOf(own(data, "origin"));
+  const origin = originOf(own(data, "origin") ?? own(json, "origin"));
   if (origin !== undefined) message.origin = origin;
   into.push(ok(explain(message, json)));
   // The readable nodes count; each unreadable one is reported.

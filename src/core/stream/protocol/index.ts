@@ -31,6 +31,21 @@ export { EXCERPT_LENGTH } from "./refusal.ts";
 export { type Dialect, encode } from "./encode.ts";
 export { RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
 export { finite, own, textOf } from "./read-field.ts";
-export { type NodeState, type NodeRole, parseNodeState, roleText } from "./node-state.ts";
-export { KNOWN_KINDS, type KnownKind, isReply, requestKindOf } from "./kinds.ts";
+export {
+  type NodeFlag,
+  type NodeState,
+  type NodeRole,
+  parseNodeState,
+  roleText,
+} from "./node-state.ts";
+export {
+  KNOWN_KINDS,
+  type KnownKind,
+  isHeartbeat,
+  isLeaderKind,
+  isReply,
+  requestKindOf,
+} from "./kinds.ts";
 export { PRINTED_LINES, originTraits } from "./origin.ts";
+export { isFromBridge, isFromMembers } from "./reporters.ts";
+export { electionKindOf, isVoteGranted } from "./votes.ts";

@@ -24,3 +24,22 @@ export function isReply(details: string): boolean {
 export function requestKindOf(details: string): string {
   return isReply(details) ? details.slice(0, -REPLY.length) : details;
 }
+
+const LEADER_KINDS: ReadonlySet<string> = new Set<KnownKind>([
+  "heartbeat",
+  "append-entries",
+  "install-snapshot",
+  "timeout-now",
+]);
+
+/** Only a leader sends this kind. */
+export function isLeaderKind(details: string): boolean {
+  return LEADER_KINDS.has(details);
+}
+
+const HEARTBEAT = /heart.?beat|append.?entries|keep.?alive|\bping\b/i;
+
+/** The kind is also sent while nothing changes. `details` is free text, so spellings vary. */
+export function isHeartbeat(details: string): boolean {
+  return HEARTBEAT.test(details);
+}

@@ -67,6 +67,10 @@ export interface NodeChangeMessage extends Explaining {
   readonly type: "nodechange";
   readonly action: NodeChangeAction;
   readonly node: NodeReport;
+  /** Never on the wire: Raftglass inferred this change. */
+  readonly isInferred?: true;
+  /** Never on the wire: for how long the node had sent nothing. */
+  readonly quietMs?: number;
 }
 
 export type DeliveryOutcome = "delivered" | "dropped" | "refused";

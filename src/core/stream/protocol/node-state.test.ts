@@ -5,6 +5,7 @@ const PLAIN: NodeState = {
   isInactive: false,
   isExporter: false,
   isUnknown: false,
+  flags: [],
   otherWords: [],
   hasSeveralRoles: false,
 };
@@ -38,7 +39,7 @@ describe("rule 4: node.state is split at |, trimmed, and read in any case", () =
     // From recordings made before it was a role.
     ["candidate|pre-vote", { role: "pre-candidate" }],
     ["pre-candidate|leader", { role: "leader", hasSeveralRoles: true }],
-    ["Learner", { otherWords: ["Learner"] }],
+    ["Learner", { flags: ["learner"] }],
     ["follower| Non-Voter ", { role: "follower", otherWords: ["Non-Voter"] }],
     ["__proto__|constructor", { otherWords: ["__proto__", "constructor"] }],
     ["leaderish", { otherWords: ["leaderish"] }],

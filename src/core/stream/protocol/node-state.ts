@@ -8,6 +8,20 @@ const ROLE_PRIORITY = { follower: 1, candidate: 2, "pre-candidate": 3, leader: 4
 
 export type NodeRole = keyof typeof ROLE_PRIORITY;
 
+/** The words that qualify a role, or stand in for one. */
+const NODE_FLAGS = [
+  "running",
+  "isolated",
+  "unreachable",
+  "silent",
+  "unasked",
+  "learner",
+  "leaderless",
+  "no log of its own",
+] as const;
+
+export type NodeFlag = (typeof NODE_FLAGS)[number];
+
 /** As other programs and older recordings write it, beside `candidate`. */
 const PRE_VOTE = "pre-vote";
 
@@ -27,6 +41,8 @@ export interface NodeState {
   readonly isExporter: boolean;
   /** The text says `unknown`: nothing is cached, so nothing changes. */
   readonly isUnknown: boolean;
+  /** In the order of `NODE_FLAGS`. */
+  readonly flags: readonly NodeFlag[];
   /** Words that the protocol does not know, as written. */
   readonly otherWords: readonly string[];
   /** The text claims several roles; the most powerful wins. */
@@ -61,6 +77,7 @@ function read(text: string): NodeState {
   let isInactive = false;
   let isExporter = false;
   let isUnknown = false;
+  const flagged = new Set<string>();
   const otherWords: string[] = [];
   for (const part of text.split("|", TOKENS_LIMIT)) {
     const written = part.trim();
@@ -71,16 +88,18 @@ function read(text: string): NodeState {
     else if (token === "inactive") isInactive = true;
     else if (token === "current") isExporter = true;
     else if (token === "unknown") isUnknown = true;
+    else if (NODE_FLAGS.some((flag) => flag === token)) flagged.add(token);
     else if (otherWords.length < OTHER_WORDS_LIMIT) otherWords.push(written);
   }
   if (roles.has("pre-candidate")) roles.delete("candidate");
   let [role] = [...roles].toSorted((a, b) => ROLE_PRIORITY[b] - ROLE_PRIORITY[a]);
   // A blank text means follower.
-  if (role === undefined && !isInactive && !isUnknown && otherWords.length === 0) role = "follower";
+  if (!isInactive && !isUnknown && flagged.size + otherWords.length === 0) role ??= "follower";
   const state = {
     isInactive,
     isExporter,
     isUnknown,
+    flags: NODE_FLAGS.filter((flag) => flagged.has(flag)),
     otherWords,
     hasSeveralRoles: roles.size > 1,
   };

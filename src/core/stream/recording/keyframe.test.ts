@@ -14,6 +14,7 @@ function describedFields({
   role,
   isInactive,
   isExporter,
+  flags,
   otherWords,
   raft,
 }: ClusterNode) {
@@ -24,6 +25,7 @@ function describedFields({
     role,
     inactive: isInactive,
     current: isExporter,
+    flags,
     others: otherWords,
     raft,
   };

@@ -11,9 +11,11 @@ export interface TimelineColumns {
   readonly record: Uint8Array;
   /** One of OUTCOME. */
   readonly outcome: Uint8Array;
+  /** One of VOTE. */
+  readonly vote: Uint8Array;
   readonly kind: Uint16Array;
-  readonly source: Uint32Array;
-  readonly target: Uint32Array;
+  readonly source: Uint16Array;
+  readonly target: Uint16Array;
   readonly edge: Uint32Array;
   /** Number of earlier events on this edge: a stable choice of every n-th. */
   readonly ordinal: Uint32Array;
@@ -21,21 +23,23 @@ export interface TimelineColumns {
   readonly latency: Float32Array;
 }
 
-/** A record in all arrays together. */
+/** A record in all arrays together, rounded up. */
 export const RECORD_BYTES = 32;
 
 /** A confirmation is a note that no list shows: `isConfirmation` says of which changes. */
 export const RECORD = { event: 0, note: 1, confirmation: 2 } as const;
 export const OUTCOME = { delivered: 0, dropped: 1, refused: 2 } as const;
+export const VOTE = { none: 0, granted: 1, refused: 2 } as const;
 
 export function createColumns(length: number): TimelineColumns {
   return {
     at: new Float64Array(length),
     record: new Uint8Array(length),
     outcome: new Uint8Array(length),
+    vote: new Uint8Array(length),
     kind: new Uint16Array(length),
-    source: new Uint32Array(length),
-    target: new Uint32Array(length),
+    source: new Uint16Array(length),
+    target: new Uint16Array(length),
     edge: new Uint32Array(length),
     ordinal: new Uint32Array(length),
     latency: new Float32Array(length),

@@ -1,4 +1,4 @@
-export { type TimelineColumns, OUTCOME, RECORD } from "./columns.ts";
+export { type TimelineColumns, OUTCOME, VOTE, RECORD } from "./columns.ts";
 export {
   type ClusterSnapshot,
   type InitialMembers,

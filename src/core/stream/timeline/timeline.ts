@@ -3,8 +3,13 @@
  * those from `first` up to, not including, `next` are in memory.
  */
 import { type Instant, instant, START, firstIndexWhere } from "../../base/index.ts";
-import { type EventMessage, KNOWN_KINDS, type DeliveryOutcome } from "../protocol/index.ts";
-import { type TimelineColumns, OUTCOME, RECORD, RECORD_BYTES } from "./columns.ts";
+import {
+  type EventMessage,
+  KNOWN_KINDS,
+  type DeliveryOutcome,
+  isVoteGranted,
+} from "../protocol/index.ts";
+import { type TimelineColumns, OUTCOME, RECORD, RECORD_BYTES, VOTE } from "./columns.ts";
 import { type Interner, createInterner } from "./interner.ts";
 import { type Note, type Notes, createNotes } from "./notes.ts";
 import { RecordRing } from "./record-ring.ts";
@@ -24,6 +29,8 @@ export interface TimelineEvent {
   readonly details: string;
   readonly outcome: DeliveryOutcome;
   readonly latencyMs?: number;
+  /** The answer to a vote request, if the event says it. */
+  readonly isGranted?: boolean;
 }
 
 export interface Timeline {
@@ -72,7 +79,7 @@ export interface Timeline {
 export const MEMORY_PER_RECORD = 2 * RECORD_BYTES;
 /** 128 MB. */
 export const DEFAULT_CAPACITY = 2_097_152;
-/** Kinds have 16-bit numbers. */
+/** Kinds and uuids have 16-bit numbers. */
 const KINDS_LIMIT = { count: 4_096, characters: 1_048_576 };
 /** The kind of events beyond `KINDS_LIMIT`: every event may have `details` of its own. */
 export const OTHER_WORDS = "other words";
@@ -113,6 +120,7 @@ export function createTimeline(capacity: number = DEFAULT_CAPACITY): Timeline {
     const ordinal = edge === NO_EDGE ? 0 : (counter.traffic.edges.count[edge] ?? 1) - 1;
     const outcome = OUTCOME[event.outcome ?? "delivered"];
     writeEvent(ring.columns, index, { source, target, kind, edge, ordinal, outcome, latency });
+    ring.columns.vote[index] = voteCode(isVoteGranted(event));
     return true;
   };
 
@@ -162,7 +170,13 @@ export function createTimeline(capacity: number = DEFAULT_CAPACITY): Timeline {
 }
 
 /** The values of an event in the columns. */
-type EventValues = Readonly<Record<Exclude<keyof TimelineColumns, "at" | "record">, number>>;
+type EventValues = Readonly<
+  Record<Exclude<keyof TimelineColumns, "at" | "record" | "vote">, number>
+>;
+
+function voteCode(isGranted: boolean | undefined): number {
+  return isGranted === undefined ? VOTE.none : isGranted ? VOTE.granted : VOTE.refused;
+}
 
 function writeEvent(columns: TimelineColumns, index: number, event: EventValues): void {
   columns.source[index] = event.source;
@@ -237,6 +251,7 @@ function readEvent(
     details: kinds.textOf(columns.kind[index] ?? 0),
     outcome: OUTCOMES[columns.outcome[index] ?? 0] ?? "delivered",
     ...(latencyMs > 0 && { latencyMs }),
+    ...(columns.vote[index] !== VOTE.none && { isGranted: columns.vote[index] === VOTE.granted }),
   };
 }
 

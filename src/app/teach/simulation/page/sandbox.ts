@@ -5,6 +5,7 @@ import {
   type ClusterNode,
   isLeading,
   nameOf,
+  isLearner,
 } from "../../../../core/stream/cluster/index.ts";
 import {
   MAX_NODES,
@@ -46,10 +47,6 @@ export function sandboxRun(cluster: Cluster): Run {
   });
   const election = { at: ELECTION_AT, action: { type: "time-out-now", node: leader } } as const;
   return { setup, actions: leader === 0 ? [] : [election], until: 0 };
-}
-
-function isLearner({ otherWords }: ClusterNode): boolean {
-  return otherWords.includes("learner");
 }
 
 /** The first nodes of the list, always including the leader. */

@@ -2,9 +2,11 @@
  * A member does not answer, and nothing says why. `detail`: a fault of its links, `stopped` if its
  * log ends too, or `shutdown`; `down` or `cut off` if the source says just that; `disrupts` if it
  * only shows by its elections, `higher term` if by its term. From a bridge: `unanswered` if only
- * the bridge is known to miss it, `all` if no member answers the bridge.
+ * the bridge is known to miss it, `all` if no member answers the bridge. From members that
+ * report themselves: `no reports` if theirs have stopped, `no messages` if they fell silent.
  */
 import { displayText } from "../../../base/index.ts";
+import type { NextStep } from "../../../stream/protocol/index.ts";
 import {
   etcdPage,
   lookUp,
@@ -45,6 +47,15 @@ const HOUR_MS = 3_600_000;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\]):\d+$/;
 const ROUTABLE = /^(?!127\.)[\d.]+:\d+$/;
 
+function absenceWords({ who, them, detail, wasLeader, tense, when }: Case): ProblemWords {
+  const label = detail === "no messages" ? "silent" : "unreachable";
+  const from = them === "" || label === "silent" ? "" : ` from ${them}`;
+  const member = wasLeader === true ? `${who}, the leader,` : who;
+  const unsure = tense(" It may be frozen, down or cut off.", "");
+  const sentence = `${member} ${tense("has been", "was")} ${label}${from} ${when}.${unsure}`;
+  return { brief: `${who} is ${label}`, label, sentence };
+}
+
 /** Where no connection is known to fail. */
 function indirectWords(found: Case): ProblemWords | undefined {
   const { who, them, when, at, tense, detail, count } = found;
@@ -66,10 +77,23 @@ function indirectWords(found: Case): ProblemWords | undefined {
     const sentence = `No member ${tense("has answered", "answered")} ${when}.${unsure}`;
     return { brief: "no member answers", title: "No member answers", label: "no answer", sentence };
   }
+  if (detail === "no reports" || detail === "no messages") return absenceWords(found);
   if (detail !== "unanswered") return undefined;
   const unsure = tense(" It may be down, or Raftglass may be cut off from it.", "");
   const sentence = `${who} ${tense("hasn't answered", "didn't answer")} ${when}.${unsure}`;
   return { brief: `${who} doesn't answer`, label: "no answer", sentence };
+}
+
+/** Where only the source is known to miss the member. */
+function indirectStep(found: Case, page: string | undefined): NextStep | undefined {
+  const { who, detail } = found;
+  if (detail === "all" || detail === "unanswered")
+    return step("Ask the members for their state from another machine.", status(found), page);
+  if (detail !== "no reports" && detail !== "no messages") return undefined;
+  return step(
+    `On ${who}, see if the server responds, and can reach the others.`,
+    processList(found),
+  );
 }
 
 /** Behind a mapping of ports that is sound, so it is only mentioned. */
@@ -153,8 +177,8 @@ export const UNREACHABLE: KindOfProblem = {
   next(found) {
     const { who, detail, address, settings, others: [witness] = [], setup } = found;
     const page = etcdPage(found, "op-guide/failures/");
-    if (detail === "all" || detail === "unanswered")
-      return step("Ask the members for their state from another machine.", status(found), page);
+    const indirect = indirectStep(found, page);
+    if (indirect !== undefined) return indirect;
     const own = witness === undefined ? undefined : setup.settingsOf(witness).peerAddress;
     if (LOOPBACK.test(address ?? "") && ROUTABLE.test(own ?? ""))
       return step(

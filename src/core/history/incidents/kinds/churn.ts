@@ -7,6 +7,8 @@ interface ChurnIncident extends IncidentBase {
   readonly type: "churn";
   /** The number of elections. */
   readonly times: number;
+  /** The first of them. An alarm keeps its `begin` when the oldest are forgotten. */
+  readonly firstAt: Instant;
   /** When there were enough of them. */
   readonly enoughAt: Instant;
   readonly lastAt: Instant;
@@ -38,22 +40,28 @@ export const CHURN: IncidentKind<ChurnIncident> = {
   },
 };
 
-function title({ times, begin, lastAt }: ChurnIncident): string {
-  return `${times} elections within ${formatWholeSeconds(since(begin, lastAt)) || "1 s"}`;
+function title({ times, firstAt, lastAt }: ChurnIncident): string {
+  return `${times} elections within ${formatWholeSeconds(since(firstAt, lastAt)) || "1 s"}`;
 }
 
 /** The churn that lasts after `last`, if there is one. */
 export function churnOf(incidents: readonly Incident[], last: Instant): readonly Incident[] {
   const wins: Instant[] = [];
-  for (const incident of incidents) {
-    if (!("winner" in incident)) continue;
-    if (incident.end === undefined || incident.end <= last - 2 * CHURN_MS) continue;
-    const before = wins.at(-1);
-    if (before !== undefined && since(before, incident.end) > CHURN_MS) wins.length = 0;
-    wins.push(incident.end);
+  for (const at of [...new Set(incidents.flatMap(winOf))].toSorted((a, b) => a - b)) {
+    if (since(wins.at(-1) ?? at, at) > CHURN_MS) wins.length = 0;
+    wins.push(at);
   }
   const [begin, enoughAt, lastAt] = [wins[0], wins[CHURN_ELECTIONS - 1], wins.at(-1)];
   if (begin === undefined || enoughAt === undefined || lastAt === undefined) return [];
   const end = later(lastAt, CHURN_MS);
-  return end <= last ? [] : [{ type: "churn", begin, end, times: wins.length, enoughAt, lastAt }];
+  return end <= last
+    ? []
+    : [{ type: "churn", begin, end, times: wins.length, firstAt: begin, enoughAt, lastAt }];
+}
+
+/** A winner may be reported before the old leader's loss: then there is no time without one. */
+function winOf(incident: Incident): Instant | readonly [] {
+  if (incident.type !== "two-leaders") return "winner" in incident ? (incident.end ?? []) : [];
+  const { hasReturned, beganUnseen, transferredTo, begin } = incident;
+  return hasReturned || beganUnseen || transferredTo !== undefined ? [] : begin;
 }

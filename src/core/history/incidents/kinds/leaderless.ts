@@ -1,5 +1,5 @@
 /** Nobody leads: from the loss of a leader to the next election won. */
-import { type Instant, duration, plural, since } from "../../../base/index.ts";
+import { type Instant, countOf, duration, plural, since } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
 import type { Candidacy } from "../election-rounds.ts";
 import {
@@ -156,7 +156,10 @@ function termText({ term }: Candidacy): string {
 }
 
 function nowText({ candidacies, votesAsked, votesAnswered }: LeaderlessIncident): string {
-  if (votesAsked > 0) return `${votesAnswered} of ${votesAsked} vote requests answered`;
+  if (votesAnswered > 0 && votesAnswered <= votesAsked)
+    return `${votesAnswered} of ${votesAsked} vote requests answered`;
+  // The source may not report replies, or have its own word for them.
+  if (votesAsked > 0) return `${countOf(votesAsked, "vote request")} sent`;
   return candidacies.length === 0 ? "nobody has started an election yet" : "no leader yet";
 }
 

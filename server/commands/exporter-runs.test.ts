@@ -1,0 +1,29 @@
+/** Holds `history` against recordings of exporters, also cut off in the middle of a trouble. */
+import { Readable } from "node:stream";
+import { expect, it } from "vitest";
+import { readRun } from "../../testing/server/exporter-runs.ts";
+import { runCommand } from "../../testing/server/run-command.ts";
+
+const SIX_CHANGES = /changed 6 times.* 6 leader changes, until 12:06:23/;
+
+it.each([
+  ["unknown-state-word", undefined, /^node-1 claims to lead, but no majority is known/],
+  ["pfsd-follower-view", undefined, /host-1, term 1: .* to 11:58:22.\d+ host-2/],
+  ["pfsd-frozen-leader", "12:00:50", /^No leader since 12:00:42\./],
+  ["pfsd-frozen-leader", undefined, /^host-1 leads, but host-2 is unreachable.* stopped answering/],
+  ["pfsd-listen-frozen-leader", undefined, /^host-1 leads, but .* host-2 silent 12:00:42/],
+  ["pfsd-seven-leaders-host-2", "12:03:30", /^host-2 claims to lead, but no majority/],
+  ["pfsd-seven-leaders-host-2", "12:02:33", /^host-2 can reach only 1 of 3 .* may have a leader/],
+  ["pfsd-seven-leaders-host-2", undefined, SIX_CHANGES],
+  ["pfsd-seven-leaders-host-3", undefined, SIX_CHANGES],
+  ["pfsd-seven-leaders-listen", undefined, SIX_CHANGES],
+  ["pfsd-snapshot", undefined, /Leaders: host-1, term 1: .* host-2, term 3: .* last message$/],
+  ["pfsd-five-host-1", "13:44:35", /The connection was lost after the last message/],
+  ["pfsd-five-host-2", undefined, /host-5 was unreachable from host-2.* 4 leader changes/],
+  ["pfsd-five-host-4", "13:45:30", /^Healthy: host-1 has led since 13:45:24 or earlier/],
+  ["pfsd-five-host-4", "13:46:05", /^host-4 leads, but host-1 and host-2 are unreachable/],
+])("the history of %s until %s says %s", async (name, until, says) => {
+  const input = Readable.from([Buffer.from(readRun(name, until).text)]);
+  const { out } = await runCommand(["history", "-"], { input });
+  expect(out.replaceAll(/\s+/g, " ")).toMatch(says);
+});

@@ -1,0 +1,131 @@
+/** What the silence of an exporter, or of one member, does and doesn't say. */
+import { describe, expect, it } from "vitest";
+import { shownIn } from "../../../../testing/app/exporter-runs.ts";
+import { fakePage } from "../../../../testing/app/fake-session.ts";
+import { type Message, encode } from "../../../core/stream/protocol/index.ts";
+
+/** A number is a pause in milliseconds. */
+type Step = Message | number;
+
+const state = (kind: string, ...states: string[]): Message => ({
+  type: "state",
+  origin: { kind },
+  nodes: states.map((text, index) => ({
+    uuid: "abcde".charAt(index),
+    state: text,
+    raft: { term: 1 },
+  })),
+});
+const become = (uuid: string, text: string, term?: number): Message => ({
+  type: "nodechange",
+  action: "update",
+  node: { uuid, state: text, ...(term !== undefined && { raft: { term } }) },
+});
+const send = (source: string, target: string, details: string): Message => ({
+  type: "event",
+  source,
+  target,
+  details,
+});
+const repeat = (times: number, ...steps: Step[]): Step[] =>
+  Array.from({ length: times }, () => steps).flat();
+const calls = (...followers: string[]): Step[] =>
+  followers.flatMap((uuid) => [send("a", uuid, "heartbeat"), send(uuid, "a", "heartbeat-reply")]);
+
+function shown(...steps: Step[]) {
+  const page = fakePage();
+  let at = 0;
+  for (const step of steps) {
+    if (typeof step === "number") page.advance((at += step));
+    else page.advance((at += 1), encode(step));
+  }
+  return shownIn(page);
+}
+
+const FIVE = state("pfsd", "leader", "current|follower", "follower", "follower", "follower");
+
+it.each([
+  [20, 50, "write-request", /^Live/],
+  [30, 1_000, "write", /^Live/],
+  [5, 1_000, "heartbeat", /^Live/],
+  [12, 1_000, "heartbeat", /^No data 40 s/],
+  [120, 100, "AppendEntries", /^No data 40 s/],
+])("40 s after %d messages, one each %d ms, of the kind %s: %s", (times, pause, kind, says) => {
+  expect(shown(FIVE, ...repeat(times, pause, send("a", "b", kind)), 40_000).header).toMatch(says);
+});
+
+it.each([
+  ["my-raft", "offline", "2 of 3 reachable"],
+  ["pfsd", "unasked", "2 of 3 reachable"],
+  ["pfsd", "running|busy", "3 of 3 voters up"],
+  ["etcd", "refused, but a hears from it", "3 of 3 voters up"],
+])("from %s, a node that is “%s” makes %s", (kind, words, says) => {
+  expect(shown(state(kind, "leader", "follower", words)).header).toContain(says);
+});
+
+describe("of five members", () => {
+  const lose = (...uuids: string[]): Step[] => uuids.map((uuid) => become(uuid, "unreachable"));
+
+  it("a leader is replaced before the exporter notices that it froze", () => {
+    const election = [become("c", "candidate", 2), become("c", "leader", 2)];
+    const { cards } = shown(
+      FIVE,
+      ...repeat(9, 100, ...calls("b")),
+      1_200,
+      ...election,
+      900,
+      ...lose("a"),
+    );
+    expect(cards.map(({ text }) => text)).toEqual([
+      "No leader for 1.2 s: a, the leader, fell silent. c asked for votes and was elected.",
+    ]);
+  });
+
+  it("a leader that is reported unknown loses its role once a majority has left its term", () => {
+    const steps = [FIVE, become("a", "unknown"), become("c", "candidate", 2), become("d", "", 2)];
+    expect(shown(...steps).header).toContain("a leads");
+    expect(shown(...steps, become("e", "", 2)).header).toContain("No leader");
+  });
+
+  it("the time in which a member without an exporter leads is no outage", () => {
+    const five = state("pfsd", "leader", "current|follower", "follower", "follower", "unknown");
+    const hidden = [five, ...lose("a"), ...repeat(30, 1_000, send("e", "b", "heartbeat"))];
+    const { cards } = shown(...hidden, become("c", "candidate", 3), become("c", "leader", 3));
+    expect(cards.map(({ text }) => text).join()).toMatch(/^Leader changed/);
+  });
+
+  it("a frozen follower doesn't hide that the leader was killed", () => {
+    expect(shown(FIVE, ...lose("e"), become("a", "inactive"), 1_000).header).toContain("No leader");
+  });
+
+  it.each<[string, Step[]]>([
+    ["only the exporter has lost the leader", [...lose("a"), become("b", "current|candidate", 2)]],
+    [
+      "two candidates are cut off",
+      [
+        ...lose("a"),
+        become("b", "current|candidate", 2),
+        become("c", "candidate", 2),
+        ...lose("d", "e"),
+      ],
+    ],
+    [
+      "the other side's followers return before their leader",
+      [...lose("c", "d", "e"), 9_000, become("c", "follower", 2), become("a", "follower", 2)],
+    ],
+  ])("no outage is claimed if %s", (_, steps) => {
+    const { header, cards } = shown(FIVE, ...steps, 1_000);
+    expect(header).toMatch(/Leader not known|Election under way/);
+    expect(cards).toEqual([]);
+  });
+});
+
+it("a process that prints nothing while the others replicate is not known to be up", () => {
+  const three = state("Raft program", "leader", "follower", "follower");
+  const frozen = [three, ...calls("b", "c"), ...repeat(7, 1_000, ...calls("b"))];
+  expect(shown(...frozen).header).toContain("2 of 3 reachable");
+  expect(shown(...frozen, three).header).toContain("2 of 3 reachable");
+  expect(shown(...frozen, ...calls("c")).header).toContain("3 of 3 voters up");
+  const withoutReplies = repeat(9, 1_000, send("a", "b", "heartbeat"));
+  expect(shown(three, ...withoutReplies).header).toContain("3 of 3 voters up");
+});

@@ -1,0 +1,72 @@
+/**
+ * Learns whether a source sends while nothing changes. The Export API doesn't promise that, so only
+ * heartbeats make a later silence a fault. Writes and changes of role set no expectation.
+ */
+import { type Duration, type Instant, duration } from "../../base/index.ts";
+import { type Message, isHeartbeat } from "../protocol/index.ts";
+import { type MessagePace, createMessagePace, promisesMessages } from "./freshness.ts";
+
+/** Heartbeats are regular after so long, and so many, without a pause that is unusual for them. */
+const REGULAR = { ms: 10_000, pauses: 3, unevenness: 5 };
+/** Heartbeats closer than this count as one. */
+const ROUND_MS = 500;
+/** As docs/wire-format.md asks of exporters. */
+const KEEP_ALIVE_MS = duration(1_000);
+
+/** A pace that has no usual pause until heartbeats have been regular. */
+export class HeartbeatPace implements MessagePace {
+  isRegular = false;
+  #pace = createMessagePace();
+  #run: { from: Instant; last: Instant; pauses: number } | undefined;
+
+  get usualPause(): Duration | undefined {
+    return this.isRegular ? this.#pace.usualPause : undefined;
+  }
+
+  /** Whether `note` would learn anything from an event of this kind. */
+  learnsFrom(details: string, at: Instant): boolean {
+    if (this.isRegular || at - (this.#run?.last ?? -Infinity) < ROUND_MS) return false;
+    return isHeartbeat(details);
+  }
+
+  note(message: Message, at: Instant): void {
+    if (this.isRegular) return;
+    if (message.type === "event") {
+      if (this.learnsFrom(message.details, at)) this.#beat(at);
+    } else if (message.type === "state") this.isRegular = promisesMessages(message.origin);
+    else if (message.action === "update" && Object.keys(message.node).length === 1) {
+      // A change without fields is sent for no other purpose.
+      this.adopt(this.#pace.usualPause ?? KEEP_ALIVE_MS);
+    }
+  }
+
+  record(at: Instant): void {
+    this.#pace.record(at);
+  }
+
+  reset(): void {
+    this.#pace.reset();
+    this.#run = undefined;
+  }
+
+  adopt(usualPause: Duration): void {
+    this.#pace.adopt(usualPause);
+    this.isRegular = true;
+  }
+
+  copy(): HeartbeatPace {
+    const copy = new HeartbeatPace();
+    [copy.isRegular, copy.#pace, copy.#run] = [this.isRegular, this.#pace.copy(), this.#run];
+    return copy;
+  }
+
+  #beat(at: Instant): void {
+    const { from = at, last = at, pauses = -1 } = this.#run ?? {};
+    const [pause, usual] = [at - last, pauses > 0 ? (last - from) / pauses : at - last];
+    const isEven = Math.max(pause, usual) <= REGULAR.unevenness * Math.min(pause, usual);
+    this.#run = isEven
+      ? { from, last: at, pauses: pauses + 1 }
+      : { from: last, last: at, pauses: 1 };
+    this.isRegular = this.#run.pauses >= REGULAR.pauses && at - this.#run.from >= REGULAR.ms;
+  }
+}

@@ -1,0 +1,101 @@
+/**
+ * Decides whether a member that is frozen or cut off may lead. It can't report its role, but a
+ * leader needs a majority, so the reports of the others can rule it out.
+ */
+import type { Instant } from "../../base/index.ts";
+import type { Absence, ClusterNode } from "./cluster-node.ts";
+import { isCandidate, isLeading } from "./cluster-status.ts";
+import type { Cluster } from "./cluster.ts";
+import { withoutRole } from "./unreported-leader.ts";
+import {
+  hasMajority,
+  isLearner,
+  isTakingPart,
+  isUnreachable,
+  majorityOf,
+  seesOnlyMinority,
+} from "./voter-counts.ts";
+
+type CountedNodes = Pick<Cluster, "nodes" | "counts">;
+
+const NONE: readonly ClusterNode[] = [];
+/** Looking for an election reads every node, so larger clusters are left as reported. */
+const NODES_LIMIT = 200;
+
+/** The absence of a node after a report. `since`: when it began, if it is new. */
+export function absenceAfter(
+  before: ClusterNode,
+  after: ClusterNode,
+  since: Instant,
+): Absence | undefined {
+  if (after.role !== "unknown" || after.isStale || isLearner(after)) return undefined;
+  if (isTakingPart(after) === "no") return undefined;
+  if (!before.isStale && (before.absence !== undefined || isUnreachable(before)))
+    return before.absence;
+  if (!isUnreachable(after) && !after.flags.includes("silent")) return undefined;
+  return { since, isLastLeader: isLeading(before), isLeftBehind: false };
+}
+
+/** The absent leader that has no successor yet. */
+export function lastLeaderOf({ nodes, counts }: CountedNodes): ClusterNode | undefined {
+  if (counts.lastLeaders === 0 || nodes.size > NODES_LIMIT) return undefined;
+  return [...nodes.values()].find(({ absence, isStale }) => !isStale && absence?.isLastLeader);
+}
+
+/** The nodes whose absence means something else now, as they are after that. */
+export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly ClusterNode[] {
+  const { nodes, counts } = cluster;
+  const { absent, leftBehind, lastLeaders, leaders, doubted } = counts;
+  if (absent + doubted === 0 || nodes.size > NODES_LIMIT) return NONE;
+  if (hasMajority(counts) !== "yes") {
+    const isOver = hasMajority(counts) === "no" || seesOnlyMinority(counts) || leaders > doubted;
+    if (leftBehind === 0 && !(isOver && lastLeaders > 0)) return NONE;
+    return changeAbsences(cluster, { isLeftBehind: false, ...(isOver && { isLastLeader: false }) });
+  }
+  if (leaders > doubted) {
+    const isFollowed = leftBehind < absent && isLeaderFollowed(cluster);
+    if (!isFollowed && lastLeaders === 0) return NONE;
+    return changeAbsences(cluster, {
+      isLastLeader: false,
+      ...(isFollowed && { isLeftBehind: true }),
+    });
+  }
+  if ((leftBehind === absent && doubted === 0) || !isMajorityElecting(cluster)) return NONE;
+  const absence = { since: at, isLastLeader: true, isLeftBehind: true };
+  const deposed = [...nodes.values()]
+    .filter(({ isDoubted }) => isDoubted)
+    .map((node) => Object.assign(withoutRole(node, at), { absence }));
+  return [...changeAbsences(cluster, { isLeftBehind: true }), ...deposed];
+}
+
+function changeAbsences({ nodes }: CountedNodes, change: Partial<Absence>): ClusterNode[] {
+  return [...nodes.values()].flatMap((node) =>
+    node.absence === undefined || node.isStale
+      ? []
+      : { ...node, absence: { ...node.absence, ...change } },
+  );
+}
+
+/** After a partition, members come back with the newer term of a leader that is still absent. */
+function isLeaderFollowed({ nodes }: CountedNodes): boolean {
+  const present = [...nodes.values()].filter((node) => isTakingPart(node) === "yes");
+  const term = Math.max(...present.filter(isLeading).map(({ raft }) => raft?.term ?? Infinity));
+  return present.every(({ role, raft }) => role !== "follower" || (raft?.term ?? 0) <= term);
+}
+
+/** So many voters are candidates, or in a candidate's new term, that no leader has a majority. */
+function isMajorityElecting({ nodes, counts }: CountedNodes): boolean {
+  const voters = [...nodes.values()].filter((node) => node.isDescribed && !isLearner(node));
+  const isAway = (node: ClusterNode | undefined): boolean =>
+    node?.absence !== undefined || node?.isDoubted === true;
+  const oldTerm = Math.max(0, ...voters.filter(isAway).map(({ raft }) => raft?.term ?? Infinity));
+  const present = voters.filter((node) => isTakingPart(node) === "yes" && !isAway(node));
+  const terms = new Set(
+    present.flatMap(({ role, raft }) => (role === "candidate" ? raft?.term : [])),
+  );
+  const electing = present.filter((node) => {
+    const { term = 0, votedFor = "" } = node.raft ?? {};
+    return isCandidate(node) || (term > oldTerm && terms.has(term) && !isAway(nodes.get(votedFor)));
+  });
+  return counts.voters - counts.down - electing.length < majorityOf(counts);
+}

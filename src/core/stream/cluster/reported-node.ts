@@ -1,0 +1,110 @@
+/** Works out a node from what was known of it and a new report. */
+import { type Instant, copyString, instant } from "../../base/index.ts";
+import {
+  type NodeFlag,
+  type NodeReport,
+  type NodeState,
+  type Origin,
+  isFromBridge,
+  isFromMembers,
+  originTraits,
+  parseNodeState,
+} from "../protocol/index.ts";
+import { absenceAfter } from "./absences.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import { isLeading } from "./cluster-status.ts";
+import { hasSameStatus } from "./compare-nodes.ts";
+import { raftAfter } from "./raft-after.ts";
+import { withoutDoubt } from "./unreported-leader.ts";
+import { isIsolated, isTakingPart, isUnreachable } from "./voter-counts.ts";
+
+export interface ReportContext {
+  readonly at: Instant;
+  /** The report is part of a list of all members. */
+  readonly isListed: boolean;
+  /** For how long nothing had come from the node, if that is known. */
+  readonly quietMs?: number | undefined;
+}
+
+export function applyReport(
+  base: ClusterNode,
+  report: NodeReport,
+  { at, isListed, quietMs = 0 }: ReportContext,
+  { origin, isCatchingUp = false }: { origin: Origin | undefined; isCatchingUp?: boolean },
+): ClusterNode {
+  const state = report.state === undefined ? undefined : parseNodeState(report.state);
+  const fields = state && stateFields(base, state);
+  const raft = raftAfter(base, fields?.role ?? base.role, report.raft);
+  const known = fields && base.isDoubted === true ? withoutDoubt(base) : base;
+  // Not a spread, for the reason that `extended` gives.
+  let after: ClusterNode = Object.assign({}, known, fields, {
+    commonName: cut(report.commonName, NAME_LIMIT) ?? base.commonName,
+    addr: cut(report.addr, NAME_LIMIT) ?? base.addr,
+    isDescribed: true,
+    isListed: isListed || (base.isListed && !base.isStale),
+  });
+  if (raft !== undefined) Object.assign(after, { raft });
+  if (raft === undefined && base.raft !== undefined) {
+    const { raft: _, ...others } = after;
+    after = others;
+  }
+  if (state !== undefined && impliesRunning(state, after, origin))
+    Object.assign(after, { flags: ["running", ...after.flags] satisfies NodeFlag[] });
+  const since = instant(at - quietMs);
+  const absence = isFromMembers(origin) ? absenceAfter(base, after, since) : undefined;
+  if (absence !== base.absence) Object.assign(after, { absence });
+  if (base.isDescribed && !hasSameStatus(base, after) && !leadsOn(base, after))
+    Object.assign(after, {
+      changedAt: at,
+      isFirstSight: isCatchingUp || base.isStale || base.role === "unknown",
+    });
+  return after;
+}
+
+/** Whether a state without a role says that the node runs, though it lacks the word `running`. */
+function impliesRunning(state: NodeState, node: ClusterNode, origin: Origin | undefined): boolean {
+  if (isTakingPart(node) !== "unknown" || isUnreachable(node)) return false;
+  const words = state.flags.length + state.otherWords.length;
+  // Our logs, and recordings of our older bridges, remark only on members that run.
+  if (isFromBridge(origin) || originTraits(origin).isLogs) return words > 0;
+  return words === 1 && state.flags.includes("learner") && !state.isUnknown;
+}
+
+/** It led before and does now, even if the source could not reach it in between. */
+function leadsOn(before: ClusterNode, after: ClusterNode): boolean {
+  const isLeader = ({ role, isInactive }: ClusterNode): boolean => role === "leader" && !isInactive;
+  return isLeader(before) && isLeader(after) && isIsolated(before) === isIsolated(after);
+}
+
+/** The longest name or address, and the longest word. */
+const NAME_LIMIT = 4_096;
+const WORD_LIMIT = 256;
+
+function cut<T extends string | undefined>(text: T, most: number): T | string {
+  return text === undefined || text.length <= most ? text : copyString(text.slice(0, most));
+}
+
+/** `unknown` is no information: the last role reported on this connection stays for now. */
+function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> {
+  const { role, isUnknown, isInactive, isExporter, flags, hasSeveralRoles } = state;
+  // A copy, because a slice would hold on to the whole text.
+  const otherWords = state.otherWords.map((word) => copyString(word.slice(0, WORD_LIMIT)));
+  if (isUnknown && role === undefined && !base.isStale) {
+    return {
+      isInactive: isInactive || base.isInactive,
+      isExporter: isExporter || base.isExporter,
+      ...(flags.length + otherWords.length > 0 && { flags, otherWords }),
+      ...(isLeading(base) && !isInactive && { isDoubted: true }),
+    };
+  }
+  return {
+    role: role ?? (isInactive && !isUnknown ? base.role : "unknown"),
+    isInactive,
+    isExporter,
+    flags,
+    otherWords,
+    hasSeveralRoles,
+    isStale: false,
+    ...(isUnknown && role === "leader" && !isInactive && { isDoubted: true }),
+  };
+}

@@ -1,0 +1,27 @@
+/** Recognises the messages of an election. `details` is free text, so their names vary. */
+import type { EventMessage } from "./message.ts";
+
+export type ElectionKind = "request" | "reply" | "transfer";
+
+const GRANTED = /^(?:vote.?granted|grant(?:ed)?.?vote)$/i;
+const REFUSED = /^(?:vote.?(?:refused|denied|rejected)|(?:refuse|deny|reject).?vote)$/i;
+const REQUEST = /^(?:request.?vote|vote.?request)$/i;
+const REPLY = /^(?:request.?)?vote.?(?:reply|response)$/i;
+const VOTE = /vote/i;
+
+export function electionKindOf(details: string): ElectionKind | undefined {
+  if (!VOTE.test(details)) return details === "timeout-now" ? "transfer" : undefined;
+  if (REQUEST.test(details)) return "request";
+  return [REPLY, GRANTED, REFUSED].some((words) => words.test(details)) ? "reply" : undefined;
+}
+
+/** Undefined unless the event is the reply to a vote request, and says its answer. */
+export function isVoteGranted({
+  details,
+  payload,
+}: Pick<EventMessage, "details" | "payload">): boolean | undefined {
+  if (electionKindOf(details) !== "reply") return undefined;
+  const said = payload?.["granted"] ?? payload?.["voteGranted"] ?? payload?.["VoteGranted"];
+  if (typeof said === "boolean") return said;
+  return REPLY.test(details) ? undefined : GRANTED.test(details);
+}

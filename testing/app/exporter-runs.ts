@@ -1,0 +1,43 @@
+/** For tests: what the page says of a recording in `testing/exporter-runs`. */
+import {
+  cardSentence,
+  cardSteps,
+  incidentCards,
+} from "../../src/app/incidents/cards/incident-cards.ts";
+import { connectionOf } from "../../src/app/store/connection.ts";
+import { statusLineOf } from "../../src/app/store/status-line.ts";
+import { instant } from "../../src/core/base/index.ts";
+import { votesText } from "../../src/core/history/incidents/index.ts";
+import { fakePage } from "./fake-session.ts";
+import { readRun } from "../server/exporter-runs.ts";
+
+/** Sends the frames to a live page at their times. */
+export function watchRun(name: string, until?: string) {
+  const page = fakePage(undefined, 65_536);
+  const { entries, end } = readRun(name, until);
+  for (const { at, type, text } of entries) {
+    if (type === "f") page.inbox.onFrame({ at: instant(at), wire: text });
+    else if (text === "lost") page.advance(at, text);
+    else page.inbox.onStatus({ type: "open", at: instant(at) });
+  }
+  page.advance(end);
+  return { ...page, ...shownIn(page) };
+}
+
+export function shownIn({ view: store, live }: ReturnType<typeof fakePage>) {
+  const [view, now] = [store.getState(), live.liveTime()];
+  const nameOf = (uuid: string): string => view.cluster.nodes.get(uuid)?.commonName || uuid;
+  const { pill, headline, since, cause, sentence } = statusLineOf(
+    view,
+    now,
+    connectionOf(view, now),
+  );
+  return {
+    header: [pill, headline, since && "since", cause, sentence].filter(Boolean).join(" | "),
+    cards: incidentCards(live, nameOf).map((card) => ({
+      text: `${card.title}: ${cardSentence(live, card, nameOf)}`,
+      steps: cardSteps(live, card, nameOf).map(({ text }) => text),
+      votes: votesText(card),
+    })),
+  };
+}
