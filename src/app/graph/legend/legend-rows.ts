@@ -6,8 +6,10 @@ import {
   OUTCOME,
   RECORD,
   RESERVED_KINDS,
+  VOTE,
 } from "../../../core/stream/timeline/index.ts";
 import { type Instant, instant } from "../../../core/base/index.ts";
+import { REFUSED_VOTE } from "../../../core/picture/theme/index.ts";
 
 export interface LegendRow {
   readonly kind: string;
@@ -45,7 +47,7 @@ const RECORDS_READ = 5_000;
 /** With more kinds than this, the latest are listed, because they are in the picture. */
 const LISTED = 6;
 /** They explain the picture when it matters, and a phone has room for one kind. */
-const OF_ELECTIONS: ReadonlySet<string> = new Set(["request-vote", "timeout-now"]);
+const OF_ELECTIONS: ReadonlySet<string> = new Set(["request-vote", REFUSED_VOTE, "timeout-now"]);
 
 /** The kinds of message that flew just now, for the row of the legend. */
 export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
@@ -53,16 +55,18 @@ export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
   const end = timeline.seqAt(instant(now + 0.001));
   const begin = Math.max(timeline.seqAt(instant(now - RECENT_MS)), end - RECORDS_READ);
   const seen = new Set<number>();
-  let hasLost = false;
+  let [hasLost, hasRefusal] = [false, false];
   for (let seq = end - 1; seq >= begin; seq--) {
     const index = timeline.indexOf(seq);
     if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
-    if (seen.size < LISTED) seen.add(columns.kind[index] ?? 0);
+    if (columns.vote[index] === VOTE.refused) hasRefusal = true;
+    else if (seen.size < LISTED) seen.add(columns.kind[index] ?? 0);
     hasLost ||= columns.outcome[index] === OUTCOME.dropped;
   }
   const names = [...seen]
     .toSorted((a, b) => a - b)
     .map((kind) => kinds.textOf(kind))
+    .concat(hasRefusal ? REFUSED_VOTE : [])
     // The first message of a stream may be a reply.
     .toSorted((a, b) => Number(isReply(a)) - Number(isReply(b)));
   const requests = [...new Set(names.map(requestKindOf))].toSorted(

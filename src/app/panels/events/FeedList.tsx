@@ -136,7 +136,8 @@ const FeedRow = memo(function FeedRow(props: {
 
 function EventLine(props: { event: TimelineEvent; cluster: Cluster; format: FormatInstant }) {
   const { event, cluster, format } = props;
-  const { at, source, target, details, outcome, latencyMs } = event;
+  const { at, source, target, details, outcome, latencyMs, isGranted } = event;
+  const tag = outcome === "delivered" ? isGranted === false && "refused" : outcome;
   return (
     <>
       <LogTime className="feed-time muted" at={at} node={source} target={target}>
@@ -153,7 +154,7 @@ function EventLine(props: { event: TimelineEvent; cluster: Cluster; format: Form
       </span>
       <span className="feed-kind muted">
         <KindName kind={details} />
-        {outcome !== "delivered" && <span className="tag">{outcome}</span>}
+        {tag !== false && <span className="tag">{tag}</span>}
       </span>
       {latencyMs !== undefined && (
         <span className="feed-latency muted">{eventsText.list.latency(latencyMs)}</span>

@@ -52,11 +52,16 @@ export class ArrowLabels {
     const [x2, y2] = [(arrows.x2[n] ?? 0) + dx, (arrows.y2[n] ?? 0) + dy];
     const length = Math.hypot(x2 - x1, y2 - y1) || 1;
     const back = Math.min(FROM_TARGET, length / 2) / length;
-    const x = x2 + (x1 - x2) * back + BESIDE;
+    const anchor = x2 + (x1 - x2) * back;
     const y = y2 + (y1 - y2) * back - (orientation === "across" ? 0 : HEIGHT_PX * 0.7);
     const repeats = arrows.repeats[n] ?? 1;
     for (const text of [kindCountText(kindName(arrows.kind[n] ?? 0), repeats), `${repeats}`]) {
-      if (x < plot.x || x + text.length * CHARACTER_PX > plot.x + plot.width) continue;
+      const width = text.length * CHARACTER_PX;
+      // Between upright lanes, a text beyond its arrow would seem to belong to the next pair.
+      const isAlongArrow = orientation !== "across" && x1 !== x2;
+      if (isAlongArrow && width > Math.abs(anchor - x1)) continue;
+      const x = isAlongArrow ? anchor - (x1 < x2 ? width : 0) : anchor + BESIDE;
+      if (x < plot.x || x + width > plot.x + plot.width) continue;
       if (!this.#reserve(x, y, text.length)) continue;
       this.list.push({ x, y, text });
       return;

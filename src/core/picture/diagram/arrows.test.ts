@@ -30,6 +30,16 @@ describe("an arrow", () => {
     ]);
   });
 
+  it("of a reply stands apart from its request, and shows a refused vote", () => {
+    const fixture = three();
+    fixture.send(100, "a", "b", { details: "request-vote" });
+    fixture.send(100, "b", "a", { details: "request-vote-reply", payload: { granted: false } });
+    expect(arrowsOf(fixture.scene(0, 1_000))).toEqual([
+      "request-vote from a to b: 216 76 216 176 noLatency",
+      "request-vote-reply from b to a: 224 176 224 76 noLatency refused reply",
+    ]);
+  });
+
   it("tells replies, losses and refusals apart, and goes half the way where it was lost", () => {
     const fixture = three();
     fixture.send(100, "b", "a", { details: "append-entries-reply", latencyMs: 10 });

@@ -1,8 +1,21 @@
 /** Composes the arrows of a time range. Reads the timeline twice: to count, then to place. */
 import { type Instant, instant } from "../../base/index.ts";
 import { isReply } from "../../stream/protocol/index.ts";
-import { type Timeline, NO_EDGE, OUTCOME, RECORD } from "../../stream/timeline/index.ts";
-import { flightProgress, longestFlightMs } from "../scene/index.ts";
+import {
+  type Timeline,
+  NO_EDGE,
+  type TimelineColumns,
+  OUTCOME,
+  RECORD,
+  VOTE,
+} from "../../stream/timeline/index.ts";
+import {
+  DEFAULT_FLIGHT_MS,
+  flightProgress,
+  longestFlightMs,
+  replyDelayMs,
+  replyWaitMs,
+} from "../scene/index.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 import { ArrowFolds, divisionMs } from "./arrow-folds.ts";
 import type { EventMatcher } from "./event-matcher.ts";
@@ -43,6 +56,8 @@ export interface ArrowInput {
   readonly selected: number | undefined;
 }
 
+/** A reply is drawn at least so far after its request, or the two would be one line. */
+const REPLY_GAP_PX = 8;
 const NO_SLOT = 0xffff_ffff;
 const KINDS = 8_192;
 const HASH = 0x9e3779b1;
@@ -86,7 +101,7 @@ export class ArrowComposer {
       if (source < 0 || target < 0 || !inSight(axes, source, target)) continue;
       if (!matcher.matches(index)) continue;
       const latency = columns.latency[index] ?? 0;
-      const what = (columns.outcome[index] ?? 0) * 2 + (latency > 0 ? 1 : 0);
+      const what = drawnOutcome(columns, index) * 2 + (latency > 0 ? 1 : 0);
       const kind = (columns.kind[index] ?? 0) * 6 + what;
       const group = (columns.edge[index] ?? 0) * (KINDS * 6) + kind;
       const at = columns.at[index] ?? 0;
@@ -154,7 +169,7 @@ export class ArrowComposer {
     const source = laneOf[columns.source[index] ?? 0] ?? 0;
     const target = laneOf[columns.target[index] ?? 0] ?? 0;
     const kind = columns.kind[index] ?? 0;
-    const outcome = columns.outcome[index];
+    const outcome = drawnOutcome(columns, index);
     arrows.kind[n] = kind;
     arrows.repeats[n] = repeats;
     arrows.seq[n] = seq;
@@ -170,8 +185,15 @@ export class ArrowComposer {
       (isReply(kinds.textOf(kind)) ? ARROW_FLAG.reply : 0) |
       (source === target ? ARROW_FLAG.self : 0) |
       (isFold ? ARROW_FLAG.fold : 0);
-    placeEnds(arrows, n, axes, (first + last) / 2);
+    const shiftMs = Math.max(0, REPLY_GAP_PX * axes.msPerPx - replyDelayMs(timeline, seq));
+    placeEnds(arrows, n, axes, (first + last) / 2 + shiftMs);
   }
+}
+
+/** A refused vote has the mark of a refused message. */
+function drawnOutcome({ outcome, vote }: TimelineColumns, index: number): number {
+  const isRefusal = outcome[index] === OUTCOME.delivered && vote[index] === VOTE.refused;
+  return isRefusal ? OUTCOME.refused : (outcome[index] ?? 0);
 }
 
 function placeEnds(arrows: Arrows, n: number, axes: DiagramAxes, at: number): void {
@@ -214,7 +236,10 @@ const DROPPED_LENGTH = 0.5;
 
 /** The instants at which messages in flight at `at` can have started. */
 export function flightWindow(timeline: Timeline, at: Instant): TimeWindow {
-  return { from: instant(at - longestFlightMs(timeline.longestLatency)), to: at };
+  return {
+    from: instant(at - longestFlightMs(timeline.longestLatency) - DEFAULT_FLIGHT_MS),
+    to: at,
+  };
 }
 
 /** Places the messages in flight on the arrows of `flightWindow`, as far along as in the graph. */
@@ -227,7 +252,12 @@ export function messagesInFlight(
   for (let n = 0; n < arrows.count && flying.length < MOST_IN_FLIGHT; n++) {
     const flags = arrows.flags[n] ?? 0;
     if ((flags & ARROW_FLAG.self) !== 0) continue;
-    const progress = flightProgress(timeline.columns, timeline.indexOf(arrows.seq[n] ?? 0), at);
+    const seq = arrows.seq[n] ?? 0;
+    const progress = flightProgress(
+      timeline.columns,
+      timeline.indexOf(seq),
+      at - replyWaitMs(timeline, seq),
+    );
     if (progress < 0 || progress >= 1) continue;
     const share = (flags & ARROW_FLAG.dropped) === 0 ? progress : progress / DROPPED_LENGTH;
     const [x, y] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];

@@ -2,7 +2,7 @@
  * Places the packets in flight. Positions follow from the instants of the events alone, so any
  * instant can be drawn. Where an edge has too many to read, only some are drawn.
  */
-import { NO_EDGE } from "../../stream/timeline/index.ts";
+import { NO_EDGE, VOTE } from "../../stream/timeline/index.ts";
 import {
   type FlightInput,
   type PacketsInFlight,
@@ -17,6 +17,9 @@ export interface PacketInput extends FlightInput {
   /** Motion is reduced: each packet stays in the middle of its path while it flies. */
   readonly areFixed: boolean;
 }
+
+/** A refused vote has its own look. No kind in a timeline has this number. */
+export const REFUSED_VOTE_KIND = 8_191;
 
 /** Where such a packet stays, as a share of its path. */
 export const FIXED_AT = 0.5;
@@ -35,10 +38,11 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
 
 function place(
   packets: ScenePackets,
-  { candidates, thinning }: PacketsInFlight,
+  flights: PacketsInFlight,
   { timeline, paths, at, areFixed }: PacketInput,
 ): void {
   const { columns } = timeline;
+  const { candidates, thinning } = flights;
   const mask = columns.at.length - 1;
   // Every edge shows at least its first packet, so many edges can need more room than there is.
   const room = Math.min(packets.x.length, MAX_PACKETS);
@@ -47,11 +51,12 @@ function place(
     const index = (candidates[i] ?? 0) & mask;
     const edge = columns.edge[index] ?? NO_EDGE;
     if (isThinnedOut(columns.ordinal[index] ?? 0, thinning[edge] ?? 0)) continue;
-    const flown = flightProgress(columns, index, at);
+    const flown = flightProgress(columns, index, at - flights.waitMs(timeline, candidates[i] ?? 0));
     if (flown >= 1 || flown < 0) continue;
     const progress = areFixed ? FIXED_AT : flown;
     packets.seq[n] = candidates[i] ?? 0;
-    packets.kind[n] = columns.kind[index] ?? 0;
+    packets.kind[n] =
+      columns.vote[index] === VOTE.refused ? REFUSED_VOTE_KIND : (columns.kind[index] ?? 0);
     if (paths.loop[edge] === 1) placeOnLoop(packets, n, paths, edge, progress);
     else {
       packets.x[n] = (paths.startX[edge] ?? 0) + (paths.spanX[edge] ?? 0) * progress;

@@ -101,12 +101,11 @@ describe("the picture", () => {
         ],
         "packets": [
           "heartbeat at 515.1 176.8 towards 3",
-          "heartbeat-reply at 574.9 212.9 towards 19",
           "write at 254.1 482.0 towards 19",
           "request-vote at 248.2 461.0 towards 23",
         ],
         "summary": [
-          4,
+          3,
           1,
           false,
           "dark",

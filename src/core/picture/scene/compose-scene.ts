@@ -10,12 +10,12 @@ import type { Timeline } from "../../stream/timeline/index.ts";
 import { composeEdges, createNodePairs } from "./compose-edges.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
 import { composeNodes } from "./compose-nodes.ts";
-import { composePackets } from "./compose-packets.ts";
+import { REFUSED_VOTE_KIND, composePackets } from "./compose-packets.ts";
 import { type Flight, flightsOf } from "./flights.ts";
 import { LostPackets } from "./lost-packets.ts";
 import { PacketsInFlight } from "./packets-in-flight.ts";
 import { createPacketPaths, updatePacketPaths } from "./packet-paths.ts";
-import type { ThemeName } from "../theme/index.ts";
+import { type ThemeName, REFUSED_VOTE } from "../theme/index.ts";
 import { createTransientEffects } from "./transient-effects.ts";
 import { type FailingLinks, type Scene, createScene } from "./scene.ts";
 
@@ -102,7 +102,8 @@ class SceneComposer {
 
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
-    this.#scene.kindName = (kind) => timeline.kinds.textOf(kind);
+    this.#scene.kindName = (kind) =>
+      kind === REFUSED_VOTE_KIND ? REFUSED_VOTE : timeline.kinds.textOf(kind);
   }
 
   compose(picture: PictureInput): ComposedScene {
@@ -145,7 +146,8 @@ class SceneComposer {
       backdropChanged,
       isMoving: scene.inFlight > 0 || effects > 0,
       hasEffects: effects > 0,
-      flights: () => flightsOf(scene, this.#timeline, this.#paths, picture.reducedMotion),
+      flights: () =>
+        flightsOf(scene, this.#timeline, this.#paths, this.#packetsInFlight, picture.reducedMotion),
       // A flow must disappear when its last packet has landed, even if no edge fades then.
       nextChangeAt: instant(
         Math.min(
@@ -153,6 +155,7 @@ class SceneComposer {
           this.#hasFlow ? this.#flowsAt : Infinity,
           this.#labelsAt,
           this.#crossesAt,
+          this.#packetsInFlight.nextDepartureAt,
         ),
       ),
     };

@@ -41,6 +41,22 @@ describe("flights", () => {
     expect(compose(fixture.at(end + 1)).scene.packets.count).toBe(0);
   });
 
+  it.each([
+    ["request-vote-reply", true, "request-vote-reply"],
+    ["request-vote-reply", false, "vote-refused"],
+    ["vote-granted", undefined, "vote-granted"],
+  ])("start a %s (granted: %s) when its request has landed", (details, granted, kind) => {
+    const fixture = createPictureFixture(["a", "b"]);
+    fixture.send(100, "a", "b", { details: "request-vote" });
+    fixture.send(101, "b", "a", { details, payload: { granted } });
+    const compose = createSceneComposer(fixture.timeline);
+    const waiting = compose(fixture.at(699));
+    expect(waiting.flights()).toMatchObject([{ kind: "request-vote" }]);
+    expect(waiting.nextChangeAt).toBe(700);
+    expect(compose(fixture.at(1_299)).flights()).toMatchObject([{ kind, startsAt: 700 }]);
+    expect(compose(fixture.at(1_301)).scene.inFlight).toBe(0);
+  });
+
   it("leave out hidden kinds, and follow a camera that moves", () => {
     const fixture = createPictureFixture(["a", "b"]);
     fixture.send(0, "a", "b", { details: "vote" });

@@ -5,7 +5,7 @@
 import { type Instant, instant } from "../../base/index.ts";
 import { OUTCOME, type Timeline } from "../../stream/timeline/index.ts";
 import { FIXED_AT } from "./compose-packets.ts";
-import { LOST_AT, flightMsOf } from "./packets-in-flight.ts";
+import { LOST_AT, type PacketsInFlight, flightMsOf } from "./packets-in-flight.ts";
 import type { PacketPaths } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene } from "./scene.ts";
 
@@ -38,6 +38,7 @@ export function flightsOf(
   { packets, kindName }: Scene,
   timeline: Timeline,
   paths: PacketPaths,
+  inFlight: PacketsInFlight,
   areFixed: boolean,
 ): readonly Flight[] {
   const { columns } = timeline;
@@ -56,7 +57,7 @@ export function flightsOf(
       seq,
       kind: kindName(packets.kind[n] ?? 0),
       direction: isLoop ? DIRECTIONS / 2 : (paths.direction[edge] ?? 0),
-      startsAt: instant(columns.at[index] ?? 0),
+      startsAt: instant((columns.at[index] ?? 0) + inFlight.waitMs(timeline, seq)),
       durationMs: flightMsOf(columns.latency[index] ?? 0) * end,
       from: pointAt(areFixed ? FIXED_AT : 0),
       to: pointAt(areFixed ? FIXED_AT : end),

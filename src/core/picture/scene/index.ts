@@ -22,7 +22,13 @@ export {
   type PicturedProblems,
   createSceneComposer,
 } from "./compose-scene.ts";
-export { flightMsOf, flightProgress, longestFlightMs } from "./packets-in-flight.ts";
+export {
+  DEFAULT_FLIGHT_MS,
+  replyWaitMs,
+  flightMsOf,
+  flightProgress,
+  longestFlightMs,
+} from "./packets-in-flight.ts";
 export type { Flight, FlightPoint } from "./flights.ts";
 export { networkCut } from "./network-cut.ts";
 export { nodeTowards, nodeUnder } from "./node-hit.ts";
@@ -41,3 +47,4 @@ export {
   type SceneStamp,
   createScene,
 } from "./scene.ts";
+export { replyDelayMs } from "./replies.ts";

@@ -12,9 +12,10 @@ import {
   type Timeline,
 } from "../../stream/timeline/index.ts";
 import type { PacketPaths } from "./packet-paths.ts";
+import { replyDelayMs } from "./replies.ts";
 
 /** Long enough to follow with the eye. */
-const DEFAULT_FLIGHT_MS = 600;
+export const DEFAULT_FLIGHT_MS = 600;
 /** Two frames, so that every packet can be seen. */
 const SHORTEST_MS = 34;
 /** Longer flights are drawn as if they took this long. */
@@ -29,6 +30,14 @@ export function flightMsOf(latencyMs: number): number {
 export function longestFlightMs(longestLatencyMs: number): number {
   return Math.max(DEFAULT_FLIGHT_MS, Math.min(longestLatencyMs, LONGEST_MS));
 }
+
+/** How long a record waits for its request to land before it leaves. */
+export function replyWaitMs(timeline: Timeline, seq: number): number {
+  return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(timeline, seq));
+}
+
+/** With more recent records than this nobody can follow one call, and replies leave at once. */
+const ORDERED_RECORDS = 1_024;
 
 /** A dropped packet disappears at this share of its flight. */
 export const LOST_AT = 0.5;
@@ -53,6 +62,9 @@ export class PacketsInFlight {
   thinning = new Uint8Array(0);
   inFlight = 0;
   drawnCount = 0;
+  /** When the next reply leaves that is waiting for its request. */
+  nextDepartureAt = Infinity;
+  #isOrdered = false;
   /** Packets in flight by edge, drawn or not. */
   #count = new Uint32Array(0);
   /** Records from `#first` to `#last` may be drawn: those left by `#candidateThinning`. */
@@ -73,14 +85,25 @@ export class PacketsInFlight {
     return this.#candidates.subarray(this.#first, this.#last);
   }
 
+  waitMs(timeline: Timeline, seq: number): number {
+    return this.#isOrdered ? replyWaitMs(timeline, seq) : 0;
+  }
+
   update(input: FlightInput): void {
     const { timeline, at, paths, hidden } = input;
     const end = timeline.seqAt((at + 0.001) as Instant);
     const since = (at - longestFlightMs(timeline.longestLatency)) as Instant;
-    const begin = Math.max(timeline.seqAt(since), end - RECORDS_READ);
+    const withWaiting = timeline.seqAt((since - DEFAULT_FLIGHT_MS) as Instant);
+    const wasOrdered = this.#isOrdered;
+    this.#isOrdered = end - withWaiting <= ORDERED_RECORDS;
+    this.nextDepartureAt = Infinity;
+    const begin = this.#isOrdered
+      ? withWaiting
+      : Math.max(timeline.seqAt(since), end - RECORDS_READ);
     const lanesCount = timeline.traffic.edges.source.length;
     this.#ensure(lanesCount);
     const isNext =
+      !(wasOrdered || this.#isOrdered) &&
       timeline.longestLatency === 0 &&
       this.#lastLost < this.#begin &&
       this.#begin >= timeline.first &&
@@ -132,7 +155,7 @@ export class PacketsInFlight {
     const { columns } = timeline;
     const { visible } = paths;
     const count = this.#count;
-    const isPlain = timeline.longestLatency === 0;
+    const isPlain = timeline.longestLatency === 0 && !this.#isOrdered;
     const mask = columns.at.length - 1;
     for (let seq = from; seq < to; seq++) {
       const index = seq & mask;
@@ -141,8 +164,14 @@ export class PacketsInFlight {
       if (visible[edge] !== 1 || hidden[columns.kind[index] ?? 0] === 1) continue;
       const isLost = columns.outcome[index] === OUTCOME.dropped;
       if (isLost) this.#lastLost = seq;
+      const waitMs = this.waitMs(timeline, seq);
+      const leavesAt = (columns.at[index] ?? 0) + waitMs;
+      if (waitMs > 0 && leavesAt > at) {
+        this.nextDepartureAt = Math.min(this.nextDepartureAt, leavesAt);
+        continue;
+      }
       // Without latencies every record in the range is in flight, unless it was dropped.
-      if ((isPlain && !isLost) || flightProgress(columns, index, at) < 1) {
+      if ((isPlain && !isLost) || flightProgress(columns, index, at - waitMs) < 1) {
         count[edge] = (count[edge] ?? 0) + step;
       }
     }
@@ -232,7 +261,7 @@ export class PacketsInFlight {
 }
 
 /** From 0 at the start to 1 when it has landed or is lost. */
-export function flightProgress(columns: TimelineColumns, index: number, at: Instant): number {
+export function flightProgress(columns: TimelineColumns, index: number, at: number): number {
   const done = (at - (columns.at[index] ?? 0)) / flightMsOf(columns.latency[index] ?? 0);
   return columns.outcome[index] === OUTCOME.dropped && done > LOST_AT ? 1 : done;
 }

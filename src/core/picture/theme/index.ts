@@ -1,4 +1,4 @@
-export { ITS_REPLY, kindStyle, packetPath } from "./message-kind.ts";
+export { ITS_REPLY, REFUSED_VOTE, kindStyle, packetPath } from "./message-kind.ts";
 export {
   type FillPattern,
   NODE_STATUSES,

@@ -4,12 +4,21 @@ import {
   type KnownKind,
   KNOWN_KINDS,
   isReply,
+  isVoteGranted,
   requestKindOf,
 } from "../../stream/protocol/index.ts";
 import type { ThemeName } from "./node-status.ts";
 import { boxPath, circlePath, polygonPath } from "./paths.ts";
+import { PALETTES } from "./palette.ts";
 
-export type PacketShape = "dot" | "square" | "diamond" | "triangle" | "large-square" | "bar";
+export type PacketShape =
+  | "dot"
+  | "square"
+  | "diamond"
+  | "triangle"
+  | "large-square"
+  | "bar"
+  | "minus";
 
 export interface KindStyle {
   readonly shape: PacketShape;
@@ -37,11 +46,21 @@ function isKnown(word: string): word is KnownKind {
 /** What a legend calls a reply beside its request. */
 export const ITS_REPLY = "its reply";
 
+/** What the picture calls a reply that refuses a vote. */
+export const REFUSED_VOTE = "vote-refused";
+const REFUSAL: KindStyle = {
+  shape: "minus",
+  hollow: true,
+  color: { dark: PALETTES.dark.alarm, light: PALETTES.light.alarm },
+};
+
 /** The style of a kind of message. An unknown kind gets a hue from its name, always the same. */
 export function kindStyle(details: string): KindStyle {
   const request = requestKindOf(details);
   const hollow = isReply(details);
   if (isKnown(request)) return { ...KNOWN[request], hollow };
+  const isGranted = isVoteGranted({ details });
+  if (isGranted !== undefined) return isGranted ? kindStyle("request-vote-reply") : REFUSAL;
   const hue = hashOf(request) % 360;
   const color = { dark: `hsl(${hue} 62% 66%)`, light: `hsl(${hue} 72% 32%)` };
   return { shape: "dot", hollow, color };
@@ -59,4 +78,5 @@ const PACKET_PATHS: Readonly<Record<PacketShape, (size: number) => string>> = {
   triangle: (size) => polygonPath(size * 1.25, 3),
   "large-square": (size) => boxPath(size * 1.4),
   bar: (size) => boxPath(size * 0.5, size * 1.4),
+  minus: (size) => boxPath(size * 1.4, size * 0.55),
 };

@@ -1,0 +1,31 @@
+/**
+ * Pairs a reply with its request. Without latencies both are reported at almost the same instant,
+ * and the pictures would lose the order of cause and effect.
+ */
+import { electionKindOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
+import { OUTCOME, RECORD, type Timeline, VOTE } from "../../stream/timeline/index.ts";
+
+/** A request is looked for among so many records before its reply. */
+const RECORDS_READ = 64;
+
+/** How long after its request a record was reported; Infinity if it has none, or has a latency. */
+export function replyDelayMs(timeline: Timeline, seq: number): number {
+  const { columns, kinds } = timeline;
+  const { at, source, target, kind, latency, record, outcome, vote } = columns;
+  const mask = at.length - 1;
+  const reply = seq & mask;
+  if (latency[reply] !== 0 || outcome[reply] === OUTCOME.dropped) return Infinity;
+  const details = kinds.textOf(kind[reply] ?? 0);
+  const isVote = vote[reply] !== VOTE.none;
+  if (!isVote && !isReply(details)) return Infinity;
+  const first = Math.max(timeline.first, seq - RECORDS_READ);
+  for (let earlier = seq - 1; earlier >= first; earlier--) {
+    const index = earlier & mask;
+    if (source[index] !== target[reply] || target[index] !== source[reply]) continue;
+    if (record[index] !== RECORD.event || outcome[index] === OUTCOME.dropped) continue;
+    const asked = kinds.textOf(kind[index] ?? 0);
+    if (isVote ? electionKindOf(asked) === "request" : asked === requestKindOf(details))
+      return latency[index] === 0 ? (at[reply] ?? 0) - (at[index] ?? 0) : Infinity;
+  }
+  return Infinity;
+}
