@@ -150,7 +150,9 @@ test("a run is loaded as it was left, and what is none is answered in words", as
   /** In milliseconds; the text has it in microseconds. */
   const endOf = (text: string): number => Number(/,(\d+)[*e]$/.exec(text)?.[1]) / 1_000;
   // The address follows a little behind: up to where somebody leads, at least.
-  await expect.poll(async () => endOf(await hash())).toBeGreaterThanOrEqual(left?.at ?? Infinity);
+  await expect
+    .poll(async () => endOf(await hash()))
+    .toBeGreaterThanOrEqual((left?.at ?? Infinity) - 1e-6);
   const run = (await hash()).slice("#run=".length);
 
   await embedding.say({ type: "load", sample: true, id: 3 });

@@ -49,7 +49,16 @@ function fold(wires: readonly string[]): Cluster {
 function described(cluster: Cluster): unknown[] {
   return [...cluster.nodes.values()]
     .filter((node) => node.isDescribed)
-    .map(({ order: _order, changedAt: _changedAt, isListed: _isListed, ...node }) => node);
+    .map(
+      ({
+        order: _order,
+        changedAt: _changedAt,
+        isFirstSight: _sight,
+        absence: _absence,
+        isListed: _isListed,
+        ...node
+      }) => node,
+    );
 }
 
 const word = fc.constantFrom(

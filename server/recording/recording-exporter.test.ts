@@ -60,7 +60,9 @@ function fold(wires: readonly string[]): Cluster {
 }
 
 const nodesOf = (cluster: Cluster): unknown[] =>
-  [...cluster.nodes.values()].map(({ changedAt: _changedAt, ...node }) => node);
+  [...cluster.nodes.values()].map(
+    ({ changedAt: _changedAt, isFirstSight: _sight, absence: _absence, ...node }) => node,
+  );
 
 /** The first frame is played before anyone can listen: the greeting tells it. */
 function expectPlayed(texts: readonly string[], wires: readonly string[]): void {

@@ -60,7 +60,7 @@ describe("a member that gives no answer", () => {
       )["a"];
     };
     expect(stateBy(180)).toBe("unreachable|connection refused");
-    expect(stateBy(2_300)).toBe("connection refused, but n-b is in contact with it");
+    expect(stateBy(2_300)).toBe("running|connection refused, but n-b is in contact with it");
   });
 
   it("leads by the word of those that follow it, in their term", () => {
@@ -92,7 +92,7 @@ describe("a member that gives no answer", () => {
   it("runs if another is in contact with it", () => {
     const a = refuses("a");
     expect(statesOf(a, leads("b", 4, { contacts: "ac" }), follows("c", "b", 4))).toMatchObject({
-      a: "connection refused, but n-b is in contact with it",
+      a: "running|connection refused, but n-b is in contact with it",
     });
   });
 
@@ -105,7 +105,7 @@ describe("a member that gives no answer", () => {
       "unreachable|no answer in time",
     );
     expect(stateBy(new Map([["a", { after: 8_500, by: 9_000 }]]))).toBe(
-      "no answer in time, but n-b is in contact with it",
+      "running|no answer in time, but n-b is in contact with it",
     );
     // Its process is frozen, or it is cut off; etcd 3.5 keeps the connection.
     expect(stateBy(new Map([["a", { after: 4_000, by: 5_000 }]]))).toBe(
@@ -217,14 +217,16 @@ describe("a member that answers without a leader", () => {
   });
 
   it("has no role that it did not report", () => {
-    expect(statesOf(member("a", { term: 4, leader: "" }))).toEqual({ a: "it knows no leader" });
+    expect(statesOf(member("a", { term: 4, leader: "" }))).toEqual({
+      a: "running|it knows no leader",
+    });
   });
 });
 
 it("two lead only if the older one says so after the newer one was seen", () => {
   const newer = { ...leads("b", 5), leaderSince: 9_800 };
   expect(statesOf({ ...leads("a", 4), askedAt: 9_400 }, newer)).toEqual({
-    a: "it has not responded since the new leader was elected",
+    a: "running|it has not responded since the new leader was elected",
     b: "leader",
   });
   expect(statesOf({ ...leads("a", 4), askedAt: 9_900 }, newer)).toEqual({

@@ -57,7 +57,7 @@ describe("JetStream's meta group", () => {
     const [first, second, third] = await fakes();
     const until = watching(await opened([first, second, third]));
     await third.close();
-    const runs = "connection refused, but n1 hears from it";
+    const runs = "running|connection refused, but n1 hears from it";
     await until((facts) => stateOf(facts, "n3") === runs);
     // From its last contact on it is not known, and then the leader has lost it.
     answerAs(first, { leader: "n1", names: NAMES, ago: 3_000 });
@@ -94,7 +94,7 @@ describe("JetStream's meta group", () => {
     const { facts } = await opened([first]);
     // Another may have been elected since, so whether it leads is not known.
     expect(stateOf(facts, "n1")).toBe(
-      "it claims to lead, but has not heard from a majority for 5 s",
+      "running|it claims to lead, but has not heard from a majority for 5 s",
     );
   });
 
@@ -137,7 +137,7 @@ describe("a server that is not asked", () => {
     ]);
     const [first] = await fakes();
     const known = (await opened([first])).facts;
-    for (const name of ["n2", "n3"]) expect(stateOf(known, name)).toBe(NOT_ASKED);
+    for (const name of ["n2", "n3"]) expect(stateOf(known, name)).toBe(`running|${NOT_ASKED}`);
   });
 
   it("does not lead as long as two are named", async () => {
@@ -186,7 +186,7 @@ describe("a server that is not asked", () => {
     const { facts } = await opened([first]);
     expect(statesOf(facts)).toEqual([
       ["n1", "leader"],
-      ["n2", NOT_ASKED],
+      ["n2", `running|${NOT_ASKED}`],
       ["n3", "inactive|n1 has not heard from it for 5 s"],
     ]);
   });

@@ -135,7 +135,7 @@ describe("the state of a member", () => {
     ["it fell silent after the last view", "unreachable|refused", { silentSince: NOW }, {}],
     ["it fell silent just before", "unreachable|refused", { silentSince: NOW - 250 }, {}],
     ["only its figures are off", FOLLOWER, { silentSince: NOW - 251 }, {}],
-    ["it alone answers", "role not reported", { spokeAt: 1 }, { queueFailure: "lost" }],
+    ["it alone answers", "running|role not reported", { spokeAt: 1 }, { queueFailure: "lost" }],
   ])("when %s", (_when, state, speech, more) => {
     expect(nodeOf(facts(speech, more)).state).toBe(state);
   });

@@ -139,8 +139,8 @@ describe("a quorum queue", () => {
     const { members } = (await opened([api.url])).facts;
     expect(members.map((each) => nodeOf(each).state)).toEqual([
       "inactive|not online",
-      "no leader reported by the cluster",
-      "no leader reported by the cluster",
+      "running|no leader reported by the cluster",
+      "running|no leader reported by the cluster",
     ]);
   });
 
@@ -160,8 +160,8 @@ describe("a quorum queue", () => {
     const { members } = await seen(isIsolated);
     expect(members.map((each) => nodeOf(each).state)).toEqual([
       "isolated|it is running, but cut off from the others",
-      "role not reported",
-      "role not reported",
+      "running|role not reported",
+      "running|role not reported",
     ]);
   });
 
