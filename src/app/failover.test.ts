@@ -189,7 +189,7 @@ describe("several exporters", () => {
 });
 
 describe("addresses", () => {
-  it("from an exporter that the page's server named need no click, unless it is a relay", () => {
+  it("from the daemon that served the page need no click", () => {
     // A relay, or a player of a stranger's recording, serves the page on another port.
     const visit = { servedExporter: urlOf("a"), ownOrigin: "http://a:10101" };
     const [direct, relayed] = [watch(["a"]), watch(["a"], { visit })];
