@@ -19,6 +19,7 @@ it.each([
   ["pfsd-seven-leaders-listen", undefined, SIX_CHANGES],
   ["pfsd-snapshot", undefined, /Leaders: host-1, term 1: .* host-2, term 3: .* last message$/],
   ["pfsd-five-host-1", "13:44:35", /The connection was lost after the last message/],
+  ["pfsd-five-host-2", "13:44:40", /^host-4 leads, but host-1 is down.* pgrep -a pfsd/],
   ["pfsd-five-host-2", undefined, /host-5 was unreachable from host-2.* 4 leader changes/],
   ["pfsd-five-host-4", "13:45:30", /^Healthy: host-1 has led since 13:45:24 or earlier/],
   ["pfsd-five-host-4", "13:46:05", /^host-4 leads, but host-1 and host-2 are unreachable/],

@@ -90,10 +90,15 @@ function useOpenCards(session: Session, groups: readonly IncidentGroup[], isLive
   const actions = useActions();
   const incidentAt = useView((view) => view.incidentAt);
   const chosen = incidentAt === undefined ? undefined : cardAt(groups, incidentAt);
-  /** The last outage that was seen while it lasted. */
+  /** The last outage that happened while the list was shown. */
   const [followed, setFollowed] = useState<{ readonly begin: number; readonly isOpen: boolean }>();
   const last = groups.findLast(isOutage);
-  const isNew = last !== undefined && last.end === undefined && last.begin !== followed?.begin;
+  // An election may be over when it first shows, as after the watched exporter froze.
+  const [shownSince] = useState(() => session.now());
+  const isNew =
+    last !== undefined &&
+    (last.end === undefined || last.begin > shownSince) &&
+    last.begin !== followed?.begin;
   if (isLive && isNew) setFollowed({ begin: last.begin, isOpen: true });
   const isOpen = ({ begin }: IncidentGroup): boolean =>
     begin === chosen?.begin || (isLive && followed?.isOpen === true && begin === followed.begin);

@@ -33,6 +33,7 @@ export function observedProblems(
   const tenures = tenuresIn(recording);
   const setup: Setup = {
     program: PROGRAMS.find((program) => program === origin?.kind.toLowerCase()),
+    ...(origin?.kind === "pfsd" && { process: "pfsd" }),
     members: [...nodes.keys()],
     voters: counts.listed > 0 ? counts.voters : undefined,
     nameOf,

@@ -1,0 +1,35 @@
+/** The page that a member of a real hashicorp/raft cluster serves. Time passes for real here. */
+import { expect, test } from "@playwright/test";
+import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { ExportedRaft } from "../../testing/exporter/exported-raft.ts";
+import { wrongsOf } from "../fixtures.ts";
+import { Raftglass } from "../raftglass.ts";
+
+for (const signal of ["SIGKILL", "SIGSTOP"] as const) {
+  test(`the leader's page shows the election after its ${signal}`, async ({ page, context }) => {
+    const wrongs = await wrongsOf(context);
+    const cluster = new ExportedRaft();
+    try {
+      const first = await cluster.start();
+      const heard = new Set<string>();
+      page.on("websocket", (socket) => socket.once("framereceived", () => heard.add(socket.url())));
+      const raftglass = new Raftglass(page, `http://${first.exporter}/`);
+      await raftglass.open();
+      await expect(raftglass.health).toContainText(`${first.id} leads`);
+      await expect.poll(() => heard.size).toBe(3);
+
+      first.process.kill(signal);
+      const next = await cluster.leader(first);
+      await expect(raftglass.health).toContainText(`${next.id} leads`);
+      await expect(raftglass.banner).toHaveCount(0);
+      const cards = page.getByRole("list", { name: incidentsText.list });
+      await expect(cards).toContainText(/[1-9] granted/);
+      // This part of the page is first needed after its server has gone.
+      await cards.getByRole("button", { name: "Show messages" }).first().click();
+      await expect(raftglass.feed.filter({ hasText: "request-vote-reply" })).not.toHaveCount(0);
+      expect(wrongs).toEqual([]);
+    } finally {
+      cluster.remove();
+    }
+  });
+}
