@@ -94,7 +94,7 @@ function useOpenCards(session: Session, groups: readonly IncidentGroup[], isLive
   const [followed, setFollowed] = useState<{ readonly begin: number; readonly isOpen: boolean }>();
   const last = groups.findLast(isOutage);
   // An election may be over when it first shows, as after the watched exporter froze.
-  const [shownSince] = useState(() => session.now());
+  const [shownSince] = useState(() => session.liveTime());
   const isNew =
     last !== undefined &&
     (last.end === undefined || last.begin > shownSince) &&
