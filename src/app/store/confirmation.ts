@@ -1,11 +1,6 @@
 /** Whether messages still confirm the state in view, and until when they did. */
 import { type Instant, since } from "../../core/base/index.ts";
-import {
-  freshnessOf,
-  isFromLogs,
-  mayBeIdle,
-  sourceFreshness,
-} from "../../core/stream/analysis/index.ts";
+import { isFromLogs, mayBeIdle, sourceFreshness } from "../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { connectionOf } from "./connection.ts";
 import type { Session, SourceName, View } from "./view-state.ts";
@@ -43,9 +38,12 @@ export function lastConfirmation(view: View, now: Instant): Instant | undefined 
   return isConfirmed && !connectionOf(view, now).isStale ? undefined : arrivedAt;
 }
 
+/** An election can pass in this time, unseen by an exporter that hangs. */
+const IDLE_MS = 4_000;
+
 /** The last message of an exporter without heartbeats, once it is old enough to mention. */
 export function idleSince(view: View, now: Instant): Instant | undefined {
   const { session, usualPause, cluster, lastMessageAt = now } = view;
   if (session?.name.type !== "live" || !mayBeIdle(usualPause, cluster)) return undefined;
-  return freshnessOf(since(lastMessageAt, now), usualPause) === "live" ? undefined : lastMessageAt;
+  return since(lastMessageAt, now) < IDLE_MS ? undefined : lastMessageAt;
 }
