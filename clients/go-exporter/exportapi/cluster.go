@@ -4,6 +4,7 @@ package exportapi
 
 import (
 	"sort"
+	"strings"
 	"time"
 )
 
@@ -18,8 +19,8 @@ type memberView struct {
 	state    *State // the last that it reported
 	absence  string // why it does not report; empty while it does, and until it was first asked
 	heardAt  time.Duration
-	// Another member has reported a message from it since it was found to be absent.
-	activeUntil time.Duration
+	// Another member has reported a message, or a reply, from it since it was found to be absent.
+	activeUntil, answersUntil time.Duration
 }
 
 func (m *memberView) isReporting() bool { return m != nil && m.absence == "" && m.state != nil }
@@ -123,11 +124,15 @@ func (c *cluster) apply(item pendingItem) (hasChanged bool) {
 func (c *cluster) learnFrom(m *message, at time.Duration) (hasChanged bool) {
 	sender := c.views[m.Source]
 	if !sender.isReporting() {
-		if sender != nil && sender.absence == Inactive {
-			sender.activeUntil = at + 3*silenceLimit
-			return true
+		if sender == nil || sender.absence == "" || sender.absence == unknown {
+			return false
 		}
-		return false
+		if sender.absence == Inactive {
+			sender.activeUntil = at + 3*silenceLimit
+		} else if strings.HasSuffix(m.Details, "-reply") {
+			sender.answersUntil = at + silenceLimit
+		}
+		return true
 	}
 	term := m.number("term")
 	if m.Details == RequestVote && term > sender.state.Facts.Term {

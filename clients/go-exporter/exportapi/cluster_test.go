@@ -107,6 +107,14 @@ func TestAMemberThatSendsMessagesIsNotInactive(t *testing.T) {
 	expect(t, m.told(400*ms), []string{"update c inactive", "update c unreachable", RequestVote})
 }
 
+func TestAMemberThatRepliesRunsThoughItsReportsAreBlocked(t *testing.T) {
+	m := newMerger()
+	m.receive("b", peerNews{at: 200 * ms, absence: unreachable})
+	m.message(300*ms, "b", "c", "heartbeat-reply", 1)
+	expect(t, m.told(400*ms), []string{"update b unreachable", "update b running", "heartbeat-reply"})
+	expect(t, m.stateOf(m.views["b"], 3*time.Second), unreachable)
+}
+
 func TestARemovedMemberTakesTheLeadersWordForIt(t *testing.T) {
 	m := newMerger()
 	m.state("c", 200*ms, &State{Role: Leader, Facts: Facts{Term: 1}, Members: three[1:]})

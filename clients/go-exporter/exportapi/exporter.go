@@ -25,6 +25,7 @@ const (
 	Candidate    = "candidate"
 	Leader       = "leader"
 	Inactive     = "inactive"
+	running      = "running"
 	unknown      = "unknown"
 	unreachable  = "unreachable"
 )

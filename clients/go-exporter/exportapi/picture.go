@@ -67,6 +67,8 @@ func (c *cluster) stateOf(view *memberView, now time.Duration) string {
 	switch {
 	case view.absence == Inactive && now < view.activeUntil:
 		return unreachable // It runs, but not at the address that this member has.
+	case view.absence == unreachable && now < view.answersUntil:
+		return running // Only its reports are blocked.
 	case view.absence != "":
 		return view.absence
 	case view.state == nil:

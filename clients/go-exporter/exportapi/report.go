@@ -37,19 +37,20 @@ type message struct {
 	Payload Fields `json:"payload,omitempty"`
 }
 
-// sanitize removes the fields that are neither numbers nor booleans. It returns false if the
+// sanitize replaces the payload by a copy of its numbers and booleans. It returns false if the
 // message is too large to be one of Raft's.
 func (m *message) sanitize() bool {
+	kept := make(Fields, len(m.Payload))
 	for name, value := range m.Payload {
 		switch value.(type) {
 		case bool, int, int64, uint64, float64:
 			if !areShort(name) {
 				return false
 			}
-		default:
-			delete(m.Payload, name)
+			kept[name] = value
 		}
 	}
+	m.Payload = kept
 	return len(m.Payload) <= 16 && areShort(m.Source, m.Target, m.Details, m.ID)
 }
 

@@ -65,7 +65,9 @@ func TestMessagesHaveTheSpecifiedShapesAndNoContent(t *testing.T) {
 	node := `{"uuid":"a","commonName":"node-1","addr":"127.0.0.1:1","state":"current|`
 	expect(t, strings.HasPrefix(await(t, socket, "{"), `{"type":"state","data":{"nodes":[`+node), true)
 	await(t, socket, `{"type":"nodechange","data":{"action":"update","node":`+node+`leader"`)
-	e.Request("b", "a", WriteRequest, func() Fields { return Fields{"path": "/diary", "data": []byte("dear"), "bytes": 4} })
+	fields := Fields{"path": "/diary", "data": []byte("dear"), "bytes": 4}
+	e.Request("b", "a", WriteRequest, func() Fields { return fields })
+	fields["bytes"] = 5 // The caller may use its map again.
 	event := await(t, socket, `{"type":"event","data":{"source":"b","target":"a","details":"write-request",`)
 	expect(t, strings.Contains(event, `"payload":{"bytes":4}`), true)
 }
