@@ -28,3 +28,8 @@ it.each([
   const { out } = await runCommand(["history", "-"], { input });
   expect(out.replaceAll(/\s+/g, " ")).toMatch(says);
 });
+
+it("misses no message where a relay went on with another exporter", async () => {
+  const input = Readable.from([Buffer.from(readRun("pfsd-thaws-relay", "14:20:10").text)]);
+  expect(await runCommand(["check", "-"], { input })).toMatchObject({ code: 0 });
+});

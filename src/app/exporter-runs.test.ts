@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { watchRun } from "../../testing/app/exporter-runs.ts";
 import { churnOf } from "../core/history/incidents/index.ts";
 import { PastObserver } from "../core/history/playhead/index.ts";
+import { nodeStatusText } from "../core/picture/labels/index.ts";
 import { sessionHistory } from "./incidents/session-history.ts";
 
 it.each([
@@ -67,4 +68,19 @@ it("counts votes that are reported after the win, and tells why a cut-off leader
 it.each(["08:42:40", "08:43:24"])("counts all fourteen elections at %s", (until) => {
   const { live } = watchRun("fourteen-elections", until);
   expect(churnOf(sessionHistory(live).incidents, live.liveTime())).toMatchObject([{ times: 14 }]);
+});
+
+it("does not date an election to the moment when a cut heals", () => {
+  expect(watchRun("pfsd-thaws-host-1", "14:21:10").cards.at(-1)?.text).toMatch(
+    /^Two leaders for (at least \d+ ms|\d+ ms or longer): host-3 became leader while it was unre/,
+  );
+});
+
+it.each([
+  ["14:21:00", "host-3", "unreachable"],
+  ["14:21:55", "host-1", "removed"],
+])("at %s, %s keeps its name and is called %s", (until, name, word) => {
+  const { cluster } = watchRun("pfsd-thaws-host-1", until).view.getState();
+  const node = [...cluster.nodes.values()].find(({ commonName }) => commonName === name);
+  expect(node && nodeStatusText(node, cluster, false)).toBe(word);
 });

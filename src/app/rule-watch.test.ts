@@ -46,3 +46,14 @@ it("claims nothing across a gap", async () => {
   await vi.dynamicImportSettled();
   expect(watch.found).toEqual([]);
 });
+
+it.each([
+  [undefined, ["old-term-reply", "two-votes"]],
+  [{ kind: "pfsd" }, ["two-votes"]],
+])("with the origin %j, the page shows %j", async (origin, kinds) => {
+  const refusal = event("n3", "n1", "request-vote-reply", { term: 3, granted: false });
+  const refusals = [1, 2, 3].flatMap(() => [ask("n1"), refusal]);
+  const first = { type: "state", data: { nodes, origin } };
+  const watch = watchOf(first, ...refusals, ask("n1"), ask("n2"), vote("n1"), vote("n2"));
+  await expect.poll(() => watch.found.map(({ kind }) => kind)).toEqual(kinds);
+});

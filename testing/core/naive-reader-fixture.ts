@@ -29,10 +29,15 @@ export class NaiveReader {
   /** Leaders of which `unknown` was said last. */
   doubted = new Set<Believed>();
 
+  /** Members that were removed on this connection. */
+  former: Believed[] = [];
+
   read(step: Step, at: number): void {
+    const members = this.nodes.filter((node) => !node.ghost);
     if (step === "reconnected") {
       for (const node of this.nodes) node.fromBefore = true;
       this.doubted.clear();
+      this.former = [];
       this.hasReport = false;
       this.origin = undefined;
       this.since = undefined;
@@ -40,9 +45,11 @@ export class NaiveReader {
       const sender = this.find(step.source);
       if (sender && !sender.inactive && step.details === "heartbeat") this.beat(sender, at);
       for (const uuid of [step.source, step.target]) {
-        if (uuid !== "" && !this.find(uuid)) this.nodes.push(ghost(uuid));
+        const name = this.former.slice(-16).findLast((node) => node.uuid === uuid)?.name ?? "";
+        if (uuid !== "" && !this.find(uuid)) this.nodes.push({ ...ghost(uuid), name });
       }
     } else this.change(step, at);
+    this.former.push(...members.filter((node) => !this.nodes.includes(node)));
     for (const node of this.doubted) if (!this.nodes.includes(node)) this.doubted.delete(node);
     const leaders = this.nodes.filter(
       (node) => leads(node) && !node.words.some((word) => /^isolated$/i.test(word)),

@@ -237,7 +237,7 @@ export class StreamCheck {
     const isProved = proved?.level === "wrong" && proved.at === begin && isReported;
     if (end - begin < HAND_OVER_MS || (this.#isJudgedByTerms && !isProved)) return;
     const names = leaders.slice(0, 5).map((id) => this.#history.fold.tracks.nodes.get(id)?.name);
-    const span = formatDuration(since(begin, end));
+    const span = `${incident.wasOutOfSight ? "at least " : ""}${formatDuration(since(begin, end))}`;
     const why = inDifferentTerms ? ", in different terms: the older does not know yet" : "";
     this.#findings.add({
       level: inDifferentTerms ? "noted" : "wrong",
@@ -255,7 +255,9 @@ export class StreamCheck {
     this.#findings.add({ level: "noted", kind: "no-leader", at, sentence, nodes: [] });
   }
 
-  #checkSequence({ seq }: Message, at: Instant): void {
+  #checkSequence({ seq, type }: Message, at: Instant): void {
+    // A state without a number begins another exporter's stream.
+    if (seq === undefined && type === "state") this.#lastSeq = undefined;
     if (seq === undefined) return;
     const last = this.#lastSeq;
     this.#lastSeq = seq;

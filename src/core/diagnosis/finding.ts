@@ -105,8 +105,8 @@ export interface MemberSettings {
 
 /** What is known of the cluster, for sentences and commands. */
 export interface Setup {
-  /** The process that runs the program, if it is built into another one. */
-  readonly process?: "k3s" | "pd-server";
+  /** The name of the process, where `program` does not tell it. */
+  readonly process?: "k3s" | "pd-server" | "pfsd";
   readonly program: Program | undefined;
   readonly members: readonly string[];
   /** Absent if the source doesn't name all members. */

@@ -18,7 +18,7 @@ export function detailOf(node: ClusterNode, cluster: Cluster, at: Instant, isOld
   if (isOld) return statusText(status, true);
   // The shape shows the role.
   const isLearning = status === "follower" && isLearner(node);
-  const text = obstacleOf(node, cluster) ?? (isLearning ? "learner" : statusText(status));
+  const text = obstacleOf(node, cluster) ?? (isLearning ? "learner" : statusWord(node));
   if (status === "inactive") {
     const { changedAt } = node;
     return changedAt === undefined || changedAt > at ? text : `${text} for ${ageOf(changedAt, at)}`;
@@ -31,9 +31,18 @@ export function detailOf(node: ClusterNode, cluster: Cluster, at: Instant, isOld
 /** “follower”, “leader, cut off”, “leader, last known”: where no shape shows the role. */
 export function nodeStatusText(node: ClusterNode, cluster: Cluster, isLastKnown: boolean): string {
   const isOld = isLastKnown || node.isStale;
-  const text = statusText(statusOf(node), isOld);
+  const text = isOld ? statusText(statusOf(node), true) : statusWord(node);
   const obstacle = isOld ? undefined : obstacleOf(node, cluster);
   return obstacle === undefined ? text : `${text}, ${obstacle}`;
+}
+
+/** Says why a node has no known role, if the source has told. */
+function statusWord(node: ClusterNode): string {
+  const status = statusOf(node);
+  // Only a former member has a name without being described.
+  if (status === "ghost" && node.commonName !== "") return "removed";
+  const isAbsent = status === "unknown" && node.absence && node.flags.includes("unreachable");
+  return isAbsent ? "unreachable" : statusText(status);
 }
 
 /** The time until that line says something else. */

@@ -16,6 +16,8 @@ export interface Cluster {
   /** Since when it is known that no majority is up. */
   readonly noMajoritySince?: Instant;
   readonly nextOrder: number;
+  /** The last members that were removed. They may never learn of it, and go on asking for votes. */
+  readonly removed?: readonly Pick<ClusterNode, "uuid" | "commonName">[];
 }
 
 /** One node before and after a change. `before` is absent if it joined, `after` if it left. */
@@ -35,3 +37,4 @@ export const EMPTY_CLUSTER: Cluster = {
 /** The most nodes in a cluster, and the most ghosts among them. */
 export const CLUSTER_LIMIT = 20_000;
 export const GHOST_LIMIT = 2_000;
+export const REMOVED_LIMIT = 16;

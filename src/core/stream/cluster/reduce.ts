@@ -17,6 +17,7 @@ import {
   type Cluster,
   EMPTY_CLUSTER,
   GHOST_LIMIT,
+  REMOVED_LIMIT,
 } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { sameNode } from "./compare-nodes.ts";
@@ -37,6 +38,7 @@ export interface ClusterDraft {
   leaderlessSince: Instant | undefined;
   noMajoritySince: Instant | undefined;
   nextOrder: number;
+  removed: Cluster["removed"];
   /** The source is reporting what happened during a silence. */
   isCatchingUp?: boolean;
   readonly counts: { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
@@ -50,6 +52,7 @@ export function openDraft(cluster: Cluster): ClusterDraft {
     leaderlessSince: cluster.leaderlessSince,
     noMajoritySince: cluster.noMajoritySince,
     nextOrder: cluster.nextOrder,
+    removed: cluster.removed,
     counts: { ...cluster.counts },
   };
 }
@@ -57,13 +60,14 @@ export function openDraft(cluster: Cluster): ClusterDraft {
 /** Ends the draft; nobody may change it afterwards. */
 export function closeDraft(draft: ClusterDraft): Cluster {
   const { nodes, isDescribed, nextOrder, origin, counts } = draft;
-  const { leaderlessSince, noMajoritySince } = draft;
+  const { leaderlessSince, noMajoritySince, removed } = draft;
   return {
     nodes,
     isDescribed,
     nextOrder,
     counts: { ...counts },
     ...(origin !== undefined && { origin }),
+    ...(removed !== undefined && { removed }),
     ...(leaderlessSince !== undefined && { leaderlessSince }),
     ...(noMajoritySince !== undefined && { noMajoritySince }),
   };
@@ -173,7 +177,8 @@ function revise(draft: ClusterDraft, nodes: readonly ClusterNode[], onChange: On
 function addGhost(draft: ClusterDraft, uuid: string, at: Instant, onChange: OnNodeChange): void {
   if (uuid === "" || draft.nodes.has(uuid)) return;
   if (draft.counts.ghosts >= GHOST_LIMIT || draft.nodes.size >= CLUSTER_LIMIT) return;
-  const ghost: ClusterNode = { ...BLANK, uuid, namedAt: at, order: draft.nextOrder };
+  const former = draft.removed?.findLast((node) => node.uuid === uuid);
+  const ghost: ClusterNode = { ...BLANK, ...former, uuid, namedAt: at, order: draft.nextOrder };
   draft.nextOrder += 1;
   draft.nodes.set(uuid, ghost);
   onChange(undefined, ghost);
@@ -197,6 +202,10 @@ function remove(draft: ClusterDraft, uuid: string, onChange: OnNodeChange): void
   const before = draft.nodes.get(uuid);
   if (before === undefined) return;
   draft.nodes.delete(uuid);
+  if (before.isDescribed) {
+    const { commonName } = before;
+    draft.removed = [...(draft.removed ?? []), { uuid, commonName }].slice(-REMOVED_LIMIT);
+  }
   onChange(before, undefined);
 }
 
@@ -214,6 +223,7 @@ function upsert(
       : {
           ...BLANK,
           uuid: report.uuid,
+          commonName: before?.commonName ?? "",
           order: before?.order ?? draft.nextOrder,
           isStale: before?.isStale ?? false,
         };

@@ -209,7 +209,8 @@ export class Failover {
     const watched = this.#watched;
     const isGone = watched.lostAt !== undefined || this.#isAbandoned;
     const rank = (link: ExporterWatch): number =>
-      2 * Number(isInMinority(link)) + Number(link.stream.completeSince > this.#shown.lastAt);
+      2 * Number(hasMajority(link.stream.cluster.counts) !== "yes") +
+      Number(link.stream.completeSince > this.#shown.lastAt);
     const [next] = [...this.others()]
       .flatMap(([url, state]) => (state === "ready" ? (this.#links.get(url) ?? []) : []))
       .filter((link) => isGone || showsFreeze(link, watched, now))

@@ -86,7 +86,7 @@ export class Splice {
       return this.#wasShown(eventKey(message, this.#sharesTimes)) ? undefined : message;
     });
     if (frame.at <= this.#cut - SKEW_MS) return;
-    if (news.every((message, index) => message === messages[index]))
+    if (news.every((message, index) => message === messages[index] && message?.seq === undefined))
       this.#show({ at, wire: frame.wire });
     else for (const message of news) if (message) this.#show({ at, wire: encodeAgain(message) });
   }
@@ -150,8 +150,11 @@ export class Splice {
   }
 }
 
-/** JSON that could be parsed may be nested too deeply to be written: its free parts are dropped. */
-function encodeAgain(message: Message): string {
+/**
+ * Leaves out `seq`, which has gaps while messages are skipped. JSON that could be parsed may be
+ * nested too deeply to be written: then its free parts are dropped.
+ */
+function encodeAgain({ seq: _seq, ...message }: Message): string {
   try {
     return encode(message);
   } catch {

@@ -21,6 +21,8 @@ export interface OriginTraits {
   readonly maySkipRoles: boolean;
   /** A node that sends Raft's messages may be missing from its list of members. */
   readonly mayOmitMembers: boolean;
+  /** Its viewers operate this Raft and don't write it, so its harmless habits are no incidents. */
+  readonly isEstablished?: boolean;
 }
 
 const BRIDGE: OriginTraits = {
@@ -34,7 +36,7 @@ const BRIDGE: OriginTraits = {
 };
 const EXPORTER = { ...BRIDGE, isDirect: true, maySkipRoles: false, mayOmitMembers: true };
 /** It sees each message, but polls the roles. */
-const POLLING = { ...EXPORTER, maySkipRoles: true };
+const POLLING = { ...EXPORTER, maySkipRoles: true, isEstablished: true };
 const PRINTED = { isDirect: true, isProgram: true, isPrinted: true, reportsEachChange: true };
 const LOGS = { ...BRIDGE, isLogs: true, reportsEachChange: true };
 const TRAITS: ReadonlyMap<string | undefined, OriginTraits> = new Map([

@@ -63,5 +63,6 @@ export function churnOf(incidents: readonly Incident[], last: Instant): readonly
 function winOf(incident: Incident): Instant | readonly [] {
   if (incident.type !== "two-leaders") return "winner" in incident ? (incident.end ?? []) : [];
   const { hasReturned, beganUnseen, transferredTo, begin } = incident;
-  return hasReturned || beganUnseen || transferredTo !== undefined ? [] : begin;
+  const isBeforeWatching = beganUnseen && !incident.wasOutOfSight;
+  return hasReturned || isBeforeWatching || transferredTo !== undefined ? [] : begin;
 }

@@ -12,6 +12,8 @@ interface TwoLeadersIncident extends IncidentBase {
   readonly leaders: readonly string[];
   /** The first of them led before, was away, and still claimed to lead when it came back. */
   readonly hasReturned?: true;
+  /** One of them already led when it could be reached again. */
+  readonly wasOutOfSight?: true;
   /** The first leader asked this node to take over. */
   readonly transferredTo?: string;
   /** The term, if all of them claim the same one. */
@@ -83,11 +85,15 @@ function detector(
         const transferredTo = open?.transferredTo ?? (isTransfer ? transfer?.target : undefined);
         const claimed = new Set([...leaders].map((uuid) => terms.get(uuid) ?? 0));
         const [term = 0, other] = claimed;
+        const wasOutOfSight = changes.some(
+          ({ before, after }) => before?.absence && after && leaders.has(after.uuid),
+        );
         open = {
           type: "two-leaders",
           seq,
           begin: at,
           ...(!wasKnown && { beganUnseen: true }),
+          ...(wasOutOfSight && { wasOutOfSight, beganUnseen: true }),
           ...open,
           leaders: [...all],
           ...(term > 0 && other === undefined && { sameTerm: term }),
@@ -134,10 +140,8 @@ function returnedLeader(
 /** So many messages must be lost before that explains anything. */
 const PROBABLE = { messages: 5, part: 0.8 };
 
-function sentence(
-  { leaders, hasReturned, transferredTo, remaining, end, sameTerm }: TwoLeadersIncident,
-  story: Story,
-): string {
+function sentence(incident: TwoLeadersIncident, story: Story): string {
+  const { leaders, hasReturned, transferredTo, remaining, end, sameTerm } = incident;
   const { nameOf, group } = story;
   const [old = "", ...others] = leaders;
   const next = namesText(others.map(nameOf));
@@ -149,6 +153,9 @@ function sentence(
   if (hasReturned === true) {
     const leads = end === undefined ? "leads" : "led";
     return `${nameOf(old)} came back and ${claims} to lead, though ${next} ${leads} by then.`;
+  }
+  if (incident.wasOutOfSight === true) {
+    return `${next} became leader while it was unreachable, and ${nameOf(old)} ${claims} to lead.`;
   }
   if (transferredTo !== undefined) {
     return transferredTo === remaining
@@ -172,12 +179,12 @@ function sentence(
 }
 
 function twoLeadersSteps(
-  { begin, end, leaders, hasReturned, remaining }: TwoLeadersIncident,
+  { begin, end, leaders, hasReturned, wasOutOfSight, remaining }: TwoLeadersIncident,
   nameOf: NameOfUuid,
 ): readonly RankedStep[] {
   const [old = "", ...others] = leaders;
   const came = hasReturned === true ? [old] : others.slice(0, 2);
-  const does = hasReturned === true ? "is back, and claims to lead" : "becomes leader";
+  const does = hasReturned || wasOutOfSight ? "is back, and claims to lead" : "becomes leader";
   const steps: RankedStep[] = came.map((uuid) => ({
     at: begin,
     status: "leader",
