@@ -78,7 +78,9 @@ func (h *hub) tick(now time.Duration) {
 	if batch := h.stream.takeBatch(now - reorderDelay); len(batch) > 0 {
 		h.viewers.send(batch)
 	}
-	h.viewers.admit(func() []byte { return h.stream.greeting(now - reorderDelay) })
+	if len(h.stream.batch) == 0 { // A greeting must not overtake the messages that it sums up.
+		h.viewers.admit(func() []byte { return h.stream.greeting(now - reorderDelay) })
+	}
 }
 
 func (h *hub) reportSelf(now time.Duration) {

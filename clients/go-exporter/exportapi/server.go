@@ -5,25 +5,16 @@ package exportapi
 import (
 	"context"
 	"fmt"
-	"io"
-	"io/ioutil"
 	"net"
 	"net/http"
-	"os"
 	"strings"
 	"time"
 
 	"golang.org/x/net/netutil"
-	"golang.org/x/net/websocket"
 )
 
-const (
-	// Connections use the daemon's file descriptors.
-	maxConnections = 2 * maxViewers
-	writeTimeout   = 5 * time.Second
-	// Viewers have nothing to say, so one that sends more than this is disconnected.
-	maxViewerBytes = 1 << 16
-)
+// Connections use the daemon's file descriptors.
+const maxConnections = 2 * maxViewers
 
 func listen(address string) (net.Listener, error) {
 	listener, err := net.Listen("tcp", address)
@@ -91,33 +82,4 @@ func (e *Exporter) handle(w http.ResponseWriter, r *http.Request) {
 			return e.viewers.serve(ctx, e.ctx, send)
 		})
 	}
-}
-
-// upgrade opens a WebSocket for serve, whose send writes one text frame for each message.
-func (e *Exporter) upgrade(w http.ResponseWriter, r *http.Request, serve func(context.Context, func([][]byte) error) error) {
-	websocket.Server{Handler: func(socket *websocket.Conn) {
-		socket.SetDeadline(time.Time{})
-		ctx, cancel := context.WithCancel(context.Background())
-		defer cancel()
-		e.spawn(func() {
-			// Reading answers pings, and notices when the other side leaves.
-			io.CopyN(ioutil.Discard, socket, maxViewerBytes)
-			cancel()
-		})
-		err := serve(ctx, func(messages [][]byte) error {
-			socket.SetWriteDeadline(time.Now().Add(writeTimeout))
-			for _, message := range messages {
-				if _, err := socket.Write(message); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-		if err == errStalled || os.IsTimeout(err) {
-			e.options.Logf("The exporter dropped %s, which did not keep up.", r.RemoteAddr)
-		} else if ctx.Err() != nil {
-			socket.SetWriteDeadline(time.Now().Add(writeTimeout))
-			socket.Close()
-		}
-	}}.ServeHTTP(w, r)
 }

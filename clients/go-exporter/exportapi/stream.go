@@ -12,6 +12,9 @@ import (
 // While nothing happens a node is repeated, so that viewers can tell a calm from a frozen exporter.
 const idleInterval = 500 * time.Millisecond
 
+// A cluster under load needs its processors, so viewers get fewer and larger batches.
+const busyInterval = 100 * time.Millisecond
+
 type object = map[string]interface{}
 
 type envelope struct {
@@ -29,6 +32,7 @@ type stream struct {
 	hasViewers bool
 	shown      picture
 	seq        uint64
+	takenAt    time.Duration
 	sentAt     time.Duration
 	latest     time.Duration // no message is dated before this
 	batch      [][]byte
@@ -102,8 +106,11 @@ func (s *stream) takeBatch(at time.Duration) [][]byte {
 		}
 		s.sendNode(at, "update", node)
 	}
+	if s.shown.isSkipping && at-s.takenAt < busyInterval {
+		return nil
+	}
 	batch := s.batch
-	s.batch = nil
+	s.batch, s.takenAt = nil, at
 	return batch
 }
 
