@@ -1,5 +1,6 @@
 /** Lines that may turn out to be either a Raft program's output or a log. */
-import { countOf } from "../../src/core/base/index.ts";
+import { START, countOf } from "../../src/core/base/index.ts";
+import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
 import { LiveLogs } from "./live-logs.ts";
 import type { LiveLines } from "./live-lines.ts";
@@ -9,6 +10,7 @@ export class AnyLines implements LiveLines {
   readonly printed: PrintedLines;
   readonly #logs: LiveLogs;
   readonly #stdin: ReturnType<LiveLogs["open"]>;
+  #hasToldOrigin = false;
 
   constructor(unixTime: () => number) {
     this.printed = new PrintedLines(unixTime);
@@ -26,7 +28,11 @@ export class AnyLines implements LiveLines {
   }
 
   news(): Past | undefined {
-    return this.#found.news();
+    const news = this.#found.news();
+    if (news === undefined || !this.#isPrinted || this.#hasToldOrigin) return news;
+    // A viewer that came before the first line was told to expect logs.
+    this.#hasToldOrigin = true;
+    return { ...news, frames: [{ at: START, wire: ORIGIN_FRAME }, ...news.frames] };
   }
 
   state(): string {

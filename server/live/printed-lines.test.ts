@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ORIGIN_FRAME } from "../../src/core/stream/printed/index.ts";
+import { AnyLines } from "./any-lines.ts";
 import { PrintedLines } from "./printed-lines.ts";
 
 const LEADER = '{"node":"S1","role":"leader","term":3}\n';
@@ -25,6 +26,14 @@ describe("what Raft programs print", () => {
     expect(statesOf(lines)).toEqual({ S1: "leader" });
     expect(lines.news()?.frames).toHaveLength(2);
     expect(lines.news()).toBeUndefined();
+  });
+
+  it("is not taken for logs by a viewer that came before the first line", () => {
+    const lines = new AnyLines(() => NOW);
+    lines.add(MEMBERS);
+    expect(lines.news()?.frames[0]?.wire).toBe(ORIGIN_FRAME);
+    lines.add(LEADER);
+    expect(lines.news()?.frames).toHaveLength(1);
   });
 
   it("comes from several programs, line by line", () => {
