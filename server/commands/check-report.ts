@@ -22,7 +22,7 @@ export function linesOf(source: string, checked: CheckReport): readonly string[]
     `${source}: ${parts.join(", ")}`,
     ...findings.flatMap((finding, n) => {
       const isFirst = finding.test !== undefined && finding.test !== findings[n - 1]?.test;
-      return [...(isFirst ? [`In ${finding.test}:`] : []), ...findingLines(finding)];
+      return [...(isFirst ? [`In ${finding.test}:`] : []), ...findingLines(finding, checked.names)];
     }),
     ...(unlisted > 0 ? [`… and ${unlisted} more like these.`] : []),
     ...(hasSections ? [`The Raft paper: ${RAFT_PAPER}`] : []),
@@ -114,7 +114,7 @@ export function summaryOf(checked: CheckReport): string {
 }
 
 export function jsonOf(source: string, report: CheckReport): string {
-  const { findings, lastAt, tests, isOwnRaft: _, ...checked } = report;
+  const { findings, lastAt, tests, isOwnRaft: _, names: _names, ...checked } = report;
   return JSON.stringify({
     source,
     ...checked,

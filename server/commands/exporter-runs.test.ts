@@ -33,3 +33,10 @@ it("misses no message where a relay went on with another exporter", async () => 
   const input = Readable.from([Buffer.from(readRun("pfsd-thaws-relay", "14:20:10").text)]);
   expect(await runCommand(["check", "-"], { input })).toMatchObject({ code: 0 });
 });
+
+it("calls nodes by their names in the proof of a finding", async () => {
+  const input = Readable.from([Buffer.from(readRun("pfsd-thaws-relay").text)]);
+  const { out } = await runCommand(["check", "-"], { input });
+  expect(out).toMatch(/host-\d → host-\d: /);
+  expect(out).not.toMatch(/[\da-f]{8}-[\da-f]{4}/);
+});

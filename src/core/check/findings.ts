@@ -66,17 +66,27 @@ export function createFindings(): Findings {
 }
 
 /** Writes a finding for the terminal: what is wrong, and below it the messages that prove it. */
-export function findingLines(finding: Finding): readonly string[] {
+export function findingLines(
+  finding: Finding,
+  names: ReadonlyMap<string, string>,
+): readonly string[] {
   const { level, at, sentence, section, kind } = finding;
   const source = section === undefined || kind === "stalled" ? "" : ` (Raft paper, ${section})`;
   return [
     `${level} ${timeText(at)}  ${sentence}${source}`,
-    ...proofLines(finding).map(({ atMs, message }) => `      ${timeText(atMs)}    ${message}`),
+    ...proofLines(finding, names).map(
+      ({ atMs, message }) => `      ${timeText(atMs)}    ${message}`,
+    ),
   ];
 }
 
-export function proofLines({ proof = [] }: Finding): readonly { atMs: number; message: string }[] {
-  return proof.map((evidence) => ({ atMs: evidence.at, message: evidenceText(evidence) }));
+/** Without `names`, nodes are called by their uuids. */
+export function proofLines(
+  { proof = [] }: Finding,
+  names?: ReadonlyMap<string, string>,
+): readonly { atMs: number; message: string }[] {
+  const nameOf = (uuid: string): string => names?.get(uuid) ?? uuid;
+  return proof.map((evidence) => ({ atMs: evidence.at, message: evidenceText(evidence, nameOf) }));
 }
 
 function timeText(ms: number): string {

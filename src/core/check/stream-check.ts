@@ -26,6 +26,8 @@ export interface CheckReport {
   readonly refusals: number;
   /** Members that are known at the end. */
   readonly nodes: number;
+  /** By uuid, also of members that have left. */
+  readonly names: ReadonlyMap<string, string>;
   /** How often a node became leader. */
   readonly leaders: number;
   /** From the first frame to the end. */
@@ -170,6 +172,7 @@ export class StreamCheck {
       messages: this.#messages,
       refusals: this.#refusals,
       nodes: [...nodes.values()].filter(({ isDescribed }) => isDescribed).length,
+      names: this.#rules.names,
       leaders,
       lastAt: at,
       wrong,

@@ -24,13 +24,14 @@ type OnEnd = (test: TestResult, notes: readonly Violation[]) => void;
 
 export class RaftRules {
   readonly coverage = new Coverage();
+  /** By uuid. */
+  readonly names = new Map<string, string>();
   /** The messages come from the program that runs Raft, and not from an observer. */
   isDirect = true;
   /** Only for a program that prints its lines. */
   lives: Lives | undefined;
   readonly #onViolation: (violation: Violation) => void;
   readonly #onEnd: OnEnd | undefined;
-  readonly #names = new Map<string, string>();
   /** By kind and nodes: the level at which it was reported. */
   readonly #reported = new Map<string, Violation["level"]>();
   /** They become notes, unless their kind is proved before the cluster ends. */
@@ -88,7 +89,7 @@ export class RaftRules {
 
   #onNode(node: NodeReport): void {
     const { uuid, commonName } = node;
-    if (commonName !== undefined && commonName.trim() !== "") this.#names.set(uuid, commonName);
+    if (commonName !== undefined && commonName.trim() !== "") this.names.set(uuid, commonName);
     this.#cluster.nodes.add(uuid);
     if (isInferred(node)) return;
     this.coverage.onReport(node, this.isDirect);
@@ -145,7 +146,7 @@ export class RaftRules {
   }
 
   #violationOf(...[kind, nodes, proof, sentence, given]: Parameters<Report>): Violation {
-    const name = (uuid: string): string => displayText(this.#names.get(uuid) ?? uuid, 48);
+    const name = (uuid: string): string => displayText(this.names.get(uuid) ?? uuid, 48);
     const { isNote: _, ...words } = RULES[kind];
     const about = { sentence: sentence(name), nodes: [...new Set(nodes)] };
     return { kind, level: levelOf(kind, given), at: this.#now, ...about, ...words, proof };

@@ -87,7 +87,10 @@ export function evidenceText(
     return displayText([...what, ...fields].join(", "), LENGTH);
   }
   const { uuid, state, raft = {} } = message;
-  const facts = Object.entries(raft).map(([name, value]) => `${name} ${fieldText(value)}`);
+  const vote = raft.votedFor && nameOf(raft.votedFor);
+  const facts = Object.entries(vote ? { ...raft, votedFor: vote } : raft).map(
+    ([name, value]) => `${name} ${fieldText(value)}`,
+  );
   return displayText(
     `${nameOf(uuid)}: ${[state ?? "", ...facts].filter(Boolean).join(", ")}`,
     LENGTH,
