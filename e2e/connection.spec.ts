@@ -55,7 +55,7 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
   await expect(raftglass.health).toContainText("has stopped sending");
   await raftglass.tab(pageText.panels.titles.incidents);
   await expect(raftglass.banner).toContainText("another viewer took the stream");
-  await expect(raftglass.banner).toContainText("pfsd serves one client");
+  await expect(raftglass.banner).toContainText("If it serves only one viewer");
   await expect.poll(() => raftglass.chromaAt(leader)).toBeLessThan(colourful / 2);
 
   // A new socket takes the stream back, and the old one is closed.

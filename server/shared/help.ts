@@ -32,7 +32,7 @@ Examples:
   raftglass doctor pfsd-1                test a host step by step, and say what to do
   raftglass bridge etcd http://etcd-1:2379   show an etcd cluster
   raftglass bridge nats n1:8222 n2:8222 n3:8222   show NATS JetStream's meta group
-  raftglass relay pfsd-1                 let many watch a pfsd host, which serves one
+  raftglass relay pfsd-1                 let many watch a pfsd host over one connection
   raftglass demo                         show a simulated cluster in which leaders fail
   raftglass pfsd -enable-export          behave like pfsd, to test viewers
   raftglass sim --seed 1 --steps 10000   check Raft in a simulation, without a page

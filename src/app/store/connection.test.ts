@@ -116,8 +116,8 @@ describe("an open connection", () => {
     const { sentence, advice, canRetry, retryLabel } = at(25_900, RECEIVED);
     expect(sentence).toBe("host:10100 has stopped sending.");
     expect(advice).toBe(
-      "The exporter may have nothing to say or be dead, or another viewer took the stream: pfsd " +
-        "serves one client. Reconnecting takes it back.",
+      "The exporter may have nothing to say or be dead. If it serves only one viewer, " +
+        "perhaps another viewer took the stream. Reconnecting takes it back.",
     );
     expect([canRetry, retryLabel]).toEqual([true, "Reconnect"]);
   });

@@ -3,8 +3,8 @@ import { type Duration, duration } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
 
 const STREAM_TAKEN =
-  "The exporter may have nothing to say or be dead, or another viewer took the stream: pfsd " +
-  "serves one client.";
+  "The exporter may have nothing to say or be dead. If it serves only one viewer, " +
+  "perhaps another viewer took the stream.";
 
 export const connectionText = {
   nothingOpen: "Nothing is open.",
