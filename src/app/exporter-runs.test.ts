@@ -84,3 +84,9 @@ it.each([
   const node = [...cluster.nodes.values()].find(({ commonName }) => commonName === name);
   expect(node && nodeStatusText(node, cluster, false)).toBe(word);
 });
+
+it("names the last winner, too, where a card covers two elections", () => {
+  expect(watchRun("pfsd-seven-leaders-host-3", "12:03:10").cards.at(-1)?.text).toMatch(
+    /host-2 won .* host-2, the leader, stopped answering. host-3 won/,
+  );
+});

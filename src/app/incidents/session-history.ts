@@ -1,7 +1,12 @@
 /** The history of the open source, and the ways from it to an instant. */
 import { type Instant, START, instant } from "../../core/base/index.ts";
 import { type TimelineHistory, timelineHistory } from "../../core/history/fold/index.ts";
-import { type Incident, kindOf, worstProblem } from "../../core/history/incidents/index.ts";
+import {
+  type Incident,
+  type IncidentGroup,
+  kindOf,
+  worstProblem,
+} from "../../core/history/incidents/index.ts";
 import { instantOf } from "../../core/stream/timeline/index.ts";
 import type { Actions, Session } from "../store/index.ts";
 
@@ -40,10 +45,12 @@ export function mayBeByTest(incident: Incident): boolean {
 /** From a little before the incident to a little after it, as far as there is anything. */
 export function stretchAround(
   session: Session,
-  { begin, end }: { readonly begin: Instant; readonly end?: Instant | undefined },
+  { begin, end, incidents: [first] = [] }: Pick<IncidentGroup, "begin"> & Partial<IncidentGroup>,
 ): { readonly from: Instant; readonly to: Instant } {
   const newest = session.liveTime();
-  const from = instant(Math.max(firstMessageAt(session), begin - AROUND_MS));
+  // A change of leader is dated to the end of its election.
+  const stoodAt = first?.type === "leader-change" ? first.candidacies[0]?.at : undefined;
+  const from = instant(Math.max(firstMessageAt(session), (stoodAt ?? begin) - AROUND_MS));
   return { from, to: instant(Math.min(newest, (end ?? newest) + AROUND_MS)) };
 }
 

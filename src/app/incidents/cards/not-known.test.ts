@@ -181,7 +181,10 @@ it("a leader that was reported unknown leads until another seems to", () => {
   expect(shown([...CALM, UNKNOWN, ...sends("c")]).header).toMatch(/^Leader not known/);
   expect(shown([...CALM, UNKNOWN, 10, become("b", "leader")])).toMatchObject({
     header: "b leads; 2 of 3 reachable, 1 not known",
-    cards: [],
+    cards: [
+      "Leader changed: a was no longer known to lead. Then b led. " +
+        "How long there was none is not known.",
+    ],
   });
   expect(shown([...CALM, UNKNOWN, ...sends("a"), become("b", "leader")]).header).toMatch(
     /^Two leaders/,

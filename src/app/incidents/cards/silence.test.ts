@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { shownIn } from "../../../../testing/app/exporter-runs.ts";
 import { fakePage } from "../../../../testing/app/fake-session.ts";
-import { type Message, encode } from "../../../core/stream/protocol/index.ts";
+import { type Message, type StateMessage, encode } from "../../../core/stream/protocol/index.ts";
 
 /** A number is a pause in milliseconds. */
 type Step = Message | number;
 
-const state = (kind: string, ...states: string[]): Message => ({
+const state = (kind: string, ...states: string[]): StateMessage => ({
   type: "state",
   origin: { kind },
   nodes: states.map((text, index) => ({
@@ -49,6 +49,7 @@ it.each([
   [30, 1_000, "write", /^Live/],
   [5, 1_000, "heartbeat", /^Live/],
   [12, 1_000, "heartbeat", /^No data 40 s/],
+  [15, 1_000, "append-entries", /^No data 40 s/],
   [120, 100, "AppendEntries", /^No data 40 s/],
 ])("40 s after %d messages, one each %d ms, of the kind %s: %s", (times, pause, kind, says) => {
   expect(shown(FIVE, ...repeat(times, pause, send("a", "b", kind)), 40_000).header).toMatch(says);
@@ -128,4 +129,96 @@ it("a process that prints nothing while the others replicate is not known to be 
   expect(shown(...frozen, ...calls("c")).header).toContain("3 of 3 voters up");
   const withoutReplies = repeat(9, 1_000, send("a", "b", "heartbeat"));
   expect(shown(three, ...withoutReplies).header).toContain("3 of 3 voters up");
+});
+
+const electionOfC = (term?: number): Step[] => [
+  become("c", "candidate", term),
+  send("c", "a", "request-vote"),
+  send("c", "b", "request-vote"),
+  send("b", "c", "vote-granted"),
+  become("c", "leader", term),
+];
+const changeAfter = (loss: string) => ({
+  text:
+    `Leader changed: ${loss}. c asked for votes and was elected. ` +
+    "How long there was no leader is not known.",
+  votes: "2 vote requests, 1 granted",
+});
+
+it.each(["down", "unknown"])("an election without terms is told after the leader is %s", (word) => {
+  const three: Message = {
+    type: "state",
+    nodes: [
+      { uuid: "a", state: "leader" },
+      { uuid: "b", state: "current" },
+      { uuid: "c", state: "" },
+    ],
+  };
+  expect(shown(three, become("a", word), 1_000, ...electionOfC()).cards).toMatchObject([
+    changeAfter("a was no longer known to lead"),
+  ]);
+});
+
+describe("from an exporter that lists its peers", () => {
+  const withB = (text: string): Message => ({
+    ...state("", "leader", text, "current|follower"),
+    origin: { kind: "hashicorp/raft", exporters: [] },
+  });
+
+  it.each(["follower", "inactive", "running"])("unknown replaces %s", (before) => {
+    expect(shown(withB(before), become("b", "unknown")).header).toContain(
+      "2 of 3 reachable, 1 not known",
+    );
+  });
+
+  it("an election has its votes, though a peer lacks the exporter", () => {
+    const { cards } = shown(withB("unknown"), become("a", "inactive"), 900, ...electionOfC(2));
+    expect(cards).toMatchObject([changeAfter("a, the leader, went down")]);
+  });
+
+  it("the time after the leader's exporter has closed is no outage", () => {
+    const closed = [withB("follower"), ...repeat(9, 100, ...calls("c")), become("a", "unknown")];
+    const wait = repeat(25, 1_000, become("b", "follower"));
+    expect(shown(...closed, ...wait).header).toContain("Leader not known");
+    expect(shown(...closed, ...wait, ...electionOfC(2)).cards).toMatchObject([
+      changeAfter("a was no longer known to lead"),
+    ]);
+  });
+
+  it("a member that joins or leaves gets a card", () => {
+    const leaves: Message = { type: "nodechange", action: "delete", node: { uuid: "b" } };
+    const { cards } = shown(withB("follower"), become("d", "unknown"), become("d", ""), leaves);
+    expect(cards.map(({ text }) => text)).toEqual([
+      "d added: d joined the cluster.",
+      "b removed: b left the cluster.",
+    ]);
+  });
+});
+
+describe("a program that prints its lines", () => {
+  const members = state("Raft program", "follower", "follower", "follower");
+  const heartbeats = repeat(9, 400, ...calls("b", "c"));
+
+  it.each<[string, Step[], string]>([
+    [
+      "terms",
+      [become("a", "leader"), ...heartbeats, 1_500, ...electionOfC()],
+      "No leader for 1.5 s",
+    ],
+    ["messages", [become("a", "leader", 2), 5_000, become("c", "leader", 3)], "Leader changed"],
+  ])("has one leader after replacing a frozen one, also without %s", (_, steps, title) => {
+    const { header, cards } = shown(members, ...steps);
+    expect(header).toMatch(/c leads .* 2 of 3 reachable/);
+    expect(cards.at(-1)?.text).toContain(title);
+  });
+
+  it("has two leaders if they claim one term", () => {
+    const steps = [become("a", "leader", 2), 5_000, become("c", "leader", 2)];
+    expect(shown(members, ...steps).header).toContain("Two leaders");
+  });
+
+  it("is not called healthy once all heartbeats have stopped", () => {
+    const { header } = shown(members, become("a", "leader", 2), ...heartbeats, 45_000);
+    expect(header).toMatch(/^No data 45 s . Last known: a led/);
+  });
 });

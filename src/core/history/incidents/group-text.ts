@@ -122,12 +122,25 @@ export function groupSentence(group: IncidentGroup, context: GroupContext): stri
   const main = mainIncident(group, context.now);
   if (first?.type === "election" && main?.type !== "problem")
     return electionSentence(first, explanations.at(-1));
-  return main === undefined ? "" : kindOf(main).sentence(main, { ...context, group });
+  if (main === undefined) return "";
+  const tell = (incident: Incident): string =>
+    kindOf(incident).sentence(incident, { ...context, group });
+  // The title covers all elections of the group, so the last one says how it ended.
+  const later = group.incidents.slice(group.incidents.indexOf(main) + 1).filter(hasVotes);
+  const last = later.at(-1);
+  if (last === undefined || !hasVotes(main)) return tell(main);
+  const between =
+    later.length > 1 ? ` The leader was lost ${later.length} more times. Finally:` : "";
+  return `${tell(main)}${between} ${tell(last)}`;
+}
+
+function hasVotes(incident: Incident) {
+  return incident.type === "leaderless" || incident.type === "leader-change";
 }
 
 /** “3 vote requests, 1 granted, 2 refused”. No count is 0: the source may not report replies. */
 export function votesText({ incidents }: IncidentGroup): string {
-  const elections = incidents.filter((incident) => incident.type === "leaderless");
+  const elections = incidents.filter(hasVotes);
   const total = (name: `votes${"Asked" | "Answered" | "Granted" | "Refused"}`): number =>
     elections.reduce((sum, election) => sum + (election[name] ?? 0), 0);
   const [asked, granted, refused] = [

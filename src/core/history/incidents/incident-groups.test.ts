@@ -119,8 +119,13 @@ describe("the cards of known streams", () => {
       {
         title: "Leader changed",
         sentence:
-          "alpha, the leader, went down. Then beta led. How long there was none is not known.",
-        steps: ["-4.0 inactive: alpha, the leader, goes down", "0.0 leader: beta is seen to lead"],
+          "alpha, the leader, went down. beta asked for votes and was elected. " +
+          "How long there was no leader is not known.",
+        steps: [
+          "-4.0 inactive: alpha, the leader, goes down",
+          "-0.0 candidate: beta starts an election",
+          "0.0 leader: beta becomes leader",
+        ],
       },
     ]);
     expect(streamCards("silent-after-leader")).toMatchObject([

@@ -70,7 +70,8 @@ export class LastLoss {
   /** How a time without a leader began, which is known from this update on. */
   takeBeginning({ at, confirmedAt, changes, members }: ClusterUpdate): Beginning {
     const lost = this.take(at);
-    if (lost !== undefined) {
+    // A leader that went out of sight may have led on.
+    if (lost !== undefined && lost.how !== "went out of sight") {
       const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > NOTICES_MS;
       return { lost, ...((lost.at !== undefined || wasFrozen) && { beganUnseen: true }) };
     }
@@ -95,7 +96,8 @@ export function lossOf(
   if (node.isInactive) return { uuid, how: "went inactive" };
   if (isIsolated(node)) return { uuid, how: "was cut off" };
   if (isUnreachable(node)) return { uuid, how: "stopped answering" };
-  if (node.role === "unknown") return node.absence && { uuid, how: "fell silent" };
+  if (node.role === "unknown")
+    return { uuid, how: node.absence ? "fell silent" : "went out of sight" };
   const isTransfer = transfer?.source === uuid && since(transfer.at, at) <= TRANSFER_MS;
   const change = changes.find(({ before, after }) => before !== undefined && after?.uuid === uuid);
   const term = node.raft?.term ?? 0;
@@ -114,12 +116,14 @@ export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
   "stepped down": "stepped down",
   "stopped answering": "stopped answering",
   "fell silent": "fell silent",
+  "went out of sight": "was no longer known to lead",
   "lost contact with the majority": "lost contact with the majority",
   left: "left the cluster",
 };
 
 /** “a, the leader, went down.” */
 export function lossSummary({ uuid, how, transferredTo }: LeaderLoss, nameOf: NameOfUuid): string {
+  if (how === "went out of sight") return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
   return transferredTo === undefined
     ? `${nameOf(uuid)}, the leader, ${LOSS_TEXTS[how]}.`
     : `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}.`;
@@ -133,8 +137,9 @@ export function lossSentence(lost: LeaderLoss, story: Story): string {
       return `${name} went down while it was leader.`;
     case "stopped answering":
     case "fell silent":
+    case "went out of sight":
     case "lost contact with the majority":
-      return `${name}, the leader, ${lost.how}.`;
+      return lossSummary(lost, nameOf);
     case "left":
       return `${name} left the cluster while it was leader.`;
     case "was cut off":
@@ -162,6 +167,7 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
   if (how === "stopped answering") {
     return [{ at, status: "unknown", text: `${name}, the leader, does not answer`, rank: 3, node }];
   }
+  if (how === "went out of sight") return [];
   if (how === "fell silent") {
     return [{ at, status: "unknown", text: `${name}, the leader, falls silent`, rank: 3, node }];
   }

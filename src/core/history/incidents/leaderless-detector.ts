@@ -46,10 +46,11 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
 }
 
 /** Another node leads; for how long none did is not known. It ends when it begins. */
-export interface LeaderChangeIncident extends IncidentBase {
+export interface LeaderChangeIncident extends IncidentBase, Readonly<VoteCounts> {
   readonly type: "leader-change";
   readonly lost: LeaderLoss;
   readonly winner: string;
+  readonly candidacies: readonly Candidacy[];
 }
 
 interface OngoingElection extends Beginning, VoteCounts {
@@ -65,7 +66,9 @@ export function createLeaderlessDetector(
   let open: OngoingElection | undefined;
   /** It began when the leader became absent, and counts once the others have left that one. */
   let suspected: OngoingElection | undefined;
-  let ended: LeaderlessIncident | undefined;
+  /** What is seen of elections while a node of unknown role may lead. */
+  let unproved: OngoingElection | undefined;
+  let ended: LeaderlessIncident | LeaderChangeIncident | undefined;
   let leaders: readonly string[] = [];
   let ledTerm = 0;
   const loss = new LastLoss();
@@ -79,7 +82,7 @@ export function createLeaderlessDetector(
 
   return {
     update(clusterUpdate) {
-      const { seq, at, confirmedAt, members } = clusterUpdate;
+      const { at, confirmedAt, members } = clusterUpdate;
       const now = [...members.leaders];
       const winner = now.find((uuid) => !leaders.includes(uuid));
       loss.update(leaders[0], clusterUpdate);
@@ -94,22 +97,21 @@ export function createLeaderlessDetector(
       if (open !== undefined && winner !== undefined) {
         close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
       } else if (winner !== undefined) {
-        const lost = loss.take(at);
-        if (lost !== undefined && leavesUnknownTime(lost) && lost.uuid !== winner) {
-          onIncident({ type: "leader-change", seq, begin: at, end: at, lost, winner });
-        }
+        ended = leaderChange(loss.take(at), winner, clusterUpdate, unproved);
+        if (ended !== undefined) onIncident(ended);
       }
       if (isKnown === "yes" && open === undefined) {
         open = beginElection(clusterUpdate, at, loss.takeBeginning(clusterUpdate));
       } else if (isKnown === "unknown" && open !== undefined) {
         close({ end: instant(Math.max(open.begin, confirmedAt)), cutOff: true });
       }
+      unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
       leaders = now;
       for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
-      followCandidates(clusterUpdate, candidates, (open ?? suspected)?.rounds);
+      followCandidates(clusterUpdate, candidates, (open ?? unproved)?.rounds);
     },
     vote(vote) {
-      const election = open ?? suspected;
+      const election = open ?? unproved;
       if (election !== undefined) noteVote(election, vote);
       else if (ended !== undefined && isLateVote(vote, ended)) countVote(ended, vote);
     },
@@ -120,7 +122,7 @@ export function createLeaderlessDetector(
       return open === undefined ? [] : [incidentOf(open)];
     },
     reset() {
-      open = suspected = ended = undefined;
+      open = suspected = unproved = ended = undefined;
       leaders = [];
       ledTerm = 0;
       loss.reset();
@@ -169,8 +171,43 @@ function judgeSuspicion({ lost, rounds }: OngoingElection, { members }: ClusterU
   return leaderless === "yes" || isWon ? "yes" : "no";
 }
 
+/** Undefined once it is known who leads, or that nobody does. */
+function unprovedAfter(
+  update: ClusterUpdate,
+  before: OngoingElection | undefined,
+): OngoingElection | undefined {
+  const { counts, assessment } = update.members;
+  if (counts.leaders > counts.doubted || assessment.leaderless === "yes") return undefined;
+  return before ?? beginElection(update, update.at, {});
+}
+
+function leaderChange(
+  lost: LeaderLoss | undefined,
+  winner: string,
+  { seq, at }: ClusterUpdate,
+  seen: OngoingElection | undefined,
+): LeaderChangeIncident | undefined {
+  if (lost === undefined || !leavesUnknownTime(lost) || lost.uuid === winner) return undefined;
+  const { rounds, votesAsked = 0, votesAnswered = 0, votesGranted, votesRefused } = seen ?? {};
+  return {
+    type: "leader-change",
+    seq,
+    begin: at,
+    end: at,
+    lost,
+    winner,
+    candidacies: rounds?.candidacies ?? [],
+    votesAsked,
+    votesAnswered,
+    ...(votesGranted !== undefined && { votesGranted }),
+    ...(votesRefused !== undefined && { votesRefused }),
+  };
+}
+
 function leavesUnknownTime({ at, how }: LeaderLoss): boolean {
-  return at !== undefined || how === "stopped answering" || how === "fell silent";
+  return (
+    at !== undefined || ["stopped answering", "fell silent", "went out of sight"].includes(how)
+  );
 }
 
 function noteVote(election: OngoingElection, vote: Vote): void {
@@ -188,7 +225,7 @@ function countVote(counts: VoteCounts, { isAnswer, isGranted, arrivesAt }: Vote)
   if (isGranted === false) counts.votesRefused = (counts.votesRefused ?? 0) + 1;
 }
 
-function isLateVote(vote: Vote, { winner, end = vote.at }: LeaderlessIncident): boolean {
+function isLateVote(vote: Vote, { winner, end = vote.at }: Ending): boolean {
   return (vote.isAnswer ? vote.target : vote.source) === winner && vote.at - end <= LATE_VOTE_MS;
 }
 

@@ -24,6 +24,7 @@ export interface NodeLoss {
     | "left"
     | "stopped answering"
     | "fell silent"
+    | "went out of sight"
     | "lost contact with the majority";
 }
 

@@ -51,8 +51,8 @@ describe("a member that only events name", () => {
     expect(lines.at(-1)).toBe("beta leads; 1 of 2 known nodes reachable, 1 down");
     expect(lines.filter((line) => /majority|tolerates|No leader/.test(line))).toEqual([]);
     expect(incidentsIn("ghost-majority")).toEqual([
-      "leader-change: alpha, the leader, went down. Then beta led. " +
-        "How long there was none is not known.",
+      "leader-change: alpha, the leader, went down. beta asked for votes and was elected. " +
+        "How long there was no leader is not known.",
     ]);
   });
 });

@@ -4,7 +4,7 @@
  */
 import { type Duration, type Instant, clamp, duration } from "../../base/index.ts";
 import type { Cluster } from "../cluster/index.ts";
-import { type Origin, isFromBridge, originTraits } from "../protocol/index.ts";
+import { type Origin, isFromBridge, isGathered, originTraits } from "../protocol/index.ts";
 
 export interface MessagePace {
   record(at: Instant): void;
@@ -108,17 +108,12 @@ export function isFromLogs({
 /** Healthy members may log nothing for hours. But so do members that have all stopped at once. */
 export const QUIET_LOGS_MS = 90_000;
 
-/** An exporter that lists its peers also sends while nobody leads. */
-function sendsEachSecond(origin: Origin | undefined): boolean {
-  return origin?.exporters !== undefined;
-}
-
-/** After a pause this long, such an exporter may have missed a whole election. */
+/** An exporter that gathers sends each second. In this time it may have missed an election. */
 const FROZEN_MS = 5_000;
 
 /** Our own sources keep sending, or have their own rules for silence. */
 export function promisesMessages(origin: Origin | undefined): boolean {
-  return isFromBridge(origin) || sendsEachSecond(origin) || originTraits(origin).reportsEachChange;
+  return isFromBridge(origin) || isGathered(origin) || originTraits(origin).reportsEachChange;
 }
 
 /** The source has described its cluster and has no heartbeats: silence means no change. */
@@ -148,5 +143,5 @@ export function isBlindPause(
   if (usual === undefined || freshnessOf(pause, usual) === "live") return false;
   const { origin } = source.cluster;
   if (originTraits(origin).reportsEachChange) return false;
-  return (sendsEachSecond(origin) && pause >= FROZEN_MS) || freshnessOf(pause, usual) === "silent";
+  return (isGathered(origin) && pause >= FROZEN_MS) || freshnessOf(pause, usual) === "silent";
 }

@@ -32,6 +32,7 @@ export function isConfirmation({ before, after }: ClusterChange): boolean {
   return (
     before.isStale !== after.isStale ||
     before.isListed !== after.isListed ||
+    before.isDoubted !== after.isDoubted ||
     before.absence !== after.absence ||
     isLearner(before) !== isLearner(after) ||
     saysLeaderless(before) !== saysLeaderless(after) ||

@@ -7,6 +7,7 @@ import {
   type Origin,
   isFromBridge,
   isFromMembers,
+  isGathered,
   originTraits,
   parseNodeState,
 } from "../protocol/index.ts";
@@ -33,7 +34,8 @@ export function applyReport(
   { origin, isCatchingUp = false }: { origin: Origin | undefined; isCatchingUp?: boolean },
 ): ClusterNode {
   const state = report.state === undefined ? undefined : parseNodeState(report.state);
-  const fields = state && stateFields(base, state);
+  const isForgotten = state?.isUnknown === true && isGathered(origin);
+  const fields = state && stateFields(base, state, isForgotten);
   const raft = raftAfter(base, fields?.role ?? base.role, report.raft);
   const known = fields && base.isDoubted === true ? withoutDoubt(base) : base;
   // Not a spread, for the reason that `extended` gives.
@@ -51,7 +53,8 @@ export function applyReport(
   if (state !== undefined && impliesRunning(state, after, origin))
     Object.assign(after, { flags: ["running", ...after.flags] satisfies NodeFlag[] });
   const since = instant(at - quietMs);
-  const absence = isFromMembers(origin) ? absenceAfter(base, after, since) : undefined;
+  const absence =
+    isFromMembers(origin) && !isForgotten ? absenceAfter(base, after, since) : undefined;
   if (absence !== base.absence) Object.assign(after, { absence });
   if (base.isDescribed && !hasSameStatus(base, after) && !leadsOn(base, after))
     Object.assign(after, {
@@ -84,12 +87,16 @@ function cut<T extends string | undefined>(text: T, most: number): T | string {
   return text === undefined || text.length <= most ? text : copyString(text.slice(0, most));
 }
 
-/** `unknown` is no information: the last role reported on this connection stays for now. */
-function stateFields(base: ClusterNode, state: NodeState): Partial<ClusterNode> {
+/** pfsd's unfinished exporter says `unknown` for “no news”, so by default the last role stays. */
+function stateFields(
+  base: ClusterNode,
+  state: NodeState,
+  isForgotten: boolean,
+): Partial<ClusterNode> {
   const { role, isUnknown, isInactive, isExporter, flags, hasSeveralRoles } = state;
   // A copy, because a slice would hold on to the whole text.
   const otherWords = state.otherWords.map((word) => copyString(word.slice(0, WORD_LIMIT)));
-  if (isUnknown && role === undefined && !base.isStale) {
+  if (isUnknown && role === undefined && !base.isStale && !isForgotten) {
     return {
       isInactive: isInactive || base.isInactive,
       isExporter: isExporter || base.isExporter,

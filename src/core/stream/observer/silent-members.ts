@@ -4,7 +4,13 @@
  */
 import type { Instant } from "../../base/index.ts";
 import { type MessagePace, createMessagePace } from "../analysis/index.ts";
-import { type Cluster, type ClusterNode, isTakingPart, stateText } from "../cluster/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  isLeading,
+  isTakingPart,
+  stateText,
+} from "../cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -50,6 +56,7 @@ export class SilentMembers {
   #busyAt = Infinity;
   /** The stream shows replies to those, so a follower has something to say. */
   #hasReplies = false;
+  #hasMessages = false;
 
   /** Call this when messages may have been missed. */
   reset(): void {
@@ -70,8 +77,11 @@ export class SilentMembers {
     // Without a role, it is the source that speaks, and not the member.
     const member = role === undefined ? this.#members.get(uuid) : this.#hear(uuid, at);
     if (member !== undefined) member.reported = undefined;
-    const stands = role !== undefined && role !== "follower";
-    return stands ? this.#silentLeaders(raft?.term ?? 0, at, cluster) : NONE;
+    if (role === undefined || role === "follower") return NONE;
+    const silent = this.#silentLeaders(raft?.term, at, cluster);
+    return role === "leader"
+      ? [...silent, ...this.#replacedLeaders(raft?.term, at, cluster)]
+      : silent;
   }
 
   /** The message as it is to be applied. */
@@ -104,8 +114,10 @@ export class SilentMembers {
   #onEvent(event: EventMessage, at: Instant, cluster: KnownNodes): readonly NodeChangeMessage[] {
     const { source, details } = event;
     const sender = cluster.nodes.get(source);
-    // Without terms, the sender does not report itself.
-    if (sender?.raft?.term === undefined) return NONE;
+    const { isPrinted } = originTraits(cluster.origin);
+    // If an exporter has no term of the sender, the sender does not report itself.
+    if (sender === undefined || (sender.raft?.term === undefined && !isPrinted)) return NONE;
+    this.#hasMessages = true;
     const member = this.#hear(source, at);
     if (isLeaderKind(details)) member.pace.record(at);
     if (member.reported !== undefined) return returnOf(member, member.reported, sender, details);
@@ -115,8 +127,7 @@ export class SilentMembers {
     this.#busyMs += Math.min(STEP_MS, Math.max(0, at - this.#busyAt));
     this.#busyAt = at;
     // An exporter says itself whom it can't reach, and may not see every member's messages.
-    if (step === Math.floor(this.#busyMs / STEP_MS) || !originTraits(cluster.origin).isPrinted)
-      return NONE;
+    if (step === Math.floor(this.#busyMs / STEP_MS) || !isPrinted) return NONE;
     return this.#silence(at, cluster, ({ role }, { heardAtBusyMs, pace }) => {
       const isExpected = role === "leader" && pace.usualPause !== undefined;
       return (isExpected || this.#hasReplies) && this.#busyMs - heardAtBusyMs >= MEMBER_SILENCE_MS;
@@ -124,11 +135,33 @@ export class SilentMembers {
   }
 
   /** Another node stands or leads in `term`. */
-  #silentLeaders(term: number, at: Instant, cluster: KnownNodes): readonly NodeChangeMessage[] {
+  #silentLeaders(
+    term: number | undefined,
+    at: Instant,
+    cluster: KnownNodes,
+  ): readonly NodeChangeMessage[] {
     const { pauses, leastMs } = LEADER_SILENCE;
+    const { isPrinted } = originTraits(cluster.origin);
     return this.#silence(at, cluster, ({ role, raft }, { heardAt, pace }) => {
       const limit = Math.max(leastMs, pauses * (pace.usualPause ?? Infinity));
-      return role === "leader" && (raft?.term ?? term) < term && at - heardAt >= limit;
+      const isChallenged = term === undefined ? isPrinted : (raft?.term ?? term) < term;
+      return role === "leader" && isChallenged && at - heardAt >= limit;
+    });
+  }
+
+  /** Another node leads in `term`. Without messages, nothing shows whether an older leader runs. */
+  #replacedLeaders(
+    term: number | undefined,
+    at: Instant,
+    { nodes, origin }: KnownNodes,
+  ): readonly NodeChangeMessage[] {
+    if (term === undefined || this.#hasMessages || !originTraits(origin).isPrinted) return NONE;
+    return [...nodes.values()].filter(isLeading).flatMap((node) => {
+      const member = this.#members.get(node.uuid);
+      if (member === undefined || at - member.heardAt < LEADER_SILENCE.leastMs) return [];
+      if ((node.raft?.term ?? term) >= term || isTakingPart(node) !== "yes") return [];
+      member.reported ??= node;
+      return inferredChange(node.uuid, "unknown");
     });
   }
 
@@ -137,10 +170,12 @@ export class SilentMembers {
     { nodes, origin }: KnownNodes,
     isSilent: (node: ClusterNode, member: MemberActivity) => boolean,
   ): readonly NodeChangeMessage[] {
-    const words = originTraits(origin).isPrinted ? ["unreachable", "silent"] : ["silent"];
+    const { isPrinted } = originTraits(origin);
+    const words = isPrinted ? ["unreachable", "silent"] : ["silent"];
     return [...nodes.values()].flatMap((node) => {
       const { uuid, isExporter, raft, flags } = node;
-      if (isExporter || isTakingPart(node) !== "yes" || (raft?.term ?? 0) === 0) return [];
+      const reportsItself = (raft?.term ?? 0) > 0 || (isPrinted && this.#members.has(uuid));
+      if (isExporter || isTakingPart(node) !== "yes" || !reportsItself) return [];
       const member = this.#members.get(uuid) ?? this.#hear(uuid, at);
       if (!isSilent(node, member)) return [];
       member.reported ??= node;

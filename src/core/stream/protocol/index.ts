@@ -47,5 +47,5 @@ export {
   requestKindOf,
 } from "./kinds.ts";
 export { PRINTED_LINES, originTraits } from "./origin.ts";
-export { isFromBridge, isFromMembers } from "./reporters.ts";
+export { isFromBridge, isFromMembers, isGathered } from "./reporters.ts";
 export { electionKindOf, isVoteGranted } from "./votes.ts";

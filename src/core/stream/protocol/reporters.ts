@@ -14,3 +14,8 @@ export function isFromMembers(origin: Origin | undefined): boolean {
   const { isDirect, isPrinted, reportsEachChange } = originTraits(origin);
   return isDirect && (isPrinted || !reportsEachChange);
 }
+
+/** The exporter gathers its peers' reports, as ours does. It always says all that it knows. */
+export function isGathered(origin: Origin | undefined): boolean {
+  return origin?.exporters !== undefined;
+}

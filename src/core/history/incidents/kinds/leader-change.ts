@@ -2,6 +2,7 @@
 import type { IncidentKind, RankedStep } from "../incident.ts";
 import { lossSteps, lossSummary } from "../leader-loss.ts";
 import type { LeaderChangeIncident } from "../leaderless-detector.ts";
+import { candidacySteps } from "./leaderless.ts";
 
 declare module "../incident.ts" {
   interface IncidentsByType {
@@ -12,17 +13,25 @@ declare module "../incident.ts" {
 export const LEADER_CHANGE: IncidentKind<LeaderChangeIncident> = {
   severity: "outage",
   title: () => "Leader changed",
-  // The winner may have led all the time, cut off from the others.
-  sentence: ({ lost, winner }, { nameOf }) =>
-    `${lossSummary(lost, nameOf)} Then ${nameOf(winner)} led. ` +
-    "How long there was none is not known.",
-  steps({ lost, begin: at, winner: node }, { nameOf }) {
-    const text = `${nameOf(node)} is seen to lead`;
+  sentence(incident, { nameOf }) {
+    const name = nameOf(incident.winner);
+    const outcome = wasElected(incident)
+      ? `${name} asked for votes and was elected. How long there was no leader is not known.`
+      : `Then ${name} led. How long there was none is not known.`;
+    return `${lossSummary(incident.lost, nameOf)} ${outcome}`;
+  },
+  steps(incident, { nameOf }) {
+    const { lost, begin: at, winner: node } = incident;
+    const text = `${nameOf(node)} ${wasElected(incident) ? "becomes leader" : "is seen to lead"}`;
     const won: RankedStep = { at, status: "leader", text, rank: 3, node };
     // The source notices late that a node does not answer: when that began is not known.
-    return lost.how === "stopped answering"
-      ? [won]
-      : [...lossSteps(lost, lost.at ?? at, nameOf), won];
+    const loss = lost.how === "stopped answering" ? [] : lossSteps(lost, lost.at ?? at, nameOf);
+    return [...loss, ...candidacySteps(incident, nameOf), won];
   },
   isHandover: ({ lost, winner }) => lost.transferredTo === winner,
 };
+
+/** Otherwise the winner may have led all the time, cut off from the others. */
+function wasElected({ candidacies, votesAsked, winner }: LeaderChangeIncident): boolean {
+  return votesAsked > 0 && candidacies.some(({ uuid }) => uuid === winner);
+}

@@ -122,8 +122,8 @@ function steps(incident: LeaderlessIncident, nameOf: NameOfUuid): readonly Ranke
   return all;
 }
 
-function candidacySteps(
-  { candidacies, winner }: LeaderlessIncident,
+export function candidacySteps(
+  { candidacies, winner }: Pick<LeaderlessIncident, "candidacies" | "winner">,
   nameOf: NameOfUuid,
 ): readonly RankedStep[] {
   const [first] = candidacies;

@@ -1,8 +1,10 @@
 /** What the source says has happened to a member: it restarted, lost contact, joined or left. */
 import { duration, instant } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
+import { nameOf } from "../../../stream/cluster/index.ts";
 import type { Explanation } from "../../../stream/protocol/index.ts";
 import type { IncidentBase, IncidentKind } from "../incident.ts";
+import type { IncidentDetector } from "../incident-detector.ts";
 
 type MemberEventType = Exclude<Explanation["type"], "election">;
 
@@ -10,7 +12,6 @@ interface MemberIncident extends IncidentBase {
   readonly type: "member-event";
   readonly event: MemberEventType;
   readonly node: string;
-  readonly explanations: readonly [Explanation];
 }
 
 declare module "../incident.ts" {
@@ -30,13 +31,38 @@ const WORDS: Readonly<Record<MemberEventType, readonly [string, string]>> = {
 
 export const MEMBER_EVENT: IncidentKind<MemberIncident> = {
   severity: "news",
+  detector,
   title: ({ node, event }) => `${node} ${WORDS[event][0]}`,
-  sentence({ node, event, explanations: [{ at, until }] }) {
-    const lasts = event === "lost-contact" && until !== undefined;
-    const span = lasts ? ` for ${formatDuration(duration(until - at))}` : "";
+  sentence({ node, event, begin, end = begin }) {
+    const lasts = event === "lost-contact" && end > begin;
+    const span = lasts ? ` for ${formatDuration(duration(end - begin))}` : "";
     return `${node} ${WORDS[event][1]}${span}.`;
   },
 };
+
+/** Finds changes of the complete list of members, if a member exports it. Logs tell their own. */
+function detector(onIncident: (incident: MemberIncident) => void): IncidentDetector<never> {
+  let hasExporter = false;
+  let wasListed = false;
+  return {
+    update({ seq, at, changes, members }) {
+      for (const { before, after } of changes) {
+        hasExporter ||= after?.isExporter === true;
+        const isAdded = after?.isListed === true && before?.isDescribed !== true;
+        const node = after === undefined || isAdded ? (after ?? before) : undefined;
+        if (!hasExporter || !wasListed || node?.isListed !== true) continue;
+        const event = isAdded ? "added" : "removed";
+        onIncident({ type: "member-event", seq, begin: at, end: at, event, node: nameOf(node) });
+      }
+      // An update without changes ends a silence: what the source reports next is older.
+      wasListed = members.counts.listed > 0 && changes.length > 0;
+    },
+    ongoing: [],
+    reset() {
+      wasListed = false;
+    },
+  };
+}
 
 export function memberIncident(event: MemberEventType, explanation: Explanation): MemberIncident {
   const { at, until = at, node = "" } = explanation;
