@@ -217,6 +217,13 @@ describe("a program that prints its lines", () => {
     expect(shown(members, ...steps).header).toContain("Two leaders");
   });
 
+  it("may be idle if it prints only roles", () => {
+    const roles = repeat(5, 100, become("a", "leader", 2));
+    expect(shown(state("Raft logs"), members, ...roles, 45_000).header).toMatch(
+      /^Live . a leads .* no change for 45 s/,
+    );
+  });
+
   it("is not called healthy once all heartbeats have stopped", () => {
     const { header } = shown(members, become("a", "leader", 2), ...heartbeats, 45_000);
     expect(header).toMatch(/^No data 45 s . Last known: a led/);

@@ -113,7 +113,8 @@ const FROZEN_MS = 5_000;
 
 /** Our own sources keep sending, or have their own rules for silence. */
 export function promisesMessages(origin: Origin | undefined): boolean {
-  return isFromBridge(origin) || isGathered(origin) || originTraits(origin).reportsEachChange;
+  const { reportsEachChange, isPrinted } = originTraits(origin);
+  return isFromBridge(origin) || isGathered(origin) || (reportsEachChange && !isPrinted);
 }
 
 /** The source has described its cluster and has no heartbeats: silence means no change. */

@@ -3,7 +3,7 @@
  * heartbeats make a later silence a fault. Writes and changes of role set no expectation.
  */
 import { type Duration, type Instant, duration } from "../../base/index.ts";
-import { type Message, isHeartbeat } from "../protocol/index.ts";
+import { type Message, isHeartbeat, originTraits } from "../protocol/index.ts";
 import { type MessagePace, createMessagePace, promisesMessages } from "./freshness.ts";
 
 /** Heartbeats are regular after so long, and so many, without a pause that is unusual for them. */
@@ -16,6 +16,8 @@ const KEEP_ALIVE_MS = duration(1_000);
 /** A pace that has no usual pause until heartbeats have been regular. */
 export class HeartbeatPace implements MessagePace {
   isRegular = false;
+  /** A program that prints one heartbeat prints them all. */
+  #isPrinted = false;
   #pace = createMessagePace();
   #run: { from: Instant; last: Instant; pauses: number } | undefined;
 
@@ -30,6 +32,9 @@ export class HeartbeatPace implements MessagePace {
   }
 
   note(message: Message, at: Instant): void {
+    // Until the first line, the source may have called itself logs.
+    if (message.type === "state" && !this.#isPrinted && originTraits(message.origin).isPrinted)
+      [this.#isPrinted, this.isRegular] = [true, false];
     if (this.isRegular) return;
     if (message.type === "event") {
       if (this.learnsFrom(message.details, at)) this.#beat(at);
@@ -57,6 +62,7 @@ export class HeartbeatPace implements MessagePace {
   copy(): HeartbeatPace {
     const copy = new HeartbeatPace();
     [copy.isRegular, copy.#pace, copy.#run] = [this.isRegular, this.#pace.copy(), this.#run];
+    copy.#isPrinted = this.#isPrinted;
     return copy;
   }
 
@@ -67,6 +73,7 @@ export class HeartbeatPace implements MessagePace {
     this.#run = isEven
       ? { from, last: at, pauses: pauses + 1 }
       : { from: last, last: at, pauses: 1 };
-    this.isRegular = this.#run.pauses >= REGULAR.pauses && at - this.#run.from >= REGULAR.ms;
+    this.isRegular =
+      this.#isPrinted || (this.#run.pauses >= REGULAR.pauses && at - this.#run.from >= REGULAR.ms);
   }
 }

@@ -25,7 +25,8 @@ export const LEADER_CHANGE: IncidentKind<LeaderChangeIncident> = {
     const text = `${nameOf(node)} ${wasElected(incident) ? "becomes leader" : "is seen to lead"}`;
     const won: RankedStep = { at, status: "leader", text, rank: 3, node };
     // The source notices late that a node does not answer: when that began is not known.
-    const loss = lost.how === "stopped answering" ? [] : lossSteps(lost, lost.at ?? at, nameOf);
+    const isLate = lost.how === "stopped answering" || lost.how === "fell silent";
+    const loss = isLate ? [] : lossSteps(lost, lost.at ?? at, nameOf);
     return [...loss, ...candidacySteps(incident, nameOf), won];
   },
   isHandover: ({ lost, winner }) => lost.transferredTo === winner,
