@@ -97,7 +97,7 @@ describe("raftglass WHAT…", () => {
     const program = connect(port, "127.0.0.1");
     program.write(line.replace("S1", "S2"));
     await viewer.received(3);
-    expect(readPast(viewer.texts[2] ?? "")?.frames[0]?.wire).toContain('"uuid":"S2"');
+    expect(readPast(viewer.texts[2] ?? "")?.frames[1]?.wire).toContain('"uuid":"S2"');
     program.destroy();
     await viewer.received(4);
     expect(viewer.texts[3]).toContain("unreachable");

@@ -128,7 +128,7 @@ export class HistoryFold {
 
   /** With coarse times, a whole leadership may lie within one instant. */
   #endsNewLeader({ before, after }: ClusterChange): boolean {
-    if (before?.role !== "leader") return false;
+    if (before?.role !== "leader" || before.isDoubted === true) return false;
     const isOver =
       after?.role !== "leader" || (after.raft?.term ?? 0) > (before.raft?.term ?? Infinity);
     const began = (change: ClusterChange): boolean => change.after?.uuid === before.uuid;
