@@ -31,7 +31,7 @@ import { exporterAmong, listen } from "../history/listen.ts";
 import { openPods } from "../history/open-pods.ts";
 import { reasonOf } from "../logs/log-files.ts";
 import { type OpenFailure, type OpenedBytes, openFiles } from "../recording/open-files.ts";
-import { readEntries } from "../recording/recording-reader.ts";
+import { readEntries, redactedParts } from "../recording/recording-reader.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import type { KubectlFlags } from "../shared/kubectl-options.ts";
 
@@ -51,7 +51,7 @@ export interface HistoryFlags extends KubectlFlags {
 interface HistoryForms {
   readonly account: Account;
   readonly json: () => object;
-  readonly recording: () => Iterable<Buffer | string>;
+  readonly recording: () => Iterable<string>;
 }
 
 const GROUPS_LISTED = 20;
@@ -166,7 +166,7 @@ async function ofRecording(
   return ok({
     account: { ...account, notes: [...account.notes, ...notes] },
     json: () => ({ ...recordingJson(account, stream), ...(notes.length > 0 && { notes }) }),
-    recording: () => stored.blocks(),
+    recording: () => redactedParts(stored),
   });
 }
 

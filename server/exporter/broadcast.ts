@@ -7,7 +7,12 @@ import {
   snapshotFrame,
 } from "../../src/core/stream/cluster/index.ts";
 import { Problems, carriedProblems } from "../../src/core/stream/observer/index.ts";
-import { type Frame, type Origin, decode } from "../../src/core/stream/protocol/index.ts";
+import {
+  type Frame,
+  type Origin,
+  decode,
+  redactFrame,
+} from "../../src/core/stream/protocol/index.ts";
 import { TRY_AGAIN_LATER } from "./close-codes.ts";
 
 /** The part of a socket that is used here. */
@@ -21,7 +26,7 @@ export interface HubViewer {
 export interface Hub {
   /** Treats the frame as played without sending it. */
   readonly skip: (frame: Frame) => void;
-  /** Sends the frame to all viewers, byte for byte. */
+  /** Sends the frame to all viewers, byte for byte except for secrets. */
   readonly broadcast: (frame: Frame) => void;
   /** Adds a viewer, who gets all further frames. Returns a function that removes it. */
   readonly join: (viewer: HubViewer) => () => void;
@@ -62,15 +67,16 @@ export function createHub(origin?: Origin, greet?: () => string): Hub {
     skip,
     broadcast(frame) {
       skip(frame);
-      longest = Math.max(longest, Buffer.byteLength(frame.wire));
-      for (const viewer of viewers) send(viewer, frame.wire);
+      const wire = redactFrame(frame.wire);
+      longest = Math.max(longest, Buffer.byteLength(wire));
+      for (const viewer of viewers) send(viewer, wire);
     },
     join(viewer) {
       viewers.add(viewer);
       const greeting = greet?.() ?? state();
       if (greeting !== undefined) {
         longest = Math.max(longest, Buffer.byteLength(greeting));
-        send(viewer, greeting);
+        send(viewer, redactFrame(greeting));
       }
       return () => void viewers.delete(viewer);
     },

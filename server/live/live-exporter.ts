@@ -1,6 +1,7 @@
 /** Serves lines that are still being written as an exporter. */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
+import { redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { type Result, START } from "../../src/core/base/index.ts";
 import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
@@ -78,7 +79,7 @@ class LineHub {
     if (!wantsPast) return this.#plain.join(viewer);
     const leave = this.#timed.join(viewer);
     const greeting = this.#lines.greeting();
-    if (greeting !== undefined) viewer.send(greeting);
+    if (greeting !== undefined) viewer.send(redactFrame(greeting));
     return leave;
   }
 

@@ -20,6 +20,7 @@ import {
   createLineWriter,
   headerLine,
   keyframeOf,
+  redactRecording,
 } from "../../src/core/stream/recording/index.ts";
 import type { RecordingSink } from "./recording-writer.ts";
 
@@ -89,7 +90,7 @@ export class RecordingFiles {
 
   /** Copies a line of another recording. That one was within the limits. */
   writeCopy(line: string, isFrame: boolean): void {
-    this.#write(`${line}\n`, isFrame);
+    this.#write(`${redactRecording(line)}\n`, isFrame);
   }
 
   #isFull(line: string, added: number): boolean {

@@ -8,6 +8,7 @@ import {
   type RecordingEntry,
   RecordingReader,
   linesOf,
+  redactRecording,
 } from "../../src/core/stream/recording/index.ts";
 import { recordingName } from "../logs/log-files.ts";
 import { openBytes } from "./open-files.ts";
@@ -25,7 +26,7 @@ export interface OpenRecording {
   readonly frames: FrameList;
   /** One sentence for each skipped line, and for what was converted. */
   readonly complaints: readonly string[];
-  /** The lines as they are in the file. */
+  /** The lines as they are in the file, except for secrets. */
   lines(): Iterable<string>;
   close(): void;
 }
@@ -95,7 +96,7 @@ export async function openRecording(
     frames: new StoredFrames(bytes, length, first, last),
     complaints,
     *lines() {
-      for (const part of partsOf(bytes)) yield* linesOf(part);
+      for (const part of redactedParts(bytes)) yield* linesOf(part);
     },
     close: () => bytes.close(),
   });
@@ -148,6 +149,11 @@ class StoredFrames implements FrameList {
 export function recordingSizeText(frames: FrameList): string {
   const seconds = ((frames.at(-1)?.at ?? 0) / 1_000).toFixed(1);
   return `${countOf(frames.length, "frame")}, ${seconds} s`;
+}
+
+/** The recording as it may be passed on. */
+export function* redactedParts(bytes: StoredBytes): Generator<string> {
+  for (const part of partsOf(bytes)) yield redactRecording(part);
 }
 
 /** The bytes as texts of whole lines; only the last may lack its end. */

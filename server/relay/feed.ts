@@ -10,7 +10,7 @@ import {
   snapshotFrame,
 } from "../../src/core/stream/cluster/index.ts";
 import { Problems, carriedProblems } from "../../src/core/stream/observer/index.ts";
-import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
+import { type Message, decode, redactFrame } from "../../src/core/stream/protocol/index.ts";
 import type { ExporterLink, StreamPosition } from "../../src/core/stream/relay/index.ts";
 import { type FrameRing, type RingLimits, createFrameRing } from "./frame-ring.ts";
 
@@ -78,7 +78,8 @@ export class RelayFeed {
 
   /** Adds the exporter's next frame. */
   addFrame(bytes: Buffer, at: number): void {
-    const wire = bytes.toString("utf8");
+    const received = bytes.toString("utf8");
+    const wire = redactFrame(received);
     let events = 0;
     for (const decoded of decode(wire)) {
       if (!decoded.ok) this.refusedCount += 1;
@@ -90,7 +91,7 @@ export class RelayFeed {
       }
     }
     this.#hasEvents ||= events > 0;
-    this.ring.put(bytes, wire.length, events, at);
+    this.ring.put(wire === received ? bytes : Buffer.from(wire), wire.length, events, at);
   }
 
   /** The exporter's next frame was too long: viewers get the state in its place, if it is known. */

@@ -32,9 +32,18 @@ export const shareText = {
     holds: "Link and replay file contain names, addresses and messages.",
     holdsRun: "The link replays this run from its beginning.",
   },
+  lines: {
+    include: (count: number) => `Include ${formatCount(count, "quoted log line")}`,
+    show: "Show the lines",
+    more: "Show more",
+    masked:
+      "Links, files and the report include these lines. Recognised passwords, tokens and keys " +
+      "are masked as ***. Check for others before you share.",
+  },
   report: {
     title: "Copy report",
     text: "Includes names, addresses and log lines.",
+    withoutLines: "Includes names and addresses.",
     copied: "Report copied",
     running: "Writing the report…",
   },

@@ -1,6 +1,6 @@
 export { type Duration, type Instant, START, duration, instant, later, since } from "./instant.ts";
 export { type Result, assert, fail, ok, requireValue } from "./result.ts";
-export { type JsonObject, isObject, parseJson } from "./json.ts";
+export { type JsonObject, type JsonRewrite, isObject, parseJson, rewriteJson } from "./json.ts";
 export { hashOf, nextRandom, randomFrom } from "./random.ts";
 export { backoffDelay } from "./backoff.ts";
 export { type NodePosition, type Point, type Size, clamp, distance } from "./geometry.ts";
@@ -16,3 +16,4 @@ export { shortNames } from "./short-names.ts";
 export { WallClock } from "./wall-clock.ts";
 export { countOf, listOf, plural } from "./words.ts";
 export { ADDRESSES_LIMIT, joinAddresses, parseAddresses, splitAddresses } from "./address-list.ts";
+export { maskField, maskSecrets, mayHoldSecret } from "./secrets.ts";

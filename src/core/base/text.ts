@@ -1,8 +1,9 @@
 /**
  * Makes text from a socket safe to display. Characters that can reorder or hide their neighbours
  * (bidirectional controls, zero-width and control characters) become a visible mark, so that a
- * hostile name cannot pass for another. Long texts are cut.
+ * hostile name cannot pass for another. Secrets are masked, and long texts are cut.
  */
+import { maskSecrets } from "./secrets.ts";
 
 const INVISIBLE = new RegExp(
   [
@@ -30,11 +31,15 @@ export function terminalText(text: string): string {
   );
 }
 
+/** Only the `@` behind it shows that part of a URL is a password. */
+const SECRET_LETTERS = 256;
+
 /** The text, safe to display, with at most `most` UTF-16 units before the ellipsis. */
 export function displayText(text: string, most = 64): string {
-  const cut = text.length > most;
   // Cut first: scanning 1 MB for a label would be slow.
-  const head = cut ? text.slice(0, most) : text;
+  const masked = maskSecrets(text.slice(0, most + SECRET_LETTERS));
+  const cut = masked.length > most || text.length > most + SECRET_LETTERS;
+  const head = masked.slice(0, most);
   const clean = head.replace(INVISIBLE, "\u{fffd}").replace(PILED_MARKS, "$1");
   return cut ? `${clean}…` : clean;
 }

@@ -92,7 +92,7 @@ const KEYFRAME = `"${LINE.keyframe}"`;
 function continuedLines(lines: string, missing: number): string {
   const own = lines.slice(lines.indexOf("\n") + 1);
   if (missing <= TOLERANCE_MS) return own;
-  const write = createLineWriter();
+  const write = createLineWriter("input");
   const gap = write(instant(0), LINE.gap, "lost") + write(instant(missing), LINE.gap, "open");
   return gap + own.replace(KEYFRAME, `"${LINE.frame}"`);
 }

@@ -16,7 +16,6 @@ import { AlikeLines } from "./search/alike-lines.ts";
 import { type LineBlock, MARK } from "./search/line-block.ts";
 import type { MarkedLine } from "./search/word-search.ts";
 import type { LoggedSign } from "./records/sign-record.ts";
-import { shortened } from "./signs/sign-log.ts";
 import { SYSTEMS } from "./systems/index.ts";
 import { type Unread, UnreadLines } from "./unread-lines.ts";
 import { type ShapeTally, WarningCollector } from "./warnings/warning-collector.ts";
@@ -255,7 +254,7 @@ export class LogReader {
     if (joined ? joined.length === 0 : holdsSeveralLines(whole)) {
       this.#unread.assume("joined", file);
       if (joined) this.#unread.assume("record", file, JOINED_LIMIT.lines.toLocaleString("en"));
-      return this.#unread.add({ file, line, text: shortened(whole) }, undefined);
+      return this.#unread.add({ file, line, text: whole }, undefined);
     }
     for (const [at, text] of (joined ?? [whole]).entries()) {
       const around = aroundJoined(joined, at, edges.around(block, marked));

@@ -240,7 +240,10 @@ export function isCutOff({ message, isCut, alike }: UnwrappedLine): boolean {
 
 function messageAt(text: string, place: number): string {
   const quoted = /^((?:[^"\\]|\\.)*)"(.*)/s.exec(text[place - 1] === '"' ? text.slice(place) : "");
-  return quoted === null ? text.slice(place) : `${quoted[1]?.replaceAll('\\"', '"')}${quoted[2]}`;
+  if (quoted === null) return text.slice(place);
+  const [, message = "", rest = ""] = quoted;
+  // After a comma come the other fields of a damaged record.
+  return message.replaceAll('\\"', '"') + (/^\}*,/.test(rest) ? "" : rest);
 }
 
 function beginsSign(message: string, marks: number, systems: readonly LogSystem[]): boolean {

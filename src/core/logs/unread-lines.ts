@@ -1,4 +1,8 @@
 /** Counts the lines about Raft that could not be read, and what had to be assumed of the others. */
+import { shortened } from "./signs/sign-log.ts";
+import { unwrap } from "./wrappers/unwrap.ts";
+import { withoutRecord } from "./wrappers/cut-record.ts";
+import { ownLine } from "../stream/protocol/index.ts";
 import { countOf, displayText, listOf } from "../base/index.ts";
 import type { LinePlace } from "./log-fact.ts";
 
@@ -123,7 +127,7 @@ export class UnreadLines {
   /** `at`: its time, if that is known. */
   add(line: LinePlace & { readonly text: string }, at: number | undefined): void {
     this.count += 1;
-    if (this.#lines.length < LISTED) this.#lines.push(line);
+    if (this.#lines.length < LISTED) this.#lines.push({ ...line, text: quotable(line.text) });
     this.miss(at);
   }
 
@@ -142,6 +146,11 @@ export class UnreadLines {
   retract(kind: Assumption, file: string): void {
     this.#assumed.get(`${kind} `)?.delete(file);
   }
+}
+
+/** Its time is not needed, so any year will do. */
+function quotable(record: string): string {
+  return shortened(ownLine(shortened(record), withoutRecord(unwrap(record, 2_000).message)));
 }
 
 function sentenceOf(key: string, files: string): string {

@@ -21,3 +21,4 @@ export {
   proposedStretch,
   stretchesOf,
 } from "./stretch.ts";
+export { LOG_LINES, quotedLines } from "./log-lines.ts";

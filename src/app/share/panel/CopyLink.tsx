@@ -8,8 +8,7 @@ import { Button } from "../../parts/controls/index.ts";
 import { showNotice } from "../../parts/reading/reading-line.ts";
 import { withRun } from "../../browser/index.ts";
 import { type ExcerptLink, captureOf, createExcerptLink } from "../../capture/recorder/index.ts";
-import type { Session } from "../../store/index.ts";
-import type { Stretch } from "../files/index.ts";
+import { type Shared, asChosen } from "./save-files.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
 
 const text = shareText.link;
@@ -101,16 +100,14 @@ const PENDING: SharedLink = { type: "pending" };
  * `goesOn`: the stretch follows the live view, and changes every second.
  */
 export function useLink(
-  session: Session,
-  stretch: Stretch,
-  title: string,
-  goesOn: boolean,
+  shared: Pick<Shared, "session" | "stretch" | "title" | "goesOn" | "hasLines">,
 ): SharedLink {
+  const { session, stretch, title, goesOn, hasLines } = shared;
   const { view } = usePage();
   const runText = useView(({ simulation }) => simulation?.runText);
   const isRun = session.controls !== undefined;
   const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
-  const key = JSON.stringify([goesOn ? "" : stretch, title]);
+  const key = JSON.stringify([goesOn ? "" : stretch, title, hasLines]);
   const { fullTimeline } = session;
   const build = useEffectEvent(async (): Promise<SharedLink> => {
     const { from, to } = stretch;
@@ -119,7 +116,7 @@ export function useLink(
     }
     const excerpt = await captureOf(view).excerpt({ from, to, title, loops: true });
     if (excerpt === undefined) return PENDING;
-    const link = await createExcerptLink(excerpt, window.location.href);
+    const link = await createExcerptLink(asChosen(excerpt, hasLines), window.location.href);
     return sharedLink(link, excerpt.from);
   });
   useEffect(() => {

@@ -51,7 +51,7 @@ function ImageButton({ shared, jobs }: FileButtonsProps) {
     onChoose: () => jobs.run(() => saveImage(shared, kind, format)),
   }));
   return (
-    <MenuButton name={image.title} className="share-file" groups={[{ items }]}>
+    <MenuButton name={`${image.title} ${image.text}`} className="share-file" groups={[{ items }]}>
       <FileText icon="image" {...image} />
     </MenuButton>
   );
@@ -93,7 +93,7 @@ function DataButton({ shared, jobs }: FileButtonsProps) {
   };
   const items = [report("csv"), report("json"), recording];
   return (
-    <MenuButton name={data.title} className="share-file" groups={[{ items }]}>
+    <MenuButton name={`${data.title} ${data.text}`} className="share-file" groups={[{ items }]}>
       <FileText icon="table" {...data} />
     </MenuButton>
   );
@@ -105,7 +105,11 @@ function ReportButton({ shared, jobs }: FileButtonsProps) {
     jobs.run((control) => copyReport(shared, control), { title: report.running });
   return (
     <button type="button" className="share-file share-report" onClick={copy}>
-      <FileText icon="report" {...report} />
+      <FileText
+        icon="report"
+        title={report.title}
+        text={shared.hasLines ? report.text : report.withoutLines}
+      />
     </button>
   );
 }
@@ -119,8 +123,7 @@ function FileText(props: {
     <>
       <ShareIcon name={props.icon} />
       <span>
-        <strong>{props.title}</strong>
-        <small>{props.text}</small>
+        <strong>{props.title}</strong> <small>{props.text}</small>
       </span>
     </>
   );

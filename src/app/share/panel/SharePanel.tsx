@@ -13,6 +13,7 @@ import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { instant, since } from "../../../core/base/index.ts";
 import { CopyLink, useLink } from "./CopyLink.tsx";
 import { FileButtons } from "./FileButtons.tsx";
+import { LogLines } from "./LogLines.tsx";
 import { Preview, usePictured } from "./Preview.tsx";
 import { Progress } from "./Progress.tsx";
 import { proposedTitle } from "./proposed-title.ts";
@@ -69,7 +70,8 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const theme = useTheme();
   const jobs = useJobs();
   const title = typed ?? proposed;
-  const link = useLink(session, range, title, stretch.goesOn);
+  const [hasLines, setHasLines] = useState(true);
+  const link = useLink({ session, stretch: range, title, goesOn: stretch.goesOn, hasLines });
   // Keep the composer, because it remembers what it has read of the timeline.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
   const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
@@ -85,6 +87,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     name,
     stretch: range,
     goesOn: stretch.goesOn,
+    hasLines,
   };
   const saveReplayFile = (): void =>
     jobs.run((control) => saveReplay(shared satisfies Shared, control), {
@@ -106,7 +109,9 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         }}
       />
       <StretchSwitch shared={stretch} begins={link.type === "ready" ? link.from : undefined} />
-      <CopyLink link={link} isRun={isRun} onReplay={saveReplayFile} />
+      <LogLines session={session} areIncluded={hasLines} onChange={setHasLines} />
+      {/* The key discards a link that was shown for the other choice. */}
+      <CopyLink key={`${hasLines}`} link={link} isRun={isRun} onReplay={saveReplayFile} />
       <FileButtons shared={shared} jobs={jobs} onVideo={stretch.hold} onReplay={saveReplayFile} />
       <Progress jobs={jobs} />
       <p className="small muted">{isRun ? shareText.link.holdsRun : shareText.link.holds}</p>

@@ -1,6 +1,8 @@
 /** The report of `raftglass history --markdown`, of what is open. Loaded when it is asked for. */
+import { LOG_LINES } from "../files/index.ts";
+import { rewriteJson } from "../../../core/base/index.ts";
 import {
-  type Account,
+  type Answer,
   RecordingHistory,
   accountOfLogs,
   accountOfRecording,
@@ -10,16 +12,21 @@ import {
 import { readRecording } from "../../../core/stream/recording/index.ts";
 import type { ReadHistory } from "../../logs/opened/opened-logs.ts";
 
-export function reportOfLogs(logs: ReadHistory): string {
-  return markdownOf(accountOfLogs(logs.history, logs));
+export function reportOfLogs(logs: ReadHistory, hasLines: boolean): string {
+  if (hasLines) return markdownOf(answerOf(accountOfLogs(logs.history, logs)));
+  const unread = rewriteJson(logs.unread, LOG_LINES);
+  const answer = answerOf(accountOfLogs(logs.history, { ...logs, unread }));
+  const { status, problems, unexplained, members, history } = answer;
+  const quoting = { status, problems, unexplained, members, history };
+  return markdownOf({ ...answer, ...rewriteJson(quoting, LOG_LINES) });
 }
 
 export function reportOfRecording(text: string): string {
   const recording = new RecordingHistory();
   for (const entry of readRecording(text)) recording.add(entry);
-  return markdownOf(accountOfRecording(recording));
+  return markdownOf(answerOf(accountOfRecording(recording)));
 }
 
-function markdownOf(account: Account): string {
-  return `${[...answerMarkdown(answerOf(account), "Raftglass")].join("\n")}\n`;
+function markdownOf(answer: Answer): string {
+  return `${[...answerMarkdown(answer, "Raftglass")].join("\n")}\n`;
 }

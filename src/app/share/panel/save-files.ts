@@ -1,5 +1,7 @@
 /** Creates and downloads each kind of file. Each function returns a sentence about the result. */
-import { START, instant } from "../../../core/base/index.ts";
+import { SECRETS } from "../../../core/stream/protocol/index.ts";
+import { redactRecording } from "../../../core/stream/recording/index.ts";
+import { START, instant, rewriteJson } from "../../../core/base/index.ts";
 import { reportCsv, reportJson } from "../../../core/history/report/report.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
@@ -11,6 +13,7 @@ import {
   type StretchName,
   reportOf,
   startFilm,
+  LOG_LINES,
 } from "../files/index.ts";
 import { StoredRecording, storedRecordingOf } from "../../files/open/index.ts";
 import type { Actions, Session, PlaybackControls, View, ViewStore } from "../../store/index.ts";
@@ -37,6 +40,16 @@ export interface Shared {
   readonly stretch: Stretch;
   /** It reaches up to now. */
   readonly goesOn: boolean;
+  /** Quoted log lines are included. */
+  readonly hasLines: boolean;
+}
+
+/** The recording with or without its log lines. */
+export function asChosen<Recording extends ReplayRecording>(
+  recording: Recording,
+  hasLines: boolean,
+): Recording {
+  return hasLines ? recording : { ...recording, text: redactRecording(recording.text, LOG_LINES) };
 }
 
 /** The page draws a stretch that goes on once a second; a file has all up to the click. */
@@ -45,7 +58,8 @@ function stretchOf({ session, stretch, goesOn }: Shared): Stretch {
 }
 
 export function saveReport(shared: Shared, format: "csv" | "json"): string {
-  const report = reportOf(shared.session, stretchOf(shared));
+  const whole = rewriteJson(reportOf(shared.session, stretchOf(shared)), SECRETS);
+  const report = shared.hasLines ? whole : rewriteJson(whole, LOG_LINES);
   if (format === "csv") return saveFile("raftglass-episodes.csv", reportCsv(report), "text/csv");
   return saveFile("raftglass-episodes.json", reportJson(report), "application/json");
 }
@@ -85,27 +99,30 @@ export async function copyReport(shared: Shared, control: JobControl): Promise<s
     ? undefined
     : await recordingOf({ ...shared, name: "all", stretch }, control, false);
   if (control.signal.aborted) return undefined;
-  const report = logs ? reportOfLogs(logs) : reportOfRecording(recording?.text ?? "");
+  const report = logs
+    ? reportOfLogs(logs, shared.hasLines)
+    : reportOfRecording(recording?.text ?? "");
   // Some browsers allow copying only right after a click.
   if (await copyText(report)) return shareText.report.copied;
   return saveFile("raftglass-report.md", report, "text/markdown");
 }
 
-/** All of a recording or a run is saved as it is; of a live cluster, what is in memory. */
+/** All of a recording or a run is saved line for line; of a live cluster, what is in memory. */
 async function recordingOf(
   shared: Shared,
   control: JobControl,
   loops: boolean,
 ): Promise<ReplayRecording | undefined> {
-  const { view, session, title, name } = shared;
+  const { view, session, title, name, hasLines } = shared;
   const stretch = stretchOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
   const stored = run ?? storedRecordingOf(session.name);
-  if (name === "all" && stored !== undefined) return { title, text: await stored.text() };
+  if (name === "all" && stored !== undefined)
+    return asChosen({ title, text: redactRecording(await stored.text()) }, hasLines);
   const excerpt = await captureOf(view).excerpt({ ...stretch, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
-  return excerpt;
+  return asChosen(excerpt, hasLines);
 }
 
 async function storedRun(

@@ -10,9 +10,6 @@ import { type Numbered, type Sections, sectionsOf } from "./sections.ts";
 
 type Block = readonly string[];
 
-/** The trace that etcd adds to a line in JSON. */
-const STACK_TRACE = /,\s?"stacktrace":\s?"(?:[^"\\]|\\.)*(?:"|\\?$)/;
-
 /** `writer`: what made the report, in Markdown. */
 export function* answerMarkdown(answer: Answer, writer: string): Generator<string> {
   const { status, about, ending, unexplained, members, notes, files } = answer;
@@ -142,7 +139,7 @@ function evidenceBlocks({ evidence, evidenceTitle }: Sections, short: Shorten): 
     const { file, line, note, text } = found;
     const place = file !== undefined && line !== undefined && placeText({ ...found, file, line });
     const head = `${lead}${short([place, note].filter(Boolean).join(", "))}`;
-    return [...(head === "" ? [] : [head]), text.replace(STACK_TRACE, "")];
+    return [...(head === "" ? [] : [head]), text];
   };
   const quoted = evidence.flatMap(({ number, content }) =>
     content.map((line) => quote(line, number === undefined ? "" : `${number}. `)),

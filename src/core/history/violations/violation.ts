@@ -1,5 +1,5 @@
 /** A broken rule of Raft, with the messages that prove it. */
-import { type Instant, displayText } from "../../base/index.ts";
+import { type Instant, displayText, maskField, rewriteJson } from "../../base/index.ts";
 import type { EventMessage, NodeReport } from "../../stream/protocol/index.ts";
 
 export type RuleKind =
@@ -77,7 +77,7 @@ export function evidenceText(
 ): string {
   if ("type" in message) {
     const { source, target, details, payload = {} } = message;
-    const fields = Object.entries(payload)
+    const fields = Object.entries(rewriteJson(payload, { text: maskField }))
       .filter(([name]) => name !== "call" && name !== "instance")
       // Long lists would push the numbers out.
       .toSorted(([, a], [, b]) => Number(Array.isArray(a)) - Number(Array.isArray(b)))

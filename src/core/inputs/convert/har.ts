@@ -49,7 +49,7 @@ export async function* messagesInHar(
 
 /** Joins connections that follow each other; what was between them is a gap. */
 class HarConnections {
-  readonly #write = createLineWriter();
+  readonly #write = createLineWriter("input");
   readonly #note: (sentence: string) => void;
   /** Unix time of the first and of the last message, in milliseconds. */
   #start: number | undefined;

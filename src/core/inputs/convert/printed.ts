@@ -23,7 +23,7 @@ export async function* messagesInOutput(
   texts: AsyncIterable<string>,
   note: (sentence: string) => void,
 ): AsyncGenerator<string> {
-  const write = createLineWriter();
+  const write = createLineWriter("input");
   /** The first timestamp; "none" if no message has one. */
   let start: number | "none" | undefined;
   /** Milliseconds per unit of the times. */

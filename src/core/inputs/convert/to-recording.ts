@@ -65,7 +65,7 @@ async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
 }
 
 function createFrameWriter(note: Note): (text: string) => string {
-  const write = createLineWriter();
+  const write = createLineWriter("input");
   let at = 0;
   return (text) => {
     if (at === 0) note(NO_TIMES);

@@ -13,7 +13,7 @@ import type { LogHistory, StatusChanges, TimedFact } from "../log-history.ts";
 import type { ReadLogs } from "../log-reader.ts";
 import { Course } from "../problems/course.ts";
 import { diagnosisFrom, findingsIn, findingsOrHints } from "../problems/diagnose.ts";
-import { saidOf, textOf } from "../records/wording.ts";
+import { quotationOf } from "../problems/evidence.ts";
 import { systemNamed } from "../systems/index.ts";
 import type { GroupChange, GroupComplaint } from "./all-groups.ts";
 import { groupChangesOf } from "./group-changes.ts";
@@ -112,6 +112,6 @@ function quoter({ signs, objectFiles }: ReadLogs): (said: GroupComplaint) => rea
     const sign = kept.get(`${line} ${file}`);
     if (sign === undefined) return [];
     const isObject = objectFiles.has(file) && { isObject: true as const };
-    return [{ file, line, ...isObject, text: textOf(sign), quote: saidOf(sign), at }];
+    return [{ file, line, ...isObject, ...quotationOf(sign), at }];
   };
 }

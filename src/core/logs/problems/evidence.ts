@@ -1,10 +1,10 @@
 /** Picks the lines to show for a problem. */
 import { groupBy } from "../../base/index.ts";
-import type { Evidence } from "../../stream/protocol/index.ts";
+import { type Evidence, ownLine } from "../../stream/protocol/index.ts";
 import type { TimedSign } from "../log-history.ts";
 import { isUndated } from "../log-time.ts";
 import { shortened } from "../signs/sign-log.ts";
-import { saidOf, textOf, withoutNumbers } from "../records/wording.ts";
+import { saidOf, textOf, withoutNumbers, type Wording } from "../records/wording.ts";
 import type { Course } from "./course.ts";
 
 const QUOTE_LIMIT = 300;
@@ -38,12 +38,16 @@ export function evidenceOf(signs: readonly TimedSign[], course: Course): readonl
         file,
         line,
         ...(course.history.objectFiles.has(file) && { isObject: true as const }),
-        text: textOf(longest),
-        quote: shortened(saidOf(longest), QUOTE_LIMIT),
+        ...quotationOf(longest),
         ...(!isUndated(at) && { at }),
         ...(note !== undefined && { note }),
       };
     });
+}
+
+export function quotationOf(sign: Wording): Pick<Evidence, "text" | "quote"> {
+  const said = saidOf(sign);
+  return { text: ownLine(textOf(sign), said), quote: shortened(said, QUOTE_LIMIT) };
 }
 
 function weightOf({

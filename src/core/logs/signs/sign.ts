@@ -122,7 +122,9 @@ export function failedConnection(peer: string | undefined, error: string): Sign 
 
 /** `10.0.0.1:2380` of `https://10.0.0.1:2380`, or of the first URL in a list. */
 export function addressIn(urls: string | undefined): string | undefined {
-  return /\w+:\/\/((?:\[[^\s\]]+\])?[^\s,/"\]]*)/.exec(urls ?? "")?.[1] || undefined;
+  return (
+    /\w+:\/\/(?:[^\s,/"@]*@)?((?:\[[^\s\]]+\])?[^\s,/"\]]*)/.exec(urls ?? "")?.[1] || undefined
+  );
 }
 
 /** A setting of the writer, or of `peer`. */

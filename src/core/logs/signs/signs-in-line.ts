@@ -1,4 +1,5 @@
 /** Finds what one line says about problems: by the tables of telling lines, and by its facts. */
+import { withoutRecord } from "../wrappers/cut-record.ts";
 import { isObject } from "../../base/index.ts";
 import { KINDS } from "../../diagnosis/index.ts";
 import { firstMatch } from "../first-match.ts";
@@ -40,7 +41,8 @@ export function signsIn(
   facts: readonly OwnedFact[],
   known: LogSystem | undefined,
 ): LineSigns | undefined {
-  const { message, fields } = line;
+  const { fields } = line;
+  const message = line.isInside ? line.message : withoutRecord(line.message);
   const { alarm, err = alarm, error: given = err } = fields;
   const error = typeof given === "string" ? given : undefined;
   const said = error === undefined ? message : `${message}: ${error}`;

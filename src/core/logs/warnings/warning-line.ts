@@ -1,4 +1,5 @@
 /** Reads one line as a warning: its level, its message, and the shape that others share. */
+import { withoutRecord } from "../wrappers/cut-record.ts";
 import { copyString } from "../../base/index.ts";
 import { FAILURES } from "../search/line-block.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
@@ -99,7 +100,7 @@ export function warningIn(text: string, read: () => UnwrappedLine): WarningLine 
 
 function messageOf({ message, fields }: UnwrappedLine): string {
   const error = fields["error"] ?? fields["err"];
-  const own = shortened(message).replace(HEAD, "");
+  const own = shortened(withoutRecord(message)).replace(HEAD, "");
   const whole = typeof error === "string" && error !== "" ? `${own} … ${error}` : own;
   return shortened(whole).replace(DESTRUCTIVE, "…").trim();
 }

@@ -29,9 +29,8 @@ interface Leaf {
   readonly above: Leaf | undefined;
 }
 
-const MESSAGE_KEYS = "msg @message message log MESSAGE Message _raw textPayload line Line".split(
-  " ",
-);
+export const MESSAGE_KEYS =
+  "msg @message message log MESSAGE Message _raw textPayload line Line".split(" ");
 const TIME_KEYS = ["__REALTIME_TIMESTAMP", "ts", "@timestamp", "time", "timestamp", "Timestamp"];
 const TIME_KEY = /time|date|^_?ts?(?:[A-Z_]|$)/i;
 /** When a store received the line, or what the message is about. */

@@ -2,12 +2,25 @@
  * Extracts the original line from whatever is around it: prefixes of known and unknown form, and
  * the records of log stores.
  */
-import { isObject, parseJson } from "../../base/index.ts";
+import {
+  isObject,
+  parseJson,
+  maskField,
+  maskSecrets,
+  mayHoldSecret,
+  rewriteJson,
+} from "../../base/index.ts";
 import { ZONE_LIMIT_MS } from "../log-time.ts";
 import { cutPrefixes } from "./known-prefixes.ts";
 import { labelsIn, placesIn } from "./prefix-words.ts";
 import { type Label, type LogRecord, isOwnRecord, recordIn, recordOf } from "./records.ts";
-import { type UnwrappedLine, type Unwrapping, begun, setTime } from "./unwrapped-line.ts";
+import {
+  NO_FIELDS,
+  type UnwrappedLine,
+  type Unwrapping,
+  begun,
+  setTime,
+} from "./unwrapped-line.ts";
 import { TAG_KEY, writerAmong } from "./writer-labels.ts";
 
 export type { UnwrappedLine };
@@ -87,8 +100,11 @@ export function unwrap(line: string, year: number, habits: LineHabits = {}): Unw
   else cutUnknownPrefix(state, year);
   if (!state.isInside && state.prefixWords < prefixWords)
     cutWords(state, prefixWords - state.prefixWords, year);
-  state.message = bounded(state.message);
+  // Before anything is cut or copied out of it: names, addresses and last words all come from here.
+  state.message = bounded(maskSecrets(state.message));
   if (state.message.includes('":') && MESSAGE_FIELD.test(state.message)) openCutJson(state, year);
+  if (state.fields !== NO_FIELDS && mayHoldSecret(text))
+    state.fields = rewriteJson(state.fields, { text: maskField });
   const column = state.message.includes("\t") ? LAST_COLUMN.exec(state.message) : null;
   if (column !== null) {
     if (column[1] !== undefined) state.labels = [...state.labels, ["last column", column[1]]];

@@ -36,6 +36,7 @@ export interface UnwrappedLine {
 }
 
 export const PROMPT_MS = 60_000;
+export const NO_FIELDS: JsonObject = {};
 
 export type Unwrapping = { -readonly [Key in keyof UnwrappedLine]: UnwrappedLine[Key] };
 
@@ -48,7 +49,7 @@ export function begun(message: string): Unwrapping {
     program: undefined,
     pid: undefined,
     zoneMs: undefined,
-    fields: {},
+    fields: NO_FIELDS,
     labels: [],
     isInside: false,
     prefixWords: 0,

@@ -1,6 +1,6 @@
 /** Collects what a source says beside its messages. Of each id the newest counts. */
-import type { Instant, JsonObject } from "../../base/index.ts";
-import { type Explanation, type Message, readExplanation } from "../protocol/index.ts";
+import { type Instant, type JsonObject, rewriteJson } from "../../base/index.ts";
+import { type Explanation, type Message, readExplanation, SECRETS } from "../protocol/index.ts";
 
 /** The most explanations or problems, and letters, in memory; the oldest are dropped first. */
 export const EXPLANATIONS_LIMIT = 100_000;
@@ -30,7 +30,7 @@ export abstract class Reports<Report extends { readonly id: string }> {
   add(message: Message, at: Instant): void {
     if (message.type === "event" || message.ts === undefined) return;
     for (const json of message[this.field] ?? []) {
-      const report = this.read(json as JsonObject, message.ts, at);
+      const report = this.read(rewriteJson(json as JsonObject, SECRETS), message.ts, at);
       if (report !== undefined) this.put(report);
       else if (typeof json.id === "string") this.#drop(json.id);
     }

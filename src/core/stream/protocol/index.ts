@@ -49,3 +49,5 @@ export {
 export { PRINTED_LINES, originTraits } from "./origin.ts";
 export { isFromBridge, isFromMembers, isGathered } from "./reporters.ts";
 export { electionKindOf, isVoteGranted } from "./votes.ts";
+export { ownLine } from "./own-line.ts";
+export { type Redaction, SECRETS, redactFrame } from "./redaction.ts";

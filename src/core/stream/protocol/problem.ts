@@ -35,7 +35,7 @@ export interface FailingLink {
 
 /** A line of a log. A bridge quotes a field of the API instead, and has no file or line. */
 export interface Evidence extends Partial<ExplainedPlace> {
-  /** The whole line. */
+  /** The program's own line, without its wrapper and with secrets masked. */
   readonly text: string;
   /** The message and its deciding field, exactly; “…” marks a cut. Absent if `text` is as short. */
   readonly quote?: string;

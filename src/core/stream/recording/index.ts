@@ -19,3 +19,4 @@ export {
   readRecording,
 } from "./recording.ts";
 export { type RecordingLine, readRecordingLine } from "./read-recording-line.ts";
+export { redactRecording } from "./redact-recording.ts";

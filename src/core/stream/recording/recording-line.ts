@@ -4,7 +4,7 @@
  */
 import type { Instant } from "../../base/index.ts";
 import { type Cluster, snapshotFrame } from "../cluster/index.ts";
-import type { StateMessage } from "../protocol/index.ts";
+import { type StateMessage, redactFrame } from "../protocol/index.ts";
 
 /** Files are written in this version; newer ones can't be read. */
 export const RECORDING_VERSION = 1;
@@ -40,20 +40,25 @@ export const LINE = {
 export type LineKind = (typeof LINE)[keyof typeof LINE];
 
 export function headerLine(header: RecordingHeader): string {
-  return `${JSON.stringify({ format: RECORDING_FORMAT, version: RECORDING_VERSION, ...header })}\n`;
+  const json = JSON.stringify({ format: RECORDING_FORMAT, version: RECORDING_VERSION, ...header });
+  return `${redactFrame(json)}\n`;
 }
 
 /**
  * Creates a function that writes lines. Intervals are whole microseconds since the previous line,
- * so that reading, playing and writing again gives the same file.
+ * so that reading, playing and writing again gives the same file. Secrets are masked, unless
+ * the lines are only an input in another form: its checks compare the real values.
  */
-export function createLineWriter(): (at: Instant, kind: LineKind, text: string) => string {
+export function createLineWriter(
+  use: "output" | "input" = "output",
+): (at: Instant, kind: LineKind, text: string) => string {
   let last = 0;
   return (at, kind, text) => {
     const now = Math.max(last, Math.round(at * 1_000));
     const interval = (now - last) / 1_000;
     last = now;
-    return `[${interval},"${kind}",${JSON.stringify(text)}]\n`;
+    const written = use === "input" || kind === LINE.binary ? text : redactFrame(text);
+    return `[${interval},"${kind}",${JSON.stringify(written)}]\n`;
   };
 }
 

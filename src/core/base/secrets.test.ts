@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import { PRINTED_SECRETS } from "../../../testing/core/printed-secrets.ts";
+import { maskSecrets } from "./secrets.ts";
+import { displayText } from "./text.ts";
+
+it.each(PRINTED_SECRETS)("masks the secret and nothing else in %s", (form) => {
+  for (const text of [form, JSON.stringify(form), JSON.stringify(JSON.stringify(form))]) {
+    const masked = text.replaceAll("§", "***");
+    expect(maskSecrets(text.replaceAll("§", "zBSHwivRLencYvpU18"))).toBe(masked);
+    expect(maskSecrets(masked)).toBe(masked);
+  }
+});
+
+it.each([
+  ["password: hunter", "password: ***"],
+  ['password="a \\"b\\" c" user=d', 'password="***" user=d'],
+  ['password="cut o', 'password="***'],
+  ["--password=a,b;c&d --name=e", "--password=*** --name=e"],
+  ["password=simple-1 a", "password=*** a"],
+  ["-encrypt=/ab/cd+ef== -server", "-encrypt=*** -server"],
+  ["amqp://a:p@s/s@b:5672,amqp://c:d@e", "amqp://a:***@b:5672,amqp://c:***@e"],
+  ["nats://a:p@b:1,nats://c:2", "nats://a:***@b:1,nats://c:2"],
+  ["dial nats://a:cutOf", "dial nats://a:***"],
+  ["redis://:12345@a", "redis://:***@a"],
+  ["Cookie: a=1; b=2 failed", "Cookie: *** failed"],
+  [`with hvs.${"aB3".repeat(9)} failed`, "with *** failed"],
+  ["got eyJhbGciOiJub25lIn0.eyJhIjoxfQ.c2ln back", "got *** back"],
+  [
+    "-----BEGIN EC PRIVATE KEY-----\nMH+c=\n-----END",
+    "-----BEGIN EC PRIVATE KEY-----***\n-----END",
+  ],
+])("masks %s", (text, masked) => {
+  expect(maskSecrets(text)).toBe(masked);
+});
+
+it.each([
+  "simple token is not cryptographically signed",
+  "bootstrap data already found and encrypted with different token",
+  "failed to parse jwt token: crypto/rsa: verification error",
+  "open /var/lib/rancher/k3s/server/token: no such file or directory",
+  "failed to read password: permission denied",
+  'range key:"/registry/secrets/a" key=leader',
+  "--kubelet-client-key=/etc/tls/client.key --token-file /etc/token --client-cert-auth=true",
+  "Encrypt: Gossip: false, TLS-Outgoing: false",
+  "Route Error 'Authorization Violation'",
+  "W | auth: simple token is not signed",
+  "dial tcp vault-secret:8201: connection refused",
+  "http://10.0.0.1:15672/api/nodes/rabbit@a and ssh://me@host/var/log",
+  "token= leader=a",
+  "ssl.key.password = [hidden]",
+  "--token is required",
+])("keeps %s", (text) => {
+  expect(maskSecrets(text)).toBe(text);
+});
+
+it("masks before it cuts a text for display", () => {
+  expect(displayText("nats://a:longpassword@example.org", 14)).toBe("nats://a:***@e…");
+});

@@ -1,0 +1,23 @@
+/** Redacts a recording that is passed on. Lines with nothing to take out stay byte for byte. */
+import { type Redaction, SECRETS, redactFrame } from "../protocol/index.ts";
+import { readRecordingLine } from "./read-recording-line.ts";
+import { LINE } from "./recording-line.ts";
+
+/** Takes any number of whole lines. */
+export function redactRecording(lines: string, redaction = SECRETS): string {
+  if (!redaction.mayApply(lines)) return lines;
+  return lines
+    .split("\n")
+    .map((line) => (redaction.mayApply(line) ? redactLine(line, redaction) : line))
+    .join("\n");
+}
+
+function redactLine(line: string, redaction: Redaction): string {
+  const read = readRecordingLine(line.trimStart());
+  // No reader uses a damaged line, and its fields can't be told apart.
+  if (read === undefined) return "(a damaged line was left out)";
+  if (read.type === LINE.binary) return line;
+  if (!("text" in read)) return redactFrame(line.trimStart(), redaction);
+  const text = redactFrame(read.text, redaction);
+  return text === read.text ? line : JSON.stringify([read.since, read.type, text]);
+}

@@ -1,0 +1,50 @@
+/** The ways in which servers and their tools print a secret. `§` stands for it. */
+
+export const PRINTED_SECRETS: readonly string[] = [
+  // etcd
+  "authenticate:<name:root simple_token:§>",
+  "authorized root, token is §",
+  "invalid auth token: §",
+  'auth_user_add:<name:"root" password:"§" >',
+  "etcdctl --user root:§ member list",
+  "ETCD_ROOT_PASSWORD=§",
+  "https://discovery.etcd.io/§",
+  // Consul, Vault and Nomad
+  "consul agent -encrypt=§ -server",
+  "consul agent -encrypt § -server",
+  '["consul","agent","-encrypt","§"]',
+  "url=/v1/kv/a?token=§&stale",
+  "provider=aws secret_access_key=§ region=eu-west-1",
+  "X-Consul-Token: §",
+  "map[X-Vault-Token:[§]]",
+  '{"X-Nomad-Token":["§"]}',
+  "Unseal Key 1: §",
+  "Root Token: §",
+  "SecretID:     §",
+  "Secret ID    = §",
+  // NATS
+  "nats-route://ruser:§@10.0.0.2:6222",
+  "nats://§@10.0.0.2:4222",
+  'CONNECT {"user":"a","pass":"§","auth_token":"§"}',
+  "nats-server --auth § -js",
+  // RabbitMQ
+  '<<"amqp://guest:§@localhost:5672">>',
+  '[{password,"§"},{verify,verify_peer}]',
+  '{<<"authorization">>,<<"§">>}',
+  '{amqp_params_network,<<"guest">>,<<"§">>,<<"/">>}',
+  "beam.smp -setcookie § -noshell",
+  "cookie hash    : §",
+  // Kafka
+  'PlainLoginModule required username="a" password="§";',
+  "ssl.keystore.password = §",
+  // k3s
+  "k3s server --token § --etcd-s3-secret-key=§",
+  "--datastore-endpoint=mysql://k3s:§@tcp(10.0.0.9:3306)/k3s",
+  `K10${"0a".repeat(32)}::§`,
+  // Any program
+  "-pool-password '§'",
+  "Authorization: Bearer §",
+  "Proxy-Authorization: Basic §",
+  "Cookie: §",
+  "https://s3.example/b?X-Amz-Signature=§&api_key=§",
+];
