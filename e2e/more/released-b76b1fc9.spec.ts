@@ -1,4 +1,4 @@
-/** What only the page can open of the samples in released/b76b1fc9. */
+/** What only the page can open of the samples in released/b76b1fc9 and the next release. */
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { toOperatorView } from "../classroom.ts";
@@ -47,4 +47,11 @@ test("its link to a run opens, and the solved exercise is remembered", async ({ 
   await expect(plain.health).toContainText("S3 leads");
   await page.getByRole("button", { name: "Learn Raft", exact: true }).click();
   await expect(page.locator(".exercise-solved")).toHaveText([exerciseText.solved]);
+});
+
+test("the links of 63861981 show their caption and their problem", async ({ page, plain }) => {
+  await follow(plain, "../63861981/link-captions.txt");
+  await expect(page.locator("body")).toContainText("S1 leads. Café_1 (100%)");
+  await follow(plain, "../63861981/link-with-problems.txt");
+  await expect(page.locator("body")).toContainText("disk is full");
 });

@@ -141,10 +141,11 @@ function optionsIn(help: string): readonly string[] {
 }
 
 describe("the command line of 0.1.0", () => {
-  const sections = ["cli-help.txt", "b76b1fc9/cli-help.txt"].flatMap((file) =>
-    released(file)
-      .split(/^=== raftglass +/m)
-      .slice(1),
+  const sections = ["cli-help.txt", "b76b1fc9/cli-help.txt", "63861981/cli-help.txt"].flatMap(
+    (file) =>
+      released(file)
+        .split(/^=== raftglass +/m)
+        .slice(1),
   );
   const helps = sections.map((text) => [text.slice(0, text.indexOf("\n")), text] as const);
 

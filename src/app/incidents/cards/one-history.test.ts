@@ -1,4 +1,5 @@
 /** Logs and their recording, the page and the command line, cards and report: all tell the same. */
+import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fakePage } from "../../../../testing/app/fake-session.ts";
@@ -89,6 +90,16 @@ it.each(["etcd-3.5-json", "consul", "nats"])(
       ).not.toEqual([]);
   },
 );
+
+it("the report of logs has the columns and rows of 63861981", () => {
+  const released = (name: string): string[] =>
+    readFileSync(`e2e/released/63861981/${name}`, "utf8").trim().split(/\r?\n/);
+  const { live } = opened({ "export.csv": released("export.csv") });
+  const rows = reportCsv(reportOf(live, { from: instant(0), to: live.liveTime() })).split("\r\n");
+  const begins = (lines: string[]) => lines.map((line) => line.split(",", 2).join());
+  expect(rows[0]).toContain(released("report.csv")[0]);
+  expect(begins(rows)).toEqual(expect.arrayContaining(begins(released("report.csv"))));
+});
 
 describe("the card of logs", () => {
   const [A, B] = ["a1000000000000a1", "b2000000000000b2"];

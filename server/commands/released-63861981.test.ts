@@ -1,0 +1,123 @@
+/** Opens the samples in e2e/released/63861981. No sentence or inferred time is compared. */
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { fileURLToPath } from "node:url";
+import { inflateRawSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { KINDS } from "../../src/core/diagnosis/index.ts";
+import { runCommand } from "../../testing/server/run-command.ts";
+
+const FOLDER = fileURLToPath(new URL("../../e2e/released/63861981/", import.meta.url));
+const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
+const having = (...items: object[]): unknown =>
+  expect.arrayContaining(items.map((item): unknown => expect.objectContaining(item)));
+const documentsIn = (text: string): unknown[] =>
+  text
+    .trim()
+    .split("\n")
+    .map((line): unknown =>
+      JSON.parse(line, (key, value: unknown) => (key === "reason" ? typeof value : value)),
+    );
+
+async function printed(command: string, expectedCode = 0, input = ""): Promise<unknown[]> {
+  const words = command.split(" ").map((word) => word.replace("./", () => FOLDER));
+  const { code, out } = await runCommand([...words, "--json"], { input: Readable.from([input]) });
+  expect(code).toBe(expectedCode);
+  return documentsIn(out);
+}
+
+/** The path and type of each value. */
+function fieldsOf(value: unknown, path = ""): string[] {
+  if (typeof value !== "object" || value === null) return [`${path}: ${typeof value}`];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    fieldsOf(inner, Array.isArray(value) ? `${path}[]` : `${path}.${key}`),
+  );
+}
+
+function lostFields(file: string, documents: unknown): string[] {
+  const fields = new Set(fieldsOf(documents));
+  return fieldsOf(documentsIn(released(file))).filter((field) => !fields.has(field));
+}
+
+test.each(["./logs-disk-full", "./export.csv", "./logs.tar.zst.xz", "./with-problems.ndjson", "-"])(
+  "%s shows the full disk",
+  async (file) => {
+    const link = released("link-with-problems.txt").replace(/^.*#recording=/, "");
+    const input = inflateRawSync(Buffer.from(link, "base64url")).toString("utf8");
+    expect(await printed(`history ${file}`, 0, input)).toMatchObject([
+      {
+        status: { state: "degraded", leaders: ["m1"] },
+        leaders: [
+          { name: "m0", term: 2 },
+          { name: "m1", term: 3 },
+        ],
+        problems: having({ kind: "disk-full", members: ["m0"] }),
+      },
+    ]);
+  },
+);
+
+test("the JSON of problems has every field", async () => {
+  expect(
+    lostFields("json-history-problems.json", await printed("history ./logs-disk-full")),
+  ).toEqual([]);
+});
+
+test("an exporter's own problem is shown, and a withdrawn one is not", async () => {
+  const [answer] = await printed("history ./exporter-problems.ndjson");
+  expect(answer).toMatchObject({
+    status: { state: "no-writes", leaders: ["a"], sinceMs: 1_000, atMs: 2_000 },
+    problems: having({ kind: "fan-broken", members: ["c"], fromMs: 1_000 }),
+  });
+  expect(answer).not.toMatchObject({ problems: having({ kind: "disk-full" }) });
+});
+
+test("streams have the same leaders", async () => {
+  const answers = await printed("history ./logs-of-streams ./notes.txt ./unsupported.log.bz2");
+  const groups = having({ name: "a > S0", leader: "n0" }, { name: "a > S5", state: "no-leader" });
+  expect(answers).toMatchObject([{ allGroups: { groups } }]);
+  expect(lostFields("json-history-groups.json", answers)).toEqual([]);
+});
+
+test("printed tests pass and fail as they did", async () => {
+  const reports = await printed("check ./printed-tests.ndjson", 4);
+  expect(reports).toMatchObject([
+    {
+      tests: [
+        { name: "TestGood", passed: true },
+        { name: "TestBad", passed: false },
+      ],
+      findings: having({ kind: "different-commands", level: "wrong", test: "TestBad" }),
+    },
+  ]);
+  expect(lostFields("json-check-tests.json", reports)).toEqual([]);
+});
+
+test.each(readdirSync(join(FOLDER, "clients")))("clients/%s has a passed test", async (file) => {
+  expect(await printed(`check ./clients/${file}`)).toMatchObject([
+    { refusals: 0, leaders: 1, tests: [{ passed: true }] },
+  ]);
+});
+
+test("a class gets the same marks", async () => {
+  expect(await printed("sim --judge ./hand-in.csv", 4)).toMatchObject(
+    documentsIn(released("json-judge.ndjson")),
+  );
+  expect(await printed("sim --judge ./links-solved.txt")).toHaveLength(12);
+});
+
+test("no kind of problem is gone", () => {
+  const { problems } = JSON.parse(released("words.json")) as { readonly problems: string[] };
+  expect(Object.keys(KINDS)).toEqual(expect.arrayContaining(problems));
+});
+
+test("no function of a client is gone", () => {
+  type Clients = Record<string, Record<"declared" | "names", string>>;
+  const clients = JSON.parse(released("client-functions.json")) as Clients;
+  for (const [file, { declared, names }] of Object.entries(clients)) {
+    const source = released(`../../../clients/${file.split(" ")[0]}`);
+    const isGone = (name: string) => !new RegExp(declared.replace("NAME", name), "m").test(source);
+    expect(names.split(" ").filter(isGone), file).toEqual([]);
+  }
+});
