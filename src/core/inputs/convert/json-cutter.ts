@@ -13,7 +13,7 @@ const LIST = /\[\s*(?=[[{])/y;
 /** A list of lists or objects; what comes next is not here yet. */
 const UNDECIDED = /\[\s*$/y;
 /** A longer value is not a message, and is skipped. */
-const VALUE_LIMIT = RECORDING_LIMITS.lineBytes;
+const VALUE_LIMIT = RECORDING_LIMITS.lineLetters;
 export const LONG_VALUE = `A JSON value of more than ${VALUE_LIMIT / 1e6} MB was skipped.`;
 
 export class JsonCutter {

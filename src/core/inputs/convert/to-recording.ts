@@ -46,7 +46,7 @@ const DATA = /^data: ?(.*)/;
 
 async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
   const frame = createFrameWriter(note);
-  const splitter = new LineSplitter(RECORDING_LIMITS.lineBytes);
+  const splitter = new LineSplitter(RECORDING_LIMITS.lineLetters);
   let data = "";
   const take = (line: string): string => {
     const more = DATA.exec(line)?.[1]?.trimEnd();
@@ -79,7 +79,7 @@ const SCRIPT = /<script type="application\/x-ndjson"[^>]*>/;
 const SCRIPT_END = "</script>";
 
 async function* fromPage(texts: Texts, note: Note): AsyncGenerator<string> {
-  const splitter = new LineSplitter(RECORDING_LIMITS.lineBytes);
+  const splitter = new LineSplitter(RECORDING_LIMITS.lineLetters);
   let isInside = false;
   let isOver = false;
   const take = (line: string): string => {

@@ -161,3 +161,20 @@ describe("beyond the bytes that may grow freely", () => {
     await expect(lengthOf(packed)).rejects.toThrow("600 times its size");
   });
 });
+
+it.each([
+  ["zip", (body: Uint8Array) => Promise.resolve(zipOf({ a: body }))],
+  [
+    "tar.gz",
+    async (body: Uint8Array) =>
+      gzipSync(await packTar([{ header: { name: "a", size: body.length }, body }])),
+  ],
+])("eight nested archives of %s are opened, and a ninth is refused", async (_, pack) => {
+  let packed: Uint8Array = gzipSync(TEXT);
+  for (let depth = 0; depth < 8; depth += 1) packed = await pack(packed);
+  const { texts = {} } = await readInputs(fileOf("packed", packed));
+  expect(Object.values(texts)).toEqual([TEXT]);
+  await expect(unpack(fileOf("packed", await pack(packed)), () => {}).next()).rejects.toThrow(
+    /limit of (?:8 nested archives|9 layers)/,
+  );
+});

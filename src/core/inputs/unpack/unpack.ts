@@ -12,7 +12,7 @@ export const UNPACK_LIMITS = {
   /** All that is decompressed, at all levels together. */
   bytes: 20_000_000_000,
   files: 100_000,
-  /** Archives in archives. */
+  /** Archives in archives. Each may be compressed, and so may the innermost file. */
   depth: 8,
   /** Up to here a file may grow at any rate: xz packs a line that repeats 7,000 times. */
   freeBytes: 1_000_000_000,
@@ -74,7 +74,7 @@ export function unpack(
       throw new InputError(name, growthText(limits), "limit");
   };
   const file = { name, bytes: counted(bytes, count, "packed") };
-  return filesIn(file, { limits, count, onSkip, depth: 0, isInArchive: false });
+  return filesIn(file, { limits, count, onSkip, archives: 0, compressions: 0 });
 }
 
 type UnpackLimits = Readonly<Record<keyof typeof UNPACK_LIMITS, number>>;
@@ -86,8 +86,8 @@ interface Surroundings {
   readonly limits: UnpackLimits;
   readonly count: Count;
   readonly onSkip: OnSkip;
-  readonly depth: number;
-  readonly isInArchive: boolean;
+  readonly archives: number;
+  readonly compressions: number;
 }
 
 async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): UnpackedFiles {
@@ -96,24 +96,41 @@ async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): Unpa
     counted(unpacked, around.count, "bytes");
   try {
     const head = await content.peek(TAR_HEADER_BYTES);
-    const inner = { ...around, depth: around.depth + 1 };
-    // An archive can hold a copy of itself.
-    if (inner.depth > around.limits.depth)
-      throw new InputError(
+    const { archives, compressions } = around;
+    const compression = compressionOf(head);
+    if (!isArchive(head))
+      return yield {
         name,
-        `It is nested in ${around.depth} archives. Unpack some of them.`,
-        "limit",
-      );
-    const decoder = await compressionOf(head)
+        content,
+        isPacked: archives + compressions > 0,
+        isInArchive: archives > 0,
+      };
+    const inner = within(around, compression ? "compressions" : "archives", name);
+    const decoder = await compression
       ?.open()
       .catch(() => Promise.reject(new InputError(name, NO_DECODER)));
     if (decoder) yield* filesIn({ name, bytes: grown(allStreams(content, decoder, name)) }, inner);
     else if (isZip(head)) yield* filesOf(zipFiles(content, name, grown), name, inner);
-    else if (isTar(head)) yield* filesOf(tarFiles(content, name), name, inner);
-    else yield { name, content, isPacked: around.depth > 0, isInArchive: around.isInArchive };
+    else yield* filesOf(tarFiles(content, name), name, inner);
   } finally {
     await content.close();
   }
+}
+
+/** Fails beyond the limit: an archive can hold a copy of itself. */
+function within(
+  around: Surroundings,
+  layer: "archives" | "compressions",
+  name: string,
+): Surroundings {
+  const most = around.limits.depth + Number(layer === "compressions");
+  if (around[layer] < most) return { ...around, [layer]: around[layer] + 1 };
+  const what = layer === "archives" ? "nested archives" : "layers of compression";
+  throw new InputError(
+    name,
+    `It exceeds the limit of ${most} ${what}. Unpack some of them.`,
+    "limit",
+  );
 }
 
 async function* filesOf(
@@ -135,7 +152,7 @@ async function* filesOf(
     const rest = { [Symbol.asyncIterator]: () => ({ next: () => bytes.next() }) };
     const file = { name: `${archive}/${name}`, bytes: rest };
     try {
-      if (!name.endsWith("/")) yield* filesIn(file, { ...around, isInArchive: true });
+      if (!name.endsWith("/")) yield* filesIn(file, around);
     } catch (error) {
       skip(error);
     }

@@ -77,8 +77,10 @@ export function keyframeOf(
  */
 export const RECORDING_LIMITS = {
   bytes: 3_000_000_000,
-  /** Twice the longest frame that is read, for its escapes. */
-  lineBytes: 34_000_000,
+  /** Four times the longest frame that `record` keeps. */
+  lineBytes: 268_435_456,
+  /** Of a line that is converted: the longest frame that is read, with every character escaped. */
+  lineLetters: 101_000_000,
   frames: 10_000_000,
   marks: 10_000,
 } as const;

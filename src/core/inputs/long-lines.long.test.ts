@@ -1,13 +1,18 @@
 import { expect, it } from "vitest";
 import { fileOf, readInputs } from "../../../testing/core/index.ts";
+import { FRAME_LIMIT } from "../stream/protocol/index.ts";
 import { RECORDING_LIMITS, parseRecording } from "../stream/recording/index.ts";
 
 const MESSAGE = '{"type":"state","data":{"nodes":[]}}';
-const LONG = "x".repeat(RECORDING_LIMITS.lineBytes + 2_000_000);
+const LONG = "x".repeat(RECORDING_LIMITS.lineLetters + 2_000_000);
 const PAGE = '<html><title>a · Raftglass</title>\n<script type="application/x-ndjson">';
 
 it.each([
-  ["a recording", `[0,${MESSAGE}]\n`, `[1,"f","${LONG}"]\n`],
+  [
+    "a recording",
+    `[0,${MESSAGE}]\n`,
+    `[1,"f","${"x".repeat(RECORDING_LIMITS.lineBytes + 2_000_000)}"]\n`,
+  ],
   ["JSON", `${MESSAGE}\n`, `{"type":"event","data":"${LONG}"}\n`],
   ["server-sent events", `data: ${MESSAGE}\n\n`, `data: ${LONG}\n\n`],
   ["a program's output", '{"node":"S1","role":"leader","term":3}\n', `${LONG}\n`],
@@ -25,4 +30,15 @@ it.each([
     frames: (await read("")).frames,
     said: expect.stringMatching(/ \d+ MB/) as unknown,
   });
+});
+
+it.each([
+  ["", "漢"],
+  ["", "\\u6f22"],
+  [PAGE, "\\u003c"],
+])("the longest frame is read after %j, with each character written as %s", async (head, sign) => {
+  const content = `${head}[0,${MESSAGE}]\n[1,"f","${sign.repeat(FRAME_LIMIT)}"]\n`;
+  const { text = "" } = await readInputs(fileOf("a", content, 1_000_000));
+  const recording = parseRecording(text);
+  expect(recording.ok && recording.value.frames[1]?.wire.length).toBe(FRAME_LIMIT);
 });
