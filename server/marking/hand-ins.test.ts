@@ -118,3 +118,30 @@ test("in mail the sender is the student", () => {
   ];
   expect(read(mails.join("\n"))).toEqual(["Zoë Roy", `bob@example.org: ${NONE}`, "Cem", "Dia"]);
 });
+
+test.each([
+  "Group A\nAnn: URL\n\nGroup B\nBob: URL\nDia Roy",
+  "Group A:\nAnn: URL\nGroup B: Tuesday\nBob: URL\nDia Roy:",
+  "Ann: URL\nLate Submissions\nBob: URL\nDia Roy",
+  "Ann: URL\nTuesday\nBob: URL\nDia Roy",
+  "Ann: URL\n\nNachzügler\nBob: URL\nDia Roy",
+  "Ryhmä A\nAnn: URL\nRyhmä B\nBob: URL\nDia Roy",
+  "Ann: URL\nDublin\n------\nBob: URL\nDia Roy",
+  "Cork:\n  Ann: URL\nDublin:\n  Bob: URL\n  Dia Roy",
+  "Group A\nAnn\nURL\n\nGroup B\nBob\nURL\n\nDia Roy",
+  "Name,Link\nGroup A,\nAnn,URL\nGroup B,\nName,Link\nBob,URL\nDia Roy,",
+  "Group,Name,Link\n,Ann,URL\nGroup B,,\n,Bob,URL\n,Dia Roy,",
+])("a heading is no student in %j", (list) => {
+  expect(read(list.replaceAll("URL", URL))).toEqual(["Ann", "Bob", `Dia Roy: ${NONE}`]);
+});
+
+test.each([
+  ["Team B", "Team A: URL\nTeam B\nTeam C: URL"],
+  ["Team B", "Team A\nURL\nTeam B\nTeam C\nURL"],
+  ["Friday Okafor", "Ann: URL\nFriday Okafor\nBob: URL"],
+  ["Dia R", "Ann: URL\n\nDia R\n\nBob: URL"],
+  ["Dia", "Ann: URL\n\nDia:\nBob: URL"],
+  ["dia@student.example", "Ann: URL\ndia@student.example:"],
+])("%s is no heading in %j", (name, list) => {
+  expect(read(list.replaceAll("URL", URL))).toContain(`${name}: ${NONE}`);
+});

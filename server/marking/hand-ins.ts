@@ -2,6 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { decodeText, encodingOf } from "../../src/core/inputs/index.ts";
 import { cellsIn } from "../../src/core/logs/index.ts";
+import { readsLikeHeading, setOffLines } from "./headings.ts";
 import { type ExerciseLink, LINK, type LinkedLine, linkedLines } from "./links-in-text.ts";
 
 export interface HandIn {
@@ -38,12 +39,14 @@ function handInsOf(line: LinkedLine, name: string, label = name && `${name}:`): 
   return found.map((link) => ({ line: line.number, name, label, link }));
 }
 
+const NO_LINK = "No link was handed in.";
+
 function whyNoLink(text: string): string {
   if (text.includes("#run=")) return "The link is to a run of the playground, not of an exercise.";
   if (/^Content-Transfer-Encoding: base64/im.test(text)) {
     return "No link was found, but a part of the mail is in base64. Save it as plain text.";
   }
-  if (!text.includes("://")) return "No link was handed in.";
+  if (!text.includes("://")) return NO_LINK;
   return "The link names no exercise. It was cut off, or replaced by a link scanner or shortener.";
 }
 
@@ -176,7 +179,11 @@ function fromList(all: readonly LinkedLine[]): HandIns {
       const name = nameIn(row.cells, columns, own >= 0 ? own : Math.max(0, linkColumn));
       // Above the first link, words in the links' column are a header in another language.
       const isStudent = isLinked || isInList || /^$|:\/\//.test(row.cells[linkColumn] ?? "-");
-      if (isStudent) handIns.push(...handInsOf({ ...line, ...row }, name));
+      // A row without name and link has a heading in another column.
+      const isEntry =
+        (name !== "" || row.links.length > 0 || !readsLikeHeading(row.text, [])) &&
+        line.text !== header?.text;
+      if (isStudent && isEntry) handIns.push(...handInsOf({ ...line, ...row }, name));
       else skipped.push(line.number);
       at += row.count - 1;
     } else if (isLinked) {
@@ -188,7 +195,18 @@ function fromList(all: readonly LinkedLine[]): HandIns {
       handIns.push(...handInsOf(line, before));
     } else skipped.push(line.number);
   }
-  return { handIns, skipped };
+  return withoutHeadings({ handIns, skipped }, setOffLines(usual === undefined ? all : []));
+}
+
+function withoutHeadings({ handIns, skipped }: HandIns, setOff: ReadonlySet<number>): HandIns {
+  const names = handIns.filter(({ link }) => link !== NO_LINK).map(({ name }) => name);
+  const isHeading = ({ line, name, link }: HandIn): boolean =>
+    link === NO_LINK && (setOff.has(line) || readsLikeHeading(name, names));
+  const headings = handIns.filter(isHeading).map(({ line }) => line);
+  return {
+    handIns: handIns.filter((handIn) => !isHeading(handIn)),
+    skipped: [...skipped, ...headings].toSorted((a, b) => a - b),
+  };
 }
 
 const HEADING = /^(?:subject|date|to|from|due|deadline|notes?|total|links?|exercises?|tasks?)$/i;
