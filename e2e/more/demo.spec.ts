@@ -73,3 +73,18 @@ test("only a simulated exporter offers to crash its leader, and hears nothing of
   await expect(page.getByRole("button", { name: "Crash S1" })).toBeVisible();
   expect(sent).toEqual([]);
 });
+
+test("the simulation offers the exporter that has its port", async ({ page, exporter }) => {
+  const port = exporter.address.replace(/.*:|\/$/g, "");
+  const meta = `<meta name="raftglass-offered-port" content="${port}">`;
+  await page.addInitScript(
+    `addEventListener("readystatechange", () => document.head.insertAdjacentHTML("beforeend", '${meta}'), true)`,
+  );
+  const command = await Command.start("demo", "--port", "0", "--export-port", "0");
+  await new Raftglass(page, command.page).open();
+  await page.getByRole("button", { name: demoText.watch(port) }).click();
+  await expect(sourceMenu(page)).toContainText(port);
+  await page.goBack();
+  await expect(sourceMenu(page)).toContainText(/simulation/i);
+  await command.stop();
+});

@@ -9,6 +9,7 @@ import {
   addExportPortOption,
   addPageAndExporterOptions,
   addPageOptions,
+  allowFreePorts,
 } from "../shared/listen-options.ts";
 import { addDemo, addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
 import {
@@ -182,6 +183,7 @@ function addShow(
   addPageOptions(command);
   addExportPortOption(command);
   addListenOptions(command);
+  allowFreePorts(command);
   command.addHelpText("after", SHOW_EXAMPLES).action(action);
 }
 
@@ -192,6 +194,7 @@ function addServe(program: Command, action: (flags: PageFlags) => Promise<void>)
   addPageAndExporterOptions(command, ["exportPort"]);
   addExportPortOption(command);
   addListenOptions(command);
+  allowFreePorts(command);
   command.addHelpText("after", SERVE_EXAMPLES).action(action);
 }
 

@@ -5,6 +5,7 @@ import {
   addListenOptions,
   addExportPortOption,
   addPageAndExporterOptions,
+  allowFreePorts,
 } from "../shared/listen-options.ts";
 import { DEMO_EXAMPLES, PFSD_EXAMPLES, SIM_EXAMPLES } from "../shared/help.ts";
 import * as read from "../shared/option-parsers.ts";
@@ -13,17 +14,28 @@ import type { SimFlags } from "../commands/sim.ts";
 
 const NODES = 5;
 const STEPS = 10_000;
+const OF_SIMULATION = ["exportPort", "nodes", "seed", "speed", "chaos"];
 
 export function addDemo(program: Command, action: (flags: DemoFlags) => Promise<void>): void {
   const command = program
     .command("demo")
-    .description("serve the page, and a simulated cluster in which leaders fail");
+    .description("serve the page, and a simulated cluster in which leaders fail")
+    .argument("[EXPORTER...]", "show these instead: host, host:port, ws://…", read.exporters);
   addClusterOptions(command);
   command.option("--speed <factor>", "how many times as fast as real time", read.speed, 1);
-  addPageAndExporterOptions(command, ["exportPort", "nodes", "seed", "speed", "chaos"]);
+  addPageAndExporterOptions(command, OF_SIMULATION);
   addExportPortOption(command);
   addListenOptions(command);
-  command.addHelpText("after", DEMO_EXAMPLES).action(action);
+  allowFreePorts(command);
+  command.addHelpText("after", DEMO_EXAMPLES).action((exporter: string | [], flags: DemoFlags) => {
+    if (typeof exporter !== "string") return action(flags);
+    const typed = [...OF_SIMULATION, "exporter"].find(
+      (name) => command.getOptionValueSource(name) === "cli",
+    );
+    const option = command.options.find((each) => each.attributeName() === typed);
+    if (option) command.error(`error: option '${option.flags}' cannot be used with an EXPORTER`);
+    return action({ ...flags, exporter });
+  });
 }
 
 export function addPfsd(program: Command, action: (flags: PfsdFlags) => Promise<void>): void {

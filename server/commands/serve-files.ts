@@ -3,11 +3,10 @@ import { devNull } from "node:os";
 import { basename, resolve, sep } from "node:path";
 import { displayText } from "../../src/core/base/index.ts";
 import { hostInUrl, reachableHost } from "../http/address.ts";
-import { openPageServer } from "../http/page-server.ts";
 import { findLogFiles } from "../logs/log-files.ts";
 import { announce, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
-import type { PageFlags } from "./serve-page.ts";
+import { type PageFlags, openPage } from "./serve-page.ts";
 
 /** A browser takes longer addresses, but nobody could read or copy them. */
 const FILES_LIMIT = 200;
@@ -44,8 +43,7 @@ export async function serveFiles(
   );
   const recordings = new URLSearchParams([...files.keys()].map((path) => ["recording", path]));
   const query = `?${recordings}`;
-  const page = await openPageServer({
-    listenOn: { host, port: flags.port, portOption: "--port" },
+  const page = await openPage(flags, io, {
     guard,
     folder,
     files,

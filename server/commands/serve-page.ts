@@ -10,7 +10,7 @@ import {
 import type { AccessGuard } from "../http/access-guard.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import type { ListenOptions } from "../http/listen.ts";
-import { openPageServer } from "../http/page-server.ts";
+import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
 import { hideToken } from "../http/token.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
@@ -20,6 +20,8 @@ export interface PageFlags extends ListenFlags {
   /** The WebSocket URL of another exporter; without it our own is started. */
   readonly exporter?: string;
   readonly exportPort: number;
+  /** These give way to a free port if they are taken. */
+  readonly movablePorts?: readonly ("port" | "exportPort")[];
   /** The exporter's address for the page, if it is behind a proxy. */
   readonly publicExporter?: string;
   /** Origins that may embed the page in a frame. */
@@ -72,8 +74,10 @@ export async function servePage(
     const { query = "" } = own;
     return `${hasOneAddress ? address : `ws://${hostInUrl(name)}:${own.port}`}${query}`;
   };
-  const page = await openPageServer({
-    listenOn: { host, port: flags.port, portOption: "--port" },
+  // It is offered untested: some exporters drop their viewer for a new one.
+  const isTaken = own !== undefined && hasMoved(flags.exportPort, own.port);
+  const page = await openPage(flags, io, {
+    ...(isTaken && { offeredPort: flags.exportPort }),
     guard,
     folder,
     ...(flags.embedFrom && { embedFrom: flags.embedFrom }),
@@ -86,6 +90,7 @@ export async function servePage(
     await close();
     return EXIT.failed;
   }
+  if (isTaken) io.err(offerText(flags));
   for (const complaint of own?.complaints ?? []) io.err(complaint);
   const url = `http://${reachableHost(host)}:${page.value.port}/`;
   reportAccess(host, guard, url, io);
@@ -102,11 +107,33 @@ export async function servePage(
   return EXIT.done;
 }
 
-function exporterListenOptions({ host, exportPort }: PageFlags): ListenOptions {
+/** Opens the page's port, and says so if it had to take another. */
+export async function openPage(
+  { host, port, movablePorts = [] }: PageFlags,
+  io: Io,
+  options: Omit<PageServerOptions, "listenOn">,
+): ReturnType<typeof openPageServer> {
+  const listenOn = { host, port, portOption: "--port", mayMove: movablePorts.includes("port") };
+  const page = await openPageServer({ ...options, listenOn });
+  if (page.ok && hasMoved(port, page.value.port))
+    io.err(`Port ${port} is taken, so the page uses port ${page.value.port}.`);
+  return page;
+}
+
+const hasMoved = (wanted: number, port: number): boolean => wanted !== 0 && port !== wanted;
+
+function offerText({ host, exportPort }: PageFlags): string {
+  const command = process.env["npm_lifecycle_event"] === "start" ? "npm start --" : "raftglass";
+  const address = `${reachableHost(host)}:${exportPort}`;
+  return `Port ${exportPort} is taken, perhaps by an exporter. To watch it: ${command} ${address}`;
+}
+
+function exporterListenOptions({ host, exportPort, movablePorts = [] }: PageFlags): ListenOptions {
   return {
     host,
     port: exportPort,
     portOption: "--export-port",
+    mayMove: movablePorts.includes("exportPort"),
     hintIfTaken: `To watch what is there: --exporter ${hostInUrl(host)}:${exportPort}.`,
   };
 }

@@ -10,22 +10,29 @@ export interface ListenOptions {
   readonly portOption: string;
   /** A sentence with further advice for a port that is in use. */
   readonly hintIfTaken?: string;
+  /** If the port is in use, any free one will do. */
+  readonly mayMove?: boolean;
 }
 
 /** Resolves with the port: for 0 the one that was chosen. */
 export function listen(server: Server, place: ListenOptions): Promise<Result<number, string>> {
   return new Promise((resolve) => {
-    const failed = (error: NodeJS.ErrnoException): void =>
-      resolve(fail(listenErrorText(error, place)));
-    server.once("error", failed);
-    server.listen({ host: place.host, port: place.port }, () => {
+    const failed = (error: NodeJS.ErrnoException): void => {
+      server.off("listening", opened);
+      if (error.code === "EADDRINUSE" && place.mayMove === true)
+        resolve(listen(server, { ...place, port: 0, mayMove: false }));
+      else resolve(fail(listenErrorText(error, place)));
+    };
+    const opened = (): void => {
       server.off("error", failed);
       // Later errors concern single connections, as when no file handle is free.
       server.on("error", () => {});
       const address = server.address();
       assert(address !== null && typeof address === "object", "a listening server has an address");
       resolve(ok((address satisfies AddressInfo).port));
-    });
+    };
+    server.once("error", failed).once("listening", opened);
+    server.listen({ host: place.host, port: place.port });
   });
 }
 
@@ -37,7 +44,7 @@ function listenErrorText(
   if (error.code === "EADDRINUSE") {
     const hint = hintIfTaken === undefined ? "" : ` ${hintIfTaken}`;
     return (
-      `Port ${port} on ${host} is taken, perhaps by another Raftglass. ` +
+      `Port ${port} on ${host} is taken. ` +
       `Stop that program or choose another port with ${portOption}.${hint}`
     );
   }

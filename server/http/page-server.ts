@@ -35,6 +35,8 @@ export interface PageServerOptions {
   readonly log?: string | undefined;
   /** The query that opens `files`. */
   readonly query?: string;
+  /** A port of this machine that may have another exporter. */
+  readonly offeredPort?: number;
   readonly limits?: ServerLimits;
 }
 
@@ -84,8 +86,8 @@ export async function openPageServer(
         moveTokenToCookie(request, response, guard.token);
       } else {
         const exporter = options.exporterFor(access.value.host);
-        const { log, query } = options;
-        void sendIndex(request, response, folder, { exporter, embedFrom, log, query });
+        const { log, query, offeredPort } = options;
+        void sendIndex(request, response, folder, { exporter, embedFrom, log, query, offeredPort });
       }
     } else if (options.files?.has(path) === true) {
       void sendFile(response, options.files.get(path) ?? "");
@@ -201,6 +203,7 @@ interface IndexPageFacts {
   readonly log?: string | undefined;
   /** The query to use if the page's address asks for nothing. */
   readonly query?: string | undefined;
+  readonly offeredPort?: number | undefined;
   /** Origins that may embed the page and receive its messages. */
   readonly embedFrom?: readonly string[];
 }
@@ -209,13 +212,14 @@ const SITES: ReadonlySet<string> = new Set(["none", "same-origin", "same-site", 
 
 export function indexPage(
   html: string,
-  { exporter, fetchSite, log, query, embedFrom = [] }: IndexPageFacts,
+  { exporter, fetchSite, log, query, offeredPort, embedFrom = [] }: IndexPageFacts,
 ): string {
   const metas = [meta("raftglass-exporter", exporter)];
   if (fetchSite !== undefined && SITES.has(fetchSite))
     metas.push(meta("raftglass-opened", fetchSite));
   if (log !== undefined) metas.push(meta("raftglass-log", log));
   if (query !== undefined) metas.push(meta("raftglass-query", query));
+  if (offeredPort !== undefined) metas.push(meta("raftglass-offered-port", `${offeredPort}`));
   if (embedFrom.length > 0) metas.push(meta("raftglass-embed-from", embedFrom.join(" ")));
   const end = html.indexOf("</head>");
   // A page without a head is not ours and stays unchanged.

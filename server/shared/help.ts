@@ -179,6 +179,7 @@ Examples:
   raftglass demo --nodes 7 --seed 42    another cluster
   raftglass demo --speed 0.2            slowly, to follow each message
   raftglass demo --no-chaos             nothing fails
+  npm start -- pfsd-1                   in a checkout: watch that host instead
 ${SERVING_EXIT_CODES}`;
 
 export const PFSD_EXAMPLES = `

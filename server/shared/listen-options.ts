@@ -50,6 +50,15 @@ export function addPageOptions(command: Command): void {
     );
 }
 
+/** Sets `movablePorts` to the ports that nobody asked for. A proxy relies on both. */
+export function allowFreePorts(command: Command): void {
+  command.hook("preAction", () => {
+    if (command.getOptionValue("publicExporter") !== undefined) return;
+    const isDefault = (name: string): boolean => command.getOptionValueSource(name) === "default";
+    command.setOptionValue("movablePorts", ["port", "exportPort"].filter(isDefault));
+  });
+}
+
 /** The options of the page, and `--exporter`. */
 export function addPageAndExporterOptions(command: Command, conflicting: readonly string[]): void {
   const exporter = new Option(

@@ -1,9 +1,9 @@
-/** The buttons that lead from a simulated exporter, or from the lessons, to the playground. */
+/** The buttons that lead from a simulated exporter, or from the lessons, to another cluster. */
 import { useEffect, useRef } from "react";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { keepInHistory } from "../browser/index.ts";
 import type { Stage } from "../graph/stage/index.ts";
-import { isDemo } from "../header/source-items.ts";
+import { isDemo, sourceTitle } from "../header/source-items.ts";
 import { Button, StatusGlyph } from "../parts/controls/index.ts";
 import { addStyles } from "../parts/lazy/lazy-styles.ts";
 import { usePage, useView } from "../parts/page/index.ts";
@@ -54,8 +54,29 @@ function Buttons({ onChosen }: { onChosen?: () => void }) {
 export function TryIt() {
   return (
     <div className="demo-try">
+      <ExporterOffer />
       <Buttons />
     </div>
+  );
+}
+
+/** The page's server found the exporters' usual port taken. */
+function ExporterOffer() {
+  const { actions } = usePage();
+  const port = document.querySelector<HTMLMetaElement>(
+    'meta[name="raftglass-offered-port"]',
+  )?.content;
+  const address = `${window.location.hostname}:${port}`;
+  const isShown = useView(sourceTitle) === address;
+  if (port === undefined || isShown) return null;
+  const watch = (): void => {
+    keepInHistory();
+    void actions.connect(address);
+  };
+  return (
+    <Button className="button primary demo-watch" title={text.taken(address)} onClick={watch}>
+      {text.watch(port)}
+    </Button>
   );
 }
 
