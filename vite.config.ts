@@ -68,6 +68,8 @@ export default defineConfig({
     classroomFile,
     exporterFiles(createExporterPage),
   ],
+  // By default every HTML file is scanned, also samples and what was built.
+  optimizeDeps: { entries: ["index.html", "src/app/**/*-worker.ts"] },
   builder: {},
   environments: {
     client: {
@@ -77,7 +79,10 @@ export default defineConfig({
           // The first picture must not load all that an index.ts exports, such as the unpackers.
           treeshake: {
             moduleSideEffects: [
-              { test: /src\/(core|app\/(store|parts\/(page|controls)))\//, sideEffects: false },
+              {
+                test: /src[\\/](core|app[\\/](store|parts[\\/](page|controls)))[\\/]/,
+                sideEffects: false,
+              },
             ],
           },
           output: {
@@ -90,18 +95,18 @@ export default defineConfig({
                 // and only parts that are loaded later copy text.
                 {
                   name: "page",
-                  test: /node_modules\/(?!@noble)|src\/app\/parts\/(?!copy\/)/,
+                  test: /node_modules[\\/](?!@noble)|src[\\/]app[\\/]parts[\\/](?!copy[\\/])/,
                   minShareCount: 8,
                 },
                 // Header, cards and timeline all read the history, and it compresses better as one.
                 {
                   name: "history",
-                  test: /src\/core\/history\/(?!fold\/(?:elections|message-history))(?:incidents|fold|alarms|violations|figures\/summary)/,
+                  test: /src[\\/]core[\\/]history[\\/](?!fold[\\/](?:elections|message-history))(?:incidents|fold|alarms|violations|figures[\\/]summary)/,
                 },
                 // So do the small modules that the cards share with later parts.
                 {
                   name: "cards",
-                  test: /\/(?:CardText|LogTime|incident-cards|incidents\.text|session-history)\.tsx?$/,
+                  test: /[\\/](?:CardText|LogTime|incident-cards|incidents\.text|session-history)\.tsx?$/,
                   includeDependenciesRecursively: false,
                 },
               ],
