@@ -35,8 +35,9 @@ export function gapsOf(
       parts: readonly TimeSpan[],
       fillsIn: (other: LogMember) => boolean = () => true,
     ): readonly MemberGap[] => {
+      if (parts.length === 0) return [];
       const others = withLogs.filter((other) => other !== member && fillsIn(other));
-      return parts.length === 0 ? [] : [{ member, why, parts, others }];
+      return [{ member, why, parts, others }];
     };
     if (member.files.length === 0) return gap("no log", [{ from: start, to: last }]);
     const [from, to] = [beginOf(member), endOf(member)];

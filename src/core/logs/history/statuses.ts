@@ -58,6 +58,7 @@ class StatusReader {
   readonly #sources: ReignSources;
   readonly #lives: Lives;
   readonly #known: PerMember<Witnessed | undefined>;
+  readonly #places: ReadonlyMap<LogMember, number>;
   #open: Reign[] = [];
   #nextReign = 0;
   /** The reign that ended last. */
@@ -70,8 +71,10 @@ class StatusReader {
     this.#members = members;
     this.#sources = sources;
     this.#lives = sources.lives;
-    const all = new Set(members.all);
-    this.#known = new PerMember((member) => (all.has(member) ? new Witnessed() : undefined));
+    this.#places = new Map(members.all.map((member, place) => [member, place]));
+    this.#known = new PerMember((member) =>
+      this.#places.has(member) ? new Witnessed() : undefined,
+    );
     for (const { leader, isAlone } of leaders) if (isAlone === true) this.#alone.add(leader);
   }
 
@@ -248,7 +251,7 @@ class StatusReader {
   #isLeaderless(states: readonly MemberState[], at: number): boolean {
     const { roster } = this.#sources;
     const isOut = (member: LogMember): boolean => {
-      const { life } = states.find((state) => state.member === member) ?? {};
+      const { life } = states[this.#places.get(member) ?? -1] ?? {};
       return (
         life === "down" || (life === "up" && this.#known.of(member)?.leaderlessAt !== undefined)
       );

@@ -61,6 +61,8 @@ export class Course {
   /** The times of each kind of event that was asked for, by its kind, then by its members. */
   readonly #moments = new Map<string, ReadonlyMap<string, readonly Moment[]>>();
   readonly #asked = new Map<string, readonly Moment[]>();
+  #about?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
+  #complaints?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
 
   constructor(history: LogHistory, present: number, hints?: Sign["hint"]) {
     const { facts, leaders, statuses, signs, ends } = history;
@@ -100,6 +102,24 @@ export class Course {
 
   signs(kind: TimedSign["sign"]["kind"]): readonly TimedSign[] {
     return this.#signs.get(kind) ?? [];
+  }
+
+  /** The signs of any kind that others logged about it, hints too. */
+  signsAbout(name: string): readonly TimedSign[] {
+    this.#about ??= groupBy(this.history.signs, ({ peer }) => peer);
+    return this.#about.get(name) ?? [];
+  }
+
+  /** The signs that it could not be reached. */
+  complaintsOf(name: string): readonly TimedSign[] {
+    this.#complaints ??= groupBy(this.signs("unreachable"), ({ peer }) => peer);
+    return this.#complaints.get(name) ?? [];
+  }
+
+  /** The members that have ever heard from it, by name. */
+  witnessesOf(name: string): readonly string[] {
+    const facts = this.#momentsOf(`heard ${name}`) as readonly TimedFact[];
+    return [...new Set(facts.map(({ owner }) => owner.name))].toSorted();
   }
 
   /** Of what lasts until then. */

@@ -255,9 +255,7 @@ function wereAllAsked(voters: LogHistory["members"], course: Course): boolean {
 /** A server of NATS dials its own route too, and can't tell unless the name resolves. */
 function mayBeOwnRoute(name: string, course: Course): boolean {
   if (course.system?.name !== "NATS" || course.isMember(name)) return false;
-  return course
-    .signs("unreachable")
-    .some(({ peer, sign }) => peer === name && sign.fault === "unknown host");
+  return course.complaintsOf(name).some(({ sign }) => sign.fault === "unknown host");
 }
 
 function setupOf(course: Course): Omit<Setup, "voters" | "isLearner"> {

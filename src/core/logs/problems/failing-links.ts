@@ -2,8 +2,8 @@
  * Finds when links failed. Both ends of such a link complain of each other, so it is also decided
  * which of them it has happened to.
  */
-import { during, groupBy } from "../../base/index.ts";
-import { firstFrom } from "../history/fact-index.ts";
+import { during, entryOf, groupBy } from "../../base/index.ts";
+import { firstFrom, justAfter } from "../history/fact-index.ts";
 import { NOTICED_MS } from "../history/lives.ts";
 import type { HowDown, MemberEvent, TimedSign } from "../log-history.ts";
 import { hostOf } from "../members/addresses.ts";
@@ -27,7 +27,54 @@ export interface Spell {
 
 export function failingLinks(course: Course): readonly Spell[] {
   const links = linkSpells(course);
-  return links.map((spell) => blamed(spell, links, course));
+  const index = indexOf(links);
+  return links.map((spell) => blamed(spell, index, course));
+}
+
+interface LinkIndex {
+  /** With how many others a member has a failing link at that time, or just after it. */
+  readonly countAt: (name: string, at: number) => number;
+  /** The spells in which others could not reach each member. */
+  readonly towards: ReadonlyMap<string, readonly Spell[]>;
+}
+
+function indexOf(links: readonly Spell[]): LinkIndex {
+  const sorted = links.toSorted((a, b) => a.from - b.from);
+  const early = sorted
+    .map((spell) => ({ ...spell, from: spell.from - TOGETHER_MS }))
+    .filter(({ from, until }) => from < until);
+  const steps = new Map<string, { readonly at: number; count: number }[]>();
+  const endsOf = ({ link }: Spell): string[] => (link ? [link.by, link.peer].toSorted() : []);
+  for (const pair of groupBy(early, (spell) => endsOf(spell).join("\n")).values())
+    for (const episode of overlapping(pair)) {
+      const from = episode[0]?.from ?? 0;
+      const until = episode.reduce((last, spell) => Math.max(last, spell.until), from);
+      for (const name of new Set(endsOf(pair[0])))
+        entryOf(steps, name, () => []).push({ at: from, count: 1 }, { at: until, count: -1 });
+    }
+  for (const own of steps.values()) {
+    own.sort((a, b) => a.at - b.at);
+    own.forEach((step, place) => (step.count += own[place - 1]?.count ?? 0));
+  }
+  return {
+    countAt(name, at) {
+      const own = steps.get(name) ?? [];
+      return own[firstFrom(own, justAfter(at)) - 1]?.count ?? 0;
+    },
+    towards: groupBy(sorted, ({ member }) => member),
+  };
+}
+
+/** `spells`: by their beginnings. */
+export function overlapping(spells: readonly Spell[]): readonly (readonly Spell[])[] {
+  const episodes: Spell[][] = [];
+  let until = -Infinity;
+  for (const spell of spells) {
+    if (spell.from > until) episodes.push([]);
+    episodes.at(-1)?.push(spell);
+    until = Math.max(until, spell.until);
+  }
+  return episodes;
 }
 
 /** A higher term shows that the peer answers again, and is a problem of its own. */
@@ -151,7 +198,7 @@ function linkMended(complaint: TimedSign, peer: string, course: Course): number 
 }
 
 /** A member that can't reach the leader, or anybody, is itself the one that is cut off. */
-function blamed(spell: Spell, all: readonly Spell[], course: Course): Spell {
+function blamed(spell: Spell, { countAt, towards }: LinkIndex, course: Course): Spell {
   const { by = "", peer = "" } = spell.link ?? {};
   // If so, it is over when that member has a leader again.
   const until = Math.min(spell.until, course.next(`joins ${by}`, spell.signs.at(-1)?.lastAt ?? 0));
@@ -170,26 +217,17 @@ function blamed(spell: Spell, all: readonly Spell[], course: Course): Spell {
   );
   const hasOtherLeader = course.reignsAt(late).length > 1 && course.isWithLeader(by, late);
   if (isDown || course.leads(by, late) || hasOtherLeader || !isRunning) return spell;
-  const linksOf = (name: string): number =>
-    new Set(
-      during(all, late, late + TOGETHER_MS).flatMap(({ link, until }) => {
-        if (link === undefined || until <= late) return [];
-        return link.by === name ? link.peer : link.peer === name ? link.by : [];
-      }),
-    ).size;
   // The leader's own connections carry the messages both ways, and this member still follows it.
   const follows =
     course.system?.namesLeader === true &&
     course.leads(peer, late) &&
     course.isWithLeader(by, late) &&
     course.endOf(peer) > spell.from + TOGETHER_MS &&
-    !during(all, spell.from, late).some(
-      ({ link, until }) => link?.peer === by && until > spell.from,
-    );
+    !during(towards.get(by) ?? [], spell.from, late).some(({ until }) => until > spell.from);
   if (follows) return spell;
   const isOwn = course.leads(peer, late)
     ? late - spell.from > SETTLING_MS / 2 ||
       (course.leads(peer, late + SETTLING_MS / 2) && course.end > late + SETTLING_MS / 2)
-    : linksOf(by) > linksOf(peer);
+    : countAt(by, late) > countAt(peer, late);
   return isOwn ? { ...spell, member: by, until } : spell;
 }

@@ -1,16 +1,16 @@
 /** Finds a member's last sign of life. */
+import { groupBy } from "../../base/index.ts";
 import type { LastSign } from "../../stream/protocol/index.ts";
 import { type Course, SETTLING_MS } from "./course.ts";
 
 /** Its own last line, or the last time that another member was in touch with it. */
 export function lastSignOf(member: string, course: Course): readonly LastSign[] {
-  const signs = course.history.members.flatMap(({ name: seenBy }) => {
+  const complaints = groupBy(course.complaintsOf(member), ({ by }) => by);
+  const signs = course.witnessesOf(member).flatMap((seenBy) => {
     const heard = course.last(`hears ${seenBy} ${member}`, course.end);
     if (heard === -Infinity) return [];
     // A connection that breaks has worked until then.
-    const lost = course
-      .signs("unreachable")
-      .find(({ by, peer, at }) => by === seenBy && peer === member && at > heard);
+    const lost = complaints.get(seenBy)?.find(({ at }) => at > heard);
     return { member, seenBy, at: lost?.sign.fault === "closed" ? lost.at : heard };
   });
   const own = course.endOf(member);

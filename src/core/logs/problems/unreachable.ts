@@ -7,7 +7,7 @@ import type { TimedSign } from "../log-history.ts";
 import { saidOf } from "../records/wording.ts";
 import { type Course, SETTLING_MS, mayOutvote, unlessLasting } from "./course.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
-import { type Spell, TOGETHER_MS, failingLinks, isAnswer } from "./failing-links.ts";
+import { type Spell, TOGETHER_MS, failingLinks, isAnswer, overlapping } from "./failing-links.ts";
 
 /** The others complain of a member that they have added within this time. */
 const ADDED_MS = 60_000;
@@ -42,18 +42,6 @@ function downtimes(course: Course): readonly Spell[] {
       };
     });
   });
-}
-
-/** `spells`: by their beginnings. */
-function overlapping(spells: readonly Spell[]): readonly (readonly Spell[])[] {
-  const episodes: Spell[][] = [];
-  let until = -Infinity;
-  for (const spell of spells) {
-    if (spell.from > until) episodes.push([]);
-    episodes.at(-1)?.push(spell);
-    until = Math.max(until, spell.until);
-  }
-  return episodes;
 }
 
 /** A member that was out of reach long before it went down had two problems. */
@@ -146,10 +134,10 @@ function isLateNews(first: TimedSign, from: number, course: Course): boolean {
 }
 
 /** A leader may say for how long it has had no answer. */
-function silenceOf(member: string, from: number, { history }: Course): number | undefined {
-  const tells = ({ sign, peer, at }: TimedSign): boolean =>
-    sign.kind === "unreachable" && sign.amount !== undefined && peer === member && at >= from;
-  return history.signs.findLast(tells)?.sign.amount;
+function silenceOf(member: string, from: number, course: Course): number | undefined {
+  const tells = ({ sign, at }: TimedSign): boolean =>
+    sign.kind === "unreachable" && sign.amount !== undefined && at >= from;
+  return course.signsAbout(member).findLast(tells)?.sign.amount;
 }
 
 /** The last complaint, if no line has the time of the end. */
