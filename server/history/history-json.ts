@@ -12,10 +12,15 @@ import { MappedList } from "./json-parts.ts";
 export function logsJson(
   account: Account,
   history: LogHistory,
-  { unreadCount, assumed, skipped = [] }: ReadLogs,
+  { unreadCount, assumed, skipped = [], machines }: ReadLogs,
 ): object {
   const time = account.clock.iso;
   const { members, clocks, clockJumps, leaders, events, group, otherGroups, unusedFiles } = history;
+  const hosts = new Map<string, string>();
+  for (const { owner, source } of history.facts) {
+    const machine = machines.get(source);
+    if (machine !== undefined) hosts.set(owner.name, machine.name);
+  }
   return {
     members: members.map((member) => {
       const { offsetMs, errorMs } = clocks.get(member) ?? {};
@@ -24,6 +29,7 @@ export function logsJson(
         .map(({ at, byMs }) => ({ at: time(at), backMs: Math.round(byMs) }));
       return {
         name: member.name,
+        host: hosts.get(member.name),
         files: member.files,
         // Absent for members without a log of their own. JSON leaves out what is undefined.
         clockOffsetMs: offsetMs,

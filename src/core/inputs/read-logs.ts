@@ -1,6 +1,6 @@
 /** Reads what logs say about Raft, or says that they say nothing. */
 import { countOf } from "../base/index.ts";
-import { LogReader, type ReadLogs, unreadSentence } from "../logs/index.ts";
+import { LogReader, type ReadLogs, exceededLimit, unreadSentence } from "../logs/index.ts";
 import { InputError, type NamedBytes } from "./input-types.ts";
 import { Notes } from "./notes.ts";
 import type { ReadAhead, SizedFile, ThreadEvent } from "./read-ahead.ts";
@@ -74,6 +74,8 @@ export async function readLogs(
   const skipped = [...new Set([...partly.sentences, ...opened.notes])];
   const logs = { ...reader.result, skipped };
   if (logs.facts.length === 0 && limit !== undefined) throw limit;
+  const excess = exceededLimit(logs);
+  if (excess !== undefined) throw new InputError(logs.files.at(-1) ?? "", excess, "limit");
   return { logs, notes: [...skipped, ...(isUndated ? [UNDATED] : [])] };
 }
 

@@ -20,6 +20,7 @@ import { factsOfSign, signsIn } from "./signs/signs-in-line.ts";
 import { SYSTEMS, systemsFrom } from "./systems/index.ts";
 import { keptOf } from "./records/kept-facts.ts";
 import type { Repeat } from "./search/statement.ts";
+import { machineAmong } from "./wrappers/writer-labels.ts";
 
 export type FactPlace = Pick<LoggedFact, "file" | "line" | "time" | "source">;
 
@@ -28,7 +29,7 @@ const WEIGHTS = { election: 3, group: 2 } as const;
 /** What stands in a name's place where the line was cut. */
 const CUT_NAME = /^["{]|^\[cut|>$/;
 
-interface PackedFactLog extends Pick<FactLog, "systems" | "products"> {
+interface PackedFactLog extends Pick<FactLog, "systems" | "products" | "machines"> {
   readonly facts: PackedFacts;
   readonly signs: PackedSigns;
 }
@@ -45,6 +46,8 @@ export class FactLog {
   readonly facts: FactRecord<unknown>[] = [];
   /** All systems, with the most recently matched one first. */
   likely = SYSTEMS;
+  /** For each source, the machine of its latest fact that names one. */
+  readonly machines = new Map<string, { readonly name: string; readonly at: number }>();
   readonly #signs = new SignLog();
   readonly #products = new Products();
   /** The system of each writer's last fact. */
@@ -112,6 +115,7 @@ export class FactLog {
       if (more.length > 0) facts = facts.concat(more);
     }
     if (system === undefined || facts.length === 0) return told !== undefined;
+    this.#noticeMachine(place, unwrapped);
     // The next line is usually from the same system.
     if (system !== this.likely[0]) this.likely = systemsFrom(system);
     if (system !== this.#writers.get(writer)) {
@@ -131,15 +135,31 @@ export class FactLog {
 
   pack(): PackedFactLog {
     const [facts, signs] = [packFacts(this.facts), packSigns(this.#signs.signs)];
-    return { facts, signs, systems: this.systems, products: this.products };
+    return {
+      facts,
+      signs,
+      systems: this.systems,
+      products: this.products,
+      machines: this.machines,
+    };
   }
 
   /** Takes over what another log holds of other files. */
-  absorb({ facts, signs, systems, products }: PackedFactLog): void {
+  absorb({ facts, signs, systems, products, machines }: PackedFactLog): void {
     unpackFacts(facts, (record) => this.#keep(record));
     for (const sign of unpackSigns(signs)) this.#signs.signs.push(sign);
     for (const system of systems) this.#systems.add(system);
     for (const [source, product] of products) this.#products.latest.set(source, product);
+    for (const [source, machine] of machines) this.machines.set(source, machine);
+  }
+
+  #noticeMachine(
+    { source, time: { at } }: FactPlace,
+    { host, labels }: CandidateLine["line"],
+  ): void {
+    if (host === undefined || at <= (this.machines.get(source)?.at ?? -Infinity)) return;
+    const name = sharedName(machineAmong(labels, host));
+    if (name !== undefined) this.machines.set(source, { name, at });
   }
 
   #keep(record: FactRecord<unknown>): void {

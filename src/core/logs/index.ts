@@ -1,6 +1,6 @@
 export { clockOffsetAt } from "./clocks/clocks.ts";
 export { explained, explanationsOf, placesOf } from "./explanations.ts";
-export { cellsIn } from "./forms/table.ts";
+export { cellsIn } from "./forms/table-cells.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { isUndated, nearestZone, writeLogTime } from "./log-time.ts";
 export { looksLikeLog } from "./looks-like-log.ts";
@@ -57,3 +57,4 @@ export { placeIn } from "./forms/turned-log.ts";
 export { ENDS_TOO_SOON } from "./groups/untried-win.ts";
 export { firstFrom, firstReignFrom } from "./history/fact-index.ts";
 export { buffersOf } from "./records/packed-records.ts";
+export { exceededLimit } from "./cluster-limits.ts";

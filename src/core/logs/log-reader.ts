@@ -31,6 +31,7 @@ export interface ReadLogs extends Unread, FileTimes {
   readonly systems: readonly string[];
   /** Consul, Nomad or Vault, for each source whose lines tell. */
   readonly products: ReadonlyMap<string, string>;
+  readonly machines: FactLog["machines"];
   readonly lines: number;
   /** Those of a module called Raft, whatever they say, and Raft's routine lines elsewhere. */
   readonly raftLines: number;
@@ -188,13 +189,14 @@ export class LogReader {
 
   /** The result for all lines so far. */
   get result(): ReadLogs {
-    const { facts, signs, systems, products } = this.#log;
+    const { facts, signs, systems, products, machines } = this.#log;
     return {
       facts,
       signs,
       systems,
       ...fileTimesOf(this.#sections, this.#log),
       products,
+      machines,
       ...this.#unread.result,
       lines: this.#lines,
       raftLines: this.#raftLines,

@@ -53,6 +53,11 @@ export function rankOf(key: string): number {
   return rank;
 }
 
+/** Like `rankOf`, but keys such as `member` count too. */
+export function weightAsWriter(key: string): number {
+  return MEMBER.test(key) ? 2 : rankOf(key);
+}
+
 /** etcd names the peer that it can't resolve like this. */
 const isDialled = ([key, value]: Label): boolean => key === "host" && /:\d+$/.test(value);
 
@@ -64,6 +69,24 @@ export function writerAmong(labels: readonly Label[], key: string | undefined): 
   if (known.length === 0) return undefined;
   // Datadog puts quotation marks into its cells.
   return bestOf(known, ([each]) => rankOf(each))?.[1].replace(/^"(.*)"$/, "$1");
+}
+
+const HOST_RANK = rankOf("host");
+/** What Kubernetes calls a pod's machine. */
+const NODE = /(?:^|[._@])node(?:[._ -]?name)?$/i;
+
+/** The machine that a line was written on. `writer` may be a pod, which has its name as host name. */
+export function machineAmong(labels: readonly Label[], writer: string): string | undefined {
+  const pod = labels.find(([key]) => rankOf(key) === KNOWN.length);
+  // A program's own fields may be about a peer, unless the writer is among them.
+  const [, , isFlat = false] = pod ?? [];
+  const others = labels.filter(
+    ([, value, isOwn]) => (isFlat || !isOwn) && !(pod && value === writer),
+  );
+  const label =
+    others.find(([key, value]) => rankOf(key) === HOST_RANK && !/^[^:]*:\d+$/.test(value)) ??
+    (pod && others.find(([key]) => NODE.test(key)));
+  return label && writerAmong([label], label[0]);
 }
 
 export interface LabelledLine {
