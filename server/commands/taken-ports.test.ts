@@ -22,7 +22,7 @@ it("`demo` takes free ports, and offers what it found without connecting to it",
   const stopping = new AbortController();
   const said: string[] = [];
   const say = (line: string): void => void said.push(line);
-  const io = { out: say, err: say, stop: stopping.signal };
+  const io = { out: say, err: say, data: say, stop: stopping.signal };
   const program = createProgram(io, { version: "1", pageFolder }, () => {});
   for (const command of program.commands)
     for (const [name, port] of Object.entries(ports))

@@ -1,7 +1,7 @@
 /** The buttons that lead from a simulated exporter, or from the lessons, to another cluster. */
 import { useEffect, useRef } from "react";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
-import { keepInHistory } from "../browser/index.ts";
+import { keepInHistory, withSource } from "../browser/index.ts";
 import type { Stage } from "../graph/stage/index.ts";
 import { isDemo, sourceTitle } from "../header/source-items.ts";
 import { Button, StatusGlyph } from "../parts/controls/index.ts";
@@ -62,17 +62,15 @@ export function TryIt() {
 
 /** The page's server found the exporters' usual port taken. */
 function ExporterOffer() {
-  const { actions } = usePage();
   const port = document.querySelector<HTMLMetaElement>(
     'meta[name="raftglass-offered-port"]',
   )?.content;
   const address = `${window.location.hostname}:${port}`;
   const isShown = useView(sourceTitle) === address;
   if (port === undefined || isShown) return null;
-  const watch = (): void => {
-    keepInHistory();
-    void actions.connect(address);
-  };
+  // As a new visit, so that Back leads to the simulation.
+  const watch = (): void =>
+    window.location.assign(withSource(window.location.href, `ws://${address}/`, undefined));
   return (
     <Button className="button primary demo-watch" title={text.taken(address)} onClick={watch}>
       {text.watch(port)}
