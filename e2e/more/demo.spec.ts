@@ -77,9 +77,8 @@ test("only a simulated exporter offers to crash its leader, and hears nothing of
 test("the simulation offers the exporter that has its port", async ({ page, exporter }) => {
   const port = exporter.address.replace(/.*:|\/$/g, "");
   const meta = `<meta name="raftglass-offered-port" content="${port}">`;
-  await page.addInitScript(
-    `addEventListener("readystatechange", () => document.head.insertAdjacentHTML("beforeend", '${meta}'), true)`,
-  );
+  const insert = `document.head.insertAdjacentHTML("beforeend", '${meta}')`;
+  await page.addInitScript(`addEventListener("readystatechange", () => ${insert}, true)`);
   const command = await Command.start("demo", "--port", "0", "--export-port", "0");
   await new Raftglass(page, command.page).open();
   await page.getByRole("button", { name: demoText.watch(port) }).click();

@@ -28,7 +28,7 @@ export function readsLikeHeading(text: string, names: readonly string[]): boolea
   return 2 * names.filter((name) => same.test(name)).length <= names.length;
 }
 
-/** The numbers of the lines that are set off from the entries below them. `lines`: blank ones too. */
+/** The numbers of the lines set off from the entries below them. `lines`: blank ones too. */
 export function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
   const isBlank = (at: number): boolean => (lines[at]?.text ?? "").trim() === "";
   const isLinked = (at: number): boolean => (lines[at]?.links.length ?? 0) > 0;

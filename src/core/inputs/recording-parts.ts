@@ -5,8 +5,9 @@ import { Notes } from "./notes.ts";
 import { joinBytes } from "../base/index.ts";
 
 const LINE_END = 0x0a;
+const LINE_MB = Math.floor(RECORDING_LIMITS.lineBytes / 1e6);
 /** Stands for a line that is too long. The complaint about that line quotes it. */
-const LONG_LINE = `(longer than the limit of ${Math.floor(RECORDING_LIMITS.lineBytes / 1e6)} MB for a line)`;
+const LONG_LINE = `(longer than the limit of ${LINE_MB} MB for a line)`;
 
 /** How much of a text is looked at to recognise it. */
 export const BEGINNING = { bytes: 65_536, lines: 20 } as const;

@@ -57,4 +57,4 @@ export { placeIn } from "./forms/turned-log.ts";
 export { ENDS_TOO_SOON } from "./groups/untried-win.ts";
 export { firstFrom, firstReignFrom } from "./history/fact-index.ts";
 export { buffersOf } from "./records/packed-records.ts";
-export { exceededLimit } from "./cluster-limits.ts";
+export { exceededLimit } from "./members/cluster-limits.ts";

@@ -98,13 +98,10 @@ async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): Unpa
     const head = await content.peek(TAR_HEADER_BYTES);
     const { archives, compressions } = around;
     const compression = compressionOf(head);
-    if (!isArchive(head))
-      return yield {
-        name,
-        content,
-        isPacked: archives + compressions > 0,
-        isInArchive: archives > 0,
-      };
+    if (!isArchive(head)) {
+      yield { name, content, isPacked: archives + compressions > 0, isInArchive: archives > 0 };
+      return;
+    }
     const inner = within(around, compression ? "compressions" : "archives", name);
     const decoder = await compression
       ?.open()

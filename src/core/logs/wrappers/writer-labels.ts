@@ -75,7 +75,7 @@ const HOST_RANK = rankOf("host");
 /** What Kubernetes calls a pod's machine. */
 const NODE = /(?:^|[._@])node(?:[._ -]?name)?$/i;
 
-/** The machine that a line was written on. `writer` may be a pod, which has its name as host name. */
+/** The machine that a line was written on. A pod's own host name doesn't count. */
 export function machineAmong(labels: readonly Label[], writer: string): string | undefined {
   const pod = labels.find(([key]) => rankOf(key) === KNOWN.length);
   // A program's own fields may be about a peer, unless the writer is among them.

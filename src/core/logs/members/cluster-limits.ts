@@ -1,9 +1,9 @@
 /** Says if logs tell of a larger cluster than a history is worked out for. */
-import { entryOf } from "../base/index.ts";
-import type { ReadLogs } from "./log-reader.ts";
-import { hostOf } from "./members/addresses.ts";
-import { othersIn } from "./members/members.ts";
-import { raftGroupsOf } from "./raft-groups.ts";
+import { entryOf } from "../../base/index.ts";
+import type { ReadLogs } from "../log-reader.ts";
+import { hostOf } from "./addresses.ts";
+import { othersIn } from "./members.ts";
+import { raftGroupsOf } from "../raft-groups.ts";
 
 const CLUSTER_LIMITS = { members: 2_000, links: 100_000 };
 
