@@ -76,8 +76,8 @@ test("only a simulated exporter offers to crash its leader, and hears nothing of
 
 test("the simulation offers the exporter that has its port", async ({ page, exporter }) => {
   const port = exporter.address.replace(/.*:|\/$/g, "");
-  const meta = `<meta name="raftglass-offered-port" content="${port}">`;
-  const insert = `document.head.insertAdjacentHTML("beforeend", '${meta}')`;
+  const meta = JSON.stringify({ name: "raftglass-offered-port", content: port });
+  const insert = `document.head.append(Object.assign(document.createElement("meta"), ${meta}))`;
   await page.addInitScript(`addEventListener("readystatechange", () => ${insert}, true)`);
   const command = await Command.start("demo", "--port", "0", "--export-port", "0");
   await new Raftglass(page, command.page).open();
