@@ -31,10 +31,13 @@ function installsFromGit() {
 function refusesOldNode() {
   const { program, problem } = nodeOf(18, folder);
   assert.ok(program !== undefined, problem);
-  for (const script of ["dist/server/cli.js", "tools/prepare.mjs"]) {
+  for (const [script, sentence] of [
+    ["dist/server/cli.js", /^Raftglass needs Node [\d.]+ or newer\. This is Node 18\.[\d.]+\n$/],
+    ["tools/prepare.mjs", /^Building Raftglass needs Node .* This is Node 18\..*\n$/],
+  ]) {
     const { status, stderr } = spawnSync(program, [join(ROOT, script)], { encoding: "utf8" });
     assert.equal(status, 1, script);
-    assert.match(stderr, /^Raftglass needs Node [\d.]+ or newer\. This is Node 18\.[\d.]+\.\n$/);
+    assert.match(stderr, sentence);
   }
 }
 

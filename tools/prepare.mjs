@@ -3,18 +3,20 @@
  * project from a git address.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const VITE = "node_modules/vite/bin/vite.js";
 
-const { engines } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
-const needed = engines.node.replace(">=", "");
+// The built program runs on any Node from 20.19 on. Vite's native parts ask for more, and npm
+// leaves them out without a word where they don't fit.
 const [major, minor] = process.versions.node.split(".").map(Number);
-const [neededMajor, neededMinor] = needed.split(".").map(Number);
-if (major < neededMajor || (major === neededMajor && minor < neededMinor)) {
-  console.error(`Raftglass needs Node ${needed} or newer. This is Node ${process.versions.node}.`);
+if (!(major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19))) {
+  console.error(
+    "Building Raftglass needs Node 22.12 or newer, or Node 20 from 20.19 on. " +
+      `This is Node ${process.versions.node}. Change it, then run: npm ci`,
+  );
   process.exit(1);
 }
 

@@ -1,0 +1,31 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { folderOf } from "../testing/server/temporary.ts";
+
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
+
+it.each([
+  ["20.18.3", false],
+  ["20.19.0", true],
+  ["21.7.3", false],
+  ["22.11.0", false],
+  ["22.12.0", true],
+  ["24.0.0", true],
+])("Node %s may build: %s", async (version, mayBuild) => {
+  const folder = await folderOf({
+    "tools/prepare.mjs": read("prepare.mjs"),
+    "node_modules/vite/bin/vite.js": "",
+    "version.cjs": `Object.defineProperty(process.versions, "node", { value: "${version}" });`,
+  });
+  const args = ["--require", join(folder, "version.cjs"), join(folder, "tools/prepare.mjs")];
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  expect([status, stderr.includes(`This is Node ${version}.`)]).toEqual([+!mayBuild, !mayBuild]);
+});
+
+it.each(["vite", "rolldown", "oxlint"])("asks for the versions that %s needs", (name) => {
+  expect(JSON.parse(read(`../node_modules/${name}/package.json`))).toMatchObject({
+    engines: { node: "^20.19.0 || >=22.12.0" },
+  });
+});
