@@ -21,7 +21,8 @@ test("shows five named nodes, who leads, and packets", async ({ page }) => {
   await raftglass.complete();
   // It has printed one line, and the first Ctrl-C ends it.
   const { code, out } = await command.stop("SIGINT");
-  expect(code).toBe(0);
+  // On Windows, one process can only kill another: it can't send it Ctrl-C.
+  if (process.platform !== "win32") expect(code).toBe(0);
   expect(out).toMatch(/^Raftglass shows ws:\/\/127\.0\.0\.1:\d+ at http:\/\/127\.0\.0\.1:\d+\/\n$/);
   await expect(raftglass.badge).not.toHaveText("live");
 });

@@ -5,9 +5,17 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { WebSocket } from "ws";
 
@@ -20,7 +28,7 @@ const PACKED = [
 /** What npm runs on the machine of whoever installs the package. */
 const INSTALL_SCRIPTS = new Set(["preinstall", "install", "postinstall"]);
 const BYTES_LIMIT = 4_000_000;
-const WAIT_MS = 60_000;
+const WAIT_MS = 180_000;
 
 if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dist/page"))) {
   console.error("There is nothing to pack. Run `npm run build` first.");
@@ -37,8 +45,19 @@ const late = setTimeout(() => {
 /** Nothing answers there: whatever wants a registry fails at once. */
 const NOWHERE = "http://127.0.0.1:9/";
 const env = { ...process.env, npm_config_registry: NOWHERE, npm_config_offline: "true" };
+const IS_WINDOWS = process.platform === "win32";
+/** On Windows, npm and npx are batch files, which only a shell can start. */
+const withoutShell = (program, words) => [
+  process.execPath,
+  [join(dirname(process.env.npm_execpath), `${program}-cli.js`), ...words],
+];
 const run = (program, words, cwd) =>
-  execFileSync(program, words, { cwd, env, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
+  execFileSync(...withoutShell(program, words), {
+    cwd,
+    env,
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "pipe"],
+  });
 
 const [packed] = JSON.parse(
   run("npm", ["pack", "--ignore-scripts", "--json", "--pack-destination", folder], ROOT),
@@ -55,7 +74,7 @@ assert.ok(packed.size < BYTES_LIMIT, `the package is small: ${packed.size} bytes
 
 const home = join(folder, "empty");
 const installed = join(home, "node_modules/raftglass");
-execFileSync("mkdir", [home]);
+mkdirSync(home);
 writeFileSync(join(home, "package.json"), "{}\n");
 run("npm", ["install", "--no-audit", "--no-fund", join(folder, packed.filename)], home);
 const beside = readdirSync(join(home, "node_modules")).filter((name) => !name.startsWith("."));
@@ -88,11 +107,16 @@ assert.match(run("npx", ["raftglass", "--help"], home), /Examples:\n {2}raftglas
 
 const words = ["raftglass", "demo", "--port", "0", "--export-port", "0"];
 const stdio = ["ignore", "pipe", "inherit"];
-const demo = spawn("npx", words, { cwd: home, env, stdio, detached: true });
+const demo = spawn(...withoutShell("npx", words), { cwd: home, env, stdio, detached: !IS_WINDOWS });
+/** Windows has no signals for a group of processes, so Ctrl-C is not tested there. */
+const stopDemo = (signal) =>
+  IS_WINDOWS
+    ? execFileSync("taskkill", ["/pid", `${demo.pid}`, "/t", "/f"])
+    : process.kill(-demo.pid, signal);
 let running = true;
 // The program holds the pipe too: closed is when both are gone.
 const ended = once(demo, "close").finally(() => (running = false));
-process.once("exit", () => running && process.kill(-demo.pid, "SIGKILL"));
+process.once("exit", () => running && stopDemo("SIGKILL"));
 const [line] = await once(demo.stdout.setEncoding("utf8"), "data");
 const exporter = /ws:\/\/\S+/.exec(line)?.[0];
 const page = /http:\/\/\S+/.exec(line)?.[0];
@@ -112,7 +136,7 @@ assert.equal(state.nodes.length, 5, "five nodes");
 socket.terminate();
 
 // As a terminal does with Ctrl-C: to npx and to the program at once.
-process.kill(-demo.pid, "SIGINT");
+stopDemo("SIGINT");
 await ended;
 await assert.rejects(fetch(page), "the first Ctrl-C ends it");
 clearTimeout(late);

@@ -5,12 +5,21 @@
  */
 import { spawn, spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 
 /** Without windows: it starts in half the time, but has no notifications. */
 const SHELL = "chromium-headless-shell";
 const NAMES = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 const MAC = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
+const WINDOWS = "C:/Program Files/Google/Chrome/Application/chrome.exe";
+
+/** On Windows, npm's commands are batch files, which only a shell can start. */
+function withoutShell([command, ...args]) {
+  if (command !== "playwright") return [command, args];
+  const script = createRequire(import.meta.url).resolve("@playwright/test/cli");
+  return [process.execPath, [script, ...args]];
+}
 
 function isProgram(path) {
   try {
@@ -46,7 +55,7 @@ async function playwrights() {
 function installed(names) {
   const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/bin"];
   const paths = names.flatMap((name) => folders.map((folder) => join(folder, name)));
-  return [...paths, MAC].find((path) => isProgram(path));
+  return [...paths, MAC, WINDOWS].find((path) => isProgram(path));
 }
 
 async function found() {
@@ -62,7 +71,10 @@ function isDebian() {
 function run(command, ...args) {
   console.error(`$ ${[command, ...args].join(" ")}`);
   const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
-  const { status } = spawnSync(command, args, { stdio: ["ignore", 2, 2], env });
+  const { status } = spawnSync(...withoutShell([command, ...args]), {
+    stdio: ["ignore", 2, 2],
+    env,
+  });
   return status === 0;
 }
 
@@ -75,7 +87,7 @@ function install() {
     [SHELL, "chromium"].some((name) =>
       run("apt-get", "install", "-y", "-q", "--no-install-recommends", name),
     );
-  return packaged || run("npx", "playwright", "install", "chromium");
+  return packaged || run("playwright", "install", "chromium");
 }
 
 const [command, ...args] = process.argv.slice(2);
@@ -92,13 +104,10 @@ if (chromium === undefined) {
   process.exit(1);
 }
 
-// npm puts node_modules/.bin on the PATH of its scripts; by hand it is put there now.
-const PATH = ["node_modules/.bin", process.env.PATH].join(delimiter);
-const child = spawn(command, args, {
+const child = spawn(...withoutShell([command, ...args]), {
   stdio: "inherit",
   env: {
     ...process.env,
-    PATH,
     RAFTGLASS_CHROMIUM: chromium,
     RAFTGLASS_CHROMIUM_WITH_WINDOWS: chosen() ?? installed(NAMES) ?? chromium,
   },

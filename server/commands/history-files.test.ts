@@ -4,6 +4,7 @@ import { join, relative } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { needsSymlinks } from "../../testing/server/platform.ts";
 import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
 import { folderOf } from "../../testing/server/temporary.ts";
 
@@ -23,7 +24,8 @@ describe("a folder", () => {
     return folder;
   };
 
-  it("of links is read, and each file once", async () => {
+  it("of links is read, and each file once", async (test) => {
+    needsSymlinks(test);
     const folder = await linksTo(ETCD);
     symlinkSync(ETCD, join(folder, "again"));
     symlinkSync(".", join(folder, "self"));
@@ -32,7 +34,8 @@ describe("a folder", () => {
     expect(members.map(({ files }) => files.length)).toEqual([1, 1, 1]);
   });
 
-  it("has its loops, broken links and pipes named in every form of the answer", async () => {
+  it("has its loops, broken links and pipes named in every form of the answer", async (test) => {
+    needsSymlinks(test);
     const folder = await linksTo(ETCD);
     symlinkSync("loop", join(folder, "loop"));
     symlinkSync("nowhere", join(folder, "gone.log"));
@@ -50,7 +53,8 @@ describe("a folder", () => {
     expect([out.includes("It is a link to no file."), out.includes(folder)]).toEqual([true, false]);
   });
 
-  it("has a skipped file named once if stdout and stderr go to one place", async () => {
+  it("has a skipped file named once if stdout and stderr go to one place", async (test) => {
+    needsSymlinks(test);
     const folder = await linksTo(ETCD);
     symlinkSync("nowhere", join(folder, "gone.log"));
     expect((await runCommand(["history", folder])).err).toContain("gone.log was skipped.");

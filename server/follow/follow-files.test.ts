@@ -3,6 +3,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { needsSymlinks } from "../../testing/server/platform.ts";
 import { LogWriter } from "../../testing/server/log-writer.ts";
 import { RecordingSink } from "../../testing/server/recording-sink.ts";
 import { folderOf } from "../../testing/server/temporary.ts";
@@ -165,7 +166,8 @@ describe("following", () => {
     await sink.holds({ [file]: "x\n", [join(folder, "a/messages")]: LINE });
   });
 
-  it("follows links through the rotation of their files, and reads no file twice", async () => {
+  it("follows links through the rotation of their files, and reads no file twice", async (test) => {
+    needsSymlinks(test);
     const root = await folderOf({ "pods/.keep": "", "containers/.keep": "" });
     const log = new LogWriter(join(root, "pods/0.log"));
     const link = join(root, "containers/etcd.log");
@@ -197,7 +199,8 @@ describe("following", () => {
     ]);
   });
 
-  it("names what it can't read, with the cause, and follows the rest", async () => {
+  it("names what it can't read, with the cause, and follows the rest", async (test) => {
+    needsSymlinks(test);
     const folder = await folderOf({ "x.log": LINE });
     const at = (name: string): string => join(folder, name);
     fs.writeFileSync(

@@ -1,5 +1,6 @@
 import { type Socket, connect } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { needsSecondLoopbackAddress } from "../../testing/server/platform.ts";
 import { openExporter } from "../exporter/exporter-server.ts";
 import { createAccessGuard } from "./access-guard.ts";
 import { createHub } from "../exporter/broadcast.ts";
@@ -159,7 +160,8 @@ describe("a head", () => {
 });
 
 describe("handshakes", () => {
-  it("come only so often from one address, whatever they say, and keep no other out", async () => {
+  it("come only so often from one address, whatever they say, and keep no other out", async (test) => {
+    needsSecondLoopbackAddress(test);
     const port = await exporter({ handshakeBurst: 5, handshakesPerSecond: 0.001 });
     const url = `ws://127.0.0.1:${port}`;
     for (let index = 0; index < 3; index += 1) await watch(url);

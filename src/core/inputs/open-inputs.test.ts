@@ -1,5 +1,4 @@
-import { execFileSync } from "node:child_process";
-import { gzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
@@ -8,9 +7,7 @@ import { createLineWriter, headerLine, parseRecording } from "../stream/recordin
 import { fileOf, readInputs, sampleFile, zipOf } from "../../../testing/core/index.ts";
 import { NO_TIMES } from "./convert/printed.ts";
 
-const CLEAN = new TextDecoder().decode(
-  execFileSync("gunzip", { input: sampleFile("headed.ndjson.gz") }),
-);
+const CLEAN = new TextDecoder().decode(gunzipSync(sampleFile("headed.ndjson.gz")));
 const PLAIN = sampleFile("plain.ndjson").toString();
 const MESSAGES = PLAIN.trim().split("\n");
 const EVENTS = `: joined, 0 events dropped\n${MESSAGES.map(
