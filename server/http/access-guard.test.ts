@@ -6,6 +6,7 @@ import {
   type AccessVerdict,
 } from "../../testing/server/access-fixture.ts";
 import { createAccessGuard } from "./access-guard.ts";
+import { parseToken } from "./token.ts";
 
 /** As it is decided for a request. */
 function verdictOn({ guard, host, origin }: AccessRow): AccessVerdict {
@@ -28,6 +29,18 @@ describe("the guard", () => {
     ["[0:0:0:0:0:0:0:1]:10101", "[::1]"],
   ])("names us as a URL does: %s", (header, name) => {
     expect(GUARDS.named.hostOf(header)).toBe(name);
+  });
+
+  it("accepts the whole token and nothing else", () => {
+    const token = "a".repeat(16);
+    const guard = createAccessGuard({ host: "0.0.0.0", hosts: [], origins: [], token });
+    const tried = [token, `${token}b`, `b${token}`, token.slice(1), token.toUpperCase(), ""];
+    expect(tried.filter((text) => guard.isAuthorized(`/?token=${text}`, {}))).toEqual([token]);
+  });
+
+  it("takes a chosen token of 16 to 128 characters", () => {
+    const lengths = [15, 16, 128, 129].filter((length) => parseToken("a".repeat(length)).ok);
+    expect(lengths).toEqual([16, 128]);
   });
 
   it("prints the link with the token, and never a token that was chosen", () => {

@@ -133,6 +133,11 @@ const ORIGINS: readonly OriginRow[] = [
   ["named", "lab.example", "HTTPS://A.EXAMPLE:8443", "in"],
   ["named", "lab.example", "https://lab.example", "in"],
   ["named", "lab.example", "https://a.example", "origin"],
+  // A name that only begins or ends like an allowed one.
+  ["named", "lab.example", "https://notlab.example", "origin"],
+  ["named", "lab.example", "https://sub.lab.example", "origin"],
+  ["named", "lab.example", "https://a.example:84430", "origin"],
+  ["named", "lab.example", "xhttps://lab.example", "origin"],
   ["named", "lab.example", "http://a.example:8443", "origin"],
   ["named", "lab.example", "https://b.a.example:8443", "origin"],
   ["named", "localhost", "https://lab.example", "origin"],

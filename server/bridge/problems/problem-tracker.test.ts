@@ -235,3 +235,23 @@ it("a member stays cut off when the leader falls silent too", () => {
   pass(5, [SILENT, STANDS, alone]);
   expect(lasting()).toContainEqual(expect.objectContaining({ members: ["c"], from: 10_100 }));
 });
+
+describe("half of four voters", () => {
+  const noMajority = (members: Members) => {
+    const { pass, lasting } = watching([...WELL, FOLLOWS]);
+    pass(30, members);
+    return lasting().find(({ kind }) => kind === "no-majority");
+  };
+
+  it("are no majority when the others are down, though one claims to lead", () => {
+    expect(noMajority([LEADS, FOLLOWS, DOWN, DOWN])).toMatchObject({ confidence: "proven" });
+    expect(noMajority([LEADS, FOLLOWS, FOLLOWS, DOWN])).toBeUndefined();
+    expect(noMajority([])).toBeUndefined();
+  });
+
+  it("can't elect a leader, nor can the half that does not answer", () => {
+    const problem = noMajority([STANDS, STANDS, SILENT, SILENT]);
+    expect(problem).toMatchObject({ effect: "no-leader" });
+    expect(problem?.sentence).not.toMatch(/no election succeeds/i);
+  });
+});

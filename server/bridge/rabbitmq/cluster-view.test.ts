@@ -44,3 +44,9 @@ it("lets two views that disagree for long be disputed, and a new leader's record
   const elected = view("b", "bc", { leaderSince: 9_900 });
   expect(compareViews([elected, view("a", "bc")], noneRuns).isDisputed).toBe(false);
 });
+
+it("takes three of four members for a majority, but not two", () => {
+  const members = [...MEMBERS, "d"];
+  expect(compareViews([view("a", "abc", { members })], allRun).hasMajority).toBe(true);
+  expect(compareViews([view("a", "ab", { members })], allRun).hasMajority).toBe(false);
+});

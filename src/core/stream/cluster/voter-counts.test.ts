@@ -4,7 +4,14 @@ import { instant } from "../../base/index.ts";
 import type { Message } from "../protocol/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import { markStale, reduce } from "./reduce.ts";
-import { hasMajority, isLeaderless, isTakingPart, tolerableFailures } from "./voter-counts.ts";
+import {
+  NO_VOTERS,
+  hasMajority,
+  isLeaderless,
+  isTakingPart,
+  seesOnlyMinority,
+  tolerableFailures,
+} from "./voter-counts.ts";
 
 const nodesOf = (states: readonly string[]) =>
   states.map((state, index) => ({ uuid: `${index}`, state }));
@@ -26,6 +33,11 @@ test.each([
   [["leader", "", "", "", ""], "yes", 2, "no"],
   [["", "", "", "inactive", "inactive"], "yes", 0, "yes"],
   [["leader", "inactive", "inactive"], "no", -1, "no"],
+  // Half of the voters are no majority.
+  [["leader", "inactive"], "no", -1, "no"],
+  [["leader", "", "inactive", "inactive"], "no", -1, "no"],
+  [["leader", "", "inactive", "unknown"], "unknown", undefined, "no"],
+  [["leader", "", "", "inactive"], "yes", 0, "no"],
   // Learners have no vote, also while they are down.
   [["leader", "", "inactive", "follower|learner", "follower|Learner"], "yes", 0, "no"],
   [["", "", "follower|learner", "inactive|learner"], "yes", 0, "yes"],
@@ -78,4 +90,12 @@ it("a node that only events name is no member once a `state` named them all", ()
     1,
     "no",
   ]);
+});
+
+test.each([
+  [{ absent: 2, listed: 4 }, true],
+  [{ absent: 1, listed: 4 }, false],
+  [{ absent: 2, listed: 0 }, false],
+])("with two of four voters up and %j, only a minority is in sight: %s", (counts, answer) => {
+  expect(seesOnlyMinority({ ...NO_VOTERS, voters: 4, up: 2, ...counts })).toBe(answer);
 });

@@ -1,6 +1,6 @@
 /** Rule 6: strings are untrusted. Nothing that arrives may throw, hang or reach a prototype. */
 import { describe, expect, it, test } from "vitest";
-import { FRAME_LIMIT, decode } from "./decode.ts";
+import { FRAME_LIMIT, UUID_LIMIT, decode } from "./decode.ts";
 import { EXCERPT_LENGTH } from "./refusal.ts";
 
 describe("rule 6: names that are traps", () => {
@@ -143,4 +143,16 @@ describe("rule 6: text", () => {
       { ok: true, value: { type: "state", nodes: [node] } },
     ]);
   });
+});
+
+it("blames only the end of an event whose uuid is over the limit", () => {
+  const data = { source: "a".repeat(UUID_LIMIT), target: "b".repeat(UUID_LIMIT + 1) };
+  const [decoded] = decode(JSON.stringify({ type: "event", data }));
+  expect(decoded?.ok === false && decoded.error.sentence).toContain("An event's target");
+});
+
+it("ignores a `raft` without any usable fact", () => {
+  expect(decode('{"type":"state","data":{"nodes":[{"uuid":"a","raft":{"term":"x"}}]}}')).toEqual([
+    { ok: true, value: { type: "state", nodes: [{ uuid: "a" }] } },
+  ]);
 });

@@ -133,3 +133,14 @@ describe("a position", () => {
     }
   });
 });
+
+test("reads a packet that is exactly at a limit, and none beyond it", () => {
+  const header = (frames: number): string =>
+    writeFramesHeader(
+      { epoch: "e", seq: 1 },
+      Array.from({ length: frames }, () => 0),
+    );
+  const padded = (length: number): string => `${header(1).trimEnd().padEnd(length)}\n`;
+  const packets = [header(65_536), header(65_537), padded(2 ** 20), padded(2 ** 20 + 1)];
+  expect(packets.map((packet) => readPacket(packet).ok)).toEqual([true, false, true, false]);
+});
