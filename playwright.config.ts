@@ -36,11 +36,11 @@ export default defineConfig({
   testDir: "e2e",
   projects: [
     // What most changes can break, and the main path of each everyday feature.
-    // `npm run test:more` runs the rest.
-    { name: "page", testIgnore: "**/more/**" },
+    // `npm run test:more` runs the rest: the folder `more`, and tests with the tag `@more`.
+    { name: "page", testIgnore: "**/more/**", grepInvert: /@more/ },
     {
       name: "more",
-      testMatch: "**/more/*.spec.ts",
+      grep: /@more|\bmore[\\/]/,
       testIgnore: [...WITH_WINDOWS, ...(withoutFirefox ? ["**/firefox.spec.ts"] : [])],
     },
     { name: "windows", testMatch: WITH_WINDOWS, use: launch(windowed) },

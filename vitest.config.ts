@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { sourceTree } from "./tools/source-tree.ts";
 import { boundImports } from "./tools/bound-imports.ts";
 import { shortOrLong } from "./testing/core/long.ts";
 
@@ -6,13 +7,26 @@ import { shortOrLong } from "./testing/core/long.ts";
 if (process.env["RAFTGLASS_SEED"] === "random")
   process.env["RAFTGLASS_SEED"] = String(1 + Math.floor(Math.random() * 2 ** 31));
 
+const ALL = "{src,server,tools,verification}/**/*.test.{ts,tsx}";
+const LONG = "{src,server,tools,verification}/**/*.long.test.ts";
+
+function testFiles(mode: string): string[] {
+  if (mode === "quick") return [ALL, `!${LONG}`];
+  if (mode !== "long") return [ALL];
+  // Loading every file to look for the tag would take a minute.
+  const tagged = [...sourceTree()].filter(([, text]) => /\btags: \[?"long"/.test(text));
+  return [LONG, ...tagged.map(([path]) => path).filter((path) => path.includes(".test."))];
+}
+
 /**
  * Unit and property tests: everything beside the code. Browser tests and benchmarks run elsewhere.
+ * `--mode quick` leaves out the long tests, and `--mode long` runs the files that have any.
  */
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   plugins: [boundImports],
   test: {
-    include: ["{src,server,tools,verification}/**/*.test.{ts,tsx}"],
+    include: testFiles(mode),
+    tags: [{ name: "long", description: "Large inputs, or many runs", skip: mode === "quick" }],
     environment: "node",
     setupFiles: ["testing/core/unit-setup.ts"],
     // Many tests wait for sockets and timers more than they compute: one more than two cores.
@@ -30,4 +44,4 @@ export default defineConfig({
     sequence: { shuffle: { files: false, tests: false } },
     restoreMocks: true,
   },
-});
+}));

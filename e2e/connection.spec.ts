@@ -65,74 +65,73 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
   await expect.poll(() => [exporter.attempts, exporter.viewers]).toEqual([2, 1]);
 });
 
-test("connected: no word yet, then nonsense, then messages without a `state`", async ({
-  page,
-  clock,
-  raftglass,
-  exporter,
-}) => {
-  exporter.greeting = [];
-  await raftglass.open(exporter.address);
-  await expect(raftglass.badge).toHaveText("waiting");
-  await expect(raftglass.health).toContainText("waiting for the first message");
-  await expect(raftglass.pill).toContainText(headerText.pill.waiting);
-  await clock.pass(7_000);
-  await expect(raftglass.health).toContainText(/but nothing has come for \d+ s/);
-  await clock.pass(25_000);
-  await expect(raftglass.badge).toHaveText("silent");
-  await expect(raftglass.banner).toContainText("Is this the port of its exporter?");
+test(
+  "connected: no word yet, then nonsense, then messages without a `state`",
+  { tag: "@more" },
+  async ({ page, clock, raftglass, exporter }) => {
+    exporter.greeting = [];
+    await raftglass.open(exporter.address);
+    await expect(raftglass.badge).toHaveText("waiting");
+    await expect(raftglass.health).toContainText("waiting for the first message");
+    await expect(raftglass.pill).toContainText(headerText.pill.waiting);
+    await clock.pass(7_000);
+    await expect(raftglass.health).toContainText(/but nothing has come for \d+ s/);
+    await clock.pass(25_000);
+    await expect(raftglass.badge).toHaveText("silent");
+    await expect(raftglass.banner).toContainText("Is this the port of its exporter?");
 
-  exporter.send("hello", `{"type":"welcome"}`, `[1,2]`);
-  await expect(raftglass.badge).toHaveText("not an exporter");
-  await expect(raftglass.banner).toContainText("nothing that it sends can be understood");
-  await expect(raftglass.banner).toContainText("Protocol panel");
+    exporter.send("hello", `{"type":"welcome"}`, `[1,2]`);
+    await expect(raftglass.badge).toHaveText("not an exporter");
+    await expect(raftglass.banner).toContainText("nothing that it sends can be understood");
+    await expect(raftglass.banner).toContainText("Protocol panel");
 
-  // Nodes that are only mentioned are ghosts.
-  exporter.send(event(LEADER, FOLLOWER, "heartbeat"));
-  await raftglass.tab(pageText.panels.titles.nodes);
-  await expect(raftglass.health).toContainText("No node known yet");
-  await expect(raftglass.row(LEADER.slice(0, 8) + "…")).toContainText("not described");
-  await raftglass.idle();
-  const ghosts = await raftglass.places([LEADER, FOLLOWER]);
+    // Nodes that are only mentioned are ghosts.
+    exporter.send(event(LEADER, FOLLOWER, "heartbeat"));
+    await raftglass.tab(pageText.panels.titles.nodes);
+    await expect(raftglass.health).toContainText("No node known yet");
+    await expect(raftglass.row(LEADER.slice(0, 8) + "…")).toContainText("not described");
+    await raftglass.idle();
+    const ghosts = await raftglass.places([LEADER, FOLLOWER]);
 
-  // They keep their places when they are described.
-  const [leader, follower, ...others] = FIVE.map((node) => nodechange("update", node));
-  exporter.send(leader ?? "", follower ?? "");
-  await expect(raftglass.names).toHaveText(["node-1", "node-2"]);
-  await raftglass.idle();
-  expect(await raftglass.places([LEADER, FOLLOWER])).toEqual(ghosts);
-  exporter.send(...others);
-  await expect(raftglass.names).toHaveText(FIVE.map(({ commonName }) => commonName));
-  await expect(raftglass.health).toContainText("node-1 leads");
-  await expect(raftglass.badge).toHaveText("live");
-  await expect(page.getByRole("cell", { name: "not described" })).toHaveCount(0);
-});
-
-test("an exporter that says goodbye is left alone, one that restarts is found again", async ({
-  clock,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  exporter.dismiss(1000, "maintenance");
-  await expect(raftglass.badge).toHaveText("ended");
-  await expect(raftglass.health).toContainText("ended the stream: “maintenance”");
-  await expect(raftglass.health).toContainText(/Last known: node-1 led/);
-  await clock.pass(60_000);
-  await expect(raftglass.pill).toContainText(headerText.pill.ended);
-  await expect(raftglass.badge).toHaveText("ended");
-  expect(exporter.attempts).toBe(1);
-  await raftglass.reconnect.click();
-  await expect(raftglass.badge).toHaveText("live");
-
-  await test.step("closed for a while, it comes back", async () => {
-    await raftglass.tab(pageText.panels.titles.events);
-    exporter.dismiss(1012, "restarting <b>now</b>");
-    await expect(raftglass.sentences.filter({ hasText: "Connection lost" })).toHaveCount(1);
-    await expect.poll(() => exporter.attempts).toBeGreaterThan(2);
+    // They keep their places when they are described.
+    const [leader, follower, ...others] = FIVE.map((node) => nodechange("update", node));
+    exporter.send(leader ?? "", follower ?? "");
+    await expect(raftglass.names).toHaveText(["node-1", "node-2"]);
+    await raftglass.idle();
+    expect(await raftglass.places([LEADER, FOLLOWER])).toEqual(ghosts);
+    exporter.send(...others);
+    await expect(raftglass.names).toHaveText(FIVE.map(({ commonName }) => commonName));
+    await expect(raftglass.health).toContainText("node-1 leads");
     await expect(raftglass.badge).toHaveText("live");
-  });
-});
+    await expect(page.getByRole("cell", { name: "not described" })).toHaveCount(0);
+  },
+);
+
+test(
+  "an exporter that says goodbye is left alone, one that restarts is found again",
+  { tag: "@more" },
+  async ({ clock, raftglass, exporter }) => {
+    await raftglass.show(exporter.address);
+    exporter.dismiss(1000, "maintenance");
+    await expect(raftglass.badge).toHaveText("ended");
+    await expect(raftglass.health).toContainText("ended the stream: “maintenance”");
+    await expect(raftglass.health).toContainText(/Last known: node-1 led/);
+    await clock.pass(60_000);
+    await expect(raftglass.pill).toContainText(headerText.pill.ended);
+    await expect(raftglass.badge).toHaveText("ended");
+    expect(exporter.attempts).toBe(1);
+    await raftglass.reconnect.click();
+    await expect(raftglass.badge).toHaveText("live");
+
+    await test.step("closed for a while, it comes back", async () => {
+      await raftglass.tab(pageText.panels.titles.events);
+      exporter.dismiss(1012, "restarting <b>now</b>");
+      await expect(raftglass.sentences.filter({ hasText: "Connection lost" })).toHaveCount(1);
+      await expect.poll(() => exporter.attempts).toBeGreaterThan(2);
+      await expect(raftglass.badge).toHaveText("live");
+    });
+  },
+);
 
 /** As when another tab is in front: a headless browser has no such thing. */
 function setHidden(page: Page, hidden: boolean): Promise<void> {
@@ -186,41 +185,39 @@ test("an exporter is killed and started again: the picture greys, then heals, an
   await second.kill();
 });
 
-test("no attempt while the page is hidden, and never two sockets", async ({
-  page,
-  clock,
-  context,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await setHidden(page, true);
-  await exporter.kill();
-  await expect.poll(() => raftglass.state()).toBe("offline");
-  const again = await Exporter.open({ port: exporter.port });
-  await clock.pass(60_000);
-  expect(await raftglass.state()).toBe("offline");
-  await setHidden(page, false);
-  await expect(raftglass.badge).toHaveText("live");
-  expect(again.attempts).toBe(1);
+test(
+  "no attempt while the page is hidden, and never two sockets",
+  { tag: "@more" },
+  async ({ page, clock, context, raftglass, exporter }) => {
+    await raftglass.show(exporter.address);
+    await setHidden(page, true);
+    await exporter.kill();
+    await expect.poll(() => raftglass.state()).toBe("offline");
+    const again = await Exporter.open({ port: exporter.port });
+    await clock.pass(60_000);
+    expect(await raftglass.state()).toBe("offline");
+    await setHidden(page, false);
+    await expect(raftglass.badge).toHaveText("live");
+    expect(again.attempts).toBe(1);
 
-  again.beat();
-  for (let times = 0; times < 5; times += 1) {
-    await context.setOffline(true);
-    await context.setOffline(false);
-  }
-  await expect(raftglass.badge).toHaveText("live");
-  expect(again.mostAtOnce).toBe(1);
-  await page.reload();
-  await expect(raftglass.badge).toHaveText("live");
-  await expect.poll(() => again.viewers).toBe(1);
+    again.beat();
+    for (let times = 0; times < 5; times += 1) {
+      await context.setOffline(true);
+      await context.setOffline(false);
+    }
+    await expect(raftglass.badge).toHaveText("live");
+    expect(again.mostAtOnce).toBe(1);
+    await page.reload();
+    await expect(raftglass.badge).toHaveText("live");
+    await expect.poll(() => again.viewers).toBe(1);
 
-  // Another source lets go of the first socket.
-  const other = await Exporter.open();
-  await changeSource(page);
-  await page.getByLabel(startText.connect.label).fill(other.address);
-  await page.keyboard.press("Enter");
-  await expect(source(page)).toContainText(other.address);
-  await expect.poll(() => [again.viewers, other.viewers]).toEqual([0, 1]);
-  await Promise.all([again.kill(), other.kill()]);
-});
+    // Another source lets go of the first socket.
+    const other = await Exporter.open();
+    await changeSource(page);
+    await page.getByLabel(startText.connect.label).fill(other.address);
+    await page.keyboard.press("Enter");
+    await expect(source(page)).toContainText(other.address);
+    await expect.poll(() => [again.viewers, other.viewers]).toEqual([0, 1]);
+    await Promise.all([again.kill(), other.kill()]);
+  },
+);

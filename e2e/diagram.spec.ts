@@ -39,55 +39,55 @@ test("the diagram stands instead of the graph or beside it, and a link keeps whi
   await expect(page).not.toHaveURL(/view=/);
 });
 
-test("arrow keys walk the messages and the nodes, and each is said", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  const diagram = await diagramWith(
-    raftglass,
-    exporter,
-    event(LEADER, SECOND, "heartbeat"),
-    event(SECOND, LEADER, "heartbeat-reply"),
-    event(THIRD, THIRD, "write"),
-  );
-  await diagram.expectCaption("3 messages in");
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(
-    /^heartbeat from node-1 to node-2, at [\d:.]+, latency unknown$/,
-  );
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
-  await page.keyboard.press("ArrowRight");
-  await expect(diagram.said).toHaveText(/^write from node-3 to itself/);
-  await page.keyboard.press("Escape");
-  await expect(diagram.said).toHaveText("");
-  await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("ArrowDown");
-  await expect(raftglass.selected).toContainText("node-2 selected");
-  await raftglass.inspect();
-  await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
-  // Now the messages of that node alone: node-3 wrote last.
-  await page.keyboard.press("ArrowLeft");
-  await expect(diagram.said).toHaveText("");
-  await diagram.canvas.focus();
-  await page.keyboard.press("ArrowLeft");
-  await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
-
-  await test.step("the cluster is shown as it was at a message", async () => {
-    exporter.send(
-      later(100),
-      ...heartbeats(),
-      nodechange("update", node(1, "inactive")),
-      later(200),
+test(
+  "arrow keys walk the messages and the nodes, and each is said",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter }) => {
+    const diagram = await diagramWith(
+      raftglass,
+      exporter,
+      event(LEADER, SECOND, "heartbeat"),
+      event(SECOND, LEADER, "heartbeat-reply"),
+      event(THIRD, THIRD, "write"),
     );
-    await raftglass.tab(pageText.panels.titles.nodes);
-    await expect(raftglass.row("node-1")).toContainText("down");
-    await diagram.card.getByRole("button", { name: diagramText.seek }).click();
-    await expect(raftglass.row("node-1")).toContainText("leader");
-    await expect(diagram.card).toContainText("heartbeat-reply from node-2 to node-1");
-    await page.getByRole("button", { name: timeText.goLive }).click();
-    await expect(raftglass.row("node-1")).toContainText("down");
-  });
-});
+    await diagram.expectCaption("3 messages in");
+    await diagram.canvas.focus();
+    await page.keyboard.press("ArrowRight");
+    await expect(diagram.said).toHaveText(
+      /^heartbeat from node-1 to node-2, at [\d:.]+, latency unknown$/,
+    );
+    await page.keyboard.press("ArrowRight");
+    await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
+    await page.keyboard.press("ArrowRight");
+    await expect(diagram.said).toHaveText(/^write from node-3 to itself/);
+    await page.keyboard.press("Escape");
+    await expect(diagram.said).toHaveText("");
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("ArrowDown");
+    await expect(raftglass.selected).toContainText("node-2 selected");
+    await raftglass.inspect();
+    await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
+    // Now the messages of that node alone: node-3 wrote last.
+    await page.keyboard.press("ArrowLeft");
+    await expect(diagram.said).toHaveText("");
+    await diagram.canvas.focus();
+    await page.keyboard.press("ArrowLeft");
+    await expect(diagram.said).toHaveText(/^heartbeat-reply from node-2 to node-1/);
+
+    await test.step("the cluster is shown as it was at a message", async () => {
+      exporter.send(
+        later(100),
+        ...heartbeats(),
+        nodechange("update", node(1, "inactive")),
+        later(200),
+      );
+      await raftglass.tab(pageText.panels.titles.nodes);
+      await expect(raftglass.row("node-1")).toContainText("down");
+      await diagram.card.getByRole("button", { name: diagramText.seek }).click();
+      await expect(raftglass.row("node-1")).toContainText("leader");
+      await expect(diagram.card).toContainText("heartbeat-reply from node-2 to node-1");
+      await page.getByRole("button", { name: timeText.goLive }).click();
+      await expect(raftglass.row("node-1")).toContainText("down");
+    });
+  },
+);

@@ -50,56 +50,61 @@ test("a packet flies between its nodes, also when they are dragged", async ({
   await expect.poll(away).toBeLessThan(8);
 });
 
-test("heartbeats need no loop of frames, and nothing is drawn after the last packet", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  const asked = await countFrames(page);
-  await raftglass.show(exporter.address);
-  await raftglass.complete();
-  await raftglass.idle();
-  await page.clock.runFor(3_000);
-  const flights = await recordFlights(page);
-  const before = await asked();
-  exporter.send(...heartbeats());
-  await expect.poll(flights).toHaveLength(8);
-  await raftglass.idle();
-  // One for each message at most; a loop would ask for 36 in 600 ms, and for more if they differ.
-  expect((await asked()) - before).toBeLessThan(16);
-  // The wires stay for two seconds after the last message; after six the roles are the last known.
-  await page.clock.runFor(7_000);
-  const [landed, painted] = [await asked(), await raftglass.frames()];
-  await page.clock.runFor(5_000);
-  // The strip of time moves once a second, the picture not at all. A loop would ask for 300.
-  expect((await asked()) - landed).toBeLessThanOrEqual(10);
-  expect(await raftglass.frames()).toBe(painted);
-  // Nor once the silent picture is grey.
-  await page.clock.fastForward(70_000);
-  await raftglass.idle();
-  const grey = await raftglass.frames();
-  await page.clock.runFor(5_000);
-  expect(await raftglass.frames()).toBe(grey);
-  await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
-});
+test(
+  "heartbeats need no loop of frames, and nothing is drawn after the last packet",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter }) => {
+    const asked = await countFrames(page);
+    await raftglass.show(exporter.address);
+    await raftglass.complete();
+    await raftglass.idle();
+    await page.clock.runFor(3_000);
+    const flights = await recordFlights(page);
+    const before = await asked();
+    exporter.send(...heartbeats());
+    await expect.poll(flights).toHaveLength(8);
+    await raftglass.idle();
+    // One for each message at most; a loop would ask for 36 in 600 ms, and for more if they differ.
+    expect((await asked()) - before).toBeLessThan(16);
+    // The wires stay for two seconds after the last message; after six the roles are the last
+    // known.
+    await page.clock.runFor(7_000);
+    const [landed, painted] = [await asked(), await raftglass.frames()];
+    await page.clock.runFor(5_000);
+    // The strip of time moves once a second, the picture not at all. A loop would ask for 300.
+    expect((await asked()) - landed).toBeLessThanOrEqual(10);
+    expect(await raftglass.frames()).toBe(painted);
+    // Nor once the silent picture is grey.
+    await page.clock.fastForward(70_000);
+    await raftglass.idle();
+    const grey = await raftglass.frames();
+    await page.clock.runFor(5_000);
+    expect(await raftglass.frames()).toBe(grey);
+    await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
+  },
+);
 
-test("paused, nothing runs while messages arrive", async ({ page, raftglass, exporter }) => {
-  const asked = await countFrames(page);
-  await raftglass.show(exporter.address);
-  await raftglass.complete();
-  await raftglass.graph.focus();
-  await page.keyboard.press("Space");
-  const records = await raftglass.records();
-  const watch = async (seconds: number): Promise<void> => {
-    for (let second = 0; second < seconds; second++) {
-      exporter.send(...heartbeats());
-      await page.clock.runFor(1_000);
-    }
-  };
-  await watch(3);
-  const before = await asked();
-  await watch(5);
-  expect(await asked()).toBe(before);
-  await page.keyboard.press("Space");
-  await expect.poll(() => raftglass.records()).toBeGreaterThan(records + 60);
-});
+test(
+  "paused, nothing runs while messages arrive",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter }) => {
+    const asked = await countFrames(page);
+    await raftglass.show(exporter.address);
+    await raftglass.complete();
+    await raftglass.graph.focus();
+    await page.keyboard.press("Space");
+    const records = await raftglass.records();
+    const watch = async (seconds: number): Promise<void> => {
+      for (let second = 0; second < seconds; second++) {
+        exporter.send(...heartbeats());
+        await page.clock.runFor(1_000);
+      }
+    };
+    await watch(3);
+    const before = await asked();
+    await watch(5);
+    expect(await asked()).toBe(before);
+    await page.keyboard.press("Space");
+    await expect.poll(() => raftglass.records()).toBeGreaterThan(records + 60);
+  },
+);

@@ -40,29 +40,37 @@ for (const [name, failure] of [
   });
 }
 
-test("a compared exporter takes over", async ({ page, raftglass, exporter, standby }) => {
-  await raftglass.visit(`?exporter=${exporter.address}&compare=${standby.address}`);
-  await page.locator(".compare-asked button").first().click();
-  await expect.poll(() => standby.viewers).toBe(1);
-  await exporter.kill();
-  await expect(raftglass.header).toContainText(standby.address);
-  expect(standby.attempts).toBe(1);
-});
+test(
+  "a compared exporter takes over",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter, standby }) => {
+    await raftglass.visit(`?exporter=${exporter.address}&compare=${standby.address}`);
+    await page.locator(".compare-asked button").first().click();
+    await expect.poll(() => standby.viewers).toBe(1);
+    await exporter.kill();
+    await expect(raftglass.header).toContainText(standby.address);
+    expect(standby.attempts).toBe(1);
+  },
+);
 
-test("a listed exporter needs a click", async ({ page, raftglass, exporter, standby }) => {
-  const origin = { kind: "pfsd", exporters: [`ws://${standby.address}/`] };
-  exporter.greeting = [JSON.stringify({ type: "state", data: { nodes: FIVE, origin } })];
-  await raftglass.open(exporter.address);
-  await expect(raftglass.health).toContainText("node-1 leads");
-  await raftglass.complete();
-  await raftglass.idle();
-  const place = await raftglass.placeOf(UUIDS[3] ?? "");
-  await exporter.kill();
-  const offer = page.getByRole("button", { name: `Try ${standby.address}` });
-  await expect(offer).toBeVisible();
-  expect(standby.attempts).toBe(0);
-  await offer.click();
-  await expect(raftglass.header).toContainText(standby.address);
-  await expect(raftglass.health).toContainText("node-1 leads");
-  await expect.poll(() => raftglass.placeOf(UUIDS[3] ?? "")).toEqual(place);
-});
+test(
+  "a listed exporter needs a click",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter, standby }) => {
+    const origin = { kind: "pfsd", exporters: [`ws://${standby.address}/`] };
+    exporter.greeting = [JSON.stringify({ type: "state", data: { nodes: FIVE, origin } })];
+    await raftglass.open(exporter.address);
+    await expect(raftglass.health).toContainText("node-1 leads");
+    await raftglass.complete();
+    await raftglass.idle();
+    const place = await raftglass.placeOf(UUIDS[3] ?? "");
+    await exporter.kill();
+    const offer = page.getByRole("button", { name: `Try ${standby.address}` });
+    await expect(offer).toBeVisible();
+    expect(standby.attempts).toBe(0);
+    await offer.click();
+    await expect(raftglass.header).toContainText(standby.address);
+    await expect(raftglass.health).toContainText("node-1 leads");
+    await expect.poll(() => raftglass.placeOf(UUIDS[3] ?? "")).toEqual(place);
+  },
+);

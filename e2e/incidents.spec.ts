@@ -105,48 +105,47 @@ test("a failover is shown while it lasts, replayed, and read message by message"
   });
 });
 
-test("keys walk through the cards, and the focus stays when one opens or closes", async ({
-  page,
-  raftglass,
-  exporter,
-  clock,
-}) => {
-  const [first, second] = [node(1).uuid, node(2).uuid];
-  await raftglass.open(exporter.address);
-  await expect(page.getByText(/^No problems since \d\d:\d\d:\d\d$/)).toBeVisible();
-  await clock.stop();
-  exporter.send(event(first, second, "timeout-now"), nodechange("update", node(1, "follower")));
-  exporter.send(event(second, first, "request-vote"), event(first, second, "request-vote-reply"));
-  await expect(raftglass.health).toContainText("No leader");
-  exporter.send(later(100), nodechange("update", node(2, "leader")), later(200));
-  await expect(titles(page)).toHaveText(["Lead handed over"]);
-  await expect(cardList(page)).toContainText(/node-1 handed the lead to node-2 in \d/);
-  // A handover is no problem.
-  await expect(page.getByText(/^No problems since /)).toBeVisible();
-  await expect(raftglass.health).toContainText("node-2 leads");
-  // More than a second later it is another incident.
-  exporter.send(later(1_100), nodechange("update", node(2, "inactive")), later(200));
-  await expect(titles(page)).toHaveText([/^No leader/, "Lead handed over"]);
-  exporter.send(later(500), nodechange("update", node(3, "leader")), later(200));
-  await expect(titles(page)).toHaveText([/^No leader for \S+ m?s$/, "Lead handed over"]);
-  await expect(cardList(page)).toContainText(
-    "node-2 went down while it was leader. node-3 was elected.",
-  );
+test(
+  "keys walk through the cards, and the focus stays when one opens or closes",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter, clock }) => {
+    const [first, second] = [node(1).uuid, node(2).uuid];
+    await raftglass.open(exporter.address);
+    await expect(page.getByText(/^No problems since \d\d:\d\d:\d\d$/)).toBeVisible();
+    await clock.stop();
+    exporter.send(event(first, second, "timeout-now"), nodechange("update", node(1, "follower")));
+    exporter.send(event(second, first, "request-vote"), event(first, second, "request-vote-reply"));
+    await expect(raftglass.health).toContainText("No leader");
+    exporter.send(later(100), nodechange("update", node(2, "leader")), later(200));
+    await expect(titles(page)).toHaveText(["Lead handed over"]);
+    await expect(cardList(page)).toContainText(/node-1 handed the lead to node-2 in \d/);
+    // A handover is no problem.
+    await expect(page.getByText(/^No problems since /)).toBeVisible();
+    await expect(raftglass.health).toContainText("node-2 leads");
+    // More than a second later it is another incident.
+    exporter.send(later(1_100), nodechange("update", node(2, "inactive")), later(200));
+    await expect(titles(page)).toHaveText([/^No leader/, "Lead handed over"]);
+    exporter.send(later(500), nodechange("update", node(3, "leader")), later(200));
+    await expect(titles(page)).toHaveText([/^No leader for \S+ m?s$/, "Lead handed over"]);
+    await expect(cardList(page)).toContainText(
+      "node-2 went down while it was leader. node-3 was elected.",
+    );
 
-  const buttons = titles(page).getByRole("button");
-  await buttons.first().focus();
-  await page.keyboard.press("ArrowDown");
-  await expect(buttons.last()).toBeFocused();
-  await page.keyboard.press("Enter");
-  await expect(buttons.last()).toHaveAttribute("aria-expanded", "true");
-  await expect(buttons.last()).toBeFocused();
-  await expect(playButton(page)).toHaveAccessibleName(timeText.play);
-  await expect(raftglass.health).toContainText("node-1 leads");
-  await page.keyboard.press("Enter");
-  await expect(buttons.last()).toHaveAttribute("aria-expanded", "false");
-  await expect(buttons.last()).toBeFocused();
-  await page.keyboard.press("ArrowUp");
-  await expect(buttons.first()).toBeFocused();
-  await page.getByRole("button", { name: timeText.goLive }).click();
-  await expect(raftglass.health).toContainText("node-3 leads");
-});
+    const buttons = titles(page).getByRole("button");
+    await buttons.first().focus();
+    await page.keyboard.press("ArrowDown");
+    await expect(buttons.last()).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(buttons.last()).toHaveAttribute("aria-expanded", "true");
+    await expect(buttons.last()).toBeFocused();
+    await expect(playButton(page)).toHaveAccessibleName(timeText.play);
+    await expect(raftglass.health).toContainText("node-1 leads");
+    await page.keyboard.press("Enter");
+    await expect(buttons.last()).toHaveAttribute("aria-expanded", "false");
+    await expect(buttons.last()).toBeFocused();
+    await page.keyboard.press("ArrowUp");
+    await expect(buttons.first()).toBeFocused();
+    await page.getByRole("button", { name: timeText.goLive }).click();
+    await expect(raftglass.health).toContainText("node-3 leads");
+  },
+);

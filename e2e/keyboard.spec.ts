@@ -88,65 +88,65 @@ test("goes to the graph first, walks the nodes and inspects one", async ({
   });
 });
 
-test("goes through the table, the tabs, the filters and the dialogs", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.show(exporter.address);
-  await tabTo(page, page.getByRole("tab", { name: pageText.panels.titles.nodes }));
-  await tabTo(page, page.getByRole("button", { name: "node-1", exact: true }));
-  await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("Enter");
-  await expect(raftglass.selected).toHaveText("node-2 selected, follower");
-  // Back to the tabs, and along them.
-  await page.getByRole("tab", { name: pageText.panels.titles.nodes }).focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(page.getByRole("tab", { name: pageText.panels.titles.events })).toHaveAttribute(
-    "aria-selected",
-    "true",
-  );
-  await tabTo(page, page.getByRole("combobox", { name: "Kind" }));
-  await page.keyboard.press("ArrowDown");
-  await expect(page.getByRole("combobox", { name: "Kind" })).toHaveValue("n");
-  await tabTo(page, page.getByRole("button", { name: eventsText.pause }));
-  await page.keyboard.press("Enter");
-  await expect(page.getByRole("button", { name: eventsText.resume })).toBeFocused();
+test(
+  "goes through the table, the tabs, the filters and the dialogs",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter }) => {
+    await raftglass.show(exporter.address);
+    await tabTo(page, page.getByRole("tab", { name: pageText.panels.titles.nodes }));
+    await tabTo(page, page.getByRole("button", { name: "node-1", exact: true }));
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await expect(raftglass.selected).toHaveText("node-2 selected, follower");
+    // Back to the tabs, and along them.
+    await page.getByRole("tab", { name: pageText.panels.titles.nodes }).focus();
+    await page.keyboard.press("ArrowRight");
+    await expect(page.getByRole("tab", { name: pageText.panels.titles.events })).toHaveAttribute(
+      "aria-selected",
+      "true",
+    );
+    await tabTo(page, page.getByRole("combobox", { name: "Kind" }));
+    await page.keyboard.press("ArrowDown");
+    await expect(page.getByRole("combobox", { name: "Kind" })).toHaveValue("n");
+    await tabTo(page, page.getByRole("button", { name: eventsText.pause }));
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("button", { name: eventsText.resume })).toBeFocused();
 
-  await test.step("opens and closes dialogs, and has the focus back", async () => {
-    const source = sourceMenu(page);
-    await source.press("Enter");
-    await page.getByRole("menuitem", { name: headerText.source.change }).press("Enter");
-    await expect(page.getByLabel(startText.connect.label)).toBeFocused();
-    await page.keyboard.press("Escape");
-    await expect(source).toBeFocused();
-    await page.keyboard.press("?");
-    await expect(page.getByRole("dialog", { name: helpText.title })).toBeVisible();
-    await page.keyboard.press("Escape");
-    await expect(page.getByRole("dialog")).toHaveCount(0);
-    await page.keyboard.press("s");
-    await expect(page.getByRole("tablist")).toHaveCount(0);
-    await page.keyboard.press("Escape");
-    await expect(page.getByRole("tablist")).toHaveCount(1);
-  });
+    await test.step("opens and closes dialogs, and has the focus back", async () => {
+      const source = sourceMenu(page);
+      await source.press("Enter");
+      await page.getByRole("menuitem", { name: headerText.source.change }).press("Enter");
+      await expect(page.getByLabel(startText.connect.label)).toBeFocused();
+      await page.keyboard.press("Escape");
+      await expect(source).toBeFocused();
+      await page.keyboard.press("?");
+      await expect(page.getByRole("dialog", { name: helpText.title })).toBeVisible();
+      await page.keyboard.press("Escape");
+      await expect(page.getByRole("dialog")).toHaveCount(0);
+      await page.keyboard.press("s");
+      await expect(page.getByRole("tablist")).toHaveCount(0);
+      await page.keyboard.press("Escape");
+      await expect(page.getByRole("tablist")).toHaveCount(1);
+    });
 
-  await test.step("switches a kind off", async () => {
-    exporter.send(event(FIRST, "", "write"));
-    await page.getByRole("button", { name: pictureText.legend.open }).press("Enter");
-    const kind = page.getByRole("button", { name: /^write \d/ });
-    await expect(kind).toBeVisible();
-    await tabTo(page, kind);
-    await page.keyboard.press("Space");
-    await expect(kind).toHaveAttribute("aria-pressed", "false");
-  });
+    await test.step("switches a kind off", async () => {
+      exporter.send(event(FIRST, "", "write"));
+      await page.getByRole("button", { name: pictureText.legend.open }).press("Enter");
+      const kind = page.getByRole("button", { name: /^write \d/ });
+      await expect(kind).toBeVisible();
+      await tabTo(page, kind);
+      await page.keyboard.press("Space");
+      await expect(kind).toHaveAttribute("aria-pressed", "false");
+    });
 
-  await test.step("a live region tells when the leader changes, and nothing else", async () => {
-    await raftglass.tab(pageText.panels.titles.nodes);
-    exporter.send(nodechange("update", { uuid: SECOND, state: "candidate" }));
-    await expect(raftglass.row("node-2")).toContainText("candidate");
-    await expect(raftglass.announced).not.toContainText("candidate");
-    exporter.send(nodechange("update", { uuid: FIRST, state: "inactive" }));
-    exporter.send(nodechange("update", { uuid: SECOND, state: "leader" }));
-    await expect(raftglass.announced).toContainText("node-2 became leader");
-  });
-});
+    await test.step("a live region tells when the leader changes, and nothing else", async () => {
+      await raftglass.tab(pageText.panels.titles.nodes);
+      exporter.send(nodechange("update", { uuid: SECOND, state: "candidate" }));
+      await expect(raftglass.row("node-2")).toContainText("candidate");
+      await expect(raftglass.announced).not.toContainText("candidate");
+      exporter.send(nodechange("update", { uuid: FIRST, state: "inactive" }));
+      exporter.send(nodechange("update", { uuid: SECOND, state: "leader" }));
+      await expect(raftglass.announced).toContainText("node-2 became leader");
+    });
+  },
+);

@@ -36,75 +36,83 @@ async function paste(page: Page, text: string, selector = "body"): Promise<void>
   );
 }
 
-test("a recording that is pasted opens, unless it goes into a field", async ({
-  page,
-  plain,
-  context,
-}) => {
-  await plain.open();
-  await expect(page.getByLabel(startText.connect.label)).toBeVisible();
-  await paste(page, TWO, "input");
-  // What takes it in is loaded after the first picture.
-  await expect(async () => {
-    await paste(page, "no recording");
-    await expect(page.getByRole("alert")).toContainText("What was pasted can't be opened.", {
-      timeout: 1_000,
-    });
-  }).toPass();
-  await page.getByRole("button", { name: "Dismiss" }).click();
-  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.evaluate((text) => navigator.clipboard.writeText(text), TWO);
-  await page.locator("h1").click();
-  await page.keyboard.press("ControlOrMeta+V");
-  await plain.tab(pageText.panels.titles.nodes);
-  await expect(plain.names).toHaveText(["node-1", "node-2"]);
-  await expect(source(page)).toContainText(openFileText.pastedTitle);
-
-  await test.step("a gzipped file opens, and one that is cut plays up to the cut", async () => {
-    await changeSource(page);
-    const capture = await readFile(CAPTURE);
-    const file = (name: string, buffer: Buffer) => ({ name, mimeType: "application/gzip", buffer });
-    const packed = gzipSync(capture);
-    await page.getByLabel("Recording").setInputFiles(file("run.ndjson.gz", packed));
+test(
+  "a recording that is pasted opens, unless it goes into a field",
+  { tag: "@more" },
+  async ({ page, plain, context }) => {
+    await plain.open();
+    await expect(page.getByLabel(startText.connect.label)).toBeVisible();
+    await paste(page, TWO, "input");
+    // What takes it in is loaded after the first picture.
+    await expect(async () => {
+      await paste(page, "no recording");
+      await expect(page.getByRole("alert")).toContainText("What was pasted can't be opened.", {
+        timeout: 1_000,
+      });
+    }).toPass();
+    await page.getByRole("button", { name: "Dismiss" }).click();
+    await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.evaluate((text) => navigator.clipboard.writeText(text), TWO);
+    await page.locator("h1").click();
+    await page.keyboard.press("ControlOrMeta+V");
     await plain.tab(pageText.panels.titles.nodes);
-    await expect(plain.names).toHaveCount(5);
-    await changeSource(page);
-    const half = packed.subarray(0, packed.length / 2);
-    await page.getByLabel("Recording").setInputFiles(file("half.ndjson.gz", half));
-    await expect(source(page)).toContainText(/half/);
-    await expect(page.getByRole("alert")).toContainText("half.ndjson.gz: It ");
-    await expect(page.getByRole("alert")).toContainText("plays up to there.");
-  });
-});
+    await expect(plain.names).toHaveText(["node-1", "node-2"]);
+    await expect(source(page)).toContainText(openFileText.pastedTitle);
 
-test("?recording= from another server is asked about, then shown", async ({ page, server }) => {
-  const asked: string[] = [];
-  const other = await httpServer(({ url = "", headers }, response) => {
-    asked.push(`${url} ${headers.cookie ?? "-"} ${headers.referer ?? "-"}`);
-    response.writeHead(200, { "Access-Control-Allow-Origin": "*" }).end(TWO);
-  });
-  const url = `http://127.0.0.1:${other.port}/open.ndjson`;
-  await page.goto(`${server.page}?recording=${encodeURIComponent(url)}`);
-  const question = page.getByRole("heading", { name: "A link wants to open the recording at" });
-  await expect(question).toContainText(url);
-  await page.getByRole("button", { name: "Not now" }).click();
-  await expect(page.getByLabel(startText.connect.label)).toBeVisible();
-  expect(new URL(page.url()).search).toBe("");
-  await page.goto(`${server.page}?recording=${encodeURIComponent(url)}`);
-  await expect(question).toBeVisible();
-  expect(asked).toEqual([]);
-  await page.getByRole("button", { name: "Open", exact: true }).click();
-  await expect(source(page)).toContainText(/open\.ndjson/);
-  await expect(source(page)).toContainText("recording");
-  expect(asked).toEqual(["/open.ndjson - -"]);
-  // Agreed to in this tab: a reload is no new question, and the address still says what is shown.
-  await page.reload();
-  await expect(source(page)).toContainText(/open\.ndjson/);
-  await changeSource(page);
-  await page.getByRole("button", { name: startText.change.leave }).click();
-  expect(new URL(page.url()).search).toBe("");
-  await other.close();
-});
+    await test.step("a gzipped file opens, and one that is cut plays up to the cut", async () => {
+      await changeSource(page);
+      const capture = await readFile(CAPTURE);
+      const file = (name: string, buffer: Buffer) => ({
+        name,
+        mimeType: "application/gzip",
+        buffer,
+      });
+      const packed = gzipSync(capture);
+      await page.getByLabel("Recording").setInputFiles(file("run.ndjson.gz", packed));
+      await plain.tab(pageText.panels.titles.nodes);
+      await expect(plain.names).toHaveCount(5);
+      await changeSource(page);
+      const half = packed.subarray(0, packed.length / 2);
+      await page.getByLabel("Recording").setInputFiles(file("half.ndjson.gz", half));
+      await expect(source(page)).toContainText(/half/);
+      await expect(page.getByRole("alert")).toContainText("half.ndjson.gz: It ");
+      await expect(page.getByRole("alert")).toContainText("plays up to there.");
+    });
+  },
+);
+
+test(
+  "?recording= from another server is asked about, then shown",
+  { tag: "@more" },
+  async ({ page, server }) => {
+    const asked: string[] = [];
+    const other = await httpServer(({ url = "", headers }, response) => {
+      asked.push(`${url} ${headers.cookie ?? "-"} ${headers.referer ?? "-"}`);
+      response.writeHead(200, { "Access-Control-Allow-Origin": "*" }).end(TWO);
+    });
+    const url = `http://127.0.0.1:${other.port}/open.ndjson`;
+    await page.goto(`${server.page}?recording=${encodeURIComponent(url)}`);
+    const question = page.getByRole("heading", { name: "A link wants to open the recording at" });
+    await expect(question).toContainText(url);
+    await page.getByRole("button", { name: "Not now" }).click();
+    await expect(page.getByLabel(startText.connect.label)).toBeVisible();
+    expect(new URL(page.url()).search).toBe("");
+    await page.goto(`${server.page}?recording=${encodeURIComponent(url)}`);
+    await expect(question).toBeVisible();
+    expect(asked).toEqual([]);
+    await page.getByRole("button", { name: "Open", exact: true }).click();
+    await expect(source(page)).toContainText(/open\.ndjson/);
+    await expect(source(page)).toContainText("recording");
+    expect(asked).toEqual(["/open.ndjson - -"]);
+    // Agreed to in this tab: a reload is no new question, and the address still says what is shown.
+    await page.reload();
+    await expect(source(page)).toContainText(/open\.ndjson/);
+    await changeSource(page);
+    await page.getByRole("button", { name: startText.change.leave }).click();
+    expect(new URL(page.url()).search).toBe("");
+    await other.close();
+  },
+);
 
 test("a link that holds a recording shows it, and connects to nothing", async ({
   page,

@@ -29,47 +29,48 @@ function recording(...problems: readonly object[]): string {
   return [header, ...frames].map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
-test("a problem and its failing link follow the playhead, and load only when needed", async ({
-  page,
-  plain,
-}) => {
-  const loaded: string[] = [];
-  page.on("request", (request) => loaded.push(request.url()));
-  const tape = page.getByRole("slider", { name: tapeText.label });
-  const openAtEnd = async (body: string): Promise<void> => {
-    await page.route("**/outage.ndjson", (route) => route.fulfill({ body }));
-    await plain.visit("?recording=outage.ndjson");
-    await plain.complete();
-    await tape.press("End");
-    await expect(tape).toHaveAttribute("aria-valuenow", "120000");
+test(
+  "a problem and its failing link follow the playhead, and load only when needed",
+  { tag: "@more" },
+  async ({ page, plain }) => {
+    const loaded: string[] = [];
+    page.on("request", (request) => loaded.push(request.url()));
+    const tape = page.getByRole("slider", { name: tapeText.label });
+    const openAtEnd = async (body: string): Promise<void> => {
+      await page.route("**/outage.ndjson", (route) => route.fulfill({ body }));
+      await plain.visit("?recording=outage.ndjson");
+      await plain.complete();
+      await tape.press("End");
+      await expect(tape).toHaveAttribute("aria-valuenow", "120000");
+      await plain.idle();
+    };
+    await openAtEnd(recording());
+    expect(loaded.filter((url) => url.includes("pictured-problems"))).toEqual([]);
+
+    await openAtEnd(recording(DISK_FULL));
+    const legend = page.getByText(pictureText.legend.failing);
+    await expect(legend).toBeVisible();
+    expect(loaded.filter((url) => url.includes("pictured-problems"))).toHaveLength(1);
     await plain.idle();
-  };
-  await openAtEnd(recording());
-  expect(loaded.filter((url) => url.includes("pictured-problems"))).toEqual([]);
+    // The plate of “refused”, just above its letters.
+    const { x, y } = middle(await plain.places([FOLLOWER.uuid, FULL.uuid]));
+    const onPlate = () => plain.chromaAt({ x, y: y - 8 });
+    expect(await onPlate()).toBeGreaterThan(20);
 
-  await openAtEnd(recording(DISK_FULL));
-  const legend = page.getByText(pictureText.legend.failing);
-  await expect(legend).toBeVisible();
-  expect(loaded.filter((url) => url.includes("pictured-problems"))).toHaveLength(1);
-  await plain.idle();
-  // The plate of “refused”, just above its letters.
-  const { x, y } = middle(await plain.places([FOLLOWER.uuid, FULL.uuid]));
-  const onPlate = () => plain.chromaAt({ x, y: y - 8 });
-  expect(await onPlate()).toBeGreaterThan(20);
+    await tape.press("Home");
+    await expect(legend).toBeHidden();
+    await expect.poll(onPlate).toBeLessThan(10);
+    await tape.press("PageDown");
+    await expect(tape).toHaveAttribute("aria-valuenow", "60000");
+    await expect(tape).toHaveAttribute("aria-valuetext", / · node-3 crashed: disk full$/);
+    await expect(legend).toBeVisible();
 
-  await tape.press("Home");
-  await expect(legend).toBeHidden();
-  await expect.poll(onPlate).toBeLessThan(10);
-  await tape.press("PageDown");
-  await expect(tape).toHaveAttribute("aria-valuenow", "60000");
-  await expect(tape).toHaveAttribute("aria-valuetext", / · node-3 crashed: disk full$/);
-  await expect(legend).toBeVisible();
-
-  await test.step("a click on its band opens its card", async () => {
-    await plain.tab(pageText.panels.titles.nodes);
-    const { width = 0 } = (await tape.boundingBox()) ?? {};
-    // In the third lane.
-    await tape.click({ position: { x: width * 0.8, y: 84 } });
-    await expect(page.getByRole("tabpanel").getByText(DISK_FULL.sentence)).toBeVisible();
-  });
-});
+    await test.step("a click on its band opens its card", async () => {
+      await plain.tab(pageText.panels.titles.nodes);
+      const { width = 0 } = (await tape.boundingBox()) ?? {};
+      // In the third lane.
+      await tape.click({ position: { x: width * 0.8, y: 84 } });
+      await expect(page.getByRole("tabpanel").getByText(DISK_FULL.sentence)).toBeVisible();
+    });
+  },
+);

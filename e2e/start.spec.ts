@@ -27,44 +27,44 @@ test("shows five named nodes, who leads, and packets", async ({ page }) => {
   await expect(raftglass.badge).not.toHaveText("live");
 });
 
-test("on a static server, in a folder, the page offers what there is to do", async ({
-  plain,
-  page,
-  server,
-}) => {
-  await plain.open();
-  await expect(page.getByLabel(startText.connect.label)).toBeVisible();
-  await expect(page.getByRole("button", { name: startText.recording.sample })).toBeVisible();
-  await expect(page.getByRole("button", { name: startText.recording.choose })).toBeVisible();
-  await page.getByText(startText.exporter.question).click();
-  await expect(page.getByText("-enable-export")).toBeVisible();
-
-  await test.step("it has the same strict policy as our own server sends", async () => {
-    const policy = (await fetch(server.page)).headers.get("content-security-policy") ?? "";
-    const own = await page.locator("meta[http-equiv]").first().getAttribute("content");
-    for (const text of [policy, own]) {
-      expect(text).toContain("default-src 'none'");
-      expect(text).toContain("script-src 'self'");
-      expect(text).toContain("style-src 'self'");
-      expect(text).toContain("require-trusted-types-for 'script'");
-      expect(text).not.toMatch(/unsafe|\*/);
-    }
-  });
-
-  await test.step("there the sample plays, and is never called live", async () => {
-    await page.getByRole("button", { name: startText.recording.sample }).click();
-    await expect(plain.badge).toHaveText("recording");
-    await expect(plain.health).toContainText(/node-\d leads/);
-    await plain.tab(pageText.panels.titles.nodes);
-    await expect(plain.names).toHaveCount(5);
-    const before = await plain.records();
-    await expect.poll(() => plain.records()).toBeGreaterThan(before);
-    await changeSource(page);
-    await page.getByRole("button", { name: startText.change.leave }).click();
-    await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
+test(
+  "on a static server, in a folder, the page offers what there is to do",
+  { tag: "@more" },
+  async ({ plain, page, server }) => {
+    await plain.open();
     await expect(page.getByLabel(startText.connect.label)).toBeVisible();
-  });
-});
+    await expect(page.getByRole("button", { name: startText.recording.sample })).toBeVisible();
+    await expect(page.getByRole("button", { name: startText.recording.choose })).toBeVisible();
+    await page.getByText(startText.exporter.question).click();
+    await expect(page.getByText("-enable-export")).toBeVisible();
+
+    await test.step("it has the same strict policy as our own server sends", async () => {
+      const policy = (await fetch(server.page)).headers.get("content-security-policy") ?? "";
+      const own = await page.locator("meta[http-equiv]").first().getAttribute("content");
+      for (const text of [policy, own]) {
+        expect(text).toContain("default-src 'none'");
+        expect(text).toContain("script-src 'self'");
+        expect(text).toContain("style-src 'self'");
+        expect(text).toContain("require-trusted-types-for 'script'");
+        expect(text).not.toMatch(/unsafe|\*/);
+      }
+    });
+
+    await test.step("there the sample plays, and is never called live", async () => {
+      await page.getByRole("button", { name: startText.recording.sample }).click();
+      await expect(plain.badge).toHaveText("recording");
+      await expect(plain.health).toContainText(/node-\d leads/);
+      await plain.tab(pageText.panels.titles.nodes);
+      await expect(plain.names).toHaveCount(5);
+      const before = await plain.records();
+      await expect.poll(() => plain.records()).toBeGreaterThan(before);
+      await changeSource(page);
+      await page.getByRole("button", { name: startText.change.leave }).click();
+      await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
+      await expect(page.getByLabel(startText.connect.label)).toBeVisible();
+    });
+  },
+);
 
 test("there it connects to what is typed, and remembers it", async ({ plain, exporter, page }) => {
   await plain.open();
@@ -91,7 +91,7 @@ test("there it connects to what is typed, and remembers it", async ({ plain, exp
   await expect(page.getByRole("list", { name: startText.connect.recent })).toHaveCount(0);
 });
 
-test("a file that is dropped on the page is opened", async ({ plain, page }) => {
+test("a file that is dropped on the page is opened", { tag: "@more" }, async ({ plain, page }) => {
   await plain.open();
   await expect(page.getByLabel(startText.connect.label)).toBeVisible();
   const drag = (...types: readonly string[]) =>
@@ -113,42 +113,42 @@ test("a file that is dropped on the page is opened", async ({ plain, page }) => 
   await expect(page).toHaveTitle("dropped.ndjson · Raftglass");
 });
 
-test("a recording of one's own plays to its end, and plays again", async ({
-  plain,
-  page,
-  clock,
-}) => {
-  await plain.open();
-  const lines = [
-    `[0,{"type":"state","data":{"nodes":[{"uuid":"a","commonName":"alpha","state":"leader"}]}}]`,
-    `[4000,{"type":"event","data":{"source":"a","target":"a","details":"write"}}]`,
-  ];
-  const file = (name: string, text: string) => ({
-    name,
-    mimeType: "application/x-ndjson",
-    buffer: Buffer.from(text),
-  });
-  await page.getByLabel("Recording").setInputFiles(file("holiday.ndjson", "no recording\n"));
-  await expect(page.getByRole("alert")).toContainText("holiday.ndjson can't be opened.");
-  await page.getByRole("button", { name: "Dismiss" }).click();
-  await page.getByLabel("Recording").setInputFiles(file("mine.ndjson", lines.join("\n")));
-  await plain.tab(pageText.panels.titles.nodes);
-  await expect(plain.names).toHaveText(["alpha"]);
-  await clock.stop();
-  const playToEnd = (): Promise<void> =>
-    expect(async () => {
-      await clock.pass(4_000);
-      await expect(plain.badge).toHaveText("recording over", { timeout: 500 });
-    }).toPass({ intervals: [0] });
-  await playToEnd();
-  await plain.tab(pageText.panels.titles.incidents);
-  await expect(plain.banner).toContainText("The recording is over.");
-  await plain.tab(pageText.panels.titles.protocol);
-  await expect(plain.fact("event")).toHaveText("1");
-  await plain.tab(pageText.panels.titles.incidents);
-  await page.getByRole("button", { name: "Play again" }).click();
-  await plain.tab(pageText.panels.titles.protocol);
-  await expect(plain.fact("event")).toHaveText("0");
-  await playToEnd();
-  await expect(plain.fact("event")).toHaveText("1");
-});
+test(
+  "a recording of one's own plays to its end, and plays again",
+  { tag: "@more" },
+  async ({ plain, page, clock }) => {
+    await plain.open();
+    const lines = [
+      `[0,{"type":"state","data":{"nodes":[{"uuid":"a","commonName":"alpha","state":"leader"}]}}]`,
+      `[4000,{"type":"event","data":{"source":"a","target":"a","details":"write"}}]`,
+    ];
+    const file = (name: string, text: string) => ({
+      name,
+      mimeType: "application/x-ndjson",
+      buffer: Buffer.from(text),
+    });
+    await page.getByLabel("Recording").setInputFiles(file("holiday.ndjson", "no recording\n"));
+    await expect(page.getByRole("alert")).toContainText("holiday.ndjson can't be opened.");
+    await page.getByRole("button", { name: "Dismiss" }).click();
+    await page.getByLabel("Recording").setInputFiles(file("mine.ndjson", lines.join("\n")));
+    await plain.tab(pageText.panels.titles.nodes);
+    await expect(plain.names).toHaveText(["alpha"]);
+    await clock.stop();
+    const playToEnd = (): Promise<void> =>
+      expect(async () => {
+        await clock.pass(4_000);
+        await expect(plain.badge).toHaveText("recording over", { timeout: 500 });
+      }).toPass({ intervals: [0] });
+    await playToEnd();
+    await plain.tab(pageText.panels.titles.incidents);
+    await expect(plain.banner).toContainText("The recording is over.");
+    await plain.tab(pageText.panels.titles.protocol);
+    await expect(plain.fact("event")).toHaveText("1");
+    await plain.tab(pageText.panels.titles.incidents);
+    await page.getByRole("button", { name: "Play again" }).click();
+    await plain.tab(pageText.panels.titles.protocol);
+    await expect(plain.fact("event")).toHaveText("0");
+    await playToEnd();
+    await expect(plain.fact("event")).toHaveText("1");
+  },
+);

@@ -58,43 +58,45 @@ test("a click shows that instant, and one behind the present is live again", asy
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeHidden();
 });
 
-test("it can be used by keys alone: instants, incidents, markers, a stretch", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  const { tape, failed, now, span } = await watched(page, raftglass, exporter);
-  const press = async (...keys: readonly string[]): Promise<void> => {
-    for (const key of keys) await tape.press(key);
-    await page.clock.runFor(SOON);
-  };
-  await press("m");
-  const name = page.getByRole("textbox", { name: tapeText.markerName });
-  // Each of these letters is an order elsewhere on the strip.
-  await expect(name).toBeFocused();
-  await page.keyboard.type("a crash, r. [ml] 1");
-  await page.keyboard.press("Enter");
-  await expect(name).toBeHidden();
-  await expect(tape).toBeFocused();
-  await expect.poll(now).toBe(failed);
-  await press("Home");
-  const start = /^00:00\.000 · /;
-  await whileClockRuns(page, (soon) => expect(tape).toHaveAttribute("aria-valuetext", start, soon));
-  await press("]");
-  await expect(name).toHaveValue("a crash, r. [ml] 1");
-  await expect.poll(now).toBe(failed);
-  await page.getByRole("button", { name: tapeText.removeMarker }).press("Enter");
-  await expect(name).toBeHidden();
-  await expect(page.getByRole("button", { name: timeText.play })).toBeFocused();
+test(
+  "it can be used by keys alone: instants, incidents, markers, a stretch",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter }) => {
+    const { tape, failed, now, span } = await watched(page, raftglass, exporter);
+    const press = async (...keys: readonly string[]): Promise<void> => {
+      for (const key of keys) await tape.press(key);
+      await page.clock.runFor(SOON);
+    };
+    await press("m");
+    const name = page.getByRole("textbox", { name: tapeText.markerName });
+    // Each of these letters is an order elsewhere on the strip.
+    await expect(name).toBeFocused();
+    await page.keyboard.type("a crash, r. [ml] 1");
+    await page.keyboard.press("Enter");
+    await expect(name).toBeHidden();
+    await expect(tape).toBeFocused();
+    await expect.poll(now).toBe(failed);
+    await press("Home");
+    const start = /^00:00\.000 · /;
+    await whileClockRuns(page, (soon) =>
+      expect(tape).toHaveAttribute("aria-valuetext", start, soon),
+    );
+    await press("]");
+    await expect(name).toHaveValue("a crash, r. [ml] 1");
+    await expect.poll(now).toBe(failed);
+    await page.getByRole("button", { name: tapeText.removeMarker }).press("Enter");
+    await expect(name).toBeHidden();
+    await expect(page.getByRole("button", { name: timeText.play })).toBeFocused();
 
-  await press("b", "Shift+ArrowRight");
-  // The slider tells whole milliseconds.
-  await expect.poll(async () => Math.abs((await now()) - failed - span / 10)).toBeLessThan(3);
-  await press("Enter", "ArrowLeft");
-  // The window is about as long as the stretch now, and a step is a hundredth of it.
-  await expect.poll(now).toBeLessThan(failed + span / 10 - 3);
-  expect(await now()).toBeGreaterThan(failed + span / 10 - 50);
-  await press("End");
-  const goLive = page.getByRole("button", { name: timeText.goLive });
-  await whileClockRuns(page, (soon) => expect(goLive).toBeHidden(soon));
-});
+    await press("b", "Shift+ArrowRight");
+    // The slider tells whole milliseconds.
+    await expect.poll(async () => Math.abs((await now()) - failed - span / 10)).toBeLessThan(3);
+    await press("Enter", "ArrowLeft");
+    // The window is about as long as the stretch now, and a step is a hundredth of it.
+    await expect.poll(now).toBeLessThan(failed + span / 10 - 3);
+    expect(await now()).toBeGreaterThan(failed + span / 10 - 50);
+    await press("End");
+    const goLive = page.getByRole("button", { name: timeText.goLive });
+    await whileClockRuns(page, (soon) => expect(goLive).toBeHidden(soon));
+  },
+);

@@ -4,10 +4,11 @@
  */
 import { spawnSync } from "node:child_process";
 
-/** The words after `npm run`. Without a `share`, another suite has one: `unit` or `clusters`. */
+/** The words after `npm run`. Without a `share`, `npm run clusters` has one. */
 const CHECKS = [
   {
-    what: "unit tests, with their properties whole",
+    what: "unit tests on large inputs and all real logs, and long runs of properties",
+    share: "unit -- --mode long",
     whole: "unit",
     env: { RAFTGLASS_LONG: "1" },
   },

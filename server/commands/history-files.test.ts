@@ -111,7 +111,7 @@ describe("the recording that history writes", () => {
   ]);
   const names = foldersIn(LOGS).map((folder) => relative(LOGS, folder));
 
-  it.each(names)("passes check, and names no folder: %s", async (name) => {
+  it.each(names)("passes check, and names no folder: %s", { tags: "long" }, async (name) => {
     const output = join(await folderOf({}), "history.ndjson");
     const written = await runCommand(["history", join(LOGS, name), "-o", output]);
     expect(written.code).toBe(0);

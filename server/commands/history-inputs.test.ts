@@ -213,7 +213,7 @@ describe("a recording", () => {
     );
   });
 
-  it("is read up to 10,000 leaders, with a note", async () => {
+  it("is read up to 10,000 leaders, with a note", { tags: "long" }, async () => {
     const terms = Array.from({ length: 10_050 }, (_, index) => change("a", "leader", index + 1));
     const { out, err } = await piped(linesOf(terms), "--json");
     expect(err).toContain("left out");

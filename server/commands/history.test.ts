@@ -148,7 +148,7 @@ describe("files as people save them", () => {
     ],
     ["copied from a web page", (text) => Buffer.from(text.replaceAll(" ", "\u{a0}"))],
     ["behind a title line", (text) => Buffer.from(`Logs of today\n\n${text}`)],
-  ])("tell the same %s", async (_how, save) => {
+  ])("tell the same %s", { tags: "long" }, async (_how, save) => {
     const folder = await folderOf();
     for (const name of names) await writeFile(join(folder, name), save(sample(name)));
     const [same, clean] = [

@@ -91,21 +91,25 @@ const message: fc.Arbitrary<Message> = fc.oneof(
 );
 
 describe("the greeting", () => {
-  it("gives a late viewer the same state as the others, whatever was played", () => {
-    fc.assert(
-      fc.property(fc.array(message, { minLength: 1, maxLength: 30 }), (messages) => {
-        const hub = createHub();
-        const wires = messages.map((item) => encode(item));
-        for (const wire of wires) hub.broadcast(frame(wire));
-        const late = viewerThat(true);
-        hub.join(late);
-        const [then, now] = [fold(wires), fold(late.texts)];
-        expect(described(now)).toEqual(described(then));
-        expect(now.counts.listed > 0).toBe(then.counts.listed > 0);
-      }),
-      { numRuns: 500 },
-    );
-  });
+  it(
+    "gives a late viewer the same state as the others, whatever was played",
+    { tags: "long" },
+    () => {
+      fc.assert(
+        fc.property(fc.array(message, { minLength: 1, maxLength: 30 }), (messages) => {
+          const hub = createHub();
+          const wires = messages.map((item) => encode(item));
+          for (const wire of wires) hub.broadcast(frame(wire));
+          const late = viewerThat(true);
+          hub.join(late);
+          const [then, now] = [fold(wires), fold(late.texts)];
+          expect(described(now)).toEqual(described(then));
+          expect(now.counts.listed > 0).toBe(then.counts.listed > 0);
+        }),
+        { numRuns: 500 },
+      );
+    },
+  );
 
   it("is not sent while nothing was played", () => {
     const viewer = viewerThat(true);

@@ -33,6 +33,7 @@ const knock = async (port: number, asking: RawRequest): Promise<number> =>
 describe("every server", () => {
   it.each(Object.keys(GUARDS) as (keyof typeof GUARDS)[])(
     "decides by the same table, for requests and handshakes: %s",
+    { tags: "long" },
     async (name) => {
       const { page, exporter } = await openBoth(GUARDS[name]);
       for (const row of ACCESS_ROWS.filter(({ guard }) => guard === name)) {

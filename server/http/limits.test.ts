@@ -160,7 +160,7 @@ describe("a head", () => {
 });
 
 describe("handshakes", () => {
-  it("come only so often from one address, whatever they say, and keep no other out", async (test) => {
+  it("are limited for one address, whatever they say, and keep no other out", async (test) => {
     needsSecondLoopbackAddress(test);
     const port = await exporter({ handshakeBurst: 5, handshakesPerSecond: 0.001 });
     const url = `ws://127.0.0.1:${port}`;

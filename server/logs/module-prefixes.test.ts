@@ -20,6 +20,7 @@ function storyWith(prefix: string) {
 
 test.each(["quux | ", "[INFO] raft | ", "[quux] ", "quux - ", ">> ", "(a/b) => ", "{quux} 7 "])(
   "behind “%s” the story is the same",
+  { tags: "long" },
   (prefix) => expect(storyWith(prefix)).toEqual(storyWith("$&")),
 );
 

@@ -23,15 +23,19 @@ test("numbered names tell writers apart, though none repeats", () => {
   expect(namesIn(`"db-0","${TIMEOUT}"`, `"db-1","${TIMEOUT}"`)).toEqual(["db-0", "db-1"]);
 });
 
-test("the first writer keeps its lines when only a later block shows its label", () => {
-  const reader = new LogReader(2026);
-  const file = reader.open("x.log", true);
-  for (const box of ["oak", "oak", "elm"])
-    file.add(`${JSON.stringify({ box, log: WIN })}\n`.repeat(box === "oak" ? 1_000 : 3));
-  file.end();
-  const sources = new Set(reader.result.facts.map(({ source }) => source));
-  expect([...sources]).toEqual(["x.log\noak", "x.log\nelm"]);
-});
+test(
+  "the first writer keeps its lines when only a later block shows its label",
+  { tags: "long" },
+  () => {
+    const reader = new LogReader(2026);
+    const file = reader.open("x.log", true);
+    for (const box of ["oak", "oak", "elm"])
+      file.add(`${JSON.stringify({ box, log: WIN })}\n`.repeat(box === "oak" ? 1_000 : 3));
+    file.end();
+    const sources = new Set(reader.result.facts.map(({ source }) => source));
+    expect([...sources]).toEqual(["x.log\noak", "x.log\nelm"]);
+  },
+);
 
 test("other words that differ are named in a note", () => {
   const text = textOf({ "x.log": [`"oak","${TIMEOUT}"`, `"elm","${TIMEOUT}"`] });

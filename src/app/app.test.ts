@@ -194,40 +194,44 @@ describe("a connection that breaks", () => {
     expect([view().status?.type, view().greyed]).toEqual(["open", true]);
   });
 
-  it("anywhere in any stream leaves the page with the cluster of a plain fold", () => {
-    const step = fc.oneof(
-      { weight: 6, arbitrary: anyMessage },
-      { weight: 1, arbitrary: fc.constant("cut" as const) },
-      { weight: 1, arbitrary: fc.constant("wait" as const) },
-    );
-    fc.assert(
-      fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
-        const { app, environment, view } = startApp();
-        const start = environment.time;
-        environment.pass(0);
-        environment.socket.accept();
-        let plain = EMPTY_CLUSTER;
-        for (const what of steps) {
-          if (what === "wait") environment.pass(270);
-          else if (what === "cut") {
-            environment.socket.close();
-            while (environment.socket.state !== "connecting") environment.pass(100);
-            environment.socket.accept();
-            plain = markStale(plain);
-          } else {
-            environment.pass(1);
-            environment.socket.send(encode(what, "go"));
-            plain = reduce(plain, what, instant(environment.time - start));
+  it(
+    "anywhere in any stream leaves the page with the cluster of a plain fold",
+    { tags: "long" },
+    () => {
+      const step = fc.oneof(
+        { weight: 6, arbitrary: anyMessage },
+        { weight: 1, arbitrary: fc.constant("cut" as const) },
+        { weight: 1, arbitrary: fc.constant("wait" as const) },
+      );
+      fc.assert(
+        fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
+          const { app, environment, view } = startApp();
+          const start = environment.time;
+          environment.pass(0);
+          environment.socket.accept();
+          let plain = EMPTY_CLUSTER;
+          for (const what of steps) {
+            if (what === "wait") environment.pass(270);
+            else if (what === "cut") {
+              environment.socket.close();
+              while (environment.socket.state !== "connecting") environment.pass(100);
+              environment.socket.accept();
+              plain = markStale(plain);
+            } else {
+              environment.pass(1);
+              environment.socket.send(encode(what, "go"));
+              plain = reduce(plain, what, instant(environment.time - start));
+            }
           }
-        }
-        environment.pass(300);
-        expect(view().cluster).toEqual(plain);
-        expect(environment.mostSocketsAtOnce).toBe(1);
-        app.close();
-      }),
-      { numRuns: 100 },
-    );
-  });
+          environment.pass(300);
+          expect(view().cluster).toEqual(plain);
+          expect(environment.mostSocketsAtOnce).toBe(1);
+          app.close();
+        }),
+        { numRuns: 100 },
+      );
+    },
+  );
 });
 
 describe("what the viewer chose", () => {

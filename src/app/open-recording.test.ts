@@ -50,40 +50,44 @@ describe("a recording", () => {
     expect(addresses).toEqual([]);
   });
 
-  it("is remembered whole, from its first frame, however long it is", async () => {
-    const SECONDS = 36_000;
-    const write = createLineWriter();
-    const lines = [headerLine({ title: "ten quiet hours" })];
-    const nodeAt = (uuid: string, second: number) => ({
-      uuid,
-      commonName: uuid,
-      state: uuid === (second < 600 ? "a" : "b") ? "leader" : "follower",
-      raft: { term: second < 600 ? 3 : 4, commitIndex: second },
-    });
-    const uuids = ["a", "b", "c"];
-    const first = { type: "state", nodes: uuids.map((uuid) => nodeAt(uuid, 0)) } as const;
-    lines.push(write(instant(0), "f", encode(first)));
-    for (let second = 1; second < SECONDS; second += 1) {
-      for (const uuid of uuids) {
-        const node = nodeAt(uuid, second);
-        const message = encode({ type: "nodechange", action: "update", node });
-        lines.push(write(instant(second * 1_000), "f", message));
-      }
-    }
-    const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
-    await app.actions.openRecording("a.ndjson", lines.join(""));
-    environment.pass(300);
-    expect([view().complaint, view().time?.from]).toEqual([undefined, 0]);
-    for (const [second, leader] of [
-      [599, "a"],
-      [601, "b"],
-      [20_000, "b"],
-    ] as const) {
-      await app.actions.seek(instant(second * 1_000));
-      expect(view().cluster.nodes.get(leader)).toMatchObject({
-        role: "leader",
-        raft: { commitIndex: second },
+  it(
+    "is remembered whole, from its first frame, however long it is",
+    { tags: "long" },
+    async () => {
+      const SECONDS = 36_000;
+      const write = createLineWriter();
+      const lines = [headerLine({ title: "ten quiet hours" })];
+      const nodeAt = (uuid: string, second: number) => ({
+        uuid,
+        commonName: uuid,
+        state: uuid === (second < 600 ? "a" : "b") ? "leader" : "follower",
+        raft: { term: second < 600 ? 3 : 4, commitIndex: second },
       });
-    }
-  });
+      const uuids = ["a", "b", "c"];
+      const first = { type: "state", nodes: uuids.map((uuid) => nodeAt(uuid, 0)) } as const;
+      lines.push(write(instant(0), "f", encode(first)));
+      for (let second = 1; second < SECONDS; second += 1) {
+        for (const uuid of uuids) {
+          const node = nodeAt(uuid, second);
+          const message = encode({ type: "nodechange", action: "update", node });
+          lines.push(write(instant(second * 1_000), "f", message));
+        }
+      }
+      const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
+      await app.actions.openRecording("a.ndjson", lines.join(""));
+      environment.pass(300);
+      expect([view().complaint, view().time?.from]).toEqual([undefined, 0]);
+      for (const [second, leader] of [
+        [599, "a"],
+        [601, "b"],
+        [20_000, "b"],
+      ] as const) {
+        await app.actions.seek(instant(second * 1_000));
+        expect(view().cluster.nodes.get(leader)).toMatchObject({
+          role: "leader",
+          raft: { commitIndex: second },
+        });
+      }
+    },
+  );
 });

@@ -15,6 +15,7 @@ const STEPS = 30;
 
 it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
   "holds for seed %i, with the writer acting between any two operations of the reader",
+  { tags: "long" },
   async (seed) => {
     const random = randomFrom(seed);
     const folder = await folderOf({});

@@ -145,7 +145,7 @@ describe("what arrives", () => {
     expect([lastFrameAt, lastMessageAt]).toEqual([90, 1]);
   });
 
-  it("is refused after too many names, and the cluster goes on", () => {
+  it("is refused after too many names, and the cluster goes on", { tags: "long" }, () => {
     const { say, view, publish, timeline } = opened();
     say(0, state("a", "b"));
     for (let n = 0; n < 65_540; n++) say(1, { ...BEAT, target: `node ${n}` });
@@ -191,7 +191,7 @@ describe("what arrives", () => {
     expect(notes()).toContain("a went down, it was leader");
   });
 
-  it("as a flood keeps to its bounds and loses no change of state", () => {
+  it("as a flood keeps to its bounds and loses no change of state", { tags: "long" }, () => {
     const { wire, say, view, publish, timeline, inbox } = opened(4_096);
     say(0, state("a", "b"));
     const beat = encode(BEAT, "go");
@@ -253,7 +253,7 @@ describe("a connection", () => {
   });
 });
 
-it("has the same cluster as a plain fold, for any bursts and connections", () => {
+it("has the same cluster as a plain fold, for any bursts and connections", { tags: "long" }, () => {
   const step = fc.oneof(
     { weight: 8, arbitrary: anyMessage },
     { weight: 1, arbitrary: fc.constant("reconnected" as const) },

@@ -16,7 +16,7 @@ test("names are sorted as people do", () => {
   ]);
 });
 
-test("the order is the browser's own, whatever the names are", () => {
+test("the order is the browser's own, whatever the names are", { tags: "long" }, () => {
   const { compare } = new Intl.Collator("en", { numeric: true });
   const random = randomFrom(20_261_223);
   const below = (limit: number): number => Math.floor(random() * limit);

@@ -37,7 +37,7 @@ it("gives back the memory of what went", () => {
   expect(recent.all().length).toBeLessThan(250);
 });
 
-it("holds no long text beyond its bound", () => {
+it("holds no long text beyond its bound", { tags: "long" }, () => {
   const recent = new RecentFrames(false, 1_000_000);
   const before = usedBytes();
   for (let n = 0; n < 200; n += 1) {

@@ -102,7 +102,7 @@ test("so does its limit, and the file holds every line before that", async () =>
   expect(read.ok && read.value.frames).toHaveLength(13);
 });
 
-test("a disk that can't keep up ends it before the memory is full", async () => {
+test("a disk that can't keep up ends it before the memory is full", { tags: "long" }, async () => {
   const { output, ends, say } = recording();
   let go: () => void = () => {};
   output.slow = new Promise((resolve) => (go = resolve));

@@ -28,37 +28,41 @@ const B: readonly RolesAt[] = [
 ];
 
 describe("the next difference", () => {
-  it("is looked for when it is first wanted, a little at a time, and then at once", async () => {
-    // Nine thousand messages: more than a slice takes.
-    const many = Array.from({ length: 9_000 }, (_, n): RolesAt => [n, L, n % 2 === 0 ? F : I, F]);
-    const { pair, slices, state } = await openPair(recording(NOON, A), recording(NOON, many));
-    expect(slices.isWaiting).toBe(false);
-    pair.goToDivergence(1);
-    expect(state().divergence).toEqual({ type: "looking", percent: 0 });
-    slices.pass();
-    const { divergence } = state();
-    expect(
-      divergence?.type === "looking" && divergence.percent > 0 && divergence.percent < 100,
-    ).toBe(true);
-    expect(state().at).toBe(0);
-    for (let more = 0; slices.isWaiting && more < 1_000; more += 1) slices.pass();
-    expect(state()).toMatchObject({
-      at: 1,
-      playing: false,
-      divergence: {
-        type: "there",
-        nth: 1,
-        of: 8_999,
-        text: "n2: a follower in A, down in B",
-      },
-    });
-    pair.goToDivergence(1);
-    expect(slices.isWaiting).toBe(false);
-    expect(state()).toMatchObject({
-      at: 2,
-      divergence: { nth: 2, text: "n2: the same in both again" },
-    });
-  });
+  it(
+    "is looked for when it is first wanted, a little at a time, and then at once",
+    { tags: "long" },
+    async () => {
+      // Nine thousand messages: more than a slice takes.
+      const many = Array.from({ length: 9_000 }, (_, n): RolesAt => [n, L, n % 2 === 0 ? F : I, F]);
+      const { pair, slices, state } = await openPair(recording(NOON, A), recording(NOON, many));
+      expect(slices.isWaiting).toBe(false);
+      pair.goToDivergence(1);
+      expect(state().divergence).toEqual({ type: "looking", percent: 0 });
+      slices.pass();
+      const { divergence } = state();
+      expect(
+        divergence?.type === "looking" && divergence.percent > 0 && divergence.percent < 100,
+      ).toBe(true);
+      expect(state().at).toBe(0);
+      for (let more = 0; slices.isWaiting && more < 1_000; more += 1) slices.pass();
+      expect(state()).toMatchObject({
+        at: 1,
+        playing: false,
+        divergence: {
+          type: "there",
+          nth: 1,
+          of: 8_999,
+          text: "n2: a follower in A, down in B",
+        },
+      });
+      pair.goToDivergence(1);
+      expect(slices.isWaiting).toBe(false);
+      expect(state()).toMatchObject({
+        at: 2,
+        divergence: { nth: 2, text: "n2: the same in both again" },
+      });
+    },
+  );
 
   it("says how far it is no more often than that changes", async () => {
     const many = Array.from({ length: 500 }, (_, n): RolesAt => [n, L, n % 2 === 0 ? F : I, F]);

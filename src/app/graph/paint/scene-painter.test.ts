@@ -143,25 +143,29 @@ const step = fc.oneof(
 );
 
 describe("the painter", () => {
-  it("shows after any steps what it would show had it painted nothing before", () => {
-    fc.assert(
-      fc.property(seen, fc.array(step, { maxLength: 6 }), (first, steps) => {
-        const { canvas, painter } = screen();
-        let now = first;
-        painter.paint(sceneOf(now), true);
-        for (const next of steps) {
-          const isChanged = "changed" in next;
-          now = isChanged ? next.changed : { ...now, packets: next.moved };
-          painter.paint(sceneOf(now), isChanged);
-          const fresh = screen();
-          fresh.painter.paint(sceneOf(now), true);
-          const wrong = canvas.pixels.findIndex((pixel, i) => pixel !== fresh.canvas.pixels[i]);
-          expect(wrong).toBe(-1);
-        }
-      }),
-      { numRuns: shortOrLong(10, 60) },
-    );
-  });
+  it(
+    "shows after any steps what it would show had it painted nothing before",
+    { tags: "long" },
+    () => {
+      fc.assert(
+        fc.property(seen, fc.array(step, { maxLength: 6 }), (first, steps) => {
+          const { canvas, painter } = screen();
+          let now = first;
+          painter.paint(sceneOf(now), true);
+          for (const next of steps) {
+            const isChanged = "changed" in next;
+            now = isChanged ? next.changed : { ...now, packets: next.moved };
+            painter.paint(sceneOf(now), isChanged);
+            const fresh = screen();
+            fresh.painter.paint(sceneOf(now), true);
+            const wrong = canvas.pixels.findIndex((pixel, i) => pixel !== fresh.canvas.pixels[i]);
+            expect(wrong).toBe(-1);
+          }
+        }),
+        { numRuns: shortOrLong(10, 60) },
+      );
+    },
+  );
 
   it("shows what it should when a crowd comes and goes", () => {
     const { canvas, painter } = screen();

@@ -99,37 +99,41 @@ test("records that the timeline drops leave the list, also while it is paused", 
   expect(index.records).toBe(4);
 });
 
-test("reading in bursts gives the same list as reading everything at once", () => {
-  const words = ["x", "y", "z"];
-  const filters: FeedFilter[] = [
-    ALL,
-    { show: "notes", node: undefined },
-    { show: { kind: "y" }, node: undefined },
-    { show: "all", node: "x" },
-    { show: { kind: "z" }, node: "y" },
-  ];
-  const bursts = fc.array(fc.integer({ min: 0, max: 700 }), { maxLength: 8 });
-  fc.assert(
-    fc.property(fc.integer(), bursts, fc.constantFrom(...filters), (seed, sizes, filter) => {
-      const random = randomFrom(seed);
-      const word = (): string => words[Math.floor(random() * 3)] ?? "x";
-      const timeline = createTimeline(1_024);
-      const index = createFeedIndex(timeline, filter);
-      for (const size of sizes) {
-        for (let i = 0; i < size; i += 1) {
-          if (random() < 0.2) change(timeline, word());
-          else event(timeline, word(), word(), word());
+test(
+  "reading in bursts gives the same list as reading everything at once",
+  { tags: "long" },
+  () => {
+    const words = ["x", "y", "z"];
+    const filters: FeedFilter[] = [
+      ALL,
+      { show: "notes", node: undefined },
+      { show: { kind: "y" }, node: undefined },
+      { show: "all", node: "x" },
+      { show: { kind: "z" }, node: "y" },
+    ];
+    const bursts = fc.array(fc.integer({ min: 0, max: 700 }), { maxLength: 8 });
+    fc.assert(
+      fc.property(fc.integer(), bursts, fc.constantFrom(...filters), (seed, sizes, filter) => {
+        const random = randomFrom(seed);
+        const word = (): string => words[Math.floor(random() * 3)] ?? "x";
+        const timeline = createTimeline(1_024);
+        const index = createFeedIndex(timeline, filter);
+        for (const size of sizes) {
+          for (let i = 0; i < size; i += 1) {
+            if (random() < 0.2) change(timeline, word());
+            else event(timeline, word(), word(), word());
+          }
+          index.catchUp();
         }
-        index.catchUp();
-      }
-      const whole = createFeedIndex(timeline, filter);
-      whole.catchUp();
-      expect(seqs(index)).toEqual(seqs(whole));
-      expect(index.records).toBe(new Set(seqs(whole)).size);
-    }),
-    { numRuns: 60 },
-  );
-});
+        const whole = createFeedIndex(timeline, filter);
+        whole.catchUp();
+        expect(seqs(index)).toEqual(seqs(whole));
+        expect(index.records).toBe(new Set(seqs(whole)).size);
+      }),
+      { numRuns: 60 },
+    );
+  },
+);
 
 test("a pause beyond the end of the timeline lists no row that does not exist", () => {
   const timeline = createTimeline();

@@ -127,7 +127,7 @@ function walked(
 }
 
 describe("what is seen after any walk through time", () => {
-  it("is what a fresh fold up to there shows, for any stream", () => {
+  it("is what a fresh fold up to there shows, for any stream", { tags: "long" }, () => {
     fc.assert(
       fc.property(script, walk, (came, moves) => {
         const source = createSessionFixture();
@@ -152,7 +152,7 @@ describe("what is seen after any walk through time", () => {
     );
   });
 
-  it("and across all that is kept whole now and then, of a long stream", () => {
+  it("and across all that is kept whole now and then, of a long stream", { tags: "long" }, () => {
     const names = ["a", "b", "c", "d"];
     const random = seededRandom(7);
     const came: ReceivedText[] = Array.from({ length: 12_000 }, (_, n) => {

@@ -54,18 +54,22 @@ function folded(history: LogHistory): unknown {
   };
 }
 
-it("folds a history's outline into the same end, and the same times without a majority", () => {
-  const what = fc.constantFrom(...(["wins", "wins", "fails", "stops", "starts"] as const));
-  const steps = fc.array(fc.tuple(what, fc.constantFrom(...IDS)), { minLength: 25 });
-  let dropped = 0;
-  fc.assert(
-    fc.property(steps, (all) => {
-      const history = historyWith(all);
-      const outline = outlineOf(history, 0);
-      dropped += history.statuses.times.length - outline.statuses.times.length;
-      expect(folded(outline)).toEqual(folded(history));
-    }),
-    { numRuns: 30, seed: 1 },
-  );
-  expect(dropped).toBeGreaterThan(500);
-});
+it(
+  "folds a history's outline into the same end, and the same times without a majority",
+  { tags: "long" },
+  () => {
+    const what = fc.constantFrom(...(["wins", "wins", "fails", "stops", "starts"] as const));
+    const steps = fc.array(fc.tuple(what, fc.constantFrom(...IDS)), { minLength: 25 });
+    let dropped = 0;
+    fc.assert(
+      fc.property(steps, (all) => {
+        const history = historyWith(all);
+        const outline = outlineOf(history, 0);
+        dropped += history.statuses.times.length - outline.statuses.times.length;
+        expect(folded(outline)).toEqual(folded(history));
+      }),
+      { numRuns: 30, seed: 1 },
+    );
+    expect(dropped).toBeGreaterThan(500);
+  },
+);

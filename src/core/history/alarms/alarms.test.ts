@@ -151,7 +151,7 @@ describe("alarms", () => {
     expect(fold.ended).toHaveLength(ALARMS_LIMIT);
   });
 
-  it("are the same however often one looks", () => {
+  it("are the same however often one looks", { tags: "long" }, () => {
     const moves = fc.array(
       fc.record({
         wait: fc.integer({ min: 1, max: 9_000 }),

@@ -116,7 +116,7 @@ describe("alarms", () => {
     }
   });
 
-  it("are confirmed only while messages arrive in time", () => {
+  it("are confirmed only while messages arrive in time", { tags: "long" }, () => {
     const QUIET_MS = 2_500;
     const SILENT_MS = 15_000;
     const moves = fc.array(

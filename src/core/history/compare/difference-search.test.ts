@@ -145,7 +145,7 @@ const RECORDED: fc.Arbitrary<Recorded> = fc
   });
 
 describe("the divergences of two recordings", () => {
-  it("equal those of a naive comparison of each instant", () => {
+  it("equal those of a naive comparison of each instant", { tags: "long" }, () => {
     const numRuns = shortOrLong(40, 400);
     let changes = 0;
     fc.assert(
@@ -213,7 +213,7 @@ describe("the divergences of two recordings", () => {
     expect(foundIn(a, b, 5_000)).toEqual([]);
   });
 
-  it("are no more than a bound, however often the two differ", () => {
+  it("are no more than a bound, however often the two differ", { tags: "long" }, () => {
     const nodes = (n: number): readonly object[] => [
       nodeOf("n1", n % 2 === 0 ? "leader" : "follower"),
     ];

@@ -160,53 +160,58 @@ const act: fc.Arbitrary<Act> = fc.oneof(
 );
 
 describe("the observer's state at an earlier instant", () => {
-  it("is a fresh fold up to there, for any mix of frames, however little is kept", () => {
-    fc.assert(
-      fc.property(fc.array(act, { minLength: 1, maxLength: 24 }), (acts) => {
-        const live = createLive(30_000);
-        const past = new PastObserver(live.journal);
-        let received: Received[] = [];
-        let now = 0;
-        const receiveNow = (wire: string): void => {
-          received.push({ at: now, wire });
-          receive(live, { at: now, wire });
-        };
-        const foldTo = (at: number): Observer => {
-          const fresh = createLive(Infinity);
-          for (const one of received) if (one.at <= at) receive(fresh, one);
-          return fresh.observer;
-        };
-        const instantAt = (share: number): number => past.from + (now - past.from) * share;
-        for (const one of acts) {
-          if (one.type === "receive") {
-            for (let n = 0; n < one.count; n += 1) {
-              now += one.interval;
-              receiveNow(STREAMS[one.stream](received.length));
+  it(
+    "is a fresh fold up to there, for any mix of frames, however little is kept",
+    { tags: "long" },
+    () => {
+      fc.assert(
+        fc.property(fc.array(act, { minLength: 1, maxLength: 24 }), (acts) => {
+          const live = createLive(30_000);
+          const past = new PastObserver(live.journal);
+          let received: Received[] = [];
+          let now = 0;
+          const receiveNow = (wire: string): void => {
+            received.push({ at: now, wire });
+            receive(live, { at: now, wire });
+          };
+          const foldTo = (at: number): Observer => {
+            const fresh = createLive(Infinity);
+            for (const one of received) if (one.at <= at) receive(fresh, one);
+            return fresh.observer;
+          };
+          const instantAt = (share: number): number => past.from + (now - past.from) * share;
+          for (const one of acts) {
+            if (one.type === "receive") {
+              for (let n = 0; n < one.count; n += 1) {
+                now += one.interval;
+                receiveNow(STREAMS[one.stream](received.length));
+              }
+            } else if (one.type === "message") receiveNow(one.wire);
+            else if (one.type === "limit") {
+              live.memory.spareBytes = one.bytes;
+              live.journal.enforceLimit();
+            } else if (one.type === "cut") {
+              now = instantAt(one.part);
+              received = received.filter(({ at }) => at <= now);
+              live.observer.copyFrom(past.at(instant(now)).copy());
+              live.journal.cut(instant(now));
+            } else {
+              const at = instantAt(one.part);
+              expect(summaryOf(past.at(instant(at)))).toEqual(summaryOf(foldTo(at)));
             }
-          } else if (one.type === "message") receiveNow(one.wire);
-          else if (one.type === "limit") {
-            live.memory.spareBytes = one.bytes;
-            live.journal.enforceLimit();
-          } else if (one.type === "cut") {
-            now = instantAt(one.part);
-            received = received.filter(({ at }) => at <= now);
-            live.observer.copyFrom(past.at(instant(now)).copy());
-            live.journal.cut(instant(now));
-          } else {
-            const at = instantAt(one.part);
-            expect(summaryOf(past.at(instant(at)))).toEqual(summaryOf(foldTo(at)));
           }
-        }
-        expect(summaryOf(past.at(instant(now)))).toEqual(summaryOf(live.observer));
-      }),
-      { numRuns: shortOrLong(12, 60) },
-    );
-  });
+          expect(summaryOf(past.at(instant(now)))).toEqual(summaryOf(live.observer));
+        }),
+        { numRuns: shortOrLong(12, 60) },
+      );
+    },
+  );
 });
 
 describe("a journal", () => {
   it.each(Object.keys(STREAMS) as (keyof typeof STREAMS)[])(
     "stays within its limit, and uses most of it: %s",
+    { tags: "long" },
     (stream) => {
       const live = createLive(400_000);
       let most = 0;

@@ -236,21 +236,25 @@ describe("no rule is broken", () => {
     expect(violationsIn(...lines)).toEqual([]);
   });
 
-  it.each(shortOrLong([1], [1, 2, 3]))("in a simulated cluster with failures, seed %i", (seed) => {
-    const violations: Violation[] = [];
-    const rules = new RaftRules((violation) => violations.push(violation));
-    const reporter = new ClusterReporter({});
-    const world = createWorld(setupOf({ seed, autopilot: autopilotFor(PACES.paper) }));
-    rules.add(reporter.state(world), instant(0));
-    let events = 0;
-    for (let now = world, second = 1; second <= 60; second += 1) {
-      ({ world: now } = advance(now, seconds(second), { onFact: reporter.onFact }));
-      for (const message of reporter.takeMessages(now)) {
-        events += 1;
-        rules.add(message, instant(second * 1_000));
+  it.each(shortOrLong([1], [1, 2, 3]))(
+    "in a simulated cluster with failures, seed %i",
+    { tags: "long" },
+    (seed) => {
+      const violations: Violation[] = [];
+      const rules = new RaftRules((violation) => violations.push(violation));
+      const reporter = new ClusterReporter({});
+      const world = createWorld(setupOf({ seed, autopilot: autopilotFor(PACES.paper) }));
+      rules.add(reporter.state(world), instant(0));
+      let events = 0;
+      for (let now = world, second = 1; second <= 60; second += 1) {
+        ({ world: now } = advance(now, seconds(second), { onFact: reporter.onFact }));
+        for (const message of reporter.takeMessages(now)) {
+          events += 1;
+          rules.add(message, instant(second * 1_000));
+        }
       }
-    }
-    expect(violations).toEqual([]);
-    expect(events).toBeGreaterThan(1_000);
-  });
+      expect(violations).toEqual([]);
+      expect(events).toBeGreaterThan(1_000);
+    },
+  );
 });

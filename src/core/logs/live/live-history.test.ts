@@ -46,6 +46,10 @@ function workAfter(minutes: number): number {
   return work;
 }
 
-it("the first new line costs the same, however long the quiet logs before it are", () => {
-  expect(workAfter(600)).toBe(workAfter(60));
-});
+it(
+  "the first new line costs the same, however long the quiet logs before it are",
+  { tags: "long" },
+  () => {
+    expect(workAfter(600)).toBe(workAfter(60));
+  },
+);

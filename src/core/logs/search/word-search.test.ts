@@ -39,7 +39,7 @@ it("finds a word wherever it lies in a long line", () => {
   }
 });
 
-it("reads the same from bytes in any parts as from the whole text", () => {
+it("reads the same from bytes in any parts as from the whole text", { tags: "long" }, () => {
   const lines = [
     "2026-01-05 10:00:01.000000 I | raft: a1000000000000a1 became candidate at term 2\n",
     "2026-01-05 10:00:02.000000 W | wal: sync duration of 2.5s, expected less than 1s\r\n",

@@ -169,30 +169,34 @@ describe("folding", () => {
 });
 
 describe("a flood", () => {
-  it("draws no more than there is room for, and tells how many events are left out", () => {
-    const fixture = createDiagramFixture();
-    const names = Array.from({ length: 60 }, (_, n) => `n${n}`);
-    fixture.state(0, Object.fromEntries(names.map((name) => [name, "follower"])));
-    let sent = 0;
-    for (let at = 0; at < 1_000; at += 10) {
-      for (const from of names.slice(0, 20)) {
-        for (const to of names.slice(0, 20)) {
-          if (from === to) continue;
-          fixture.send(at, from, to);
-          sent += 1;
+  it(
+    "draws no more than there is room for, and tells how many events are left out",
+    { tags: "long" },
+    () => {
+      const fixture = createDiagramFixture();
+      const names = Array.from({ length: 60 }, (_, n) => `n${n}`);
+      fixture.state(0, Object.fromEntries(names.map((name) => [name, "follower"])));
+      let sent = 0;
+      for (let at = 0; at < 1_000; at += 10) {
+        for (const from of names.slice(0, 20)) {
+          for (const to of names.slice(0, 20)) {
+            if (from === to) continue;
+            fixture.send(at, from, to);
+            sent += 1;
+          }
         }
       }
-    }
-    const { arrows } = fixture.scene(0, 1_000);
-    expect(arrows.events).toBe(sent);
-    expect(arrows.count).toBeLessThanOrEqual(MAX_ARROWS);
-    expect(arrows.count).toBeGreaterThan(MAX_ARROWS * 0.9);
-    let drawn = 0;
-    for (let n = 0; n < arrows.count; n++) drawn += arrows.repeats[n]!;
-    expect(drawn + arrows.leftOut).toBe(sent);
-    // Not the end alone is missing.
-    expect(arrows.first[arrows.count - 1]).toBeGreaterThan(950);
-  });
+      const { arrows } = fixture.scene(0, 1_000);
+      expect(arrows.events).toBe(sent);
+      expect(arrows.count).toBeLessThanOrEqual(MAX_ARROWS);
+      expect(arrows.count).toBeGreaterThan(MAX_ARROWS * 0.9);
+      let drawn = 0;
+      for (let n = 0; n < arrows.count; n++) drawn += arrows.repeats[n]!;
+      expect(drawn + arrows.leftOut).toBe(sent);
+      // Not the end alone is missing.
+      expect(arrows.first[arrows.count - 1]).toBeGreaterThan(950);
+    },
+  );
 });
 
 describe("what lies under a point", () => {

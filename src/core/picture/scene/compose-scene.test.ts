@@ -41,7 +41,7 @@ describe("a node that can't do the work of its role", () => {
     [{ a: "leader", c: "follower|isolated" }, ["leader", "follower", "(ring) cut off"]],
     [{ a: "leader|isolated", b: "leader" }, ["(ring) cut off", "leader", "follower"]],
     [{ a: "leader", b: "inactive", c: "inactive" }, ["(ring) no majority", "down", "down"]],
-    [{ a: "leader", b: "unreachable", c: "inactive" }, ["leader", "unknown", "down"]],
+    [{ a: "leader", b: "unreachable", c: "inactive" }, ["leader", "unreachable", "down"]],
     [{ a: "leader", c: "inactive|isolated" }, ["leader", "follower", "down"]],
   ])("is marked: %j", (states, labels) => {
     expect(shown(states)).toEqual(labels);
@@ -114,41 +114,45 @@ describe("the picture", () => {
     `);
   });
 
-  it("is a function of timeline, instant, positions and selection: however one came there", () => {
-    const sent = fc.record({
-      at: fc.nat(3_000),
-      ends: fc.tuple(fc.constantFrom(...FIVE, "", "ghost"), fc.constantFrom(...FIVE)),
-      details: fc.constantFrom("heartbeat", "write", "strange"),
-      outcome: fc.constantFrom("delivered" as const, "dropped" as const),
-      latencyMs: fc.constantFrom(0, 20, 900, 2_500),
-    });
-    const compose = fc.record({
-      at: fc.oneof(fc.nat(4_000), fc.constantFrom(1_600, 20_000, 90_000, 700_000)),
-      selected: fc.constantFrom(undefined, "a", "nobody"),
-      hiddenKinds: fc.constantFrom(new Set<string>(), new Set(["write"]), new Set(["heartbeat"])),
-      reducedMotion: fc.boolean(),
-      greyed: fc.boolean(),
-      camera: fc.constantFrom({ x: 0, y: 0, scale: 1 }, { x: 30, y: -9, scale: 2.5 }),
-    });
-    const walk = fc.array(compose, { minLength: 1, maxLength: 8 });
-    fc.assert(
-      fc.property(fc.array(sent, { maxLength: 60 }), walk, (events, looks) => {
-        const fixture = createPictureFixture(FIVE);
-        for (const { at, ends, ...more } of events.toSorted((a, b) => a.at - b.at)) {
-          fixture.send(at, ends[0], ends[1], more);
-        }
-        fixture.become(3_100, "c", "leader");
-        fixture.state(3_200, ["a", "b", "c", "d"]);
-        const walked = createSceneComposer(fixture.timeline);
-        for (const { at, ...more } of looks) {
-          const there = all(walked(fixture.at(at, more)).scene);
-          const fresh = all(createSceneComposer(fixture.timeline)(fixture.at(at, more)).scene);
-          expect(there).toEqual(fresh);
-        }
-      }),
-      { numRuns: shortOrLong(40, 150) },
-    );
-  });
+  it(
+    "is a function of timeline, instant, positions and selection: however one came there",
+    { tags: "long" },
+    () => {
+      const sent = fc.record({
+        at: fc.nat(3_000),
+        ends: fc.tuple(fc.constantFrom(...FIVE, "", "ghost"), fc.constantFrom(...FIVE)),
+        details: fc.constantFrom("heartbeat", "write", "strange"),
+        outcome: fc.constantFrom("delivered" as const, "dropped" as const),
+        latencyMs: fc.constantFrom(0, 20, 900, 2_500),
+      });
+      const compose = fc.record({
+        at: fc.oneof(fc.nat(4_000), fc.constantFrom(1_600, 20_000, 90_000, 700_000)),
+        selected: fc.constantFrom(undefined, "a", "nobody"),
+        hiddenKinds: fc.constantFrom(new Set<string>(), new Set(["write"]), new Set(["heartbeat"])),
+        reducedMotion: fc.boolean(),
+        greyed: fc.boolean(),
+        camera: fc.constantFrom({ x: 0, y: 0, scale: 1 }, { x: 30, y: -9, scale: 2.5 }),
+      });
+      const walk = fc.array(compose, { minLength: 1, maxLength: 8 });
+      fc.assert(
+        fc.property(fc.array(sent, { maxLength: 60 }), walk, (events, looks) => {
+          const fixture = createPictureFixture(FIVE);
+          for (const { at, ends, ...more } of events.toSorted((a, b) => a.at - b.at)) {
+            fixture.send(at, ends[0], ends[1], more);
+          }
+          fixture.become(3_100, "c", "leader");
+          fixture.state(3_200, ["a", "b", "c", "d"]);
+          const walked = createSceneComposer(fixture.timeline);
+          for (const { at, ...more } of looks) {
+            const there = all(walked(fixture.at(at, more)).scene);
+            const fresh = all(createSceneComposer(fixture.timeline)(fixture.at(at, more)).scene);
+            expect(there).toEqual(fresh);
+          }
+        }),
+        { numRuns: shortOrLong(40, 150) },
+      );
+    },
+  );
 
   it("shows ghosts, and drops no mark of a node", () => {
     const fixture = createPictureFixture(["a"]);
@@ -214,29 +218,33 @@ describe("edges", () => {
     ]);
   });
 
-  it("carry a flow as wide as the rate, until the last packet of it has landed", () => {
-    const flowOf = (count: number): number => {
-      const fixture = createPictureFixture(["a", "b"]);
-      for (let n = 0; n < count; n++) fixture.send(0, "a", "b");
-      return createSceneComposer(fixture.timeline)(fixture.at(1)).scene.edges.flow[0] ?? 0;
-    };
-    const flows = [10, 40, 160, 5_000].map(flowOf);
-    expect(flows[0]).toBe(0);
-    expect(flows.toSorted((a, b) => a - b)).toEqual(flows);
-    expect(new Set(flows).size).toBe(4);
-    expect(flowOf(200_000)).toBeLessThan(24);
+  it(
+    "carry a flow as wide as the rate, until the last packet of it has landed",
+    { tags: "long" },
+    () => {
+      const flowOf = (count: number): number => {
+        const fixture = createPictureFixture(["a", "b"]);
+        for (let n = 0; n < count; n++) fixture.send(0, "a", "b");
+        return createSceneComposer(fixture.timeline)(fixture.at(1)).scene.edges.flow[0] ?? 0;
+      };
+      const flows = [10, 40, 160, 5_000].map(flowOf);
+      expect(flows[0]).toBe(0);
+      expect(flows.toSorted((a, b) => a - b)).toEqual(flows);
+      expect(new Set(flows).size).toBe(4);
+      expect(flowOf(200_000)).toBeLessThan(24);
 
-    const fixture = createPictureFixture(["a", "b"]);
-    for (let n = 0; n < 100; n++) fixture.send(0, "a", "b");
-    const compose = createSceneComposer(fixture.timeline);
-    compose(fixture.at(590));
-    const over = compose(fixture.at(601));
-    expect(over.isMoving).toBe(false);
-    // What is left of the flow is not left standing until the edge happens to fade.
-    expect(over.nextChangeAt).toBeLessThanOrEqual(601 + 250);
-    const { scene, backdropChanged } = compose(fixture.at(over.nextChangeAt));
-    expect([scene.edges.flow[0], backdropChanged]).toEqual([0, true]);
-  });
+      const fixture = createPictureFixture(["a", "b"]);
+      for (let n = 0; n < 100; n++) fixture.send(0, "a", "b");
+      const compose = createSceneComposer(fixture.timeline);
+      compose(fixture.at(590));
+      const over = compose(fixture.at(601));
+      expect(over.isMoving).toBe(false);
+      // What is left of the flow is not left standing until the edge happens to fade.
+      expect(over.nextChangeAt).toBeLessThanOrEqual(601 + 250);
+      const { scene, backdropChanged } = compose(fixture.at(over.nextChangeAt));
+      expect([scene.edges.flow[0], backdropChanged]).toEqual([0, true]);
+    },
+  );
 });
 
 describe("with reduced motion", () => {

@@ -258,17 +258,21 @@ describe("where memory begins", () => {
   });
 });
 
-it("costs no more for thousands of changes in a pixel than there are pixels", () => {
-  const fixture = many(5);
-  for (let n = 0; n < 9_000; n += 1) {
-    becomes(fixture, 1_000 + n * 4, "node-2", n % 2 === 0 ? "candidate" : "follower");
-  }
-  const { columns } = measureTape(SIZE);
-  const scene = composed(fixture, 3_600_000);
-  const codes = [...scene.runs.code.subarray(0, scene.runs.count)];
-  expect(scene.runs.count).toBeLessThan(4 * columns);
-  expect(codes).toContain(STATUS_BY_PRIORITY.indexOf("candidate"));
-});
+it(
+  "costs no more for thousands of changes in a pixel than there are pixels",
+  { tags: "long" },
+  () => {
+    const fixture = many(5);
+    for (let n = 0; n < 9_000; n += 1) {
+      becomes(fixture, 1_000 + n * 4, "node-2", n % 2 === 0 ? "candidate" : "follower");
+    }
+    const { columns } = measureTape(SIZE);
+    const scene = composed(fixture, 3_600_000);
+    const codes = [...scene.runs.code.subarray(0, scene.runs.count)];
+    expect(scene.runs.count).toBeLessThan(4 * columns);
+    expect(codes).toContain(STATUS_BY_PRIORITY.indexOf("candidate"));
+  },
+);
 
 it("draws what has not happened yet as nothing", () => {
   const fixture = many(3);

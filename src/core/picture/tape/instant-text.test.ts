@@ -88,7 +88,7 @@ describe("the line above the tape", () => {
   it.each([
     ["after any messages", after],
     ["at the last instant of any recording", atEnd],
-  ])(`claims what the header claims, %s (seed ${SEED})`, (_, lineOf) => {
+  ])(`claims what the header claims, %s (seed ${SEED})`, { tags: "long" }, (_, lineOf) => {
     const property = fc.property(fc.array(message, { minLength: 1 }), (messages) => {
       const { line, cluster } = lineOf(messages);
       const { leadership, majority } = assess(cluster);

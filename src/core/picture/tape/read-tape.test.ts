@@ -211,7 +211,7 @@ describe("reading on comes to what reading anew does", () => {
     expect([other.from, other.isForgotten]).toEqual([from, false]);
   });
 
-  it("while the timeline forgets", () => {
+  it("while the timeline forgets", { tags: "long" }, () => {
     // A role that is unknown since a connection is no record: once what was before is forgotten,
     // reading anew can't tell since when.
     const step = anyStep.filter((step) => step.type !== "happen" || "message" in step.happening);

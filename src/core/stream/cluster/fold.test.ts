@@ -75,20 +75,24 @@ const steps = fc.array(
 );
 const sizes = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1, maxLength: 5 });
 
-it("bursts of any size, cut and reconnected anywhere, give the state of a naive reader", () => {
-  fc.assert(
-    fc.property(steps, sizes, (sequence, burstSizes) => {
-      const reader = new NaiveReader();
-      for (const [at, step] of sequence.entries()) reader.read(step, at);
-      const plain = oneByOne(sequence);
-      const { nodes, origin, hasReport, since } = reader;
-      expect(stateOf(plain)).toEqual({ nodes, origin, hasReport, since });
-      expect(inBursts(sequence, burstSizes)).toEqual(plain);
-      expect([...inBursts(sequence, burstSizes).nodes.keys()]).toEqual([...plain.nodes.keys()]);
-    }),
-    { numRuns: shortOrLong(300, 1_500) },
-  );
-});
+it(
+  "bursts of any size, cut and reconnected anywhere, give the state of a naive reader",
+  { tags: "long" },
+  () => {
+    fc.assert(
+      fc.property(steps, sizes, (sequence, burstSizes) => {
+        const reader = new NaiveReader();
+        for (const [at, step] of sequence.entries()) reader.read(step, at);
+        const plain = oneByOne(sequence);
+        const { nodes, origin, hasReport, since } = reader;
+        expect(stateOf(plain)).toEqual({ nodes, origin, hasReport, since });
+        expect(inBursts(sequence, burstSizes)).toEqual(plain);
+        expect([...inBursts(sequence, burstSizes).nodes.keys()]).toEqual([...plain.nodes.keys()]);
+      }),
+      { numRuns: shortOrLong(300, 1_500) },
+    );
+  },
+);
 
 it("frames in either dialect, batched or not, give the state of their messages", () => {
   fc.assert(

@@ -69,16 +69,20 @@ describe("rule 1: state replaces the membership", () => {
     expect(after([state()]).isDescribed).toBe(false);
   });
 
-  it("replaces one full membership by another that shares no node with it", () => {
-    const full = (prefix: string): Message =>
-      state(
-        ...Array.from({ length: CLUSTER_LIMIT }, (_, index) => ({ uuid: `${prefix}${index}` })),
-      );
-    const cluster = after([full("old-"), full("new-")]);
-    expect(cluster.nodes.size).toBe(CLUSTER_LIMIT);
-    expect(cluster.nodes.has("new-0")).toBe(true);
-    expect(cluster.nodes.has("old-0")).toBe(false);
-  });
+  it(
+    "replaces one full membership by another that shares no node with it",
+    { tags: "long" },
+    () => {
+      const full = (prefix: string): Message =>
+        state(
+          ...Array.from({ length: CLUSTER_LIMIT }, (_, index) => ({ uuid: `${prefix}${index}` })),
+        );
+      const cluster = after([full("old-"), full("new-")]);
+      expect(cluster.nodes.size).toBe(CLUSTER_LIMIT);
+      expect(cluster.nodes.has("new-0")).toBe(true);
+      expect(cluster.nodes.has("old-0")).toBe(false);
+    },
+  );
 });
 
 describe("rule 1: a state in mid-stream that says unknown for everyone", () => {

@@ -5,7 +5,7 @@ import { decode } from "./decode.ts";
 import { type Dialect, encode } from "./encode.ts";
 
 describe.each<Dialect>(["spec", "go"])("the %s dialect", (dialect) => {
-  it("is read as it was written: decode(encode(m)) is m", () => {
+  it("is read as it was written: decode(encode(m)) is m", { tags: "long" }, () => {
     fc.assert(
       fc.property(anyMessage, (message) => {
         expect(decode(encode(message, dialect))).toEqual([{ ok: true, value: message }]);

@@ -119,19 +119,23 @@ describe("a recording that is open", () => {
   it.each([
     ["plain", encoder.encode(text)],
     ["gzipped", new Uint8Array(gzipSync(text))],
-  ])("gives back every text as it came, from any stretch of it, %s", async (_how, bytes) => {
-    const stored = await storedOf(new Blob([bytes]));
-    expect(await stored.text()).toBe(text);
-    for (const first of [1, 20_000, LENGTH - 3]) {
-      const from = instant((first - 1) * 10);
-      const between = await stored.between(from, instant((first + 2) * 10));
-      expect(between.map(({ at, text: frameText }) => [at, frameText.slice(0, 8)])).toEqual(
-        [first, first + 1, first + 2]
-          .filter((n) => n < LENGTH)
-          .map((n) => [n * 10, `é ${n} `.padEnd(8, "x")]),
-      );
-    }
-  });
+  ])(
+    "gives back every text as it came, from any stretch of it, %s",
+    { tags: "long" },
+    async (_how, bytes) => {
+      const stored = await storedOf(new Blob([bytes]));
+      expect(await stored.text()).toBe(text);
+      for (const first of [1, 20_000, LENGTH - 3]) {
+        const from = instant((first - 1) * 10);
+        const between = await stored.between(from, instant((first + 2) * 10));
+        expect(between.map(({ at, text: frameText }) => [at, frameText.slice(0, 8)])).toEqual(
+          [first, first + 1, first + 2]
+            .filter((n) => n < LENGTH)
+            .map((n) => [n * 10, `é ${n} `.padEnd(8, "x")]),
+        );
+      }
+    },
+  );
 
   it("reads of a large plain one no more than it must", async () => {
     let read = 0;

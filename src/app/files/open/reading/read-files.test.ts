@@ -96,7 +96,7 @@ describe("a file that a worker reads", () => {
     );
   });
 
-  it("waits while nobody takes it", async () => {
+  it("waits while nobody takes it", { tags: "long" }, async () => {
     const file = new Blob([recordingOf(500_000)]);
     const counted = async () => {
       const batches: ReadingEvent[] = [];

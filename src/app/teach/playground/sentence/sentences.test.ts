@@ -76,7 +76,7 @@ test("a leader among servers of a later term is not called sound", () => {
   expect(standing(overtaken)).toBe("S1 still leads term 1: it has not heard of term 2.");
 });
 
-test("no sentence of random runs has more than 20 words", () => {
+test("no sentence of random runs has more than 20 words", { tags: "long" }, () => {
   const told = Array.from({ length: 6 }, (_, seed) => played(randomRun(seed, 1_500).run)).flatMap(
     ({ state, explanations }) =>
       [undefined, ...explanations].map((each) => wordsOf(each, state).join(" ")),

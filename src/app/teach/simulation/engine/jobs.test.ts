@@ -21,7 +21,7 @@ test("a scripted run is found at once", () => {
   expect(steps.length).toBeLessThan(HUNT_LIMITS.seeds);
 });
 
-test("a random run is simplified, and still violates the same property", () => {
+test("a random run is simplified, and still violates the same property", { tags: "long" }, () => {
   const long = searched("skips-consistency-check", { ...HUNT_LIMITS, replays: 0 }).found;
   const { found, steps } = searched("skips-consistency-check", { ...HUNT_LIMITS, replays: 60 });
   expect(steps.at(-1)?.tried).toBeGreaterThan(0);
@@ -30,7 +30,7 @@ test("a random run is simplified, and still violates the same property", () => {
   expect(found && violationIn(found.run)?.invariant).toBe("LogMatching");
 });
 
-test("a run is simplified even if another property is violated earlier", () => {
+test("a run is simplified even if another property is violated earlier", { tags: "long" }, () => {
   const long = searched("forgets-tail", { ...HUNT_LIMITS, replays: 0 }).found;
   const { found } = searched("forgets-tail", { ...HUNT_LIMITS, replays: 40 });
   expect(found?.run.actions.length).toBeLessThan(long?.run.actions.length ?? 0);

@@ -206,7 +206,7 @@ describe("seeking", () => {
     expect(view().state.isolated).toEqual([2]);
   });
 
-  it("far ahead arrives, and a link to that time has the same state", () => {
+  it("far ahead arrives, and a link to that time has the same state", { tags: "long" }, () => {
     const { environment, controls, view } = opened(false);
     environment.pass(10);
     controls.act({

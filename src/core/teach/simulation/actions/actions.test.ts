@@ -230,7 +230,7 @@ describe("actions from outside", () => {
     }
   });
 
-  it("never throw, in any order", () => {
+  it("never throw, in any order", { tags: "long" }, () => {
     const node = fc.integer({ min: 1, max: 7 });
     const hostAction = fc.record({
       type: fc.constantFrom(

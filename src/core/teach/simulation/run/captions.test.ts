@@ -91,7 +91,7 @@ describe("captions in the text of a run", () => {
     expect(refusalOf(text)).toBe(sentence);
   });
 
-  it("are, after any damage, refused with a sentence or valid", () => {
+  it("are, after any damage, refused with a sentence or valid", { tags: "long" }, () => {
     const put = fc.constantFrom("", ",", "!", "*", "'", "9", "-", "null", "%", "%5Cn", "!*", "()");
     fc.assert(
       fc.property(captions, fc.nat(), fc.nat(4), put, (captions, place, length, put) => {

@@ -136,18 +136,22 @@ describe("a process", () => {
     expect(timeouts.size).toBeGreaterThan(2);
   });
 
-  it("crashes without throwing when a broken rule makes the algorithm fail", () => {
-    for (const [index, { id }] of FAULTS.entries()) {
-      const setup = setupOf({
-        seed: index,
-        broken: [id],
-        loss: 100,
-        snapshotEvery: 5,
-        clients: { count: 3, pause: milliseconds(20) },
-        autopilot: { every: seconds(1), longestOutage: seconds(1) },
-      });
-      const { world } = advance(createWorld(setup), seconds(3));
-      expect(nextEventAt(world)).toBeGreaterThan(seconds(3));
-    }
-  });
+  it(
+    "crashes without throwing when a broken rule makes the algorithm fail",
+    { tags: "long" },
+    () => {
+      for (const [index, { id }] of FAULTS.entries()) {
+        const setup = setupOf({
+          seed: index,
+          broken: [id],
+          loss: 100,
+          snapshotEvery: 5,
+          clients: { count: 3, pause: milliseconds(20) },
+          autopilot: { every: seconds(1), longestOutage: seconds(1) },
+        });
+        const { world } = advance(createWorld(setup), seconds(3));
+        expect(nextEventAt(world)).toBeGreaterThan(seconds(3));
+      }
+    },
+  );
 });
