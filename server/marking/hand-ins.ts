@@ -195,13 +195,19 @@ function fromList(all: readonly LinkedLine[]): HandIns {
       handIns.push(...handInsOf(line, before));
     } else skipped.push(line.number);
   }
-  return withoutHeadings({ handIns, skipped }, setOffLines(usual === undefined ? all : []));
+  return withoutHeadings({ handIns, skipped }, all, usual !== undefined);
 }
 
-function withoutHeadings({ handIns, skipped }: HandIns, setOff: ReadonlySet<number>): HandIns {
+function withoutHeadings(
+  { handIns, skipped }: HandIns,
+  lines: readonly LinkedLine[],
+  isTable: boolean,
+): HandIns {
+  const setOff = setOffLines(isTable ? [] : lines);
+  const listed = new Set(lines.flatMap(({ number, text }) => (HAS_NONE.test(text) ? number : [])));
   const names = handIns.filter(({ link }) => link !== NO_LINK).map(({ name }) => name);
   const isHeading = ({ line, name, link }: HandIn): boolean =>
-    link === NO_LINK && (setOff.has(line) || readsLikeHeading(name, names));
+    link === NO_LINK && !listed.has(line) && (setOff.has(line) || readsLikeHeading(name, names));
   const headings = handIns.filter(isHeading).map(({ line }) => line);
   return {
     handIns: handIns.filter((handIn) => !isHeading(handIn)),
@@ -209,6 +215,7 @@ function withoutHeadings({ handIns, skipped }: HandIns, setOff: ReadonlySet<numb
   };
 }
 
+const HAS_NONE = /:\s*(?:none|nothing|missing|later|absent|[-–])\W*$/i;
 const HEADING = /^(?:subject|date|to|from|due|deadline|notes?|total|links?|exercises?|tasks?)$/i;
 
 /** `Cem: later`, or `cem https://…` with a link that leads elsewhere. */

@@ -1,19 +1,20 @@
 /** Tells the headings in a list from the names of students who handed in nothing. */
 import { LINK, type LinkedLine } from "./links-in-text.ts";
 
-/** Nobody's name has these words. */
+/** Nobody's name has these words, except some as a surname, or with a number as a login. */
 const PART = new RegExp(
-  String.raw`(?<!\p{L})(?:groupe?|gruppe|grupp?o|groep|team|section|class|cohort|course|lab|` +
-    String.raw`tutorial|seminar|session|room|batch|(?:re)?submission|hand-in|student|exercise|` +
-    String.raw`assignment|homework|morning|afternoon|evening)s?(?!\p{L})`,
+  String.raw`(?<!\p{L})(?:groupe?|gruppe|grupp?o|groep|team|section|^class|cohort|course|lab|` +
+    String.raw`tutorial|seminar|session|^room|^batch|(?:re)?submission|hand-in|student|exercise|` +
+    String.raw`assignment|homework|morning|afternoon|evening|retake|resit|^late)s?(?![\p{L}\d])`,
   "iu",
 );
 /** These may be part of a name, so they count only alone, or with a number or letter. */
 const WHOLE = new RegExp(
-  String.raw`^(?:(?:mon|tues|wednes|thurs|fri)day|week|part|task|year|late|missing|others?|total)` +
+  String.raw`^(?:(?:mon|tues|wednes|thurs|fri)day|week|part|task|year|missing|others?|total)` +
     String.raw`(?: (?:\d.*|\w|[ap]m|[ivx]+|one|two|three))?$`,
   "i",
 );
+const FULL_NAME = /^\p{Lu}\S+ .*\p{Lu}\p{Ll}+$/u;
 const UNDERLINE = /^\s*(?:-{3,}|={3,})\s*$/;
 
 const firstWord = (text: string): string => /\p{L}+/u.exec(text)?.[0].toLowerCase() ?? "";
@@ -36,11 +37,9 @@ export function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
   const first = lines.findIndex((_, at) => isLinked(at));
   const hasNameAbove = lines[first]?.text.trim() === LINK;
   const stemOf = (text: string): string | undefined => /^(.+) \w:?$/.exec(text.trim())?.[1];
-  const titles = new Set(
-    lines
-      .slice(0, Math.max(0, first - Number(hasNameAbove)))
-      .flatMap(({ text }) => stemOf(text) ?? []),
-  );
+  const above = lines.slice(0, Math.max(0, first - Number(hasNameAbove)));
+  const isUntitled = above.every((_, at) => isBlank(at));
+  const titles = new Set(above.flatMap(({ text }) => stemOf(text) ?? []));
   const headings = lines.filter(({ text }, at) => {
     const next = lines[at + 1]?.text ?? "";
     if (/:\s*\S/.test(text)) return false;
@@ -49,6 +48,8 @@ export function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
     if (isLinked(at + 1) && indentOf(next) > indentOf(text)) return true;
     // With a colon it has the form of an entry.
     if (text.includes(":") || !isBlank(at - 1)) return false;
+    // In a list that begins without a heading, a blank line is too little to drop a full name.
+    if (isUntitled && FULL_NAME.test(text.trim())) return false;
     return isLinked(at + 1) || (isDense && isBlank(at + 1) && isLinked(at + 2));
   });
   return new Set(headings.map(({ number }) => number));
