@@ -109,7 +109,7 @@ describe("the recording that history writes", () => {
     "repaired/etcd-other-cluster",
     "repaired/etcd-split-brain-alone",
   ]);
-  const names = foldersIn(LOGS).map((folder) => relative(LOGS, folder));
+  const names = foldersIn(LOGS).map((folder) => relative(LOGS, folder).replaceAll("\\", "/"));
 
   it.each(names)("passes check, and names no folder: %s", { tags: "long" }, async (name) => {
     const output = join(await folderOf({}), "history.ndjson");

@@ -49,7 +49,8 @@ async function printed(input: string, ...flags: readonly string[]): Promise<stri
 async function printedOfLogs(text: string, ...flags: readonly string[]): Promise<string> {
   const warning = etcdLine(2, text).replace('"info"', '"warn"');
   const log = `${etcdLine(1, "a1000000000000a1 became candidate at term 2")}${warning}`;
-  const folder = await folderOf({ [`${text.replaceAll("/", "")}.log`]: log });
+  const forbidden = process.platform === "win32" ? /[\p{Cc}<>:"/\\|?*]/gu : "/";
+  const folder = await folderOf({ [`${text.replaceAll(forbidden, "")}.log`]: log });
   return (await runCommand(["history", folder, ...flags])).out;
 }
 

@@ -226,7 +226,10 @@ describe("a recording", () => {
   it("that -o packs has the elections of its logs", async () => {
     const file = join(await folderOf({}), "run.ndjson.gz");
     const logs = JSON.parse(
-      (await runCommand(["history", ETCD, "--json", "-o", file])).out.replaceAll(`${ETCD}/`, ""),
+      (await runCommand(["history", ETCD, "--json", "-o", file])).out.replaceAll(
+        JSON.stringify(join(ETCD, "/")).slice(1, -1),
+        "",
+      ),
     ) as History;
     const { elections } = await jsonOf(gunzipSync(readFileSync(file)));
     expect(elections.map(({ winner }) => winner)).toEqual(["etcd-a", "etcd-b"]);

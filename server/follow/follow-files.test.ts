@@ -199,7 +199,7 @@ describe("following", () => {
     expect(sink.logs).toEqual({ [join(folder, "meta/logs/pfsd.log")]: LINE });
     expect(sink.notes).toEqual([
       `Skipped in ${folder}, not recognised as logs: ` +
-        "000003.log, contents/1, contents/2 and 1 more.",
+        `000003.log, ${join("contents", "1")}, ${join("contents", "2")} and 1 more.`,
     ]);
   });
 
