@@ -5,11 +5,15 @@ import { expectAccessible } from "../axe.ts";
 import { expect, test } from "../fixtures.ts";
 import { saved, share } from "../saving.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
+import { PRINTED_SECRETS } from "../../testing/core/printed-secrets.ts";
+import { SEED } from "../../testing/core/seed.ts";
+import { seededRandom } from "../../testing/core/seeded-random.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
+const PLANTED = seededRandom(SEED).oneOf(PRINTED_SECRETS).replaceAll("§", "x1MADEUPKEYzQzQzQzQ");
 const JOURNAL = [
   ["info", "8e9e05c52164694d became leader at term 2"],
-  ["fatal", "discovery failed", "https://root:MADEUPKEY@10.0.0.9:2379 is on fire"],
+  ["fatal", "discovery failed", `https://root:MADEUPKEY@10.0.0.9:2379 is on fire: ${PLANTED} bad`],
 ].map(([level, msg, error], second) =>
   JSON.stringify({
     _HOSTNAME: "a",
@@ -56,6 +60,7 @@ for (const [name, file, words] of SOURCES)
     await panel.getByRole("button", { name: shareText.stretch.titles.all, exact: true }).click();
     await panel.getByText(shareText.lines.show).click();
     await expect(panel.getByRole("list")).toContainText(words);
+    await expect(panel.getByRole("listitem").first()).toBeInViewport({ ratio: 0.9 });
     await expectAccessible(page, 100, "the shared lines");
 
     const outputs = await outputsOf(page);

@@ -36,7 +36,12 @@ export function LogLines({ session: { name }, areIncluded, onChange }: LogLinesP
         />
         {text.include(lines.length)}
       </label>
-      <details className="small">
+      <details
+        className="small"
+        onToggle={({ currentTarget }) =>
+          currentTarget.parentElement?.scrollIntoView({ block: "nearest" })
+        }
+      >
         <summary>{text.show}</summary>
         <p className="muted">{text.masked}</p>
         <ul>
