@@ -6,6 +6,7 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
 import { hashOf, randomFrom } from "../../src/core/base/index.ts";
+import { redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { parseRecording, redactRecording } from "../../src/core/stream/recording/index.ts";
 import { shortOrLong } from "../../testing/core/long.ts";
 import { PRINTED_SECRETS } from "../../testing/core/printed-secrets.ts";
@@ -116,6 +117,30 @@ it("masks the fields of the messages that check quotes", async () => {
   const file = join(await folderOf({ "run.txt": lines.join("\n") }), "run.txt");
   for (const flags of [[], ["--json"]])
     expect((await runCommand(["check", file, ...flags])).out).toContain("password ***");
+});
+
+const applies = (...tokens: readonly string[]) =>
+  tokens.map((token, at) => ({ node: `S${at}`, applied: 1, command: { token: SECRET + token } }));
+
+it.each([
+  [applies("a", "b"), 4],
+  [applies("a", "a"), 0],
+  [["auth:server-1", "auth:server-2"].map((node) => ({ node, role: "leader", term: 1 })), 4],
+])("leaves the verdict of check on %j as it was", async (lines, code) => {
+  const all = [{ node: "S0", role: "leader", term: 2 }, ...lines];
+  const folder = await folderOf({ run: all.map((line) => JSON.stringify(line)).join("\n") });
+  const copy = join(folder, "copy.ndjson");
+  await runCommand(["history", join(folder, "run"), "--output", copy]);
+  expect(await readFile(copy, "utf8")).not.toMatch(LEAK);
+  expect(await runCommand(["check", copy])).toMatchObject({ code });
+});
+
+it.each([
+  '{"password":123456}',
+  '{"tokens":["123456"]}',
+  '{"name":"DB_PASSWORD","value":"123456"}',
+])("masks the payload %s", (payload) => {
+  expect(redactFrame(payload)).toBe(payload.replace(/"?123456"?/, '"***"'));
 });
 
 describe("an older recording, whose evidence is a whole journal record", () => {

@@ -47,6 +47,8 @@ it.each([
   "dial tcp vault-secret:8201: connection refused",
   "http://10.0.0.1:15672/api/nodes/rabbit@a and ssh://me@host/var/log",
   "token= leader=a",
+  "auth:n1 leads",
+  "PUT KEY=a, /put?key=a and set --key a",
   "ssl.key.password = [hidden]",
   "--token is required",
 ])("keeps %s", (text) => {

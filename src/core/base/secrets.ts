@@ -11,7 +11,7 @@ const KEY_KINDS =
   "signing|shared|licen[sc]e|auth|client|session|ssh|tls|keystore|hmac";
 /** How the name of a secret ends. */
 const NAMES =
-  `${PASSWORD}|token|secret(?:[-_ ]?id)?|encrypt|credentials?|creds|cookie(?: hash)?|jwt|` +
+  `${PASSWORD}|tokens(?=\\\\*"|=")|token|secret(?:[-_ ]?id)?|encrypt|credentials?|creds|cookie(?: hash)?|jwt|` +
   String.raw`auth(?:orization)?|bearer|sig(?:nature)?|key(?:[-_]data| \d{1,2})?`;
 /** A name, what separates it from its value, and what opens that value. */
 const NAMED = new RegExp(
@@ -36,6 +36,7 @@ const ERROR = new RegExp(
     "(?![\\w-])",
 );
 const WORD = /^[A-Za-z][a-z/'-]{0,14}(?![\w+=@!#$%]|\.\w)/;
+const SHORT_NAME = /^\w{1,5}(?![\w+=@!#$%-])/;
 const PATH = /^(?:\.{0,2}\/[a-z][a-z\d._-]*\/|[A-Z]:\\|[\w./-]+\.(?:pem|key)\b)/;
 const RANDOM = /^(?=[\w+/.=-]{0,40}?(?:\d|[a-z][A-Z]))\w[\w+/.=-]{15}/;
 const BASE64_KEY = /^(?:[A-Za-z\d+/]{22}==|[A-Za-z\d+/]{43}=)/;
@@ -75,12 +76,19 @@ export function mayHoldSecret(text: string): boolean {
 }
 
 export function maskSecrets(text: string): string {
-  if (!mayHoldSecret(text)) return text;
-  return maskNamed(FORMS.reduce((rest, form) => rest.replace(form, `$1${MASK}`), text));
+  return mayHoldSecret(text) ? maskNamed(maskForms(text)) : text;
 }
+
+function maskForms(text: string): string {
+  return FORMS.reduce((rest, form) => rest.replace(form, `$1${MASK}`), text);
+}
+
+/** Nodes whose ids only read like a name with its secret must not become one node. */
+const ID_FIELD = /^(?:uuid|source|target|votedFor|node|members|from|to)$/;
 
 /** For the value of a field, whose name may say that all of it is secret. */
 export function maskField(name: string, value: string): string {
+  if (ID_FIELD.test(name) && !/[\s=]/.test(value)) return maskForms(value);
   if (!HINT.test(name)) return maskSecrets(value);
   const start = value.slice(0, NEAR).replaceAll(/["\\]/g, "_");
   const pair = `${name.slice(-NEAR)}="${start}"`;
@@ -128,6 +136,13 @@ function isSecret({ before, name, separator, isQuoted, value }: NamedValue): boo
   if (/^(?:key|cred|pwd)/i.test(name) && PATH.test(value)) return false;
   if (/^sig/i.test(name)) return (isParameter && sign === "=") || RANDOM.test(value);
   // Most keys are those of a key-value store.
+  if (
+    /^key$/i.test(name) &&
+    !/\w[-_.]?$/.test(before) &&
+    SHORT_NAME.test(value) &&
+    !KEY_KIND.test(before)
+  )
+    return false;
   if (/^key/i.test(name) && !isOption && !isParameter && !KEY_KIND.test(before))
     return BASE64_KEY.test(value) || (name === "KEY" && sign === "=");
   // An Erlang tuple, or a list of arguments.
@@ -140,8 +155,8 @@ function isSecret({ before, name, separator, isQuoted, value }: NamedValue): boo
   if (separator === "= " && !isQuoted) return !/^[\w.-]+=[^=\s]/.test(value);
   if (sign !== ":" || isQuoted) return true;
   const isPassword = IS_PASSWORD.test(name);
-  // A host's name may end like a secret's.
-  if (separator === ":") return isPassword || !/^(?:\d{1,5}(?![\w-])|\{)/.test(value);
+  // The name of a host or node may end like a secret's, before its port or number.
+  if (separator === ":") return isPassword || !(SHORT_NAME.test(value) || value.startsWith("{"));
   const isProse = !isPassword && !/[\w-]$/.test(before) && WORD.test(value);
   return !isProse && !ERROR.test(value) && !PATH.test(value);
 }

@@ -74,7 +74,8 @@ export class ApplyRules {
     const [was, is] = [first.command, command].map((text) => displayText(text, 40));
     this.#report("different-commands", [first.node, node], [first.proof, applied.proof], (name) => {
       const other = node === first.node ? `later ${is}` : `${name(node)} applied ${is}`;
-      return `${name(first.node)} applied ${was} at index ${index}, but ${other}.`;
+      const where = was === is ? " They differ in a part that is not shown." : "";
+      return `${name(first.node)} applied ${was} at index ${index}, but ${other}.${where}`;
     });
   }
 }
