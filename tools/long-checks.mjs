@@ -10,7 +10,7 @@ const CHECKS = [
     what: "unit tests on large inputs and all real logs, and long runs of properties",
     share: "unit -- --mode long",
     whole: "unit",
-    env: { RAFTGLASS_LONG: "1" },
+    wholeEnv: { RAFTGLASS_LONG: "1" },
   },
   {
     what: "random scripts on etcd's Raft and on ours",
@@ -58,13 +58,13 @@ if (args.some((arg) => arg !== "--share")) {
 const size = args.includes("--share") ? "share" : "whole";
 
 const failed = [];
-for (const { what, env, [size]: words } of CHECKS) {
+for (const { what, wholeEnv, [size]: words } of CHECKS) {
   if (words === undefined) continue;
   console.log(`\n== ${what}: npm run ${words}`);
   const began = performance.now();
   const { status, signal } = spawnSync("npm", ["run", "--silent", ...words.split(" ")], {
     stdio: "inherit",
-    env: { ...process.env, ...env },
+    env: { ...process.env, ...(size === "whole" && wholeEnv) },
   });
   if (signal === "SIGINT") process.exit(130);
   const seconds = Math.round((performance.now() - began) / 1_000);
