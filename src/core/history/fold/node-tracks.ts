@@ -105,7 +105,7 @@ export class NodeTracks {
       terms: new Track(),
     };
     this.nodes.set(uuid, known);
-    if (known.name === "" || before?.commonName !== node.commonName) this.rename(node);
+    if (known.name === "" || before?.commonName !== after?.commonName) this.rename(node);
     const { track, terms } = known;
     const reported = after?.raft?.term;
     if (reported !== undefined) {
