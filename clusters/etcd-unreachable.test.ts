@@ -68,7 +68,9 @@ describe("a member whose port for clients is closed to us", () => {
     const { leader, followers, picture } = await watched();
     const [, closed] = followers;
     await requireValue(closed.gate, "gated").close();
-    const inContact = new RegExp(`^connection refused, but .*${leader.name}.* in contact with it$`);
+    const inContact = new RegExp(
+      `^running\\|connection refused, but .*${leader.name}.* in contact with it$`,
+    );
     await picture.until("their contact", reads(closed, inContact));
     expect(wasInactive(picture, closed)).toBe(false);
     await expect

@@ -181,9 +181,14 @@ test("nothing is left of it when it closes", async ({ page, plain, clock }) => {
   await round();
   await round();
   const before = await held();
-  for (let again = 0; again < 5; again += 1) await round();
-  // What one comparison needs is more than what differs by chance. Chromium frees elements late.
-  await expect.poll(async () => (await held()).nodes - before.nodes).toBeLessThan(50);
+  for (let again = 0; again < 4; again += 1) await round();
+  // What one comparison needs is more than what differs by chance. Chromium may keep the last
+  // dialog until another replaces it, whereas a leak grows with every round.
+  const grownAfterRound = async (): Promise<number> => {
+    await round();
+    return (await held()).nodes - before.nodes;
+  };
+  await expect.poll(grownAfterRound).toBeLessThan(50);
   const after = await held();
   expect(after.listeners - before.listeners).toBeLessThan(10);
   expect(before.maps).toBeGreaterThan(0);
