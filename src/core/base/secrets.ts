@@ -11,7 +11,8 @@ const KEY_KINDS =
   "signing|shared|licen[sc]e|auth|client|session|ssh|tls|keystore|hmac";
 /** How the name of a secret ends. */
 const NAMES =
-  `${PASSWORD}|tokens(?=\\\\*"|=")|token|secret(?:[-_ ]?id)?|encrypt|credentials?|creds|cookie(?: hash)?|jwt|` +
+  `${PASSWORD}|tokens(?=\\\\*"|=")|token|secret(?:[-_ ]?id)?|` +
+  `encrypt|credentials?|creds|cookie(?: hash)?|jwt|` +
   String.raw`auth(?:orization)?|bearer|sig(?:nature)?|key(?:[-_]data| \d{1,2})?`;
 /** A name, what separates it from its value, and what opens that value. */
 const NAMED = new RegExp(
