@@ -47,6 +47,7 @@ const CHECKS = [
     what: "the same worlds on each version of Node that we promise",
     share: "trace:nodes",
     whole: "trace:nodes",
+    clock: "virtual",
   },
   {
     what: "random handshakes and frames to all that listens",
