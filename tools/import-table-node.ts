@@ -5,7 +5,7 @@ export const WATCHING = rooms(
   "core base diagnosis logs inputs answer",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
   "stream failover",
-  "history playhead incidents fold rules violations figures alarms compare report",
+  "history replay playhead incidents fold rules violations figures alarms compare report",
   "picture axis theme pen layout labels scene problems tape diagram",
 );
 const TEACHING = rooms("teach raft invariants simulation lessons exercises");

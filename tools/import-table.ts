@@ -65,6 +65,9 @@ export const TABLE: Table = {
       "history violations incidents",
     ),
   },
+  "src/core/history/replay": {
+    folders: rooms("core base", "stream protocol cluster timeline analysis", "history incidents"),
+  },
   // All that is wrong with a stream: for `raftglass check`, and for the picture of a test.
   "src/core/check": {
     folders: rooms(
@@ -115,7 +118,7 @@ export const TABLE: Table = {
   },
   "src/core/picture/scene": {
     folders: rooms("core base", "stream protocol cluster timeline", "picture theme layout labels"),
-    types: rooms("picture pen"),
+    types: rooms("picture pen", "history replay"),
   },
   // Apart from the scene: the page loads it only for a source that reports problems.
   "src/core/picture/problems": {
@@ -137,7 +140,7 @@ export const TABLE: Table = {
     folders: rooms(
       "core base",
       "stream protocol cluster timeline analysis",
-      "history fold",
+      "history fold replay",
       "picture axis scene theme",
     ),
   },
@@ -151,7 +154,7 @@ export const TABLE: Table = {
       "stream protocol cluster timeline analysis observer",
       "app sources",
     ),
-    types: rooms("history playhead violations", "picture scene theme"),
+    types: rooms("history playhead replay violations", "picture scene theme"),
     packages: ["zustand"],
   },
   "src/app/browser": { folders: rooms("core base", "app sources"), types: rooms("app store") },

@@ -39,6 +39,11 @@ export function viewActionsOf(view: ViewStore, preferences: Preferences) {
       if (incidentAt === undefined) view.setState({ incidentAt });
       else view.setState({ incidentAt, tab: "incidents", panelOpen: true, isSharing: false });
     },
+    showStep(step) {
+      const { slowMotion } = view.getState();
+      if (slowMotion?.replay.steps[step] === undefined) return;
+      view.setState({ slowMotion: { ...slowMotion, step, isPlaying: false } });
+    },
     setSharing: (isSharing) => view.setState({ isSharing }),
     setOperatorView: (isOperatorView) => view.setState({ isOperatorView }),
     setStageOnly: (stageOnly) => view.setState({ stageOnly }),

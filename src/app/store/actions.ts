@@ -65,6 +65,8 @@ export interface Actions {
   setPanelOpen(open: boolean): void;
   /** Opens the card of the incident at that instant, with its panel; `undefined` closes it. */
   openIncident(at: Instant | undefined): void;
+  /** Stops slow motion at the step with this index. */
+  showStep(step: number): void;
   setSharing(isSharing: boolean): void;
   setStageOnly(only: boolean): void;
   setOperatorView(isOn: boolean): void;

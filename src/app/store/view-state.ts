@@ -5,6 +5,7 @@
 import { type Cluster, EMPTY_CLUSTER } from "../../core/stream/cluster/index.ts";
 import type { Duration, Instant } from "../../core/base/index.ts";
 import type { Loop } from "../../core/history/playhead/index.ts";
+import type { ElectionReplay } from "../../core/history/replay/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
 import type { Timeline } from "../../core/stream/timeline/index.ts";
 import type { ClusterExporters, SourceStatus, Tap } from "../sources/index.ts";
@@ -92,12 +93,21 @@ export function testFaultAt(session: Session | undefined, at: Instant): TestFaul
   return session?.testFaults?.findLast((fault) => fault.at <= at);
 }
 
+/** An election that the picture shows step by step, while the header goes on with the present. */
+export interface SlowMotion {
+  readonly replay: ElectionReplay;
+  /** The index of the step in view. */
+  readonly step: number;
+  readonly isPlaying: boolean;
+}
+
 export interface View {
   readonly session: Session | undefined;
   readonly status: SourceStatus | undefined;
   readonly simulation: SimulationPlayback | undefined;
   /** Undefined while the picture is live. */
   readonly time: TimeView | undefined;
+  readonly slowMotion?: SlowMotion | undefined;
   /** Sorted by time: the viewer's own, and those of a recording. */
   readonly markers: readonly TimeMarker[];
   /** The stretch of time that the viewer has marked on the tape; its ends can be dragged. */
