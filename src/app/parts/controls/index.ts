@@ -7,3 +7,4 @@ export { NodeName, nodeLabel } from "./NodeName.tsx";
 export { SearchField, Select } from "./Fields.tsx";
 export { shortLabel, withShortNames } from "./short-names.ts";
 export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
+export { VoteMark } from "./VoteMark.tsx";

@@ -1,7 +1,14 @@
-/** Paints the small symbols that stand beside a text: a node's status, and a kind of message. */
+/** Paints the small symbols that stand beside a text: a node's status, a kind of message, a vote. */
 import type { Point } from "../../base/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
-import { PALETTES, STATUS_STYLES, type ThemeName, kindStyle, packetPath } from "../theme/index.ts";
+import {
+  PALETTES,
+  STATUS_STYLES,
+  type ThemeName,
+  VOTE_MARKS,
+  kindStyle,
+  packetPath,
+} from "../theme/index.ts";
 import { type Pen, paintPart } from "./pen.ts";
 
 /** At scale 1 the icon fills a box of 20 pixels. */
@@ -30,4 +37,19 @@ export function paintKindSymbol(
   const stroke = color[theme];
   const fill = hollow ? PALETTES[theme].background : stroke;
   pen.group({ x, y }, () => pen.path(packetPath(shape, size), { fill, stroke, width }));
+}
+
+/** At scale 1 the mark fills a box of 22 pixels. Without `vote`: no answer was seen. */
+export function paintVoteMark(
+  pen: Pen,
+  vote: "granted" | "refused" | undefined,
+  place: Point & { readonly scale: number },
+  theme: ThemeName,
+): void {
+  pen.group(place, () => {
+    for (const { d, fill, stroke, width, dash } of VOTE_MARKS[vote ?? "unanswered"].parts) {
+      const colors = { fill: fill?.[theme], stroke: stroke[theme] };
+      pen.path(d, { ...colors, width, dash, cap: "round", join: "round" });
+    }
+  });
 }

@@ -13,7 +13,7 @@ import { NODE_STATUSES, STATUS_STYLES } from "../theme/index.ts";
 import { NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
 
 const SMALLEST_RADIUS = 1.5;
-const LARGEST_RADIUS = 40;
+const LARGEST_RADIUS = 63;
 /** The usual radius while there is no node. */
 const USUAL_RADIUS = 30;
 

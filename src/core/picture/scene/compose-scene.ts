@@ -5,6 +5,7 @@
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
 import type { Layout } from "../layout/index.ts";
+import type { ElectionStep } from "../../history/replay/election-replay.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import { composeEdges, createNodePairs } from "./compose-edges.ts";
@@ -43,6 +44,8 @@ export interface PictureInput {
   readonly hidesSweeps?: boolean;
   /** Those that last at this instant; the same object until they change. */
   readonly problems?: PicturedProblems | undefined;
+  /** Slow motion: only this exchange is drawn. `cluster` must be that of the step. */
+  readonly step?: ElectionStep | undefined;
 }
 
 /** `picture/problems` makes these, and is loaded only for a source that reports any. */

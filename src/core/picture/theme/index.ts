@@ -12,3 +12,4 @@ export {
 } from "./node-status.ts";
 export { FONT, PALETTES, type Palette, statusCssColor } from "./palette.ts";
 export { circlePath, crossPath } from "./paths.ts";
+export { VOTE_MARKS } from "./vote-marks.ts";

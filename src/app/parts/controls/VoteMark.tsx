@@ -1,0 +1,23 @@
+/** The mark of a vote, as in the pictures. Without `vote` it means that no answer was seen. */
+import { type ThemeName, VOTE_MARKS } from "../../../core/picture/theme/index.ts";
+
+const cssColor = (color?: Readonly<Record<ThemeName, string>>): string =>
+  color === undefined ? "none" : `light-dark(${color.light}, ${color.dark})`;
+
+export function VoteMark({ vote }: { vote?: "granted" | "refused" | undefined }) {
+  return (
+    <svg className="glyph vote-mark" viewBox="-11 -11 22 22" aria-hidden="true" focusable="false">
+      {VOTE_MARKS[vote ?? "unanswered"].parts.map(({ d, fill, stroke, width, dash }) => (
+        <path
+          key={d}
+          d={d}
+          style={{ fill: cssColor(fill), stroke: cssColor(stroke) }}
+          strokeWidth={width}
+          strokeDasharray={dash?.join(" ")}
+          strokeLinecap="round"
+          strokeLinejoin="round"
+        />
+      ))}
+    </svg>
+  );
+}
