@@ -91,23 +91,12 @@ export default defineConfig({
             codeSplitting: {
               groups: [
                 { name: "index", tags: ["$initial"], test: /^(?!.*service-worker)/ },
-                // React, and what all parts of the page use. Only logs and simulations need hashes,
-                // and only parts that are loaded later copy text.
+                // React, and the small modules that several screens share. Only logs and
+                // simulations need hashes.
                 {
                   name: "page",
-                  test: /node_modules[\\/](?!@noble)|src[\\/]app[\\/]parts[\\/](?!copy[\\/])/,
-                  minShareCount: 8,
-                },
-                // Header, cards and timeline all read the history, and it compresses better as one.
-                {
-                  name: "history",
-                  test: /src[\\/]core[\\/]history[\\/](?!fold[\\/](?:elections|message-history))(?:incidents|fold|alarms|violations|figures[\\/]summary)/,
-                },
-                // So do the small modules that the cards share with later parts.
-                {
-                  name: "cards",
-                  test: /[\\/](?:CardText|LogTime|incident-cards|incidents\.text|session-history)\.tsx?$/,
-                  includeDependenciesRecursively: false,
+                  test: /node_modules[\\/](?!@noble)|src[\\/]app[\\/]parts[\\/]/,
+                  minShareCount: 3,
                 },
               ],
             },

@@ -6,18 +6,22 @@ import type { Actions, ViewStore } from "./store/index.ts";
 import { pageText } from "./parts/page.text.ts";
 import { Complaint } from "./parts/Complaint.tsx";
 import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
-import {
-  OpenFileLayer,
-  ClassroomShare,
-  HelpDialog,
-  LessonDriver,
-  LessonPage,
-  OwnRaft,
-  Playground,
-  StartPage,
-} from "./parts/lazy/page-parts.tsx";
 import { PageProvider, useActions, usePageKey, useView } from "./parts/page/index.ts";
 import { Workbench } from "./Workbench.tsx";
+import { OpenFileLayer } from "./files/OpenFileLayer.tsx";
+import { HelpDialog } from "./help/HelpDialog.tsx";
+import { StartPage } from "./start/index.ts";
+import { lazyPart } from "./parts/lazy/lazy-part.tsx";
+
+const ClassroomShare = lazyPart(
+  async () => (await import("./share/classroom/index.ts")).ClassroomShare,
+);
+const LessonDriver = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonDriver);
+const LessonPage = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonPage);
+const OwnRaft = lazyPart(async () => (await import("./own-raft/OwnRaft.tsx")).OwnRaft);
+const Playground = lazyPart(
+  async () => (await import("./teach/playground/Playground.tsx")).Playground,
+);
 
 export interface AppProps {
   readonly view: ViewStore;

@@ -5,29 +5,31 @@ import { needsAnswer, openedLogsOf } from "./logs/opened/opened-logs.ts";
 import { pageText } from "./parts/page.text.ts";
 import { Header } from "./header/Header.tsx";
 import { isDemo } from "./header/source-items.ts";
-import {
-  CrashLeader,
-  EventsTab,
-  GroupsStage,
-  IncidentsTab,
-  InspectorSwitch,
-  InspectorTab,
-  LogsTab,
-  NodeMenu,
-  NodesTab,
-  Panel,
-  ProtocolTab,
-  LinkQuestionDialog,
-  SharePanel,
-  SourceDialog,
-  TimeBar,
-  ViewSwitch,
-} from "./parts/lazy/page-parts.tsx";
-import { ExerciseBox, FirstCard } from "./parts/lazy/nested-parts.tsx";
 import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
 import { useConnection, useReturnFocus, useView } from "./parts/page/index.ts";
 import { allProblems } from "./store/index.ts";
 import { StageView } from "./graph/StageView.tsx";
+import { CrashLeader } from "./demo/DemoButtons.tsx";
+import { EventsTab } from "./panels/events/index.ts";
+import { IncidentsTab } from "./incidents/cards/IncidentsTab.tsx";
+import { InspectorSwitch, InspectorTab } from "./panels/inspector/InspectorTab.tsx";
+import { LogsTab } from "./logs/lazy-panel.ts";
+import { NodesTab } from "./panels/nodes/NodesTab.tsx";
+import { Panel } from "./panels/Panel.tsx";
+import { ProtocolTab } from "./panels/protocol/ProtocolTab.tsx";
+import { LinkQuestionDialog } from "./start/index.ts";
+import { SourceDialog } from "./header/SourceDialog.tsx";
+import { TimeBar } from "./time/TimeBar.tsx";
+import { ViewSwitch } from "./sequence/panel/index.ts";
+import { FirstCard } from "./incidents/lazy-problems.ts";
+import { lazyPart } from "./parts/lazy/lazy-part.tsx";
+
+const GroupsStage = lazyPart(async () => (await import("./logs/groups/index.ts")).GroupsStage);
+const NodeMenu = lazyPart(
+  async () => (await import("./teach/playground/more/OperatorTools.tsx")).NodeMenu,
+);
+const SharePanel = lazyPart(async () => (await import("./share/panel/SharePanel.tsx")).SharePanel);
+const ExerciseBox = lazyPart(async () => (await import("./teach/exercises/index.ts")).ExerciseBox);
 
 export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
   const isPanelOpen = useView((view) => view.panelOpen);

@@ -9,7 +9,8 @@ import { setPointed } from "../parts/reading/reading-line.ts";
 import { usePage, useView, useConnection } from "../parts/page/index.ts";
 import { useFailure } from "../parts/status/index.ts";
 import { Button, Canvas, IconButton, MarkedText } from "../parts/controls/index.ts";
-import { ConnectionAdvice, LegendRow } from "../parts/lazy/page-parts.tsx";
+import { ConnectionAdvice } from "../incidents/alarms/index.ts";
+import { LegendRow } from "./legend/LegendRow.tsx";
 
 export function StageView<Mounted extends MountedStage>(props: {
   mountStage: (host: HTMLElement) => Mounted;

@@ -2,19 +2,21 @@
 import { useState } from "react";
 import { headerText } from "./header.text.ts";
 import { pageText } from "../parts/page.text.ts";
-import {
-  AlarmSettingsDialog,
-  LessonList,
-  OperatorTools,
-  OwnRaftButton,
-  TryIt,
-} from "../parts/lazy/nested-parts.tsx";
 import { useActions, usePage, useView } from "../parts/page/index.ts";
 import { Button, Icon, Logo } from "../parts/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
 import { Status } from "./Status.tsx";
 import { MenuButton } from "../parts/menu/MenuButton.tsx";
 import { isDemo, originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";
+import { AlarmSettingsDialog } from "../incidents/AlarmSettingsDialog.tsx";
+import { OwnRaftButton } from "./OwnRaftButton.tsx";
+import { TryIt } from "../demo/DemoButtons.tsx";
+import { lazyPart } from "../parts/lazy/lazy-part.tsx";
+
+const LessonList = lazyPart(async () => (await import("../teach/lessons/index.ts")).LessonList);
+const OperatorTools = lazyPart(
+  async () => (await import("../teach/playground/more/OperatorTools.tsx")).OperatorTools,
+);
 
 export function Header(props: { onSource: () => void; onHelp: () => void }) {
   const actions = useActions();

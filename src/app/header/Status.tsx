@@ -1,11 +1,11 @@
 /** When, what and why: the pill, the headline, one sentence, and one button. */
 import { type Connection, type StatusLine, connectionOf } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
-import { AlarmLine } from "../parts/lazy/nested-parts.tsx";
 import { useActions, useSampled, useView } from "../parts/page/index.ts";
 import { Button } from "../parts/controls/index.ts";
 import { useStatusLine } from "../parts/status/index.ts";
 import { sourceTitle } from "./source-items.ts";
+import { AlarmLine } from "../incidents/alarms/index.ts";
 
 /** In a narrow header longer ones are smaller, for they may take two lines. */
 const LONG_HEADLINE = 21;

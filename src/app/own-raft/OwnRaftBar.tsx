@@ -7,14 +7,10 @@ import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { passKeyOn } from "../keys/pass-key-on.ts";
 import { Button, IconButton, Logo, Select } from "../parts/controls/index.ts";
-import { lazyPart } from "../parts/lazy/lazy-part.tsx";
 import { pageText } from "../parts/page.text.ts";
 import { useActions, useView } from "../parts/page/index.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
-
-const SourceDialog = lazyPart(
-  async () => (await import("../header/SourceDialog.tsx")).SourceDialog,
-);
+import { SourceDialog } from "../header/SourceDialog.tsx";
 
 export function OwnRaftBar({ runs, run }: { runs: readonly TestRun[]; run: TestRun | undefined }) {
   const actions = useActions();

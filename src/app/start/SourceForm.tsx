@@ -3,14 +3,15 @@ import { type ReactNode, useRef, useState } from "react";
 import { openedFiles } from "../files/drop/index.ts";
 import { openFileText } from "../files/open-file.text.ts";
 import { Button, Icon, MarkedText } from "../parts/controls/index.ts";
-import { lazyPart } from "../parts/lazy/lazy-part.tsx";
-import { LessonList } from "../parts/lazy/nested-parts.tsx";
 import { useActions } from "../parts/page/index.ts";
 import type { OpenedFile } from "../store/index.ts";
 import { ConnectForm } from "./ConnectForm.tsx";
 import { startText } from "./start.text.ts";
+import { LastSession } from "../capture/buttons/index.ts";
+import { lazyPart } from "../parts/lazy/lazy-part.tsx";
 
-const LastSession = lazyPart(async () => (await import("../capture/buttons/index.ts")).LastSession);
+const LessonList = lazyPart(async () => (await import("../teach/lessons/index.ts")).LessonList);
+
 const { recording, simulation, lesson } = startText;
 /** A page that was saved as one file may connect to nothing, and has no sample. */
 const mayConnect = document.querySelector("style[data-file]") === null;

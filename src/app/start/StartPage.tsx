@@ -6,12 +6,12 @@ import { pageText } from "../parts/page.text.ts";
 import { startText } from "./start.text.ts";
 import { ThemeButton } from "../header/ThemeButton.tsx";
 import { Complaint } from "../parts/Complaint.tsx";
-import { Tableau } from "../parts/lazy/nested-parts.tsx";
 import { usePassFocusOn } from "../parts/lazy/pass-focus-on.ts";
 import { useView } from "../parts/page/index.ts";
 import { Button, Logo } from "../parts/controls/index.ts";
 import { LinkQuestion } from "./LinkQuestion.tsx";
 import { SourceForm } from "./SourceForm.tsx";
+import { Tableau } from "../graph/Tableau.tsx";
 
 /** The workbench replaces this page by itself once a source is open. */
 const doNothing = (): void => {};

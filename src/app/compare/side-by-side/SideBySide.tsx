@@ -22,7 +22,6 @@ import {
 import { Dialog } from "../../parts/Dialog.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { passFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { lazyPart } from "../../parts/lazy/lazy-part.tsx";
 import { type PageContextValue, usePage, PageProvider, useView } from "../../parts/page/index.ts";
 import css from "./side.css?inline";
 import { SharedTime, StepButton } from "./SharedTime.tsx";
@@ -31,10 +30,9 @@ import { Icon, Observed, Button, IconButton } from "../../parts/controls/index.t
 import { RecordingChooser } from "./RecordingChooser.tsx";
 import { RecordingPane } from "./RecordingPane.tsx";
 import { alignmentText } from "../../../core/history/compare/index.ts";
+import { HelpDialog } from "../../help/HelpDialog.tsx";
 
 addStyles(css);
-
-const HelpDialog = lazyPart(async () => (await import("../../help/HelpDialog.tsx")).HelpDialog);
 
 export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   const { view, actions } = usePage();

@@ -9,10 +9,9 @@ import { KindName } from "../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { useSampled, useView } from "../../parts/page/index.ts";
 import { Button, Icon } from "../../parts/controls/index.ts";
-import { lazyPart } from "../../parts/lazy/lazy-part.tsx";
 import { type RecentKinds, isSameRecent, recentKinds } from "./legend-rows.ts";
+import { Legend } from "./Legend.tsx";
 
-const Legend = lazyPart(async () => (await import("./Legend.tsx")).Legend);
 const text = pictureText.legend;
 const NOTHING: RecentKinds = { kinds: [], hasLost: false };
 

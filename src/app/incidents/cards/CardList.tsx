@@ -9,7 +9,6 @@ import { type Session, type View, instantFormat, lastConfirmation } from "../../
 import { needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, sessionHistory } from "../session-history.ts";
-import { FirstCard } from "../../parts/lazy/nested-parts.tsx";
 import { useActions, useSampled, useView } from "../../parts/page/index.ts";
 import { Icon, shortLabel } from "../../parts/controls/index.ts";
 import { useStatusLine } from "../../parts/status/index.ts";
@@ -17,6 +16,7 @@ import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { useRovingTabIndex } from "./use-roving-tab-index.ts";
+import { FirstCard } from "../lazy-problems.ts";
 
 const LISTED = 200;
 /** Titles of what lasts count whole seconds. */

@@ -13,12 +13,14 @@ import { type Actions, type Session, instantFormat } from "../../store/index.ts"
 import { CardText } from "./CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
-import { LogEvidence, ProblemDetails } from "../../parts/lazy/nested-parts.tsx";
 import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { dayOf, useActions, useView } from "../../parts/page/index.ts";
 import { Button, StatusGlyph } from "../../parts/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { stretchAround } from "../session-history.ts";
+import { LogEvidence } from "../../logs/lazy-panel.ts";
+import { ProblemDetails } from "../lazy-problems.ts";
+import { feedViewOf } from "../../panels/events/index.ts";
 
 export function CardView(props: {
   card: IncidentCard;
@@ -108,7 +110,7 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
             {incidentsText.replay}
           </Button>
         )}
-        <Button onClick={() => void showMessages(session, actions, card)}>
+        <Button onClick={() => showMessages(session, actions, card)}>
           {incidentsText.showMessages}
         </Button>
         <Button
@@ -153,9 +155,7 @@ async function replay(session: Session, actions: Actions, card: IncidentCard) {
   playhead.play();
 }
 
-async function showMessages(session: Session, actions: Actions, card: IncidentCard) {
-  // The panel of messages is loaded when it is first shown.
-  const { feedViewOf } = await import("../../panels/events/index.ts");
+function showMessages(session: Session, actions: Actions, card: IncidentCard) {
   feedViewOf(session.fullTimeline).showStretch({
     ...stretchAround(session, card),
     opensAt: card.begin,

@@ -9,7 +9,7 @@ import { incidentsText } from "../incidents.text.ts";
 import { useSampled, useView } from "../../parts/page/index.ts";
 import { Icon } from "../../parts/controls/index.ts";
 import { sessionHistory } from "../session-history.ts";
-import { IncidentSummary } from "../../parts/lazy/nested-parts.tsx";
+import { IncidentSummary } from "./IncidentSummary.tsx";
 
 const { figures: text } = incidentsText;
 /** The figures run with the clock. */

@@ -20,7 +20,6 @@ import type { Problem } from "../../../core/stream/protocol/index.ts";
 import { type Session, confirmedTime, instantFormat } from "../../store/index.ts";
 import { CardText } from "../cards/CardText.tsx";
 import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
-import { lazyPart } from "../../parts/lazy/lazy-part.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { dayOf, useSampled, useView } from "../../parts/page/index.ts";
 import { shortLabel } from "../../parts/controls/index.ts";
@@ -32,10 +31,9 @@ import { MemberList } from "./MemberList.tsx";
 import { ProblemDetails } from "./ProblemDetails.tsx";
 import css from "./first-card.css?inline";
 import { problemsText as text } from "./problems.text.ts";
+import { LogEvidence } from "../../logs/lazy-panel.ts";
 
 addStyles(css);
-
-const LogEvidence = lazyPart(async () => (await import("../../logs/panel/index.ts")).LogEvidence);
 
 /** A card repeats no more links than a graph can show apart. */
 const LINKS_LIMIT = 40;

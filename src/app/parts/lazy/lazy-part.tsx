@@ -1,15 +1,13 @@
 /**
- * Loads a component when it is first shown, so that the first picture needs little script.
+ * Loads a screen when it is first shown. What most visits show is imported statically instead.
  * React's Suspense would show the loaded part only once no other update is pending, which never
  * happens on a slow machine with a busy cluster.
  */
 import { Component, type ComponentType, type ReactNode, useEffect, useState } from "react";
 import { pageText } from "../page.text.ts";
 
-/** `StandIn` is shown until the part is loaded, and if that fails. */
 export function lazyPart<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
-  StandIn?: ComponentType<Props>,
 ): (props: Props) => ReactNode {
   let Loaded: ComponentType<Props> | undefined;
   let loading: Promise<void> | undefined;
@@ -27,15 +25,20 @@ export function lazyPart<Props extends object>(
       begin().then(then(setLoaded), then(setMissing));
       return () => void (isShown = false);
     }, []);
-    const standIn = StandIn === undefined ? null : <StandIn {...props} />;
-    if (isMissing) return standIn ?? <Missing />;
-    if (Loaded === undefined) return standIn;
+    if (isMissing) return <Missing />;
+    if (Loaded === undefined) return null;
     return (
-      <ErrorBoundary standIn={standIn}>
+      <ErrorBoundary>
         <Loaded {...props} />
       </ErrorBoundary>
     );
   };
+}
+
+/** For a screen of several components: returns the function that picks one of them. */
+export function lazyParts<Screen>(load: () => Promise<Screen>) {
+  return <Props extends object>(pick: (screen: Screen) => ComponentType<Props>) =>
+    lazyPart(() => load().then(pick));
 }
 
 function Missing() {
@@ -47,10 +50,7 @@ function Missing() {
 }
 
 /** Keeps the rest of the page alive. */
-class ErrorBoundary extends Component<
-  { standIn: ReactNode; children: ReactNode },
-  { isMissing: boolean }
-> {
+export class ErrorBoundary extends Component<{ children: ReactNode }, { isMissing: boolean }> {
   override state = { isMissing: false };
 
   static getDerivedStateFromError(): { isMissing: boolean } {
@@ -58,6 +58,6 @@ class ErrorBoundary extends Component<
   }
 
   override render(): ReactNode {
-    return this.state.isMissing ? (this.props.standIn ?? <Missing />) : this.props.children;
+    return this.state.isMissing ? <Missing /> : this.props.children;
   }
 }

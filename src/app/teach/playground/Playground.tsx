@@ -1,12 +1,11 @@
 /** The page of every simulation but a lesson step: a sentence, ring and logs, the actions. */
 import { addressOfRun, readAddress } from "../../browser/index.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { ExerciseBox } from "../../parts/lazy/nested-parts.tsx";
 import { pageText } from "../../parts/page.text.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { useMatches } from "../../parts/use-matches.ts";
 import { exerciseText } from "../exercises.text.ts";
-import { ExerciseTitle } from "../exercises/index.ts";
+import { ExerciseTitle, ExerciseBox } from "../exercises/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import { ClassroomBar, LectureRun, useProjector } from "../lessons/index.ts";
 import { Dock, SideButton, keepFocus } from "./Dock.tsx";

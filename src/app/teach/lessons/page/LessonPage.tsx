@@ -1,7 +1,6 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
 import { Button } from "../../../parts/controls/index.ts";
-import { lazyPart } from "../../../parts/lazy/lazy-part.tsx";
 import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
 import { useView } from "../../../parts/page/index.ts";
 import { useMatches } from "../../../parts/use-matches.ts";
@@ -18,10 +17,9 @@ import { useLessonKeys } from "./use-lesson-keys.ts";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
 import { useStep } from "./use-step.ts";
 import css from "../lessons.css?inline";
+import { LessonSheet } from "../sheet/LessonSheet.tsx";
 
 addStyles(css);
-
-const LessonSheet = lazyPart(async () => (await import("../sheet/LessonSheet.tsx")).LessonSheet);
 
 export function LessonPage() {
   const place = useView((view) => view.lesson);

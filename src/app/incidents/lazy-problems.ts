@@ -1,0 +1,7 @@
+/** The cards of diagnosed problems, loaded with the first one: their advice is much text. */
+import { lazyParts } from "../parts/lazy/lazy-part.tsx";
+
+const part = lazyParts(() => import("./problems/index.ts"));
+
+export const FirstCard = part((problems) => problems.FirstCard);
+export const ProblemDetails = part((problems) => problems.ProblemDetails);
