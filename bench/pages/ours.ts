@@ -31,9 +31,11 @@ const layout: Layout = {
   y,
   radius: new Float32Array(nodes.length).fill(radius),
   spacing: new Float32Array(nodes.length).fill(4 * radius),
+  nameSides: [],
+  dividers: [],
   orbits: [],
   hasNamesBeside: true,
-  room: { ...SIZE, tools: [], labelHeight: 34 },
+  room: { ...SIZE, tools: [] },
   pins: new Set(),
   get version() {
     return version;

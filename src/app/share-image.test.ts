@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { distance } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { createLayout } from "../core/picture/layout/index.ts";
 import { startLiveApp } from "../../testing/app/app-fixture.ts";
@@ -36,22 +37,16 @@ it("shows nodes where the viewer has put them on the page", () => {
   const layout = createLayout();
   layout.sync(view.cluster);
   const composer = createImageComposer(() => layout);
-  /** From the middle of the ring, in its radii. */
   const placeOf = (uuid: string) => {
-    const scene = composer.compose(view, "light")?.scene;
-    const [ring] = scene?.orbits ?? [];
-    if (scene === undefined || ring === undefined) throw new Error("nothing is composed");
-    const index = scene.nodes.name.indexOf(`node-${uuid}`);
-    const [x = 0, y = 0] = [scene.nodes.x[index], scene.nodes.y[index]];
-    return { x: (x - ring.x) / ring.radiusX, y: (y - ring.y) / ring.radiusY };
+    const nodes = composer.compose(view, "light")?.scene.nodes;
+    const index = nodes?.name.indexOf(`node-${uuid}`) ?? -1;
+    return { x: nodes?.x[index] ?? Number.NaN, y: nodes?.y[index] ?? Number.NaN };
   };
-  // The first one is on top of the ring.
-  expect(placeOf("a").y).toBeCloseTo(-1);
-  const [ring] = layout.orbits;
-  layout.pin("a", { x: (ring?.x ?? 0) + 2 * (ring?.radiusX ?? 0), y: ring?.y ?? 0 });
-  expect(placeOf("a").x).toBeCloseTo(2);
-  expect(placeOf("a").y).toBeCloseTo(0);
-  expect(placeOf("b").x).toBeCloseTo(Math.cos(Math.PI / 10));
+  layout.resize({ width: 390, height: 400 });
+  const before = placeOf("c");
+  layout.pin("a", layout.positionOf("c") ?? before);
+  expect(distance(placeOf("a"), before)).toBeLessThan(25);
+  expect(distance(placeOf("a"), placeOf("c"))).toBeGreaterThan(100);
 });
 
 it("its caption says when and where it was, what it shows, and the kinds in view", () => {

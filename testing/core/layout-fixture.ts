@@ -1,5 +1,5 @@
 /** For tests: small clusters, settled layouts, and their positions as text. */
-import { instant } from "../../src/core/base/index.ts";
+import { type Point, instant } from "../../src/core/base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import { type Layout, createLayout } from "../../src/core/picture/layout/layout.ts";
 
@@ -39,8 +39,13 @@ export function places(layout: Layout, ...without: readonly string[]): Record<st
   const remaining = layout.uuids.filter((uuid) => !without.includes(uuid));
   return Object.fromEntries(
     remaining.map((uuid) => {
-      const { x, y } = layout.positionOf(uuid) ?? { x: Number.NaN, y: Number.NaN };
+      const { x, y } = at(layout, uuid);
       return [uuid, `${x.toFixed(3)} ${y.toFixed(3)}`];
     }),
   );
+}
+
+export function at(layout: Layout, uuid: string): Point {
+  const { x, y } = layout.positionOf(uuid) ?? { x: Number.NaN, y: Number.NaN };
+  return { x, y };
 }

@@ -1,7 +1,6 @@
 /** Finds room for a button beside a node's name, where it covers no node, name or tool. */
 import type { Point, Size } from "../../core/base/index.ts";
 import { isFree } from "../../core/picture/labels/index.ts";
-import { roomOnStage } from "../../core/picture/layout/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 
 const GAP = 10;
@@ -12,7 +11,7 @@ export function placeBeside(scene: Scene, node: number, { width, height }: Size)
   const [x, y, reach] = [nodes.x[node] ?? 0, nodes.y[node] ?? 0, nodes.reach[node] ?? 0];
   const circle = { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
   const name = labels.find((label) => label.node === node)?.box ?? circle;
-  const free = roomOnStage(scene.size);
+  const free = { ...scene.size, tools: [] };
   const sides = [name, circle].flatMap(({ left, top, right, bottom }) => {
     const middle = { x: (left + right - width) / 2, y: (top + bottom - height) / 2 };
     return [

@@ -1,11 +1,5 @@
 /** A session on the stage: its layout, camera and composer, and the nodes under the pointer. */
-import {
-  type Instant,
-  type Point,
-  type Size,
-  compareNames,
-  instant,
-} from "../../../core/base/index.ts";
+import { type Instant, type Point, type Size, compareNames } from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
 import {
@@ -18,6 +12,7 @@ import {
   toWorld,
 } from "../../../core/picture/scene/index.ts";
 import { type Session, type View, allProblems, lastingProblems } from "../../store/index.ts";
+import { layOutMoment } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
 export type StageSurroundings = Pick<PictureInput, "size" | "theme" | "reducedMotion" | "hovered">;
@@ -71,26 +66,22 @@ export function stageSession(
       const { size, reducedMotion } = surroundings;
       const isPaused = session.isPaused?.() ?? false;
       layout.resize(size);
-      layout.sync(view.cluster);
+      const moment = layOutMoment(layout, view);
       const isSpreading = layout.tick(reducedMotion ? Infinity : elapsedMs);
       const isGliding = viewport.advance(layout, size, elapsedMs);
-      const at = instant(session.playheadTime());
-      lasting = lastingProblems(view, at);
+      lasting = lastingProblems(view, moment.at);
       if (pictureOf === undefined && allProblems(view).length > 0)
         loading ??= loadProblems().then(redraw, () => {});
       const composed = compose({
         ...surroundings,
-        cluster: view.cluster,
+        ...moment,
         layout,
-        at,
-        problems: pictureOf?.(lasting),
+        problems: moment.step ? undefined : pictureOf?.(lasting),
         camera: viewport.camera,
-        greyed: view.greyed,
-        isLastKnown: view.isLastKnown,
         selected: view.selected,
         hiddenKinds: view.hiddenKinds,
         isPaused,
-        hidesSweeps: isPaused,
+        hidesSweeps: isPaused || moment.step !== undefined,
       });
       ({ nodes } = composed.scene);
       return { ...composed, isSettling: isSpreading || isGliding };
@@ -124,6 +115,7 @@ export function stageSession(
 const PICTURED = [
   "session",
   "cluster",
+  "slowMotion",
   "simulation",
   "greyed",
   "isLastKnown",

@@ -149,9 +149,12 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
   const context = canvas.getContext("2d");
   if (context === null) throw new Error("Not enough memory for a video.");
   let graphHeight = 0;
+  let drawnAt = -Infinity;
   return () => {
+    const now = performance.now();
     const state = view.getState();
-    const composed = composer.compose(state, theme);
+    const composed = composer.compose(state, theme, now - drawnAt);
+    drawnAt = now;
     if (composed === undefined) return;
     const { scene, backdropChanged } = composed;
     const { width, height } = scene.size;

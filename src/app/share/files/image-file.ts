@@ -10,7 +10,7 @@ import { type Caption, captionHeight, captionLayout, paintCaption } from "./pain
 import { sessionTitle } from "./session-title.ts";
 
 /** Pixels of the PNG per unit of the scene: sharp on a large screen. */
-export const PNG_RATIO = 6;
+export const PNG_RATIO = 2;
 
 /** Draws graph and caption; the canvas gets the size that they need. */
 export function drawGraphImage(

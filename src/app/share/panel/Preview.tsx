@@ -16,7 +16,7 @@ import { type SharedStretch, openCard } from "./use-stretch.ts";
 const FIRST_MS = 100;
 const EVERY_MS = 1_000;
 /** Sharp at the panel's width, also on a screen with small pixels. */
-const RATIO = 1.5;
+const RATIO = 0.5;
 
 export function Preview({ shared }: { shared: Shared }) {
   const canvas = useRef<HTMLCanvasElement>(null);

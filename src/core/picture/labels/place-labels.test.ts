@@ -9,7 +9,7 @@ function labelOf(name: string, x: number) {
     [{ node: 0, name, detail: "", size: 12, isBold: true, isPicked: false, isRequired: true }],
     {
       size,
-      free: { ...size, tools: [], labelHeight: 34 },
+      free: { ...size, tools: [] },
       x: Float32Array.of(x),
       y: Float32Array.of(200),
       reach: Float32Array.of(8),

@@ -1,7 +1,8 @@
 /** Many nodes: the leader in the middle, voters on ellipses around it, and learners outside. */
-import { type Point, clamp } from "../../base/index.ts";
-import { type Arrangement, type Orbit, type Place, type Room, NARROW_WIDTH } from "./room.ts";
+import { type Point, type Size, clamp } from "../../base/index.ts";
+import type { Arrangement, Orbit, Place } from "./room.ts";
 
+const NARROW_WIDTH = 600;
 const RADIUS = { middle: 28, voter: 14, learner: 7, manyLearners: 4, least: 1.5 };
 /** More learners than this have a second ring. */
 const FEW_LEARNERS = 60;
@@ -21,7 +22,7 @@ const INNER = { few: 0.56, many: 0.5, voters: 0.55 };
 const SECOND_OUTER = 0.8;
 const MOST_RINGS = 80;
 
-export function arrangeRings(voters: number, learners: number, room: Room): Arrangement {
+export function arrangeRings(voters: number, learners: number, room: Size): Arrangement {
   const outermost = ellipseIn(room, learners === 0);
   const { x, y } = outermost;
   const isMany = learners > FEW_LEARNERS;
@@ -100,25 +101,15 @@ function ringsFor(
   });
 }
 
-/** The largest ellipse in the room that stays clear of the tools. */
-function ellipseIn(room: Room, hasNames: boolean): Orbit {
+/** The largest ellipse in the room. */
+function ellipseIn(room: Size, hasNames: boolean): Orbit {
   const margin = room.width < NARROW_WIDTH ? MARGIN.narrow : MARGIN.wide;
   const extra = hasNames ? margin.name : 0;
   const bottom = room.height - margin.bottom - extra / 2;
   const radiusX = Math.max(40, room.width / 2 - margin.side - extra);
-  for (let top = margin.top + extra / 2; ; top += 4) {
-    const radiusY = Math.max(40, (bottom - top) / 2);
-    const ellipse = { x: room.width / 2, y: top + radiusY, radiusX, radiusY };
-    if (radiusY === 40 || isClear(ellipse, room, RADIUS.voter + extra / 2)) return ellipse;
-  }
-}
-
-/** True when the tools in the upper corners lie outside of the ellipse, this far. */
-function isClear({ x, y, radiusX, radiusY }: Orbit, room: Room, away: number): boolean {
-  return room.tools.every(({ left, right, bottom }) => {
-    const aside = Math.max(0, left > x ? left - x : x - right);
-    return Math.hypot(aside / (radiusX + away), (y - bottom) / (radiusY + away)) >= 1;
-  });
+  const top = margin.top + extra / 2;
+  const radiusY = Math.max(40, (bottom - top) / 2);
+  return { x: room.width / 2, y: top + radiusY, radiusX, radiusY };
 }
 
 function scaled({ x, y, radiusX, radiusY }: Orbit, share: number): Orbit {

@@ -1,62 +1,63 @@
-/**
- * Moves the nodes by d3-force's forces, step by step: each is pulled to its place on a ring. d3's
- * own simulation is left out: it brings a timer and events that we would have to stop.
- */
-import { type Force, type SimulationNodeDatum, forceX, forceY } from "d3-force";
-import type { Place } from "./room.ts";
+/** Runs d3-force's simulation to its end. The same input always gives the same positions. */
+import {
+  type SimulationNodeDatum,
+  forceCollide,
+  forceLink,
+  forceManyBody,
+  forceSimulation,
+  forceX,
+  forceY,
+} from "d3-force";
+import type { Point } from "../../base/index.ts";
 
-export interface ForceNode extends SimulationNodeDatum {
-  readonly uuid: string;
-  x: number;
-  y: number;
-  radius: number;
-  place: Place;
+/** A node where it starts. */
+export interface Body extends Point {
+  readonly anchor: Point;
+  readonly radius: number;
+  readonly isFixed?: boolean;
 }
 
-/** The share of a velocity that a step keeps. */
-const DAMPING = 0.4;
-/** With this damping a node comes to its place as fast as it can without passing it. */
-const STRENGTH = (1 - Math.sqrt(DAMPING)) ** 2 / DAMPING;
+/** A link between two bodies, given by their indexes. */
+export interface Spring {
+  readonly source: number;
+  readonly target: number;
+  readonly length: number;
+}
 
-const noRandom = (): number => 0;
+/** The space that a node keeps free, in radii. */
+export const COLLISION = 1.4;
+const TICKS = 300;
+const VELOCITY_DECAY = 0.6;
+const STRENGTH = { anchor: 0.1, link: 0.05 };
 
-/** Edges exert no force: traffic must not move the nodes. */
-export class ForceField {
-  #data: readonly ForceNode[] = [];
-  readonly #forces: readonly Force<ForceNode, never>[] = [
-    forceX<ForceNode>(({ place }) => place.x).strength(STRENGTH),
-    forceY<ForceNode>(({ place }) => place.y).strength(STRENGTH),
-  ];
+type Datum = Body & SimulationNodeDatum;
 
-  /** Reads the places again, too. */
-  set(data: ForceNode[]): void {
-    this.#data = data;
-    for (const datum of data) {
-      datum.vx ??= 0;
-      datum.vy ??= 0;
-    }
-    for (const force of this.#forces) force.initialize?.(data, noRandom);
-  }
+/** Shared by all layouts, because each new simulation starts a timer. */
+const simulation = forceSimulation<Datum>()
+  .stop()
+  .velocityDecay(VELOCITY_DECAY)
+  // d3 draws a number only to separate two nodes at the same point.
+  .randomSource(() => 0.75);
 
-  /** Moves every node without `fx` and `fy`. */
-  step(): void {
-    for (const force of this.#forces) force(1);
-    for (const datum of this.#data) {
-      datum.vx = (datum.vx ?? 0) * DAMPING;
-      datum.vy = (datum.vy ?? 0) * DAMPING;
-      datum.radius += (datum.place.radius - datum.radius) * (1 - DAMPING) * 0.5;
-      if (datum.fx != null) continue;
-      datum.x += datum.vx;
-      datum.y += datum.vy;
-    }
-  }
-
-  /** Puts every node at its place. */
-  finish(): void {
-    for (const datum of this.#data) {
-      datum.radius = datum.place.radius;
-      [datum.vx, datum.vy] = [0, 0];
-      if (datum.fx == null) ({ x: datum.x, y: datum.y } = datum.place);
-    }
-  }
+export function settle(
+  bodies: readonly Body[],
+  charge: number,
+  springs: readonly Spring[] = [],
+): readonly Point[] {
+  const data = bodies.map(({ x, y, anchor, radius, isFixed }): Datum => {
+    return { x, y, anchor, radius, fx: isFixed ? x : null, fy: isFixed ? y : null };
+  });
+  const links = forceLink<Datum, Spring>(springs.map((spring) => ({ ...spring })));
+  simulation
+    .force("link", null)
+    .force("collide", null)
+    .nodes(data)
+    .alpha(1)
+    .force("x", forceX<Datum>(({ anchor }) => anchor.x).strength(STRENGTH.anchor))
+    .force("y", forceY<Datum>(({ anchor }) => anchor.y).strength(STRENGTH.anchor))
+    .force("charge", forceManyBody().strength(charge).theta(0))
+    .force("link", links.distance(({ length }) => length).strength(STRENGTH.link))
+    .force("collide", forceCollide<Datum>(({ radius }) => COLLISION * radius).iterations(2))
+    .tick(TICKS);
+  return data.map(({ x, y }) => ({ x, y }));
 }

@@ -1,3 +1,5 @@
-export { CIRCLE_LIMIT } from "./arrange-circle.ts";
+export { textScaleOf } from "./fit.ts";
 export { type Layout, createLayout } from "./layout.ts";
-export { type Box, type Orbit, type Room, roomInImage, roomOnStage } from "./room.ts";
+export type { Link } from "./plan.ts";
+export type { Box, NameSide, Orbit, Room } from "./room.ts";
+export { CIRCLE_LIMIT } from "./shape.ts";

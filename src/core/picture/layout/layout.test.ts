@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { distance, instant } from "../../base/index.ts";
 import { type Cluster, markStale, reduce } from "../../stream/cluster/index.ts";
 import {
+  at,
   clusterOf,
   names,
   places,
@@ -58,35 +59,12 @@ describe("nothing jumps", () => {
     );
   });
 
-  it("when a node leaves or comes back, or the cluster was empty for a while", () => {
+  it("when a node is pinned where it stands", () => {
     const layout = settled(clusterOf(...names(5)));
-    layout.pin("node-2", { x: 77, y: -30 });
     const before = places(layout);
-    for (const without of [["node-2"], ["node-4"], names(5)]) {
-      const others = names(5).filter((uuid) => !without.includes(uuid));
-      layout.sync(clusterOf(...others));
-      expect([layout.count, layout.x.length]).toEqual([others.length, others.length]);
-      expect(places(layout)).toEqual(
-        Object.fromEntries(Object.entries(before).filter(([uuid]) => others.includes(uuid))),
-      );
-      layout.sync(clusterOf(...names(5).toReversed()));
-      expect(layout.tick()).toBe(false);
-    }
+    layout.pin("node-2", at(layout, "node-2"), [["node-1", "node-2"]]);
+    expect(layout.tick()).toBe(false);
     expect(places(layout)).toEqual(before);
-    expect([...layout.pins]).toEqual(["node-2"]);
-  });
-
-  it("when one is dragged: the others stay, and the layout keeps resting", () => {
-    const layout = settled(clusterOf(...names(7)));
-    const before = places(layout, "node-3");
-    for (let move = 0; move < 20; move++) {
-      const { version } = layout;
-      layout.pin("node-3", { x: move * 11, y: -move });
-      expect(layout.version).toBeGreaterThan(version);
-      expect(layout.tick()).toBe(false);
-      expect(layout.positionOf("node-3")).toMatchObject({ x: move * 11, y: -move });
-    }
-    expect(places(layout, "node-3")).toEqual(before);
   });
 
   it("when somebody unknown is pinned or freed", () => {
@@ -114,7 +92,7 @@ describe("a circle", () => {
     expect(second?.y).toBeCloseTo(third?.y ?? 0);
   });
 
-  it("takes a newcomer in from outside, in 300 ms and without a leap", () => {
+  it("takes a newcomer in from outside, in 1.2 s and without a leap", () => {
     const layout = settled(clusterOf(...names(5)));
     const before = places(layout);
     layout.sync(clusterOf(...names(5), "new"));
@@ -136,15 +114,14 @@ describe("a circle", () => {
       last = now;
     }
     expect(radius("new")).toBeLessThan(start);
-    expect((steps * 1_000) / 60).toBeCloseTo(300, -1);
+    expect(steps * 17).toBeCloseTo(1_200, -2);
     expect(longest).toBeLessThan(50);
     expect(places(layout)).toEqual(places(settled(clusterOf(...names(5), "new"))));
   });
 
-  it("closes the gap of a node that left when it is asked to", () => {
+  it("closes the gap of a node that left", () => {
     const layout = settled(clusterOf(...names(5)));
     layout.sync(clusterOf(...names(4)));
-    layout.closeUp();
     settle(layout);
     expect(places(layout)).toEqual(places(settled(clusterOf(...names(4)))));
   });
@@ -220,7 +197,6 @@ describe("saved positions", () => {
     layout.sync(clusterOf(...names(5)));
     expect(layout.tick()).toBe(false);
     expect(layout.positionOf("node-1")).toMatchObject({ x: 12.5, y: 300 });
-    expect(places(layout, "node-1")).toEqual(places(settled(clusterOf(...names(5))), "node-1"));
     expect([...layout.positions()]).toEqual([["node-1", { x: 12.5, y: 300, pinned: true }]]);
     layout.unpin("node-1");
     settle(layout);

@@ -1,13 +1,13 @@
 /**
- * Keeps the positions of the nodes: in pixels of the stage at zoom 1, from its middle. Each node is
- * pulled to its place on a ring. Nothing else moves them: nodes keep their places, new ones appear
- * outside, and one that returns gets its place back.
+ * Keeps the positions of the nodes: in pixels of the stage at zoom 1, from its middle. The plan
+ * says where they belong; when members, sides or pins change it, they glide there.
  */
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
-import { type ForceNode, ForceField } from "./forces.ts";
-import { type Orbit, type Place, type Room, roomOnStage } from "./room.ts";
-import { Seats } from "./seats.ts";
+import { type Link, type Plan, planRings, planShape } from "./plan.ts";
+import type { NameSide, Orbit, Place, Room } from "./room.ts";
+import { Seats, byName } from "./seats.ts";
+import { CIRCLE_LIMIT, shapeOf } from "./shape.ts";
 
 export interface Layout {
   readonly count: number;
@@ -17,7 +17,11 @@ export interface Layout {
   readonly y: Float32Array;
   readonly radius: Float32Array;
   readonly spacing: Float32Array;
-  /** The rings on which the nodes lie. */
+  /** Where room is kept for each node's label, in a small cluster. */
+  readonly nameSides: readonly (NameSide | undefined)[];
+  /** The x of each line between the sides of a split, from the left. */
+  readonly dividers: readonly number[];
+  /** The rings on which the nodes of a large cluster lie. */
   readonly orbits: readonly Orbit[];
   /** Names stand beside their nodes; above or below them in a narrow room. */
   readonly hasNamesBeside: boolean;
@@ -28,260 +32,239 @@ export interface Layout {
   /** Grows whenever a node moves, joins or leaves. */
   readonly version: number;
   indexOf(uuid: string): number | undefined;
-  /** Adds and removes nodes to match the cluster; cheap when nothing changed. */
-  sync(cluster: Cluster): void;
-  /** The size of the stage, which the rings fill. */
-  resize(size: Size, room?: Room): void;
+  /** Follows the cluster's members, and the sides of its split; cheap when nothing changed. */
+  sync(cluster: Cluster, sides?: Sides): void;
+  /** The size of the stage, which the cluster fills. */
+  resize(size: Size): void;
   /** Advances by that many milliseconds; false when the layout is at rest. */
   tick(elapsedMs?: number): boolean;
-  /** Moves a node there and keeps it there. */
-  pin(uuid: string, at: Point): void;
+  /** Keeps a node there. The `links` of the first pin stay in force until no node is pinned. */
+  pin(uuid: string, at: Point, links?: readonly Link[]): void;
   unpin(uuid: string): void;
-  /** Closes the gaps of nodes that left. */
+  /** Closes the gaps of nodes that left a large cluster. */
   closeUp(): void;
   positionOf(uuid: string): Point | undefined;
   /** The positions of pinned nodes, to be saved. */
   positions(): ReadonlyMap<string, NodePosition>;
   /** Restores the pinned nodes' positions from an earlier visit. */
   restore(places: ReadonlyMap<string, NodePosition>): void;
-  /** A copy with the same arrangement and pins in another room. Call `sync` to add the nodes. */
-  copyTo(size: Size, room: Room): Layout;
+  /** A copy with the same seats, pins and links, in another size. Call `sync` to add the nodes. */
+  copyTo(size: Size): Layout;
+}
+
+/** Each node is on one side, by uuid. Empty without a split. */
+type Sides = readonly (readonly string[])[];
+
+interface Glider {
+  at: Place;
+  from: Place;
+  to: Place;
 }
 
 /** Before the size of the stage is known. */
-const USUAL_SIZE: Size = { width: 920, height: 552 };
-/** The limit for saved positions of nodes that are not in the cluster now. */
+const USUAL_SIZE: Size = { width: 1_280, height: 512 };
+const NO_SIDES: Sides = [];
+/** The limit for saved pins, and for the last positions of nodes that left. */
 const REMEMBERED = 5_000;
-/** Moving to a new place takes `STEPS` of `STEP_MS`: 300 ms. */
-const STEPS = 18;
-const STEP_MS = 1_000 / 60;
+/** `quick`: behind a dragged node, and in a large cluster. */
+const GLIDE_MS = { usual: 1_200, quick: 300 };
+const FRAME_MS = 17;
 /** A new node appears this much further outside, and comes in. */
 const ENTRANCE = 1.2;
 
 export function createLayout(): Layout {
-  return new ForceLayout();
+  return new GlidingLayout();
 }
 
-class ForceLayout implements Layout {
+class GlidingLayout implements Layout {
   uuids: readonly string[] = [];
   x = new Float32Array(0);
   y = new Float32Array(0);
   radius = new Float32Array(0);
   spacing = new Float32Array(0);
+  nameSides: Layout["nameSides"] = [];
+  dividers: readonly number[] = [];
   orbits: readonly Orbit[] = [];
   hasNamesBeside = true;
-  room = roomOnStage(USUAL_SIZE);
+  room: Room = { ...USUAL_SIZE, tools: [] };
+  pins: ReadonlySet<string> = new Set();
   version = 0;
-  readonly pins = new Set<string>();
-  readonly #field = new ForceField();
-  readonly #seats: Seats;
-  readonly #remembered = new Map<string, Point>();
-  readonly #indexes = new Map<string, number>();
-  #places: ReadonlyMap<string, Place> = new Map();
-  #size = USUAL_SIZE;
-  #data: ForceNode[] = [];
-  #stepsLeft = 0;
-  /** Elapsed time that no step has used yet. */
-  #behindMs = 0;
+  #seats = new Seats();
+  /** Also those of nodes that are not in the cluster now; the newest comes last. */
+  #pins = new Map<string, Point>();
+  #links: readonly Link[] = [];
+  readonly #departed = new Map<string, Point>();
+  readonly #gliders = new Map<string, Glider>();
+  #indexes = new Map<string, number>();
   #nodes: Cluster["nodes"] = new Map();
-
-  constructor(seats = new Seats()) {
-    this.#seats = seats;
-  }
+  #sides = NO_SIDES;
+  /** The order and the sides of a small cluster's nodes. */
+  #shapeKey = "";
+  #planIn: ((size: Size) => Plan) | undefined;
+  #plan: Plan | undefined;
+  #glide = { totalMs: 0, leftMs: 0 };
 
   get count(): number {
-    return this.#data.length;
+    return this.uuids.length;
   }
 
   indexOf(uuid: string): number | undefined {
     return this.#indexes.get(uuid);
   }
 
-  sync({ nodes }: Cluster): void {
-    if (nodes === this.#nodes) return;
-    this.#nodes = nodes;
-    const hasNewPlaces = this.#seats.update(nodes);
-    if (hasNewPlaces) this.#arrange();
-    const remaining = this.#data.filter((datum) => nodes.has(datum.uuid));
-    if (remaining.length !== this.#data.length || nodes.size !== this.#data.length) {
-      for (const { uuid, x, y } of this.#data) {
-        if (!nodes.has(uuid) && this.pins.delete(uuid)) this.#remember(uuid, { x, y });
-      }
-      const isOutside = hasNewPlaces && remaining.length > 0;
-      const newcomers = [...nodes.keys()].filter((uuid) => !this.#indexes.has(uuid));
-      this.#set([...remaining, ...newcomers.map((uuid) => this.#arrived(uuid, isOutside))]);
-    } else if (hasNewPlaces) this.#set(this.#data);
-    if (hasNewPlaces && remaining.length > 0) this.#move();
+  sync({ nodes }: Cluster, sides = NO_SIDES): void {
+    if (nodes === this.#nodes && sides === this.#sides) return;
+    [this.#nodes, this.#sides] = [nodes, sides];
+    const hasNewPlan = nodes.size > CIRCLE_LIMIT ? this.#planLarge() : this.#planSmall();
+    if (hasNewPlan) this.#plan = this.#planIn?.(this.room);
+    const isSame = nodes.size === this.count && this.uuids.every((uuid) => nodes.has(uuid));
+    if (!isSame) this.#setMembers(hasNewPlan);
+    if (hasNewPlan || !isSame) this.#aim();
   }
 
-  resize(size: Size, room = roomOnStage(size)): void {
-    if (size.width === this.#size.width && size.height === this.#size.height) return;
-    this.#size = size;
-    this.room = room;
-    this.#arrange();
-    this.#set(this.#data);
-    this.#finish();
+  resize({ width, height }: Size): void {
+    if (width === this.room.width && height === this.room.height) return;
+    this.room = { width, height, tools: [] };
+    this.#plan = this.#planIn?.(this.room);
+    this.#aim();
+    this.tick(Infinity);
   }
 
-  tick(elapsedMs = STEP_MS): boolean {
-    if (this.#stepsLeft === 0) return false;
-    this.#behindMs += elapsedMs;
-    for (; this.#behindMs >= STEP_MS / 2 && this.#stepsLeft > 0; this.#behindMs -= STEP_MS) {
-      this.#stepsLeft -= 1;
-      this.#field.step();
+  tick(elapsedMs = FRAME_MS): boolean {
+    const glide = this.#glide;
+    if (glide.leftMs === 0) return false;
+    glide.leftMs = Math.max(0, glide.leftMs - elapsedMs);
+    const rest = (glide.leftMs / glide.totalMs) ** 2;
+    for (const glider of this.#gliders.values()) {
+      const { from, to } = glider;
+      if (from === to) continue;
+      const now = (key: "x" | "y" | "radius"): number => to[key] + (from[key] - to[key]) * rest;
+      glider.at = { ...to, x: now("x"), y: now("y"), radius: now("radius") };
     }
-    if (this.#stepsLeft === 0) this.#finish();
-    else this.#copyOut();
+    this.#copyOut();
     return true;
   }
 
-  pin(uuid: string, at: Point): void {
-    const datum = this.#find(uuid);
-    if (datum === undefined) return;
-    // Moving one node by hand must not move the others.
-    Object.assign(datum, { x: at.x, y: at.y, fx: at.x, fy: at.y, vx: 0, vy: 0 });
-    this.pins.add(uuid);
-    this.#copyOut();
+  pin(uuid: string, { x, y }: Point, links: readonly Link[] = []): void {
+    if (!this.#indexes.has(uuid)) return;
+    if (this.pins.size === 0 || this.#links.length === 0) this.#links = links;
+    remember(this.#pins, uuid, { x, y });
+    this.#aim(uuid);
   }
 
   unpin(uuid: string): void {
-    const datum = this.#find(uuid);
-    if (datum === undefined || !this.pins.delete(uuid)) return;
-    datum.fx = null;
-    datum.fy = null;
-    this.#move();
-    this.version += 1;
+    if (this.#pins.delete(uuid) && this.pins.has(uuid)) this.#aim();
   }
 
   closeUp(): void {
-    if (this.#places.size === this.#nodes.size) return;
+    if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
     this.#seats.assign(this.#nodes);
-    this.#arrange();
-    this.#set(this.#data);
-    this.#move();
+    this.#plan = this.#planIn?.(this.room);
+    this.#aim();
   }
 
   positionOf(uuid: string): Point | undefined {
-    return this.#find(uuid) ?? this.#remembered.get(uuid) ?? this.#places.get(uuid);
+    return this.#gliders.get(uuid)?.at ?? this.#departed.get(uuid);
   }
 
   positions(): ReadonlyMap<string, NodePosition> {
-    const all = new Map<string, NodePosition>();
-    for (const [uuid, { x, y }] of this.#remembered) all.set(uuid, { x, y, pinned: true });
-    for (const { uuid, x, y } of this.#data) {
-      if (!this.pins.has(uuid)) continue;
-      // Current nodes come last: where the list is cut, the oldest entries go first.
-      all.delete(uuid);
-      all.set(uuid, { x, y, pinned: true });
-    }
-    return all;
+    // Current nodes come last: where the list is cut, the oldest entries go first.
+    const rank = (uuid: string): number => Number(this.pins.has(uuid));
+    const pins = [...this.#pins].toSorted(([a], [b]) => rank(a) - rank(b));
+    return new Map(pins.map(([uuid, at]) => [uuid, { ...at, pinned: true }]));
   }
 
   restore(places: ReadonlyMap<string, NodePosition>): void {
     for (const [uuid, { x, y, pinned }] of places) {
       assert(Number.isFinite(x) && Number.isFinite(y), "places are finite");
-      if (pinned) this.#remember(uuid, { x, y });
+      if (pinned) remember(this.#pins, uuid, { x, y });
     }
   }
 
-  copyTo(size: Size, room: Room): Layout {
-    const copy = new ForceLayout(this.#seats.copy());
-    copy.room = room;
-    copy.#size = size;
-    copy.#arrange();
-    const [from, to] = [this.#outermost, copy.#outermost];
-    const pins = [...this.positions()].map(([uuid, { x, y, pinned }]) => {
-      const across = ((x - from.x) / from.radiusX) * to.radiusX;
-      const down = ((y - from.y) / from.radiusY) * to.radiusY;
-      return [uuid, { x: to.x + across, y: to.y + down, pinned }] as const;
-    });
-    copy.restore(new Map(pins));
+  copyTo(size: Size): Layout {
+    const copy = new GlidingLayout();
+    copy.room = { ...size, tools: [] };
+    copy.#seats = this.#seats.copy();
+    const plan = this.#planIn?.(size);
+    for (const [uuid, at] of this.#pins) {
+      copy.#pins.set(uuid, this.#plan && plan ? plan.toPixels(this.#plan.toUnits(at)) : at);
+    }
+    copy.#links = this.#links;
     return copy;
   }
 
-  /** The outermost ring; without rings, one that fits the stage. */
-  get #outermost(): Orbit {
-    const { width, height } = this.#size;
-    return this.orbits.at(-1) ?? { x: 0, y: 0, radiusX: width / 2, radiusY: height / 2 };
+  /** True when the plan has changed, as for `#planLarge`. */
+  #planSmall(): boolean {
+    const uuids = [...this.#nodes.values()].toSorted(byName).map(({ uuid }) => uuid);
+    const sides = this.#sides
+      .map((side) => uuids.flatMap((uuid, index) => (side.includes(uuid) ? index : [])))
+      .filter((side) => side.length > 0);
+    const key = JSON.stringify([uuids, sides]);
+    if (key === this.#shapeKey) return false;
+    const shape = shapeOf(uuids.length, sides.flat().length === uuids.length ? sides : []);
+    [this.#shapeKey, this.#planIn] = [key, (size) => planShape(uuids, shape, size)];
+    return true;
   }
 
-  #find(uuid: string): ForceNode | undefined {
-    const index = this.#indexes.get(uuid);
-    return index === undefined ? undefined : this.#data[index];
+  #planLarge(): boolean {
+    const hasChanged = this.#seats.update(this.#nodes) || this.count <= CIRCLE_LIMIT;
+    [this.#shapeKey, this.#planIn] = ["", (size) => planRings(this.#seats, size)];
+    return hasChanged;
   }
 
-  #remember(uuid: string, at: Point): void {
-    this.#remembered.delete(uuid);
-    this.#remembered.set(uuid, at);
-    if (this.#remembered.size <= REMEMBERED) return;
-    const oldest = this.#remembered.keys().next();
-    if (oldest.done !== true) this.#remembered.delete(oldest.value);
-  }
-
-  /** Where a new node starts: at its pin, at its place, or on the way there. */
-  #arrived(uuid: string, isOutside: boolean): ForceNode {
-    const place = this.#placeOf(uuid);
-    const { radius } = place;
-    const pin = this.#remembered.get(uuid);
-    if (pin !== undefined) {
-      this.#remembered.delete(uuid);
-      this.pins.add(uuid);
-      return { uuid, x: pin.x, y: pin.y, fx: pin.x, fy: pin.y, radius, place };
+  #setMembers(hasNewPlan: boolean): void {
+    for (const [uuid, { at }] of this.#gliders) {
+      if (!this.#nodes.has(uuid) && this.#gliders.delete(uuid)) remember(this.#departed, uuid, at);
     }
-    const away = isOutside ? ENTRANCE : 1;
-    return { uuid, x: place.x * away, y: place.y * away, radius, place };
-  }
-
-  /** Gives each node its place on the stage as it is now. */
-  #arrange(): void {
-    const { width, height } = this.#size;
-    const { places, orbits, hasNamesBeside } = this.#seats.arrange(this.room);
-    const centred = <T extends Point>(at: T): T => ({
-      ...at,
-      x: at.x - width / 2,
-      y: at.y - height / 2,
-    });
-    this.#places = new Map([...places].map(([uuid, place]) => [uuid, centred(place)]));
-    this.orbits = orbits.map(centred);
-    this.hasNamesBeside = hasNamesBeside;
-  }
-
-  #placeOf(uuid: string): Place {
-    return this.#places.get(uuid) ?? { x: 0, y: 0, radius: 1, spacing: 0 };
-  }
-
-  #set(data: ForceNode[]): void {
-    this.#data = data;
-    this.uuids = data.map((datum) => datum.uuid);
-    this.#indexes.clear();
-    for (const [index, datum] of data.entries()) {
-      this.#indexes.set(datum.uuid, index);
-      datum.place = this.#placeOf(datum.uuid);
+    const comeIn = hasNewPlan && this.#gliders.size > 0;
+    for (const [uuid, place] of comeIn ? (this.#plan?.places ?? []) : []) {
+      if (this.#gliders.has(uuid) || this.#pins.has(uuid) || !this.#nodes.has(uuid)) continue;
+      const at = { ...place, x: place.x * ENTRANCE, y: place.y * ENTRANCE };
+      this.#gliders.set(uuid, { at, from: at, to: at });
     }
-    const room = (): Float32Array<ArrayBuffer> => new Float32Array(data.length);
+    this.uuids = [...this.#nodes.keys()];
+    this.#indexes = new Map(this.uuids.map((uuid, index) => [uuid, index]));
+    const room = (): Float32Array<ArrayBuffer> => new Float32Array(this.count);
     [this.x, this.y, this.radius, this.spacing] = [room(), room(), room(), room()];
-    this.#field.set(data);
-    this.#copyOut();
   }
 
-  #move(): void {
-    this.#stepsLeft = STEPS;
-    this.#behindMs = 0;
-  }
-
-  #finish(): void {
-    this.#stepsLeft = 0;
-    this.#field.finish();
+  /** Sends every node to where it belongs. The `dragged` one is there at once. */
+  #aim(dragged?: string): void {
+    const plan = this.#plan;
+    if (plan === undefined) return;
+    const pins = new Map([...this.#pins].filter(([uuid]) => this.#nodes.has(uuid)));
+    const places = pins.size === 0 ? plan.places : plan.placesWith(pins, this.#links);
+    const totalMs =
+      GLIDE_MS[dragged !== undefined || this.count > CIRCLE_LIMIT ? "quick" : "usual"];
+    this.#glide = { totalMs, leftMs: 0 };
+    for (const uuid of this.uuids) {
+      const to = places.get(uuid) ?? { x: 0, y: 0, radius: 1, spacing: 0 };
+      const was = this.#gliders.get(uuid)?.at ?? to;
+      const isThere = was.x === to.x && was.y === to.y && was.radius === to.radius;
+      const at = isThere || uuid === dragged ? to : was;
+      this.#gliders.set(uuid, { at, from: at, to });
+      if (at !== to) this.#glide.leftMs = totalMs;
+    }
+    this.pins = new Set(pins.keys());
+    this.nameSides = this.uuids.map((uuid) => places.get(uuid)?.nameSide);
+    ({ orbits: this.orbits, dividers: this.dividers, hasNamesBeside: this.hasNamesBeside } = plan);
     this.#copyOut();
   }
 
   #copyOut(): void {
-    for (const [index, { x, y, radius, place }] of this.#data.entries()) {
-      this.x[index] = x;
-      this.y[index] = y;
-      this.radius[index] = radius;
-      this.spacing[index] = place.spacing;
+    for (const [uuid, { at }] of this.#gliders) {
+      const index = this.#indexes.get(uuid) ?? 0;
+      this.x[index] = at.x;
+      this.y[index] = at.y;
+      this.radius[index] = at.radius;
+      this.spacing[index] = at.spacing;
     }
     this.version += 1;
   }
+}
+
+function remember(positions: Map<string, Point>, uuid: string, at: Point): void {
+  positions.delete(uuid);
+  positions.set(uuid, at);
+  if (positions.size > REMEMBERED) positions.delete(positions.keys().next().value ?? "");
 }

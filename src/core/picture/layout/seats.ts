@@ -1,17 +1,16 @@
 /**
- * Assigns a place to each node. A node keeps its place while others come and go. Only when a node
- * joins for the first time are all places reassigned, in the order of the names.
+ * Assigns a place to each node of a large cluster. A node keeps it while others come and go. Only
+ * when a node joins for the first time are all places reassigned, in the order of the names.
  */
-import { compareNames } from "../../base/index.ts";
+import { type Size, compareNames } from "../../base/index.ts";
 import {
   type ClusterNode,
   isLeading,
   isLearner,
   isTakingPart,
 } from "../../stream/cluster/index.ts";
-import { CIRCLE_LIMIT, arrangeCircle } from "./arrange-circle.ts";
 import { arrangeRings } from "./arrange-rings.ts";
-import type { Arrangement, Place, Room } from "./room.ts";
+import type { Arrangement, Place } from "./room.ts";
 
 type Nodes = ReadonlyMap<string, ClusterNode>;
 
@@ -23,7 +22,7 @@ interface SeatPlan extends Omit<Arrangement, "places" | "middle"> {
 }
 
 export class Seats {
-  /** The seat of the current or the last leader; absent in a circle. */
+  /** The seat of the current or the last leader. */
   #middle: string | undefined;
   /** In the order of their places. A place is free if its node became the first leader. */
   #voters: (string | undefined)[] = [];
@@ -39,21 +38,13 @@ export class Seats {
     return copy;
   }
 
-  has(uuid: string): boolean {
-    return this.#all.has(uuid);
-  }
-
-  get hasMiddle(): boolean {
-    return this.#all.size > CIRCLE_LIMIT;
-  }
-
   /** True when the places must be read again. */
   update(nodes: Nodes): boolean {
     if (this.#isOutdated(nodes)) {
       this.assign(nodes);
       return true;
     }
-    return this.hasMiddle && this.#setLeader(nodes);
+    return this.#setLeader(nodes);
   }
 
   /** Reassigns all places, without gaps. */
@@ -61,19 +52,15 @@ export class Seats {
     this.#all.clear();
     for (const uuid of nodes.keys()) this.#all.add(uuid);
     const sorted = [...nodes.values()].toSorted(byName);
-    const middle = this.hasMiddle ? leaderOf(nodes, this.#middle) : undefined;
+    const middle = leaderOf(nodes, this.#middle);
     const others = sorted.filter(({ uuid }) => uuid !== middle);
-    // In a circle learners stand among the others.
-    const isOutside = (node: ClusterNode): boolean => this.hasMiddle && isLearner(node);
     this.#middle = middle;
-    this.#voters = others.filter((node) => !isOutside(node)).map(({ uuid }) => uuid);
-    this.#learners = others.filter(isOutside).map(({ uuid }) => uuid);
+    this.#voters = others.filter((node) => !isLearner(node)).map(({ uuid }) => uuid);
+    this.#learners = others.filter(isLearner).map(({ uuid }) => uuid);
   }
 
-  arrange(room: Room): SeatPlan {
-    const arrangement = this.hasMiddle
-      ? arrangeRings(this.#voters.length, this.#learners.length, room)
-      : arrangeCircle(this.#voters.length, room);
+  arrange(room: Size): SeatPlan {
+    const arrangement = arrangeRings(this.#voters.length, this.#learners.length, room);
     const places = new Map<string, Place>();
     for (const [index, uuid] of [...this.#voters, ...this.#learners].entries()) {
       const place = arrangement.places[index];
@@ -123,7 +110,7 @@ function termOf({ raft }: ClusterNode): number {
   return raft?.term ?? 0;
 }
 
-function byName(a: ClusterNode, b: ClusterNode): number {
+export function byName(a: ClusterNode, b: ClusterNode): number {
   const [first, second] = [a, b].map((node) => node.commonName.slice(0, NAME_COMPARED));
   const order = compareNames(first ?? "", second ?? "");
   return order === 0 ? a.order - b.order : order;

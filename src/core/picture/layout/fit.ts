@@ -1,0 +1,126 @@
+/** Fits a shape into the stage, with nodes as large as their labels leave room for. */
+import { type Point, type Size, clamp, distance } from "../../base/index.ts";
+import type { NameSide } from "./room.ts";
+import type { RestingNode, Shape } from "./shape.ts";
+
+/** Five nodes have this radius on a stage of this size. The other measures are for that radius. */
+const USUAL = { radius: 42, width: 700, height: 512 };
+/** Name, role and term, with their distance from the node. */
+const LABEL = { beside: { width: 190, height: 50 }, stacked: { width: 176, height: 84 } };
+/** The captions of a split: above the sides, and below the line. */
+const CAPTIONS = { top: 56, bottom: 30 };
+/** The ring of a leader and the corners of a candidate, in radii. */
+const REACH = 1.3;
+/** A node's largest radius, relative to the distance to the next one. */
+const SHARE = 0.3;
+const SMALLEST_RADIUS = 4;
+const MOST_STRETCH = 1.5;
+const MARGIN = 10;
+
+/** Pixels from the middle of the stage = units × `scale` + `shift`. */
+export interface Fit {
+  readonly scale: Point;
+  readonly shift: Point;
+  readonly radius: number;
+  readonly hasNamesBeside: boolean;
+  readonly nameSides: readonly NameSide[];
+}
+
+/** A node on one axis: its position in units, and the pixels that it needs on either side. */
+type Span = readonly [at: number, before: number, after: number];
+
+/** The size of text beside a node of this radius: 1 for names of 22 px. */
+export function textScaleOf(radius: number): number {
+  return clamp(radius / USUAL.radius, 0.6, 1.3);
+}
+
+export function fitShape(shape: Shape, size: Size): Fit {
+  const stacked = largestFit(shape, size, false);
+  if (shape.sideCount > 1 && !shape.nodes.some((node) => ringSize(shape, node) > 5)) return stacked;
+  const beside = largestFit(shape, size, true);
+  const worth = ({ scale, radius }: Fit): number => scale.x ** 1.5 * scale.y * radius ** 2;
+  return worth(beside) > worth(stacked) ? beside : stacked;
+}
+
+function largestFit(shape: Shape, size: Size, hasNamesBeside: boolean): Fit {
+  const { nodes } = shape;
+  const closest = Math.min(
+    ...nodes.flatMap((a, i) => nodes.slice(0, i).map((b) => distance(a, b))),
+  );
+  const nameSides = nodes.map((node) => nameSideOf(shape, node, hasNamesBeside));
+  const growth = Math.sqrt(Math.min(size.width / USUAL.width, size.height / USUAL.height));
+  for (let radius = Math.round(USUAL.radius * growth * (nodes.length > 3 ? 1 : 1.1)); ; radius--) {
+    const spans = nodes.map((node, i) => spansOf(node, nameSides[i], radius, shape, size));
+    const [across, down] = [spans.map(({ x }) => x), spans.map(({ y }) => y)];
+    const [wide, high] = [largestScale(across, size.width), largestScale(down, size.height)];
+    if (radius > SHARE * closest * Math.min(wide, high) && radius > SMALLEST_RADIUS) continue;
+    const scale = {
+      x: Math.min(wide, MOST_STRETCH * high),
+      y: Math.min(high, MOST_STRETCH * wide),
+    };
+    const shift = { x: -middleOf(across, scale.x), y: -middleOf(down, scale.y) };
+    return { scale, shift, radius, hasNamesBeside, nameSides };
+  }
+}
+
+function ringSize({ nodes }: Shape, node: RestingNode): number {
+  return nodes.filter(({ side }) => side === node.side).length;
+}
+
+/** Outside the ring. A node at the tip of a small ring has room beside it, which saves height. */
+function nameSideOf(shape: Shape, node: RestingNode, isBeside: boolean): NameSide {
+  const { x, y } = node.outwards;
+  const count = ringSize(shape, node);
+  const upright = y < -0.01 ? "above" : "below";
+  if (Math.abs(x) >= 0.3) return isBeside ? (x < 0 ? "left" : "right") : upright;
+  return shape.sideCount === 1 && count > 1 && count <= (isBeside ? 7 : 4) ? "right" : upright;
+}
+
+function spansOf(
+  node: RestingNode,
+  side: NameSide | undefined,
+  radius: number,
+  { sideCount, nodes }: Shape,
+  { width }: Size,
+): { readonly x: Span; readonly y: Span } {
+  const [reach, text] = [REACH * radius, textScaleOf(radius)];
+  const isBeside = side === "left" || side === "right";
+  const label = LABEL[isBeside ? "beside" : "stacked"];
+  // On a phone, long labels are shifted or cut rather than shrinking the cluster.
+  const long = Math.min(label.width * text, width * 0.28);
+  const halfX = isBeside ? reach : Math.max(reach, long / 2);
+  const halfY = isBeside ? Math.max(reach, (label.height * text) / 2) : reach;
+  // A name beside a tip counts on both sides, so that the cluster stays centred.
+  const isTip = isBeside && Math.abs(node.outwards.x) < 0.3;
+  const fitsBetween = sideCount === 2 && nodes.length <= 7 && width >= 840 * text;
+  const bands = sideCount === 1 || fitsBetween ? 0 : text;
+  return {
+    x: [
+      node.x,
+      halfX + (side === "left" || isTip ? long : 0),
+      halfX + (side === "right" ? long : 0),
+    ],
+    y: [
+      node.y,
+      halfY + (side === "above" ? label.height * text : 0) + bands * CAPTIONS.top,
+      halfY + (side === "below" ? label.height * text : 0) + bands * CAPTIONS.bottom,
+    ],
+  };
+}
+
+function largestScale(spans: readonly Span[], length: number): number {
+  let scale = length;
+  for (const [from, before] of spans) {
+    for (const [to, , after] of spans) {
+      const free = Math.max(length / 5, length - 2 * MARGIN - before - after);
+      if (to - from > 1) scale = Math.min(scale, free / (to - from));
+    }
+  }
+  return scale;
+}
+
+function middleOf(spans: readonly Span[], scale: number): number {
+  const from = Math.min(...spans.map(([at, before]) => at * scale - before));
+  const to = Math.max(...spans.map(([at, , after]) => at * scale + after));
+  return (from + to) / 2;
+}

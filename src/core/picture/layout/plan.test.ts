@@ -1,0 +1,121 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { distance } from "../../base/index.ts";
+import {
+  at,
+  clusterOf,
+  names,
+  places,
+  settle,
+  settled,
+} from "../../../../testing/core/layout-fixture.ts";
+import { type Layout, createLayout } from "./layout.ts";
+
+const STAGES = [
+  { width: 390, height: 345 },
+  { width: 920, height: 512 },
+  { width: 1_280, height: 512 },
+  { width: 1_920, height: 872 },
+];
+
+/** The least distance between two nodes, relative to the one at which they touch. */
+function closest(layout: Layout): number {
+  const discs = layout.uuids.map((uuid, i) => ({ ...at(layout, uuid), r: layout.radius[i] ?? 0 }));
+  return Math.min(
+    ...discs.flatMap((a, i) => discs.slice(0, i).map((b) => distance(a, b) / (a.r + b.r))),
+  );
+}
+
+/** Counted from the left, by the dividing lines. */
+const sideOf = (layout: Layout, uuid: string): number =>
+  layout.dividers.filter((x) => x < at(layout, uuid).x).length;
+
+it("five nodes fill the stage, half as wide again as high, and grow with it", () => {
+  const layout = settled(clusterOf(...names(5)));
+  expect(layout.radius[0]).toBe(42);
+  expect(at(layout, "node-2").x - at(layout, "node-5").x).toBeCloseTo(604, -1);
+  expect(at(layout, "node-3").y - at(layout, "node-1").y).toBeCloseTo(383, -1);
+  layout.resize({ width: 1_920, height: 872 });
+  expect(layout.radius[0]).toBe(55);
+});
+
+it("any split fits any stage, with a line between its sides, whatever came before", () => {
+  const groups = fc.array(fc.nat(2), { minLength: 1, maxLength: 15, size: "max" });
+  const layout = createLayout();
+  fc.assert(
+    fc.property(groups, fc.constantFrom(...STAGES), (groupOf, size) => {
+      const uuids = names(groupOf.length);
+      const sides = [...new Set(groupOf)].map((g) => uuids.filter((_, i) => groupOf[i] === g));
+      const fresh = createLayout();
+      for (const each of [layout, fresh]) {
+        each.resize(size);
+        each.sync(clusterOf(...uuids), sides);
+      }
+      settle(layout);
+      expect(places(layout)).toEqual(places(fresh));
+      expect(closest(layout)).toBeGreaterThan(1.3);
+      const found = sides.flatMap((side) => [...new Set(side.map((id) => sideOf(layout, id)))]);
+      expect(found.toSorted((a, b) => a - b)).toEqual([...sides.keys()]);
+      const reach = 1.3 * (layout.radius[0] ?? 0);
+      expect(Math.max(...layout.x.map(Math.abs)) + reach).toBeLessThan(size.width / 2);
+      expect(Math.max(...layout.y.map(Math.abs)) + reach).toBeLessThan(size.height / 2);
+    }),
+    { numRuns: 12 },
+  );
+});
+
+describe("a dragged node", () => {
+  it.each([2, 3, 5, 15, 60])("pushes another one of %i aside, also a pinned one", (count) => {
+    const layout = settled(clusterOf(...names(count)));
+    const [before, target] = [places(layout), at(layout, "node-2")];
+    for (const uuid of ["node-1", "node-2"]) {
+      layout.pin(uuid, target);
+      expect(at(layout, uuid)).toEqual(target);
+      settle(layout);
+      expect(closest(layout)).toBeGreaterThan(1.3);
+    }
+    for (const uuid of layout.pins) layout.unpin(uuid);
+    settle(layout);
+    expect(places(layout)).toEqual(before);
+  });
+
+  it("pulls its partners, who stay the same until it is unpinned", () => {
+    const layout = settled(clusterOf(...names(5)));
+    const lead = (partner: string): number => {
+      layout.pin("node-1", { x: 0, y: -400 }, [["node-1", partner]]);
+      settle(layout);
+      return at(layout, "node-4").y - at(layout, "node-3").y;
+    };
+    expect(lead("node-3")).toBeGreaterThan(20);
+    expect(lead("node-4")).toBeGreaterThan(20);
+    layout.unpin("node-1");
+    expect(lead("node-4")).toBeLessThan(-20);
+  });
+
+  it("stays on its side of a split, and returns to its pin afterwards", () => {
+    const cluster = clusterOf(...names(3));
+    const layout = settled(cluster);
+    layout.pin("node-3", { x: 400, y: 0 });
+    layout.sync(cluster, [["node-3"], names(2)]);
+    settle(layout);
+    expect(names(3).map((uuid) => sideOf(layout, uuid))).toEqual([1, 1, 0]);
+    layout.sync(cluster);
+    settle(layout);
+    expect(at(layout, "node-3")).toEqual({ x: 400, y: 0 });
+  });
+
+  it("has its pin again when it rejoins", () => {
+    const layout = settled(clusterOf(...names(5)));
+    layout.pin("node-5", { x: 77, y: -30 });
+    layout.sync(clusterOf());
+    expect(layout.pins.size).toBe(0);
+    layout.sync(clusterOf(...names(5)));
+    expect([at(layout, "node-5"), ...layout.pins]).toEqual([{ x: 77, y: -30 }, "node-5"]);
+  });
+
+  it("moves no other among thousands", () => {
+    const layout = settled(clusterOf(...names(2_000)));
+    layout.pin("node-1", at(layout, "node-2"));
+    expect(layout.tick()).toBe(false);
+  });
+});

@@ -1,0 +1,134 @@
+/** Where the nodes belong, in pixels from the middle of the stage: a function of one moment. */
+import { type Point, type Size, clamp, distance } from "../../base/index.ts";
+import { fitShape } from "./fit.ts";
+import { type Body, COLLISION, settle } from "./forces.ts";
+import type { Orbit, Place } from "./room.ts";
+import type { Seats } from "./seats.ts";
+import type { Shape } from "./shape.ts";
+
+/** Two nodes that have exchanged messages lately, by uuid. */
+export type Link = readonly [string, string];
+/** The newest comes last. */
+type Pins = ReadonlyMap<string, Point>;
+type Places = ReadonlyMap<string, Place>;
+
+export interface Plan {
+  /** While no node is pinned. Links have the length that they find, so they move nothing. */
+  readonly places: Places;
+  readonly orbits: readonly Orbit[];
+  readonly hasNamesBeside: boolean;
+  /** The x of each line between two sides, from the left. */
+  readonly dividers: readonly number[];
+  placesWith(pins: Pins, links: readonly Link[]): Places;
+  /** Units are the same on a stage of any size. */
+  toUnits(pixels: Point): Point;
+  toPixels(units: Point): Point;
+}
+
+/** Smaller shifts are ignored. */
+const LEAST_SHIFT = 2;
+/** More nodes than this are dots, and don't collide. */
+const COLLISION_LIMIT = 500;
+
+/** `uuids`: in the order of the shape's nodes. */
+export function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
+  const { scale, shift, radius, hasNamesBeside, nameSides } = fitShape(shape, size);
+  const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
+  const toUnits = ({ x, y }: Point) => ({ x: (x - shift.x) / scale.x, y: (y - shift.y) / scale.y });
+  const nodes = shape.nodes.map((node, i) => {
+    const at = toPixels(node);
+    const others = shape.nodes.filter((other) => other !== node);
+    const spacing = Math.min(...others.map((other) => distance(at, toPixels(other))));
+    const place: Place = { ...at, radius, spacing, nameSide: nameSides[i] };
+    return { ...node, radius: radius / Math.min(scale.x, scale.y), uuid: uuids[i] ?? "", place };
+  });
+  const xsOf = (side: number) => nodes.flatMap((node) => (node.side === side ? node.place.x : []));
+  const dividers = Array.from(
+    { length: shape.sideCount - 1 },
+    (_, side) => (Math.max(...xsOf(side)) + Math.min(...xsOf(side + 1))) / 2,
+  );
+  // A node across the line would seem to be on the other side.
+  const onSide = ({ x, y }: Point, side = 0): Point => {
+    const [left = -Infinity, right = Infinity] = [dividers[side - 1], dividers[side]];
+    return { x: clamp(x, left + COLLISION * radius, right - COLLISION * radius), y };
+  };
+  const placesWith = (pins: Pins, links: readonly Link[]): Places => {
+    const springs = links.flatMap(([a, b]) => {
+      const [source, target] = [uuids.indexOf(a), uuids.indexOf(b)];
+      const [from, to] = [nodes[source], nodes[target]];
+      return from && from.side === to?.side ? { source, target, length: distance(from, to) } : [];
+    });
+    const held = new Map(
+      [...pins].map(([uuid, at]) => [uuid, onSide(at, nodes[uuids.indexOf(uuid)]?.side)]),
+    );
+    const bodies = pinned(nodes, new Map([...held].map(([uuid, at]) => [uuid, toUnits(at)])));
+    const settled = settle(bodies, shape.charge, springs);
+    return new Map(
+      nodes.map((node, i) => {
+        const { uuid, place, side } = node;
+        const at = settled[i] ?? node;
+        const moved = distance(at, node) < LEAST_SHIFT ? place : onSide(toPixels(at), side);
+        return [uuid, { ...place, ...(bodies[i]?.isFixed ? held.get(uuid) : moved) }];
+      }),
+    );
+  };
+  const places = new Map(nodes.map(({ uuid, place }) => [uuid, place]));
+  return { places, orbits: [], hasNamesBeside, dividers, placesWith, toUnits, toPixels };
+}
+
+/** Many nodes keep their seats on the ellipses, and only make way for pinned ones. */
+export function planRings(seats: Seats, size: Size): Plan {
+  const { places: seated, orbits, hasNamesBeside } = seats.arrange(size);
+  const centred = <T extends Point>(at: T): T => ({
+    ...at,
+    x: at.x - size.width / 2,
+    y: at.y - size.height / 2,
+  });
+  const places = new Map([...seated].map(([uuid, place]) => [uuid, centred(place)]));
+  const placesWith = (pins: Pins): Places => {
+    const moved = new Map(places);
+    const held = [...pins].flatMap(([uuid, at]) => {
+      const place = places.get(uuid);
+      return place === undefined ? [] : { ...place, ...at, uuid };
+    });
+    for (const place of held) moved.set(place.uuid, place);
+    if (places.size > COLLISION_LIMIT) return moved;
+    const near = [...moved]
+      .filter(([, at]) => held.some((pin) => distance(pin, at) < 3 * clearance(pin, at)))
+      .map(([uuid, place]) => ({ ...place, uuid, anchor: place }));
+    const settled = settle(pinned(near, pins), 0);
+    for (const [i, { uuid, anchor }] of near.entries()) {
+      const at = settled[i] ?? anchor;
+      if (distance(at, anchor) >= LEAST_SHIFT) moved.set(uuid, { ...anchor, ...at });
+    }
+    return moved;
+  };
+  return {
+    places,
+    orbits: orbits.map(centred),
+    hasNamesBeside,
+    dividers: [],
+    placesWith,
+    toUnits: ({ x, y }) => ({ x: x / size.width, y: y / size.height }),
+    toPixels: ({ x, y }) => ({ x: x * size.width, y: y * size.height }),
+  };
+}
+
+/** Fixes the pinned nodes. One that a newer pin covers is only anchored there, and gives way. */
+function pinned(nodes: readonly (Body & { readonly uuid: string })[], pins: Pins): readonly Body[] {
+  const bodies = new Map<string, Body>(nodes.map((node) => [node.uuid, node]));
+  const newer: Body[] = [];
+  for (const [uuid, at] of [...pins].toReversed()) {
+    const node = bodies.get(uuid);
+    if (node === undefined) continue;
+    const isFixed = newer.every((other) => distance(at, other) >= clearance(node, other));
+    const body = { ...at, radius: node.radius, anchor: at, isFixed };
+    bodies.set(uuid, body);
+    if (isFixed) newer.push(body);
+  }
+  return [...bodies.values()];
+}
+
+function clearance(a: Pick<Body, "radius">, b: Pick<Body, "radius">): number {
+  return COLLISION * (a.radius + b.radius);
+}

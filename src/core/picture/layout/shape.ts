@@ -1,0 +1,74 @@
+/** Where up to `CIRCLE_LIMIT` nodes rest, in the units of the forces: on a ring, or one per side. */
+import { type Point, distance } from "../../base/index.ts";
+import { type Body, settle } from "./forces.ts";
+
+export const CIRCLE_LIMIT = 15;
+
+const RING = 150;
+const TOTAL_CHARGE = -2_500;
+/** The ring of a side grows beyond seven nodes. `gap` is shared among the cuts. */
+const SIDE = { ring: 70, perNode: 10, gap: 280 };
+
+export interface RestingNode extends Body {
+  /** The number of its side, from the left. */
+  readonly side: number;
+  /** The unit vector from the middle of its ring; zero for a node that is alone. */
+  readonly outwards: Point;
+}
+
+export interface Shape {
+  readonly nodes: readonly RestingNode[];
+  readonly charge: number;
+  readonly sideCount: number;
+}
+
+type Seat = Pick<RestingNode, "anchor" | "side" | "outwards">;
+
+/** Nodes are numbered in the order of their names. In a split, each is on one of the `sides`. */
+export function shapeOf(count: number, sides: readonly (readonly number[])[]): Shape {
+  const seats =
+    sides.length > 1
+      ? seatsOfSides(count, sides)
+      : Array.from({ length: count }, (_, node) => seatAt(onRing(node, count), RING, 0, 0));
+  const radius = Math.min(40, 120 * Math.sin(Math.PI / Math.max(2, count)));
+  const bodies = seats.map((seat) => ({ ...seat, ...seat.anchor, radius }));
+  const charge = TOTAL_CHARGE / count;
+  const rest = settle(bodies, charge);
+  const nodes = bodies.map((body, node) => ({ ...body, ...rest[node] }));
+  return { nodes, charge, sideCount: Math.max(1, sides.length) };
+}
+
+/** The sides stand in a row. Each goes where its nodes were, turned so that they travel least. */
+function seatsOfSides(count: number, sides: readonly (readonly number[])[]): readonly Seat[] {
+  const meanX = (side: readonly number[]): number => mean(side.map((i) => onRing(i, count).x));
+  const row = sides.toSorted((a, b) => meanX(a) - meanX(b) || Math.min(...a) - Math.min(...b));
+  const seats: Seat[] = [];
+  let left = 0;
+  for (const [index, side] of row.entries()) {
+    const ring = Math.max(SIDE.ring, SIDE.perNode * side.length);
+    const travel = side.map((_, turn) =>
+      mean(side.map((node, k) => distance(onRing(node, count), onRing(k + turn, side.length)))),
+    );
+    const turn = travel.indexOf(Math.min(...travel));
+    for (const [k, node] of side.entries()) {
+      seats[node] = seatAt(onRing(k + turn, side.length), ring, left + ring, index);
+    }
+    left += 2 * ring + SIDE.gap / (row.length - 1);
+  }
+  return seats;
+}
+
+function seatAt(outwards: Point, ring: number, middle: number, side: number): Seat {
+  return { anchor: { x: middle + ring * outwards.x, y: ring * outwards.y }, outwards, side };
+}
+
+/** Clockwise from the top of the unit circle. */
+function onRing(index: number, count: number): Point {
+  const angle = (2 * Math.PI * index) / count;
+  return count < 2 ? { x: 0, y: 0 } : { x: Math.sin(angle), y: -Math.cos(angle) };
+}
+
+/** Rounded, so that symmetric choices tie on every machine. */
+function mean(numbers: readonly number[]): number {
+  return Math.round((1_000 * numbers.reduce((sum, each) => sum + each, 0)) / numbers.length);
+}
