@@ -16,7 +16,7 @@ const STOPS = 80;
 /** Starts from the start page, without an exporter. */
 export async function begin(raftglass: Raftglass): Promise<void> {
   await raftglass.open();
-  await raftglass.page.getByRole("button", { name: /Start a simulation/ }).click();
+  await raftglass.page.getByRole("button", { name: /Open the playground/ }).click();
   await expect(moreButton(raftglass.page)).toBeVisible();
 }
 

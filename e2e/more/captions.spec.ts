@@ -130,15 +130,13 @@ test("PageUp returns to a lecture that was finished", async ({ plain }) => {
   await expect(finish).toHaveAttribute("aria-busy", "false");
 });
 
-test("a step and a run fit a frame, where Try it yourself brings the actions", async ({
-  plain,
-}) => {
+test("a step and a run fit a frame, where Playground brings the actions", async ({ plain }) => {
   const { page } = plain;
   await page.setViewportSize({ width: 640, height: 360 });
   const tryIt = async (): Promise<void> => {
     await expect(page.getByRole("radio").last()).toBeInViewport({ ratio: 1 });
     expect(await axeFinds(page)).toEqual([]);
-    await page.getByRole("button", { name: /^Try it/ }).press("Enter");
+    await page.getByRole("button", { name: /playground$/i }).press("Enter");
     await expect(crash(page)).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole("radio")).toHaveCount(0);
   };
@@ -146,8 +144,10 @@ test("a step and a run fit a frame, where Try it yourself brings the actions", a
   for (const name of [/^S1, leader, term 4: /, /^S5, /]) {
     await expect(page.getByRole("img", { name })).toBeInViewport({ ratio: 1 });
   }
+  const visited = await page.evaluate(() => history.length);
   await tryIt();
-  await page.goBack();
+  expect(await page.evaluate(() => history.length)).toBe(visited);
+  await page.getByRole("button", { name: lessonText.back, exact: true }).click();
   await expect(page.getByRole("radio").first()).toBeVisible();
 
   await plain.visit(`?embed&theme=dark#run=${RUN}`);

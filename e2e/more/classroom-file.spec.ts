@@ -91,7 +91,7 @@ test("the built folder, opened from the disk, leads to the built file", async ({
 test("a caption from a link stays text in the file", async ({ plain, page, context }) => {
   const words = '"></script><img src=x onerror=alert(1)>&amp;';
   await plain.open();
-  await page.getByRole("button", { name: /Start a simulation/ }).click();
+  await page.getByRole("button", { name: /Open the playground/ }).click();
   await page.getByRole("button", { name: captionText.add }).click();
   await page.getByRole("textbox", { name: /^Caption at/ }).fill(words);
   await button(page, captionText.done).click();

@@ -36,10 +36,10 @@ test("`npm start` shows a simulation whose leader fails, and the lessons", async
 
   await page.getByRole("button", { name: "Learn Raft" }).click();
   const list = page.getByRole("dialog", { name: lessonListText.title });
-  await expect(list.getByRole("button", { name: lessonListText.start(1) })).toBeFocused();
+  await expect(list.getByRole("button", { name: lessonListText.newcomer })).toBeFocused();
   await expect(raftglass.badge).toHaveText("live");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("heading", { name: "Lesson 1 Election" })).toBeVisible();
+  await expect(page).toHaveURL(/#lesson=introduction/);
   await command.stop();
 });
 
@@ -49,12 +49,11 @@ test("only a simulated exporter offers to crash its leader, and hears nothing of
   exporter,
 }) => {
   const crash = page.getByRole("button", { name: demoText.crash });
-  const tryIt = page.getByRole("button", { name: demoText.tryIt });
   const sent: unknown[] = [];
   page.on("websocket", (socket) => socket.on("framesent", (frame) => sent.push(frame)));
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("node-1 leads");
-  await expect(tryIt.or(crash)).toHaveCount(0);
+  await expect(crash).toHaveCount(0);
   const nodes = FIVE.map((node, at) => ({ ...node, state: at === 3 ? "leader" : "follower" }));
   const origin = { kind: "simulation" };
   exporter.greeting = [JSON.stringify({ type: "state", data: { nodes, origin } })];
@@ -67,10 +66,8 @@ test("only a simulated exporter offers to crash its leader, and hears nothing of
   await expect(raftglass.health).toContainText("node-4 leads");
 
   await page.setViewportSize({ width: 390, height: 664 });
-  const [button, graph] = [await tryIt.boundingBox(), await page.locator("#graph").boundingBox()];
-  expect(button?.y).toBeLessThan(graph?.y ?? 0);
-  await tryIt.click();
-  await expect(page.getByRole("button", { name: "Crash S1" })).toBeVisible();
+  const [button, graph] = [await crash.boundingBox(), await page.locator("#graph").boundingBox()];
+  expect(button?.y).toBeGreaterThanOrEqual((graph?.y ?? NaN) + (graph?.height ?? NaN));
   expect(sent).toEqual([]);
 });
 

@@ -94,7 +94,7 @@ test("a lecture leads from a lesson to a run and on, by the keys of a clicker", 
   const { page } = plain;
   const leaderS1 = page.getByLabel(/^S1: leader/);
   await open(plain, "replication/two-down/end");
-  await lesson(page).getByRole("button", { name: lessonText.leave }).click();
+  await lesson(page).getByRole("button", { name: lessonText.tryIt }).click();
   await expect(lesson(page)).toBeHidden();
   await expect(leaderS1).toBeVisible();
   await expect(page).toHaveURL(/#run=/);
@@ -190,7 +190,7 @@ test("the start page lists all lessons, from the one to go on with", async ({ pl
   const { page } = plain;
   await plain.open();
   await page.getByRole("button", { name: startText.lessons }).click();
-  await expect(page.getByRole("button", { name: lessonListText.start(1) })).toBeFocused();
+  await expect(page.getByRole("button", { name: lessonListText.newcomer })).toBeFocused();
   expect(await axeFinds(page)).toEqual([]);
   const list = page.getByRole("dialog", { name: lessonListText.title });
   await expect(list.getByRole("button", { name: /^\d+\. / })).toHaveCount(10);

@@ -63,7 +63,7 @@ test("with the network and the server gone it opens simulator, lesson and record
   await expect(page.getByRole("region", { name: lessonText.label, exact: true })).toBeVisible();
   await expect(page.getByRole("img", { name: /S2: candidate, term 1/ })).toBeVisible();
   await page.goto(`${command.page}?x`);
-  await page.getByRole("button", { name: /Start a simulation/ }).click();
+  await page.getByRole("button", { name: /Open the playground/ }).click();
   await toOperatorView(page);
   await expect(raftglass.badge).toBeVisible();
   await speedUp(raftglass);

@@ -25,7 +25,7 @@ test("a live cluster continues in the sandbox, with its names and its leader", a
     await plain.open();
     await plain.page.goto(`${plain.page.url()}#run=(1,%22%3Cimg%20src%3Dx%3E`);
     await expect(plain.page.getByRole("alert")).toContainText("The link can't be opened.");
-    await expect(plain.page.getByRole("button", { name: /Start a simulation/ })).toBeVisible();
+    await expect(plain.page.getByRole("button", { name: /Open the playground/ })).toBeVisible();
   });
 });
 

@@ -17,6 +17,7 @@ const ClassroomShare = lazyPart(
   async () => (await import("./share/classroom/index.ts")).ClassroomShare,
 );
 const LessonDriver = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonDriver);
+const LessonList = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonList);
 const LessonPage = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonPage);
 const OwnRaft = lazyPart(async () => (await import("./own-raft/OwnRaft.tsx")).OwnRaft);
 const Playground = lazyPart(
@@ -54,6 +55,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const isOwnRaft = name?.isPrinted === true && !isOperatorView;
   const isOpen = name !== undefined;
   const isSharing = useView((view) => view.isSharing);
+  const isListingLessons = useView((view) => view.isListingLessons);
   const [isHelpOpen, setHelpOpen] = useState(false);
   useTheme();
   usePageKey("openHelp", () => setHelpOpen(true));
@@ -80,6 +82,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
         )}
       </div>
       {hasLesson && <LessonDriver />}
+      {isListingLessons && <LessonList />}
       {isHelpOpen && <HelpDialog onClose={() => setHelpOpen(false)} />}
       {isSharing && (isLearning || isPlayground) && <ClassroomShare />}
       <OpenFileLayer />

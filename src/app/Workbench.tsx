@@ -4,12 +4,10 @@ import type { Stage } from "./graph/stage/index.ts";
 import { needsAnswer, openedLogsOf } from "./logs/opened/opened-logs.ts";
 import { pageText } from "./parts/page.text.ts";
 import { Header } from "./header/Header.tsx";
-import { isDemo } from "./header/source-items.ts";
 import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
 import { useConnection, useReturnFocus, useView } from "./parts/page/index.ts";
 import { allProblems } from "./store/index.ts";
 import { StageView } from "./graph/StageView.tsx";
-import { CrashLeader } from "./demo/DemoButtons.tsx";
 import { EventsTab } from "./panels/events/index.ts";
 import { IncidentsTab } from "./incidents/cards/IncidentsTab.tsx";
 import { InspectorSwitch, InspectorTab } from "./panels/inspector/InspectorTab.tsx";
@@ -41,7 +39,6 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const logs = useView((view) => openedLogsOf(view.session?.name));
   const urlToConfirm = useView((view) => view.urlToConfirm);
   const hasProblem = useView((view) => allProblems(view).some(({ until }) => until === undefined));
-  const mayCrash = useView(isDemo) && !stageOnly;
   const isSimulation = useView((view) => view.simulation !== undefined);
   const isExercise = useView((view) => view.exercise !== undefined);
   const { isStale } = useConnection();
@@ -66,7 +63,6 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       )}
       <main className="main">
         <StageView mountStage={props.mountStage} stage={stage} onStage={setStage}>
-          {mayCrash && stage !== undefined && <CrashLeader stage={stage} />}
           {isSimulation && stage !== undefined && <NodeMenu stage={stage} />}
         </StageView>
         {logs?.history.allGroups && <GroupsStage logs={logs} groups={logs.history.allGroups} />}

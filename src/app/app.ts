@@ -44,6 +44,8 @@ export interface AppDeps {
   readonly exercise?: { readonly id: string; readonly run: string | undefined } | undefined;
   /** Puts the open run into the address; not called for one that is too long. */
   readonly setRunInAddress?: (text: string) => void;
+  /** Returns to the screen before the lessons and the playground; false if there was none. */
+  readonly goHome?: () => boolean;
   readonly capacity?: number | undefined;
 }
 
@@ -97,11 +99,17 @@ export function createApp(deps: AppDeps): RunningApp {
 }
 
 function openFirstSource(app: AppContext, actions: Actions): void {
-  const { view, recording, run, lesson, exercise } = app;
+  const { recording, run, lesson, exercise } = app;
   if (recording !== undefined) return void actions.openAddress(recording);
   if (run !== undefined) return void actions.openRun(run);
   if (lesson !== undefined) return actions.setLesson(lesson);
   if (exercise !== undefined) return void actions.openExercise(exercise.id, exercise.run);
+  followVisit(app);
+}
+
+/** Watches the exporter that the address or the page's server has named, or asks first. */
+function followVisit(app: AppContext): void {
+  const { view } = app;
   const decision = decideVisit({ ...app.visit, recent: view.getState().recent });
   if (decision.type === "connect") openLive(decision.url, app);
   else if (decision.type === "ask") view.setState({ urlToConfirm: decision.url });
@@ -117,6 +125,7 @@ function openLive(list: string, app: AppContext): void {
   const urls = splitAddresses(list);
   const [first = list] = urls;
   const url = withoutToken(first);
+  const keep = (named: string): void => app.view.setState({ reopen: () => openLive(named, app) });
   if (hasPast(first)) {
     const open = (): void => controller.open({ type: "live", url }, source);
     const source = sourceWithPast(
@@ -124,7 +133,8 @@ function openLive(list: string, app: AppContext): void {
       () => environment.unixTime(),
       open,
     );
-    return open();
+    open();
+    return keep(list);
   }
   const name = { type: "live" as const, url };
   const options = {
@@ -132,9 +142,13 @@ function openLive(list: string, app: AppContext): void {
     served: trustedExporters(visit),
     // The session is recognised by this object, so it must stay the same.
     onWatch: (next: string) => void Object.assign(name, { url: withoutToken(next), firstUrl: url }),
-    onNamed: (named: readonly string[]) => rememberExporters(joinAddresses(named), app),
+    onNamed: (named: readonly string[]) => {
+      rememberExporters(joinAddresses(named), app);
+      keep(joinAddresses(named));
+    },
   };
   controller.open(name, { open: (sink) => new ClusterConnection(options, environment, sink) });
+  keep(list);
 }
 
 function rememberExporters(list: string, app: AppContext): void {
@@ -154,7 +168,12 @@ function sourceActionsOf(app: AppContext) {
     whenLoaded(
       view,
       import("./files/open/index.ts"),
-      ({ createRecordingOpener }) => open(createRecordingOpener(app)),
+      async ({ createRecordingOpener }) => {
+        await open(createRecordingOpener(app));
+        const { session, reopen } = view.getState();
+        if (session?.name.type === "recording" && reopen === undefined)
+          view.setState({ reopen: () => load(open) });
+      },
       "The recording can't be loaded",
     );
   return {
@@ -170,6 +189,13 @@ function sourceActionsOf(app: AppContext) {
     closeSource() {
       app.showInAddress(undefined);
       controller.closeSource();
+    },
+    leaveClassroom() {
+      if (app.goHome?.() === true) return;
+      view.setState({ lesson: undefined });
+      app.showInAddress(undefined);
+      controller.closeSource();
+      followVisit(app);
     },
     retry: () => view.getState().session?.retry(),
     confirmUrl(connect) {
@@ -231,7 +257,11 @@ async function whenLoaded<T>(
   complaint: string,
 ): Promise<void> {
   const name = view.getState().session?.name;
-  const isWanted = (): boolean => view.getState().session?.name === name;
+  const hadLesson = view.getState().lesson !== undefined;
+  const isWanted = (): boolean => {
+    const { session, lesson } = view.getState();
+    return session?.name === name && (!hadLesson || lesson !== undefined);
+  };
   try {
     const loaded = await load;
     if (isWanted()) await open(loaded);

@@ -16,6 +16,7 @@ import {
 import { drawFirstPicture, firstNodesDrawn } from "./first-picture.ts";
 import { pageText } from "./parts/page.text.ts";
 import { publishProbe } from "./probe.ts";
+import { ScreenNavigator } from "./screens.ts";
 
 function metaOf(name: string): string | undefined {
   return document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
@@ -57,7 +58,9 @@ const app = createApp({
     // The address of a lesson's step says which run it is.
     if (lesson === undefined) setHash({ run: text, exercise });
   },
+  goHome: (): boolean => screens.goHome(),
 });
+const screens = new ScreenNavigator(app);
 
 if (savedPlace !== undefined && window.location.hash === "" && address.lecture.length === 0)
   void app.actions.openPlayground();
@@ -81,11 +84,8 @@ async function draw(): Promise<void> {
   }
 }
 
-// A link that is opened while this is loaded is not lost.
-let hasHashChanged = false;
-window.addEventListener("hashchange", () => void (hasHashChanged = true), { once: true });
 const settled = mayLoad
   .then(() => import("./after-first-paint.ts"))
-  .then(({ setUpPage }) => setUpPage({ app, metaOf, hasHashChanged }));
+  .then(({ setUpPage }) => setUpPage({ app, metaOf }));
 if (address.isEmbedded) settled.then(draw, draw);
 else void draw();

@@ -112,7 +112,8 @@ export class SessionController {
     // The lesson stays, because it opens its own simulation; it notices any other source.
     const { theme, timeFormat, recent, tab, panelOpen, stageOnly, lesson } = this.#view.getState();
     const chosen = { theme, timeFormat, recent, tab, panelOpen, stageOnly, lesson };
-    this.#view.setState({ ...this.#view.getInitialState(), ...chosen });
+    const { isListingLessons } = this.#view.getState();
+    this.#view.setState({ ...this.#view.getInitialState(), ...chosen, isListingLessons });
   }
 
   close(): void {

@@ -25,6 +25,7 @@ export function viewActionsOf(view: ViewStore, preferences: Preferences) {
       view.setState({ hiddenKinds: new Set(isOnly ? [] : others) });
     },
     setLesson: (lesson) => view.setState({ lesson }),
+    setListingLessons: (isListingLessons) => view.setState({ isListingLessons }),
     setTheme(theme) {
       view.setState({ theme });
       preferences.saveTheme(theme);

@@ -8,18 +8,17 @@ export {
   asksForOperatorView,
   asksForRecording,
   forgetOperatorView,
-  keepInHistory,
   readAddress,
   runInLink,
   setHash,
   setLectureRun,
-  showAddress,
   updateAddress,
   withRecording,
   withRun,
   withSavedPlace,
   withSource,
 } from "./page-address.ts";
+export { keepHistory, showAddress } from "./screen-history.ts";
 export { addressOfFrame, localBeginningOf, placeInLink } from "./shared-address.ts";
 export {
   type Preferences,

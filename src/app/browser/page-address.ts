@@ -2,6 +2,7 @@
 import { joinAddresses } from "../../core/base/index.ts";
 import { exportersIn, withoutToken } from "../sources/index.ts";
 import type { LessonPlace } from "../store/index.ts";
+import { showAddress } from "./screen-history.ts";
 
 type Parameter =
   | "exporter"
@@ -95,40 +96,23 @@ function withParameters(href: string, changes: Changes): string {
   return address.href;
 }
 
-/** Changes the address line without a new entry in the browser's history. */
 export function updateAddress(changes: Changes): void {
   showAddress(withParameters(window.location.href, changes));
 }
 
-/** Call it before opening something that rewrites the address: the browser's Back returns here. */
-export function keepInHistory(): void {
-  window.history.pushState(null, "", window.location.href);
-}
-
-export function showAddress(address: string): void {
-  if (address !== window.location.href) window.history.replaceState(null, "", address);
-}
-
-/**
- * Puts a run, of an exercise or not, or a lesson's step after `#`; neither leaves nothing there.
- * With `isNew` the browser's Back leads to the address before.
- */
-export function setHash(
-  {
-    run,
-    lesson,
-    exercise,
-  }: Partial<Pick<PageAddress, "run" | "lesson">> & { readonly exercise?: string | undefined },
-  isNew = false,
-): void {
-  const { pathname, search } = window.location;
+/** Puts a run, of an exercise or not, or a lesson's step after `#`; neither leaves nothing. */
+export function setHash({
+  run,
+  lesson,
+  exercise,
+}: Partial<Pick<PageAddress, "run" | "lesson">> & {
+  readonly exercise?: string | undefined;
+}): void {
   let hash = run === undefined ? "" : hashOfRun(run, exercise);
   if (lesson !== undefined) {
     hash = `#lesson=${[lesson.id, lesson.step || [], lesson.part ?? []].flat().join("/")}`;
   }
-  if (isNew && hash !== window.location.hash) window.history.pushState(null, "", hash);
-  // An empty address would change nothing.
-  else window.history.replaceState(null, "", hash || pathname + search);
+  showAddress(window.location.href.replace(/#.*/, "") + hash);
 }
 
 /**

@@ -10,10 +10,9 @@ import { MenuButton } from "../parts/menu/MenuButton.tsx";
 import { isDemo, originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";
 import { AlarmSettingsDialog } from "../incidents/AlarmSettingsDialog.tsx";
 import { OwnRaftButton } from "./OwnRaftButton.tsx";
-import { TryIt } from "../demo/DemoButtons.tsx";
+import { ExporterOffer } from "../demo/DemoButtons.tsx";
 import { lazyPart } from "../parts/lazy/lazy-part.tsx";
 
-const LessonList = lazyPart(async () => (await import("../teach/lessons/index.ts")).LessonList);
 const OperatorTools = lazyPart(
   async () => (await import("../teach/playground/more/OperatorTools.tsx")).OperatorTools,
 );
@@ -24,8 +23,8 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
   const isSharing = useView((view) => view.isSharing);
   const isSimulation = useView((view) => view.simulation !== undefined);
   const isPrinted = useView((view) => view.session?.name.isPrinted);
-  const mayTry = useView(isDemo);
-  const [dialog, setDialog] = useState<"lessons" | "alarms" | undefined>(undefined);
+  const isSimulated = useView(isDemo);
+  const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
   return (
     <header className={`header line${stageOnly ? " header-bare" : ""}`}>
@@ -49,8 +48,8 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
       ) : (
         <div className="header-end line">
           <SourceMenu onSource={props.onSource} />
-          {mayTry && <TryIt />}
-          <Button className="button header-learn" onClick={() => setDialog("lessons")}>
+          {isSimulated && <ExporterOffer />}
+          <Button className="button header-learn" onClick={() => actions.setListingLessons(true)}>
             {headerText.learn}
           </Button>
           <Button
@@ -67,7 +66,6 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
           />
         </div>
       )}
-      {dialog === "lessons" && <LessonList onClose={close} />}
       {dialog === "alarms" && <AlarmSettingsDialog onClose={close} />}
     </header>
   );

@@ -8,9 +8,6 @@ import type { OpenedFile } from "../store/index.ts";
 import { ConnectForm } from "./ConnectForm.tsx";
 import { startText } from "./start.text.ts";
 import { LastSession } from "../capture/buttons/index.ts";
-import { lazyPart } from "../parts/lazy/lazy-part.tsx";
-
-const LessonList = lazyPart(async () => (await import("../teach/lessons/index.ts")).LessonList);
 
 const { recording, simulation, lesson } = startText;
 /** A page that was saved as one file may connect to nothing, and has no sample. */
@@ -20,7 +17,6 @@ export function SourceForm({ onOpened }: { onOpened: () => void }) {
   const actions = useActions();
   // The buttons stay enabled: a disabled one would lose the focus that the opened source gets.
   const [isOpening, setOpening] = useState(false);
-  const [isListing, setListing] = useState(false);
   const open = async (action: () => Promise<void>): Promise<void> => {
     if (isOpening) return;
     setOpening(true);
@@ -31,6 +27,10 @@ export function SourceForm({ onOpened }: { onOpened: () => void }) {
   const openFirstLesson = (): void => {
     if (isOpening) return;
     actions.setLesson({ id: "election", step: "" });
+    onOpened();
+  };
+  const listLessons = (): void => {
+    actions.setListingLessons(true);
     onOpened();
   };
   const busy = { className: "button", "aria-busy": isOpening, "aria-disabled": isOpening };
@@ -72,12 +72,11 @@ export function SourceForm({ onOpened }: { onOpened: () => void }) {
           <Button {...busy} onClick={openFirstLesson}>
             {lesson.start}
           </Button>
-          <Button className="button quiet" onClick={() => setListing(true)}>
+          <Button className="button quiet" onClick={listLessons}>
             {startText.lessons}
           </Button>
         </div>
       </SourceBox>
-      {isListing && <LessonList onClose={() => setListing(false)} onChosen={onOpened} />}
     </div>
   );
 }

@@ -29,9 +29,9 @@ export const startText = {
     sampleHint: "Five nodes; the leader fails three times",
   },
   simulation: {
-    title: "Simulate a cluster",
-    text: "Five nodes that you can stop and cut off from each other.",
-    start: "Start a simulation",
+    title: "Playground",
+    text: "Five simulated servers to crash, cut off and write to.",
+    start: "Open the playground",
   },
   lesson: {
     title: "Learn Raft",
@@ -71,7 +71,7 @@ export const startText = {
       title: "Compare with another recording…",
       text: "Side by side with the one that is shown, on one clock",
     },
-    sandbox: "Try it in a simulation",
+    sandbox: "Copy to the playground",
     sandboxHint: "A simulation with these names and this leader; the logs begin empty",
     leave: "Disconnect",
   },

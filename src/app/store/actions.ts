@@ -44,6 +44,8 @@ export interface Actions {
   /** Simulates the cluster in view, with its nodes' names and leader, but empty logs. */
   continueInSandbox(): Promise<void>;
   closeSource(): void;
+  /** Closes a lesson or the playground, and returns to what was watched before. */
+  leaveClassroom(): void;
   retry(): void;
   /** The answer to `View.asked`. */
   confirmUrl(connect: boolean): void;
@@ -59,6 +61,8 @@ export interface Actions {
   onlyKind(kind: string): void;
   /** Goes to a step of a lesson; `undefined` leaves the lesson and keeps its cluster. */
   setLesson(place: LessonPlace | undefined): void;
+  /** Opens or closes “Learn Raft”. */
+  setListingLessons(isOpen: boolean): void;
   setTheme(theme: Theme): void;
   setTimeFormat(format: TimeFormat): void;
   setTab(tab: PanelTab): void;

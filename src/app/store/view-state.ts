@@ -103,6 +103,8 @@ export interface SlowMotion {
 
 export interface View {
   readonly session: Session | undefined;
+  /** Opens the same exporter or files again, after they were left. */
+  readonly reopen: (() => unknown) | undefined;
   readonly status: SourceStatus | undefined;
   readonly simulation: SimulationPlayback | undefined;
   /** Undefined while the picture is live. */
@@ -148,6 +150,8 @@ export interface View {
   readonly stageOnly: boolean;
   /** A simulation or a test is shown as a live cluster is, in place of its own screen. */
   readonly isOperatorView: boolean;
+  /** “Learn Raft” covers the page. */
+  readonly isListingLessons: boolean;
   readonly lesson: LessonPlace | undefined;
   /** The id of the exercise that the open simulation belongs to. */
   readonly exercise?: string | undefined;
@@ -189,6 +193,7 @@ export interface LoadingState {
 
 export const INITIAL_VIEW: View = {
   session: undefined,
+  reopen: undefined,
   status: undefined,
   simulation: undefined,
   time: undefined,
@@ -215,7 +220,9 @@ export const INITIAL_VIEW: View = {
   isSharing: false,
   stageOnly: false,
   isOperatorView: false,
+  isListingLessons: false,
   lesson: undefined,
+  exercise: undefined,
   urlToConfirm: undefined,
   recent: [],
   complaint: undefined,

@@ -9,7 +9,7 @@ const NAME_LENGTH = 40;
 export const lessonText = {
   label: "Lesson",
   number: (lesson: number) => `Lesson ${lesson}`,
-  leave: "Leave the lesson, and take over its cluster from here",
+  leave: "Close the lesson",
   step: "Step",
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   projector: "Projector",
@@ -20,8 +20,8 @@ export const lessonText = {
   resume: "Play on",
   key: "Key",
   back: "Back",
-  tryIt: "Try it yourself",
-  tryItShort: "Try it",
+  tryIt: "Open in playground",
+  tryItShort: "Playground",
   onward: {
     playing: "Skip ahead",
     asking: "Show the answer",
@@ -152,11 +152,13 @@ export const lessonText = {
 };
 
 export const lessonListText = {
-  title: "Lessons",
+  title: "Learn Raft",
   open: "All lessons",
   newcomer: "New to Raft? Start here",
-  newcomerHint: "What it is for, in one minute",
-  start: (lesson: number) => `Start with lesson ${lesson}`,
+  newcomerHint: "What it is for in a minute, then lesson 1",
+  introduction: "Introduction: what Raft is for",
+  playground: "Playground",
+  playgroundHint: "Five servers to crash, cut off and write to",
   goOn: (lesson: number) => `Go on with lesson ${lesson}`,
   place: (title: string, step: number, steps: number) => `${title}, step ${step} of ${steps}`,
   length: (minutes: number, steps: number) => `${minutes} min · ${steps} steps`,

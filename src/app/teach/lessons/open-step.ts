@@ -149,6 +149,8 @@ export function LessonDriver() {
   const session = useView((view) => view.session);
   useEffect(() => {
     if (place === undefined) return;
+    // The simulation of an earlier lesson may have been closed since.
+    if (wasReplaced(page.view.getState().session)) forgetSession();
     if (isStill(place)) return page.view.setState({ openedStep: place });
     void openStep(place, page).then((isOpen) => {
       if (page.view.getState().lesson !== place) return;

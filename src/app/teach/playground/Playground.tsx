@@ -1,6 +1,7 @@
 /** The page of every simulation but a lesson step: a sentence, ring and logs, the actions. */
 import { addressOfRun, readAddress } from "../../browser/index.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { Button } from "../../parts/controls/index.ts";
 import { pageText } from "../../parts/page.text.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { useMatches } from "../../parts/use-matches.ts";
@@ -52,6 +53,7 @@ export function Playground() {
         {isEmbedded && <h1 className="hidden">{playgroundText.title}</h1>}
         <div className="playground-said line">
           {hasCaption ? <CaptionWords /> : <Sentence />}
+          {isEmbedded && <BackToLesson />}
           {isEmbedded && <OpenOutside />}
         </div>
         <Scene isQuestionOpen={isQuestionOpen} />
@@ -82,6 +84,19 @@ export function Playground() {
   );
 }
 
+/** A frame adds nothing to the browser's history, so it has its own way back. */
+function BackToLesson() {
+  const actions = useActions();
+  const name = useView(({ session }) => session?.name);
+  const from = usePlayground((state) => state.continues);
+  if (from === undefined || from.name !== name) return null;
+  return (
+    <Button className="button quiet" onClick={() => actions.setLesson(from.step)}>
+      {lessonText.back}
+    </Button>
+  );
+}
+
 /** Opens what a frame shows in a tab of its own. */
 function OpenOutside() {
   const runText = useView(({ simulation }) => simulation?.runText ?? "");
@@ -93,7 +108,6 @@ function OpenOutside() {
 }
 
 function PlaygroundBar({ onProject }: { onProject: () => void }) {
-  const actions = useActions();
   const isLecture = useView((view) => view.lesson !== undefined);
   const isExercise = useView((view) => view.exercise !== undefined);
   return (
@@ -101,7 +115,6 @@ function PlaygroundBar({ onProject }: { onProject: () => void }) {
       listLabel={isExercise ? exerciseText.all : text.learn}
       leaveLabel={text.close}
       onProject={onProject}
-      onLeave={() => actions.closeSource()}
     >
       <h1>
         {isExercise ? (

@@ -13,7 +13,7 @@ import {
   encodeRun,
   milliseconds,
 } from "../../../core/teach/simulation/index.ts";
-import { forgetOperatorView } from "../../browser/index.ts";
+import { forgetOperatorView, readAddress } from "../../browser/index.ts";
 import type { PlaygroundStart } from "../../store/index.ts";
 import { type SimulationHost, showSimulation, timeOf } from "../simulation/index.ts";
 import { isSameRun } from "./more/is-same-run.ts";
@@ -26,10 +26,13 @@ export function openPlayground(host: SimulationHost, start: PlaygroundStart): vo
   const { leader = 1, crashLeader = false, at } = start;
   const whole = start.run ?? encodeRun(firstRun(leader, crashLeader));
   const run = at === undefined ? whole : runTextUntil(whole, timeOf(at));
+  const step = readAddress().lesson;
   forgetOperatorView();
   host.view.setState({ lesson: undefined });
   playground.setState({ side: undefined, isCopyOfLive: start.leader !== undefined });
   showSimulation(host, { run, isPlaying: true });
+  const name = host.view.getState().session?.name;
+  playground.setState({ continues: step && name && { step, name } });
 }
 
 /** Until then the open run acted by itself, to set up an exercise or the first leader. */

@@ -5,6 +5,7 @@
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { usePage, useView } from "../../parts/page/index.ts";
+import type { LessonPlace, SourceName } from "../../store/index.ts";
 import { type SimulationState, type TimedExplanation, simulationOf } from "../simulation-view.ts";
 
 export type SideColumn = "more" | "caption" | "earlier" | "state";
@@ -14,6 +15,8 @@ export interface PlaygroundState {
   readonly side: SideColumn | undefined;
   /** It was opened with the live cluster's leader crashed. */
   readonly isCopyOfLive: boolean;
+  /** The step of a lesson that the simulation of this name continues. */
+  readonly continues?: { readonly step: LessonPlace; readonly name: SourceName } | undefined;
   /** Why the last action was impossible. */
   readonly refusal?: TimedExplanation | undefined;
 }

@@ -3,6 +3,7 @@ import { useRef } from "react";
 import { RecordButton } from "../../capture/buttons/index.ts";
 import { captureText } from "../../capture/capture.text.ts";
 import { captureOf } from "../../capture/recorder/index.ts";
+import { CrashLeader } from "../../demo/DemoButtons.tsx";
 import { NowChip } from "../../incidents/alarms/index.ts";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { TAPE_KEYS } from "../../keys/lazy-keys.ts";
@@ -63,6 +64,7 @@ export function SourceTransport(props: { controls: TimeControls; tape: TapeStage
           </OneTimeButton>
         )}
         {type === "simulation" && room.record && <ForkButtons />}
+        <CrashLeader />
       </div>
       <div className="time-chip">
         <NowChip />

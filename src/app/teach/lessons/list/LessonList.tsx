@@ -6,7 +6,6 @@ import { Button, Logo } from "../../../parts/controls/index.ts";
 import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
 import { pageText } from "../../../parts/page.text.ts";
 import { useActions } from "../../../parts/page/index.ts";
-import { PlaygroundOffer } from "../../../demo/DemoButtons.tsx";
 import type { LessonPlace } from "../../../store/index.ts";
 import { ExerciseList } from "../../exercises/index.ts";
 import { lessonListText, lessonSheetText } from "../../lessons.text.ts";
@@ -24,13 +23,15 @@ import css from "../lessons.css?inline";
 
 addStyles(css);
 
-export function LessonList(props: { onClose: () => void; onChosen?: () => void }) {
+export function LessonList() {
   const actions = useActions();
   const goOn = placeToGoOn(useLessonProgress());
   const [isMakingLecture, setMakingLecture] = useState(false);
-  const close = (): void => {
-    props.onClose();
-    props.onChosen?.();
+  const isNewcomer = useLessonProgress(({ finished }) => finished.length === 0);
+  const close = (): void => actions.setListingLessons(false);
+  const openPlayground = (): void => {
+    close();
+    void actions.openPlayground();
   };
   const open = (place: LessonPlace): void => {
     close();
@@ -57,18 +58,17 @@ export function LessonList(props: { onClose: () => void; onChosen?: () => void }
           </Button>
         </>
       }
-      onClose={props.onClose}
+      onClose={close}
     >
       {isMakingLecture ? (
         <LectureMaker />
       ) : (
         <>
-          <PlaygroundOffer onChosen={close} />
           <div className="lesson-starts">
-            <Button className="lesson-box lesson-start" onClick={() => open(INTRODUCTION)}>
-              <b>{lessonListText.newcomer}</b> <span>{lessonListText.newcomerHint}</span>
+            <Button className="lesson-box lesson-start" onClick={openPlayground}>
+              <b>{lessonListText.playground}</b> <span>{lessonListText.playgroundHint}</span>
             </Button>
-            <GoOn place={goOn} onOpen={() => open(goOn)} />
+            <Start place={isNewcomer ? INTRODUCTION : goOn} onOpen={open} />
           </div>
           <ol>
             {LESSONS.map((lesson) => (
@@ -79,6 +79,13 @@ export function LessonList(props: { onClose: () => void; onChosen?: () => void }
               />
             ))}
           </ol>
+          {!isNewcomer && (
+            <p>
+              <Button className="button quiet" onClick={() => open(INTRODUCTION)}>
+                {lessonListText.introduction}
+              </Button>
+            </p>
+          )}
           <ExerciseList onChosen={close} />
         </>
       )}
@@ -86,15 +93,17 @@ export function LessonList(props: { onClose: () => void; onChosen?: () => void }
   );
 }
 
-/** Has the focus: Enter goes on with the lesson that the viewer has begun. */
-function GoOn({ place, onOpen }: { place: LessonPlace; onOpen: () => void }) {
-  const isFirst = useLessonProgress(({ finished }) => finished.length === 0);
+/** The one way into the lessons, with the focus: Enter begins them, or goes on with them. */
+function Start({ place, onOpen }: { place: LessonPlace; onOpen: (place: LessonPlace) => void }) {
+  const isFirst = place === INTRODUCTION;
   const { title = "", steps = [] } = LESSONS.find(({ id }) => id === place.id) ?? {};
   const step = steps.findIndex(({ id }) => id === place.step) + 1;
   return (
-    <Button className="lesson-box lesson-start go" data-focus-first onClick={onOpen}>
-      <b>{lessonListText[isFirst ? "start" : "goOn"](lessonNumber(place.id))}</b>{" "}
-      <span>{lessonListText.place(title, step, steps.length)}</span>
+    <Button className="lesson-box lesson-start go" data-focus-first onClick={() => onOpen(place)}>
+      <b>{isFirst ? lessonListText.newcomer : lessonListText.goOn(lessonNumber(place.id))}</b>{" "}
+      <span>
+        {isFirst ? lessonListText.newcomerHint : lessonListText.place(title, step, steps.length)}
+      </span>
     </Button>
   );
 }

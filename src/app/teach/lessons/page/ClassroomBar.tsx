@@ -1,15 +1,14 @@
 /** The bar above a lesson or the playground, with the way through a lesson or a lecture. */
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { updateAddress } from "../../../browser/index.ts";
 import { headerText } from "../../../header/header.text.ts";
 import { shortcutOf } from "../../../keys/key-table.ts";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import { Button, IconButton, Logo, Select } from "../../../parts/controls/index.ts";
 import { pageText } from "../../../parts/page.text.ts";
-import { useActions, usePage, useView } from "../../../parts/page/index.ts";
+import { useActions, useView } from "../../../parts/page/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { lessonListText, lessonSheetText, lessonText } from "../../lessons.text.ts";
-import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import {
   type StepInLesson,
   lessonNumber,
@@ -19,7 +18,6 @@ import {
   wayFrom,
 } from "../lesson-plans.ts";
 import { useLessonProgress } from "../lesson-progress.ts";
-import { LessonList } from "../list/LessonList.tsx";
 
 export function ClassroomBar(props: {
   /** The title, and buttons of its own. */
@@ -27,17 +25,16 @@ export function ClassroomBar(props: {
   listLabel: string;
   leaveLabel: string;
   onProject: () => void;
-  onLeave: () => void;
 }) {
   const actions = useActions();
   const isSharing = useView((view) => view.isSharing);
-  const [isListed, setListed] = useState(false);
+  const list = (): void => actions.setListingLessons(true);
   return (
     <header className="lesson-bar">
       <Button
         className="lesson-brand line"
         aria-label={`${pageText.name}: ${lessonListText.open}`}
-        onClick={() => setListed(true)}
+        onClick={list}
       >
         <Logo />
         <b>{pageText.name}</b>
@@ -53,36 +50,23 @@ export function ClassroomBar(props: {
       >
         {headerText.share}
       </Button>
-      <Button className="button quiet wide-only" onClick={() => setListed(true)}>
+      <Button className="button quiet wide-only" onClick={list}>
         {props.listLabel}
       </Button>
-      <IconButton icon="close" label={props.leaveLabel} onClick={props.onLeave} />
-      {isListed && <LessonList onClose={() => setListed(false)} />}
+      <IconButton icon="close" label={props.leaveLabel} onClick={() => actions.leaveClassroom()} />
     </header>
   );
 }
 
 export function LessonBar(props: { found: StepInLesson | undefined; onProject: () => void }) {
   const { found, onProject } = props;
-  const { view, actions } = usePage();
+  const actions = useActions();
   const lesson = found?.plan.lesson;
-  const leave = (): void => {
-    const simulation = simulationOf(view.getState());
-    const controls = controlsOf(view.getState().session);
-    const text = simulation?.runText;
-    actions.setLesson(undefined);
-    updateAddress({ lecture: undefined, run: undefined });
-    // Reopening the run at this instant drops the actions that the lesson had yet to perform.
-    if (simulation !== undefined && text !== undefined) {
-      controls?.openRun(text, simulation.state.at);
-    }
-  };
   return (
     <ClassroomBar
       listLabel={lessonListText.open}
       leaveLabel={lessonText.leave}
       onProject={onProject}
-      onLeave={leave}
     >
       <h1 key={lesson?.id} ref={focusTitle} tabIndex={-1}>
         {lesson === undefined ? (

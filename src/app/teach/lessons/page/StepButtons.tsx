@@ -1,5 +1,5 @@
 /** The buttons that a step has below its picture or, on a phone, below its words. */
-import { keepInHistory, setHash } from "../../../browser/index.ts";
+import { setHash } from "../../../browser/index.ts";
 import { Button, Icon } from "../../../parts/controls/index.ts";
 import { usePage } from "../../../parts/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
@@ -29,7 +29,6 @@ export function TryButton(props: { found: StepInLesson; open: OpenStep; isShort?
   const tryIt = (): void => {
     if (open.isOpening) return;
     if (open.state === "asking") setHash({ lesson: { ...found.place, part: "question" } });
-    keepInHistory();
     void actions.openPlayground({ run: view.getState().simulation?.runText });
   };
   return (

@@ -71,7 +71,7 @@ export function CaptionQuestion() {
           className="button quiet lesson-try"
           onClick={() => useCaptionState.setState({ triedAt: caption.at })}
         >
-          {lessonText.tryIt}
+          {lessonText.tryItShort}
         </Button>
         <Onward label={isAnswered ? onward.next : asking} />
       </footer>
