@@ -59,12 +59,8 @@ export async function chooseInHeader(page: Page, item: string): Promise<void> {
     .click();
 }
 
-/** Opens the dialog that changes the source: from its own menu, or from ⋯ on a narrow page. */
+/** Opens the dialog that changes the source. */
 export async function changeSource(page: Page): Promise<void> {
-  const menu = sourceMenu(page);
-  await expect(page.getByRole("button", { name: headerText.more.name, exact: true })).toBeVisible();
-  if (await menu.isVisible()) {
-    await menu.click();
-    await page.getByRole("menuitem", { name: headerText.source.change }).click();
-  } else await chooseInHeader(page, headerText.source.change);
+  await sourceMenu(page).click();
+  await page.getByRole("menuitem", { name: headerText.source.change }).click();
 }

@@ -23,6 +23,8 @@ interface Fixtures {
   readonly clock: PageClock;
   /** The page writes times since the source began: they don't depend on when the test runs. */
   readonly sinceStart: boolean;
+  /** The viewer has unfolded the side panel on an earlier visit: most tests read it. */
+  readonly hasPanel: boolean;
   /** What else Chromium itself writes in this test, on purpose. */
   readonly expected: RegExp;
   /** Another viewer: another browser profile, watched like the first. */
@@ -77,6 +79,16 @@ export async function wrongsOf(
   return wrongs;
 }
 
+async function unfoldPanel(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
+    try {
+      localStorage["raftglass.panel.live"] ??= "true";
+    } catch {
+      // A page without an address, or in a sandbox, has no storage.
+    }
+  });
+}
+
 export const test = base.extend<Fixtures, WorkerFixtures>({
   server: [
     async ({}, provide) => {
@@ -100,7 +112,9 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   ],
   expected: [NEVER, { option: true }],
   sinceStart: [false, { option: true }],
-  context: async ({ context, expected, sinceStart }, provide) => {
+  hasPanel: [true, { option: true }],
+  context: async ({ context, hasPanel, expected, sinceStart }, provide) => {
+    if (hasPanel) await unfoldPanel(context);
     if (sinceStart) {
       await context.addInitScript(() => {
         // A page without an address has no storage.
@@ -123,6 +137,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   },
   another: async ({ browser, server }, provide) => {
     const context = await browser.newContext();
+    await unfoldPanel(context);
     await ownClock(context);
     const wrongs = await wrongsOf(context);
     await provide(new Raftglass(await context.newPage(), server.page));

@@ -88,7 +88,7 @@ test(
     await raftglass.show(exporter.address);
     await raftglass.idle();
     await raftglass.drag(SECOND, -60, 80);
-    await page.getByRole("button", { name: pictureText.zoom.all, exact: true }).click();
+    await chooseInHeader(page, pictureText.zoom.all);
     await raftglass.idle();
     const before = await raftglass.places(UUIDS);
     await page.reload();
@@ -141,7 +141,7 @@ test(
       return distance(a, b);
     };
     const whole = await spread();
-    await page.getByRole("button", { name: pictureText.zoom.in, exact: true }).click();
+    await chooseInHeader(page, pictureText.zoom.in);
     await expect.poll(spread).toBeCloseTo(whole * 1.3, 0);
 
     // The wheel zooms around the pointer: what lies under it stays there.
@@ -163,7 +163,7 @@ test(
     const panned = await raftglass.placeOf(FIRST);
     expect(distance(panned, { x: under.x + 40, y: under.y + 25 })).toBeLessThan(0.5);
 
-    await page.getByRole("button", { name: pictureText.zoom.all, exact: true }).click();
+    await chooseInHeader(page, pictureText.zoom.all);
     await raftglass.idle();
     for (const [index, place] of (await raftglass.places(UUIDS)).entries()) {
       expect(distance(place, fitted[index] ?? place)).toBeLessThan(0.5);
@@ -171,7 +171,7 @@ test(
 
     await test.step("dragging pins a node, a double click frees it", async () => {
       // By hand, so that the camera stays where it is.
-      await page.getByRole("button", { name: pictureText.zoom.out, exact: true }).click();
+      await chooseInHeader(page, pictureText.zoom.out);
       await raftglass.idle();
       const [before = { x: 0, y: 0 }, ...others] = await raftglass.places(UUIDS);
       await raftglass.drag(FIRST, 90, 60);

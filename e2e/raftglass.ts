@@ -42,7 +42,10 @@ export class Raftglass {
   /** The same in a pill, with how old it is. */
   readonly pill: Locator;
   readonly header: Locator;
-  /** The header's button, where there is no connection. */
+  readonly hosts: Locator;
+  /** The sentence above the picture, with its buttons. */
+  readonly summary: Locator;
+  /** The summary's button, where there is no connection. */
   readonly reconnect: Locator;
   /** Who leads. */
   readonly health: Locator;
@@ -70,7 +73,9 @@ export class Raftglass {
     this.badge = source(page).getByRole("strong");
     this.pill = source(page);
     this.header = page.getByRole("banner");
-    this.reconnect = this.header.getByRole("button", { name: "Reconnect" });
+    this.hosts = page.getByRole("textbox", { name: "Hosts", exact: true });
+    this.summary = page.getByRole("region", { name: "Summary", exact: true });
+    this.reconnect = this.summary.getByRole("button", { name: "Reconnect" });
     this.health = health(page);
     this.banner = page.getByRole("region", { name: alarmsText.connection.name });
     this.graph = page.getByRole("application", { name: pictureText.name });
@@ -219,7 +224,11 @@ export class Raftglass {
   }
 
   async tab(name: string): Promise<void> {
-    await this.page.getByRole("tab", { name }).click();
+    const tab = this.page.getByRole("tab", { name });
+    const unfold = this.summary.getByRole("button", { name: pageText.panels.titles.incidents });
+    await tab.or(unfold).waitFor();
+    if (await unfold.isVisible()) await unfold.click();
+    await tab.click();
   }
 
   /** Opens the details of the selected node. */

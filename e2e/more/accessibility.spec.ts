@@ -162,7 +162,7 @@ test("with text of twice the size the picture is pointed at where it is", async 
     await expect(raftglass.selected).toContainText(`node-${index + 1} selected`);
   }
   // Else the camera would follow, to show the whole cluster.
-  await page.getByRole("button", { name: pictureText.zoom.in, exact: true }).click();
+  await chooseInHeader(page, pictureText.zoom.in);
   await raftglass.idle();
   const before = await raftglass.placeOf(FIRST);
   await raftglass.drag(FIRST, 30, 40);
@@ -180,7 +180,7 @@ test("on a telephone everything can be reached and used", async ({ page, raftgla
   await raftglass.row("node-2").click();
   await raftglass.inspect();
   await expect(page.getByRole("heading", { name: "node-2" })).toBeInViewport();
-  await page.getByRole("button", { name: pictureText.zoom.all, exact: true }).click();
+  await chooseInHeader(page, pictureText.zoom.all);
   await changeSource(page);
   await expect(page.getByRole("button", { name: startText.recording.sample })).toBeInViewport();
 });

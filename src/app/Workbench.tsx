@@ -1,8 +1,10 @@
-/** The page with a source: header, picture, panel, and the time bar below both. */
+/** The page with a source: header, summary, picture, panel, and the time bar below both. */
 import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "./graph/stage/index.ts";
 import { needsAnswer, openedLogsOf } from "./logs/opened/opened-logs.ts";
 import { pageText } from "./parts/page.text.ts";
+import { Summary } from "./summary/Summary.tsx";
+import { useExplainedLine } from "./incidents/alarms/index.ts";
 import { Header } from "./header/Header.tsx";
 import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
 import { useConnection, useReturnFocus, useView } from "./parts/page/index.ts";
@@ -20,7 +22,7 @@ import { SourceDialog } from "./header/SourceDialog.tsx";
 import { TimeBar } from "./time/TimeBar.tsx";
 import { ViewSwitch } from "./sequence/panel/index.ts";
 import { FirstCard } from "./incidents/lazy-problems.ts";
-import { lazyPart } from "./parts/lazy/lazy-part.tsx";
+import { ErrorBoundary, lazyPart } from "./parts/lazy/lazy-part.tsx";
 
 const GroupsStage = lazyPart(async () => (await import("./logs/groups/index.ts")).GroupsStage);
 const NodeMenu = lazyPart(
@@ -50,14 +52,13 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, []);
-  const hasPanel = isPanelOpen || isSharing;
-  const shape = stageOnly ? " stage-only" : hasPanel ? "" : " panel-closed";
+  const shape = stageOnly ? " stage-only" : "";
   return (
     <div className={`workbench${shape}${isStale ? " is-stale" : ""}`}>
       <a className="skip" href="#graph" onClick={focusPicture}>
         {pageText.skipToPicture}
       </a>
-      <Header onSource={() => setChoosing(true)} onHelp={props.onHelp} />
+      <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
       {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && (
         <FirstCard isAbovePicture />
       )}
@@ -87,11 +88,29 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       )}
       {isSharing && <SharePanel stage={stage} />}
       <div className="time-bar">
-        <TimeBar />
+        <ErrorBoundary>
+          <TimeBar />
+        </ErrorBoundary>
       </div>
       {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
       {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}
     </div>
+  );
+}
+
+/** Header and summary read one status, so that both count the same seconds. */
+function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
+  const line = useExplainedLine();
+  const stageOnly = useView((view) => view.stageOnly);
+  return (
+    <>
+      <Header line={line} {...props} />
+      {!stageOnly && (
+        <ErrorBoundary>
+          <Summary line={line} />
+        </ErrorBoundary>
+      )}
+    </>
   );
 }
 

@@ -6,7 +6,7 @@ const PATIENCE_MS = 150;
 
 /** Returns the function that moves this picture into the page, or mounts another one. */
 export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mountStage"] {
-  const { theme } = app.view.getState();
+  const { theme, panelOpen } = app.view.getState();
   if (theme !== "system") document.documentElement.dataset["theme"] = theme;
   const add = (place: Element, name: string): HTMLElement => {
     const part = document.createElement("div");
@@ -18,6 +18,9 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
   const workbench = add(add(root, "page"), "workbench");
   const main = add(workbench, "main");
   add(workbench, "time-bar");
+  add(workbench, "header");
+  add(workbench, "summary");
+  if (panelOpen) add(workbench, "panel");
   let first: ReturnType<RunningApp["mountStage"]> | undefined = app.mountStage(
     add(add(main, "stage"), "stage-host"),
   );

@@ -1,5 +1,6 @@
 /** Actions that change only the view: selection, filters, theme, panels. */
 import type { Preferences } from "./browser/index.ts";
+import { createPanelActions } from "./panels/panel-folding.ts";
 import type { Actions, ViewStore } from "./store/index.ts";
 
 export function viewActionsOf(view: ViewStore, preferences: Preferences) {
@@ -34,8 +35,7 @@ export function viewActionsOf(view: ViewStore, preferences: Preferences) {
       view.setState({ timeFormat });
       preferences.saveTimeFormat(timeFormat);
     },
-    setTab: (tab) => view.setState({ tab }),
-    setPanelOpen: (panelOpen) => view.setState({ panelOpen }),
+    ...createPanelActions(view, preferences),
     openIncident(incidentAt) {
       if (incidentAt === undefined) view.setState({ incidentAt });
       else view.setState({ incidentAt, tab: "incidents", panelOpen: true, isSharing: false });

@@ -27,13 +27,13 @@ export function watchRun(name: string, until?: string) {
 export function shownIn({ view: store, live }: ReturnType<typeof fakePage>) {
   const [view, now] = [store.getState(), live.liveTime()];
   const nameOf = (uuid: string): string => view.cluster.nodes.get(uuid)?.commonName || uuid;
-  const { pill, headline, since, cause, sentence } = statusLineOf(
+  const { pill, age, headline, since, cause, sentence } = statusLineOf(
     view,
     now,
     connectionOf(view, now),
   );
   return {
-    header: [pill, headline, since && "since", cause, sentence].filter(Boolean).join(" | "),
+    header: [pill, age, headline, since && "since", cause, sentence].filter(Boolean).join(" | "),
     cards: incidentCards(live, nameOf).map((card) => ({
       text: `${card.title}: ${cardSentence(live, card, nameOf)}`,
       steps: cardSteps(live, card, nameOf).map(({ text }) => text),

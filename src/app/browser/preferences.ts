@@ -5,19 +5,23 @@ import type { SourceName, Theme, TimeFormat } from "../store/index.ts";
 import { type Storages, readStoredJson, writeStored } from "./storage.ts";
 
 type Positions = ReadonlyMap<string, NodePosition>;
+type PanelKind = "live" | "files";
 
 export interface Preferences {
   loadTheme(): Theme;
   saveTheme(theme: Theme): void;
   loadTimeFormat(): TimeFormat;
   saveTimeFormat(format: TimeFormat): void;
+  /** Undefined until the viewer has folded or unfolded it for this kind of source. */
+  loadPanelOpen(kind: PanelKind): boolean | undefined;
+  savePanelOpen(kind: PanelKind, isOpen: boolean): void;
   loadRecent(): readonly string[];
   saveRecent(recent: readonly string[]): void;
   loadPositions(name: SourceName): Positions;
   savePositions(name: SourceName, positions: Positions): void;
 }
 
-type PreferenceKey = "theme" | "clock" | "recent" | "places";
+type PreferenceKey = "theme" | "clock" | "recent" | "places" | `panel.${PanelKind}`;
 
 export const RECENT_LIMIT = 8;
 /** Clusters whose positions are stored, and nodes of each. */
@@ -41,6 +45,11 @@ export function createPreferences(storages?: Storages): Preferences {
       return format === "utc" || format === "elapsed" ? format : "local";
     },
     saveTimeFormat: (format) => write("clock", format),
+    loadPanelOpen(kind) {
+      const isOpen = read(`panel.${kind}`);
+      return typeof isOpen === "boolean" ? isOpen : undefined;
+    },
+    savePanelOpen: (kind, isOpen) => write(`panel.${kind}`, isOpen),
     loadRecent() {
       const urls = new Set<string>();
       for (const item of listOf(read("recent"))) {

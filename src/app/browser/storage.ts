@@ -8,6 +8,9 @@ const STORAGE = {
   clock: "localStorage",
   /** Where the viewer has put the nodes. */
   places: "localStorage",
+  /** Whether the viewer has unfolded the side panel: for live sources, and for files. */
+  "panel.live": "localStorage",
+  "panel.files": "localStorage",
   alarms: "localStorage",
   diagram: "localStorage",
   plots: "localStorage",

@@ -1,4 +1,4 @@
-/** The picture of the cluster, with its legend and zoom buttons. */
+/** The picture of the cluster, with its legend. */
 import { type ReactNode, useEffect, useMemo, useSyncExternalStore } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
@@ -8,7 +8,7 @@ import { pictureText } from "./picture.text.ts";
 import { setPointed } from "../parts/reading/reading-line.ts";
 import { usePage, useView, useConnection } from "../parts/page/index.ts";
 import { useFailure } from "../parts/status/index.ts";
-import { Button, Canvas, IconButton, MarkedText } from "../parts/controls/index.ts";
+import { Canvas, MarkedText } from "../parts/controls/index.ts";
 import { ConnectionAdvice } from "../incidents/alarms/index.ts";
 import { LegendRow } from "./legend/LegendRow.tsx";
 
@@ -38,7 +38,6 @@ export function StageView<Mounted extends MountedStage>(props: {
       <EmptyNote />
       {props.children}
       {!stageOnly && stage !== undefined && <LegendRow stage={stage} />}
-      {!stageOnly && stage !== undefined && <ZoomControls stage={stage} />}
     </div>
   );
 }
@@ -82,21 +81,6 @@ function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined)
   const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
   if (node === undefined) return "";
   return pictureText.selected(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
-}
-
-const { zoom } = pictureText;
-const STEP = 1.3;
-
-function ZoomControls({ stage }: { stage: StageControls }) {
-  return (
-    <div className="zoom" role="group" aria-label={zoom.name}>
-      <IconButton icon="minus" label={zoom.out} onClick={() => stage.zoomBy(1 / STEP)} />
-      <IconButton icon="plus" label={zoom.in} onClick={() => stage.zoomBy(STEP)} />
-      <Button className="button quiet" title={zoom.allHint} onClick={() => stage.fit()}>
-        {zoom.all}
-      </Button>
-    </div>
-  );
 }
 
 /** A note in place of the picture while there is no node to draw. */

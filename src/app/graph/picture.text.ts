@@ -13,7 +13,6 @@ export const pictureText = {
   noNodes: { title: "The cluster has no nodes", text: nodesAppear },
   notDescribed: { title: "No node has been reported yet", text: nodesAppear },
   zoom: {
-    name: "Zoom",
     in: "Zoom in",
     out: "Zoom out",
     all: "Fit",

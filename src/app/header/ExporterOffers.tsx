@@ -3,7 +3,7 @@ import { Button } from "../parts/controls/index.ts";
 import { useSampled, useView } from "../parts/page/index.ts";
 import { hostOf } from "../sources/index.ts";
 import { headerText } from "./header.text.ts";
-import { describeOtherExporters, offerExporters } from "./other-exporters.ts";
+import { describeOtherExporters, findMemberAt, offerExporters } from "./other-exporters.ts";
 
 const SENTENCES_LIMIT = 4;
 
@@ -21,16 +21,21 @@ export function ExporterOffers() {
       {offers !== "" && (
         <div className="buttons">
           {offers.split(" ").map((url) => (
-            <Button
-              key={url}
-              className="button exporter-offer"
-              onClick={() => exporters.moveTo(url)}
-            >
-              {headerText.exporters.offer(hostOf(url))}
-            </Button>
+            <ExporterOffer key={url} url={url} className="button exporter-offer" />
           ))}
         </div>
       )}
     </>
+  );
+}
+
+export function ExporterOffer({ url, className }: { url: string; className: string }) {
+  const exporters = useView((view) => view.session?.exporters);
+  const member = useView((view) => findMemberAt(view.cluster, url));
+  const label = headerText.exporters.offer(hostOf(url), member);
+  return (
+    <Button className={className} title={label} onClick={() => exporters?.moveTo(url)}>
+      <span>{label}</span>
+    </Button>
   );
 }

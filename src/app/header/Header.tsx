@@ -2,12 +2,13 @@
 import { useState } from "react";
 import { headerText } from "./header.text.ts";
 import { pageText } from "../parts/page.text.ts";
-import { useActions, usePage, useView } from "../parts/page/index.ts";
+import { useActions, useView } from "../parts/page/index.ts";
 import { Button, Icon, Logo } from "../parts/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
 import { Status } from "./Status.tsx";
-import { MenuButton } from "../parts/menu/MenuButton.tsx";
-import { isDemo, originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";
+import type { StageControls, StatusLine } from "../store/index.ts";
+import { HostField } from "./HostField.tsx";
+import { isDemo, originKind, sourceTitle } from "./source-items.ts";
 import { AlarmSettingsDialog } from "../incidents/AlarmSettingsDialog.tsx";
 import { OwnRaftButton } from "./OwnRaftButton.tsx";
 import { ExporterOffer } from "../demo/DemoButtons.tsx";
@@ -17,7 +18,12 @@ const OperatorTools = lazyPart(
   async () => (await import("../teach/playground/more/OperatorTools.tsx")).OperatorTools,
 );
 
-export function Header(props: { onSource: () => void; onHelp: () => void }) {
+export function Header(props: {
+  line: StatusLine;
+  stage: StageControls | undefined;
+  onSource: () => void;
+  onHelp: () => void;
+}) {
   const actions = useActions();
   const stageOnly = useView((view) => view.stageOnly);
   const isSharing = useView((view) => view.isSharing);
@@ -32,7 +38,8 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
         <Logo />
         <span>{pageText.name}</span>
       </h1>
-      <Status />
+      {!stageOnly && <HostField line={props.line} onSource={props.onSource} />}
+      <Status line={props.line} isAlone={stageOnly} />
       {isSimulation && <OperatorTools />}
       {isPrinted && !stageOnly && <OwnRaftButton />}
       {stageOnly ? (
@@ -47,20 +54,19 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
         </div>
       ) : (
         <div className="header-end line">
-          <SourceMenu onSource={props.onSource} />
           {isSimulated && <ExporterOffer />}
           <Button className="button header-learn" onClick={() => actions.setListingLessons(true)}>
             {headerText.learn}
           </Button>
           <Button
-            className="button primary header-share"
+            className="button header-share"
             aria-expanded={isSharing}
             onClick={() => actions.setSharing(!isSharing)}
           >
             {headerText.share}
           </Button>
           <MoreMenu
-            onSource={props.onSource}
+            stage={props.stage}
             onHelp={props.onHelp}
             onAlarms={() => setDialog("alarms")}
           />
@@ -68,24 +74,6 @@ export function Header(props: { onSource: () => void; onHelp: () => void }) {
       )}
       {dialog === "alarms" && <AlarmSettingsDialog onClose={close} />}
     </header>
-  );
-}
-
-/** The source's name, and a menu to change or leave it. */
-function SourceMenu({ onSource }: { onSource: () => void }) {
-  const { view, actions } = usePage();
-  const title = useView(sourceTitle);
-  const kind = useView(originKind);
-  return (
-    <MenuButton
-      name={headerText.source.menu(`${title} ${kind}`.trim())}
-      title={originTitle(view.getState())}
-      className="button quiet header-source"
-      groups={() => sourceGroups(view.getState(), actions, onSource)}
-    >
-      <SourceName />
-      <Icon name="down" />
-    </MenuButton>
   );
 }
 

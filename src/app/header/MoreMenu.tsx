@@ -2,19 +2,19 @@
 import { useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
-import type { Actions, Theme, View } from "../store/index.ts";
+import type { Actions, StageControls, Theme, View } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { MenuButton } from "../parts/menu/MenuButton.tsx";
 import type { MenuGroup } from "../parts/menu/MenuList.tsx";
 import { usePage } from "../parts/page/index.ts";
 import { Icon } from "../parts/controls/index.ts";
-import { sourceGroups } from "./source-items.ts";
+import { pictureText } from "../graph/picture.text.ts";
 
 const text = headerText.more;
 const THEMES: readonly Theme[] = ["system", "light", "dark"];
 
 interface MoreMenuProps {
-  readonly onSource: () => void;
+  readonly stage: StageControls | undefined;
   readonly onHelp: () => void;
   readonly onAlarms: () => void;
 }
@@ -25,12 +25,7 @@ export function MoreMenu(props: MoreMenuProps) {
   const groups = (): readonly MenuGroup[] => {
     const state = view.getState();
     const hidden = hiddenButtons(place.current?.closest("header"));
-    const isSourceHidden = hidden.some((button) => button.matches(".header-source"));
-    return [
-      ...groupOf(hidden.filter((button) => !button.matches(".header-source"))),
-      ...(isSourceHidden ? sourceGroups(state, actions, props.onSource) : []),
-      ...pageGroups(state, actions, props),
-    ];
+    return [...groupOf(hidden), ...zoomGroups(props.stage), ...pageGroups(state, actions, props)];
   };
   return (
     <span ref={place}>
@@ -53,6 +48,20 @@ function groupOf(buttons: readonly HTMLButtonElement[]): readonly MenuGroup[] {
     const label = button.textContent;
     return { id: label, label, onChoose: () => button.click() };
   });
+  return [{ items }];
+}
+
+const ZOOM_STEP = 1.3;
+
+function zoomGroups(stage: StageControls | undefined): readonly MenuGroup[] {
+  const isShown = document.getElementById("graph")?.checkVisibility({ visibilityProperty: true });
+  if (stage === undefined || !isShown) return [];
+  const { zoom } = pictureText;
+  const items = [
+    { id: "in", label: zoom.in, keys: "+", onChoose: () => stage.zoomBy(ZOOM_STEP) },
+    { id: "out", label: zoom.out, keys: "−", onChoose: () => stage.zoomBy(1 / ZOOM_STEP) },
+    { id: "fit", label: zoom.all, keys: "0", hint: zoom.allHint, onChoose: () => stage.fit() },
+  ];
   return [{ items }];
 }
 

@@ -1,36 +1,37 @@
-/** When, what and why: the pill, the headline, one sentence, and one button. */
+/** The state of connection and cluster in the header: the pill, the headline, a few figures. */
 import { type Connection, type StatusLine, connectionOf } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useView } from "../parts/page/index.ts";
 import { Button } from "../parts/controls/index.ts";
-import { useStatusLine } from "../parts/status/index.ts";
+import { StatusSentence } from "../parts/status/index.ts";
 import { sourceTitle } from "./source-items.ts";
-import { AlarmLine } from "../incidents/alarms/index.ts";
+import { Announcements } from "../incidents/alarms/index.ts";
 
-/** In a narrow header longer ones are smaller, for they may take two lines. */
-const LONG_HEADLINE = 21;
-
-export function Status() {
-  const line = useStatusLine();
+/** `isAlone`: no summary stands below it, so it also says why. */
+export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }) {
   const actions = useActions();
-  const { headline, remark, retry } = line;
-  const whole = remark === "" ? headline : `${headline}, ${remark}`;
+  const saysNow = useView(
+    ({ slowMotion, time, session }) =>
+      slowMotion !== undefined && time === undefined && session?.name.type !== "recording",
+  );
+  const { headline, remark, since, retry } = line;
+  const whole = [headline, since, remark].filter(Boolean).join(", ");
   return (
     <div className={`status line${line.isAlarm ? " status-alarm" : ""}`}>
-      <Pill line={line} />
-      <div className="status-text line" role="group" aria-label={headerText.health.name}>
+      {isAlone && <Pill line={line} />}
+      <div className="status-text" role="group" aria-label={headerText.health.name}>
         <bdi
           dir="ltr"
-          className={`status-headline${line.isBad ? " status-bad" : ""}${
-            headline.length > LONG_HEADLINE ? " status-long" : ""
-          }`}
+          className={`status-headline${line.isBad ? " status-bad" : ""}`}
           title={`${whole}\n${headerText.health.observed}`}
         >
+          {saysNow && !line.isUnconfirmed && headerText.health.now}
           {headline}
         </bdi>{" "}
-        <AlarmLine line={line} />
+        {isAlone ? <StatusSentence line={line} /> : <Facts line={line} />}
+        <Announcements line={line} />
       </div>
-      {retry !== "" && (
+      {isAlone && retry !== "" && (
         <Button className="button status-button" onClick={() => actions.retry()}>
           {retry}
         </Button>
@@ -39,8 +40,20 @@ export function Status() {
   );
 }
 
+const DOT = " · ";
+
+/** Each is shown whole or not at all. */
+function Facts({ line: { age, facts, risk } }: { line: StatusLine }) {
+  return [age, ...facts.split(DOT), risk].filter(Boolean).map((fact, index) => (
+    <span key={fact} className="status-fact">
+      {index > 0 && DOT}
+      <bdi className={fact === risk ? "status-warning" : undefined}>{fact}</bdi>
+    </span>
+  ));
+}
+
 /** What the pill says in the fewest words, screen readers hear exactly: “recording paused”. */
-function Pill({ line: { pill, tone } }: { line: StatusLine }) {
+export function Pill({ line: { pill, tone } }: { line: StatusLine }) {
   const isRecording = useView((view) => view.session?.name.type === "recording");
   const badge = useSampled((view, now) => badgeOf(connectionOf(view, now), isRecording));
   const title = useView(sourceTitle);

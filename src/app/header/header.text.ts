@@ -9,6 +9,7 @@ export const headerText = {
     `Theme: ${themes[theme]}. Change to ${themes[next]}`,
   health: {
     name: "Cluster health",
+    now: "Now: ",
     since: (time: string) => `since ${time}`,
     /** For a state that no message confirms any more. */
     lastKnown: (state: string) => `Last known: ${state}`,
@@ -26,7 +27,7 @@ export const headerText = {
     live: "Live",
     connecting: "Connecting",
     waiting: "Waiting",
-    noData: (age: string) => (age === "" ? "No data" : `No data ${age}`),
+    noData: "No data",
     quiet: (age: string) => `Quiet ${age}`,
     notConnected: "Offline",
     blocked: "Blocked",
@@ -35,15 +36,9 @@ export const headerText = {
     recording: "Recording",
     simulation: "Simulation",
   },
-  trouble: {
-    jump: "Jump to start",
-    jumpHint: "Shows how it began, 2 s before the cause",
-    more: (count: number) => `+${count} more`,
-    moreHint: "Shows all in the Incidents panel",
-  },
   /** The cluster's other exporters, when the watched one is gone. */
   exporters: {
-    offer: (host: string) => `Try ${host}`,
+    offer: (host: string, member?: string) => `Try ${member ? `${member} at ` : ""}${host}`,
     connecting: (host: string) => `Waiting for ${host}.`,
     unreachable: (host: string) => `${host} doesn’t answer either.`,
     "other-cluster": (host: string) => `${host} lists no member of this cluster.`,
@@ -51,6 +46,9 @@ export const headerText = {
   source: {
     name: "Source",
     menu: (title: string) => `Source: ${title}`,
+    hosts: "Hosts",
+    example: "host:port, host:port",
+    hint: "Enter connects. Separate several hosts with commas.",
     recent: "Recent",
     change: "Change source…",
     disconnect: "Disconnect",

@@ -1,4 +1,5 @@
 /** The cluster's other exporters: how the named ones are doing, and which else could be tried. */
+import { nameOf } from "../../core/stream/cluster/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
 import { hostOf, validExporters } from "../sources/index.ts";
 import type { View } from "../store/index.ts";
@@ -31,6 +32,17 @@ function guessExporters({ nodes, origin }: View["cluster"], watched: string): re
   return [...nodes.values()]
     .filter(({ isExporter }) => !isExporter)
     .toSorted((a, b) => Number(a.isInactive) - Number(b.isInactive))
-    .flatMap(({ addr }) => /^(\[[\da-f:.]+\]|[\w.-]+)(?::\d+)?$/i.exec(addr)?.[1] ?? [])
+    .flatMap(({ addr }) => hostnameOf(addr) ?? [])
     .map((host) => `${protocol}//${host}:${port}/`);
+}
+
+/** The name of the member on that exporter's host, if there is exactly one. */
+export function findMemberAt({ nodes }: View["cluster"], url: string): string | undefined {
+  const { hostname } = new URL(url);
+  const [member, other] = [...nodes.values()].filter(({ addr }) => hostnameOf(addr) === hostname);
+  return member === undefined || other !== undefined ? undefined : nameOf(member);
+}
+
+function hostnameOf(addr: string): string | undefined {
+  return /^(\[[\da-f:.]+\]|[\w.-]+)(?::\d+)?$/i.exec(addr)?.[1];
 }

@@ -1,10 +1,12 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
+import { flushSync } from "react-dom";
+import { ErrorBoundary } from "../parts/lazy/lazy-part.tsx";
 import { openedLogsOf } from "../logs/opened/opened-logs.ts";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../parts/page.text.ts";
 import { useActions, useView } from "../parts/page/index.ts";
-import { Button } from "../parts/controls/index.ts";
+import { Button, IconButton } from "../parts/controls/index.ts";
 import { tabAfter } from "./tab-after.ts";
 
 const text = pageText.panels;
@@ -27,26 +29,34 @@ export function Panel(props: { tab: PanelTab; children: ReactNode }) {
     actions.setTab(next);
     list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   };
+  const fold = (): void => {
+    flushSync(() => actions.setPanelOpen(false));
+    document.querySelector<HTMLElement>(".to-incidents")?.focus();
+  };
   return (
     <aside className="panel" aria-label={text.name}>
-      <div ref={list} className="tabs" role="tablist" aria-label={text.name}>
-        {tabs.map((name) => (
-          <Button
-            key={name}
-            role="tab"
-            data-tab={name}
-            data-title={text.titles[name]}
-            id={`${prefix}-${name}`}
-            className="tab muted"
-            aria-selected={name === tab}
-            aria-controls={`${prefix}-panel`}
-            tabIndex={name === tab ? 0 : -1}
-            onClick={() => actions.setTab(name)}
-            onKeyDown={onKeyDown}
-          >
-            {text.titles[name]}
-          </Button>
-        ))}
+      <h2 className="hidden">{text.name}</h2>
+      <div className="panel-head line">
+        <div ref={list} className="tabs" role="tablist" aria-label={text.name}>
+          {tabs.map((name) => (
+            <Button
+              key={name}
+              role="tab"
+              data-tab={name}
+              data-title={text.titles[name]}
+              id={`${prefix}-${name}`}
+              className="tab muted"
+              aria-selected={name === tab}
+              aria-controls={`${prefix}-panel`}
+              tabIndex={name === tab ? 0 : -1}
+              onClick={() => actions.setTab(name)}
+              onKeyDown={onKeyDown}
+            >
+              {text.titles[name]}
+            </Button>
+          ))}
+        </div>
+        <IconButton icon="close" label={text.hide} onClick={fold} />
       </div>
       <div
         role="tabpanel"
@@ -54,7 +64,7 @@ export function Panel(props: { tab: PanelTab; children: ReactNode }) {
         className="tabpanel"
         aria-labelledby={`${prefix}-${tab}`}
       >
-        {props.children}
+        <ErrorBoundary key={tab}>{props.children}</ErrorBoundary>
       </div>
     </aside>
   );

@@ -11,8 +11,7 @@ export const pageText = {
   partMissing: "This part is missing: the page's server gives no answer. Reload the page.",
   panels: {
     name: "Panels",
-    show: "Show the panels",
-    hide: "Hide the panels",
+    hide: "Fold the panel",
     titles: {
       incidents: "Incidents",
       nodes: "Nodes",

@@ -37,6 +37,9 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   /** The last status and the newest instant that the sink has got. */
   #status: SourceStatus | undefined;
   #lastAt = START;
+  /** The exporter that sent the last frame. */
+  #sender: string | undefined;
+  #lastMove: ReturnType<ClusterExporters["lastMove"]>;
 
   constructor(options: ClusterSourceOptions, environment: BrowserEnvironment, sink: Sink) {
     this.#options = options;
@@ -48,7 +51,10 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
       now: this.now,
       timer: (milliseconds, fire) => environment.timer(milliseconds, fire),
       connect: (url, events) => this.#connect(url, events),
-      onFrame: ({ at, wire }, messages) => sink.onFrame({ at: this.#inOrder(at), wire }, messages),
+      onFrame: ({ at, wire }, messages) => {
+        this.#sender = this.#failover.watched;
+        sink.onFrame({ at: this.#inOrder(at), wire }, messages);
+      },
       onSwitch: (handover) => this.#switch(handover),
       onPeers: (urls) => this.#learn(urls),
     });
@@ -58,6 +64,10 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   readonly now = (): Instant => instant(this.#environment.now() - this.#start);
 
   readonly close = (): void => this.#failover.close();
+
+  readonly named = (): readonly string[] => this.#named;
+
+  readonly lastMove = () => this.#lastMove;
 
   retry(): void {
     const { watched } = this.#failover;
@@ -134,6 +144,8 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
       this.#report({ type: "offline", at: gapSince, reason: "lost", attempt: 1 });
     if (this.#status?.type === "open") this.#sink.onSwitch?.(this.#inOrder(at));
     else this.#report({ type: "open", at });
+    if (this.#sender !== undefined)
+      this.#lastMove = { from: this.#sender, at: this.now(), resumedAt: this.#lastAt };
     const status = this.#statuses.get(to);
     if (status?.type === "open" && status.relayed !== undefined)
       this.#report({ type: "open", at, relayed: { ...status.relayed, lastMessageAt: at } });

@@ -27,6 +27,12 @@ export interface OpenSource {
 /** The exporters of a live cluster. Their URLs may contain tokens: never display them. */
 export interface ClusterExporters {
   now(): Instant;
+  /** Those that the viewer has named, with their secret tokens. */
+  named(): readonly string[];
+  /** The last move from one exporter to another, whose frames begin at `resumedAt`. */
+  lastMove():
+    | { readonly from: string; readonly at: Instant; readonly resumedAt: Instant }
+    | undefined;
   /** Those that are not watched. */
   others(): ReadonlyMap<string, ExporterState>;
   /** Adds one, which takes over if it lists a known member. */

@@ -65,8 +65,12 @@ export interface Actions {
   setListingLessons(isOpen: boolean): void;
   setTheme(theme: Theme): void;
   setTimeFormat(format: TimeFormat): void;
+  /** Also unfolds the side panel. */
   setTab(tab: PanelTab): void;
+  /** The viewer's own choice, which is remembered. */
   setPanelOpen(open: boolean): void;
+  /** Unfolds the side panel, unless the viewer has folded it. */
+  suggestPanel(): void;
   /** Opens the card of the incident at that instant, with its panel; `undefined` closes it. */
   openIncident(at: Instant | undefined): void;
   /** Stops slow motion at the step with this index. */

@@ -41,9 +41,18 @@ function lineAt(now: number, view: Partial<View>, name: SourceName = LIVE): Stat
 }
 
 /** What stands in the header, from left to right. */
-function written({ pill, headline, since, cause, sentence, warning, retry }: StatusLine): string {
+function written({
+  pill,
+  age,
+  headline,
+  since,
+  cause,
+  sentence,
+  warning,
+  retry,
+}: StatusLine): string {
   const detail = [since, `${cause} ${sentence}`.trim(), warning].filter((part) => part !== "");
-  return [pill, headline, detail.join(" · "), retry].filter((part) => part !== "").join(" | ");
+  return [pill, age, headline, detail.join(" · "), retry].filter((part) => part !== "").join(" | ");
 }
 
 test("of logs, a long silence says that nothing changed", () => {
@@ -169,31 +178,31 @@ describe("a source that sends nothing", () => {
       "for longer than usual",
       { cluster: clusterOf() },
       9_000,
-      "No data 4 s | Last known: node-1 led | Longer than usual. An election may be under way.",
+      "No data | 4 s ago | Last known: node-1 led | Longer than usual. An election may be under way.",
     ],
     [
       "for long",
       { cluster: clusterOf() },
       25_000,
-      "No data 20 s | Last known: node-1 led | host:10100 has stopped sending. | Reconnect",
+      "No data | 20 s ago | Last known: node-1 led | host:10100 has stopped sending. | Reconnect",
     ],
     [
       "any more, and does not answer",
       { cluster: clusterOf(), status: offline },
       17_000,
-      "No data 12 s | Last known: node-1 led | host:10100 no longer answers. | Reconnect",
+      "No data | 12 s ago | Last known: node-1 led | host:10100 no longer answers. | Reconnect",
     ],
     [
       "and had no leader",
       { cluster: clusterOf(DOWN, "", "", "", ""), status: offline },
       17_000,
-      "No data 12 s | Last known: no leader for 3 s | host:10100 no longer answers. | Reconnect",
+      "No data | 12 s ago | Last known: no leader for 3 s | host:10100 no longer answers. | Reconnect",
     ],
     [
       "and forgot its nodes",
       { cluster: markStale(clusterOf()), status: offline },
       17_000,
-      "No data 12 s | Last known: node-1 led | host:10100 no longer answers. | Reconnect",
+      "No data | 12 s ago | Last known: node-1 led | host:10100 no longer answers. | Reconnect",
     ],
     [
       "because it has ended",

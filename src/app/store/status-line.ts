@@ -21,7 +21,7 @@ import { type View, testFaultAt } from "./view-state.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;
-  /** “Live”, “24 s ago”, “No data 12 s”. */
+  /** “Live”, “24 s ago”, “No data”. */
   readonly pill: string;
   readonly tone: "live" | "past" | "broken" | "plain";
   /** “node-4 leads”, “No leader for 3 s”. */
@@ -37,7 +37,18 @@ export interface StatusLine {
   readonly cause: string;
   /** “c can't join”, before the sentence: what is wrong in a cluster that may still work. */
   readonly problem: string;
+  /** All that is known beyond the headline, for a header that stands alone. */
   readonly sentence: string;
+  /** The figures of it: “5 of 5 voters up · tolerates 2 failures”. */
+  readonly facts: string;
+  /** “Nothing can be committed”; may be empty. */
+  readonly outlook: string;
+  /** “tolerates no more failures”; may be empty. */
+  readonly risk: string;
+  /** “12 s ago”, of a present state that no message confirms. */
+  readonly age: string;
+  /** The connection is broken or silent, and the sentence says that. */
+  readonly isUnconfirmed: boolean;
   /** The end of the sentence, if it warns: “tolerates no more failures”. */
   readonly warning: string;
   /** What to do about it, for the sentence's title. */
@@ -74,6 +85,11 @@ export function statusLineOf(view: View, now: Instant, connection: Connection): 
     problem: why === undefined ? health.problem : "",
     sentence:
       why ?? (byTest ? "" : withIdleTime(isTight ? health.voters : sentenceOf(health), view, now)),
+    facts: why === undefined ? factsOf(health, isTight) : "",
+    outlook: why === undefined && !byTest ? health.outlook : "",
+    risk: isTight ? health.tolerance : "",
+    age: ageText(view, now),
+    isUnconfirmed: why !== undefined,
     warning: [isTight && health.tolerance, !isBroken && view.cluster.origin?.warning]
       .filter(Boolean)
       .join(" · "),
@@ -140,6 +156,19 @@ function unconfirmedText(view: View, now: Instant): string {
   return usualPause === undefined ? text.quietSince : text.quiet;
 }
 
+function factsOf(health: ViewHealth, isTight: boolean): string {
+  const { trouble, outlook, voters, quorum } = health;
+  if (trouble === "problem") return sentenceOf(health);
+  if (trouble === "leaderless") return outlook || voters;
+  return isTight || isTrouble(health) ? voters : quorum;
+}
+
+function ageText(view: View, now: Instant): string {
+  const isLive = isNow(view) && view.session?.name.type === "live";
+  const age = isLive ? wholeAge(lastConfirmation(view, now) ?? now, now) : "";
+  return age && pill.ago(age);
+}
+
 function sentenceOf(health: ViewHealth): string {
   const { trouble, cause, outlook, voters, tolerance, quorum } = health;
   if (trouble === "problem") return [voters, tolerance].filter(Boolean).join(" · ");
@@ -187,14 +216,13 @@ function pillOf(
   if (named !== undefined) return named;
   const tone = connection.isStale ? "broken" : "plain";
   const receivedAt = lastMessageAt ?? lastFrameAt;
-  if (receivedAt !== undefined) return { pill: pill.noData(wholeAge(receivedAt, now)), tone };
-  return { pill: isOpen ? pill.noData("") : pill.notConnected, tone };
+  return { pill: isOpen || receivedAt !== undefined ? pill.noData : pill.notConnected, tone };
 }
 
 /** After this time the pill says how old the newest line of the logs is. */
 const QUIET_MS = 15_000;
 
-/** All others say how long nothing has come. */
+/** All others say that nothing comes. */
 const PILLS: Readonly<Partial<Record<ConnectionState, Pick<StatusLine, "pill" | "tone">>>> = {
   live: { pill: pill.live, tone: "live" },
   blocked: { pill: pill.blocked, tone: "broken" },

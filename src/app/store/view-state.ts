@@ -215,7 +215,7 @@ export const INITIAL_VIEW: View = {
   theme: "system",
   timeFormat: "local",
   tab: "incidents",
-  panelOpen: true,
+  panelOpen: false,
   incidentAt: undefined,
   isSharing: false,
   stageOnly: false,

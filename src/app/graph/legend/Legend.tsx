@@ -1,39 +1,22 @@
 /** The legend: kinds of message, which can be hidden, and statuses of nodes. */
-import { useEffect, useEffectEvent, useRef } from "react";
+import { PanelCover } from "../../panels/PanelCover.tsx";
 import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useActions, useView, formatNumber } from "../../parts/page/index.ts";
 import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
-import { Button, DataSourceMark, IconButton, StatusGlyph } from "../../parts/controls/index.ts";
+import { Button, DataSourceMark, StatusGlyph } from "../../parts/controls/index.ts";
 import { type LegendRow, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
 const HINDERED = { stroke: "var(--alarm)" };
 
 export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
-  const section = useRef<HTMLElement>(null);
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
-    if (event.key !== "Escape") return;
-    event.stopPropagation();
-    onClose();
-  });
-  useEffect(() => {
-    const listening = new AbortController();
-    section.current?.addEventListener("keydown", onKey, { signal: listening.signal });
-    return () => listening.abort();
-  }, []);
   return (
-    <section ref={section} id={id} className="legend small" aria-label={text.name}>
-      <header className="legend-head">
-        <h2>{text.name}</h2>
-        <IconButton icon="close" label={text.close} onClick={onClose} />
-      </header>
-      <div className="legend-body">
-        <Kinds />
-        <Statuses />
-      </div>
-    </section>
+    <PanelCover id={id} title={text.name} closeLabel={text.close} onClose={onClose}>
+      <Kinds />
+      <Statuses />
+    </PanelCover>
   );
 }
 

@@ -121,7 +121,6 @@ function createSelectIntents({ view, actions, staged, hover }: IntentDeps): Sele
     inspect() {
       if (view.getState().selected === undefined) actions.select(atEnd(false));
       actions.setTab("inspector");
-      actions.setPanelOpen(true);
     },
     deselect: () => actions.select(undefined),
     selectEnd: (last) => actions.select(atEnd(last)),

@@ -19,7 +19,14 @@ const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
 /** Nothing while there is nothing to say; or no node, for then it stands in the empty picture. */
 export function ConnectionCard() {
   const isEmpty = useView((view) => view.cluster.nodes.size === 0);
-  return isEmpty ? null : <ConnectionAdvice className="connection-card" />;
+  // It can be longer than the summary has room for.
+  const warning = useView((view) => (view.greyed ? undefined : view.cluster.origin?.warning));
+  return (
+    <>
+      {!isEmpty && <ConnectionAdvice className="connection-card" />}
+      {warning && <p className="connection-card source-warning wrap">{warning}</p>}
+    </>
+  );
 }
 
 export function ConnectionAdvice({ className }: { className: string }) {
@@ -33,7 +40,7 @@ export function ConnectionAdvice({ className }: { className: string }) {
       className={`${className}${isStale ? " connection-broken" : ""}`}
       aria-label={text.name}
     >
-      <h3 className="wrap">{sentence}</h3>
+      <h2 className="wrap">{sentence}</h2>
       {advice !== "" && <p className="wrap">{advice}</p>}
       {isStale && <ExporterOffers />}
       <NextAttempt connection={described} isRetrying={described === failure} />

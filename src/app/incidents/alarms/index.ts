@@ -1,4 +1,5 @@
-export { AlarmLine } from "./AlarmLine.tsx";
+export { Announcements } from "./Announcements.tsx";
+export { type ExplainedLine, useExplainedLine } from "./use-explained-line.ts";
 export { ConnectionAdvice, ConnectionCard } from "./ConnectionCard.tsx";
 export { NowChip } from "./NowChip.tsx";
 export { type AlarmMonitor, type AlarmState, useAlarms } from "./alarm-monitor.ts";

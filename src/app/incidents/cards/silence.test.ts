@@ -48,9 +48,9 @@ it.each([
   [20, 50, "write-request", /^Live/],
   [30, 1_000, "write", /^Live/],
   [5, 1_000, "heartbeat", /^Live/],
-  [12, 1_000, "heartbeat", /^No data 40 s/],
-  [15, 1_000, "append-entries", /^No data 40 s/],
-  [120, 100, "AppendEntries", /^No data 40 s/],
+  [12, 1_000, "heartbeat", /^No data . 40 s ago/],
+  [15, 1_000, "append-entries", /^No data . 40 s ago/],
+  [120, 100, "AppendEntries", /^No data . 40 s ago/],
 ])("40 s after %d messages, one each %d ms, of the kind %s: %s", (times, pause, kind, says) => {
   expect(shown(FIVE, ...repeat(times, pause, send("a", "b", kind)), 40_000).header).toMatch(says);
 });
@@ -226,6 +226,6 @@ describe("a program that prints its lines", () => {
 
   it("is not called healthy once all heartbeats have stopped", () => {
     const { header } = shown(members, become("a", "leader", 2), ...heartbeats, 45_000);
-    expect(header).toMatch(/^No data 45 s . Last known: a led/);
+    expect(header).toMatch(/^No data . 45 s ago . Last known: a led/);
   });
 });

@@ -40,6 +40,9 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
         remark: "",
         since: "",
         sentence: "",
+        facts: "",
+        outlook: "",
+        risk: "",
         warning: "",
       };
     },

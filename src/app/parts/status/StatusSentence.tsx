@@ -1,14 +1,15 @@
-/** The header's sentence. It alone is shortened where there is no room; its title has all of it. */
+/** The sentence of a header that stands alone, as in an embedded page. */
 import type { StatusLine } from "../../store/index.ts";
 
 export function StatusSentence({ line }: { line: StatusLine }) {
-  const { since, cause, problem, sentence, warning, advice } = line;
+  const { age, since, cause, problem, sentence, warning, advice } = line;
   const parts = [since, problem, `${cause} ${sentence}`.trim(), warning].filter(
     (part) => part !== "",
   );
   const whole = parts.join(" · ");
   return (
     <p className="status-sentence" title={advice === "" ? whole : `${whole}\n${advice}`}>
+      {age !== "" && `${age} · `}
       {since !== "" && <span className="status-since">{since} · </span>}
       {problem !== "" && (
         <strong className="status-problem">

@@ -55,6 +55,8 @@ export interface IncidentKind<Own> {
   link?(incident: Own): { readonly url: string; readonly text: string };
   /** The leader asked another node to take over, and that one did. */
   isHandover?(incident: Own): boolean;
+  /** Its winner is known to have been elected then, and did not just come into view. */
+  wasElected?(incident: Own): boolean;
   /** Absent if it never needs attention. */
   readonly alarm?: AlarmRule<Own>;
 }

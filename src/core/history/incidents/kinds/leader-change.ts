@@ -29,6 +29,7 @@ export const LEADER_CHANGE: IncidentKind<LeaderChangeIncident> = {
     const loss = isLate ? [] : lossSteps(lost, lost.at ?? at, nameOf);
     return [...loss, ...candidacySteps(incident, nameOf), won];
   },
+  wasElected,
   isHandover: ({ lost, winner }) => lost.transferredTo === winner,
 };
 

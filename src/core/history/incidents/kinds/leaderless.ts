@@ -31,6 +31,7 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
     sentence: `${rowCause(incident, nameOf)} ${rowElection(incident, nameOf)}`,
   }),
   band: () => ({ look: "leaderless", text: "no leader" }),
+  wasElected,
   isHandover: ({ lost, winner }) => winner !== undefined && lost?.transferredTo === winner,
   alarm: {
     brief: "no leader",

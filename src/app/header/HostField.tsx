@@ -1,0 +1,82 @@
+/** The header's address bar: the connection, the hosts to watch, and a menu of other sources. */
+import { useId, useState } from "react";
+import { Icon } from "../parts/controls/index.ts";
+import { MenuButton } from "../parts/menu/MenuButton.tsx";
+import { usePage, useSampled, useView } from "../parts/page/index.ts";
+import type { StatusLine } from "../store/index.ts";
+import { headerText } from "./header.text.ts";
+import { listHosts, restoreTokens } from "./host-list.ts";
+import { originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";
+import { Pill } from "./Status.tsx";
+
+const text = headerText.source;
+
+export function HostField({ line, onSource }: { line: StatusLine; onSource: () => void }) {
+  const { view, actions } = usePage();
+  const title = useView(sourceTitle);
+  const kind = useView(originKind);
+  const hosts = useSampled(listHosts, Object.is, undefined, ({ status }) => status);
+  const isLive = hosts !== undefined;
+  return (
+    <div className="host-field line">
+      <Pill line={line} />
+      <HostInput shown={hosts ?? title} isLive={isLive} />
+      {isLive && kind !== "" && <bdi className="host-kind muted small ellipsis">{kind}</bdi>}
+      <MenuButton
+        name={text.menu(`${title} ${kind}`.trim())}
+        title={originTitle(view.getState())}
+        className="icon-button"
+        groups={() => sourceGroups(view.getState(), actions, onSource)}
+      >
+        <Icon name="down" />
+      </MenuButton>
+    </div>
+  );
+}
+
+/** `shown`: the hosts, or the title of a source that has none. */
+function HostInput({ shown, isLive }: { shown: string; isLive: boolean }) {
+  const { view, actions } = usePage();
+  const [draft, setDraft] = useState<{ readonly typed: string; readonly error?: string }>();
+  const errorId = useId();
+  const { typed = shown, error } = draft ?? {};
+  const connect = (): void => {
+    // Opening the same hosts again would discard their history.
+    if (typed === shown) return isLive && view.getState().isLastKnown ? actions.retry() : undefined;
+    const refusal = actions.connect(restoreTokens(view.getState(), typed));
+    setDraft(refusal === undefined ? undefined : { typed, error: refusal });
+  };
+  return (
+    <>
+      <input
+        className={isLive || draft !== undefined ? "mono" : undefined}
+        type="text"
+        inputMode="url"
+        enterKeyHint="go"
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        placeholder={text.example}
+        title={`${shown}\n${text.hint}`}
+        aria-label={text.hosts}
+        aria-invalid={error !== undefined}
+        aria-describedby={error === undefined ? undefined : errorId}
+        value={typed}
+        onChange={({ target }) => setDraft({ typed: target.value })}
+        onFocus={({ target }) => draft === undefined && target.select()}
+        // “Live” must not stand beside a host that is not watched. The draft survives a visit to
+        // another window, to copy an address.
+        onBlur={() => document.hasFocus() && setDraft(undefined)}
+        onKeyDown={({ key }) => {
+          if (key === "Enter") connect();
+          if (key === "Escape") setDraft(undefined);
+        }}
+      />
+      {error !== undefined && (
+        <p id={errorId} className="host-error problem wrap" role="alert">
+          {error}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,58 @@
+/** Adds to the status what only the history tells: how the leader was lost, and alarms. */
+import { useMemo } from "react";
+import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alarms/index.ts";
+import { LOSS_TEXTS, kindOf } from "../../../core/history/incidents/index.ts";
+import { nodeLabel, withShortNames } from "../../parts/controls/index.ts";
+import { useView } from "../../parts/page/index.ts";
+import { useStatusLine } from "../../parts/status/index.ts";
+import type { Session, StatusLine, View } from "../../store/index.ts";
+import { alarmsText } from "../alarms.text.ts";
+import { incidentAt } from "../session-history.ts";
+import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
+
+export interface ExplainedLine extends StatusLine {
+  /** “14 elections within 2 min”: trouble that comes and goes. */
+  readonly alarm?: string | undefined;
+}
+
+export function useExplainedLine(): ExplainedLine {
+  const line = useStatusLine();
+  const alarms = useAlarms();
+  const textOf = useAlarmText();
+  const session = useView((view) => view.session);
+  const cluster = useView((view) => view.tableCluster);
+  const attention = useAttention();
+  const churn = line.trouble === undefined ? attention.find(isWarning) : undefined;
+  const alarm = churn && textOf(churn, alarms).title;
+  const advice = attention[0] === undefined ? line.advice : textOf(attention[0], alarms).advice;
+  const isLeaderless = session !== undefined && line.trouble === "leaderless";
+  const cause = line.cause || (isLeaderless ? describeLoss(session, cluster) : "");
+  return useMemo(
+    () => ({ ...line, cause, advice, alarm, warning: alarm ?? line.warning }),
+    [line, cause, advice, alarm],
+  );
+}
+
+/** Confirmed alarms that need attention, the most urgent first; none while the past is in view. */
+export function useAttention(): readonly Alarm[] {
+  const { active } = useAlarms();
+  const isNow = useView((view) => view.time === undefined);
+  return active
+    .filter((alarm) => isNow && alarm.type !== "gap" && alarm.isUnconfirmed !== true)
+    .filter((alarm) => isUrgent(alarm) || isWarning(alarm))
+    .toSorted(compareUrgency);
+}
+
+export function isWarning(alarm: Alarm): boolean {
+  return kindOf(alarm).severity === "warning";
+}
+
+function describeLoss(session: Session, cluster: View["cluster"]): string {
+  const incident = incidentAt(session, "leaderless", session.playheadTime());
+  if (incident?.type !== "leaderless" || incident.lost === undefined) return "";
+  const { uuid, how, transferredTo } = incident.lost;
+  const nameOf = (node: string): string => nodeLabel(withShortNames(cluster), node);
+  return transferredTo === undefined
+    ? `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`
+    : alarmsText.handsOver(nameOf(uuid), nameOf(transferredTo));
+}

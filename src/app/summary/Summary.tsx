@@ -1,0 +1,109 @@
+/** The row above the picture: one sentence, what to do about it, and the way to the incidents. */
+import { type CSSProperties, useCallback, useEffect } from "react";
+import { flushSync } from "react-dom";
+import { shallow } from "zustand/shallow";
+import type { Instant } from "../../core/base/index.ts";
+import { ExporterOffer } from "../header/ExporterOffers.tsx";
+import { offerExporters } from "../header/other-exporters.ts";
+import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import { sessionHistory } from "../incidents/session-history.ts";
+import { Button, Icon } from "../parts/controls/index.ts";
+import { pageText } from "../parts/page.text.ts";
+import {
+  formatNumber,
+  useActions,
+  useConnection,
+  useSampled,
+  useView,
+} from "../parts/page/index.ts";
+import { useFailure } from "../parts/status/index.ts";
+import type { View } from "../store/index.ts";
+import { hasLastingProblem, summarize } from "./summarize.ts";
+import { summaryText } from "./summary.text.ts";
+
+/** The history is read each second and when the cluster changes, not for every message. */
+function useHistory<T>(read: (view: View, now: Instant) => T): T {
+  return useSampled(read, shallow, undefined, (view) => view.time ?? view.tableCluster);
+}
+
+export function Summary({ line }: { line: ExplainedLine }) {
+  const present = useConnection();
+  const connection = useFailure() ?? present;
+  const { lead, rest } = useHistory(
+    useCallback((view, now) => summarize(view, now, line, connection), [line, connection]),
+  );
+  const isFolded = useView((view) => !view.panelOpen && !view.isSharing);
+  const isLive = useView((view) => view.session?.name.type === "live" && view.time === undefined);
+  const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
+  const whole = `${lead} ${rest}`.trim();
+  // In steps, so that the size of the text does not change with each digit.
+  const size = { "--letters": Math.ceil(whole.length / 20) * 20 } as CSSProperties;
+  return (
+    <section className="summary line" aria-label={summaryText.name}>
+      <h2 className="hidden">{summaryText.name}</h2>
+      <div className="summary-text line" style={size}>
+        <p dir="ltr" title={`${whole}\n${line.advice}`.trim()}>
+          <strong>{lead}</strong> {rest}
+        </p>
+        {mayRetry && <Remedy retryLabel={connection.retryLabel} />}
+      </div>
+      {isFolded && <IncidentsButton />}
+    </section>
+  );
+}
+
+/** Offers another exporter once the watched one is gone: the page retries that one by itself. */
+function Remedy({ retryLabel }: { retryLabel: string }) {
+  const actions = useActions();
+  const offer = useSampled((view) =>
+    view.status?.type === "offline" || view.status?.type === "connecting"
+      ? offerExporters(view)[0]
+      : undefined,
+  );
+  if (offer !== undefined) return <ExporterOffer url={offer} className="button primary" />;
+  return (
+    <Button className="button" onClick={() => actions.retry()}>
+      {retryLabel}
+    </Button>
+  );
+}
+
+function countIncidents({ session }: View): number {
+  return session === undefined ? 0 : sessionHistory(session).groups.length;
+}
+
+function IncidentsButton() {
+  const actions = useActions();
+  const count = useHistory(countIncidents);
+  const isLasting = useHistory(hasLastingProblem);
+  // The task of an exercise is in the panel.
+  const isExercise = useView((view) => view.exercise !== undefined);
+  useEffect(() => {
+    if (isLasting || isExercise) queueMicrotask(() => unfold(() => actions.suggestPanel()));
+  }, [isLasting, isExercise, actions]);
+  const open = (): void => {
+    actions.setTab("incidents");
+    actions.setPanelOpen(true);
+  };
+  return (
+    <Button
+      className="button to-incidents"
+      onClick={({ currentTarget }) => {
+        // Safari does not focus a clicked button.
+        currentTarget.focus();
+        unfold(open);
+      }}
+    >
+      <Icon name="panel" />
+      <span className="to-incidents-name">{pageText.panels.titles.incidents}</span>{" "}
+      <span className="incident-count">{formatNumber(count)}</span>
+    </Button>
+  );
+}
+
+/** The panel replaces its button, so it takes the focus if that button had it. */
+function unfold(open: () => void): void {
+  const hadFocus = document.activeElement?.matches(".to-incidents");
+  flushSync(open);
+  if (hadFocus) document.querySelector<HTMLElement>('[data-tab="incidents"]')?.focus();
+}

@@ -1,0 +1,54 @@
+/** The summary's sentences about the connection: silent, gone, or moved to another exporter. */
+import type { Instant } from "../../core/base/index.ts";
+import { incidentDuration } from "../../core/history/incidents/index.ts";
+import { formatDuration, isFromLogs } from "../../core/stream/analysis/index.ts";
+import { isSingleExporter, nameOf } from "../../core/stream/cluster/index.ts";
+import { findMemberAt } from "../header/other-exporters.ts";
+import { sessionHistory } from "../incidents/session-history.ts";
+import { formatColumnAge } from "../parts/format.text.ts";
+import { hostOf } from "../sources/index.ts";
+import type { Connection, View } from "../store/index.ts";
+import { type Sentence, summaryText as text } from "./summary.text.ts";
+
+/** A move to another exporter is news for this long. */
+const MOVE_NEWS_MS = 15_000;
+
+/** Undefined where the connection's own sentence says it better. */
+export function describeSilence(
+  view: View,
+  now: Instant,
+  connection: Connection,
+): Sentence | undefined {
+  const { session, cluster, usualPause, lastMessageAt, lastFrameAt } = view;
+  if (session?.name.type !== "live" || view.time !== undefined || isFromLogs(cluster))
+    return undefined;
+  if (connection.state === "unreachable") {
+    const member = findMemberAt(cluster, session.name.url);
+    return member === undefined
+      ? undefined
+      : { lead: text.gone(text.exporterOf(member)), rest: "" };
+  }
+  const hasStopped = ["quiet", "silent"].includes(connection.state) && connection.canRetry;
+  // Later frames have arrived, but were not understood.
+  if (!hasStopped || lastMessageAt === undefined || lastFrameAt !== lastMessageAt) return undefined;
+  return {
+    lead: text.nothingArrived(formatColumnAge(lastMessageAt, now)),
+    rest: usualPause === undefined ? "" : text.pace(Math.round(usualPause / 1_000)),
+  };
+}
+
+export function describeMove({ session, cluster, time }: View, now: Instant): Sentence | undefined {
+  const move = session?.exporters?.lastMove();
+  if (session?.name.type !== "live" || move === undefined) return undefined;
+  if (time !== undefined || now - move.at >= MOVE_NEWS_MS) return undefined;
+  const watched = [...cluster.nodes.values()].find(isSingleExporter);
+  const member = findMemberAt(cluster, move.from);
+  const stopped = text.stopped(member === undefined ? hostOf(move.from) : text.exporterOf(member));
+  const gap = sessionHistory(session).incidents.findLast(
+    ({ type, begin, end }) => type === "gap" && end === move.resumedAt && begin < end,
+  );
+  return {
+    lead: text.moved(watched === undefined ? hostOf(session.name.url) : nameOf(watched)),
+    rest: gap ? `${stopped} ${text.gap(formatDuration(incidentDuration(gap, now)))}` : stopped,
+  };
+}

@@ -1,0 +1,58 @@
+/** Says how the leader in view came to lead, as far as the source showed it. */
+import type { Instant } from "../../core/base/index.ts";
+import { type Incident, LOSS_TEXTS, kindOf } from "../../core/history/incidents/index.ts";
+import { leadersOf } from "../../core/stream/cluster/index.ts";
+import { sessionHistory } from "../incidents/session-history.ts";
+import { shortLabel } from "../parts/controls/index.ts";
+import { formatColumnAge } from "../parts/format.text.ts";
+import { type View, instantFormat } from "../store/index.ts";
+import { type Sentence, summaryText as text } from "./summary.text.ts";
+
+export interface ElectionSentence extends Sentence {
+  /** The uuid of the old leader, if the sentence says how it was lost. */
+  readonly lost?: string;
+}
+
+export function describeElection(view: View, now: Instant): ElectionSentence | undefined {
+  const { session, cluster, time } = view;
+  if (session === undefined) return undefined;
+  const { incidents, tracks } = sessionHistory(session);
+  const last = incidents.findLast(
+    (one) => winnerOf(one) !== undefined && (one.end ?? Infinity) <= now,
+  );
+  if (last?.end === undefined) return undefined;
+  const winner = leadersOf(cluster)[0]?.uuid;
+  if (winner === undefined || winner !== winnerOf(last)) return undefined;
+  // Only the history still has the name of a member that was removed.
+  const nameOf = (uuid: string): string =>
+    (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
+    shortLabel(cluster, uuid);
+  const ago = now - last.end < 1_000 ? text.justNow : `${formatColumnAge(last.end, now)} ago`;
+  const isPresent = time === undefined && session.name.type !== "recording";
+  const when = isPresent ? ago : `at ${instantFormat(view)(last.end)}`;
+  if (last.type === "two-leaders")
+    return { lead: text.tookOver(nameOf(winner), nameOf(last.leaders[0] ?? "")), rest: `${when}.` };
+  const isLogged = last.explanations?.some(
+    ({ type, node }) => type === "election" && node === winner,
+  );
+  const wasElected = isLogged === true || kindOf(last).wasElected?.(last) === true;
+  const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
+  const lost = last.type === "leaderless" || last.type === "leader-change" ? last.lost : undefined;
+  if (lost === undefined || lost.how === "went out of sight") return { lead, rest: `${when}.` };
+  const who = lost.uuid === winner ? "it" : nameOf(lost.uuid);
+  const how = lost.transferredTo === winner ? text.handedOver : LOSS_TEXTS[lost.how];
+  const old = cluster.nodes.get(lost.uuid);
+  const isBack = old !== undefined && !old.isInactive && old.role !== "unknown";
+  const wentDown = lost.how === "went inactive" && lost.transferredTo !== winner;
+  const rest = `${when}, after ${who} ${how}${wentDown && isBack ? " for a while" : ""}.`;
+  // What has happened to the old leader since is other news.
+  const isUnchanged = (old?.absence?.since ?? old?.changedAt ?? 0) <= last.end;
+  return { lead, rest, ...(isUnchanged && { lost: lost.uuid }) };
+}
+
+function winnerOf(incident: Incident): string | undefined {
+  if (incident.type !== "two-leaders") return "winner" in incident ? incident.winner : undefined;
+  return incident.remaining === incident.leaders[0] || incident.hasReturned
+    ? undefined
+    : incident.remaining;
+}

@@ -1,0 +1,114 @@
+/** Chooses the sentence above the picture: what is wrong now, else the last election. */
+import type { Instant } from "../../core/base/index.ts";
+import { kindOf } from "../../core/history/incidents/index.ts";
+import { type ClusterNode, isIsolated, isUnreachable } from "../../core/stream/cluster/index.ts";
+import { isDemo, sourceTitle } from "../header/source-items.ts";
+import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import { sessionHistory } from "../incidents/session-history.ts";
+import { openedLogsOf } from "../logs/opened/opened-logs.ts";
+import { shortLabel } from "../parts/controls/index.ts";
+import { formatColumnAge } from "../parts/format.text.ts";
+import { type Connection, type View, confirmedTime, idleSince } from "../store/index.ts";
+import { describeMove, describeSilence } from "./connection-summary.ts";
+import { describeElection } from "./election-summary.ts";
+import { type Sentence, summaryText as text } from "./summary.text.ts";
+
+/** `connection`: as the page shows it; the last failure, while it tries again. */
+export function summarize(
+  view: View,
+  now: Instant,
+  line: ExplainedLine,
+  connection: Connection,
+): Sentence {
+  const warning = connection.isStale ? undefined : view.cluster.origin?.warning;
+  if (line.isUnconfirmed) {
+    const { lead, rest } = describeSilence(view, now, connection) ?? { lead: line.sentence };
+    return { lead: sentences(lead), rest: sentences(rest, warning) };
+  }
+  const lastMessageAt = idleSince(view, now);
+  const idle =
+    lastMessageAt === undefined ? "" : text.noChange(formatColumnAge(lastMessageAt, now));
+  const { lead, rest } =
+    describeMove(view, now) ??
+    describeTrouble(view, line) ??
+    describeWorking(view, now, line) ??
+    describeCalm(view, line, Boolean(idle || warning));
+  return { lead, rest: sentences(rest, warning, idle) };
+}
+
+function describeTrouble(view: View, line: ExplainedLine): Sentence | undefined {
+  const { headline, remark, cause, problem, outlook, trouble } = line;
+  if (problem !== "") return { lead: sentences(problem), rest: "" };
+  const isWorking = !line.isBad && (trouble === "quorum-at-risk" || outlook === "") && cause === "";
+  // Many Raft groups have no single last election.
+  if (isWorking && openedLogsOf(view.session?.name)?.overview === undefined) return undefined;
+  return {
+    lead: sentences(remark ? `${headline}, ${remark}` : headline),
+    rest: sentences(cause, outlook),
+  };
+}
+
+/** Members that are missing now come first, then an alarm about the last minutes. */
+function describeWorking(
+  view: View,
+  now: Instant,
+  { risk, alarm }: ExplainedLine,
+): Sentence | undefined {
+  const { cluster } = view;
+  const election = describeElection(view, now);
+  const missing = [...cluster.nodes.values()].filter((node) => absenceOf(node) !== undefined);
+  if (missing.some(({ uuid }) => uuid !== election?.lost)) {
+    const clauses = [...new Set(missing.flatMap((node) => absenceOf(node) ?? []))].map((how) => {
+      const nodes = missing.filter((node) => absenceOf(node) === how);
+      return text.missing(
+        nodes.map(({ uuid }) => shortLabel(cluster, uuid)),
+        how,
+      );
+    });
+    return { lead: sentences(...clauses), rest: sentences(risk && text.risk(risk), alarm) };
+  }
+  if (alarm === undefined) return election;
+  return { lead: sentences(alarm), rest: election ? `${election.lead} ${election.rest}` : "" };
+}
+
+function absenceOf(node: ClusterNode): string | undefined {
+  if (node.isStale) return undefined;
+  if (node.isInactive) return "down";
+  if (isIsolated(node)) return "cut off";
+  if (isUnreachable(node)) return "unreachable";
+  return node.absence && "silent";
+}
+
+/** `hasRemark`: another sentence follows. */
+function describeCalm(view: View, line: ExplainedLine, hasRemark: boolean): Sentence {
+  const { session, time } = view;
+  const state = line.headline;
+  if (session?.name.type === "recording") return { lead: `${sourceTitle(view)}:`, rest: state };
+  if (session?.name.type !== "live" || time !== undefined)
+    return { lead: sentences(state), rest: "" };
+  const { incidents, from } = sessionHistory(session);
+  const isUneventful = from === 0 && incidents.length === 0 && line.state === "healthy";
+  return { lead: text.connected, rest: hasRemark ? "" : isUneventful ? text.noElection : state };
+}
+
+function sentences(...parts: readonly (string | undefined)[]): string {
+  return parts.flatMap((part) => (part ? part.replace(/[^.?!…]$/, "$&.") : [])).join(" ");
+}
+
+const LASTING_MS = 10_000;
+
+/** Whether a live problem has lasted long enough to unfold the panel. A demo stages its own. */
+export function hasLastingProblem(view: View, now: Instant): boolean {
+  const { session, time, slowMotion, cluster } = view;
+  if (session?.name.type !== "live" || time !== undefined || slowMotion !== undefined) return false;
+  if (cluster.nodes.size === 0 || isDemo(view)) return false;
+  const confirmedAt = confirmedTime(session, now);
+  // An idle exporter's last message may be much older than the loss of its connection.
+  const isSilent = view.greyed && view.status?.type === "open";
+  if (isSilent && now - (view.lastMessageAt ?? now) >= LASTING_MS) return true;
+  return sessionHistory(session).incidents.some((incident) => {
+    const { severity } = kindOf(incident);
+    const lasted = (severity === "blind" ? now : confirmedAt) - incident.begin;
+    return incident.end === undefined && severity !== "news" && lasted >= LASTING_MS;
+  });
+}

@@ -1,0 +1,33 @@
+/** Texts of the sentence above the picture. */
+export const summaryText = {
+  name: "Summary",
+  connected: "Connected.",
+  noChange: (age: string) => `No change for ${age}.`,
+  noElection: "No election has been seen so far.",
+  nothingArrived: (age: string) => `Nothing has arrived for ${age}.`,
+  pace: (seconds: number) =>
+    seconds > 1
+      ? `Until then, messages came about every ${seconds} s.`
+      : "Until then, messages came every second.",
+  exporterOf: (member: string) => `${member}’s exporter`,
+  gone: (exporter: string) => `${exporter} no longer answers.`,
+  moved: (to: string) => `Now watching through ${to}:`,
+  stopped: (exporter: string) => `${exporter} stopped answering.`,
+  gap: (span: string) => `There is a gap of ${span}.`,
+  elected: (node: string) => `${node} was elected`,
+  seenLeading: (node: string) => `${node} was reported as leader`,
+  tookOver: (node: string, from: string) => `${node} took over from ${from}`,
+  handedOver: "handed over the lead",
+  justNow: "just now",
+  missing(names: readonly string[], how: string) {
+    const who = names.length > 2 ? `${names.length} nodes` : names.join(" and ");
+    return `${who} ${names.length > 1 ? "are" : "is"} ${how}.`;
+  },
+  risk: (tolerance: string) => `The cluster ${tolerance}.`,
+};
+
+/** Its first words answer, and are bold. */
+export interface Sentence {
+  readonly lead: string;
+  readonly rest: string;
+}
