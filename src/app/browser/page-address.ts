@@ -12,6 +12,7 @@ type Parameter =
   | "compare"
   | "view"
   | "find"
+  | "fold"
   | "embed"
   | "time"
   | "theme"
@@ -45,6 +46,7 @@ export function readAddress(href = window.location.href) {
     compare: parameter("compare"),
     view: parameter("view"),
     find: parameter("find"),
+    fold: parameter("fold"),
     isEmbedded: parameter("embed") !== undefined,
     /** Embedded, the page shows the time bar only on request. */
     hasTime: parameter("time") !== undefined,

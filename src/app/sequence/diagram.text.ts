@@ -18,6 +18,8 @@ export const diagramText = {
   },
   lanesInView: (inView: number, all: number) =>
     `${formatNumber(inView)} of ${formatNumber(all)} nodes; scroll for the others`,
+  exporter: "current",
+  fold: "Fold idle time",
   afterThisMoment: "Pale: after this moment",
 
   fileTitle: (source: string) => `Sequence diagram of ${source}, by Raftglass`,

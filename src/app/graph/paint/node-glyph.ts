@@ -68,7 +68,7 @@ export function paintGlyph(pen: Pen, { status, flags, radius, palette, greyed }:
 }
 
 /** An eye marks the exporting node: the page shows that node's view. */
-function paintEye(pen: Pen, radius: number, ink: string, aside: number): void {
+export function paintEye(pen: Pen, radius: number, ink: string, aside: number): void {
   const size = radius * (aside === 0 ? 0.36 : 0.26);
   const lids = `M${-size} 0Q0 ${-size * 1.2} ${size} 0Q0 ${size * 1.2} ${-size} 0`;
   pen.group({ x: aside, y: aside }, () => {

@@ -17,6 +17,8 @@ export interface PointerIntents {
   pan(byX: number, byY: number): void;
   /** The wheel was turned sideways, or with Shift. Without this intent the wheel only zooms. */
   scroll?(by: number): void;
+  /** True if the wheel pans up and down, and zooms only with Ctrl. */
+  isList?(): boolean;
   zoom(factor: number, around: Point): void;
   click(at: Point): void;
   doubleClick(at: Point): void;
@@ -73,6 +75,7 @@ export function listenToPointer(
     const isSideways = shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
     // With Shift, some browsers report a sideways turn and others a vertical one.
     if (isSideways && intents.scroll !== undefined) intents.scroll(-(deltaX || deltaY) * unit);
+    else if (intents.isList?.() === true && !event.ctrlKey) intents.pan(0, -deltaY * unit);
     else intents.zoom(Math.exp(-deltaY * unit * WHEEL_SPEED), pointOf(event));
   };
   on("wheel", onWheel, false);

@@ -1,11 +1,13 @@
 /** Paints the diagram: lanes and labels in every frame, arrows once on strips. */
 import { type Point, instant } from "../../../core/base/index.ts";
+import type { ElectionStep } from "../../../core/history/replay/index.ts";
 import {
   ARROW_FLAG,
   type Arrows,
   type DiagramComposer,
   type DiagramInput,
   type DiagramScene,
+  type RowsScene,
   ArrowLabels,
   arrowText,
   axesOf,
@@ -19,6 +21,7 @@ import { canvasPen } from "../../graph/paint/index.ts";
 import { ArrowStrips } from "./arrow-strips.ts";
 import { paintSelected } from "./paint-arrows.ts";
 import { type DiagramStyle, paintDiagram } from "./paint-diagram.ts";
+import { paintRows } from "./paint-rows.ts";
 
 export interface PaintedDiagram {
   readonly scene: DiagramScene;
@@ -34,7 +37,14 @@ export interface PaintedDiagram {
 /** An arrow is identified by its first event. `text` describes it in a sentence. */
 export type DiagramTarget =
   | { readonly type: "arrow"; readonly seq: number; readonly text: string }
+  | { readonly type: "step"; readonly step: ElectionStep; readonly text: string }
   | { readonly type: "node"; readonly uuid: string; readonly text: string };
+
+export function nodeUnder(scene: DiagramScene | RowsScene, at: Point): DiagramTarget | undefined {
+  const uuid = laneUnder(scene, at);
+  const lane = scene.lanes.find((one) => one.uuid === uuid);
+  return lane && { type: "node", uuid: lane.uuid, text: laneText(lane) };
+}
 
 /** One painter serves one timeline. */
 export class DiagramPainter {
@@ -45,6 +55,8 @@ export class DiagramPainter {
   readonly #selection = createArrows();
   #ratio = 1;
   #last: DiagramScene | undefined;
+  /** The rows that are on the canvas, as JSON. */
+  #paintedRows = "";
 
   constructor(canvas: HTMLCanvasElement, composer: DiagramComposer) {
     this.#canvas = canvas;
@@ -63,11 +75,24 @@ export class DiagramPainter {
   paint(input: DiagramInput, style: DiagramStyle): PaintedDiagram {
     const scene = this.#composer.composeGround(input);
     this.#last = scene;
+    this.#paintedRows = "";
     const arrow = this.#selectedIn(input);
     const selected = arrow === undefined ? undefined : { arrows: this.#selection, arrow };
     if (this.#context !== null) this.#draw(this.#context, scene, input, style, arrow);
     const { events, leftOut, isRough } = this.#strips;
     return { scene, selected, events, leftOut, isRough };
+  }
+
+  /** Paints only if something has changed. */
+  paintRows(scene: RowsScene, style: DiagramStyle): void {
+    const [context, ratio] = [this.#context, this.#ratio];
+    const rows = JSON.stringify([scene, style, ratio]);
+    if (context === null || rows === this.#paintedRows) return;
+    this.#paintedRows = rows;
+    const pen = canvasPen(context);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    pen.rect({ x: 0, y: 0, ...scene.size }, PALETTES[style.theme].background);
+    paintRows(pen, scene, style);
   }
 
   /** The arrow or node under a point of the last frame. */
@@ -79,9 +104,7 @@ export class DiagramPainter {
       const text = arrowText(hit.arrows, hit.arrow, this.#last);
       return { type: "arrow", seq: hit.arrows.seq[hit.arrow] ?? 0, text };
     }
-    const uuid = laneUnder(this.#last, at);
-    const lane = this.#last.lanes.find((one) => one.uuid === uuid);
-    return lane && { type: "node", uuid: lane.uuid, text: laneText(lane) };
+    return nodeUnder(this.#last, at);
   }
 
   #draw(

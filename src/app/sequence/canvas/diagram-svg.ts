@@ -3,12 +3,14 @@ import {
   ARROW_FLAG,
   ArrowLabels,
   type DiagramScene,
+  type RowsScene,
   arrowText,
 } from "../../../core/picture/diagram/index.ts";
 import { svgFile } from "../../../core/picture/pen/svg-pen.ts";
 import { PALETTES } from "../../../core/picture/theme/index.ts";
 import { paintArrow, paintSelected } from "./paint-arrows.ts";
 import { type DiagramStyle, paintDiagram } from "./paint-diagram.ts";
+import { paintRows } from "./paint-rows.ts";
 
 /** Screen readers read `title` out, and viewers show it. */
 export function diagramSvg(scene: DiagramScene, style: DiagramStyle, title: string): string {
@@ -36,6 +38,15 @@ export function diagramSvg(scene: DiagramScene, style: DiagramStyle, title: stri
       },
     }),
   );
+}
+
+export function rowsSvg(scene: RowsScene, style: DiagramStyle, title: string): string {
+  const { size, lanes } = scene;
+  const { background } = PALETTES[style.theme];
+  const description =
+    `A line for each of ${lanes.length} nodes, and rows for their messages and role changes. ` +
+    "Idle time is folded into bands.";
+  return svgFile({ size, background, title, description }, (pen) => paintRows(pen, scene, style));
 }
 
 function descriptionOf({ arrows, lanes }: DiagramScene): string {

@@ -4,6 +4,8 @@ import {
   type CutName,
   type DiagramLane,
   type DiagramScene,
+  type RowsScene,
+  endsOf,
   laneText,
   lettersThatFit,
 } from "../../../core/picture/diagram/index.ts";
@@ -85,7 +87,13 @@ function paintTicks(pen: Pen, scene: DiagramScene, palette: Palette): void {
   pen.path(trace, { stroke: palette.edge, strokeAlpha: 0.18 });
 }
 
-function paintLane(pen: Pen, scene: DiagramScene, lane: DiagramLane, palette: Palette): void {
+export function paintLane(
+  pen: Pen,
+  scene: DiagramScene | RowsScene,
+  lane: DiagramLane,
+  palette: Palette,
+  scale = 1,
+): void {
   const { plot, spacing, size } = scene;
   const isAcross = scene.orientation === "across";
   const at = lane.position;
@@ -101,7 +109,7 @@ function paintLane(pen: Pen, scene: DiagramScene, lane: DiagramLane, palette: Pa
     const stroke = status === "blind" ? palette.muted : palette.status[status];
     const trace = (path: Tracer): void =>
       isAcross ? traceLine(path, begin, at, end, at) : traceLine(path, at, begin, at, end);
-    pen.path(trace, { stroke, width: Math.min(width, spacing / 3), dash });
+    pen.path(trace, { stroke, width: Math.min(width * scale, spacing / 3), dash });
   }
 }
 
@@ -126,15 +134,18 @@ function paintRemarks(pen: Pen, { remarks }: DiagramScene, palette: Palette): vo
     for (const { x1, y1, x2, y2 } of remarks.silences) traceLine(path, x1, y1, x2, y2);
   };
   pen.path(trace, { stroke: palette.muted });
-  for (const { text, x, y, isLeft, status } of remarks.words) {
+  for (const word of remarks.words) {
+    const { text, x, y, isLeft, status } = word;
     const isRemark = status === undefined || status === "blind";
+    const font = { size: 12, weight: isRemark ? 400 : 600 };
+    // Arrows pass behind the word.
+    const [left, right] = endsOf(word);
+    pen.rect({ x: left - 4, y: y - 8, width: right - left + 10, height: 16 }, palette.background);
     pen.text(text, x, y, {
-      size: 12,
-      weight: isRemark ? 400 : 600,
+      ...font,
       color: isRemark ? palette.muted : palette.text[status],
       anchor: isLeft ? "end" : "start",
       isCentered: true,
-      halo: { color: palette.background, width: 4 },
     });
   }
 }
@@ -147,7 +158,13 @@ function paintMargins(pen: Pen, scene: DiagramScene, theme: ThemeName): void {
   pen.rect({ x: 0, y: 0, width: size.width, height: plot.y - 4 }, background);
   pen.rect({ x: 0, y: 0, width: plot.x - PAD, height: size.height }, background);
   const anchor = isAcross ? "middle" : "end";
-  const look = { size: 12, color: muted, anchor, isCentered: true } as const;
+  const look = {
+    size: 12,
+    color: muted,
+    anchor,
+    isCentered: true,
+    maxWidth: plot.x - PAD,
+  } as const;
   for (const { position, label } of scene.ticks) {
     if (isAcross && position > plot.x - 20) pen.text(label, position, plot.y - 14, look);
     else if (!isAcross && position > plot.y - 4) pen.text(label, plot.x - PAD, position, look);
@@ -179,7 +196,7 @@ function paintName(pen: Pen, scene: DiagramScene, lane: DiagramLane, theme: Them
 const fits = new Map<string, number>();
 const FITS = 2_000;
 
-function fitted(name: string, font: TextFont, cut: CutName, room: number): string {
+export function fitted(name: string, font: TextFont, cut: CutName, room: number): string {
   const key = `${font.weight} ${font.size} ${room} ${name}`;
   const known = fits.get(key);
   if (known !== undefined) return cut(name, known);

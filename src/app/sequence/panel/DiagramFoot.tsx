@@ -93,7 +93,11 @@ function SelectedMessage({ diagram }: { diagram: MountedDiagram }) {
       <Button onClick={() => setSearchText(`kind:${quoted(kind)} from:${quoted(from)}`)}>
         {diagramText.findSimilar}
       </Button>
-      <IconButton icon="close" label={diagramText.deselect} onClick={() => diagram.deselect()} />
+      <IconButton
+        icon="close"
+        label={diagramText.deselect}
+        onClick={() => diagram.select(undefined)}
+      />
     </section>
   );
 }

@@ -9,7 +9,12 @@ import { MenuButton } from "../../parts/menu/MenuButton.tsx";
 import type { MenuGroup } from "../../parts/menu/MenuList.tsx";
 import { usePage } from "../../parts/page/index.ts";
 import { Icon } from "../../parts/controls/index.ts";
-import { setOrientation, setSearchText, useDiagramSettings } from "./diagram-settings.ts";
+import {
+  setFolded,
+  setOrientation,
+  setSearchText,
+  useDiagramSettings,
+} from "./diagram-settings.ts";
 import type { MountedDiagram } from "./diagram-controller.ts";
 import { type DiagramFormat, diagramSaver } from "./diagram-saver.ts";
 
@@ -18,9 +23,14 @@ const ZOOM_STEP = 1.4;
 
 /** `problemId`: the element that says what is wrong with the search. */
 export function DiagramTools(props: { diagram: MountedDiagram; problemId: string | undefined }) {
+  const isFolded = useDiagramSettings((settings) => settings.isFolded);
   return (
     <div className="diagram-tools">
       <SearchField problemId={props.problemId} />
+      <label className="diagram-fold line">
+        <input type="checkbox" checked={isFolded} onChange={() => setFolded(!isFolded)} />
+        {diagramText.fold}
+      </label>
       <MenuButton
         name={diagramText.menu}
         title={diagramText.menu}

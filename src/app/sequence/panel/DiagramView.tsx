@@ -17,7 +17,7 @@ import {
   type DiagramFormat,
   diagramSaver,
 } from "./diagram-saver.ts";
-import { DiagramPainter, diagramSvg } from "../canvas/index.ts";
+import { DiagramPainter, diagramSvg, rowsSvg } from "../canvas/index.ts";
 import { canvasAsPng, sessionTitle } from "../../share/files/index.ts";
 import type { Session } from "../../store/index.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
@@ -90,7 +90,6 @@ function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: bo
 /** Passes a valid search on to the diagram, and returns the error of an invalid one. */
 function useProblem(diagram: MountedDiagram): string | undefined {
   const text = useDiagramSettings((settings) => settings.searchText);
-  const orientation = useDiagramSettings((settings) => settings.orientation);
   const hasTerms = useStore(diagram.viewState, (state) => state.hasTerms);
   const parsed = text.trim() === "" ? undefined : parseSearch(text);
   useEffect(() => {
@@ -98,7 +97,6 @@ function useProblem(diagram: MountedDiagram): string | undefined {
     if (text.trim() === "") diagram.setSearch(EMPTY_SEARCH);
     else if (search.ok) diagram.setSearch(search.value);
   }, [diagram, text]);
-  useEffect(() => diagram.setOrientation(orientation), [diagram, orientation]);
   if (parsed?.ok === false) return parsed.error;
   return ASKS_FOR_TERM.test(text) && !hasTerms ? diagramText.noTerms : undefined;
 }
@@ -124,16 +122,19 @@ async function diagramFile(
 ): Promise<DiagramFile | undefined> {
   const picture = diagram.picture();
   if (session === undefined || picture === undefined) return undefined;
-  const { composer, input, style } = picture;
+  const { composer, input, rows, style } = picture;
   if (format === "svg") {
     const title = diagramText.fileTitle(sessionTitle(session));
-    const svg = diagramSvg(composer.compose(input), style, title);
+    const svg = rows
+      ? rowsSvg(rows.scene, style, title)
+      : diagramSvg(composer.compose(input), style, title);
     return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
   }
   const canvas = document.createElement("canvas");
   // The first frame of a new painter is complete: it has no older one to stretch.
   const painter = new DiagramPainter(canvas, composer);
   painter.resize(input.size.width, input.size.height, PIXEL_RATIO);
-  painter.paint(input, style);
+  if (rows) painter.paintRows(rows.scene, style);
+  else painter.paint(input, style);
   return { name: "raftglass-diagram.png", file: await canvasAsPng(canvas) };
 }

@@ -13,10 +13,11 @@ import {
   type TimelineHistory,
   timelineHistory,
 } from "../../../core/history/fold/index.ts";
+import type { ElectionReplay } from "../../../core/history/replay/index.ts";
 import { shortNames } from "../../../core/stream/cluster/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
 import type { Session } from "../../store/index.ts";
-import { laneOrder } from "./lane-order.ts";
+import { laneOrder, replayOrder } from "./lane-order.ts";
 import type { ViewWindow } from "./view-window.ts";
 
 const UUID_LENGTH = 8;
@@ -52,18 +53,16 @@ export class DiagramLines {
     return instant(timeline.first === timeline.next ? 0 : first);
   }
 
-  update(view: ViewWindow): void {
+  update(view: ViewWindow, replay?: ElectionReplay): void {
     const { tracks } = this.history.read({
       cluster: this.#journal.observer.cluster,
       until: this.timeline.next,
     });
     if (tracks.byName !== this.#tracks) this.#readNames(tracks);
-    const order = laneOrder(
-      this.#byName,
-      tracks,
-      view.window,
-      view.lanesThatFit(this.#byName.length),
-    );
+    const fit = view.lanesThatFit(this.#byName.length);
+    const order = replay
+      ? replayOrder(this.#byName, replay, fit)
+      : laneOrder(this.#byName, tracks, view.window, fit);
     const isSame =
       order.length === this.order.length && order.every((uuid, i) => uuid === this.order[i]);
     if (!isSame) this.order = order;

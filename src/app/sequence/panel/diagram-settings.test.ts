@@ -32,6 +32,7 @@ describe("the settings of the diagram", () => {
     expect(diagramSettings.getState()).toEqual({
       viewMode: "graph",
       searchText: "",
+      isFolded: true,
       orientation: "down",
     });
     setViewMode("graph");

@@ -1,6 +1,6 @@
 /**
- * The viewer's choices: graph, sequence or both, the search, and the diagram's orientation. The
- * browser remembers the first, and the page's address has the first two.
+ * The viewer's choices: graph, sequence or both, the search, folding, and the diagram's
+ * orientation. The browser remembers the first, and the page's address has the first three.
  */
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
@@ -12,7 +12,9 @@ export interface DiagramSettings {
   readonly viewMode: ViewMode;
   /** As typed, valid or not. */
   readonly searchText: string;
-  /** `down`: time runs downwards. */
+  /** Idle time is folded: rows take the place of the proportional axis. */
+  readonly isFolded: boolean;
+  /** `down`: time runs downwards, as it always does in rows. */
   readonly orientation: "across" | "down";
 }
 
@@ -25,12 +27,13 @@ function parseViewMode(word: string | null | undefined): ViewMode | undefined {
 }
 
 function initialSettings(): DiagramSettings {
-  const { view, find: text = "" } = readAddress();
+  const { view, fold, find: text = "" } = readAddress();
   const searchText = text.slice(0, MAX_TEXT_LENGTH);
   const stored = searchText === "" ? parseViewMode(readStored("diagram")) : "diagram";
   return {
     viewMode: parseViewMode(view) ?? stored ?? "graph",
     searchText,
+    isFolded: fold !== "off",
     orientation: "down",
   };
 }
@@ -58,14 +61,21 @@ export function setSearchText(text: string): void {
 }
 
 export function setOrientation(orientation: "across" | "down"): void {
+  if (orientation === "across") setFolded(false);
   diagramSettings.setState({ orientation });
 }
 
-/** The graph alone and no search leave no trace in the address. */
+export function setFolded(isFolded: boolean): void {
+  diagramSettings.setState({ isFolded, ...(isFolded && { orientation: "down" }) });
+  updateUrl();
+}
+
+/** The defaults leave no trace in the address. */
 function updateUrl(): void {
-  const { viewMode, searchText } = diagramSettings.getState();
+  const { viewMode, searchText, isFolded } = diagramSettings.getState();
   updateAddress({
     view: viewMode === "graph" ? undefined : viewMode,
     find: searchText.trim() === "" ? undefined : searchText,
+    fold: isFolded ? undefined : "off",
   });
 }

@@ -5,6 +5,7 @@
 import { type TimeWindow } from "../../../core/picture/diagram/index.ts";
 import { chooseLanes } from "../../../core/picture/tape/index.ts";
 import { ABSENT, type NodeTracks } from "../../../core/history/fold/index.ts";
+import type { ElectionReplay } from "../../../core/history/replay/index.ts";
 
 /** What happened this long before the end of the window counts, so that lanes rarely change. */
 const COUNTED_MS = 60_000;
@@ -28,4 +29,17 @@ export function laneOrder(
   const first = lanes.filter((lane) => chosen.has(lane));
   const rest = lanes.filter((lane) => !chosen.has(lane));
   return [...first, ...rest].map(({ uuid }) => uuid);
+}
+
+/** The members during an election. If not all of them fit, those who stand or fail come first. */
+export function replayOrder(
+  byName: readonly string[],
+  { steps }: ElectionReplay,
+  fit: number,
+): readonly string[] {
+  const members = byName.filter((uuid) => steps.some(({ cluster }) => cluster.nodes.has(uuid)));
+  if (members.length <= fit) return members;
+  const changes = steps.flatMap((step) => step.changes);
+  const main = new Set(changes.flatMap(({ node, status }) => (status === "follower" ? [] : node)));
+  return members.toSorted((a, b) => Number(main.has(b)) - Number(main.has(a)));
 }

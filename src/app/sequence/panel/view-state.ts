@@ -3,9 +3,9 @@ import type { Instant } from "../../../core/base/index.ts";
 import {
   type DiagramInput,
   type DiagramOrientation,
-  type DiagramScene,
   arrowText,
   lanesThatFit,
+  plotOf,
   spanOf,
 } from "../../../core/picture/diagram/index.ts";
 import type { PaintedDiagram } from "../canvas/index.ts";
@@ -41,6 +41,11 @@ export interface SelectedArrow {
   readonly last: number;
 }
 
+/** The messages in view, in rows or on the axis. */
+export interface ShownMessages extends Pick<DiagramViewState, "events" | "leftOut" | "span"> {
+  readonly selected: Pick<SelectedArrow, "text" | "repeats" | "first" | "last"> | undefined;
+}
+
 /** Counts change at most this often, so that they can be read. */
 export const COUNT_EVERY_MS = 300;
 
@@ -58,14 +63,17 @@ export function createDiagramViewStore() {
   }));
 }
 
-/** Stores what was painted. Returns whether a changed count is waiting for `COUNT_EVERY_MS`. */
+/**
+ * Stores what was painted. Returns whether a changed count is waiting for `COUNT_EVERY_MS`, which
+ * it does only if `now` is given.
+ */
 export function viewStateUpdater(store: ReturnType<typeof createDiagramViewStore>) {
   let countedAt = -Infinity;
   return (
     input: DiagramInput,
-    painted: PaintedDiagram,
+    painted: ShownMessages,
     isFollowing: boolean,
-    now: number,
+    now?: number,
   ): boolean => {
     const before = store.getState();
     const { events, leftOut } = painted;
@@ -75,43 +83,43 @@ export function viewStateUpdater(store: ReturnType<typeof createDiagramViewStore
       isFollowing,
       orientation: input.orientation,
       hasTerms: input.matcher.hasTerms,
-      span: spanOf(input.window),
+      span: painted.span,
       laneCount: input.order.length,
-      lanesInView: lanesInView(input, painted.scene.plot),
+      lanesInView: lanesInView(input),
       selected: isSameArrow ? before.selected : next,
     };
     const keys = Object.keys(state) as (keyof typeof state)[];
     const hasChanged = keys.some((key) => state[key] !== before[key]);
     const hasNewCounts = events !== before.events || leftOut !== before.leftOut;
-    const isDue = hasNewCounts && now - countedAt >= COUNT_EVERY_MS;
-    if (isDue) countedAt = now;
+    const isDue = hasNewCounts && (now ?? Infinity) - countedAt >= COUNT_EVERY_MS;
+    if (isDue) countedAt = now ?? -Infinity;
     if (hasChanged || isDue) store.setState({ ...state, ...(isDue && { events, leftOut }) });
     return hasNewCounts && !isDue;
   };
 }
 
-function lanesInView({ order, orientation }: DiagramInput, plot: DiagramScene["plot"]): number {
+function lanesInView({ order, orientation, size }: DiagramInput): number {
+  const plot = plotOf(size, orientation);
   const room = orientation === "across" ? plot.height : plot.width;
   return lanesThatFit(order.length, room, orientation);
 }
 
 function selectedOf(
-  { timeline, selectedEvent: seq }: DiagramInput,
-  { scene, selected }: PaintedDiagram,
+  { timeline, history, selectedEvent: seq }: DiagramInput,
+  { selected }: ShownMessages,
 ): SelectedArrow | undefined {
   const event = seq === undefined ? undefined : timeline.eventAt(seq);
   if (selected === undefined || event === undefined || seq === undefined) return undefined;
+  const { at, source, target, details: kind } = event;
+  const from = history.tracks.nodes.get(source)?.name ?? "";
+  return { ...selected, seq, at, source, target, kind, from };
+}
+
+export function shownOnAxis({ scene, selected, events, leftOut }: PaintedDiagram): ShownMessages {
+  const counts = { events, leftOut, span: spanOf(scene.window) };
+  if (selected === undefined) return { ...counts, selected };
   const { arrows, arrow } = selected;
-  return {
-    text: arrowText(arrows, arrow, scene),
-    seq,
-    at: event.at,
-    source: event.source,
-    target: event.target,
-    kind: event.details,
-    from: scene.nameOf(arrows.source[arrow] ?? 0),
-    repeats: arrows.repeats[arrow] ?? 1,
-    first: arrows.first[arrow] ?? event.at,
-    last: arrows.last[arrow] ?? event.at,
-  };
+  const [first = 0, last = 0] = [arrows.first[arrow], arrows.last[arrow]];
+  const text = arrowText(arrows, arrow, scene);
+  return { ...counts, selected: { text, repeats: arrows.repeats[arrow] ?? 1, first, last } };
 }

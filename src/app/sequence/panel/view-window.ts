@@ -39,6 +39,8 @@ export function windowShowing(window: TimeWindow, at: Instant): TimeWindow {
 export class ViewWindow {
   window: TimeWindow = windowWith(0, LIVE_SHARE, FIRST_SPAN_MS);
   isFollowing = true;
+  /** Rows are shown instead of the proportional axis. */
+  isFolded = false;
   scrolled = 0;
   orientation: DiagramOrientation = "down";
   readonly #size: () => Size;
@@ -120,16 +122,11 @@ export class ViewWindow {
     else this.move(next, bounds);
   }
 
-  /** By pixels. */
+  /** By pixels. Rows scroll by themselves, so only their lanes move here. */
   pan(byX: number, byY: number, bounds: TimeBounds): void {
     const [along, across] = this.isAcross ? [byX, byY] : [byY, byX];
     this.scrolled -= across;
-    if (along !== 0) this.panTime(-along / this.room.along, bounds);
-  }
-
-  /** Along time, by pixels. */
-  panAlongTime(by: number, bounds: TimeBounds): void {
-    this.panTime(-by / this.room.along, bounds);
+    if (along !== 0 && !this.isFolded) this.panTime(-along / this.room.along, bounds);
   }
 
   /** By a share of the window. */

@@ -66,7 +66,7 @@ describe("an arrow", () => {
     fixture.send(100, "a", "b", { latencyMs: 40 });
     const size = { width: 376, height: 1_044 };
     expect(arrowsOf(fixture.scene(0, 1_000, { orientation: "down", size }))).toEqual([
-      "heartbeat from a to b: 121 147 220 186",
+      "heartbeat from a to b: 138 147 230 186",
     ]);
   });
 

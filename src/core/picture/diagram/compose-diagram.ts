@@ -48,7 +48,7 @@ export interface DiagramInput {
 /** Space for names and time labels beside the plot. */
 const MARGINS = {
   across: { left: 116, top: 26, right: 12, bottom: 8 },
-  down: { left: 72, top: 48, right: 8, bottom: 8 },
+  down: { left: 92, top: 48, right: 8, bottom: 8 },
 } as const;
 /** The least distance between time labels. */
 const TICK_PX = { across: 96, down: 48 } as const;
@@ -147,7 +147,8 @@ export function createDiagramComposer(timeline: Timeline): DiagramComposer {
   };
 }
 
-function groundOf(input: DiagramInput, arrows: Arrows): DiagramScene {
+/** The diagram without words and messages in flight. */
+export function groundOf(input: DiagramInput, arrows: Arrows = createArrows()): DiagramScene {
   const { window, size, orientation, order, history, timeline, selectedNode } = input;
   const { liveTime, playheadTime, dayShift, shortNames } = input;
   const axes = axesOf(input);

@@ -10,7 +10,12 @@ function isIn({ x, y, width, height }: Rect, at: Point): boolean {
 }
 
 export function laneUnder(
-  { orientation, lanes, spacing, plot }: DiagramScene,
+  {
+    orientation,
+    lanes,
+    spacing,
+    plot,
+  }: Pick<DiagramScene, "orientation" | "lanes" | "spacing" | "plot">,
   at: Point,
 ): string | undefined {
   const position = orientation === "across" ? at.y : at.x;

@@ -5,6 +5,7 @@ import {
   type NodeTrack,
   type ObservationGap,
   STATUS_BY_PRIORITY,
+  type TimelineHistory,
   withoutCutOff,
 } from "../../history/fold/index.ts";
 import type { DiagramLane, LaneSegment, LaneStatus } from "./diagram-scene.ts";
@@ -12,7 +13,7 @@ import type { TimeWindow } from "../axis/time-window.ts";
 
 /** The least and greatest distance between lanes: a name must fit. */
 const NARROWEST: Readonly<Record<"across" | "down", number>> = { across: 11, down: 72 };
-const WIDEST: Readonly<Record<"across" | "down", number>> = { across: 150, down: 200 };
+const WIDEST: Readonly<Record<"across" | "down", number>> = { across: 150, down: 640 };
 /** Where all lanes fit at this distance, none has to be scrolled to. */
 const ALL_FIT = 56;
 
@@ -68,11 +69,23 @@ export function diagramLaneOf(
 const MOST_SEGMENTS = 4_000;
 
 /** `index` is -1 before the track: a member of the oldest record had some status before it. */
-function statusOf({ track }: NodeTrack, index: number, { tracksFrom }: LaneInput): LaneStatus {
+function statusOf(
+  { track }: NodeTrack,
+  index: number,
+  { tracksFrom }: Pick<LaneInput, "tracksFrom">,
+): LaneStatus {
   const code = withoutCutOff(track.codeOf(Math.max(0, index)));
   if (code === ABSENT) return "absent";
   if (index >= 0) return STATUS_BY_PRIORITY[code] ?? "ghost";
   return tracksFrom > START && track.beginOf(0) <= tracksFrom ? "unknown" : "absent";
+}
+
+export function statusAt(history: TimelineHistory, uuid: string, at: number): LaneStatus | "blind" {
+  const { nodes, gaps } = history.tracks;
+  const node = nodes.get(uuid);
+  const status = node === undefined ? "absent" : statusOf(node, node.track.indexAt(at), history);
+  const isBlind = gaps.some(({ begin, end = Infinity }) => begin < at && at < end);
+  return isBlind && status !== "absent" ? "blind" : status;
 }
 
 function segmentsOf(node: NodeTrack, input: LaneInput): readonly LaneSegment[] {

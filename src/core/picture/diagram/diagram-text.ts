@@ -28,41 +28,61 @@ export interface ArrowNames {
   readonly dayShift: DayShift;
 }
 
-/** One sentence without a full stop. */
+/** One message, or several of a kind. */
+interface MessageFacts {
+  readonly kind: string;
+  readonly repeats: number;
+  readonly from: string;
+  readonly to: string;
+  readonly first: number;
+  readonly last: number;
+  /** The mean; 0 if unknown. */
+  readonly latency: number;
+  readonly isLost: boolean;
+  readonly isRefused: boolean;
+}
+
 export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string {
   const { kindName, nameOf, dayShift } = names;
   const flags = arrows.flags[n] ?? 0;
-  const repeats = arrows.repeats[n] ?? 1;
-  const what = kindCountText(kindName(arrows.kind[n] ?? 0), repeats);
-  const from = nameOf(arrows.source[n] ?? 0);
-  const to = (flags & ARROW_FLAG.self) === 0 ? nameOf(arrows.target[n] ?? 0) : "itself";
-  const when = `${timeText(arrows, n, dayShift)}, ${latencyText(arrows, n)}`;
-  return `${what} from ${from} to ${to}, ${when}${outcomeText(flags)}`;
+  const facts = {
+    kind: kindName(arrows.kind[n] ?? 0),
+    repeats: arrows.repeats[n] ?? 1,
+    from: nameOf(arrows.source[n] ?? 0),
+    to: (flags & ARROW_FLAG.self) === 0 ? nameOf(arrows.target[n] ?? 0) : "itself",
+    first: arrows.first[n] ?? 0,
+    last: arrows.last[n] ?? 0,
+    latency: arrows.latency[n] ?? 0,
+    isLost: (flags & ARROW_FLAG.dropped) !== 0,
+    isRefused: (flags & ARROW_FLAG.refused) !== 0,
+  };
+  return messageText(facts, dayShift);
 }
 
-function timeText(arrows: Arrows, n: number, dayShift: DayShift): string {
-  const first = clockOf(arrows.first[n] ?? 0, dayShift);
-  if ((arrows.repeats[n] ?? 1) <= 1) return `at ${first}`;
-  const last = clockOf(arrows.last[n] ?? 0, dayShift);
+/** One sentence without a full stop. */
+export function messageText(facts: MessageFacts, dayShift: DayShift): string {
+  const { kind, repeats, from, to, isLost, isRefused } = facts;
+  const when = `${timeText(facts, dayShift)}, ${latencyText(facts)}`;
+  const outcome = isLost ? ", lost" : isRefused ? ", refused" : "";
+  return `${kindCountText(kind, repeats)} from ${from} to ${to}, ${when}${outcome}`;
+}
+
+function timeText(facts: MessageFacts, dayShift: DayShift): string {
+  const first = clockOf(facts.first, dayShift);
+  if (facts.repeats <= 1) return `at ${first}`;
+  const last = clockOf(facts.last, dayShift);
   return first === last ? `all at ${first}` : `from ${first} to ${last}`;
 }
 
 /** Says when the latency is unknown, so that the position of the arrow is not taken for one. */
-function latencyText(arrows: Arrows, n: number): string {
-  const latency = arrows.latency[n] ?? 0;
+function latencyText({ latency, repeats }: MessageFacts): string {
   if (latency === 0) return "latency unknown";
-  const mean = (arrows.repeats[n] ?? 1) > 1 ? "mean " : "";
-  return `${mean}latency ${shortDuration(latency)} (reported)`;
+  return `${repeats > 1 ? "mean " : ""}latency ${shortDuration(latency)} (reported)`;
 }
 
 function shortDuration(ms: number): string {
   if (ms >= 1_000) return `${(ms / 1_000).toFixed(2)} s`;
   return ms >= 10 ? `${Math.round(ms)} ms` : `${Number(ms.toPrecision(2))} ms`;
-}
-
-function outcomeText(flags: number): string {
-  if ((flags & ARROW_FLAG.dropped) !== 0) return ", lost";
-  return (flags & ARROW_FLAG.refused) === 0 ? "" : ", refused";
 }
 
 /** “node-3, follower”. */

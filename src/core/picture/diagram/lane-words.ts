@@ -52,7 +52,10 @@ export function composeRemarks(area: WordArea, heartbeats: LastHeartbeats): Lane
   return { words: words.list, silences };
 }
 
-function wordOf(status: LaneSegment["status"], before: LaneSegment["status"]): string | undefined {
+export function wordOf(
+  status: LaneSegment["status"],
+  before: LaneSegment["status"],
+): string | undefined {
   switch (status) {
     case "inactive":
       return "goes down";

@@ -1,0 +1,182 @@
+/** Paints the sequence with idle time folded, live and in slow motion. */
+import {
+  type DiagramLane,
+  type PlacedRow,
+  type RowWord,
+  type RowsScene,
+  laneText,
+} from "../../../core/picture/diagram/index.ts";
+import { type Pen, type Tracer, traceLine } from "../../../core/picture/pen/pen.ts";
+import { paintStatusIcon, paintVoteMark } from "../../../core/picture/pen/symbols.ts";
+import {
+  PALETTES,
+  type ThemeName,
+  kindStyle,
+  statusText,
+} from "../../../core/picture/theme/index.ts";
+import { measuredWidth, paintEye } from "../../graph/paint/index.ts";
+import { diagramText } from "../diagram.text.ts";
+import { type DiagramStyle, fitted, paintLane } from "./paint-diagram.ts";
+
+/** The background is already painted. */
+export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: DiagramStyle): void {
+  const { size, plot, rows, rowHeight, playheadY } = scene;
+  const palette = PALETTES[theme];
+  const clip = { ...size, x: 0, y: plot.y - 1 };
+  pen.group({ clip }, () => {
+    for (const row of rows) paintGround(pen, scene, row, theme);
+    pen.group({ clip: { ...clip, x: plot.x, width: plot.width } }, () => {
+      for (const lane of scene.lanes) paintLane(pen, scene, lane, palette, scene.fontSize / 14);
+      for (const row of rows)
+        pen.group({ title: row.text }, () => paintRow(pen, scene, row, theme));
+    });
+    for (const { y } of rows.filter((row) => row.isPale && !row.isOutlined)) {
+      const rect = { ...clip, y: Math.floor(y - rowHeight / 2), height: rowHeight };
+      pen.rect(rect, palette.background, 0.55);
+    }
+    if (playheadY !== undefined) pen.rect({ ...plot, y: playheadY - 1, height: 2 }, palette.ink);
+    if (greyed && !scene.isReplay) pen.rect(clip, palette.background, 0.5);
+  });
+  for (const lane of scene.lanes) {
+    if (lane.position < plot.x || lane.position > size.width - scene.spacing / 3) continue;
+    pen.group({ title: laneText(lane) }, () => paintName(pen, scene, lane, theme));
+  }
+}
+
+/** What lies behind the lanes: a band, or the row's outline and time. */
+function paintGround(pen: Pen, scene: RowsScene, row: PlacedRow, theme: ThemeName): void {
+  const { ink, muted, surface, line } = PALETTES[theme];
+  const { y, time, isOutlined } = row;
+  // The time may reach into the room before the first lane.
+  const isRoomy = scene.spacing >= 100 && scene.fontSize >= 16 && time.length < 11;
+  const margin = isRoomy ? 4 : 2;
+  const box = (height: number, inset = 0) => ({
+    x: 2 + inset,
+    y: y - height / 2 + inset,
+    width: scene.size.width - 2 * (2 + inset),
+    height: height - 2 * inset,
+  });
+  if (time === "") return pen.rect(box(scene.rowHeight - 8), line, 1, 4);
+  if (isOutlined) {
+    pen.rect(box(scene.rowHeight + 2), ink, 1, 7);
+    pen.rect(box(scene.rowHeight + 2, 2), surface, 1, 5);
+  }
+  const font = { size: isRoomy ? 14 : 12, weight: isOutlined ? 700 : 400 };
+  const [x, color] = [4 * margin, isOutlined ? ink : muted];
+  pen.text(time, x, y, { ...font, color, isCentered: true, maxWidth: scene.plot.x - x });
+}
+
+function paintRow(pen: Pen, { fontSize }: RowsScene, row: PlacedRow, theme: ThemeName): void {
+  const unit = fontSize / 18;
+  // A label above the arrow needs the upper half of the row.
+  const y = row.y + (row.words.some(({ look }) => look === "above") ? 7 * unit : 0);
+  paintRowArrows(pen, row, y, unit, theme);
+  for (const { x, status } of row.icons) {
+    pen.path((path) => path.circle(x, y, 11 * unit), { fill: groundOf(row, theme) });
+    paintStatusIcon(pen, status, { x, y, scale: 1.4 * unit }, theme);
+  }
+  for (const word of row.words) paintWord(pen, row, word, theme);
+}
+
+function groundOf({ time, isOutlined }: PlacedRow, theme: ThemeName): string {
+  return PALETTES[theme][time === "" ? "line" : isOutlined ? "surface" : "background"];
+}
+
+/** Arrows of one row lie on one line; if there are several, each sender has a dot. */
+function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme: ThemeName): void {
+  const { isReply, icons } = row;
+  if (row.arrows.length === 0) return;
+  const color = kindStyle(row.kind).color[theme];
+  const [long, half, width] = [(isReply ? 11 : 14) * unit, 6.5 * unit, 2.5 * unit];
+  const arrows = row.arrows.map(({ from, to, isLost }) => {
+    const way = to > from ? 1 : -1;
+    const gap = (isLost || icons.some(({ x }) => x === to) ? 17 : 8) * unit;
+    const tip = to - way * gap;
+    // A message to itself turns round beside its lane.
+    return {
+      from: from === to ? tip + long * 1.6 : from,
+      to,
+      tip,
+      way,
+      isLost,
+      isLoop: from === to,
+    };
+  });
+  const ends = arrows.flatMap(({ from, tip, way }) => [from, tip - way * width * 1.5]);
+  const shafts = (path: Tracer): void => {
+    traceLine(path, Math.min(...ends), y, Math.max(...ends), y);
+    for (const { from, to } of arrows.filter(({ isLoop }) => isLoop)) {
+      traceLine(path, from, y, from, y - 2 * half);
+      path.lineTo(to, y - 2 * half);
+    }
+  };
+  const heads = (path: Tracer): void => {
+    for (const { tip, way } of arrows.filter(({ isLost }) => !isLost)) {
+      traceLine(path, tip - way * long, y - half, tip, y);
+      path.lineTo(tip - way * long, y + half);
+    }
+  };
+  const crosses = (path: Tracer): void => {
+    for (const { tip } of arrows.filter(({ isLost }) => isLost)) {
+      for (const up of [half, -half]) traceLine(path, tip - half, y + up, tip + half, y - up);
+    }
+  };
+  const dots = (path: Tracer): void => {
+    for (const x of new Set(row.arrows.map(({ from }) => from))) path.circle(x, y, 4.5 * unit);
+  };
+  pen.path(shafts, { stroke: color, width, dash: isReply ? [7 * unit, 5 * unit] : undefined });
+  pen.path(
+    heads,
+    isReply ? { stroke: color, width, cap: "round", join: "round" } : { fill: color },
+  );
+  pen.path(crosses, { stroke: PALETTES[theme].alarm, width });
+  if (arrows.length > 1) pen.path(dots, { fill: color });
+}
+
+function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): void {
+  const { text, x, width, size, weight, look } = word;
+  const palette = PALETTES[theme];
+  const y = row.y - (look === "above" ? size * 0.55 : 0);
+  const font = { size, weight, anchor: "middle", isCentered: true } as const;
+  const plate = (color: string, height: number, corner: number, inset = 0): void => {
+    const [w, h] = [width - 2 * inset, height - 2 * inset];
+    pen.rect({ x: x - w / 2, y: y - h / 2, width: w, height: h }, color, 1, corner - inset);
+  };
+  if (look === "granted" || look === "refused") {
+    const [vote, height] = [palette.status.candidate, size + 11];
+    plate(vote, height, height / 2);
+    if (look === "refused") plate(palette.surface, height, height / 2, 2);
+    paintVoteMark(pen, look, { x: x - width / 2 + size, y, scale: size / 20 }, theme);
+    const color = look === "granted" ? palette.surface : vote;
+    return pen.text(text, x + size * 0.55, y + 1, { ...font, color });
+  }
+  const kind = kindStyle(row.kind).color[theme];
+  const colors = { ...palette.text, kind, above: kind, tally: palette.ink, remark: palette.muted };
+  plate(groundOf(row, theme), size + 2, 0);
+  pen.text(text, x, y, { ...font, color: colors[look] });
+}
+
+/** The name, with the role below it unless the rows are a replay, and the eye where it has room. */
+function paintName(pen: Pen, scene: RowsScene, lane: DiagramLane, theme: ThemeName): void {
+  const { spacing, plot, isReplay } = scene;
+  const { position: x, status } = lane;
+  const palette = PALETTES[theme];
+  const size = Math.round(Math.max(12, Math.min(22, scene.fontSize + 4, spacing / 6)));
+  const [font, maxWidth] = [{ size, weight: 700 }, spacing - 6];
+  const name = fitted(lane.shortName, font, scene.cutName, maxWidth);
+  const y = plot.y - (isReplay ? 16 : 21 + size / 2);
+  const look = { size: 12, anchor: "middle", isCentered: true, maxWidth } as const;
+  pen.text(name, x, y, { ...look, ...font, color: palette.ink });
+  if (!isReplay && status !== "absent")
+    pen.text(statusText(status), x, plot.y - 11, { ...look, color: palette.text[status] });
+  if (lane.uuid !== scene.exporter) return;
+  const eye = measuredWidth(name, font) / 2 + 16;
+  if (eye > spacing / 2) return;
+  pen.group({ x: x + eye, y }, () => paintEye(pen, 24, palette.status.follower, 0));
+  if (eye + 50 < spacing / 2)
+    pen.text(diagramText.exporter, x + eye + 13, y, {
+      ...look,
+      anchor: "start",
+      color: palette.muted,
+    });
+}

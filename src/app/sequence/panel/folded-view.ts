@@ -1,0 +1,54 @@
+/** The sequence with idle time folded: its scene, what it holds, and what is under the pointer. */
+import type { Point } from "../../../core/base/index.ts";
+import {
+  type DiagramInput,
+  type Row,
+  RowWindow,
+  type RowsScene,
+  composeRows,
+  rowText,
+} from "../../../core/picture/diagram/index.ts";
+import { measuredWidth } from "../../graph/paint/index.ts";
+import type { View } from "../../store/index.ts";
+import { type DiagramTarget, nodeUnder } from "../canvas/index.ts";
+import type { ShownMessages } from "./view-state.ts";
+
+/** One view serves one timeline. */
+export class FoldedView {
+  readonly window = new RowWindow();
+  /** The rows in view. */
+  rows: readonly Row[] = [];
+  #scene: RowsScene | undefined;
+
+  compose(input: DiagramInput, { time, slowMotion, cluster }: View, isFollowing: boolean) {
+    const playback = { isLive: time === undefined, isPlaying: time?.playing === true };
+    const view = this.window.update(input, { ...playback, isFollowing, slowMotion });
+    const { nodes } = view.outlined?.step?.cluster ?? cluster;
+    const exporter = input.order.find((uuid) => nodes.get(uuid)?.isExporter);
+    const scene = composeRows(input, { ...view, exporter, measure: measuredWidth });
+    [this.rows, this.#scene] = [view.rows, scene];
+    return { scene, shown: shownIn(view.rows, slowMotion ? undefined : view.outlined, input) };
+  }
+
+  under(at: Point): DiagramTarget | undefined {
+    if (this.#scene === undefined) return undefined;
+    const { rows, rowHeight, plot } = this.#scene;
+    const index = rows.findIndex(({ y }) => at.y >= plot.y && Math.abs(y - at.y) <= rowHeight / 2);
+    const { step, messages, isPause } = this.rows[index] ?? {};
+    const text = rows[index]?.text ?? "";
+    if (step !== undefined && !isPause) return { type: "step", step, text };
+    return messages ? { type: "arrow", seq: messages.seq, text } : nodeUnder(this.#scene, at);
+  }
+}
+
+function shownIn(rows: readonly Row[], row: Row | undefined, input: DiagramInput): ShownMessages {
+  const events = rows.reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
+  const span = Math.max(0, ...rows.map(({ last }) => last - (rows[0]?.at ?? 0)));
+  const selected = row?.messages && {
+    text: rowText(row, input),
+    repeats: row.messages.count,
+    first: row.at,
+    last: row.last,
+  };
+  return { events, leftOut: 0, span, selected };
+}
