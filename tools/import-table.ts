@@ -16,7 +16,7 @@ export const TABLE: Table = {
   // What a relay and a viewer say to each other: the server writes it, the page reads it.
   "src/core/stream/relay": { folders: rooms("core base", "stream protocol") },
   "src/core/stream/cluster": { folders: rooms("core base", "stream protocol") },
-  "src/core/stream/timeline": { folders: rooms("core base", "stream protocol cluster") },
+  "src/core/stream/timeline": { folders: rooms("core base", "stream protocol printed cluster") },
   "src/core/stream/recording": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/analysis": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/observer": { folders: rooms("core base", "stream protocol cluster analysis") },
@@ -66,7 +66,11 @@ export const TABLE: Table = {
     ),
   },
   "src/core/history/replay": {
-    folders: rooms("core base", "stream protocol cluster timeline analysis", "history incidents"),
+    folders: rooms(
+      "core base",
+      "stream protocol printed cluster timeline analysis",
+      "history incidents fold",
+    ),
   },
   // All that is wrong with a stream: for `raftglass check`, and for the picture of a test.
   "src/core/check": {

@@ -73,6 +73,8 @@ export class Inbox implements Sink {
   readonly #onChange = (change: ClusterChange): void => this.#addChange(change);
   /** Between a cut and the state that follows it, in which no difference is an event. */
   #isRestoring = false;
+  /** The `ts` of the message that is being applied. */
+  #ts: number | undefined;
   #firstFrameAt: Instant | undefined;
   /** Something has arrived since the tables were updated; with a change they are due sooner. */
   #isDirty = false;
@@ -113,6 +115,7 @@ export class Inbox implements Sink {
       if (!understood) this.#noteSilence(at);
       understood = true;
       const message = decoded.value;
+      this.#ts = message.ts;
       this.#listener?.onMessage(message, at);
       for (const each of observer.interpret(message, at)) if (each.type !== "event") take(ok(each));
       if (message.type !== "event") {
@@ -246,7 +249,7 @@ export class Inbox implements Sink {
   #addChange(change: ClusterChange): void {
     const sentence = this.#narrator.describe(change);
     if (this.#isRestoring || (sentence === undefined && !isConfirmation(change))) return;
-    const note = { type: "change", change, sentence: sentence?.text ?? "" } as const;
+    const note = { type: "change", change, ts: this.#ts, sentence: sentence?.text ?? "" } as const;
     this.#timeline.appendNote(change.at, note);
     if (sentence?.isAboutLeadership === true) this.#announcer.say(sentence.text);
   }

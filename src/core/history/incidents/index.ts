@@ -35,6 +35,6 @@ export { isProblem } from "./kinds/problem.ts";
 export { LOSS_TEXTS, type LeaderLoss } from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { Members } from "./members.ts";
-export { CAUSE_UNKNOWN } from "./phrases.ts";
+export { CAUSE_UNKNOWN, namesText } from "./phrases.ts";
 export { worstProblem } from "./problem-groups.ts";
 export { withReported } from "./with-reported.ts";

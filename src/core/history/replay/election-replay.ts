@@ -1,6 +1,7 @@
 /** An election as a list of steps in causal order. Graph, sequence, list and card all read it. */
 import type { Instant } from "../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../stream/cluster/index.ts";
+import type { ElectionSpan } from "./election-spans.ts";
 
 export type Vote = "granted" | "refused";
 
@@ -44,6 +45,8 @@ export interface ElectionStep {
   readonly at: Instant;
   /** Milliseconds since the first step. Clocks differ, so this can fall from step to step. */
   readonly offset: number;
+  /** Of a single answer: milliseconds since its request. */
+  readonly waited?: number;
   /** The members with their roles and terms after this step. */
   readonly cluster: Cluster;
   readonly changes: readonly RoleChange[];
@@ -61,7 +64,26 @@ export interface ElectionStep {
   readonly explanation: string;
 }
 
+/** The steps of one term, from the step `first` up to the next section. */
+export interface ReplaySection {
+  readonly first: number;
+  /** "Term 2" */
+  readonly title: string;
+  /** "nobody won" */
+  readonly outcome: string;
+  /** Why it ended so, in a sentence or two; empty if the stream doesn't show it. */
+  readonly reason: string;
+}
+
 export interface ElectionReplay {
+  readonly span: ElectionSpan;
+  /** "How host-2 was elected" */
+  readonly title: string;
+  readonly sections: readonly ReplaySection[];
+  /** "3 vote requests, 1 granted, 2 refused" */
+  readonly votes: string;
+  /** What the steps leave out, and what is peculiar to this system. */
+  readonly notes: readonly string[];
   /** Never empty. */
   readonly steps: readonly ElectionStep[];
   /** The source has no clock of its own, so times are those of arrival. */

@@ -29,6 +29,7 @@ export {
   type VoterCounts,
   NO_VOTERS,
   countNode,
+  countVoters,
   hasMajority,
   isCutOff,
   isIsolated,

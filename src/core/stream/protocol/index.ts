@@ -48,6 +48,6 @@ export {
 } from "./kinds.ts";
 export { PRINTED_LINES, originTraits } from "./origin.ts";
 export { isFromBridge, isFromMembers, isGathered } from "./reporters.ts";
-export { electionKindOf, isVoteGranted } from "./votes.ts";
+export { electionKindOf, preVoteKindOf, isVoteGranted } from "./votes.ts";
 export { ownLine } from "./own-line.ts";
 export { type Redaction, SECRETS, redactFrame } from "./redaction.ts";

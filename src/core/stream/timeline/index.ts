@@ -18,4 +18,5 @@ export {
   type Timeline,
   createTimeline,
 } from "./timeline.ts";
+export type { VoteFacts } from "./vote-facts.ts";
 export { EDGE_LIMIT, type Edges, NO_EDGE, type TrafficCounts } from "./traffic.ts";

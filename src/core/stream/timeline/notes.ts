@@ -7,6 +7,8 @@ export type Note =
   | {
       readonly type: "change";
       readonly change: ClusterChange;
+      /** Unix milliseconds by the sender's clock. */
+      readonly ts?: number | undefined;
       /** Empty for a confirmation. */
       readonly sentence: string;
     }

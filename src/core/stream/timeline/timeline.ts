@@ -3,12 +3,7 @@
  * those from `first` up to, not including, `next` are in memory.
  */
 import { type Instant, instant, START, firstIndexWhere } from "../../base/index.ts";
-import {
-  type EventMessage,
-  KNOWN_KINDS,
-  type DeliveryOutcome,
-  isVoteGranted,
-} from "../protocol/index.ts";
+import { type EventMessage, KNOWN_KINDS, type DeliveryOutcome } from "../protocol/index.ts";
 import { type TimelineColumns, OUTCOME, RECORD, RECORD_BYTES, VOTE } from "./columns.ts";
 import { type Interner, createInterner } from "./interner.ts";
 import { type Note, type Notes, createNotes } from "./notes.ts";
@@ -20,6 +15,7 @@ import {
   type TrafficCounter,
   createTrafficCounter,
 } from "./traffic.ts";
+import { VoteFactStore, type VoteFacts } from "./vote-facts.ts";
 
 /** An event, read from the columns. */
 export interface TimelineEvent {
@@ -67,6 +63,8 @@ export interface Timeline {
   /** Counts the cuts. After a cut, whoever stored sequence numbers must read again. */
   readonly cuts: number;
   eventAt(seq: number): TimelineEvent | undefined;
+  /** For a vote request, its reply or a handover; meaningless for other records. */
+  voteFactsAt(seq: number): VoteFacts | undefined;
   noteAt(seq: number): Note | undefined;
   /** The first record at that instant or later. */
   seqAt(at: Instant): number;
@@ -99,7 +97,7 @@ export function createTimeline(capacity: number = DEFAULT_CAPACITY): Timeline {
   const uuids = createInterner(UUIDS);
   const kinds = createInterner({ ...KINDS_LIMIT, reserved: RESERVED_KINDS });
   const counter = createTrafficCounter();
-  const notes = createNotes();
+  const [notes, votes] = [createNotes(), new VoteFactStore()];
   const ring = new RecordRing(capacity, (record, seq) => {
     if (record !== RECORD.event) notes.delete(seq);
   });
@@ -120,7 +118,7 @@ export function createTimeline(capacity: number = DEFAULT_CAPACITY): Timeline {
     const ordinal = edge === NO_EDGE ? 0 : (counter.traffic.edges.count[edge] ?? 1) - 1;
     const outcome = OUTCOME[event.outcome ?? "delivered"];
     writeEvent(ring.columns, index, { source, target, kind, edge, ordinal, outcome, latency });
-    ring.columns.vote[index] = voteCode(isVoteGranted(event));
+    ring.columns.vote[index] = voteCode(votes.add(ring.next - 1, kind, event));
     return true;
   };
 
@@ -164,6 +162,7 @@ export function createTimeline(capacity: number = DEFAULT_CAPACITY): Timeline {
     },
     eventAt: (seq) =>
       isInMemory(seq, ring) ? readEvent(ring.columns, ring.indexOf(seq), uuids, kinds) : undefined,
+    voteFactsAt: (seq) => votes.at(seq),
     noteAt: (seq) => notes.at(seq),
     seqAt: (at) => firstSince(at, ring),
   };

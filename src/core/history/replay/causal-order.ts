@@ -1,0 +1,202 @@
+/**
+ * Groups an election's records into steps, and puts causes before their effects: a candidacy before
+ * its requests, a request before its reply, the deciding votes before the win. Everything else
+ * stays in the order of arrival, because the members' clocks may differ.
+ */
+import { groupBy } from "../../base/index.ts";
+import { hasSameStatus } from "../../stream/cluster/index.ts";
+import type { Campaign, VoteAnswer } from "./campaigns.ts";
+import type { ElectionSpan } from "./election-spans.ts";
+import {
+  type ChangeRecord,
+  type ElectionRecords,
+  LATE_MS,
+  type MessageRecord,
+} from "./read-election.ts";
+
+/** The records of a step, not yet in words. A `silent` one only keeps the members up to date. */
+export interface StepDraft {
+  readonly kind: "silent" | "role" | "candidacy" | "requests" | "answer" | "message" | "win";
+  /** Steps are sorted by this: the number of a record, or a fraction beside it. */
+  position: number;
+  readonly campaign?: Campaign | undefined;
+  readonly changes: ChangeRecord[];
+  readonly messages: readonly MessageRecord[];
+  /** Of the win: the answers that came after it, and that it did not need. */
+  readonly answers: readonly VoteAnswer[];
+}
+
+/** With more voters, equal answers share a step. */
+const SINGLE_ANSWERS = 5;
+/** Small enough that a chain of moved steps stays between two records. */
+const JUST = 1 / 16;
+
+export function orderSteps(
+  records: ElectionRecords,
+  all: readonly Campaign[],
+  span: ElectionSpan,
+  voters: number,
+): readonly StepDraft[] {
+  const { win } = records;
+  const isInTime = ({ at, record }: ChangeRecord | MessageRecord): boolean =>
+    win === undefined ? at <= (span.to ?? at) : record <= win.record;
+  const winning = findWinning(all, win);
+  const campaigns = all.filter(
+    (each) => each === winning || (isInTime(each.first) && !isLeftOver(each, records, span)),
+  );
+  const late = winning && win ? findLateAnswers(winning, win, voters) : new Set<VoteAnswer>();
+  const drafts = campaigns.flatMap((campaign) => {
+    const answers = campaign.answers.filter((answer) =>
+      campaign === winning ? !late.has(answer) : isInTime(answer.reply),
+    );
+    return draftCampaign(campaign, answers, voters, (request, round) =>
+      campaign === winning && round === 0 ? true : isInTime(request),
+    );
+  });
+  putOwnVotesFirst(drafts);
+  drafts.push(...draftOtherMessages(records, campaigns, span, isInTime));
+  if (win !== undefined)
+    drafts.push({ ...draft("win", Infinity, winning), changes: [win], answers: [...late] });
+  const used = attachFollowers(drafts, records.changes);
+  for (const change of records.changes) {
+    // A source that polls reports all changes of one poll in any order.
+    if (used.has(change) || !(isInTime(change) || change.at === win?.at)) continue;
+    const isShown = isRoleChange(change) && change.at >= span.from - LATE_MS;
+    drafts.push({ ...draft(isShown ? "role" : "silent", change.record), changes: [change] });
+  }
+  return drafts.toSorted((a, b) => a.position - b.position);
+}
+
+function draft(kind: StepDraft["kind"], position: number, campaign?: Campaign): StepDraft {
+  return { kind, position, campaign, changes: [], messages: [], answers: [] };
+}
+
+/** A member that is only described for the first time has not changed. */
+function isRoleChange({ before, after }: ChangeRecord): boolean {
+  if (before?.isDescribed !== true) return false;
+  if (after === undefined) return true;
+  const isFirstSight = before.role === "unknown" && !before.isInactive && after.role === "follower";
+  return !hasSameStatus(before, after) && !isFirstSight;
+}
+
+function findWinning(campaigns: readonly Campaign[], win: ChangeRecord | undefined) {
+  const term = win?.after?.raft?.term;
+  const own = campaigns.filter(
+    (each) =>
+      each.node === win?.node && !each.isPreVote && (each.term ?? term) === (term ?? each.term),
+  );
+  return own.findLast(({ first }) => first.record < (win?.record ?? 0)) ?? own[0];
+}
+
+/** Messages of the election before were still on their way. */
+function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: ElectionSpan): boolean {
+  const { term = Infinity, candidacy, first, rounds } = campaign;
+  if (candidacy !== undefined) return first.at < span.from && term <= (leader?.raft?.term ?? 0);
+  const isEcho = first.at - span.after < LATE_MS && (rounds.length === 0 || first.at < span.from);
+  return term === Infinity ? isEcho : term <= (leader?.raft?.term ?? 0);
+}
+
+function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters: number) {
+  const granted = new Set([win.node]);
+  const late = new Set<VoteAnswer>();
+  for (const answer of answers) {
+    const { record, ts = Infinity, vote, isLost, source } = answer.reply;
+    if (2 * granted.size > voters && record > win.record && ts > (win.ts ?? 0)) late.add(answer);
+    else if (vote === "granted" && !isLost) granted.add(source);
+  }
+  return late;
+}
+
+function draftCampaign(
+  campaign: Campaign,
+  answers: readonly VoteAnswer[],
+  voters: number,
+  isInTime: (request: MessageRecord, round: number) => boolean,
+): StepDraft[] {
+  const replies = new Map(answers.toReversed().map(({ request, reply }) => [request, reply]));
+  const drafts: StepDraft[] = [];
+  for (const [index, round] of campaign.rounds.entries()) {
+    const messages = [...round.values()].filter((one) => replies.has(one) || isInTime(one, index));
+    const first = lowest(messages.flatMap((one) => [one, replies.get(one) ?? one]));
+    if (messages.length > 0)
+      drafts.push({ ...draft("requests", first - JUST, campaign), messages });
+  }
+  const equal = groupBy(answers, ({ reply }) =>
+    voters > SINGLE_ANSWERS ? `${reply.vote} ${reply.isLost}` : `${reply.record}`,
+  );
+  const asked = drafts[0]?.position ?? -Infinity;
+  for (const group of equal.values()) {
+    const messages = group.map(({ reply }) => reply);
+    const position = Math.max(messages.at(-1)?.record ?? 0, asked);
+    drafts.push({ ...draft("answer", position, campaign), messages, answers: group });
+  }
+  const { candidacy } = campaign;
+  if (candidacy === undefined) return drafts;
+  const position = drafts.reduce((at, each) => Math.min(at, each.position), candidacy.record);
+  return [{ ...draft("candidacy", position - JUST, campaign), changes: [candidacy] }, ...drafts];
+}
+
+function lowest(messages: readonly MessageRecord[]): number {
+  return messages.reduce((least, { record }) => Math.min(least, record), Infinity);
+}
+
+/** A node that answers in the term in which it stands has stood before it answered. */
+function putOwnVotesFirst(drafts: readonly StepDraft[]): void {
+  const candidacies = new Map(
+    drafts
+      .filter(({ kind, campaign }) => kind === "candidacy" && campaign?.isPreVote === false)
+      .map((each) => [`${each.campaign?.term} ${each.campaign?.node}`, each]),
+  );
+  for (const { position, answers, campaign } of drafts) {
+    for (const { reply } of campaign?.isPreVote === true ? [] : answers) {
+      const own = reply.term && candidacies.get(`${reply.term} ${reply.source}`);
+      if (own) own.position = Math.min(own.position, position - JUST / 2);
+    }
+  }
+}
+
+/** Handovers; and if the source has its own words for votes, what candidates send and receive. */
+function draftOtherMessages(
+  { messages, win }: ElectionRecords,
+  campaigns: readonly Campaign[],
+  span: ElectionSpan,
+  isInTime: (message: MessageRecord) => boolean,
+): StepDraft[] {
+  const isUnderstood = ["request", "reply"].every((kind) => messages.some((m) => m.kind === kind));
+  const candidates = new Set([win?.node, ...campaigns.map(({ node }) => node)]);
+  const from = campaigns[0]?.first.at ?? span.from;
+  const drafts: (StepDraft & { messages: MessageRecord[] })[] = [];
+  for (const message of messages.filter(isInTime)) {
+    const { kind, source, target, details, at, record } = message;
+    const isQuoted = kind === "unknown" && !isUnderstood && at >= from;
+    if (!(isQuoted || kind === "transfer")) continue;
+    if (!candidates.has(source) && !candidates.has(target)) continue;
+    const last = drafts.at(-1)?.messages ?? [];
+    const [first] = last;
+    const isSame = first?.source === source && first.details === details && first.target !== target;
+    if (isSame && at - first.at < LATE_MS) last.push(message);
+    else drafts.push({ ...draft("message", record), messages: [message] });
+  }
+  return drafts;
+}
+
+/** A voter that follows in the candidate's term does so as it answers. Returns the used changes. */
+function attachFollowers(drafts: readonly StepDraft[], changes: readonly ChangeRecord[]) {
+  const used = new Set(drafts.flatMap((each) => each.changes));
+  const followers = new Map(
+    changes
+      .filter(({ after }) => after?.role === "follower" && !after.isInactive)
+      .filter(({ before, after }) => (after?.raft?.term ?? 0) > (before?.raft?.term ?? Infinity))
+      .map((change) => [`${change.after?.raft?.term} ${change.node}`, change]),
+  );
+  for (const each of drafts.toSorted((a, b) => a.position - b.position)) {
+    const { term, isPreVote } = each.campaign ?? {};
+    for (const { reply } of isPreVote === true ? [] : each.answers) {
+      const change = reply.term === term ? followers.get(`${term} ${reply.source}`) : undefined;
+      if (change === undefined || used.has(change) || reply.at - change.at > LATE_MS) continue;
+      used.add(change);
+      each.changes.push(change);
+    }
+  }
+  return used;
+}

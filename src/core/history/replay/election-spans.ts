@@ -1,0 +1,56 @@
+/** Finds the elections of a history, and the time range that each one is replayed from. */
+import { type Instant, instant } from "../../base/index.ts";
+import { type TimelineHistory, electionsOf } from "../fold/index.ts";
+import type { Incident, IncidentGroup } from "../incidents/index.ts";
+
+export interface ElectionSpan {
+  /** The end of the election before this one. */
+  readonly after: number;
+  /** When the leader was lost, or the first candidate stood. */
+  readonly from: Instant;
+  /** Absent while the election goes on. */
+  readonly to: Instant | undefined;
+  readonly winner: string | undefined;
+  /** The time without a leader, or with two, that the election belongs to. */
+  readonly incident: Incident | undefined;
+}
+
+/** Oldest first. */
+export function findElections(
+  history: Pick<TimelineHistory, "tenures" | "incidents">,
+): readonly ElectionSpan[] {
+  const { incidents } = history;
+  const tenures = history.tenures.toSorted((a, b) => a.begin - b.begin);
+  const predecessors = new Map(tenures.map((tenure, index) => [tenure, tenures[index - 1]]));
+  const seen = electionsOf(tenures, incidents).map(({ at, tenure, incident }) => {
+    const before = tenure && predecessors.get(tenure);
+    const lostAt = incident?.type === "leaderless" ? incident.lost?.at : before?.end;
+    return {
+      from: instant(Math.min(at, incident?.begin ?? at, lostAt ?? at)),
+      to: tenure?.begin ?? incident?.end,
+      winner: tenure?.uuid,
+      incident,
+    };
+  });
+  // Logs also report elections that left no time without a leader, or whose winner was unknown.
+  const ends = new Set(seen.map(({ to }) => to));
+  const reported = incidents.flatMap((incident) =>
+    (incident.type === "election" || incident.type === "leader-change") && !ends.has(incident.end)
+      ? [{ from: incident.begin, to: incident.end, winner: incident.winner, incident }]
+      : [],
+  );
+  return [...seen, ...reported]
+    .toSorted((a, b) => (a.to ?? Infinity) - (b.to ?? Infinity))
+    .map((span, index, all) => ({ ...span, after: all[index - 1]?.to ?? -Infinity }));
+}
+
+/** The elections that a card tells of. */
+export function electionsIn(
+  { incidents, begin, end }: IncidentGroup,
+  spans: readonly ElectionSpan[],
+): readonly ElectionSpan[] {
+  const types = ["leaderless", "leader-change", "two-leaders", "election", "churn"];
+  if (!incidents.some(({ type }) => types.includes(type))) return [];
+  // Groups that begin together are moved apart by a fraction of a millisecond.
+  return spans.filter(({ to = Infinity }) => to > begin - 1 && to <= (end ?? Infinity));
+}

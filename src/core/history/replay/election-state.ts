@@ -1,0 +1,149 @@
+/** What is known after each step of an election: the members' roles, and who voted for whom. */
+import { countOf, entryOf, groupBy } from "../../base/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  countVoters,
+  isCandidate,
+  isLearner,
+  majorityOf,
+} from "../../stream/cluster/index.ts";
+import { type LogPosition, positionOf } from "../../stream/printed/index.ts";
+import type { Campaign } from "./campaigns.ts";
+import type { StepDraft } from "./causal-order.ts";
+import type { Vote, VoteTally } from "./election-replay.ts";
+import type { ElectionRecords } from "./read-election.ts";
+
+/** A picture has no room for the tallies of more candidates. */
+const TALLIES_LIMIT = 15;
+
+export class ElectionState {
+  readonly records: ElectionRecords;
+  /** The campaigns in the replay by their terms, without pre-votes. */
+  readonly byTerm: ReadonlyMap<number | undefined, readonly Campaign[]>;
+  /** The stream says of at least one reply whether it grants the vote. */
+  readonly hasVotes: boolean;
+  /** The last entry that each node was seen to have during the election. */
+  readonly logs = new Map<string, LogPosition | undefined>();
+  readonly #base: Cluster;
+  readonly #nodes: Map<string, ClusterNode>;
+  readonly #lastRecords = new Map<string, number>();
+  readonly #ballots = new Map<Campaign, Map<string, Vote>>();
+  readonly #running = new Map<string, Campaign>();
+  readonly #votedFor = new Map<string, string>();
+  #cluster: Cluster | undefined;
+
+  constructor(records: ElectionRecords, drafts: readonly StepDraft[], base: Cluster) {
+    this.records = records;
+    this.#base = base;
+    this.#nodes = new Map(records.nodes);
+    const campaigns = new Set(drafts.flatMap(({ campaign }) => campaign ?? []));
+    this.byTerm = groupBy(
+      [...campaigns].filter(({ isPreVote }) => !isPreVote),
+      ({ term }) => term,
+    );
+    this.hasVotes = drafts.some(({ messages }) => messages.some(({ vote }) => vote !== undefined));
+  }
+
+  apply({ kind, changes, messages, campaign }: StepDraft): void {
+    for (const { node, after, record } of changes) {
+      // A later report of this node was moved before this one.
+      if (kind !== "win" && record < (this.#lastRecords.get(node) ?? 0)) continue;
+      this.#lastRecords.set(node, record);
+      this.#cluster = undefined;
+      if (after === undefined) this.#nodes.delete(node);
+      else this.#nodes.set(node, after);
+      const { term, votedFor, lastLogIndex, lastLogTerm } = after?.raft ?? {};
+      if (votedFor) this.#votedFor.set(`${term} ${node}`, votedFor);
+      this.logs.set(node, positionOf(lastLogIndex, lastLogTerm));
+      if (after === undefined || after.isInactive || !isCandidate(after))
+        this.#running.delete(node);
+    }
+    if (campaign === undefined) return;
+    const { node, term, isPreVote } = campaign;
+    if (kind === "win") this.#running.clear();
+    if (kind !== "answer" || !this.#ballots.has(campaign)) this.#running.set(node, campaign);
+    const ballots = entryOf(this.#ballots, campaign, () => new Map<string, Vote>());
+    if (!isPreVote) this.#votedFor.set(`${term} ${node}`, node);
+    for (const { source, vote, isLost, lastLog, isReply } of messages) {
+      if (lastLog !== undefined && !isReply) this.logs.set(source, lastLog);
+      if (vote === "granted" && !isPreVote) this.#votedFor.set(`${term} ${source}`, node);
+      if (vote !== undefined && !isLost && ballots.get(source) !== "granted")
+        ballots.set(source, vote);
+    }
+  }
+
+  /** The same object until a member changes. */
+  get cluster(): Cluster {
+    const { origin, nextOrder } = this.#base;
+    this.#cluster ??= {
+      nodes: new Map(this.#nodes),
+      counts: countVoters(this.#nodes.values()),
+      isDescribed: true,
+      nextOrder,
+      ...(origin && { origin }),
+    };
+    return this.#cluster;
+  }
+
+  get tallies(): readonly VoteTally[] {
+    const running = [...this.#running.values()].slice(-TALLIES_LIMIT);
+    return running.flatMap((campaign) => this.tally(campaign) ?? []);
+  }
+
+  isRunning(campaign: Campaign): boolean {
+    return this.#running.get(campaign.node) === campaign;
+  }
+
+  votedFor(voter: string, term: number): string | undefined {
+    return this.#votedFor.get(`${term} ${voter}`);
+  }
+
+  /** Nobody can have won the term, even if every voter that was not seen to vote did so. */
+  isLost(term: number): boolean {
+    const { nodes, counts } = this.cluster;
+    const voters = [...nodes.values()].filter(isVoter);
+    // Without a campaign: a candidate that the source did not report.
+    const mayWin = (campaign?: Campaign): boolean => {
+      const possible = voters.filter(({ uuid, isInactive }) => {
+        const chosen = this.votedFor(uuid, term);
+        if (chosen !== undefined) return chosen === campaign?.node;
+        return !isInactive && (campaign && this.#ballots.get(campaign)?.get(uuid)) !== "refused";
+      });
+      return possible.length >= majorityOf(counts);
+    };
+    return counts.listed > 0 && ![undefined, ...(this.byTerm.get(term) ?? [])].some(mayWin);
+  }
+
+  /** The candidate's own vote counts only where the term and all voters are known. */
+  tally(campaign: Campaign): VoteTally | undefined {
+    if (!this.hasVotes) return undefined;
+    const { node: candidate, term, isPreVote } = campaign;
+    const { nodes, counts } = this.cluster;
+    const voters = [...nodes.values()].filter(isVoter).map(({ uuid }) => uuid);
+    const isWhole = term !== undefined && counts.listed > 0;
+    const votes = new Map<string, Vote>(isWhole ? [[candidate, "granted"]] : []);
+    for (const [voter, vote] of this.#ballots.get(campaign) ?? []) votes.set(voter, vote);
+    const answered = [...votes]
+      .filter(([voter]) => !isWhole || isVoter(nodes.get(voter)))
+      .map(([voter, vote]) => ({ voter, vote }));
+    const granted = answered.filter(({ vote }) => vote === "granted").length;
+    const noun = isPreVote ? "pre-vote" : "vote";
+    if (!isWhole) {
+      const text = `${countOf(granted, noun)} seen`;
+      return granted === 0 ? undefined : { candidate, ballots: answered, granted, text };
+    }
+    const silent = voters.filter((voter) => !votes.has(voter)).map((voter) => ({ voter }));
+    return {
+      candidate,
+      ballots: [...answered, ...silent],
+      granted,
+      text: `${granted} of ${countOf(voters.length, noun)}`,
+      fraction: `${granted}/${voters.length}`,
+    };
+  }
+}
+
+function isVoter(node: ClusterNode | undefined): boolean {
+  return node !== undefined && (node.isDescribed || node.isPeer === true) && !isLearner(node);
+}

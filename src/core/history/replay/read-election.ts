@@ -1,0 +1,140 @@
+/** Reads the records of one election from the timeline, with the members as they were before it. */
+import { type Instant, instant } from "../../base/index.ts";
+import { type Cluster, type ClusterNode, isLeading } from "../../stream/cluster/index.ts";
+import {
+  KNOWN_KINDS,
+  electionKindOf,
+  isHeartbeat,
+  isReply,
+  preVoteKindOf,
+  requestKindOf,
+} from "../../stream/protocol/index.ts";
+import { RECORD, type Timeline, type VoteFacts } from "../../stream/timeline/index.ts";
+import type { StepMessage } from "./election-replay.ts";
+import type { ElectionSpan } from "./election-spans.ts";
+
+export interface Timed {
+  readonly record: number;
+  readonly at: Instant;
+  readonly ts?: number | undefined;
+}
+
+export interface ChangeRecord extends Timed {
+  readonly node: string;
+  readonly before?: ClusterNode;
+  readonly after?: ClusterNode;
+}
+
+export interface MessageRecord extends Timed, StepMessage, VoteFacts {
+  readonly kind: "request" | "reply" | "transfer" | "unknown";
+  readonly isPreVote: boolean;
+  readonly latencyMs: number | undefined;
+}
+
+export interface ElectionRecords {
+  /** The members before the first of the changes. */
+  readonly nodes: ReadonlyMap<string, ClusterNode>;
+  readonly changes: readonly ChangeRecord[];
+  readonly messages: readonly MessageRecord[];
+  readonly win: ChangeRecord | undefined;
+  /** The leader before the election. */
+  readonly leader: ClusterNode | undefined;
+  /** The source reported events of any kind meanwhile. */
+  readonly hasEvents: boolean;
+  /** The connection was lost or silent for a part of the election. */
+  readonly hasGap: boolean;
+}
+
+/** Each member reports by itself, so a cause may be reported this long after its effect. */
+export const LATE_MS = 1_000;
+/** Candidates may stand this long before the source notices that the leader is gone. */
+const EARLY_MS = 10_000;
+/** Of an outage with more vote messages than this, only the end is read. */
+const MESSAGES_LIMIT = 50_000;
+
+/** `cluster`: the state after the timeline's last record. */
+export function readElection(
+  timeline: Timeline,
+  cluster: Cluster,
+  { after, from, to = timeline.lastAt, winner }: ElectionSpan,
+): ElectionRecords {
+  const first = timeline.seqAt(instant(Math.max(after, from - EARLY_MS)));
+  const end = timeline.seqAt(instant(to + LATE_MS));
+  const { columns, kinds } = timeline;
+  const kindsById = Array.from({ length: kinds.size }, (_, id) => classify(kinds.textOf(id)));
+  const nodes = new Map(cluster.nodes);
+  const [changes, messages]: [ChangeRecord[], MessageRecord[]] = [[], []];
+  let [hasEvents, hasGap] = [false, false];
+  let win: ChangeRecord | undefined;
+  for (let record = timeline.next - 1; record >= first; record -= 1) {
+    const index = timeline.indexOf(record);
+    if (columns.record[index] === RECORD.event) {
+      if (record >= end) continue;
+      hasEvents = true;
+      const kind = kindsById[columns.kind[index] ?? 0];
+      if (kind !== undefined && messages.length < MESSAGES_LIMIT)
+        messages.push(...readMessage(timeline, record, kind));
+      continue;
+    }
+    const note = timeline.noteAt(record);
+    if (note?.type === "connection")
+      hasGap ||= note.state === "open" && note.at > from && note.at <= to;
+    if (note?.type !== "change") continue;
+    const node = (note.change.after ?? note.change.before)?.uuid ?? "";
+    const change = { ...note.change, record, ts: note.ts, node };
+    if (isWin(change) && change.at <= to) {
+      // Whatever lies before another win belongs to that election.
+      if (win === undefined && node === winner) win = change;
+      else if (change.at <= Math.max(from, after)) break;
+    }
+    if (change.before === undefined) nodes.delete(node);
+    else nodes.set(node, { ...change.before, isStale: false });
+    if (record < end) changes.push(change);
+  }
+  const leader = [...nodes.values()]
+    .filter(isLeading)
+    .toSorted((a, b) => (a.raft?.term ?? 0) - (b.raft?.term ?? 0))
+    .at(-1);
+  const inOrder = { changes: changes.toReversed(), messages: messages.toReversed() };
+  return { nodes, ...inOrder, win, leader, hasEvents, hasGap };
+}
+
+function isWin({ before, after }: ChangeRecord): boolean {
+  if (after === undefined || !isLeading(after)) return false;
+  const isNewTerm = (after.raft?.term ?? 0) > (before?.raft?.term ?? Infinity);
+  return before?.role !== "leader" || before.isInactive || isNewTerm;
+}
+
+function classify(details: string): MessageRecord["kind"] | undefined {
+  const isKnown = (KNOWN_KINDS as readonly string[]).includes(requestKindOf(details));
+  const kind = electionKindOf(details) ?? preVoteKindOf(details);
+  return kind ?? (isKnown || isHeartbeat(details) ? undefined : "unknown");
+}
+
+function readMessage(
+  timeline: Timeline,
+  record: number,
+  kind: MessageRecord["kind"],
+): MessageRecord[] {
+  const event = timeline.eventAt(record);
+  if (!event?.source || !event.target || event.source === event.target) return [];
+  const { at, source, target, details, outcome, latencyMs } = event;
+  const facts = kind === "unknown" ? undefined : timeline.voteFactsAt(record);
+  const isGranted = kind === "reply" ? (event.isGranted ?? facts?.isGranted) : undefined;
+  return [
+    {
+      ...facts,
+      record,
+      at,
+      kind,
+      source,
+      target,
+      details,
+      latencyMs,
+      isReply: kind === "reply" || isReply(details),
+      isPreVote: facts?.isPreVote === true || preVoteKindOf(details) !== undefined,
+      isLost: outcome !== "delivered",
+      ...(isGranted !== undefined && { vote: isGranted ? "granted" : "refused" }),
+    },
+  ];
+}

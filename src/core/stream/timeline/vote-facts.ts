@@ -1,0 +1,50 @@
+/** Keeps what the messages of elections say beyond the columns: slow motion explains them by it. */
+import { type LogPosition, RaftFields } from "../printed/index.ts";
+import {
+  type EventMessage,
+  electionKindOf,
+  isVoteGranted,
+  preVoteKindOf,
+} from "../protocol/index.ts";
+
+export interface VoteFacts {
+  /** Unix milliseconds by the sender's clock. */
+  readonly ts?: number | undefined;
+  readonly term?: number | undefined;
+  readonly lastLog?: LogPosition | undefined;
+  readonly isGranted?: boolean | undefined;
+  readonly isPreVote?: boolean;
+}
+
+/** About 10 MB. Older elections are replayed without terms and reasons. */
+const VOTE_FACTS_LIMIT = 65_536;
+
+export class VoteFactStore {
+  /** By sequence number. The older half is dropped whole, which needs no search. */
+  #newer = new Map<number, VoteFacts>();
+  #older = new Map<number, VoteFacts>();
+
+  /** By the number of a kind. */
+  readonly #isOfElection: boolean[] = [];
+
+  /** Takes any event, and returns whether it grants a vote, if it says so. */
+  add(seq: number, kind: number, event: EventMessage): boolean | undefined {
+    const { details, ts, payload } = event;
+    this.#isOfElection[kind] ??= (electionKindOf(details) ?? preVoteKindOf(details)) !== undefined;
+    if (!this.#isOfElection[kind]) return undefined;
+    if (this.#newer.size >= VOTE_FACTS_LIMIT / 2)
+      [this.#older, this.#newer] = [this.#newer, new Map()];
+    if (payload !== undefined) {
+      const { term, lastLog, isGranted, isPreVote } = new RaftFields(event);
+      this.#newer.set(seq, { ts, term, lastLog, isGranted, isPreVote });
+    } else if (ts !== undefined || this.at(seq) !== undefined) {
+      // After a cut, sequence numbers are used again.
+      this.#newer.set(seq, { ts });
+    }
+    return isVoteGranted(event);
+  }
+
+  at(seq: number): VoteFacts | undefined {
+    return this.#newer.get(seq) ?? this.#older.get(seq);
+  }
+}
