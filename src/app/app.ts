@@ -46,6 +46,8 @@ export interface AppDeps {
   readonly setRunInAddress?: (text: string) => void;
   /** Returns to the screen before the lessons and the playground; false if there was none. */
   readonly goHome?: () => boolean;
+  /** The address names the sample election, which opens once the page has loaded. */
+  readonly opensLater?: boolean;
   readonly capacity?: number | undefined;
 }
 
@@ -78,7 +80,7 @@ export function createApp(deps: AppDeps): RunningApp {
     ...playheadActionsOf(app),
   };
   let stage: Stage | undefined;
-  openFirstSource(app, actions);
+  if (deps.opensLater !== true) openFirstSource(app, actions);
   return {
     view,
     actions,

@@ -2,6 +2,7 @@
 import { createApp } from "./app.ts";
 import { browserEnvironment } from "./sources/index.ts";
 import {
+  SAMPLE_ELECTION,
   announcesAlarms,
   createPreferences,
   asksForRecording,
@@ -50,6 +51,7 @@ const app = createApp({
   rememberApproved: (url) => writeStored("agreed", url),
   capacity: Number(readStored("memory")),
   recording: asksForRecording(address) ? window.location.href : undefined,
+  opensLater: address.election === SAMPLE_ELECTION,
   run: address.run,
   lesson: address.lesson ?? address.lecture[0],
   exercise: address.exercise,
@@ -62,8 +64,8 @@ const app = createApp({
 });
 const screens = new ScreenNavigator(app);
 
-if (savedPlace !== undefined && window.location.hash === "" && address.lecture.length === 0)
-  void app.actions.openPlayground();
+const hasPlace = window.location.hash !== "" || address.lecture.length > 0 || address.election;
+if (savedPlace !== undefined && !hasPlace) void app.actions.openPlayground();
 
 publishProbe(app);
 

@@ -7,7 +7,8 @@ import {
 import { connectionOf } from "../../src/app/store/connection.ts";
 import { statusLineOf } from "../../src/app/store/status-line.ts";
 import { instant } from "../../src/core/base/index.ts";
-import { votesText } from "../../src/core/history/incidents/index.ts";
+import { electionsIn } from "../../src/core/history/replay/index.ts";
+import { replayOf, sessionElections } from "../../src/app/slow-motion/slow-motion.ts";
 import { fakePage } from "./fake-session.ts";
 import { readRun } from "../server/exporter-runs.ts";
 
@@ -37,7 +38,9 @@ export function shownIn({ view: store, live }: ReturnType<typeof fakePage>) {
     cards: incidentCards(live, nameOf).map((card) => ({
       text: `${card.title}: ${cardSentence(live, card, nameOf)}`,
       steps: cardSteps(live, card, nameOf).map(({ text }) => text),
-      votes: votesText(card),
+      votes: electionsIn(card, sessionElections(live))
+        .map((span) => replayOf(live, span)?.votes)
+        .join("; "),
     })),
   };
 }

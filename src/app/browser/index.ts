@@ -1,5 +1,7 @@
 export {
   LECTURE_RUN,
+  SAMPLE_ELECTION,
+  withParameters,
   type LectureItem,
   addressOfLecture,
   addressOfLogLine,

@@ -13,6 +13,8 @@ type Parameter =
   | "view"
   | "find"
   | "fold"
+  | "election"
+  | "step"
   | "embed"
   | "time"
   | "theme"
@@ -23,6 +25,9 @@ type Parameter =
 
 /** In a lecture, the place of a run has this in the place of a lesson. */
 export const LECTURE_RUN = "run";
+
+/** As `?election=`, it opens the recorded election that comes with the page. */
+export const SAMPLE_ELECTION = "pfsd";
 
 type PageAddress = ReturnType<typeof readAddress>;
 
@@ -47,6 +52,9 @@ export function readAddress(href = window.location.href) {
     view: parameter("view"),
     find: parameter("find"),
     fold: parameter("fold"),
+    election: parameter("election"),
+    /** The index of a step of that election; the address counts from 1. */
+    step: /^[1-9]\d*$/.test(parameter("step") ?? "") ? Number(parameter("step")) - 1 : undefined,
     isEmbedded: parameter("embed") !== undefined,
     /** Embedded, the page shows the time bar only on request. */
     hasTime: parameter("time") !== undefined,
@@ -76,8 +84,9 @@ export function asksForRecording({ recordings, packedRecording }: PageAddress): 
 }
 
 /** The sequence, its search and a frame's timeline are parts of a simulation's operator's view. */
-export function asksForOperatorView({ view, find, isEmbedded, hasTime }: PageAddress): boolean {
-  return (view ?? find) !== undefined || (isEmbedded && hasTime);
+export function asksForOperatorView(address: PageAddress): boolean {
+  const { view, find, election, isEmbedded, hasTime } = address;
+  return (view ?? find ?? election) !== undefined || (isEmbedded && hasTime);
 }
 
 /** Call it when the viewer chooses the playground, so that its links open there, too. */
@@ -88,7 +97,7 @@ export function forgetOperatorView(): void {
 type Changes = { readonly [name in Parameter]?: string | undefined };
 
 /** `undefined` removes a parameter. */
-function withParameters(href: string, changes: Changes): string {
+export function withParameters(href: string, changes: Changes): string {
   const address = new URL(href);
   for (const [name, value] of Object.entries(changes)) {
     if (value !== undefined) address.searchParams.set(name, value);

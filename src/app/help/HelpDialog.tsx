@@ -10,6 +10,7 @@ import {
   PLAYGROUND_KEYS,
   SIMULATION_KEYS,
   SEEK_KEYS,
+  SLOW_MOTION_KEYS,
   TAPE_KEYS,
   TIME_KEYS,
 } from "../keys/lazy-keys.ts";
@@ -23,6 +24,7 @@ const PAGE_HELP: readonly KeyList[] = [
   [helpText.keys.diagram, DIAGRAM_KEYS],
   [helpText.keys.time, TIME_KEYS],
   [helpText.keys.seek, SEEK_KEYS],
+  [helpText.keys.slowMotion, SLOW_MOTION_KEYS],
   [helpText.keys.playground, PLAYGROUND_KEYS],
   [helpText.keys.ownRaft, OWN_RAFT_KEYS],
   [helpText.keys.simulation, SIMULATION_KEYS],

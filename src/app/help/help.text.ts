@@ -6,6 +6,7 @@ export const helpText = {
     diagram: "When the sequence has the focus",
     time: "When the graph, the sequence, the timeline or its buttons have the focus",
     seek: "When a button above the timeline has the focus",
+    slowMotion: "In slow motion",
     playground: "In the playground",
     ownRaft: "In the picture of a test",
     simulation: "In a simulation, when the graph, the timeline or its buttons have the focus",

@@ -14,6 +14,8 @@ export const incidentsText = {
   later: "after this moment",
   now: "now",
   steps: "What happened",
+  details: "Details",
+  election: (time: string) => `Election at ${time}`,
   replay: "Replay",
   showMessages: "Show messages",
   share: "Share…",

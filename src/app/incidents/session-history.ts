@@ -4,10 +4,13 @@ import { type TimelineHistory, timelineHistory } from "../../core/history/fold/i
 import {
   type Incident,
   type IncidentGroup,
+  type NameOfUuid,
   kindOf,
   worstProblem,
 } from "../../core/history/incidents/index.ts";
 import { instantOf } from "../../core/stream/timeline/index.ts";
+import type { Cluster } from "../../core/stream/cluster/index.ts";
+import { shortLabel } from "../parts/controls/index.ts";
 import type { Actions, Session } from "../store/index.ts";
 
 /** An incident is shown from so long before its beginning to so long after its end. */
@@ -22,6 +25,14 @@ export function sessionHistory(session: Session): TimelineHistory {
     { cluster: journal.observer.cluster, until: fullTimeline.next },
     session.liveTime(),
   );
+}
+
+/** Short names. Only the history still has the name of a member that was removed. */
+export function memberNames(session: Session, cluster: Cluster): NameOfUuid {
+  const { tracks } = sessionHistory(session);
+  return (uuid) =>
+    (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
+    shortLabel(cluster, uuid);
 }
 
 /** The newest incident of that type that lasts at that instant; of problems, the worst. */

@@ -166,6 +166,15 @@ export const LESSON_KEYS = [
   [["B", "."], "In projector view, blank the screen", { b: "blank", ".": "blank" }],
 ] as const satisfies KeyTable;
 
+/** In slow motion, wherever the focus is. */
+export const SLOW_MOTION_KEYS = [
+  [["→", "Page Down"], "The next step", { ArrowRight: "next", PageDown: "next" }],
+  [["←", "Page Up"], "The previous step", { ArrowLeft: "previous", PageUp: "previous" }],
+  [["Home", "End"], "The first or the last step", { Home: "first", End: "last" }],
+  [["Space"], "Play or pause", { " ": "toggle" }],
+  [["Esc"], "Leave slow motion", { Escape: "leave" }],
+] as const satisfies KeyTable;
+
 /** Two recordings side by side: beside these, all of `TIME_KEYS`. */
 export const COMPARISON_KEYS = [
   [

@@ -40,6 +40,7 @@ export {
   type TestFault,
   testFaultAt,
   type PaneApp,
+  type SlowMotion,
   type SourceName,
   type View,
   type ViewStore,

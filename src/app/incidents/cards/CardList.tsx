@@ -1,17 +1,14 @@
 /** The cards of all incidents up to now, also while the past is shown: to go there. */
-import { useState } from "react";
-import {
-  type IncidentGroup,
-  type NameOfUuid,
-  isOutage,
-} from "../../../core/history/incidents/index.ts";
+import { type IncidentGroup, isOutage } from "../../../core/history/incidents/index.ts";
 import { type Session, type View, instantFormat, lastConfirmation } from "../../store/index.ts";
 import { needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { jumpToStart, sessionHistory } from "../session-history.ts";
+import { jumpToStart, memberNames, sessionHistory } from "../session-history.ts";
 import { useActions, useSampled, useView } from "../../parts/page/index.ts";
-import { Icon, shortLabel } from "../../parts/controls/index.ts";
+import { Icon } from "../../parts/controls/index.ts";
 import { useStatusLine } from "../../parts/status/index.ts";
+import { electionsIn } from "../../../core/history/replay/index.ts";
+import { sessionElections } from "../../slow-motion/index.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
@@ -34,12 +31,10 @@ export function CardList({ session }: { session: Session }) {
   const isConfirmed = useSampled((view, now) => lastConfirmation(view, now) === undefined);
   // Renders together with the header, so that both count the same seconds.
   useStatusLine();
-  const { groups, from, tracks } = sessionHistory(session);
-  // Only the history still has the name of a member that was removed.
-  const nameOf: NameOfUuid = (uuid) =>
-    (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
-    shortLabel(cluster, uuid);
-  const { isOpen, toggle } = useOpenCards(session, groups, isLive);
+  const { groups, from } = sessionHistory(session);
+  const nameOf = memberNames(session, cluster);
+  const elections = sessionElections(session);
+  const { isOpen, toggle } = useOpenCard(session, groups);
   const hasProblem = groups.some(isFirstCard);
   const hasFirst = hasProblem || needsAnswer(openedLogsOf(session.name));
   const newest = groups.filter((group) => !isFirstCard(group)).slice(-LISTED);
@@ -66,6 +61,7 @@ export function CardList({ session }: { session: Session }) {
               session={session}
               sentence={cardSentence(session, card, nameOf)}
               nameOf={nameOf}
+              elections={electionsIn(card, elections)}
               isOpen={isOpen(card)}
               isLater={card.begin > playheadTime}
               isNow={card.end === undefined && isOutage(card) && isLive && !isByTest}
@@ -85,25 +81,13 @@ export function CardList({ session }: { session: Session }) {
 
 const viewedSession = ({ session, time }: View): unknown => time ?? session;
 
-/** The chosen card is open, and so is that of an outage now, unless the viewer closes it. */
-function useOpenCards(session: Session, groups: readonly IncidentGroup[], isLive: boolean) {
+/** Opening a card shows how its incident began, unless that is going on live. */
+function useOpenCard(session: Session, groups: readonly IncidentGroup[]) {
   const actions = useActions();
   const incidentAt = useView((view) => view.incidentAt);
   const chosen = incidentAt === undefined ? undefined : cardAt(groups, incidentAt);
-  /** The last outage that happened while the list was shown. */
-  const [followed, setFollowed] = useState<{ readonly begin: number; readonly isOpen: boolean }>();
-  const last = groups.findLast(isOutage);
-  // An election may be over when it first shows, as after the watched exporter froze.
-  const [shownSince] = useState(() => session.liveTime());
-  const isNew =
-    last !== undefined &&
-    (last.end === undefined || last.begin > shownSince) &&
-    last.begin !== followed?.begin;
-  if (isLive && isNew) setFollowed({ begin: last.begin, isOpen: true });
-  const isOpen = ({ begin }: IncidentGroup): boolean =>
-    begin === chosen?.begin || (isLive && followed?.isOpen === true && begin === followed.begin);
+  const isOpen = ({ begin }: IncidentGroup): boolean => begin === chosen?.begin;
   const toggle = (card: IncidentGroup): void => {
-    if (card.begin === followed?.begin) setFollowed({ begin: card.begin, isOpen: !isOpen(card) });
     if (isOpen(card)) actions.openIncident(undefined);
     else if (card.end === undefined && session.name.type !== "recording") {
       actions.openIncident(card.begin);

@@ -6,15 +6,16 @@ import {
   groupExplanations,
   isProblem,
   kindOf,
-  votesText,
 } from "../../../core/history/incidents/index.ts";
+import type { ElectionSpan } from "../../../core/history/replay/index.ts";
+import { SlowMotionButton, replayOf, watchElection } from "../../slow-motion/index.ts";
 import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { CardText } from "./CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
 import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { dayOf, useActions, useView } from "../../parts/page/index.ts";
+import { dayOf, useActions, usePage, useView } from "../../parts/page/index.ts";
 import { Button, StatusGlyph } from "../../parts/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { stretchAround } from "../session-history.ts";
@@ -26,6 +27,7 @@ export function CardView(props: {
   card: IncidentCard;
   session: Session;
   sentence: string;
+  elections: readonly ElectionSpan[];
   nameOf: NameOfUuid;
   isOpen: boolean;
   isLater: boolean;
@@ -37,6 +39,9 @@ export function CardView(props: {
   const { begin, since, title } = card;
   const format = useView(instantFormat);
   const id = useId();
+  const { view } = usePage();
+  const election =
+    props.elections.findLast(({ winner }) => winner !== undefined) ?? props.elections.at(-1);
   const at = since ?? begin;
   const time = `${dayOf(format, at, props.session)}${format(at)}`;
   return (
@@ -61,12 +66,24 @@ export function CardView(props: {
       <p id={id}>
         <CardText text={sentence} />
       </p>
+      {election !== undefined && (
+        <div className="buttons">
+          <SlowMotionButton
+            className={`button small watch-button${isNow || isOpen ? " primary" : ""}`}
+            tabIndex={props.button.tabIndex}
+            onClick={() => watchElection(view, election)}
+          />
+          <Button tabIndex={-1} aria-expanded={isOpen} onClick={props.onToggle}>
+            {incidentsText.details}
+          </Button>
+        </div>
+      )}
       {isOpen && <CardDetails {...props} />}
     </li>
   );
 }
 
-function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>) {
+function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof CardView>) {
   const actions = useActions();
   const logs = openedLogsOf(session.name);
   const { begin, end, incidents } = card;
@@ -77,7 +94,6 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
   const buttons = useRef<HTMLDivElement>(null);
   usePassFocusOn(buttons);
   const first = steps[0]?.at ?? begin;
-  const votes = votesText(card);
   return (
     <>
       {problems.length > 0 && <ProblemDetails problems={problems} />}
@@ -100,13 +116,10 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
           </a>
         </p>
       )}
-      {votes !== "" && end !== undefined && <p className="small">{votes}</p>}
+      <Elections session={session} elections={elections} />
       <div ref={buttons} className="buttons">
         {(end !== undefined || session.name.type === "recording") && (
-          <Button
-            className="button small primary"
-            onClick={() => void replay(session, actions, card)}
-          >
+          <Button onClick={() => void replay(session, actions, card)}>
             {incidentsText.replay}
           </Button>
         )}
@@ -123,6 +136,38 @@ function CardDetails({ card, session, nameOf }: ComponentProps<typeof CardView>)
         </Button>
       </div>
     </>
+  );
+}
+
+/** The last terms of an election that a card tells of, and the last elections that it lists. */
+const TERMS = 3;
+const ELECTIONS = 50;
+
+/** How the terms of the card's election ended; of several elections, a way to each. */
+function Elections(props: { session: Session; elections: readonly ElectionSpan[] }) {
+  const { session, elections } = props;
+  const { view } = usePage();
+  const format = useView(instantFormat);
+  if (elections.length > 1) {
+    return (
+      <div className="buttons">
+        {elections.slice(-ELECTIONS).map((span) => (
+          <Button key={`${span.to} ${span.winner}`} onClick={() => watchElection(view, span)}>
+            {incidentsText.election(format(span.to ?? span.from))}
+          </Button>
+        ))}
+      </div>
+    );
+  }
+  const [span] = elections;
+  const { sections = [], votes = "" } = (span?.to !== undefined && replayOf(session, span)) || {};
+  const reasons = sections.map(({ reason }) => reason).filter(Boolean);
+  return (
+    votes !== "" && (
+      <p className="small">
+        <CardText text={[...reasons.slice(-TERMS), `${votes}.`].join(" ")} />
+      </p>
+    )
   );
 }
 

@@ -28,6 +28,8 @@ const PATHS = {
   check: "M3 8.5l3.3 3.3L13 5",
   pause: "M5.5 3v10M10.5 3v10",
   play: "M5 3l8 5-8 5z",
+  send: "M1.5 8h12M9.5 4.5l4 3.5-4 3.5",
+  previous: "M10 3L5 8l5 5",
   next: "M6 3l5 5-5 5",
   up: "M8 13V3M3.8 7.2L8 3l4.2 4.2",
   down: "M4 6l4 4 4-4",

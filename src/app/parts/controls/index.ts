@@ -8,3 +8,4 @@ export { SearchField, Select } from "./Fields.tsx";
 export { shortLabel, withShortNames } from "./short-names.ts";
 export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
 export { VoteMark } from "./VoteMark.tsx";
+export { StepDots } from "./StepDots.tsx";

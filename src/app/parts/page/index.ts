@@ -20,3 +20,4 @@ export { useConnection, useSampled } from "./use-sampled.ts";
 export { usePageKey } from "./use-page-key.ts";
 export { useReturnFocus } from "./use-return-focus.ts";
 export { useRowWindow } from "./use-row-window.ts";
+export { useStepKeys } from "./use-step-keys.ts";

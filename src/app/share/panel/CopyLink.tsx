@@ -6,9 +6,10 @@ import { copyText } from "../../parts/copy/copy-text.ts";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
 import { showNotice } from "../../parts/reading/reading-line.ts";
-import { withRun } from "../../browser/index.ts";
+import { withParameters, withRun } from "../../browser/index.ts";
 import { type ExcerptLink, captureOf, createExcerptLink } from "../../capture/recorder/index.ts";
 import { type Shared, asChosen } from "./save-files.ts";
+import { electionParameters } from "../../slow-motion/index.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
 
 const text = shareText.link;
@@ -105,6 +106,8 @@ export function useLink(
   const { session, stretch, title, goesOn, hasLines } = shared;
   const { view } = usePage();
   const runText = useView(({ simulation }) => simulation?.runText);
+  // The link opens at the step in view.
+  useView(({ slowMotion }) => slowMotion);
   const isRun = session.controls !== undefined;
   const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
   const key = JSON.stringify([goesOn ? "" : stretch, title, hasLines]);
@@ -140,7 +143,12 @@ export function useLink(
     if (runText === undefined) return { type: "too-long" };
     return { type: "ready", href: withRun(window.location.href, runText) };
   }
-  return built?.key === key ? built.link : PENDING;
+  const link = built?.key === key ? built.link : PENDING;
+  if (link.type !== "ready") return link;
+  return {
+    ...link,
+    href: withParameters(link.href, electionParameters(view.getState(), link.from)),
+  };
 }
 
 function sharedLink(link: ExcerptLink, from: number): SharedLink {

@@ -3,6 +3,7 @@
  * ends can be dragged. What has no end yet, such as the last seconds, goes on with the live view.
  */
 import { useCallback, useLayoutEffect, useState } from "react";
+import { instant } from "../../../core/base/index.ts";
 import {
   STRETCH_NAMES,
   type Stretch,
@@ -68,7 +69,7 @@ interface Choice {
 }
 
 function firstChoice(state: View, session: Session): Choice {
-  const marked = state.stretch ?? state.time?.loop;
+  const marked = state.slowMotion ? undefined : (state.stretch ?? state.time?.loop);
   const proposed = proposedStretch(currentStretches(state, session, marked));
   // In the last seconds of logs mostly nothing happened.
   const isLogged = session.name.type === "recording" && session.name.isLogged === true;
@@ -101,12 +102,17 @@ export function openCard(
 }
 
 function currentStretches(state: View, session: Session, marked: Stretch | undefined): Stretches {
+  const times = state.slowMotion?.replay.steps.map(({ at }) => at);
+  const election = times && {
+    begin: instant(Math.min(...times)),
+    end: instant(Math.max(...times)),
+  };
   return stretchesOf({
     first: state.time?.from ?? session.fullTimeline.from,
     last: session.liveTime(),
     at: session.playheadTime(),
     loop: marked,
-    incident: openCard(state, session),
+    incident: election ?? openCard(state, session),
   });
 }
 

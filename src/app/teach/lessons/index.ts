@@ -4,7 +4,6 @@ export { LessonDriver, finishedStep } from "./open-step.ts";
 export { LessonList } from "./list/LessonList.tsx";
 export { LessonPage } from "./page/LessonPage.tsx";
 export { StepQuestion } from "./page/StepWords.tsx";
-export { useLessonKeys } from "./page/use-lesson-keys.ts";
 export { type ProjectorView, useProjector } from "./page/use-projector.ts";
 export { ENTRY_LEGEND, Legend, type LegendItem, TIMER } from "./picture/Legend.tsx";
 export { CONFLICT, LogRows, LogTable, keepInView } from "./picture/LogRows.tsx";

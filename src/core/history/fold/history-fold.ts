@@ -80,7 +80,7 @@ export class HistoryFold {
   }
 
   /** An event that has an `electionKindOf`. */
-  election(at: Instant, event: ElectionEvent, isGranted: boolean | undefined): void {
+  election(at: Instant, event: ElectionEvent): void {
     const { source, target, details, outcome = "delivered", latencyMs = 0 } = event;
     this.#settle();
     this.version += 1;
@@ -88,8 +88,7 @@ export class HistoryFold {
     const kind = electionKindOf(details);
     for (const detector of this.#detectors) {
       if (kind === "transfer") detector.transfer?.({ at, source, target });
-      else
-        detector.vote?.({ at, source, target, isAnswer: kind === "reply", isGranted, arrivesAt });
+      else detector.vote?.({ at, source, target, isAnswer: kind === "reply", arrivesAt });
     }
   }
 

@@ -2,7 +2,7 @@
 import { type Instant, START, instant } from "../../base/index.ts";
 import { type ClusterChange, hasSameStatus, isConfirmation } from "../../stream/cluster/index.ts";
 import { Observer } from "../../stream/observer/index.ts";
-import { type Message, electionKindOf, isVoteGranted } from "../../stream/protocol/index.ts";
+import { type Message, electionKindOf } from "../../stream/protocol/index.ts";
 import type { Incident } from "../incidents/index.ts";
 import { HistoryFold } from "./history-fold.ts";
 
@@ -35,7 +35,7 @@ export class MessageHistory {
     });
     if (message.type !== "event") return;
     fold.arrive(at);
-    if (electionKindOf(message.details)) fold.election(at, message, isVoteGranted(message));
+    if (electionKindOf(message.details)) fold.election(at, message);
   }
 
   connection(at: Instant, state: "open" | "lost" | "ended"): void {

@@ -172,7 +172,7 @@ export class TimelineHistory implements TimelineListener {
     this.series.message(at, kinds.textOf(kind));
     this.#isOfElection[kind] ??= electionKindOf(kinds.textOf(kind)) !== undefined;
     const event = this.#isOfElection[kind] ? this.timeline.eventAt(seq) : undefined;
-    if (event !== undefined) this.#fold.election(at, event, event.isGranted);
+    if (event !== undefined) this.#fold.election(at, event);
   }
 
   #forget(): void {

@@ -1,5 +1,5 @@
 /** Says of a group of incidents what happened and why: in a title, a sentence and timed steps. */
-import { type Instant, countOf, duration } from "../../base/index.ts";
+import { type Instant, duration } from "../../base/index.ts";
 import { formatDuration, stopsWrites } from "../../stream/analysis/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
 import {
@@ -136,29 +136,6 @@ export function groupSentence(group: IncidentGroup, context: GroupContext): stri
 
 function hasVotes(incident: Incident) {
   return incident.type === "leaderless" || incident.type === "leader-change";
-}
-
-/** “3 vote requests, 1 granted, 2 refused”. No count is 0: the source may not report replies. */
-export function votesText({ incidents }: IncidentGroup): string {
-  const elections = incidents.filter(hasVotes);
-  const total = (name: `votes${"Asked" | "Answered" | "Granted" | "Refused"}`): number =>
-    elections.reduce((sum, election) => sum + (election[name] ?? 0), 0);
-  const [asked, granted, refused] = [
-    total("votesAsked"),
-    total("votesGranted"),
-    total("votesRefused"),
-  ];
-  if (asked === 0) return "";
-  const rest = total("votesAnswered") - granted - refused;
-  const other = granted + refused > 0 ? "other " : "";
-  return [
-    countOf(asked, "vote request"),
-    granted > 0 && `${granted} granted`,
-    refused > 0 && `${refused} refused`,
-    rest > 0 && countOf(rest, `${other}reply`, `${other}replies`),
-  ]
-    .filter(Boolean)
-    .join(", ");
 }
 
 /** The most lines of a card; the least important ones are left out. */

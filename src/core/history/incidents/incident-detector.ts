@@ -19,8 +19,6 @@ export interface Vote {
   readonly source: string;
   readonly target: string;
   readonly isAnswer: boolean;
-  /** Undefined unless a reply says it. */
-  readonly isGranted: boolean | undefined;
   /** Undefined if it was lost or refused. */
   readonly arrivesAt: Instant | undefined;
 }

@@ -22,7 +22,6 @@ export {
   groupSentence,
   groupSteps,
   groupTitle,
-  votesText,
   incidentRow,
   isHandover,
   isOutage,

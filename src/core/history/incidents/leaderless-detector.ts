@@ -20,9 +20,6 @@ interface VoteCounts {
   /** Vote requests, and replies that arrived, as seen. */
   votesAsked: number;
   votesAnswered: number;
-  /** The replies that say their answer; absent if there are none. */
-  votesGranted?: number;
-  votesRefused?: number;
 }
 
 /** Each member reports by itself, so the votes for a winner may come this long after its win. */
@@ -188,7 +185,7 @@ function leaderChange(
   seen: OngoingElection | undefined,
 ): LeaderChangeIncident | undefined {
   if (lost === undefined || !leavesUnknownTime(lost) || lost.uuid === winner) return undefined;
-  const { rounds, votesAsked = 0, votesAnswered = 0, votesGranted, votesRefused } = seen ?? {};
+  const { rounds, votesAsked = 0, votesAnswered = 0 } = seen ?? {};
   return {
     type: "leader-change",
     seq,
@@ -199,8 +196,6 @@ function leaderChange(
     candidacies: rounds?.candidacies ?? [],
     votesAsked,
     votesAnswered,
-    ...(votesGranted !== undefined && { votesGranted }),
-    ...(votesRefused !== undefined && { votesRefused }),
   };
 }
 
@@ -217,12 +212,9 @@ function noteVote(election: OngoingElection, vote: Vote): void {
   else if (arrivesAt !== undefined) election.rounds.receiveVote(source, target, arrivesAt);
 }
 
-function countVote(counts: VoteCounts, { isAnswer, isGranted, arrivesAt }: Vote): void {
+function countVote(counts: VoteCounts, { isAnswer, arrivesAt }: Vote): void {
   if (!isAnswer) counts.votesAsked += 1;
-  if (!isAnswer || arrivesAt === undefined) return;
-  counts.votesAnswered += 1;
-  if (isGranted === true) counts.votesGranted = (counts.votesGranted ?? 0) + 1;
-  if (isGranted === false) counts.votesRefused = (counts.votesRefused ?? 0) + 1;
+  else if (arrivesAt !== undefined) counts.votesAnswered += 1;
 }
 
 function isLateVote(vote: Vote, { winner, end = vote.at }: Ending): boolean {

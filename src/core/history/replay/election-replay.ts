@@ -29,6 +29,7 @@ export interface RoleChange {
 /** The votes that one candidate has been seen to get. */
 export interface VoteTally {
   readonly candidate: string;
+  readonly term?: number | undefined;
   /** One for each voter: first those that answered, in order, then those without a `vote`. */
   readonly ballots: readonly { readonly voter: string; readonly vote?: Vote }[];
   readonly granted: number;

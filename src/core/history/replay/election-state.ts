@@ -131,11 +131,12 @@ export class ElectionState {
     const noun = isPreVote ? "pre-vote" : "vote";
     if (!isWhole) {
       const text = `${countOf(granted, noun)} seen`;
-      return granted === 0 ? undefined : { candidate, ballots: answered, granted, text };
+      return granted === 0 ? undefined : { candidate, term, ballots: answered, granted, text };
     }
     const silent = voters.filter((voter) => !votes.has(voter)).map((voter) => ({ voter }));
     return {
       candidate,
+      term,
       ballots: [...answered, ...silent],
       granted,
       text: `${granted} of ${countOf(voters.length, noun)}`,

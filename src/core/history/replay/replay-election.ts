@@ -74,8 +74,13 @@ function votersAtEnd({ nodes, changes }: ElectionRecords): number {
   return countVoters(members.values()).voters;
 }
 
+/** The record that dates a step. A source may report a role or a silence after it has shown. */
 function firstRecord(draft: StepDraft | undefined): Timed | undefined {
-  return draft?.messages[0] ?? draft?.changes[0];
+  if (draft?.kind === "candidacy") return draft.campaign?.first;
+  const [change] = draft?.changes ?? [];
+  const since = change?.before?.absence ? undefined : change?.after?.absence?.since;
+  if (change === undefined || since === undefined) return draft?.messages[0] ?? change;
+  return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };
 }
 
 function createStep(draft: StepDraft, offsetOf: Clock, context: StepContext): ElectionStep {
@@ -90,7 +95,9 @@ function createStep(draft: StepDraft, offsetOf: Clock, context: StepContext): El
     ...(answers.length === 1 && waited >= 0 && { waited }),
     cluster: context.state.cluster,
     changes: changes
-      .filter((change) => change === first || change.before?.role !== change.after?.role)
+      .filter(
+        ({ before, after }, n) => (n === 0 && kind !== "answer") || before?.role !== after?.role,
+      )
       .map((change) => describeChange(change, kind)),
     messages,
     requests: answers.flatMap(({ request }) => request ?? []),

@@ -1,5 +1,5 @@
 /** Puts a step of an election into words. A reason is given only where the stream shows it. */
-import { displayText, plural } from "../../base/index.ts";
+import { compareNames, displayText, plural } from "../../base/index.ts";
 import {
   isCandidate,
   isIsolated,
@@ -70,7 +70,7 @@ function termText(before: string, term: number | undefined): string {
 }
 
 function listNames(uuids: readonly string[], nameOf: NameOfUuid): string {
-  return namesText([...new Set(uuids)].map(nameOf));
+  return namesText([...new Set(uuids)].map(nameOf).toSorted(compareNames));
 }
 
 /** One name, or a count: a row of the list has no room for more. */
@@ -105,11 +105,10 @@ export function explainFailure(term: number, state: ElectionState, nameOf: NameO
   const [best] = tallies.toSorted((a, b) => b.granted - a.granted);
   const needed = majorityOf(state.cluster.counts);
   if (best?.fraction === undefined || best.granted >= needed) return "";
-  const got = state.isLost(term) ? "got" : "was seen to get";
-  const name = nameOf(best.candidate);
+  if (!state.isLost(term)) return `In term ${term}, nobody was seen to get ${needed} votes.`;
   return tallies.length > 1
-    ? `The votes of term ${term} were split: nobody ${got} the ${needed} needed.`
-    : `In term ${term}, ${name} ${got} ${best.granted} of the ${needed} votes needed.`;
+    ? `The votes of term ${term} were split: nobody got the ${needed} needed.`
+    : `In term ${term}, ${nameOf(best.candidate)} did not get the ${needed} votes needed.`;
 }
 
 function describeRequests(
@@ -216,6 +215,16 @@ function describeMessage({ messages }: StepDraft, { nameOf }: StepContext): Step
 function describeWin(draft: StepDraft, win: ChangeRecord, context: StepContext): StepText {
   const { state, nameOf } = context;
   const label = `${nameOf(win.node)} leads`;
+  const { before, after } = win;
+  const wasWatched = before !== undefined && before.role !== "unknown" && !before.isStale;
+  if (draft.campaign === undefined && (!wasWatched || after?.isFirstSight === true)) {
+    const headline = `${nameOf(win.node)} is seen to lead${termText("", after?.raft?.term)}.`;
+    return {
+      label,
+      headline,
+      explanation: "Its election was not seen, and may have been earlier.",
+    };
+  }
   const tally = draft.campaign && state.tally(draft.campaign);
   const voters = (tally?.ballots ?? [])
     .filter(({ voter, vote }) => vote === "granted" && voter !== win.node)

@@ -1,13 +1,13 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
+import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
 import { Button } from "../../../parts/controls/index.ts";
-import { useActions } from "../../../parts/page/index.ts";
+import { useActions, useStepKeys } from "../../../parts/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { INTRODUCTION, STEPS, placeInLecture } from "../lesson-plans.ts";
 import { LessonBar } from "../page/ClassroomBar.tsx";
 import { RichText } from "../page/RichText.tsx";
-import { useLessonKeys } from "../page/use-lesson-keys.ts";
 import type { ProjectorView } from "../page/use-projector.ts";
 import { ClientBox } from "../picture/Clients.tsx";
 import { ServerShape } from "../picture/ServerShape.tsx";
@@ -23,7 +23,7 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
   const { before, next } = placeInLecture(INTRODUCTION);
   const goOn = (): void => (hasMore ? setStop(stop + 1) : actions.setLesson(next ?? STEPS[0]));
   const leaveBack = before && (() => actions.setLesson(before));
-  useLessonKeys({
+  useStepKeys(LESSON_KEYS, {
     goOn,
     goBack: projector.isOn && stop > 0 ? () => setStop(stop - 1) : leaveBack,
     toggleProjector: projector.toggle,

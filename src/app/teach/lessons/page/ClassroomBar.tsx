@@ -4,7 +4,7 @@ import { updateAddress } from "../../../browser/index.ts";
 import { headerText } from "../../../header/header.text.ts";
 import { shortcutOf } from "../../../keys/key-table.ts";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
-import { Button, IconButton, Logo, Select } from "../../../parts/controls/index.ts";
+import { Button, IconButton, Logo, Select, StepDots } from "../../../parts/controls/index.ts";
 import { pageText } from "../../../parts/page.text.ts";
 import { useActions, useView } from "../../../parts/page/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
@@ -105,14 +105,11 @@ function StepChoice({ found }: { found: StepInLesson }) {
   const isFinished = ({ id, step }: LessonPlace): boolean => finished.includes(`${id}/${step}`);
   return (
     <label className="lesson-steps line">
-      <span className="pips" aria-hidden="true">
-        {steps.map((place, position) => (
-          <i
-            key={`${place.id}/${place.step}`}
-            className={position + 1 === number ? "now" : isFinished(place) ? "done" : ""}
-          />
-        ))}
-      </span>
+      <StepDots
+        count={steps.length}
+        current={number - 1}
+        isDone={(step) => steps[step] !== undefined && isFinished(steps[step])}
+      />
       <span aria-hidden="true">{lessonText.stepOf(number, steps.length)}</span>
       <Select
         className=""

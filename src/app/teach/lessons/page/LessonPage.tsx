@@ -1,8 +1,9 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
+import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import { Button } from "../../../parts/controls/index.ts";
 import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { useView } from "../../../parts/page/index.ts";
+import { useView, useStepKeys } from "../../../parts/page/index.ts";
 import { useMatches } from "../../../parts/use-matches.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
@@ -13,7 +14,6 @@ import { savePrediction } from "../lesson-progress.ts";
 import { LessonBar } from "./ClassroomBar.tsx";
 import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
-import { useLessonKeys } from "./use-lesson-keys.ts";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
 import { useStep } from "./use-step.ts";
 import css from "../lessons.css?inline";
@@ -55,7 +55,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   const swap = (): void => setSwappedIn(isSwapped ? undefined : step.id);
   const swipe = useSwipe(swap);
   const shownView = !isSwapped ? firstView : firstView === "logs" ? "picture" : "logs";
-  useLessonKeys({
+  useStepKeys(LESSON_KEYS, {
     goOn: open.goOn,
     goBack: open.goBack,
     replay: open.replay,

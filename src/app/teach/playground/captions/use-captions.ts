@@ -1,9 +1,10 @@
 /** Plays the open run like a lesson: its keys, its markers, and its stops in the past. */
 import { useEffect } from "react";
+import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import { setLectureRun } from "../../../browser/index.ts";
-import { usePage, useView } from "../../../parts/page/index.ts";
+import { usePage, useView, useStepKeys } from "../../../parts/page/index.ts";
 import type { View, ViewStore } from "../../../store/index.ts";
-import { type ProjectorView, finishedStep, useLessonKeys } from "../../lessons/index.ts";
+import { type ProjectorView, finishedStep } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { playground, usePlayground } from "../playground-state.ts";
@@ -19,7 +20,7 @@ export function useCaptions(projector: ProjectorView) {
   const name = useView(({ session }) => session?.name);
   const isLed = useView((now) => now.lesson !== undefined || captionsOf(now).length > 0);
   const isFinished = useView((now) => finishedStep(now) !== undefined);
-  useLessonKeys({
+  useStepKeys(LESSON_KEYS, {
     ...(isFinished && { goBack: controls.goBack }),
     ...(isLed && {
       goOn: controls.goOn,

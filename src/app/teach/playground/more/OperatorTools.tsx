@@ -1,14 +1,15 @@
 /** What a simulation adds to the operator's view: its mark, the way back, and a node's menu. */
 import { useEffect, useState } from "react";
+import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import type { Point } from "../../../../core/base/index.ts";
 import { forgetOperatorView } from "../../../browser/index.ts";
 import { listenToNodeMenu } from "../../../graph/node-menu-gestures.ts";
 import { Button } from "../../../parts/controls/index.ts";
 import { takeFocus } from "../../../parts/lazy/take-focus.ts";
 import { MenuList } from "../../../parts/menu/MenuList.tsx";
-import { usePage, useView } from "../../../parts/page/index.ts";
+import { usePage, useView, useStepKeys } from "../../../parts/page/index.ts";
 import type { Actions, StageControls } from "../../../store/index.ts";
-import { LectureRun, finishedStep, placeInLecture, useLessonKeys } from "../../lessons/index.ts";
+import { LectureRun, finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { moreText as text } from "../../simulation.text.ts";
 import { captionControls } from "../captions/caption-controls.ts";
@@ -44,7 +45,10 @@ function useClicker(): void {
   const { goOn, goBack } = captionControls(usePage());
   const isLed = placeInLecture(useView(({ lesson }) => lesson)).number > 0;
   const isFinished = useView((now) => finishedStep(now) !== undefined);
-  useLessonKeys(isLed ? { goOn, goBack } : isFinished ? { goBack } : {}, ["PageDown", "PageUp"]);
+  useStepKeys(LESSON_KEYS, isLed ? { goOn, goBack } : isFinished ? { goBack } : {}, [
+    "PageDown",
+    "PageUp",
+  ]);
 }
 
 function leave(actions: Actions, side?: SideColumn): void {

@@ -1,20 +1,24 @@
-/** The keys of a lesson, wherever the focus is. A presenter's clicker moves through the steps. */
+/** The keys of lessons and slow motion, wherever the focus is, so that a clicker works. */
 import { useEffectEvent, useLayoutEffect } from "react";
-import { type KeyAction, actionOf } from "../../../keys/key-table.ts";
-import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
+import { type KeyAction, type KeyTable, actionOf } from "../../keys/key-table.ts";
 
-const TYPED_IN = "textarea, input:is([type=text], [type=number]), .caption-editor *";
+const TYPED_IN =
+  "textarea, input:not([type=checkbox], [type=radio], [type=range]), .caption-editor *";
 
-export type LessonKeys = Readonly<
-  Partial<Record<KeyAction<typeof LESSON_KEYS>, ((key: string) => void) | undefined>>
+type StepKeys<Table extends KeyTable> = Readonly<
+  Partial<Record<KeyAction<Table> & string, ((key: string) => void) | undefined>>
 >;
 
 /** `only`: the keys to take, where the others have a use of their own. */
-export function useLessonKeys(actions: LessonKeys, only?: readonly string[]): void {
+export function useStepKeys<Table extends KeyTable>(
+  table: Table,
+  actions: StepKeys<Table>,
+  only?: readonly string[],
+): void {
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (only?.includes(event.key) === false) return;
-    const name = actionOf(LESSON_KEYS, event);
-    const act = name === undefined ? undefined : actions[name];
+    const name = actionOf(table, event);
+    const act = typeof name === "string" ? actions[name] : undefined;
     if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     if (document.querySelector("dialog[open], [role=menu]") !== null) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;

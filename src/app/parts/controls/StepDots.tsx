@@ -1,0 +1,23 @@
+/** A row of dots for the steps of a lesson or of slow motion. */
+
+/** With more steps, a dot stands for several. */
+const DOTS_LIMIT = 16;
+
+/** Without `isDone`, the steps before the current one are done. */
+export function StepDots(props: {
+  count: number;
+  current?: number;
+  isDone?: (step: number) => boolean;
+}) {
+  const { count, current = -1, isDone = (step) => step < current } = props;
+  const perDot = Math.ceil(count / DOTS_LIMIT);
+  const firsts = Array.from({ length: Math.ceil(count / perDot) }, (_, dot) => dot * perDot);
+  const isNow = (first: number): boolean => first <= current && current < first + perDot;
+  return (
+    <span className="pips" aria-hidden="true">
+      {firsts.map((first) => (
+        <i key={first} className={isNow(first) ? "now" : isDone(first) ? "done" : ""} />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,13 @@
+/** The step in view, in a sentence above the picture. */
+import { useView } from "../parts/page/index.ts";
+
+export function StepSentence() {
+  const step = useView(({ slowMotion }) => slowMotion?.replay.steps[slowMotion.step]);
+  return (
+    <p className="step-sentence" aria-live="polite" aria-atomic="true">
+      <bdi dir="ltr">
+        <b>{step?.headline}</b> {step?.explanation}
+      </bdi>
+    </p>
+  );
+}

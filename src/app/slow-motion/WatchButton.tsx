@@ -1,0 +1,52 @@
+/** The buttons that start slow motion: for an election of the open source, and for the sample. */
+import type { ComponentProps } from "react";
+import type { ElectionSpan } from "../../core/history/replay/index.ts";
+import { Button, ChoiceButton, Icon } from "../parts/controls/index.ts";
+import { usePage, useSampled } from "../parts/page/index.ts";
+import type { View } from "../store/index.ts";
+import { openSampleElection } from "./election-links.ts";
+import { slowMotionText as text } from "./slow-motion.text.ts";
+import { sessionElections, watchElection } from "./slow-motion.ts";
+
+/** The last election that was won by the instant in view. */
+function latestElection({ session }: View): ElectionSpan | undefined {
+  const now = session?.playheadTime() ?? 0;
+  return (
+    session &&
+    sessionElections(session).findLast(({ winner, to = now }) => winner !== undefined && to <= now)
+  );
+}
+
+const hasElection = (view: View): boolean => latestElection(view) !== undefined;
+const clusterOf = (view: View): unknown => view.tableCluster;
+
+/** Replays the latest election, if there is one. */
+export function WatchButton() {
+  const { view } = usePage();
+  const isShown = useSampled(hasElection, Object.is, undefined, clusterOf);
+  return (
+    isShown && (
+      <SlowMotionButton onClick={() => watchElection(view, latestElection(view.getState()))} />
+    )
+  );
+}
+
+export function SlowMotionButton(props: ComponentProps<"button">) {
+  return (
+    <Button className="button primary watch-button" aria-label={text.watch} {...props}>
+      <Icon name="play" />
+      <span>{text.watch}</span>
+    </Button>
+  );
+}
+
+/** `onOpen`: called first, to close the dialog that has the button. */
+export function RealElectionButton(props: { className?: string; onOpen?: () => void }) {
+  const { onOpen, ...look } = props;
+  const page = usePage();
+  const open = (): void => {
+    onOpen?.();
+    void openSampleElection(page);
+  };
+  return <ChoiceButton choice={text.sample} icon="play" onClick={open} {...look} />;
+}

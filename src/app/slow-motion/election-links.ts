@@ -1,0 +1,99 @@
+/** Keeps the election and its step in the page's address, and opens the ones that a link names. */
+import { instant } from "../../core/base/index.ts";
+import type { ElectionSpan } from "../../core/history/replay/index.ts";
+import { SAMPLE_ELECTION, readAddress, updateAddress } from "../browser/index.ts";
+import { pageText } from "../parts/page.text.ts";
+import type { Actions, Session, View, ViewStore } from "../store/index.ts";
+import { sessionElections, watchElection } from "./slow-motion.ts";
+import { slowMotionText } from "./slow-motion.text.ts";
+
+interface Page {
+  readonly view: ViewStore;
+  readonly actions: Actions;
+}
+
+/** Recordings round their times. */
+const TOLERANCE_MS = 50;
+
+/**
+ * An election is named by when it ended: in Unix milliseconds, or without a clock in milliseconds
+ * since `start`, the instant at which the linked recording begins.
+ */
+export function electionParameters({ session, slowMotion }: View, start = 0) {
+  if (session === undefined || slowMotion === undefined)
+    return { election: undefined, step: undefined };
+  const { from, to = from } = slowMotion.replay.span;
+  const time = session.unixTimeAt?.(to) ?? to - start;
+  return { election: `${Math.round(time)}`, step: `${slowMotion.step + 1}` };
+}
+
+export function followElectionLinks(page: Page): void {
+  const { view } = page;
+  let stopWaiting: (() => void) | undefined;
+  const openLinked = (): void => {
+    stopWaiting?.();
+    const { election, step } = readAddress();
+    const { slowMotion, session } = view.getState();
+    if (election === undefined || slowMotion !== undefined) return;
+    if (election !== SAMPLE_ELECTION) stopWaiting = watchWhenRead(page, Number(election), step);
+    else if (isSample(session)) stopWaiting = watchWhenRead(page, undefined, step);
+    else void openSampleElection(page, step);
+  };
+  view.subscribe((state, before) => {
+    if (state.slowMotion === before.slowMotion) return;
+    const parameters = electionParameters(state);
+    const isOwn = state.slowMotion !== undefined && isSample(state.session);
+    updateAddress(isOwn ? { ...parameters, election: SAMPLE_ELECTION } : parameters);
+  });
+  window.addEventListener("popstate", openLinked);
+  openLinked();
+}
+
+function isSample(session: Session | undefined): boolean {
+  return session?.name.type === "recording" && session.name.title === slowMotionText.sample.source;
+}
+
+/** The recording is a script of the page, so that a saved classroom has it too. */
+export async function openSampleElection(page: Page, step?: number): Promise<void> {
+  const { view, actions } = page;
+  const sample = await import("./pfsd-election.ndjson?raw").catch(() => undefined);
+  if (sample === undefined) return view.setState({ complaint: pageText.partMissing });
+  await actions.openRecording(slowMotionText.sample.source, sample.default);
+  if (isSample(view.getState().session)) watchWhenRead(page, undefined, step);
+}
+
+/** Waits until the source has been read. `time`: undefined for its first election. */
+function watchWhenRead({ view }: Page, time: number | undefined, step: number | undefined) {
+  let name = view.getState().session?.name;
+  const look = (): void => {
+    const { session } = view.getState();
+    name ??= session?.name;
+    if (session?.name !== name) return stop();
+    if (session === undefined) return;
+    const { status, cluster } = session.journal.observer;
+    const { type } = session.name;
+    if (type === "recording" ? status?.type !== "ended" : !cluster.isDescribed) return;
+    const span = findLinked(session, time);
+    // A simulation has no end by which the election must have come.
+    if (span?.to === undefined && type === "simulation") return;
+    stop();
+    if (span === undefined) updateAddress({ election: undefined, step: undefined });
+    else if (type === "recording") session.playhead?.seek(span.to ?? span.from);
+    watchElection(view, span, step);
+  };
+  // A recording is read ahead of its playhead, which the store does not notice.
+  const timer = window.setInterval(look, 50);
+  const stop = (): void => window.clearInterval(timer);
+  look();
+  return stop;
+}
+
+function findLinked(session: Session, time: number | undefined): ElectionSpan | undefined {
+  const spans = sessionElections(session);
+  if (time === undefined) return spans[0];
+  const until = (at: number): number => (session.unixTimeAt?.(instant(at)) ?? at) - time;
+  const untilEnd = ({ to }: ElectionSpan): number => until(to ?? session.liveTime());
+  return spans
+    .filter((span) => until(span.from) <= TOLERANCE_MS && untilEnd(span) >= -TOLERANCE_MS)
+    .toSorted((a, b) => Math.abs(untilEnd(a)) - Math.abs(untilEnd(b)))[0];
+}

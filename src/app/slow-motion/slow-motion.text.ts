@@ -1,0 +1,30 @@
+/** Texts around the steps of slow motion. The steps' own words come from `core/history/replay`. */
+import { duration } from "../../core/base/index.ts";
+import { formatDuration } from "../../core/stream/analysis/index.ts";
+
+export const slowMotionText = {
+  name: "Slow motion",
+  watch: "Watch it in slow motion",
+  gone: "That election can't be replayed: this source no longer has its messages.",
+  place: (step: number, count: number) => `step ${step} of ${count}`,
+  steps: "Steps of the election",
+  previous: "Previous step",
+  next: "Next step",
+  play: "Play",
+  pause: "Pause",
+  again: "Again",
+  backToLive: "Back to live",
+  close: "Close",
+  asReceived: "as received",
+  timesAsReceived: "times as received",
+  waited: (ms: number) =>
+    ms < 1 ? "within 1 ms of the request" : `${formatDuration(duration(ms))} after the request`,
+  ago: (ms: number) =>
+    `${ms < 60_000 ? `${Math.floor(ms / 1_000)} s` : formatDuration(duration(ms))} ago`,
+  took: (ms: number) => `${formatDuration(duration(ms))} in all`,
+  sample: {
+    title: "Watch a real election",
+    text: "Three pfsd daemons lose their leader, in slow motion",
+    source: "a real pfsd election",
+  },
+};

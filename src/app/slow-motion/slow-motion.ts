@@ -1,0 +1,62 @@
+/** Starts, plays and ends the slow motion of an election of the open source. */
+import {
+  type ElectionReplay,
+  type ElectionSpan,
+  findElections,
+  replayElection,
+} from "../../core/history/replay/index.ts";
+import { memberNames, sessionHistory } from "../incidents/session-history.ts";
+import type { Session, ViewStore } from "../store/index.ts";
+import { slowMotionText } from "./slow-motion.text.ts";
+
+export function sessionElections(session: Session): readonly ElectionSpan[] {
+  return findElections(sessionHistory(session));
+}
+
+export function replayOf(session: Session, span: ElectionSpan): ElectionReplay | undefined {
+  const { cluster } = session.journal.observer;
+  return replayElection(session.fullTimeline, cluster, span, memberNames(session, cluster));
+}
+
+/** With `step` it waits there, as it does for a viewer who wants reduced motion. */
+export function watchElection(
+  view: ViewStore,
+  span: ElectionSpan | undefined,
+  step?: number,
+): void {
+  const { session } = view.getState();
+  const replay = session && span && replayOf(session, span);
+  if (replay === undefined) return view.setState({ complaint: slowMotionText.gone });
+  session?.playhead?.pause();
+  const isPlaying = step === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const last = replay.steps.length - 1;
+  view.setState({
+    slowMotion: { replay, step: Math.min(step ?? 0, last), isPlaying: isPlaying && last > 0 },
+    isSharing: false,
+  });
+}
+
+/** At the end, it begins again. */
+export function togglePlaying(view: ViewStore): void {
+  const { slowMotion } = view.getState();
+  if (slowMotion === undefined) return;
+  const { replay, step, isPlaying } = slowMotion;
+  const last = replay.steps.length - 1;
+  view.setState({
+    slowMotion: { replay, step: step === last ? 0 : step, isPlaying: !isPlaying && last > 0 },
+  });
+}
+
+export function playNextStep(view: ViewStore): void {
+  const { slowMotion } = view.getState();
+  if (slowMotion?.isPlaying !== true) return;
+  const { replay } = slowMotion;
+  const step = slowMotion.step + 1;
+  view.setState({ slowMotion: { replay, step, isPlaying: step < replay.steps.length - 1 } });
+}
+
+export function leaveSlowMotion(view: ViewStore): void {
+  const { session } = view.getState();
+  view.setState({ slowMotion: undefined });
+  if (session?.name.type === "live") session.playhead?.goLive();
+}
