@@ -16,6 +16,7 @@ export function diagramOf(page: Page) {
   return {
     part,
     canvas: page.getByRole("application", { name: diagramText.canvas }),
+    fold: part.getByRole("checkbox", { name: diagramText.fold }),
     search: part.getByRole("searchbox", { name: diagramText.search }),
     async expectCaption(text: string): Promise<void> {
       await new PageClock(page).pass(COUNT_EVERY_MS);

@@ -17,8 +17,9 @@ test("its legend says what colours and lines mean, below it, and switches kinds"
   const diagram = await diagramWith(raftglass, exporter, ...beat);
   const legend = diagram.part.getByRole("region", { name: diagramKeyText.label });
   await expect(legend).toBeHidden();
-  await diagram.part.getByRole("button", { name: diagramKeyText.label }).click();
+  await diagram.part.getByRole("button", { name: diagramKeyText.open }).click();
   await expect(legend.getByRole("list", { name: diagramKeyText.lines })).toContainText("candidate");
+  await diagram.fold.uncheck();
   await expect(legend.getByRole("list", { name: diagramKeyText.arrows })).toContainText("refused");
   await diagram.expectCaption("2 messages");
   await legend.getByRole("button", { name: "heartbeat-reply" }).click();
@@ -26,7 +27,7 @@ test("its legend says what colours and lines mean, below it, and switches kinds"
   await diagram.expectCaption("1 kind hidden");
   const [under, over] = [await diagram.canvas.boundingBox(), await legend.boundingBox()];
   expect(over?.y).toBeGreaterThanOrEqual((under?.y ?? 0) + (under?.height ?? 0));
-  await diagram.part.getByRole("button", { name: diagramKeyText.label }).click();
+  await diagram.part.getByRole("button", { name: diagramKeyText.open }).click();
   await expect(legend).toBeHidden();
 });
 
@@ -38,6 +39,12 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   const message = event(LEADER, UUIDS[4] ?? "", "append-entries");
   const diagram = await diagramWith(raftglass, exporter, message);
   await diagram.expectCaption("1 message in");
+  await diagram.canvas.focus();
+  await page.keyboard.press("ArrowLeft");
+  await diagram.fold.uncheck();
+  await expect(diagram.card, "the selection outlasts the rows").toContainText("append-entries");
+  await expect(page).toHaveURL(/fold=off/);
+  await diagram.canvas.press("End");
   // Found and held, so that it stands still.
   await diagram.canvas.focus();
   await page.keyboard.press("ArrowRight");
@@ -46,13 +53,13 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   await expect(diagram.card).toBeHidden();
   const box = (await diagram.canvas.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
   // Time runs down: the arrow crosses the whole width at some height.
-  const column = (box.width - 80) / 5;
+  const column = (box.width - 100) / 5;
   const places = (box.height - 60) / 4;
   for (let n = 0; n < places && !(await diagram.card.isVisible()); n += 1) {
-    await page.mouse.click(box.x + 72 + column * 2, box.y + box.height - 8 - n * 4);
+    await page.mouse.click(box.x + 92 + column * 2, box.y + box.height - 8 - n * 4);
   }
   await expect(diagram.card).toContainText("append-entries from node-1 to node-5");
-  await page.mouse.click(box.x + 72 + column * 2.5, box.y + 12);
+  await page.mouse.click(box.x + 92 + column * 2.5, box.y + 12);
   await expect(raftglass.selected).toContainText("node-3 selected");
 });
 
@@ -137,5 +144,5 @@ test("what is in view is saved as an SVG, whatever the names hold", async ({
   // The last titles are those of the lanes: a name, then its role.
   const lanes = found.titles.slice(-names.length).map((title) => title.replace(/, \w+$/, ""));
   expect(lanes.toSorted()).toEqual(names.toSorted());
-  expect(found.titles[0]).toContain(`"><img src=x onerror=alert(1)> from <script>`);
+  expect(found.titles.join("\n")).toContain(`"><img src=x onerror=alert(1)> from <script>`);
 });

@@ -18,6 +18,7 @@ export const diagramText = {
   },
   lanesInView: (inView: number, all: number) =>
     `${formatNumber(inView)} of ${formatNumber(all)} nodes; scroll for the others`,
+  someLanes: (inView: number, all: number) => `${inView} of ${formatNumber(all)} nodes`,
   exporter: "current",
   fold: "Fold idle time",
   afterThisMoment: "Pale: after this moment",
@@ -25,6 +26,7 @@ export const diagramText = {
   fileTitle: (source: string) => `Sequence diagram of ${source}, by Raftglass`,
 
   search: "Search the messages",
+  searchShort: "Search",
   searchExample: "Search, for example kind:request-vote",
   noTerms: "No node has reported a term yet, so no message can be found by its term.",
 
@@ -50,6 +52,7 @@ export const diagramText = {
 
 export const diagramKeyText = {
   label: "Arrows and lines",
+  open: "Full legend",
   arrows: "Arrows",
   request: "request",
   reply: "reply",

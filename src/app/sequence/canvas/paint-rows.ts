@@ -31,14 +31,20 @@ export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: Diagram
         pen.group({ title: row.text }, () => paintRow(pen, scene, row, theme));
     });
     for (const { y } of rows.filter((row) => row.isPale && !row.isOutlined)) {
-      const rect = { ...clip, y: Math.floor(y - rowHeight / 2), height: rowHeight };
+      const height = y === rows.at(-1)?.y ? size.height : rowHeight;
+      const rect = { ...clip, y: Math.floor(y - rowHeight / 2), height };
       pen.rect(rect, palette.background, 0.55);
     }
     if (playheadY !== undefined) pen.rect({ ...plot, y: playheadY - 1, height: 2 }, palette.ink);
     if (greyed && !scene.isReplay) pen.rect(clip, palette.background, 0.5);
   });
-  for (const lane of scene.lanes) {
-    if (lane.position < plot.x || lane.position > size.width - scene.spacing / 3) continue;
+  const edge = scene.spacing / 3;
+  const named = scene.lanes.filter(({ position: x }) => x > plot.x + edge && x < size.width - edge);
+  if (named.length < scene.laneCount) {
+    const look = { size: 11, color: palette.muted, maxWidth: plot.x - 14 };
+    pen.text(diagramText.someLanes(named.length, scene.laneCount), 8, plot.y - 8, look);
+  }
+  for (const lane of named) {
     pen.group({ title: laneText(lane) }, () => paintName(pen, scene, lane, theme));
   }
 }
@@ -156,7 +162,7 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
   pen.text(text, x, y, { ...font, color: colors[look] });
 }
 
-/** The name, with the role below it unless the rows are a replay, and the eye where it has room. */
+/** The name, with the role below it unless the rows are a replay, and the eye. */
 function paintName(pen: Pen, scene: RowsScene, lane: DiagramLane, theme: ThemeName): void {
   const { spacing, plot, isReplay } = scene;
   const { position: x, status } = lane;
@@ -171,8 +177,8 @@ function paintName(pen: Pen, scene: RowsScene, lane: DiagramLane, theme: ThemeNa
     pen.text(statusText(status), x, plot.y - 11, { ...look, color: palette.text[status] });
   if (lane.uuid !== scene.exporter) return;
   const eye = measuredWidth(name, font) / 2 + 16;
-  if (eye > spacing / 2) return;
-  pen.group({ x: x + eye, y }, () => paintEye(pen, 24, palette.status.follower, 0));
+  const place = eye > spacing / 2 ? { x, y: y - size / 2 - 6 } : { x: x + eye, y };
+  pen.group(place, () => paintEye(pen, 24, palette.status.follower, 0));
   if (eye + 50 < spacing / 2)
     pen.text(diagramText.exporter, x + eye + 13, y, {
       ...look,

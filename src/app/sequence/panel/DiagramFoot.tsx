@@ -1,24 +1,18 @@
-/**
- * The row below the diagram. It shows the selected message, or else what is in view and any error
- * in the search. Its height is fixed, so that the canvas keeps its size.
- */
+/** Beside the tools: the selected message, or else what is in view and any error in the search. */
 import { useStore } from "zustand";
 import { quoted } from "../../../core/picture/diagram/index.ts";
-import { diagramKeyText, diagramText } from "../diagram.text.ts";
+import { diagramText } from "../diagram.text.ts";
 import { pageText } from "../../parts/page.text.ts";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { useLogLine } from "../../logs/time/LogTime.tsx";
 import { usePage, useView } from "../../parts/page/index.ts";
-import { Button, Icon, IconButton } from "../../parts/controls/index.ts";
+import { Button, IconButton } from "../../parts/controls/index.ts";
 import type { MountedDiagram } from "./diagram-controller.ts";
 import { setSearchText } from "./diagram-settings.ts";
 
 interface DiagramFootProps {
   readonly diagram: MountedDiagram;
   readonly problem: { readonly id: string; readonly text: string } | undefined;
-  /** The element of the full legend, and whether it is open. */
-  readonly legend: { readonly id: string; readonly isOpen: boolean };
-  readonly onLegend: () => void;
   /** Only the picture and the selected message are shown. */
   readonly isBare: boolean;
 }
@@ -34,10 +28,11 @@ export function DiagramFoot(props: DiagramFootProps) {
   );
 }
 
-function Caption({ diagram, problem, legend, onLegend }: DiagramFootProps) {
+function Caption({ diagram, problem }: DiagramFootProps) {
   const { events, leftOut, span, laneCount, lanesInView } = useStore(diagram.viewState);
   const hidden = useView((view) => view.hiddenKinds.size);
   const isPast = useView((view) => view.time !== undefined);
+  const isReplay = useView((view) => view.slowMotion !== undefined);
   const caption = <p className="ellipsis">{diagramText.caption(events, span, leftOut, hidden)}</p>;
   if (problem !== undefined) {
     return (
@@ -51,20 +46,11 @@ function Caption({ diagram, problem, legend, onLegend }: DiagramFootProps) {
   }
   return (
     <>
-      {caption}
+      {!isReplay && caption}
       {lanesInView < laneCount && (
         <p className="ellipsis">{diagramText.lanesInView(lanesInView, laneCount)}</p>
       )}
-      <Button
-        className="diagram-legend line"
-        aria-expanded={legend.isOpen}
-        aria-controls={legend.id}
-        onClick={onLegend}
-      >
-        {diagramKeyText.label}
-        <Icon name="down" />
-      </Button>
-      {isPast && <p className="diagram-pale ellipsis">{diagramText.afterThisMoment}</p>}
+      {isPast && !isReplay && <p className="ellipsis">{diagramText.afterThisMoment}</p>}
     </>
   );
 }

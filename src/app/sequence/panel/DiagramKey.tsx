@@ -1,4 +1,4 @@
-/** The full legend below the diagram: what colours, lines and arrows mean. */
+/** The key and the full legend below the diagram: what colours, lines and arrows mean. */
 import type { CSSProperties, ReactNode } from "react";
 import { type LaneSegment, REPLY_DASH } from "../../../core/picture/diagram/index.ts";
 import {
@@ -13,6 +13,7 @@ import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
+import { useDiagramSettings } from "./diagram-settings.ts";
 import css from "./key.css?inline";
 
 addStyles(css);
@@ -22,34 +23,45 @@ const KIND_LIMIT = 12;
 const LINES = [...NODE_STATUSES, "blind"] as const;
 
 const HEAD = "M17 3.5 24 7 17 10.5Z";
-const ARROWS: readonly { text: string; path: string; dash?: string; mark?: ReactNode }[] = [
-  { text: diagramKeyText.request, path: HEAD },
-  { text: diagramKeyText.reply, path: HEAD, dash: REPLY_DASH.join(" ") },
-  { text: diagramKeyText.dropped, path: "", mark: <path d="M16 3l8 8M16 11l8-8" /> },
-  { text: diagramKeyText.refused, path: HEAD, mark: <path d="M13 2V12" /> },
-  {
-    text: diagramKeyText.latencyUnknown,
-    path: HEAD,
-    mark: <circle cx="6" cy="7" r="2.6" className="key-hollow" />,
-  },
-];
+
+/** The arrows as they are drawn now: rows name a refusal in words, and show no latency. */
+function useArrowItems(): readonly ReactNode[] {
+  const isFolded = useDiagramSettings((settings) => settings.isFolded);
+  const { request, reply, dropped, refused, latencyUnknown } = diagramKeyText;
+  const arrows = [
+    { text: request, path: HEAD },
+    isFolded ? { text: reply, mark: <path d="M17 3 24 7 17 11" /> } : { text: reply, path: HEAD },
+    { text: dropped, mark: <path d="M16 3l8 8M16 11l8-8" /> },
+  ];
+  const onAxis = [
+    { text: refused, path: HEAD, mark: <path d="M13 2V12" /> },
+    {
+      text: latencyUnknown,
+      path: HEAD,
+      mark: <circle cx="6" cy="7" r="2.6" className="key-hollow" />,
+    },
+  ];
+  return [...arrows, ...(isFolded ? [] : onAxis)].map(({ text, path, mark }) => (
+    <li key={text}>
+      <Sample>
+        <path d="M2 7H20" strokeDasharray={text === reply ? REPLY_DASH.join(" ") : undefined} />
+        <path d={path} className="key-full" />
+        {mark}
+      </Sample>
+      {text}
+    </li>
+  ));
+}
+
+export function ShortKey() {
+  return <ul className="short-key muted">{useArrowItems().slice(0, 2)}</ul>;
+}
 
 export function DiagramKey({ id }: { id: string }) {
   return (
     <section id={id} className="key muted small" aria-label={diagramKeyText.label}>
       <Kinds />
-      <ul aria-label={diagramKeyText.arrows}>
-        {ARROWS.map(({ text, path, dash, mark }) => (
-          <li key={text}>
-            <Sample>
-              <path d="M2 7H20" strokeDasharray={dash} />
-              <path d={path} className="key-full" />
-              {mark}
-            </Sample>
-            {text}
-          </li>
-        ))}
-      </ul>
+      <ul aria-label={diagramKeyText.arrows}>{useArrowItems()}</ul>
       <ul aria-label={diagramKeyText.lines}>
         {LINES.map((status) => (
           <li key={status}>

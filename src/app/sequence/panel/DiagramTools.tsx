@@ -1,41 +1,56 @@
-/** The tools above the diagram: the search, and a menu with everything else. */
+/** The tools below the diagram: key, search, folding, and a menu with everything else. */
 import { useStore } from "zustand";
 import { MAX_SEARCH_LENGTH } from "../../../core/picture/diagram/index.ts";
 import { download } from "../../capture/recorder/index.ts";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { DIAGRAM_KEYS } from "../../keys/lazy-keys.ts";
-import { diagramText } from "../diagram.text.ts";
+import { diagramKeyText, diagramText } from "../diagram.text.ts";
 import { MenuButton } from "../../parts/menu/MenuButton.tsx";
 import type { MenuGroup } from "../../parts/menu/MenuList.tsx";
 import { usePage } from "../../parts/page/index.ts";
-import { Icon } from "../../parts/controls/index.ts";
+import { Button, Icon } from "../../parts/controls/index.ts";
 import {
   setFolded,
   setOrientation,
   setSearchText,
   useDiagramSettings,
 } from "./diagram-settings.ts";
+import { ShortKey } from "./DiagramKey.tsx";
 import type { MountedDiagram } from "./diagram-controller.ts";
 import { type DiagramFormat, diagramSaver } from "./diagram-saver.ts";
 
 const FORMATS: readonly DiagramFormat[] = ["png", "svg"];
 const ZOOM_STEP = 1.4;
 
-/** `problemId`: the element that says what is wrong with the search. */
-export function DiagramTools(props: { diagram: MountedDiagram; problemId: string | undefined }) {
+interface DiagramToolsProps {
+  readonly diagram: MountedDiagram;
+  /** The element that says what is wrong with the search. */
+  readonly problemId: string | undefined;
+  /** The element of the full legend. */
+  readonly legend: { readonly id: string; readonly isOpen: boolean; readonly toggle: () => void };
+}
+
+export function DiagramTools({ diagram, problemId, legend }: DiagramToolsProps) {
+  const { id, isOpen, toggle } = legend;
+  // A narrow line has no room for the legend's button.
+  const item = { id: "legend", label: diagramKeyText.open, isChecked: isOpen, onChoose: toggle };
   const isFolded = useDiagramSettings((settings) => settings.isFolded);
   return (
     <div className="diagram-tools">
-      <SearchField problemId={props.problemId} />
+      <ShortKey />
+      <SearchField problemId={problemId} />
       <label className="diagram-fold line">
         <input type="checkbox" checked={isFolded} onChange={() => setFolded(!isFolded)} />
         {diagramText.fold}
       </label>
+      <Button className="diagram-legend" aria-expanded={isOpen} aria-controls={id} onClick={toggle}>
+        {diagramKeyText.open}
+      </Button>
       <MenuButton
         name={diagramText.menu}
         title={diagramText.menu}
         className="icon-button"
-        groups={useMenu(props.diagram)}
+        groups={[...useMenu(diagram), { items: [item] }]}
       >
         <Icon name="more" />
       </MenuButton>
@@ -118,7 +133,8 @@ function SearchField({ problemId }: { problemId: string | undefined }) {
         aria-label={diagramText.search}
         aria-describedby={problemId}
         aria-invalid={problemId !== undefined}
-        placeholder={diagramText.searchExample}
+        placeholder={diagramText.searchShort}
+        title={diagramText.searchExample}
         spellCheck={false}
         autoComplete="off"
         maxLength={MAX_SEARCH_LENGTH}

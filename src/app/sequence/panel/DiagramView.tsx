@@ -67,21 +67,15 @@ export function DiagramView() {
 /** `isBare`: only the picture is shown. */
 function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: boolean }) {
   const [isLegendOpen, setLegendOpen] = useState(false);
-  const legend = useId();
+  const legend = { id: useId(), isOpen: isLegendOpen, toggle: () => setLegendOpen(!isLegendOpen) };
   const problemId = useId();
   const text = useProblem(diagram);
   const problem = text === undefined ? undefined : { id: problemId, text };
   return (
     <>
-      {!isBare && <DiagramTools diagram={diagram} problemId={problem?.id} />}
-      {!isBare && isLegendOpen && <DiagramKey id={legend} />}
-      <DiagramFoot
-        diagram={diagram}
-        problem={problem}
-        legend={{ id: legend, isOpen: isLegendOpen }}
-        onLegend={() => setLegendOpen(!isLegendOpen)}
-        isBare={isBare}
-      />
+      {!isBare && <DiagramTools diagram={diagram} problemId={problem?.id} legend={legend} />}
+      {!isBare && isLegendOpen && <DiagramKey id={legend.id} />}
+      <DiagramFoot diagram={diagram} problem={problem} isBare={isBare} />
       <SelectedMessageAnnouncement diagram={diagram} />
     </>
   );

@@ -71,6 +71,7 @@ export class MountedDiagram implements DiagramControls {
     this.#closers = [
       ...listenToInput(this, { host, view, actions, scale: () => this.#page.scale }),
       view.subscribe((now, before) => {
+        if (showsPresent(now) && !showsPresent(before)) this.follow();
         if (now.version === before.version || performance.now() >= this.#rowsDue) request();
       }),
       diagramSettings.subscribe(() => this.#applySettings()),
@@ -246,7 +247,7 @@ export class MountedDiagram implements DiagramControls {
     const { size, pixelRatio, reducedMotion } = this.#page;
     if (session === undefined || size.width === 0 || size.height === 0) return;
     const { painter } = this.#diagramOf(session);
-    const isLive = state.time === undefined && state.slowMotion === undefined;
+    const isLive = showsPresent(state);
     const isRunning = isLive ? session.isPaused?.() !== true : state.time?.playing === true;
     this.window.follow(timeInView(state, session), isLive, isRunning, reducedMotion);
     const [input, style] = [this.#input(state, session), this.#style(state)];
@@ -275,6 +276,10 @@ export class MountedDiagram implements DiagramControls {
     move({ from, to: Math.max(from, session.liveTime()) });
     this.#ticker.request();
   }
+}
+
+function showsPresent({ time, slowMotion }: View): boolean {
+  return time === undefined && slowMotion === undefined;
 }
 
 function timeInView({ slowMotion }: View, session: Session) {

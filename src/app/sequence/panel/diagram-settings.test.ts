@@ -27,6 +27,16 @@ beforeEach(() => void vi.resetModules());
 afterEach(() => void vi.unstubAllGlobals());
 
 describe("the settings of the diagram", () => {
+  it("keep the proportional axis in the address; time runs across only there", async () => {
+    const { diagramSettings, setFolded, setOrientation } = await loaded(`${PAGE}&fold=off`);
+    expect(diagramSettings.getState().isFolded).toBe(false);
+    setFolded(true);
+    setOrientation("across");
+    expect(diagramSettings.getState()).toMatchObject({ isFolded: false, orientation: "across" });
+    setFolded(true);
+    expect(diagramSettings.getState().orientation).toBe("down");
+  });
+
   it("begin with the graph, which leaves the address as it is", async () => {
     const { diagramSettings, setViewMode, window } = await loaded(PAGE);
     expect(diagramSettings.getState()).toEqual({

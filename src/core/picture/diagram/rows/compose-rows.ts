@@ -43,6 +43,8 @@ export interface RowsScene extends Pick<
   readonly fontSize: number;
   readonly rowHeight: number;
   readonly exporter: string | undefined;
+  /** Of all lanes, in view or not. */
+  readonly laneCount: number;
   readonly isReplay: boolean;
   readonly playheadY: number | undefined;
 }
@@ -86,6 +88,7 @@ export function composeRows(input: DiagramInput, view: RowsInput): RowsScene {
     rowHeight,
     exporter,
     isReplay,
+    laneCount: input.order.length,
     rows: placed,
     lanes: lanes.map((lane) => laneAlong(lane, rows, input, yOf)),
     playheadY: begun > 0 && begun < rows.length ? yOf(begun) : undefined,

@@ -33,9 +33,10 @@ export class RowWindow {
     const { slowMotion } = focus;
     this.#rowHeight = rowSizes(input.size, this.#zoom).rowHeight;
     const fit = Math.max(1, Math.floor(plotOf(input.size, "down").height / this.#rowHeight));
-    if (fit !== this.#fit) this.#shown = undefined;
+    const isResized = fit !== this.#fit;
     this.#fit = fit;
     const outlined = slowMotion ? this.#showStep(input, slowMotion) : this.#read(input, focus);
+    if (isResized && outlined !== undefined) this.#reveal(this.#rows.indexOf(outlined), 0);
     if (this.#wanted !== undefined) this.#top = rowsUntil(this.#rows, this.#wanted - 0.001);
     this.#wanted = undefined;
     // The stream keeps a row free for the pause that lasts, so that nothing jumps when it shows.
