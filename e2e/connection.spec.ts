@@ -35,14 +35,15 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
 
   // The Export API promises no message while nothing changes.
   await clock.pass(40_000);
-  await expect(raftglass.health).toContainText(/node-1 leads.*no change for 4\d s/);
+  await expect(raftglass.summary).toContainText(/Connected\. No change for 4\d s/);
   await expect(raftglass.badge).toHaveText("live");
   exporter.send(KEEP_ALIVE);
-  await expect(raftglass.health).not.toContainText("no change");
+  await expect(raftglass.summary).not.toContainText("No change");
 
   await clock.pass(8_000);
   await expect(raftglass.badge).toHaveText("quiet");
-  await expect(raftglass.pill).toContainText(/No data \d+ s/);
+  await expect(raftglass.pill).toContainText("No data");
+  await expect(raftglass.health).toContainText(/\d+ s ago/);
   await expect(raftglass.health).toContainText("Last known: node-1 led");
   await expect(noProblems).toBeHidden();
   expect(await raftglass.chromaAt(leader)).toBe(colourful);
@@ -52,7 +53,7 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
   await clock.pass(25_000);
   await expect(raftglass.badge).toHaveText("silent");
   await expect(raftglass.health).toContainText("Last known: node-1 led");
-  await expect(raftglass.health).toContainText("has stopped sending");
+  await expect(raftglass.summary).toContainText(/Nothing has arrived for \d+ s/);
   await raftglass.tab(pageText.panels.titles.incidents);
   await expect(raftglass.banner).toContainText("another viewer took the stream");
   await expect(raftglass.banner).toContainText("If it serves only one viewer");
@@ -72,10 +73,10 @@ test(
     exporter.greeting = [];
     await raftglass.open(exporter.address);
     await expect(raftglass.badge).toHaveText("waiting");
-    await expect(raftglass.health).toContainText("waiting for the first message");
+    await expect(raftglass.summary).toContainText("waiting for the first message");
     await expect(raftglass.pill).toContainText(headerText.pill.waiting);
     await clock.pass(7_000);
-    await expect(raftglass.health).toContainText(/but nothing has come for \d+ s/);
+    await expect(raftglass.summary).toContainText(/but nothing has come for \d+ s/);
     await clock.pass(25_000);
     await expect(raftglass.badge).toHaveText("silent");
     await expect(raftglass.banner).toContainText("Is this the port of its exporter?");
@@ -114,7 +115,7 @@ test(
     await raftglass.show(exporter.address);
     exporter.dismiss(1000, "maintenance");
     await expect(raftglass.badge).toHaveText("ended");
-    await expect(raftglass.health).toContainText("ended the stream: “maintenance”");
+    await expect(raftglass.summary).toContainText("ended the stream: “maintenance”");
     await expect(raftglass.health).toContainText(/Last known: node-1 led/);
     await clock.pass(60_000);
     await expect(raftglass.pill).toContainText(headerText.pill.ended);
@@ -167,7 +168,8 @@ test("an exporter is killed and started again: the picture greys, then heals, an
   await expect(raftglass.badge).toHaveText("unreachable");
   await raftglass.tab(pageText.panels.titles.incidents);
   await expect(raftglass.banner).toContainText(/Next try in \d+ s/);
-  await expect(raftglass.reconnect).toBeVisible();
+  await expect(raftglass.banner.getByRole("button", { name: "Reconnect" })).toBeVisible();
+  await expect(raftglass.summary).toContainText(/no longer answers.*Try node-2 at 10\.0\.0\.2/);
 
   // While nobody looked, another one was elected.
   const greeting = [state(...FIVE.map((_, i) => node(i + 1, i === 2 ? "leader" : "follower")))];

@@ -49,6 +49,7 @@ test(
     await expect.poll(() => standby.viewers).toBe(1);
     await exporter.kill();
     await expect(raftglass.header).toContainText(standby.address);
+    await expect(raftglass.summary).toContainText("Now watching through node-2");
     expect(standby.attempts).toBe(1);
   },
 );
@@ -65,7 +66,7 @@ test(
     await raftglass.idle();
     const place = await raftglass.placeOf(UUIDS[3] ?? "");
     await exporter.kill();
-    const offer = page.getByRole("button", { name: `Try ${standby.address}` });
+    const offer = raftglass.summary.getByRole("button", { name: `Try ${standby.address}` });
     await expect(offer).toBeVisible();
     expect(standby.attempts).toBe(0);
     await offer.click();

@@ -18,6 +18,10 @@ export const sourceMenu = (scope: Scope): Locator =>
 export const health = (scope: Scope): Locator =>
   scope.getByRole("group", { name: headerText.health.name, exact: true });
 
+/** The sentence above the picture, with its buttons. */
+export const summary = (scope: Scope): Locator =>
+  scope.getByRole("region", { name: "Summary", exact: true });
+
 /** The instant in view. */
 export const playhead = (scope: Scope): Locator =>
   scope.getByRole("status", { name: timeText.playhead, exact: true });

@@ -30,7 +30,7 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
       .filter((control) => control.closest(".skip, .hidden") === null)
       .map((control) => {
         let { left, top, right, bottom } = control.getBoundingClientRect();
-        right = Math.max(right, left + control.scrollWidth);
+        if (!control.matches("input")) right = Math.max(right, left + control.scrollWidth);
         // What is scrolled out of a panel is not there.
         for (let outer: Element | null = control; outer !== null; outer = outer.parentElement) {
           if (getComputedStyle(outer).overflow === "visible") continue;
@@ -89,14 +89,14 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
         }
       }
 
-      const header = document.querySelector("header")?.getBoundingClientRect();
-      for (const text of document.querySelectorAll("header .status-text > :is(bdi, p)")) {
+      for (const text of document.querySelectorAll(".status-text > :is(bdi, p), .summary p")) {
+        const row = text.closest("header, .summary")?.getBoundingClientRect();
         const { top, bottom } = text.getBoundingClientRect();
-        const isOutside = header !== undefined && (top < header.top || bottom > header.bottom);
+        const isOutside = row !== undefined && (top < row.top || bottom > row.bottom);
         const isLarger =
           text.scrollHeight > text.clientHeight + 3 || text.scrollWidth > text.clientWidth + 1;
         if (isOutside || (isLarger && !text.matches(".hidden"))) {
-          wrongs.push(`the header has no room for “${text.textContent ?? ""}”`);
+          wrongs.push(`there is no room for “${text.textContent ?? ""}”`);
         }
       }
 

@@ -7,7 +7,7 @@ import { pageText } from "../src/app/parts/page.text.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
 import { tapeText } from "../src/app/time/time.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
-import { health, source } from "./find.ts";
+import { health, source, summary } from "./find.ts";
 
 /** `window.raftglass`, written down here because these tests know nothing of the page's code. */
 interface NameBox {
@@ -74,7 +74,7 @@ export class Raftglass {
     this.pill = source(page);
     this.header = page.getByRole("banner");
     this.hosts = page.getByRole("textbox", { name: "Hosts", exact: true });
-    this.summary = page.getByRole("region", { name: "Summary", exact: true });
+    this.summary = summary(page);
     this.reconnect = this.summary.getByRole("button", { name: "Reconnect" });
     this.health = health(page);
     this.banner = page.getByRole("region", { name: alarmsText.connection.name });

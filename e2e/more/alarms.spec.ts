@@ -38,7 +38,7 @@ test("no leader: the header says so, why, and how it began", async ({
   await page.keyboard.press("Escape");
   exporter.send(follower, later(2_000), ...votes(), later(2_000), ...votes());
   await expect(raftglass.health).toContainText(/No leader for \d+ s/);
-  await expect(raftglass.health).toContainText("node-1 stepped down.");
+  await expect(raftglass.summary).toContainText("node-1 stepped down.");
   await expect(page.getByRole("alert")).toContainText("Nothing can be committed");
 
   // The past is in view, and the trouble is of now.
@@ -53,7 +53,7 @@ test("no leader: the header says so, why, and how it began", async ({
   await expect(raftglass.badge).toHaveText("live");
   await expect(raftglass.health).toContainText(/No leader for \d+ s/);
   exporter.send(leads);
-  await expect(raftglass.health).toContainText(/node-2 leads *since/);
+  await expect(raftglass.summary).toContainText(/node-2 was elected .*, after node-1 stepped down/);
   await expect(jump(page)).toHaveCount(0);
 
   // The setting outlasts the visit.
@@ -74,12 +74,12 @@ const TROUBLES = [
   {
     states: ["leader", "follower", "inactive", "inactive", "inactive"],
     headline: /No majority for \d+ s/,
-    sentence: "2 of 5 voters up. Nothing can be committed.",
+    sentence: "Nothing can be committed.",
   },
   {
     states: ["leader", "follower", "follower", "inactive", "inactive"],
     headline: "node-1 leads",
-    sentence: "3 of 5 voters up · tolerates no more failures",
+    sentence: "node-4 and node-5 are down. The cluster tolerates no more failures.",
   },
 ];
 
@@ -97,7 +97,7 @@ test("two leaders, no majority, at risk: the header says each in one line", asyn
     exporter.send(calm, later(2_000), ...votes(), later(2_000), ...votes(), later(2_000));
     exporter.send(all(states), later(2_000), ...votes());
     await expect(raftglass.health).toContainText(headline);
-    await expect(raftglass.health).toContainText(sentence);
+    await expect(raftglass.summary).toContainText(sentence);
     await expect(jump(page)).toBeVisible();
     expect((await raftglass.header.boundingBox())?.height).toBe(48);
     await jump(page).click();
@@ -136,7 +136,11 @@ test("what nobody confirms any more is called last known", async ({
   await expect(raftglass.health).toContainText("node-2 leads");
 });
 
-test("on a phone the header grows for a long headline", async ({ page, raftglass, exporter }) => {
+test("on a phone a long headline does not make the header grow", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const leaders = ["frankfurt-primary", "amsterdam-backup"].map((commonName, i) => ({
     ...node(i + 1, "leader"),
@@ -152,7 +156,7 @@ test("on a phone the header grows for a long headline", async ({ page, raftglass
       part.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect),
     ),
   );
-  expect(text?.height, "it is higher than the usual header").toBeGreaterThan(48);
+  expect(header?.height).toBe(76);
   expect(text?.top).toBeGreaterThanOrEqual(header?.top ?? NaN);
   expect(text?.bottom).toBeLessThanOrEqual(header?.bottom ?? NaN);
   expect(header?.bottom).toBeLessThanOrEqual(graph?.top ?? NaN);

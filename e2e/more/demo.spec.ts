@@ -22,7 +22,7 @@ test("`npm start` shows a simulation whose leader fails, and the lessons", async
   const command = await Command.start("demo", "--port", "0", "--export-port", "0", ...QUICKLY);
   const raftglass = new Raftglass(page, command.page);
   await raftglass.open();
-  await expect(sourceMenu(page)).toContainText(/simulation/i);
+  await expect(sourceMenu(page)).toHaveAccessibleName(/simulation/i);
   await raftglass.tab(pageText.panels.titles.events);
   await page
     .getByRole("combobox", { name: "Kind" })
@@ -79,8 +79,8 @@ test("the simulation offers the exporter that has its port", async ({ page, expo
   const command = await Command.start("demo", "--port", "0", "--export-port", "0");
   await new Raftglass(page, command.page).open();
   await page.getByRole("button", { name: demoText.watch(port) }).click();
-  await expect(sourceMenu(page)).toContainText(port);
+  await expect(sourceMenu(page)).toHaveAccessibleName(new RegExp(port));
   await page.goBack();
-  await expect(sourceMenu(page)).toContainText(/simulation/i);
+  await expect(sourceMenu(page)).toHaveAccessibleName(/simulation/i);
   await command.stop();
 });

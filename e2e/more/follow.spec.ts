@@ -130,7 +130,8 @@ test("a quiet log is no warning, and after a while no proof", async ({
   await clock.pass(55_000);
   await expect(page.getByRole("banner")).toContainText(/Quiet \d.*ash leads.*3 of 3 voters up/);
   await clock.pass(600_000);
-  await expect(plain.health).toContainText(/Last known: ash led.*No new lines/);
+  await expect(plain.health).toContainText("Last known: ash led");
+  await expect(plain.summary).toContainText("No new lines");
   await expect(page.getByText("No problems")).toHaveCount(0);
 
   // A paused picture grows older though no line comes.
@@ -152,10 +153,11 @@ test("the header cuts off neither its pill nor a warning", async ({ page, plain 
   process.env["PATH"] = PATH;
   const command = await starting;
   await page.goto(command.page);
-  await expect(plain.health).toContainText(/pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/);
+  await expect(plain.summary).toContainText(/pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/);
+  await expect(page.locator(".source-warning")).toContainText(/pfsd-3.*: Connection timed out/);
   for (const width of [390, 800, 1_280]) {
     await page.setViewportSize({ width, height: 664 });
-    for (const part of [".status-warning", ".pill"])
+    for (const part of [".summary p", ".pill"])
       await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
   }
   await command.stop();

@@ -1,4 +1,5 @@
 /** Logs of a cluster's members, opened in the page. */
+import { summary } from "../find.ts";
 import { cp, readFile, symlink } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import type { Page, Locator } from "@playwright/test";
@@ -255,7 +256,7 @@ test.describe("a pasted log", () => {
     const stands = (term: number) =>
       `2026-01-05 10:00:0${term}.000000 I | raft: a100000000a1 became candidate at term ${term}`;
     await open(page, ...[2, 4, 6].map(stands));
-    await expect(page.getByRole("banner")).toContainText("probably lacks a majority");
+    await expect(summary(page)).toContainText("probably lacks a majority");
     await expect(page.locator(".first-card:visible")).toContainText("may have one; add their logs");
   });
 
@@ -269,7 +270,7 @@ test.describe("a pasted log", () => {
   test("without any time shows that its member is down", async ({ page, plain }) => {
     await plain.open();
     await open(page, "==> Starting Nomad agent...", "panic: log not found");
-    await expect(page.getByRole("banner")).toContainText("data is unusable");
+    await expect(summary(page)).toContainText("data is unusable");
     await expect(page.locator("body")).not.toContainText(/NaN|follower|last sign of life/);
   });
 });
@@ -278,7 +279,7 @@ test("of warnings alone the page claims as little as the terminal", async ({ pag
   await plain.open();
   const file = `${LOGS}outages/etcd-warnings-of-restarts/warnings.log`;
   await page.getByLabel(startText.recording.input).setInputFiles(file);
-  await expect(page.getByRole("banner")).toContainText(/Leader not known\s*If only warnings/);
+  await expect(summary(page)).toContainText(/Leader not known\. If only warnings/);
   const card = page.locator(".first-card:visible");
   await expect(card).toContainText("last seen running");
   await expect(card).not.toContainText(/no majority|no leader/i);

@@ -71,7 +71,7 @@ test("a file of printed lines opens at the finding of the test that failed", asy
   await test.step("the operator's view has the same instant, and blames the test", async () => {
     await page.keyboard.press("ArrowRight");
     await button(page, text.operatorView).click();
-    await expect(plain.health).toContainText("The test has crashed S0.");
+    await expect(plain.summary).toContainText("The test has crashed S0.");
     await expect(page.getByRole("heading", { name: "Two votes in one term" })).toBeVisible();
     await expect(page.locator(".status-bad")).toHaveCount(0);
     await button(page, "Back to the test").click();

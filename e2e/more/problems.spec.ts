@@ -52,9 +52,8 @@ test("problems begin and end: the header and one card follow, and text stays tex
   const [card, spoken] = [firstCard(page), raftglass.health.locator("[aria-live]")];
 
   exporter.send(report(DISK));
-  await expect(raftglass.health).toContainText(
-    "node-3's disk is full · 2 of 3 voters · tolerates no more failures",
-  );
+  await expect(raftglass.summary).toContainText("node-3's disk is full.");
+  await expect(raftglass.health).toContainText("2 of 3 voters · tolerates no more failures");
   await expect(spoken).toHaveText("node-1 leads. node-3's disk is full");
   await expect(card).toContainText(/node-3 disk full.*From the API.*no space left on device/);
   await expect(page.getByText(/^No problems/)).toHaveCount(0);

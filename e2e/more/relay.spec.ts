@@ -186,7 +186,7 @@ test("a relay says when it has no exporter; a silent restart is one outage", asy
   const before = await outages.count();
 
   await first.kill();
-  await expect(raftglass.header).toContainText("is not connected to its exporter");
+  await expect(raftglass.summary).toContainText("is not connected to its exporter");
   await expect(raftglass.health).toContainText("Last known: node-1 led");
   // Nor is it live for a page that is opened meanwhile.
   await another.show(relay.exporter);

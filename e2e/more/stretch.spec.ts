@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { expect, test } from "../fixtures.ts";
 import { saved, share, sharePanel } from "../saving.ts";
 import { UUIDS, event, takeover, heartbeats } from "../wire.ts";
-import { changeSource, source, sourceMenu } from "../find.ts";
+import { changeSource, source } from "../find.ts";
 import { later, PageClock } from "../page-clock.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
@@ -39,7 +39,7 @@ test("a link carries title and stretch, and plays it again and again elsewhere",
   const { attempts } = exporter;
 
   await another.page.goto(copied);
-  await expect(sourceMenu(another.page)).toContainText("node-2 took <over> 🎉");
+  await expect(another.hosts).toHaveValue("node-2 took <over> 🎉");
   await another.tab(pageText.panels.titles.nodes);
   await expect(another.names).toHaveCount(5);
   // It begins anew after its end.

@@ -49,7 +49,9 @@ export function Header(props: {
           </span>
           <Button className="button" onClick={() => actions.setStageOnly(false)}>
             <Icon name="shrink" />
-            {headerText.showPanels} <kbd>Esc</kbd>
+            <span className="show-panels">
+              {headerText.showPanels} <kbd>Esc</kbd>
+            </span>
           </Button>
         </div>
       ) : (

@@ -208,7 +208,7 @@ describe("a source that sends nothing", () => {
       "because it has ended",
       { cluster: clusterOf(), status: { type: "ended", at: instant(6_000) } },
       17_000,
-      "Ended | Last known: node-1 led | host:10100 ended the stream. | Reconnect",
+      "Ended | 12 s ago | Last known: node-1 led | host:10100 ended the stream. | Reconnect",
     ],
   ] satisfies [string, Partial<View>, number, string][])("%s", (_, view, now, text) => {
     const line = lineAt(now, { ...lastReceived, ...view });

@@ -165,7 +165,9 @@ function factsOf(health: ViewHealth, isTight: boolean): string {
 
 function ageText(view: View, now: Instant): string {
   const isLive = isNow(view) && view.session?.name.type === "live";
-  const age = isLive ? wholeAge(lastConfirmation(view, now) ?? now, now) : "";
+  // The pill says how long logs have been quiet.
+  const isQuietLog = view.status?.type === "open" && isFromLogs(view.cluster);
+  const age = isLive && !isQuietLog ? wholeAge(lastConfirmation(view, now) ?? now, now) : "";
   return age && pill.ago(age);
 }
 

@@ -27,11 +27,15 @@ export function describeElection(view: View, now: Instant): ElectionSentence | u
   const nameOf = (uuid: string): string =>
     (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
     shortLabel(cluster, uuid);
-  const ago = now - last.end < 1_000 ? text.justNow : `${formatColumnAge(last.end, now)} ago`;
+  const at = last.type === "two-leaders" ? last.begin : last.end;
+  const ago = now - at < 1_000 ? text.justNow : `${formatColumnAge(at, now)} ago`;
   const isPresent = time === undefined && session.name.type !== "recording";
-  const when = isPresent ? ago : `at ${instantFormat(view)(last.end)}`;
+  const when = isPresent ? ago : `at ${instantFormat(view)(at)}`;
   if (last.type === "two-leaders")
-    return { lead: text.tookOver(nameOf(winner), nameOf(last.leaders[0] ?? "")), rest: `${when}.` };
+    return {
+      lead: text.seenLeading(nameOf(winner)),
+      rest: `${when}, ${text.stillClaimed(nameOf(last.leaders[0] ?? ""))}.`,
+    };
   const isLogged = last.explanations?.some(
     ({ type, node }) => type === "election" && node === winner,
   );

@@ -83,11 +83,13 @@ function absenceOf(node: ClusterNode): string | undefined {
 function describeCalm(view: View, line: ExplainedLine, hasRemark: boolean): Sentence {
   const { session, time } = view;
   const state = line.headline;
-  if (session?.name.type === "recording") return { lead: `${sourceTitle(view)}:`, rest: state };
-  if (session?.name.type !== "live" || time !== undefined)
+  const isHealthy = line.state === "healthy";
+  if (session?.name.type === "recording" && isHealthy)
+    return { lead: `${sourceTitle(view)}:`, rest: state };
+  if (session?.name.type !== "live" || time !== undefined || !isHealthy)
     return { lead: sentences(state), rest: "" };
   const { incidents, from } = sessionHistory(session);
-  const isUneventful = from === 0 && incidents.length === 0 && line.state === "healthy";
+  const isUneventful = from === 0 && incidents.length === 0;
   return { lead: text.connected, rest: hasRemark ? "" : isUneventful ? text.noElection : state };
 }
 

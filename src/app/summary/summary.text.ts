@@ -16,7 +16,7 @@ export const summaryText = {
   gap: (span: string) => `There is a gap of ${span}.`,
   elected: (node: string) => `${node} was elected`,
   seenLeading: (node: string) => `${node} was reported as leader`,
-  tookOver: (node: string, from: string) => `${node} took over from ${from}`,
+  stillClaimed: (node: string) => `while ${node} still claimed to lead`,
   handedOver: "handed over the lead",
   justNow: "just now",
   missing(names: readonly string[], how: string) {

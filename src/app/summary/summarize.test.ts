@@ -1,0 +1,122 @@
+import { expect, it } from "vitest";
+import { fakeStorage, startApp, startLiveApp } from "../../../testing/app/app-fixture.ts";
+import { watchRun } from "../../../testing/app/exporter-runs.ts";
+import { START, requireValue } from "../../core/base/index.ts";
+import { encode } from "../../core/stream/protocol/index.ts";
+import { listHosts, restoreTokens } from "../header/host-list.ts";
+import { type View, connectionOf, statusLineOf } from "../store/index.ts";
+import { hasLastingProblem, summarize } from "./summarize.ts";
+
+const nowIn = ({ session }: View) => session?.liveTime() ?? START;
+
+function read(view: View, alarm?: string): string {
+  const now = nowIn(view);
+  const connection = connectionOf(view, now);
+  const line = { ...statusLineOf(view, now, connection), alarm };
+  const { lead, rest } = summarize(view, now, line, connection);
+  return `${lead} ${rest}`.trim();
+}
+
+it.each([
+  [2, "44:50", "host-4 was elected 13 s ago, after host-1 went down for a while."],
+  [2, "45:16", "No leader for 5 s. host-4 stopped answering. 3 nodes are asking for votes."],
+  [2, "45:22", "host-1 was elected 4 s ago, after host-4 stopped answering."],
+  [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
+  // These two did not see the election, which was earlier.
+  [4, "45:30", /^host-1 was reported as leader \d s ago, while host-4 still claimed to lead/],
+  [2, "46:25", /^host-4 was reported as leader 12 s ago, after host-1 lost contact/],
+])("summarizes what pfsd's host-%i reported until 13:%s", (host, until, says) => {
+  expect(read(watchRun(`pfsd-five-host-${host}`, `13:${until}`).view.getState())).toMatch(says);
+});
+
+it("stays calm about an idle exporter", () => {
+  const view = watchRun("idle", "08:40:40").view.getState();
+  expect(read(view)).toBe("Connected. No change for 40 s.");
+  expect(hasLastingProblem(view, nowIn(view))).toBe(false);
+});
+
+const stateOf = (states: readonly string[], kind?: string): string =>
+  encode({
+    type: "state",
+    nodes: states.map((state, i) => ({ uuid: `n${i}`, addr: `host${i}:7000`, state })),
+    ...(kind && { origin: { kind } }),
+  });
+
+function watch(hosts: string) {
+  const all = startApp();
+  const { app, environment } = all;
+  app.actions.connect(hosts);
+  const socket = (host: number) =>
+    requireValue(
+      environment.alive.findLast(({ url }) => url.includes(`host${host}`)),
+      "a socket",
+    );
+  const send = (host: number, wire: string): void => {
+    environment.pass(0);
+    socket(host).accept();
+    socket(host).send(wire);
+    environment.pass(500);
+  };
+  return { ...all, socket, send };
+}
+
+it("puts a member that is down before an alarm, and an alarm before calm", () => {
+  const { view, send } = watch("host0");
+  send(0, stateOf(["leader", "follower", "follower"]));
+  expect(read(view())).toBe("Connected. No election has been seen so far.");
+  expect(read(view(), "9 elections")).toBe("9 elections.");
+  send(0, stateOf(["leader", "follower", "inactive"]));
+  expect(read(view(), "9 elections")).toBe(
+    "n2 is down. The cluster tolerates no more failures. 9 elections.",
+  );
+});
+
+it("says for a while that another exporter took over, and how long the gap was", () => {
+  const { view, send, socket, environment } = watch("host0, host1");
+  send(0, stateOf(["current|leader", "follower", "follower"]));
+  socket(0).close();
+  environment.pass(1_200);
+  send(1, stateOf(["leader", "current|follower", "follower"]));
+  expect(read(view())).toBe(
+    "Now watching through n1: n0’s exporter stopped answering. There is a gap of 1.2 s.",
+  );
+  expect(listHosts(view())).toBe("host1:10100, host0:10100");
+  environment.pass(15_000);
+  expect(read(view())).toMatch(/^Connected/);
+});
+
+it("keeps a token out of the host field, and with its own host only", () => {
+  const { view } = watch("ws://host0:1/?token=secret, wss://host1/raft");
+  expect(listHosts(view())).toBe("host0:1, wss://host1/raft");
+  expect(restoreTokens(view(), "host2:1,host0:1")).toBe(
+    "ws://host2:1/, ws://host0:1/?token=secret",
+  );
+});
+
+it.each([
+  ["pfsd", 9, false],
+  ["pfsd", 11, true],
+  ["simulation", 11, false],
+])("no leader in a %s for %i s is a lasting problem: %s", (kind, seconds, isLasting) => {
+  const { view, send } = watch("host0");
+  send(0, stateOf(["leader", "follower", "follower"], kind));
+  for (let i = 0; i < 2 * seconds; i++)
+    send(0, stateOf(["follower", "follower", "follower"], kind));
+  expect(hasLastingProblem(view(), nowIn(view()))).toBe(isLasting);
+});
+
+it("remembers only the viewer's own folding of the panel, which wins", () => {
+  const storage = fakeStorage();
+  const first = startLiveApp({ storage });
+  first.app.actions.suggestPanel();
+  expect([first.view().panelOpen, startLiveApp({ storage }).view().panelOpen]).toEqual([
+    true,
+    false,
+  ]);
+  first.app.actions.setPanelOpen(false);
+  const second = startLiveApp({ storage });
+  second.app.actions.suggestPanel();
+  expect(second.view().panelOpen).toBe(false);
+  second.app.actions.setPanelOpen(true);
+  expect(startLiveApp({ storage }).view().panelOpen).toBe(true);
+});
