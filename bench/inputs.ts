@@ -24,6 +24,11 @@ function middleOf(selector: string): Spot {
 }
 
 export async function inputs(page: BenchPage): Promise<Inputs> {
+  await page.evaluate(() => {
+    document.querySelector<HTMLElement>(".to-incidents")?.click();
+    // Later pages of this browser are measured as a first visit finds them.
+    localStorage.removeItem("raftglass.panel.live");
+  });
   const tabs = new Map<string, Spot>();
   for (const name of TABS) tabs.set(name, await page.evaluate(middleOf, `[data-tab="${name}"]`));
   const stage = await page.evaluate(middleOf, "#graph");

@@ -34,7 +34,7 @@ export async function openViewer(
   if (who === "ours") {
     const [first] = NODES;
     await page.until((uuid) => window.raftglass.placeOf(uuid) !== undefined, first?.uuid ?? "");
-    await page.until(() => document.querySelector('[data-tab="nodes"]') !== null);
+    await page.until(() => document.querySelector(".summary p") !== null);
     await page.evaluate(() => window.raftglass.idle());
   } else await page.until(() => window.bench.drawn > 0);
   return page;

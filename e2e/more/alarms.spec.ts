@@ -17,7 +17,7 @@ const votes = (): readonly string[] => [event(SECOND, FIRST, "request-vote")];
 
 /** What the header says of now, also while the past is in view. */
 const chip = (page: Page) => page.getByRole("button", { name: /^Now: / });
-const jump = (page: Page) => page.getByRole("button", { name: headerText.trouble.jump });
+const jump = (page: Page) => page.getByRole("button", { name: incidentsText.jump });
 
 /** Lets an alarm rise after so many seconds without a leader. */
 async function setThreshold(page: Page, seconds: number): Promise<void> {
@@ -32,7 +32,8 @@ test("no leader: the header says so, why, and how it began", async ({
   raftglass,
   exporter,
 }) => {
-  await raftglass.show(exporter.address);
+  await raftglass.open(exporter.address);
+  await raftglass.complete();
   exporter.beat(200, votes);
   await setThreshold(page, 3);
   await page.keyboard.press("Escape");
@@ -44,9 +45,7 @@ test("no leader: the header says so, why, and how it began", async ({
   // The past is in view, and the trouble is of now.
   await jump(page).press("Enter");
   await expect(raftglass.badge).toHaveText("paused");
-  // The button has gone: the keyboard goes on at the player.
-  const player = page.getByRole("region", { name: timeText.label });
-  await expect(player.getByRole("button", { name: timeText.play })).toBeFocused();
+  await expect(jump(page)).toBeFocused();
   await expect(raftglass.pill).toContainText(/\d+ s ago/);
   await expect(raftglass.health).toContainText("node-1 leads");
   await chip(page).click();
@@ -98,7 +97,8 @@ test("two leaders, no majority, at risk: the header says each in one line", asyn
     exporter.send(all(states), later(2_000), ...votes());
     await expect(raftglass.health).toContainText(headline);
     await expect(raftglass.summary).toContainText(sentence);
-    await expect(jump(page)).toBeVisible();
+    const card = page.locator(".card", { hasText: "since" }).locator(".card-button");
+    if ((await card.getAttribute("aria-expanded")) === "false") await card.click();
     expect((await raftglass.header.boundingBox())?.height).toBe(48);
     await jump(page).click();
     await expect(raftglass.badge).toHaveText("paused");
@@ -126,7 +126,7 @@ test("what nobody confirms any more is called last known", async ({
   await clock.pass(13_000);
   await expect(raftglass.badge).toHaveText("silent");
   await expect(headline).toHaveText(lastKnown ?? "");
-  await expect(jump(page)).toHaveCount(0);
+  await expect(raftglass.summary).not.toContainText("No leader");
   exporter.send(...votes());
   await expect(raftglass.badge).toHaveText("live");
   // Whether it lasted through the silence is not known, so it is counted anew.

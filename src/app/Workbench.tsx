@@ -3,7 +3,7 @@ import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "./graph/stage/index.ts";
 import { needsAnswer, openedLogsOf } from "./logs/opened/opened-logs.ts";
 import { pageText } from "./parts/page.text.ts";
-import { Summary } from "./summary/Summary.tsx";
+import { StepSummary, Summary } from "./summary/Summary.tsx";
 import { useExplainedLine } from "./incidents/alarms/index.ts";
 import { Header } from "./header/Header.tsx";
 import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
@@ -20,7 +20,8 @@ import { ProtocolTab } from "./panels/protocol/ProtocolTab.tsx";
 import { LinkQuestionDialog } from "./start/index.ts";
 import { SourceDialog } from "./header/SourceDialog.tsx";
 import { TimeBar } from "./time/TimeBar.tsx";
-import { ViewSwitch } from "./sequence/panel/index.ts";
+import { ViewSwitch, useDiagramSettings } from "./sequence/panel/index.ts";
+import { StepDock, StepList } from "./slow-motion/index.ts";
 import { FirstCard } from "./incidents/lazy-problems.ts";
 import { ErrorBoundary, lazyPart } from "./parts/lazy/lazy-part.tsx";
 
@@ -34,32 +35,30 @@ const ExerciseBox = lazyPart(async () => (await import("./teach/exercises/index.
 export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
   const isPanelOpen = useView((view) => view.panelOpen);
   const stageOnly = useView((view) => view.stageOnly);
-  const tab = useView((view) => {
-    const isMissing = view.tab === "logs" && openedLogsOf(view.session?.name) === undefined;
-    return isMissing ? "incidents" : view.tab;
-  });
   const logs = useView((view) => openedLogsOf(view.session?.name));
   const urlToConfirm = useView((view) => view.urlToConfirm);
   const hasProblem = useView((view) => allProblems(view).some(({ until }) => until === undefined));
   const isSimulation = useView((view) => view.simulation !== undefined);
-  const isExercise = useView((view) => view.exercise !== undefined);
   const { isStale } = useConnection();
   const [stage, setStage] = useState<Stage | undefined>(undefined);
   const [isChoosing, setChoosing] = useState(false);
   const isSharing = useView((view) => view.isSharing) && !stageOnly;
+  const isSlow = useView((view) => view.slowMotion !== undefined);
+  // The sequence has a row for each step, so it needs no list of them.
+  const hasSequence = useDiagramSettings(({ viewMode }) => viewMode !== "graph");
   useReturnFocus(isSharing, passFocusOn);
   // On a phone, the button that opened this was further down.
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, []);
-  const shape = stageOnly ? " stage-only" : "";
+  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
   return (
     <div className={`workbench${shape}${isStale ? " is-stale" : ""}`}>
       <a className="skip" href="#graph" onClick={focusPicture}>
         {pageText.skipToPicture}
       </a>
       <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
-      {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && (
+      {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
         <FirstCard isAbovePicture />
       )}
       <main className="main">
@@ -71,25 +70,19 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       </main>
       {!stageOnly && isPanelOpen && (
         // Hidden, so that it is the same afterwards: the button that opened the other one, too.
-        <Activity mode={isSharing ? "hidden" : "visible"}>
-          <Panel tab={tab}>
-            {isExercise && <ExerciseBox isBrief />}
-            {tab === "incidents" && <IncidentsTab />}
-            {tab === "nodes" && <NodesTab />}
-            {tab === "events" && <EventsTab />}
-            {tab === "inspector" && <InspectorTab stage={stage} />}
-            {tab === "protocol" && <ProtocolTab />}
-            {tab === "logs" && <LogsTab />}
-            {(tab === "nodes" || tab === "inspector") && (
-              <InspectorSwitch isOpen={tab === "inspector"} />
-            )}
-          </Panel>
+        <Activity mode={isSharing || isSlow ? "hidden" : "visible"}>
+          <Tabs stage={stage} />
         </Activity>
       )}
+      {isSlow && !hasSequence && !stageOnly && !isSharing && <StepList />}
       {isSharing && <SharePanel stage={stage} />}
       <div className="time-bar">
         <ErrorBoundary>
-          <TimeBar />
+          {isSlow && <StepDock />}
+          {/* It stays mounted, with its zoom and a recording that runs. */}
+          <div hidden={isSlow}>
+            <TimeBar />
+          </div>
         </ErrorBoundary>
       </div>
       {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
@@ -101,16 +94,38 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
 /** Header and summary read one status, so that both count the same seconds. */
 function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
   const line = useExplainedLine();
+  const isSlow = useView((view) => view.slowMotion !== undefined);
   const stageOnly = useView((view) => view.stageOnly);
   return (
     <>
       <Header line={line} {...props} />
-      {!stageOnly && (
+      {isSlow && <StepSummary />}
+      {!stageOnly && !isSlow && (
         <ErrorBoundary>
           <Summary line={line} />
         </ErrorBoundary>
       )}
     </>
+  );
+}
+
+function Tabs({ stage }: { stage: Stage | undefined }) {
+  const tab = useView((view) => {
+    const isMissing = view.tab === "logs" && openedLogsOf(view.session?.name) === undefined;
+    return isMissing ? "incidents" : view.tab;
+  });
+  const isExercise = useView((view) => view.exercise !== undefined);
+  return (
+    <Panel tab={tab}>
+      {isExercise && <ExerciseBox isBrief />}
+      {tab === "incidents" && <IncidentsTab />}
+      {tab === "nodes" && <NodesTab />}
+      {tab === "events" && <EventsTab />}
+      {tab === "inspector" && <InspectorTab stage={stage} />}
+      {tab === "protocol" && <ProtocolTab />}
+      {tab === "logs" && <LogsTab />}
+      {(tab === "nodes" || tab === "inspector") && <InspectorSwitch isOpen={tab === "inspector"} />}
+    </Panel>
   );
 }
 

@@ -16,6 +16,7 @@ export const incidentsText = {
   steps: "What happened",
   details: "Details",
   election: (time: string) => `Election at ${time}`,
+  jump: "Jump to start",
   replay: "Replay",
   showMessages: "Show messages",
   share: "Share…",

@@ -17,6 +17,7 @@ import {
   useView,
 } from "../parts/page/index.ts";
 import { useFailure } from "../parts/status/index.ts";
+import { StepSentence, WatchButton } from "../slow-motion/index.ts";
 import type { View } from "../store/index.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
@@ -35,21 +36,42 @@ export function Summary({ line }: { line: ExplainedLine }) {
   const isFolded = useView((view) => !view.panelOpen && !view.isSharing);
   const isLive = useView((view) => view.session?.name.type === "live" && view.time === undefined);
   const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
+  // Beside present trouble, “it” would be an earlier election.
+  const mayWatch = !line.isBad && !line.isUnconfirmed && line.problem + line.cause === "";
   const whole = `${lead} ${rest}`.trim();
-  // In steps, so that the size of the text does not change with each digit.
-  const size = { "--letters": Math.ceil(whole.length / 20) * 20 } as CSSProperties;
   return (
     <section className="summary line" aria-label={summaryText.name}>
       <h2 className="hidden">{summaryText.name}</h2>
-      <div className="summary-text line" style={size}>
+      <div className="summary-text line" style={sizeFor(whole)}>
         <p dir="ltr" title={`${whole}\n${line.advice}`.trim()}>
           <strong>{lead}</strong> {rest}
         </p>
         {mayRetry && <Remedy retryLabel={connection.retryLabel} />}
       </div>
+      {mayWatch && <WatchButton />}
       {isFolded && <IncidentsButton />}
     </section>
   );
+}
+
+/** The same row in slow motion. Its longest sentence sets the size of the text for all steps. */
+export function StepSummary() {
+  const steps = useView((view) => view.slowMotion?.replay.steps) ?? [];
+  const [longest = ""] = steps
+    .map(({ headline, explanation }) => `${headline} ${explanation}`)
+    .toSorted((a, b) => b.length - a.length);
+  return (
+    <section className="summary line" aria-label={summaryText.name}>
+      <div className="summary-text line" style={sizeFor(longest)}>
+        <StepSentence />
+      </div>
+    </section>
+  );
+}
+
+/** Rounded, so that the size of the text does not change with each digit. */
+function sizeFor(sentence: string): CSSProperties {
+  return { "--letters": Math.ceil(sentence.length / 20) * 20 } as CSSProperties;
 }
 
 /** Offers another exporter once the watched one is gone: the page retries that one by itself. */

@@ -2,8 +2,7 @@
 import type { Instant } from "../../core/base/index.ts";
 import { type Incident, LOSS_TEXTS, kindOf } from "../../core/history/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
-import { sessionHistory } from "../incidents/session-history.ts";
-import { shortLabel } from "../parts/controls/index.ts";
+import { memberNames, sessionHistory } from "../incidents/session-history.ts";
 import { formatColumnAge } from "../parts/format.text.ts";
 import { type View, instantFormat } from "../store/index.ts";
 import { type Sentence, summaryText as text } from "./summary.text.ts";
@@ -16,17 +15,14 @@ export interface ElectionSentence extends Sentence {
 export function describeElection(view: View, now: Instant): ElectionSentence | undefined {
   const { session, cluster, time } = view;
   if (session === undefined) return undefined;
-  const { incidents, tracks } = sessionHistory(session);
+  const { incidents } = sessionHistory(session);
   const last = incidents.findLast(
     (one) => winnerOf(one) !== undefined && (one.end ?? Infinity) <= now,
   );
   if (last?.end === undefined) return undefined;
   const winner = leadersOf(cluster)[0]?.uuid;
   if (winner === undefined || winner !== winnerOf(last)) return undefined;
-  // Only the history still has the name of a member that was removed.
-  const nameOf = (uuid: string): string =>
-    (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
-    shortLabel(cluster, uuid);
+  const nameOf = memberNames(session, cluster);
   const at = last.type === "two-leaders" ? last.begin : last.end;
   const ago = now - at < 1_000 ? text.justNow : `${formatColumnAge(at, now)} ago`;
   const isPresent = time === undefined && session.name.type !== "recording";

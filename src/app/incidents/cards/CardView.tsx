@@ -18,7 +18,7 @@ import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { dayOf, useActions, usePage, useView } from "../../parts/page/index.ts";
 import { Button, StatusGlyph } from "../../parts/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
-import { stretchAround } from "../session-history.ts";
+import { jumpToStart, stretchAround } from "../session-history.ts";
 import { LogEvidence } from "../../logs/lazy-panel.ts";
 import { ProblemDetails } from "../lazy-problems.ts";
 import { feedViewOf } from "../../panels/events/index.ts";
@@ -118,7 +118,9 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
       )}
       <Elections session={session} elections={elections} />
       <div ref={buttons} className="buttons">
-        {(end !== undefined || session.name.type === "recording") && (
+        {end === undefined && session.name.type !== "recording" ? (
+          <Button onClick={() => jumpToStart(actions, begin, session)}>{incidentsText.jump}</Button>
+        ) : (
           <Button onClick={() => void replay(session, actions, card)}>
             {incidentsText.replay}
           </Button>

@@ -1,2 +1,3 @@
 export { type DiagramFormat, diagramSaver } from "./diagram-saver.ts";
 export { ViewSwitch } from "./ViewSwitch.tsx";
+export { useDiagramSettings } from "./diagram-settings.ts";
