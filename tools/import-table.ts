@@ -120,8 +120,16 @@ export const TABLE: Table = {
   "src/core/picture/labels": {
     folders: rooms("core base", "stream cluster", "picture theme layout"),
   },
+  "src/core/picture/arrows": {
+    folders: rooms("core base", "stream protocol timeline", "picture theme pen layout labels"),
+    types: rooms("history replay"),
+  },
   "src/core/picture/scene": {
-    folders: rooms("core base", "stream protocol cluster timeline", "picture theme layout labels"),
+    folders: rooms(
+      "core base",
+      "stream protocol cluster timeline",
+      "picture theme layout labels arrows",
+    ),
     types: rooms("picture pen", "history replay"),
   },
   // Apart from the scene: the page loads it only for a source that reports problems.

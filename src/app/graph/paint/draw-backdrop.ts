@@ -1,9 +1,18 @@
-/** Draws everything that lies below the packets: rings, edges, flows and nodes. */
+/** Draws everything that lies below the packets: rings, edges, flows, arrows and nodes. */
+import { clamp } from "../../../core/base/index.ts";
 import type { StrokeLook, Strokes } from "../../../core/picture/pen/pen.ts";
-import { EDGE_LEVEL, type Scene, loopOf, wireBetween } from "../../../core/picture/scene/index.ts";
+import {
+  EDGE_LEVEL,
+  type Scene,
+  arrowColor,
+  loopOf,
+  outlineOf,
+  wireBetween,
+} from "../../../core/picture/scene/index.ts";
 import { PALETTES } from "../../../core/picture/theme/index.ts";
 import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
 import { drawCrosses, drawNodes } from "./draw-sprites.ts";
+import { fillPolygon } from "./fill-polygon.ts";
 import { type Raster, blit, pixelOf } from "./raster.ts";
 import type { SpriteCache } from "./sprite-cache.ts";
 
@@ -12,6 +21,7 @@ const MANY_EDGES = 1_200;
 const MANY_IN_MOTION = 60;
 /** By EDGE_LEVEL. */
 const EDGE_WIDTHS = [1.25, 1] as const;
+const ARROW_ALPHA = { used: 1, lost: 0.8, unused: 0.3 } as const;
 
 /** `isRough`: everything moves, and speed matters more than detail. */
 export function drawBackdrop(
@@ -48,16 +58,25 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
         drawLine(raster, x(from), y(from), x(to), y(to), pen);
       }
     },
+    polygons(shapes, { fill, fillAlpha: alpha = 1 }) {
+      const ink = { rgb: pixelOf(fill) & 0xffffff, alpha };
+      for (const corners of shapes) fillPolygon(raster, corners, ratio, ink);
+    },
     ellipse: ({ x, y, radiusX, radiusY }, look) =>
       drawEllipse(raster, x * ratio, y * ratio, radiusX * ratio, radiusY * ratio, penOf(look)),
   };
 }
 
-/** Paints the rings that nodes lie on, edges, failing links, and the ring around a new leader. */
+/** Paints the nodes' rings, edges, arrows, failing links, and the ring around a new leader. */
 export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): void {
   const palette = PALETTES[scene.theme];
   for (const orbit of scene.orbits) strokes.ellipse(orbit, { stroke: palette.line, width: 1 });
   edges(strokes, scene);
+  const headScale = clamp(scene.nodes.radius / 42, 0.4, 1.3);
+  for (const arrow of scene.arrows) {
+    const look = { fill: arrowColor(arrow, scene), fillAlpha: ARROW_ALPHA[arrow.state] };
+    strokes.polygons(outlineOf(arrow, headScale), { name: "edge", ...look });
+  }
   scene.failing?.paintLines(strokes);
   for (const { x, y, age } of scene.sweeps) {
     const radius = scene.nodes.radius * 1.2 + (1 - (1 - age) ** 3) * 70;

@@ -12,7 +12,7 @@ export interface LinePen {
 }
 
 /** The colour multiplied with every alpha, for the pixels at a line's sides. */
-function rampOf(rgb: number): Uint32Array {
+export function rampOf(rgb: number): Uint32Array {
   const known = ramps.get(rgb);
   if (known !== undefined) return known;
   if (ramps.size >= RAMPS) ramps.clear();

@@ -1,7 +1,13 @@
 /** Puts sprites on the raster: nodes, packets, and on top the names and important nodes. */
-import { NODE_FLAG, type Scene, packetSize } from "../../../core/picture/scene/index.ts";
+import {
+  DIRECTIONS,
+  MANY_PACKETS,
+  NODE_FLAG,
+  type Scene,
+  packetSize,
+} from "../../../core/picture/scene/index.ts";
 import { NODE_STATUSES, PALETTES, type Palette } from "../../../core/picture/theme/index.ts";
-import { nodeLabelOf } from "./node-glyph.ts";
+import { nodeLabelOf } from "./node-label.ts";
 import { DETAIL } from "./packet-glyph.ts";
 import { type Raster, type Sprite, blit } from "./raster.ts";
 import type { SpriteCache } from "./sprite-cache.ts";
@@ -22,7 +28,7 @@ export function drawNodes(raster: Raster, scene: Scene, cache: SpriteCache, rati
   }
 }
 
-/** Draws names, the faults of links, leaders, and the selected and hovered nodes on top. */
+/** Draws names, the texts on links, leaders, and the selected and hovered nodes on top. */
 export function drawForemost(
   raster: Raster,
   scene: Scene,
@@ -41,6 +47,8 @@ export function drawForemost(
   for (const stamp of scene.failing?.stamps ?? []) {
     blit(raster, cache.stamp(stamp), stamp.x * ratio, stamp.y * ratio);
   }
+  for (const plate of scene.plates)
+    blit(raster, cache.stamp(plate), plate.x * ratio, plate.y * ratio);
   for (const label of scene.labels) {
     blit(raster, cache.label(nodeLabelOf(scene, label)), label.x * ratio, label.y * ratio);
   }
@@ -71,8 +79,6 @@ function glyphsOf(
   };
 }
 
-/** More packets than this are drawn as specks. */
-const MANY_PACKETS = 2_500;
 /** With more packets than this tails are short. */
 const CROWD = 400;
 /** With more packets than this there are no tails while everything moves. */
@@ -90,9 +96,9 @@ export function drawPackets(
   const { x, y, kind: kinds, direction } = packets;
   if (packets.count > MANY_PACKETS) drawAlike(raster, scene, cache, ratio, 0);
   else if (isRough && packets.count > MANY_IN_MOTION) {
-    drawAlike(raster, scene, cache, ratio, packetSize(scene.nodes.radius));
+    drawAlike(raster, scene, cache, ratio, packetSize(scene.nodes));
   } else {
-    const size = packetSize(scene.nodes.radius);
+    const size = packetSize(scene.nodes);
     const detail = packets.count > CROWD ? DETAIL.less : DETAIL.full;
     for (let i = 0; i < packets.count; i++) {
       const sprite = cache.packet(scene.kindName(kinds[i] ?? 0), size, detail, direction[i] ?? 0);
@@ -103,7 +109,7 @@ export function drawPackets(
 
 /** Draws messages that were lost, crossed out. */
 export function drawCrosses(raster: Raster, scene: Scene, cache: SpriteCache, ratio: number): void {
-  const size = packetSize(scene.nodes.radius);
+  const size = packetSize(scene.nodes);
   for (const { x, y, kind, direction } of scene.crosses) {
     const sprite = cache.packet(scene.kindName(kind), size, DETAIL.least, direction);
     blit(raster, sprite, x * ratio, y * ratio);
@@ -111,7 +117,7 @@ export function drawCrosses(raster: Raster, scene: Scene, cache: SpriteCache, ra
   }
 }
 
-/** Draws all packets of a kind alike, without a tail. */
+/** Draws packets without a tail, or with size 0 as specks. */
 function drawAlike(
   raster: Raster,
   scene: Scene,
@@ -126,7 +132,13 @@ function drawAlike(
   if (packets.count > MANY_PACKETS) raster.tiles.all = true;
   for (let i = 0; i < packets.count; i++) {
     const kind = kinds[i] ?? 0;
-    const sprite = (sprites[kind] ??= cache.packet(scene.kindName(kind), size, DETAIL.least, 0));
+    const direction = size === 0 ? 0 : (packets.direction[i] ?? 0);
+    const sprite = (sprites[size === 0 ? kind : kind * DIRECTIONS + direction] ??= cache.packet(
+      scene.kindName(kind),
+      size,
+      DETAIL.least,
+      direction,
+    ));
     blit(raster, sprite, (x[i] ?? 0) * ratio, (y[i] ?? 0) * ratio);
   }
 }

@@ -1,6 +1,7 @@
 export { canvasPen, measuredWidth } from "./canvas-pen.ts";
 export { paintWires } from "./draw-backdrop.ts";
-export { nodeLabelOf, paintEye, paintGlyph, paintLabel } from "./node-glyph.ts";
+export { paintEye, paintGlyph } from "./node-glyph.ts";
+export { nodeLabelOf, paintLabel } from "./node-label.ts";
 export { drawPacketOn, paintCross, paintPacket } from "./packet-glyph.ts";
 export { mixPixels, pixelOf } from "./raster.ts";
 export { ScenePainter } from "./scene-painter.ts";

@@ -1,12 +1,15 @@
-/** Paints a packet around (0, 0): the shape of its kind, hollow for a reply, and a short tail. */
+/** Paints a packet around (0, 0): the shape of its kind, hollow for a reply. A small one has a tail. */
 import type { Pen } from "../../../core/picture/pen/pen.ts";
+import { paintVoteMark } from "../../../core/picture/pen/symbols.ts";
 import { DIRECTIONS } from "../../../core/picture/scene/index.ts";
 import {
   PALETTES,
   type ThemeName,
   crossPath,
+  graphKind,
   kindStyle,
   packetPath,
+  voteOfKind,
 } from "../../../core/picture/theme/index.ts";
 import { canvasPen } from "./canvas-pen.ts";
 
@@ -17,27 +20,37 @@ export const DETAIL = { least: 0, less: 1, full: 2 } as const;
 export type PacketDetail = (typeof DETAIL)[keyof typeof DETAIL];
 /** The length of the tail by detail, in halves of the packet's width. */
 const TAILS = [0, 2, 4] as const;
+/** A larger packet flies along an arrow, which shows its direction. */
+const LARGEST_WITH_TAIL = 5.25;
+
+function tailLength(size: number, detail: PacketDetail): number {
+  return size > LARGEST_WITH_TAIL ? 0 : size * TAILS[detail];
+}
 
 /** `size` is half the packet's width, in CSS pixels. */
 export function packetReach(size: number, detail: PacketDetail): number {
-  return size * (Math.max(1, TAILS[detail]) + 1) + 2;
+  return Math.max(size, tailLength(size, detail)) + size + 2;
 }
 
 /** The packet without its tail. A border keeps a filled packet apart from what is below it. */
-export function paintPacket(
-  pen: Pen,
-  kind: string,
-  theme: ThemeName,
-  size: number,
-  hasBorder: boolean,
-): void {
-  const { shape, hollow, color } = kindStyle(kind);
+export function paintPacket(pen: Pen, look: PacketLook, hasBorder: boolean): void {
+  const { kind, direction, theme, size } = look;
+  const vote = voteOfKind(kind);
+  if (vote !== undefined)
+    return paintVoteMark(pen, vote, { x: 0, y: 0, scale: (size + 2) / 11 }, theme);
+  const { shape, hollow, color } = kindStyle(graphKind(kind));
   const { background } = PALETTES[theme];
-  const look = hollow
-    ? { fill: background, stroke: color[theme], width: Math.max(1.2, size * 0.38) }
-    : { fill: color[theme], stroke: hasBorder ? background : undefined, width: 0.6 };
-  const outline = packetPath(shape, shape === "square" ? snappedSquare(size) : size);
-  pen.path(outline, { ...look, join: "round" });
+  const isLarge = size > LARGEST_WITH_TAIL;
+  const inner = hollow && isLarge ? size * 0.8 : size;
+  const angle = (direction / DIRECTIONS) * FULL_CIRCLE;
+  const outline = packetPath(shape, shape === "square" ? snappedSquare(inner) : inner, angle);
+  if (hollow) {
+    const width = Math.min(2.5, size * 0.38);
+    return pen.path(outline, { fill: background, stroke: color[theme], width, join: "round" });
+  }
+  if (hasBorder)
+    pen.path(outline, { stroke: background, width: isLarge ? size / 2 : 0.6, join: "round" });
+  pen.path(outline, { fill: color[theme] });
 }
 
 /** The reach of a cross, in halves of the packet's width. */
@@ -53,7 +66,7 @@ export const SPECK = 1.5;
 
 /** A square of three pixels, for so many packets that only their colours can be told apart. */
 export function paintSpeck(pen: Pen, kind: string, theme: ThemeName): void {
-  const { hollow, color } = kindStyle(kind);
+  const { hollow, color } = kindStyle(graphKind(kind));
   const square = (half: number) => ({ x: -half, y: -half, width: 2 * half, height: 2 * half });
   pen.rect(square(SPECK), color[theme]);
   if (hollow) pen.rect(square(SPECK / 3), PALETTES[theme].background);
@@ -73,10 +86,10 @@ export function drawPacket(
   { kind, direction, theme, size }: PacketLook,
   detail: PacketDetail,
 ): void {
-  const length = size * TAILS[detail];
+  const length = tailLength(size, detail);
   const angle = (direction / DIRECTIONS) * FULL_CIRCLE;
-  if (length > 0) drawTail(context, kindStyle(kind).color[theme], size, length, angle);
-  paintPacket(canvasPen(context), kind, theme, size, detail === DETAIL.full);
+  if (length > 0) drawTail(context, kindStyle(graphKind(kind)).color[theme], size, length, angle);
+  paintPacket(canvasPen(context), { kind, direction, theme, size }, detail === DETAIL.full);
 }
 
 /** Resizes the canvas to fit one packet, and draws the packet in its middle. */

@@ -74,7 +74,6 @@ function sceneOf({ nodes, edges, packets, sweep, theme, radius, timeline }: Seen
       problem: "",
       detail: "follower",
       size: 12,
-      isBold: true,
       isAbove: false,
       box: { left: x - 30, top: y + radius, right: x + 30, bottom: y + radius + 32 },
     })),

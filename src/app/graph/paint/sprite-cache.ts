@@ -1,16 +1,9 @@
 /** Draws each sprite once and caches it by what it shows. A cache that is full is cleared. */
 import { NODE_STATUSES, type ThemeName } from "../../../core/picture/theme/index.ts";
 import { DIRECTIONS, type SceneStamp } from "../../../core/picture/scene/index.ts";
-import { canvasPen } from "./canvas-pen.ts";
-import {
-  type NodeGlyph,
-  type NodeLabel,
-  glyphReach,
-  labelReach,
-  measuredLabel,
-  paintGlyph,
-  paintLabel,
-} from "./node-glyph.ts";
+import { canvasPen, measuredWidth } from "./canvas-pen.ts";
+import { type NodeGlyph, glyphReach, paintGlyph } from "./node-glyph.ts";
+import { type NodeLabel, labelReach, paintLabel } from "./node-label.ts";
 import {
   CROSS,
   type PacketDetail,
@@ -68,7 +61,7 @@ export function createSpriteCache(theme: ThemeName, pixelRatio: number) {
     label: (label: NodeLabel): Sprite =>
       labels.get(JSON.stringify(label), () =>
         makeSprite(labelReach(label), pixelRatio, (context) =>
-          paintLabel(canvasPen(context), label, measuredLabel(label)),
+          paintLabel(canvasPen(context), label, measuredWidth),
         ),
       ),
     stamp: ({ key, x, y, box, paint }: SceneStamp): Sprite =>

@@ -3,7 +3,14 @@
  * compositor moves them: while they fly, no script runs and no canvas is drawn.
  */
 import type { Instant } from "../../../core/base/index.ts";
-import type { Flight, FlightPoint, Scene, SceneLabel } from "../../../core/picture/scene/index.ts";
+import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
+import {
+  type Flight,
+  type Scene,
+  type SceneLabel,
+  pointOn,
+  touches,
+} from "../../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { type ScenePainter, drawPacketOn } from "../paint/index.ts";
 
@@ -33,6 +40,8 @@ interface FlyingPacket extends PacketElement {
 const MOST = 12;
 /** A lower limit for switching to elements, so that a steady stream does not switch often. */
 const MOST_AT_ONCE = 8;
+/** A curve is flown as straight pieces between these shares of it. */
+const WAYPOINTS = [0, 0.25, 0.5, 0.75, 1];
 /** Outside the stage, which clips it. */
 const AWAY = "translate(-99rem)";
 
@@ -49,7 +58,7 @@ export class FlightLayer {
   #flying = new Map<number, FlyingPacket>();
   /** Unused elements, kept for the next packet that looks the same. */
   readonly #resting: PacketElement[] = [];
-  /** When the last packet lands. */
+  /** When the last live packet lands. */
   landsAt = 0;
 
   constructor(canvas: HTMLCanvasElement) {
@@ -85,6 +94,7 @@ export class FlightLayer {
         packet = { ...element, animation, path };
       }
       this.#flying.set(flight.seq, packet);
+      if (flight.seq < 0) continue;
       this.landsAt = Math.max(this.landsAt, flight.startsAt + flight.durationMs);
     }
     for (const { key, canvas, animation } of before.values()) {
@@ -117,20 +127,28 @@ export class FlightLayer {
   }
 }
 
-/** A packet's path as CSS keyframes: the browser computes the positions between its ends. */
+/** A packet's path as CSS keyframes: the browser computes the positions between them. */
 function keyframesOf(
-  { from, to, radius }: Flight,
+  { from, to, curve }: Flight,
   { scale, areFixed }: FlightLook,
 ): PropertyIndexedKeyframes {
-  const transformAt = ({ x, y, loopProgress }: FlightPoint): string => {
+  const transform = WAYPOINTS.map((done) => {
+    const share = from + (to - from) * done;
+    const { x, y } = curve.isLoop ? curve : pointOn(curve, share);
     const place = `translate(${x * scale}px, ${y * scale}px)`;
     // A loop begins below its middle.
-    return radius === 0
-      ? place
-      : `${place} rotate(${loopProgress}turn) translateY(${radius * scale}px)`;
-  };
-  const transform = [transformAt(from), transformAt(to)];
+    return curve.isLoop
+      ? `${place} rotate(${share}turn) translateY(${curve.spanX * scale}px)`
+      : place;
+  });
   return areFixed ? { transform, opacity: [1, 0] } : { transform };
+}
+
+/** The texts that a packet may pass under. Each cover costs the compositor time in every frame. */
+export function textsInTheWay(scene: Scene): readonly Pick<SceneLabel, "box">[] {
+  const texts = [...scene.labels, ...scene.plates, ...(scene.failing?.tags ?? [])];
+  if (scene.nodes.count > CIRCLE_LIMIT) return texts;
+  return texts.filter(({ box }) => scene.arrows.some(({ curve }) => touches(curve, box, 4)));
 }
 
 /** Copies of the names above the flying packets, which pass under them. */

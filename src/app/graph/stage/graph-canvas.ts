@@ -4,7 +4,7 @@
  */
 import type { Instant } from "../../../core/base/index.ts";
 import { packetSize } from "../../../core/picture/scene/index.ts";
-import { FlightLayer, NameCovers, canFly } from "./flight-layer.ts";
+import { FlightLayer, NameCovers, canFly, textsInTheWay } from "./flight-layer.ts";
 import { ScenePainter } from "../paint/index.ts";
 import type { PageEnvironment } from "./page-environment.ts";
 import type { StagedFrame } from "./staged-session.ts";
@@ -48,20 +48,20 @@ export class GraphCanvas {
     const painter = this.#painter;
     painter.resize(size.width, size.height, pixelRatio);
     const isMoving = backdropChanged && this.#hasMoved;
-    const isFlying = isLive && !isMoving && canFly(scene, this.isFlying);
+    const isFlying = frame.isStep || (isLive && !isMoving && canFly(scene, this.isFlying));
     this.#hasMoved = backdropChanged;
     const hasPackets = scene.packets.count > 0 && !isFlying;
     const isOther = isFlying !== this.isFlying || hasPackets || this.#hadPackets;
     if (backdropChanged || isOther || painter.isBlank || painter.isRough) {
       painter.paint(scene, backdropChanged, isFlying);
-      this.#names.show(isFlying ? [...scene.labels, ...(scene.failing?.tags ?? [])] : [], painter);
+      this.#names.show(isFlying ? textsInTheWay(scene) : [], painter);
       this.frames += 1;
     }
     this.#hadPackets = hasPackets;
     this.isFlying = isFlying;
     this.#flights.show(isFlying ? frame.flights() : [], at, {
       theme: scene.theme,
-      size: packetSize(scene.nodes.radius),
+      size: packetSize(scene.nodes),
       pixelRatio,
       scale,
       areFixed: reducedMotion,

@@ -81,7 +81,7 @@ export function stageSession(
         selected: view.selected,
         hiddenKinds: view.hiddenKinds,
         isPaused,
-        hidesSweeps: isPaused || moment.step !== undefined,
+        standsStill: isPaused || moment.step !== undefined,
       });
       ({ nodes } = composed.scene);
       return { ...composed, isSettling: isSpreading || isGliding };

@@ -36,22 +36,34 @@ export function pictureSvg(scene: Scene, title: string, description: string): st
 function strokesOf(pen: Pen): Strokes {
   return {
     line: (ends, look) => pen.path((path) => traceLine(path, ...ends), look),
+    polygons: (shapes, look) =>
+      pen.path((path) => {
+        for (const corners of shapes) {
+          for (const [i, { x, y }] of corners.entries()) path[i === 0 ? "moveTo" : "lineTo"](x, y);
+          path.close();
+        }
+      }, look),
     ellipse: ({ x, y, radiusX, radiusY }, look) =>
       pen.group({ x, y }, () => pen.path(circlePath(radiusX, radiusY), look)),
   };
 }
 
 function paintPackets(pen: Pen, { packets, crosses, nodes, kindName, theme }: Scene): void {
-  const size = packetSize(nodes.radius);
-  const paint = (x: number, y: number, kind: string): void => {
+  const size = packetSize(nodes);
+  const paint = (x: number, y: number, kind: string, direction = 0): void => {
     const group = { x, y, name: "packet", title: displayText(kind) };
-    pen.group(group, () => paintPacket(pen, kind, theme, size, true));
+    pen.group(group, () => paintPacket(pen, { kind, direction, theme, size }, true));
   };
   for (let i = 0; i < packets.count; i++) {
-    paint(packets.x[i] ?? 0, packets.y[i] ?? 0, kindName(packets.kind[i] ?? 0));
+    paint(
+      packets.x[i] ?? 0,
+      packets.y[i] ?? 0,
+      kindName(packets.kind[i] ?? 0),
+      packets.direction[i],
+    );
   }
-  for (const { x, y, kind } of crosses) {
-    paint(x, y, kindName(kind));
+  for (const { x, y, kind, direction } of crosses) {
+    paint(x, y, kindName(kind), direction);
     pen.group({ x, y }, () => paintCross(pen, theme, size));
   }
 }
@@ -69,6 +81,7 @@ function paintNodes(pen: Pen, scene: Scene): void {
     );
   }
   for (const { x, y, paint } of scene.failing?.stamps ?? []) pen.group({ x, y }, () => paint(pen));
+  for (const { x, y, paint } of scene.plates) pen.group({ x, y }, () => paint(pen));
   for (const label of scene.labels) {
     pen.group({ x: label.x, y: label.y }, () => paintLabel(pen, nodeLabelOf(scene, label)));
   }

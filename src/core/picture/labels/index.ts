@@ -1,10 +1,11 @@
-export { detailOf, fullName, nextDetailIn, nodeStatusText } from "./label-text.ts";
 export {
   DETAIL_SIZE,
-  LINE_HEIGHT,
-  type LabelRequest,
-  type SceneLabel,
-  isFree,
-  placeLabels,
-} from "./place-labels.ts";
+  type LabelTexts,
+  detailSizeOf,
+  lineHeightOf,
+  nameSizeFor,
+  termChip,
+} from "./label-size.ts";
+export { detailOf, fullName, nextDetailIn, nodeStatusText } from "./label-text.ts";
+export { type LabelRequest, type SceneLabel, isFree, placeLabels } from "./place-labels.ts";
 export { textWidth } from "./text-width.ts";

@@ -3,7 +3,6 @@ import { type Instant, displayText } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
-  isCandidate,
   isLearner,
   obstacleOf,
   statusOf,
@@ -12,20 +11,25 @@ import { statusText } from "../theme/index.ts";
 
 const SECOND = 1_000;
 
-/** “leader · term 26”, “down for 3 s”, “cut off”, “learner”, “follower, last known”. */
-export function detailOf(node: ClusterNode, cluster: Cluster, at: Instant, isOld: boolean): string {
+/**
+ * “leader, no majority”, “down for 3 s”, “cut off”, “learner”, “follower, last known”. In slow
+ * motion no clock runs, so there is no `at`: “down, was leader”.
+ */
+export function detailOf(
+  node: ClusterNode,
+  cluster: Cluster,
+  at: Instant | undefined,
+  isOld: boolean,
+): string {
   const status = statusOf(node);
-  if (isOld) return statusText(status, true);
+  if (isOld || status === "leader") return nodeStatusText(node, cluster, isOld);
   // The shape shows the role.
   const isLearning = status === "follower" && isLearner(node);
   const text = obstacleOf(node, cluster) ?? (isLearning ? "learner" : statusWord(node));
-  if (status === "inactive") {
-    const { changedAt } = node;
-    return changedAt === undefined || changedAt > at ? text : `${text} for ${ageOf(changedAt, at)}`;
-  }
-  const term = node.raft?.term;
-  const isNamed = status === "leader" || isCandidate({ role: node.role });
-  return isNamed && term !== undefined ? `${text} · term ${term}` : text;
+  if (status !== "inactive") return text;
+  if (at === undefined) return node.role === "leader" ? `${text}, was leader` : text;
+  const { changedAt } = node;
+  return changedAt === undefined || changedAt > at ? text : `${text} for ${ageOf(changedAt, at)}`;
 }
 
 /** “follower”, “leader, cut off”, “leader, last known”: where no shape shows the role. */

@@ -6,7 +6,7 @@ import { placeLabels } from "./place-labels.ts";
 function labelOf(name: string, x: number) {
   const size = { width: 800, height: 400 };
   const [label] = placeLabels(
-    [{ node: 0, name, detail: "", size: 12, isBold: true, isPicked: false, isRequired: true }],
+    [{ node: 0, name, detail: "", size: 12, problem: "", isPicked: false, isRequired: true }],
     {
       size,
       free: { ...size, tools: [] },

@@ -5,40 +5,28 @@
  */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../stream/cluster/index.ts";
-import type { Box, Room } from "../layout/index.ts";
+import type { Box, NameSide as Side, Room } from "../layout/index.ts";
+import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf } from "./label-size.ts";
 import { textWidth } from "./text-width.ts";
 
 export type LabelAnchor = "start" | "middle" | "end";
 
-/** A name beside its node, with up to two more lines. */
-export interface SceneLabel {
+/** A name beside its node, with the lines under it. */
+export interface SceneLabel extends LabelTexts {
   readonly node: number;
   /** Where the text begins, has its middle or ends; and its top. */
   readonly x: number;
   readonly y: number;
   readonly anchor: LabelAnchor;
-  readonly name: string;
-  /** What is wrong with the node, under its name; may be empty. */
-  readonly problem: string;
-  /** The last line; may be empty. */
-  readonly detail: string;
-  /** The font size of the name. */
-  readonly size: 12 | 14;
-  readonly isBold: boolean;
   readonly isAbove: boolean;
   /** No other label and no node lies in it. */
   readonly box: Box;
 }
 
-export interface LabelRequest {
+export interface LabelRequest extends LabelTexts {
   readonly node: number;
-  readonly name: string;
-  readonly problem?: string;
-  /** The last line; empty for none. */
-  readonly detail: string;
-  /** The font size of the name. */
-  readonly size: 12 | 14;
-  readonly isBold: boolean;
+  /** Where the layout has kept room for it. */
+  readonly side?: Side | undefined;
   /** The viewer picked the node, so its name is shown even if it covers other names. */
   readonly isPicked: boolean;
   /** The name is shown even if it must be cut, or covers nodes whose name is not required. */
@@ -61,10 +49,9 @@ export interface LabelRoom {
   readonly cutName: CutName;
 }
 
-export const DETAIL_SIZE = 12;
-export const LINE_HEIGHT = { 12: 16, 14: 18 } as const;
-/** Between a node and its name. */
-const GAP = 7;
+const LINE = lineHeightOf(DETAIL_SIZE);
+/** Between a node and its name, in font sizes. */
+const GAP = 0.6;
 /** Beside the text, on its plate. */
 const PAD = 3;
 /** How far off centre a name above or below its node may be, at the edge of the picture. */
@@ -83,6 +70,8 @@ interface Variant {
   /** The name's largest width, in pixels. */
   readonly width: number;
   readonly hasDetail?: boolean;
+  /** Its share of the font size that was asked for; without it, the smallest that is tried. */
+  readonly font?: number;
   /** Before a name is cut, both of its outer sides are tried with all of it. */
   readonly isWhole?: boolean;
   /** For required names only. */
@@ -95,12 +84,14 @@ interface Variant {
   readonly aside?: number;
 }
 
-const NAME_ONLY = [{ problem: "", detail: "" }];
+const NAME_ONLY = [{ problem: "", detail: "", term: undefined }];
+const SMALLEST_FONT = 0.7;
 /** Offsets in lines of text, for stacking the names of nodes that lie side by side. */
 const LINES = [0, 1, -1, 2, -2, 3, -3, 4, -4];
 
 /** What is tried for each label, the best first. */
 const VARIANTS: readonly Variant[] = [
+  ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
   { width: Infinity, hasDetail: true, isWhole: true },
   { width: Infinity, hasDetail: true },
   { width: 110, hasDetail: true },
@@ -115,8 +106,6 @@ const VARIANTS: readonly Variant[] = [
   ),
   ...LINES.map((lines) => ({ width: 110, isRequired: true, covers: "all", lines }) as const),
 ];
-
-type Side = "above" | "below" | "left" | "right";
 
 export function placeLabels(requests: readonly LabelRequest[], room: LabelRoom): SceneLabel[] {
   const placed: SceneLabel[] = [];
@@ -135,28 +124,37 @@ function placeLabel(
   { near, required }: { readonly near: readonly number[]; readonly required: ReadonlySet<number> },
   placed: readonly SceneLabel[],
 ): SceneLabel | undefined {
-  const sides = sidesFor(request.node, room);
-  const { node, size, isBold, problem = "", detail } = request;
+  const sides = sidesFor(request, room);
+  const { node, problem, detail, term } = request;
   // The role gives way to the problem before the name moves to another side: the shape shows it.
-  const details = [{ problem, detail }, ...(problem === "" ? [] : [{ problem, detail: "" }])];
+  const details = [{ problem, detail, term }];
+  if (problem !== "")
+    details.push({ problem, detail, term: undefined }, { problem, detail: "", term: undefined });
+  const withoutTerm = [...details, { problem, detail, term: undefined }];
   const staysWhole = !request.isRequired && request.name.length <= LEAST_LETTERS;
-  for (const { width, hasDetail, isWhole, isRequired, covers, lines = 0, aside } of VARIANTS) {
+  for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of VARIANTS) {
+    const size = Math.max(DETAIL_SIZE, Math.round(request.size * (font ?? SMALLEST_FONT)));
+    if (font !== undefined && size === DETAIL_SIZE) continue;
     if (aside !== undefined && request.mayStepAside !== true) continue;
     if (staysWhole && isWhole !== true && aside === undefined) continue;
-    if (hasDetail === true && problem + detail === "") continue;
+    if (hasDetail === true && font === undefined && problem + detail === "") continue;
     if (isRequired === true && !request.isRequired) continue;
     const isObstacle = (node: number): boolean =>
       required.has(node) || (covers === "small" && (room.reach[node] ?? 0) > SMALL_REACH);
     const obstacles = covers === undefined ? near : near.filter(isObstacle);
     // Between the rings are the wires.
     for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
-      const name = cutToFit(request, room, side, width);
+      const name = cutToFit(request, size, room, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
-      for (const below of hasDetail === true ? details : NAME_ONLY) {
-        // Spreads are slow, and a moving picture places every name in each frame.
-        const texts = { node, size, isBold, name, problem: below.problem, detail: below.detail };
-        const label = labelAt(texts, room, side, lines, aside);
-        if (isFree(label.box, room, obstacles, placed, request.node)) return label;
+      const isBeside = side === "left" || side === "right";
+      for (const below of hasDetail ? (isWhole ? details : withoutTerm) : NAME_ONLY) {
+        for (const isTermBeside of below.term === undefined ? [false] : [isBeside, !isBeside]) {
+          // Spreads are slow, and a moving picture places every name in each frame.
+          const { problem, detail, term } = below;
+          const texts = { node, size, name, problem, detail, term, isTermBeside };
+          const label = labelAt(texts, room, side, lines, aside);
+          if (isFree(label.box, room, obstacles, placed, node)) return label;
+        }
       }
     }
   }
@@ -165,7 +163,10 @@ function placeLabel(
 }
 
 /** The best first: outwards. */
-function sidesFor(node: number, { x, y, middle, hasNamesBeside }: LabelRoom): readonly Side[] {
+function sidesFor(
+  { node, side: kept }: LabelRequest,
+  { x, y, middle, hasNamesBeside }: LabelRoom,
+): readonly Side[] {
   const dx = (x[node] ?? 0) - middle.x;
   const dy = (y[node] ?? 0) - middle.y;
   const length = Math.hypot(dx, dy);
@@ -174,18 +175,21 @@ function sidesFor(node: number, { x, y, middle, hasNamesBeside }: LabelRoom): re
   const beside: readonly Side[] = dx < -0.5 ? ["left", "right"] : ["right", "left"];
   const isUpright = !hasNamesBeside || Math.abs(dx) < UPRIGHT * length || length < 1;
   const [first, second] = isUpright ? [upright, beside] : [beside, upright];
-  return [first[0], second[0], first[1], second[1]].filter((side) => side !== undefined);
+  return [...new Set([kept, first[0], second[0], first[1], second[1]])].filter(
+    (side) => side !== undefined,
+  );
 }
 
 /** The name, cut if it is wider than `most` or reaches past the edge. */
 function cutToFit(
-  { node, name, size, isBold }: LabelRequest,
+  { node, name }: LabelRequest,
+  size: number,
   { size: { width }, x, reach, cutName }: LabelRoom,
   side: Side,
   most: number,
 ): string | undefined {
   const at = x[node] ?? 0;
-  const away = (reach[node] ?? 0) + GAP + 2 * PAD;
+  const away = (reach[node] ?? 0) + GAP * size + 2 * PAD;
   const free = {
     left: at - away,
     right: width - at - away,
@@ -195,7 +199,7 @@ function cutToFit(
   const least = Math.min(name.length, most === NARROWEST ? FEWEST_LETTERS : LEAST_LETTERS);
   for (let letters = name.length; letters >= least; letters--) {
     const cut = cutName(name, letters);
-    if (textWidth(cut, size, isBold) <= Math.min(free, most)) return cut;
+    if (textWidth(cut, size, true) <= Math.min(free, most)) return cut;
   }
   return undefined;
 }
@@ -209,30 +213,32 @@ const ANCHORS: Readonly<Record<Side, LabelAnchor>> = {
 
 function labelAt(
   request: Omit<LabelRequest, "isPicked" | "isRequired">,
-  { x: xs, y: ys, reach, size: picture }: LabelRoom,
+  { x: xs, y: ys, reach, size: picture, middle: center }: LabelRoom,
   side: Side,
   lines = 0,
   aside = 0,
 ): SceneLabel {
-  const { node, name, problem = "", detail, size, isBold } = request;
-  const widths = [problem, detail].filter(Boolean).map((line) => textWidth(line, DETAIL_SIZE));
-  const width = Math.max(textWidth(name, size, isBold), ...widths);
-  const height = LINE_HEIGHT[size] + widths.length * LINE_HEIGHT[12];
-  const away = (reach[node] ?? 0) + GAP;
+  const { node, name, problem, detail, term, isTermBeside = false, size } = request;
+  const { width, height } = labelSize(request);
+  const away = (reach[node] ?? 0) + Math.round(GAP * size);
   const anchor = ANCHORS[side];
   const at = xs[node] ?? 0;
   // One extra pixel allows for rounding.
   const half = width / 2 + PAD + 1;
   const inside = clamp(at + aside * MOST_SHIFT, half, Math.max(half, picture.width - half));
-  const upright = clamp(inside, at - MOST_SHIFT, at + MOST_SHIFT);
+  const mostShift = Math.max(MOST_SHIFT, away);
+  const upright = clamp(inside, at - mostShift, at + mostShift);
   const x = Math.round({ left: at - away, right: at + away, above: upright, below: upright }[side]);
   const middle = ys[node] ?? 0;
-  const shift = lines * LINE_HEIGHT[12];
-  const beside = middle - height / 2 + shift + aside * LINE_HEIGHT[12];
+  const shift = lines * LINE;
+  // Arrows leave the tip of a ring sideways, so a name beside it moves outwards.
+  const isTip = Math.abs(at - center.x) < UPRIGHT * Math.abs(middle - center.y);
+  const outwards = isTip ? Math.sign(middle - center.y) * Math.max(0, away - size - height / 2) : 0;
+  const beside = middle - height / 2 + outwards + shift + aside * LINE;
   const y = Math.round(
     {
-      above: middle - away - height + 3 - Math.abs(shift),
-      below: middle + away - 3 + Math.abs(shift),
+      above: middle - away - height + size / 4 - Math.abs(shift),
+      below: middle + away - size / 4 + Math.abs(shift),
       left: beside,
       right: beside,
     }[side],
@@ -240,7 +246,7 @@ function labelAt(
   const left = { start: x, middle: x - width / 2, end: x - width }[anchor] - PAD;
   const box = { left, top: y, right: left + width + 2 * PAD, bottom: y + height };
   const isAbove = side === "above";
-  return { node, x, y, anchor, name, problem, detail, size, isBold, box, isAbove };
+  return { node, x, y, anchor, name, problem, detail, term, isTermBeside, size, box, isAbove };
 }
 
 /** The box lies in the room, and on no tool, nothing placed, and no `near` node but its own. */

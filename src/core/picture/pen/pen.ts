@@ -37,10 +37,11 @@ export interface Look {
   readonly name?: string;
 }
 
-/** The two shapes that the rasteriser can draw without a canvas. Any pen can draw them too. */
+/** The shapes that the rasteriser can draw without a canvas. Any pen can draw them too. */
 export interface Strokes {
   line(ends: LineEnds, look: StrokeLook): void;
   ellipse(ellipse: Point & Readonly<Record<"radiusX" | "radiusY", number>>, look: StrokeLook): void;
+  polygons(shapes: readonly (readonly Point[])[], look: Look & { readonly fill: string }): void;
 }
 
 export type LineEnds = readonly [x1: number, y1: number, x2: number, y2: number];

@@ -8,6 +8,7 @@ import {
   VOTE_MARKS,
   kindStyle,
   packetPath,
+  voteOfKind,
 } from "../theme/index.ts";
 import { type Pen, paintPart } from "./pen.ts";
 
@@ -33,6 +34,8 @@ export function paintKindSymbol(
   { x, y, size, width }: Point & { readonly size: number; readonly width: number },
   theme: ThemeName,
 ): void {
+  const vote = voteOfKind(kind);
+  if (vote !== undefined) return paintVoteMark(pen, vote, { x, y, scale: size / 8 }, theme);
   const { shape, hollow, color } = kindStyle(kind);
   const stroke = color[theme];
   const fill = hollow ? PALETTES[theme].background : stroke;

@@ -1,4 +1,4 @@
-/** Composes the edges: a line for each pair that exchanged messages within `WIRE_MS`. */
+/** The edges of a large cluster: a line for each pair that exchanged messages within `WIRE_MS`. */
 import type { Instant } from "../../base/index.ts";
 import type { Edges, Timeline } from "../../stream/timeline/index.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
@@ -110,4 +110,16 @@ export function createNodePairs(): NodePairs {
       }
     },
   };
+}
+
+/** A hash of everything that is visible of the edges. */
+export function edgeSignature({ edges }: Scene): number {
+  let hash = edges.count;
+  for (let i = 0; i < edges.count; i++) {
+    hash = Math.imul(hash ^ (edges.level[i] ?? 0), 0x01000193);
+    hash = Math.imul(hash ^ (edges.flow[i] ?? 0), 0x01000193);
+    hash = Math.imul(hash ^ (edges.from[i] ?? 0), 0x01000193);
+    hash = Math.imul(hash ^ (edges.to[i] ?? 0), 0x01000193);
+  }
+  return hash;
 }

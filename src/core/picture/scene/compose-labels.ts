@@ -3,20 +3,29 @@ import { type Instant, type Point, instant } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
+  type NodeStatus,
   isCandidate,
   isIsolated,
   isLearner,
   isUnreachable,
   statusOf,
 } from "../../stream/cluster/index.ts";
-import { type LabelRequest, detailOf, nextDetailIn, placeLabels } from "../labels/index.ts";
+import type { ElectionStep } from "../../history/replay/election-replay.ts";
+import { FRACTION_RADIUS } from "../arrows/index.ts";
+import {
+  type LabelRequest,
+  detailOf,
+  nameSizeFor,
+  nextDetailIn,
+  placeLabels,
+} from "../labels/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { NODE_STATUSES } from "../theme/index.ts";
 import { hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
 /** From this distance on every node has a second line. */
-const DETAIL_SPACING = 80;
+const DETAIL_SPACING = 64;
 /** Nodes of this radius have larger names, and second lines in a crowd too. */
 const LARGE_RADIUS = 20;
 /** Nodes that are closer together than this get a name only if they matter. */
@@ -43,21 +52,41 @@ function replacesRole(problem: ProblemLine, node: ClusterNode): boolean {
   return statusOf(node) === "unknown" || (node.isInactive && problem.explainsDown);
 }
 
+/** The word for the node that reports what the page shows. */
+export const CURRENT = "current";
+
+/** The word fits under the eye; otherwise it follows the role. */
+export function saysCurrentInside(status: NodeStatus, radius: number): boolean {
+  return Math.round(radius) >= 32 && (status === "follower" || status === "leader");
+}
+
+interface LabelInput {
+  readonly cluster: Cluster;
+  readonly layout: Layout;
+  readonly at: Instant;
+  readonly isLastKnown?: boolean;
+  readonly step?: ElectionStep | undefined;
+  readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
+}
+
+/** The word “current”, if the label must say it. A tally's fraction takes the place of the eye. */
+function currentWord({ nodes }: Scene, i: number, node: ClusterNode, { step }: LabelInput): string {
+  if (!node.isExporter) return "";
+  const radius = nodes.radii[i] ?? 0;
+  const tally = step?.tallies.find(({ candidate }) => candidate === node.uuid);
+  const hasFraction = tally?.fraction !== undefined && radius >= FRACTION_RADIUS;
+  if (hasFraction) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
+  return !hasFraction && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
+}
+
 /** Returns the next instant at which a label changes just because time passes. */
 export function composeLabels(
   scene: Scene,
-  input: {
-    readonly cluster: Cluster;
-    readonly layout: Layout;
-    readonly at: Instant;
-    readonly isLastKnown?: boolean;
-    readonly hasNamesOnly?: boolean;
-    readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
-  },
+  input: LabelInput,
   scale: number,
   middle: Point,
 ): Instant {
-  const { cluster, layout, at } = input;
+  const { cluster, layout, at, step } = input;
   const { nodes, size } = scene;
   const isLastKnown = scene.greyed || input.isLastKnown === true;
   const requests: (LabelRequest & { readonly rank: number })[] = [];
@@ -78,18 +107,20 @@ export function composeLabels(
     const hasRoom = (isLarge || isCircle) && spacing >= DETAIL_SPACING;
     const isReplaced = problem !== undefined && !isLastKnown && replacesRole(problem, node);
     if (isReplaced && problem.hasCause && !node.isInactive) setFlag(nodes, i, NODE_FLAG.explained);
-    const hasDetail =
-      !isReplaced &&
-      ((flags & NODE_FLAG.hindered) !== 0 ||
-        (input.hasNamesOnly !== true && (isSingled || hasRoom)));
-    if (hasDetail) next = Math.min(next, at + nextDetailIn(node, at));
+    const hasDetail = !isReplaced && ((flags & NODE_FLAG.hindered) !== 0 || isSingled || hasRoom);
+    if (hasDetail && step === undefined) next = Math.min(next, at + nextDetailIn(node, at));
+    const isOld = isLastKnown || node.isStale;
+    const role = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
+    const hasTerm =
+      !isOld && !node.isInactive && (step !== undefined || isLeader || isCandidate(node));
     requests.push({
       node: i,
       name: nodes.name[i] ?? "",
       problem: problem?.text ?? "",
-      detail: hasDetail ? detailOf(node, cluster, at, isLastKnown || node.isStale) : "",
-      size: isLarge ? 14 : 12,
-      isBold: true,
+      detail: [role, currentWord(scene, i, node, input)].filter(Boolean).join(" · "),
+      term: hasDetail && hasTerm ? node.raft?.term : undefined,
+      size: isCircle ? nameSizeFor(nodes.radii[i] ?? 0) : isLarge ? 14 : 12,
+      side: layout.nameSides[i],
       isPicked,
       isRequired: isSingled || isCircle,
       mayStepAside: hasLearnerRing(cluster) && !isLearner(node),

@@ -2,7 +2,11 @@
  * Places the packets in flight. Positions follow from the instants of the events alone, so any
  * instant can be drawn. Where an edge has too many to read, only some are drawn.
  */
-import { NO_EDGE, VOTE } from "../../stream/timeline/index.ts";
+import { clamp } from "../../base/index.ts";
+import { NO_EDGE, type Timeline, VOTE } from "../../stream/timeline/index.ts";
+import { pointOn } from "../arrows/index.ts";
+import { CIRCLE_LIMIT } from "../layout/index.ts";
+import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import {
   type FlightInput,
   type PacketsInFlight,
@@ -10,7 +14,7 @@ import {
   isThinnedOut,
   flightProgress,
 } from "./packets-in-flight.ts";
-import type { PacketPaths } from "./packet-paths.ts";
+import { curveOf, directionOn } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene, type ScenePackets } from "./scene.ts";
 
 export interface PacketInput extends FlightInput {
@@ -18,8 +22,17 @@ export interface PacketInput extends FlightInput {
   readonly areFixed: boolean;
 }
 
-/** A refused vote has its own look. No kind in a timeline has this number. */
-export const REFUSED_VOTE_KIND = 8_191;
+/** A vote has its own look. No kind in a timeline has this number, or a higher one. */
+const VOTE_KINDS = 8_000;
+
+/** The name of a kind in `ScenePackets`. */
+export function packetKindName({ kinds }: Timeline, kind: number): string {
+  if (kind < VOTE_KINDS) return kinds.textOf(kind);
+  return kind - VOTE_KINDS === VOTE.granted ? GRANTED_VOTE : REFUSED_VOTE;
+}
+
+/** More packets than this are specks, which have no direction. */
+export const MANY_PACKETS = 2_500;
 
 /** Where such a packet stays, as a share of its path. */
 export const FIXED_AT = 0.5;
@@ -27,8 +40,23 @@ export const FIXED_AT = 0.5;
 export function composePackets(scene: Scene, flights: PacketsInFlight, input: PacketInput): void {
   flights.update(input);
   const { inFlight, drawnCount } = flights;
-  ensure(scene.packets, drawnCount);
-  place(scene.packets, flights, input);
+  const { rare, votes } = flights.traffic;
+  ensure(scene.packets, drawnCount + rare.length + votes.length);
+  scene.packets.count = 0;
+  place(scene.packets, flights, input, flights.candidates, false);
+  // Votes and rare events fly however busy their edge is.
+  if (drawnCount < inFlight) {
+    const kept = [...rare, ...votes].filter(
+      ({ seq, edge }) => seq >= input.timeline.first && input.paths.visible[edge] === 1,
+    );
+    place(
+      scene.packets,
+      flights,
+      input,
+      Float64Array.from(new Set(kept.map(({ seq }) => seq))),
+      true,
+    );
+  }
   scene.inFlight = inFlight;
   const drawn = Math.min(drawnCount, MAX_PACKETS);
   // The page reports when packets are left out, and rounding must not hide that.
@@ -36,51 +64,42 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
     drawn < inFlight ? Math.max(2, Math.round(inFlight / Math.max(1, drawn))) : 1;
 }
 
+/** Adds the candidates that thinning has kept, or with `areLeftOut` the others. */
 function place(
   packets: ScenePackets,
   flights: PacketsInFlight,
   { timeline, paths, at, areFixed }: PacketInput,
+  candidates: Float64Array,
+  areLeftOut: boolean,
 ): void {
   const { columns } = timeline;
-  const { candidates, thinning } = flights;
+  const { thinning, drawnCount } = flights;
   const mask = columns.at.length - 1;
   // Every edge shows at least its first packet, so many edges can need more room than there is.
   const room = Math.min(packets.x.length, MAX_PACKETS);
-  let n = 0;
+  let n = packets.count;
   for (let i = 0; i < candidates.length && n < room; i++) {
     const index = (candidates[i] ?? 0) & mask;
     const edge = columns.edge[index] ?? NO_EDGE;
-    if (isThinnedOut(columns.ordinal[index] ?? 0, thinning[edge] ?? 0)) continue;
-    const flown = flightProgress(columns, index, at - flights.waitMs(timeline, candidates[i] ?? 0));
+    if (isThinnedOut(columns.ordinal[index] ?? 0, thinning[edge] ?? 0) !== areLeftOut) continue;
+    const flown = flightProgress(columns, index, at, flights.waitMs(candidates[i] ?? 0));
     if (flown >= 1 || flown < 0) continue;
     const progress = areFixed ? FIXED_AT : flown;
     packets.seq[n] = candidates[i] ?? 0;
-    packets.kind[n] =
-      columns.vote[index] === VOTE.refused ? REFUSED_VOTE_KIND : (columns.kind[index] ?? 0);
-    if (paths.loop[edge] === 1) placeOnLoop(packets, n, paths, edge, progress);
-    else {
+    const vote = columns.vote[index] ?? VOTE.none;
+    packets.kind[n] = vote === VOTE.none ? (columns.kind[index] ?? 0) : VOTE_KINDS + vote;
+    const isLoop = paths.loop[edge] === 1;
+    if (isLoop || paths.bow !== 0) {
+      ({ x: packets.x[n], y: packets.y[n] } = pointOn(curveOf(paths, edge), progress));
+    } else {
       packets.x[n] = (paths.startX[edge] ?? 0) + (paths.spanX[edge] ?? 0) * progress;
       packets.y[n] = (paths.startY[edge] ?? 0) + (paths.spanY[edge] ?? 0) * progress;
-      packets.direction[n] = paths.direction[edge] ?? 0;
     }
+    if (isLoop) packets.direction[n] = Math.round((0.5 + progress) * DIRECTIONS) % DIRECTIONS;
+    else packets.direction[n] = drawnCount > 2 * MANY_PACKETS ? 0 : directionOn(paths, edge);
     n += 1;
   }
   packets.count = n;
-}
-
-/** Clockwise round the loop, starting and ending at the node. */
-function placeOnLoop(
-  packets: ScenePackets,
-  n: number,
-  paths: PacketPaths,
-  edge: number,
-  progress: number,
-): void {
-  const angle = Math.PI / 2 + progress * 2 * Math.PI;
-  const radius = paths.spanX[edge] ?? 0;
-  packets.x[n] = (paths.startX[edge] ?? 0) + radius * Math.cos(angle);
-  packets.y[n] = (paths.startY[edge] ?? 0) + radius * Math.sin(angle);
-  packets.direction[n] = Math.round((0.5 + progress) * DIRECTIONS) % DIRECTIONS;
 }
 
 function ensure(packets: ScenePackets, room: number): void {
@@ -93,10 +112,8 @@ function ensure(packets: ScenePackets, room: number): void {
   packets.seq = new Float64Array(length);
 }
 
-/** Half the width of a packet, by the usual radius of the nodes. */
-const SIZE = { least: 3, most: 5.2, share: 0.175 };
-
-/** In quarters of a pixel, so that a zoom needs few images. */
-export function packetSize(radius: number): number {
-  return Math.round(Math.min(SIZE.most, Math.max(SIZE.least, radius * SIZE.share)) * 4) / 4;
+/** Half the width of a packet, in quarters of a pixel, so that a zoom needs few images. */
+export function packetSize({ radius, count }: Scene["nodes"]): number {
+  const size = count > CIRCLE_LIMIT ? clamp(radius * 0.175, 3, 5.2) : clamp(radius / 4, 3, 13);
+  return Math.round(size * 4) / 4;
 }

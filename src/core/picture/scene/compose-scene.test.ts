@@ -272,7 +272,7 @@ describe("moments", () => {
     fixture.become(1_000, "a", "leader");
     fixture.become(1_200, "a", "current|leader");
     expect([999, 1_000, 1_599, 1_600].map((at) => sweeps(fixture, at))).toEqual([0, 1, 1, 0]);
-    const paused = fixture.at(1_300, { hidesSweeps: true });
+    const paused = fixture.at(1_300, { standsStill: true });
     expect(createSceneComposer(fixture.timeline)(paused).scene.sweeps).toEqual([]);
   });
 

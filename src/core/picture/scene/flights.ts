@@ -4,13 +4,15 @@
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { OUTCOME, type Timeline } from "../../stream/timeline/index.ts";
+import { type Curve, LOST_AT, type StepArrow, flightMsOf } from "../arrows/index.ts";
+import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import { FIXED_AT } from "./compose-packets.ts";
-import { LOST_AT, type PacketsInFlight, flightMsOf } from "./packets-in-flight.ts";
-import type { PacketPaths } from "./packet-paths.ts";
+import type { PacketsInFlight } from "./packets-in-flight.ts";
+import { type PacketPaths, curveOf, directionOf } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene } from "./scene.ts";
 
 export interface Flight {
-  /** The number of its record in the timeline. */
+  /** The number of its record in the timeline; negative in slow motion. */
   readonly seq: number;
   /** The name of its kind. */
   readonly kind: string;
@@ -19,20 +21,14 @@ export interface Flight {
   readonly startsAt: Instant;
   /** Until it has landed or is lost. */
   readonly durationMs: number;
-  readonly from: FlightPoint;
-  /** Each number changes evenly from start to end. */
-  readonly to: FlightPoint;
-  /** The radius of the loop; 0 for a straight path. */
-  readonly radius: number;
+  readonly curve: Curve;
+  /** Where it starts and ends, as shares of the curve. */
+  readonly from: number;
+  readonly to: number;
 }
 
-export interface FlightPoint {
-  /** On the screen; the middle of a loop. */
-  readonly x: number;
-  readonly y: number;
-  /** The part of the loop behind it, clockwise from the lowest point. */
-  readonly loopProgress: number;
-}
+const STEP_FLIGHT_MS = 900;
+const MOST_IN_STEP = 14;
 
 export function flightsOf(
   { packets, kindName }: Scene,
@@ -45,23 +41,38 @@ export function flightsOf(
   return Array.from({ length: packets.count }, (_, n) => {
     const seq = packets.seq[n] ?? 0;
     const index = timeline.indexOf(seq);
-    const edge = columns.edge[index] ?? 0;
-    const isLoop = paths.loop[edge] === 1;
+    const curve = curveOf(paths, columns.edge[index] ?? 0);
     const end = columns.outcome[index] === OUTCOME.dropped ? LOST_AT : 1;
-    const pointAt = (progress: number): FlightPoint => ({
-      x: (paths.startX[edge] ?? 0) + (isLoop ? 0 : (paths.spanX[edge] ?? 0) * progress),
-      y: (paths.startY[edge] ?? 0) + (isLoop ? 0 : (paths.spanY[edge] ?? 0) * progress),
-      loopProgress: isLoop ? progress : 0,
-    });
+    const waitMs = inFlight.waitMs(seq);
     return {
       seq,
       kind: kindName(packets.kind[n] ?? 0),
-      direction: isLoop ? DIRECTIONS / 2 : (paths.direction[edge] ?? 0),
-      startsAt: instant((columns.at[index] ?? 0) + inFlight.waitMs(timeline, seq)),
-      durationMs: flightMsOf(columns.latency[index] ?? 0) * end,
-      from: pointAt(areFixed ? FIXED_AT : 0),
-      to: pointAt(areFixed ? FIXED_AT : end),
-      radius: isLoop ? (paths.spanX[edge] ?? 0) : 0,
+      direction: firstDirection(curve),
+      startsAt: instant((columns.at[index] ?? 0) + waitMs),
+      durationMs: flightMsOf(columns.latency[index] ?? 0, waitMs) * end,
+      curve,
+      from: areFixed ? FIXED_AT : 0,
+      to: areFixed ? FIXED_AT : end,
     };
   });
+}
+
+/** The messages of a step fly once, from when they are first shown. */
+export function stepFlights(arrows: readonly StepArrow[], at: Instant): readonly Flight[] {
+  const sent = arrows.filter(({ isNew }) => isNew);
+  if (sent.length > MOST_IN_STEP) return [];
+  return sent.map(({ curve, message: { record, details, vote, isLost } }) => ({
+    seq: -1 - record,
+    kind: vote === undefined ? details : { granted: GRANTED_VOTE, refused: REFUSED_VOTE }[vote],
+    direction: firstDirection(curve),
+    startsAt: at,
+    durationMs: STEP_FLIGHT_MS * (isLost ? LOST_AT : 1),
+    curve,
+    from: 0,
+    to: isLost ? LOST_AT : 1,
+  }));
+}
+
+function firstDirection({ spanX, spanY, isLoop }: Curve): number {
+  return isLoop ? DIRECTIONS / 2 : directionOf(spanX, spanY);
 }

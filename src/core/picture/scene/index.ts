@@ -1,6 +1,9 @@
 export {
-  DETAIL_SIZE,
-  LINE_HEIGHT,
+  type LabelTexts,
+  detailSizeOf,
+  lineHeightOf,
+  termChip,
+  textWidth,
   type SceneLabel,
   fullName,
   nodeStatusText,
@@ -24,16 +27,20 @@ export {
 } from "./compose-scene.ts";
 export {
   DEFAULT_FLIGHT_MS,
-  replyWaitMs,
-  flightMsOf,
-  flightProgress,
+  RECENT_MS,
+  arrowColor,
   longestFlightMs,
-} from "./packets-in-flight.ts";
-export type { Flight, FlightPoint } from "./flights.ts";
+  outlineOf,
+  pointOn,
+  touches,
+} from "../arrows/index.ts";
+export { CURRENT, saysCurrentInside } from "./compose-labels.ts";
+export { flightProgress } from "./packets-in-flight.ts";
+export type { Flight } from "./flights.ts";
 export { networkCut } from "./network-cut.ts";
 export { nodeTowards, nodeUnder } from "./node-hit.ts";
-export { packetSize } from "./compose-packets.ts";
-export { createPacketPaths, loopOf, updatePacketPaths, wireBetween } from "./packet-paths.ts";
+export { MANY_PACKETS, packetSize } from "./compose-packets.ts";
+export { loopOf, wireBetween } from "./packet-paths.ts";
 export { hasLearnerRing, shortNamesOf } from "./compose-nodes.ts";
 export {
   DIRECTIONS,
@@ -47,4 +54,4 @@ export {
   type SceneStamp,
   createScene,
 } from "./scene.ts";
-export { replyDelayMs } from "./replies.ts";
+export { replyDelayMs, replyWaitMs } from "./replies.ts";

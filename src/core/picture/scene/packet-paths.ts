@@ -1,18 +1,30 @@
 /**
  * The path of the packets on each directed edge, in screen pixels. Computed only when the picture
- * moves, so that placing a packet takes two multiplications.
+ * moves, so that placing a packet takes a few multiplications.
  */
 import type { Edges } from "../../stream/timeline/index.ts";
+import type { Curve } from "../arrows/index.ts";
+import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { DIRECTIONS, NODE_FLAG, type SceneNodes } from "./scene.ts";
 
-/** Packets keep this many pixels to the right of the edge, so that replies pass requests. */
-const LANE_OFFSET = 3;
+/** Paths keep to the right, so that replies pass requests. */
+interface Lane {
+  /** In radii: how far their ends lie to the right, and away from the node. */
+  readonly aside: number;
+  readonly gap: number;
+  readonly bow: number;
+}
+
+const TRAFFIC_LANE: Lane = { aside: 0.2, gap: 0.2, bow: 0.03 };
+const CROWDED_LANE: Lane = { aside: 0.2, gap: 0, bow: 0 };
+/** Leaves room for a pill on the arrow. */
+const STEP_LANE: Lane = { aside: 0.35, gap: 0.16, bow: 0.07 };
 /** Between a node and the end of a wire. */
 const WIRE_GAP = 5;
 /** The radius of a loop, relative to its node's. */
 const LOOP = { share: 0.4, least: 5 };
-/** With more edges than this, packets are too small for a tail to show their direction. */
-const LANES_WITH_TAILS = 4_000;
+/** A direction is worked out when a packet first needs it. */
+const NO_DIRECTION = 255;
 
 export interface PacketPaths {
   /** Parallel arrays, by edge. `visible` is 0 where a node of the edge is not drawn. */
@@ -24,6 +36,7 @@ export interface PacketPaths {
   spanY: Float32Array;
   direction: Uint8Array;
   loop: Uint8Array;
+  bow: number;
   /** Grows when other paths are visible. */
   version: number;
 }
@@ -37,6 +50,7 @@ export function createPacketPaths(length: number): PacketPaths {
     spanY: new Float32Array(length),
     direction: new Uint8Array(length),
     loop: new Uint8Array(length),
+    bow: 0,
     version: 0,
   };
 }
@@ -48,7 +62,8 @@ export function updatePacketPaths(
   nodes: SceneNodes,
   nodeIndexOf: Int32Array,
 ): void {
-  const hasTails = edges.source.length <= LANES_WITH_TAILS;
+  const lane = nodes.count > CIRCLE_LIMIT ? CROWDED_LANE : TRAFFIC_LANE;
+  paths.bow = lane.bow;
   for (let edge = 0; edge < edges.source.length; edge++) {
     const from = nodeIndexOf[edges.source[edge] ?? 0] ?? -1;
     const to = nodeIndexOf[edges.target[edge] ?? 0] ?? -1;
@@ -59,17 +74,43 @@ export function updatePacketPaths(
     }
     if (visible === 0) continue;
     if (from === to) setLoopPath(paths, edge, nodes, from);
-    else setStraightPath(paths, edge, nodes, from, to, hasTails);
+    else setPath(paths, edge, nodes, from, to, lane);
   }
 }
 
-function setStraightPath(
+export function curveOf(paths: PacketPaths, edge: number): Curve {
+  return {
+    x: paths.startX[edge] ?? 0,
+    y: paths.startY[edge] ?? 0,
+    spanX: paths.spanX[edge] ?? 0,
+    spanY: paths.spanY[edge] ?? 0,
+    bow: paths.bow,
+    isLoop: paths.loop[edge] === 1,
+  };
+}
+
+/** The path between two nodes in slow motion. */
+export function stepCurve(nodes: SceneNodes, from: number, to: number): Curve {
+  const paths = { ...createPacketPaths(1), bow: STEP_LANE.bow };
+  if (from === to) setLoopPath(paths, 0, nodes, from);
+  else setPath(paths, 0, nodes, from, to, STEP_LANE);
+  return curveOf(paths, 0);
+}
+
+export function directionOn(paths: PacketPaths, edge: number): number {
+  if (paths.direction[edge] === NO_DIRECTION) {
+    paths.direction[edge] = directionOf(paths.spanX[edge] ?? 0, paths.spanY[edge] ?? 0);
+  }
+  return paths.direction[edge] ?? 0;
+}
+
+function setPath(
   paths: PacketPaths,
   edge: number,
   nodes: SceneNodes,
   from: number,
   to: number,
-  hasTails: boolean,
+  lane: Lane,
 ): void {
   const x1 = nodes.x[from] ?? 0;
   const y1 = nodes.y[from] ?? 0;
@@ -80,16 +121,17 @@ function setStraightPath(
   const ux = dx / length;
   const uy = dy / length;
   // Packets fly from rim to rim; where nodes touch, a short path is left.
-  const most = length * 0.35;
-  const first = Math.min(nodes.reach[from] ?? 0, most);
-  const last = Math.min(nodes.reach[to] ?? 0, most);
-  const offset = Math.min(LANE_OFFSET, nodes.radius * 0.2);
+  const most = length * 0.42;
+  const gap = nodes.radius * lane.gap;
+  const first = Math.min((nodes.reach[from] ?? 0) + gap, most);
+  const last = Math.min((nodes.reach[to] ?? 0) + gap, most);
+  const offset = nodes.radius * lane.aside;
   paths.loop[edge] = 0;
   paths.startX[edge] = x1 + ux * first - uy * offset;
   paths.startY[edge] = y1 + uy * first + ux * offset;
   paths.spanX[edge] = ux * (length - first - last);
   paths.spanY[edge] = uy * (length - first - last);
-  paths.direction[edge] = hasTails ? directionOf(ux, uy) : 0;
+  paths.direction[edge] = NO_DIRECTION;
 }
 
 /** A message from a node to itself flies round a circle on the node's rim. */
@@ -103,11 +145,12 @@ function setLoopPath(paths: PacketPaths, edge: number, nodes: SceneNodes, at: nu
   paths.direction[edge] = 0;
 }
 
-/** Above the node, or below it if its label is above. */
+/** Above the node, or below it if its label or the edge of the picture is in the way. */
 export function loopOf(nodes: SceneNodes, at: number): { x: number; y: number; radius: number } {
-  const isBelow = ((nodes.flags[at] ?? 0) & NODE_FLAG.labelAbove) !== 0;
   const radius = Math.max(LOOP.least, (nodes.radii[at] ?? 0) * LOOP.share);
   const away = (nodes.reach[at] ?? 0) + radius;
+  const isBelow =
+    ((nodes.flags[at] ?? 0) & NODE_FLAG.labelAbove) !== 0 || (nodes.y[at] ?? 0) < away + radius;
   return { x: nodes.x[at] ?? 0, y: (nodes.y[at] ?? 0) + (isBelow ? away : -away), radius };
 }
 
@@ -126,7 +169,7 @@ export function wireBetween(
   return [x1 + dx * first, y1 + dy * first, x2 - dx * last, y2 - dy * last];
 }
 
-function directionOf(dx: number, dy: number): number {
+export function directionOf(dx: number, dy: number): number {
   const angle = Math.atan2(dy, dx) / (2 * Math.PI);
   return Math.round((angle + 1) * DIRECTIONS) % DIRECTIONS;
 }

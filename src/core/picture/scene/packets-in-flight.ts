@@ -3,7 +3,7 @@
  * hundred thousand in flight, so each frame reads only the records that started or landed since the
  * last one, or all of them where that is not enough.
  */
-import { type Instant, clamp } from "../../base/index.ts";
+import type { Instant } from "../../base/index.ts";
 import {
   type TimelineColumns,
   NO_EDGE,
@@ -11,36 +11,18 @@ import {
   RECORD,
   type Timeline,
 } from "../../stream/timeline/index.ts";
+import {
+  DEFAULT_FLIGHT_MS,
+  LOST_AT,
+  type RecentTraffic,
+  TIMED_RECORDS,
+  flightMsOf,
+  longestFlightMs,
+} from "../arrows/index.ts";
 import type { PacketPaths } from "./packet-paths.ts";
-import { replyDelayMs } from "./replies.ts";
-
-/** Long enough to follow with the eye. */
-export const DEFAULT_FLIGHT_MS = 600;
-/** Two frames, so that every packet can be seen. */
-const SHORTEST_MS = 34;
-/** Longer flights are drawn as if they took this long. */
-const LONGEST_MS = 10_000;
-
-/** How long a packet flies in the picture: its latency, or `DEFAULT_FLIGHT_MS` if unknown or 0. */
-export function flightMsOf(latencyMs: number): number {
-  return latencyMs > 0 ? clamp(latencyMs, SHORTEST_MS, LONGEST_MS) : DEFAULT_FLIGHT_MS;
-}
-
-/** The longest time ago at which a packet still in flight can have started. */
-export function longestFlightMs(longestLatencyMs: number): number {
-  return Math.max(DEFAULT_FLIGHT_MS, Math.min(longestLatencyMs, LONGEST_MS));
-}
-
-/** How long a record waits for its request to land before it leaves. */
-export function replyWaitMs(timeline: Timeline, seq: number): number {
-  return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(timeline, seq));
-}
 
 /** With more recent records than this nobody can follow one call, and replies leave at once. */
 const ORDERED_RECORDS = 1_024;
-
-/** A dropped packet disappears at this share of its flight. */
-export const LOST_AT = 0.5;
 
 /** More packets than this on one edge can't be read: every second, fourth, … is drawn. */
 const READABLE = 12;
@@ -62,9 +44,10 @@ export class PacketsInFlight {
   thinning = new Uint8Array(0);
   inFlight = 0;
   drawnCount = 0;
-  /** When the next reply leaves that is waiting for its request. */
+  /** When the next packet leaves that is waiting for another. */
   nextDepartureAt = Infinity;
   #isOrdered = false;
+  readonly traffic: RecentTraffic;
   /** Packets in flight by edge, drawn or not. */
   #count = new Uint32Array(0);
   /** Records from `#first` to `#last` may be drawn: those left by `#candidateThinning`. */
@@ -80,25 +63,31 @@ export class PacketsInFlight {
   /** The last dropped record. Dropped packets land early: while one flies, all records are read. */
   #lastLost = -1;
 
+  constructor(traffic: RecentTraffic) {
+    this.traffic = traffic;
+  }
+
   /** The records that may be drawn, oldest first; `isThinnedOut` decides. */
   get candidates(): Float64Array {
     return this.#candidates.subarray(this.#first, this.#last);
   }
 
-  waitMs(timeline: Timeline, seq: number): number {
-    return this.#isOrdered ? replyWaitMs(timeline, seq) : 0;
+  /** Infinity for a record that is too late to fly. */
+  waitMs(seq: number): number {
+    return this.#isOrdered ? this.traffic.timetable.waitMs(seq) : 0;
   }
 
   update(input: FlightInput): void {
     const { timeline, at, paths, hidden } = input;
     const end = timeline.seqAt((at + 0.001) as Instant);
     const since = (at - longestFlightMs(timeline.longestLatency)) as Instant;
-    const withWaiting = timeline.seqAt((since - DEFAULT_FLIGHT_MS) as Instant);
+    const recent = timeline.seqAt((since - DEFAULT_FLIGHT_MS) as Instant);
     const wasOrdered = this.#isOrdered;
-    this.#isOrdered = end - withWaiting <= ORDERED_RECORDS;
+    this.#isOrdered = end - recent <= ORDERED_RECORDS;
     this.nextDepartureAt = Infinity;
+    const waitingSince = (since - this.traffic.timetable.longestWaitMs) as Instant;
     const begin = this.#isOrdered
-      ? withWaiting
+      ? Math.max(timeline.seqAt(waitingSince), end - TIMED_RECORDS)
       : Math.max(timeline.seqAt(since), end - RECORDS_READ);
     const lanesCount = timeline.traffic.edges.source.length;
     this.#ensure(lanesCount);
@@ -164,14 +153,14 @@ export class PacketsInFlight {
       if (visible[edge] !== 1 || hidden[columns.kind[index] ?? 0] === 1) continue;
       const isLost = columns.outcome[index] === OUTCOME.dropped;
       if (isLost) this.#lastLost = seq;
-      const waitMs = this.waitMs(timeline, seq);
+      const waitMs = this.waitMs(seq);
       const leavesAt = (columns.at[index] ?? 0) + waitMs;
       if (waitMs > 0 && leavesAt > at) {
         this.nextDepartureAt = Math.min(this.nextDepartureAt, leavesAt);
         continue;
       }
       // Without latencies every record in the range is in flight, unless it was dropped.
-      if ((isPlain && !isLost) || flightProgress(columns, index, at - waitMs) < 1) {
+      if ((isPlain && !isLost) || flightProgress(columns, index, at, waitMs) < 1) {
         count[edge] = (count[edge] ?? 0) + step;
       }
     }
@@ -261,8 +250,14 @@ export class PacketsInFlight {
 }
 
 /** From 0 at the start to 1 when it has landed or is lost. */
-export function flightProgress(columns: TimelineColumns, index: number, at: number): number {
-  const done = (at - (columns.at[index] ?? 0)) / flightMsOf(columns.latency[index] ?? 0);
+export function flightProgress(
+  columns: TimelineColumns,
+  index: number,
+  at: number,
+  waitMs = 0,
+): number {
+  const leftAt = (columns.at[index] ?? 0) + waitMs;
+  const done = (at - leftAt) / flightMsOf(columns.latency[index] ?? 0, waitMs);
   return columns.outcome[index] === OUTCOME.dropped && done > LOST_AT ? 1 : done;
 }
 

@@ -4,6 +4,7 @@
  */
 import { electionKindOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
 import { OUTCOME, RECORD, type Timeline, VOTE } from "../../stream/timeline/index.ts";
+import { DEFAULT_FLIGHT_MS } from "../arrows/index.ts";
 
 /** A request is looked for among so many records before its reply. */
 const RECORDS_READ = 64;
@@ -28,4 +29,9 @@ export function replyDelayMs(timeline: Timeline, seq: number): number {
       return latency[index] === 0 ? (at[reply] ?? 0) - (at[index] ?? 0) : Infinity;
   }
   return Infinity;
+}
+
+/** How long a record waits in the diagram for its request to land. */
+export function replyWaitMs(timeline: Timeline, seq: number): number {
+  return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(timeline, seq));
 }

@@ -4,6 +4,7 @@
  */
 import type { Instant, Point, Size } from "../../base/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
+import type { Arrow, PlacedPlate } from "../arrows/index.ts";
 import type { SceneLabel } from "../labels/index.ts";
 import type { Box, Orbit } from "../layout/index.ts";
 import type { LineEnds, Pen, Strokes } from "../pen/pen.ts";
@@ -42,7 +43,7 @@ export interface SceneNodes {
   spacing: number;
 }
 
-/** One line for each pair of nodes that exchanged messages just now. */
+/** In a large cluster: one line for each pair of nodes that exchanged messages just now. */
 export interface SceneEdges {
   count: number;
   /** Indexes of nodes; equal for a loop. */
@@ -140,6 +141,10 @@ export interface Scene {
   /** The rings on which the nodes lie. */
   orbits: readonly Orbit[];
   edges: SceneEdges;
+  /** From back to front. In a large cluster only for rare events and the selected node. */
+  arrows: readonly Arrow[];
+  /** Texts on arrows, the crosses of lost ones, and tallies. */
+  plates: readonly PlacedPlate[];
   /** Absent if none is drawn. */
   failing?: FailingLinks | undefined;
   packets: ScenePackets;
@@ -171,6 +176,8 @@ export function createScene(): Scene {
     },
     labels: [],
     orbits: [],
+    arrows: [],
+    plates: [],
     edges: {
       count: 0,
       from: new Uint32Array(0),

@@ -1,4 +1,13 @@
-export { ITS_REPLY, REFUSED_VOTE, kindStyle, packetPath } from "./message-kind.ts";
+export {
+  GRANTED_VOTE,
+  ITS_REPLY,
+  OTHER_KIND,
+  REFUSED_VOTE,
+  graphKind,
+  kindStyle,
+  packetPath,
+  voteOfKind,
+} from "./message-kind.ts";
 export {
   type FillPattern,
   NODE_STATUSES,
@@ -10,6 +19,6 @@ export {
   shapeStroke,
   statusText,
 } from "./node-status.ts";
-export { FONT, PALETTES, type Palette, statusCssColor } from "./palette.ts";
+export { FONT, PALETTES, type Palette, statusCssColor, termColor } from "./palette.ts";
 export { circlePath, crossPath } from "./paths.ts";
 export { VOTE_MARKS } from "./vote-marks.ts";

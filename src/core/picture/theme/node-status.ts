@@ -174,9 +174,12 @@ function detail(radius: number, part: ShapePart): readonly ShapePart[] {
   return radius < SMALL_RADIUS ? [] : [part];
 }
 
-/** Around a node that is hindered, in the colour of alarms. `reach`: that of the node's shape. */
-export function hinderedRing(reach: number): ShapePart {
-  return { d: circlePath(reach + 4), stroke: 2, dash: [5, 4] };
+/** Around a node that is hindered, in the colour of alarms. It replaces the ring of a leader. */
+export function hinderedRing(status: NodeStatus, radius: number): ShapePart {
+  const stroke = Math.max(2, radius / 12);
+  const reach = radius * STATUS_STYLES[status].reach;
+  const ring = status === "leader" ? reach - stroke / 2 : reach + 2 + stroke;
+  return { d: circlePath(ring), stroke, dash: [stroke * 2.8, stroke * 1.8] };
 }
 
 /** A status that may no longer hold is called the last known one, if it was known. */
@@ -192,5 +195,5 @@ export function lineStyleOf(status: NodeStatus | "blind"): LineStyle {
 
 /** The width of a node's lines in the graph. */
 export function shapeStroke(radius: number): number {
-  return Math.max(1, Math.min(2.5, radius * 0.2));
+  return Math.max(1, Math.min(2.5, radius * 0.2), radius / 12);
 }

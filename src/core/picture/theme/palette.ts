@@ -50,6 +50,14 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
   },
 };
 
+/** As in the playground, and the same in both themes. A test compares them with its styles. */
+const TERM_COLORS = "#cbd0c0 #93bcfa #f8b04e #5ba590 #f2f584 #a285dc #c2f7fa #cc8420".split(" ");
+
+/** The ground of a term's chip; its text is the light theme's ink. */
+export function termColor(term: number): string {
+  return TERM_COLORS[(term - 1) % TERM_COLORS.length] ?? PALETTES.light.line;
+}
+
 /** The colour of a status as a CSS value that follows the page's theme. */
 export function statusCssColor(status: NodeStatus): string {
   const { light, dark } = STATUS_STYLES[status].color;

@@ -17,6 +17,21 @@ export function polygonPath(reach: number, corners: number): string {
   return `M${points.join("L")}Z`;
 }
 
+/** A polygon with these corners, enlarged by `size` and turned clockwise by `angle` radians. */
+export function turnedPath(
+  xs: readonly number[],
+  ys: readonly number[],
+  size: number,
+  angle: number,
+): string {
+  const [cos, sin] = [Math.cos(angle) * size, Math.sin(angle) * size];
+  const corners = xs.map((x, i) => {
+    const y = ys[i] ?? 0;
+    return `${round(x * cos - y * sin)} ${round(x * sin + y * cos)}`;
+  });
+  return `M${corners.join("L")}Z`;
+}
+
 export function boxPath(halfWidth: number, halfHeight = halfWidth): string {
   const [x, y] = [round(halfWidth), round(halfHeight)];
   return `M-${x} -${y}H${x}V${y}H-${x}Z`;

@@ -1,0 +1,76 @@
+/** Fills a polygon on a raster, with smooth edges. */
+import { type Point, clamp } from "../../../core/base/index.ts";
+import { rampOf } from "./draw-lines.ts";
+import { type Raster, blendOver } from "./raster.ts";
+import { markTiles } from "./tiles.ts";
+
+/** Each row of pixels is sampled along this many lines. */
+const SAMPLES = 4;
+/** What one of them adds to a pixel that it covers. */
+const FULL = 256 / SAMPLES;
+
+/** By pixel of the polygon's box: how much more it is covered than the one to its left. */
+let changes = new Int16Array(0);
+/** By row of the box: its first and last change. */
+let firsts = new Int32Array(0);
+let lasts = new Int32Array(0);
+
+/** `ratio`: pixels for each unit of the corners. Whole numbers are the middles of pixels. */
+export function fillPolygon(
+  raster: Raster,
+  corners: readonly Point[],
+  ratio: number,
+  { rgb, alpha }: { readonly rgb: number; readonly alpha: number },
+): void {
+  const xs = corners.map(({ x }) => x * ratio + 0.5);
+  const ys = corners.map(({ y }) => y * ratio + 0.5);
+  const left = Math.max(0, Math.floor(Math.min(...xs)));
+  const top = Math.max(0, Math.floor(Math.min(...ys)));
+  const width = Math.min(raster.width, Math.ceil(Math.max(...xs))) - left;
+  const height = Math.min(raster.height, Math.ceil(Math.max(...ys))) - top;
+  // Written so that NaN is refused, too.
+  if (!(width > 0 && height > 0)) return;
+  const stride = width + 2;
+  if (changes.length < stride * height) changes = new Int16Array(stride * height);
+  if (firsts.length < height) [firsts, lasts] = [new Int32Array(height), new Int32Array(height)];
+  firsts.fill(stride, 0, height);
+  lasts.fill(-1, 0, height);
+  for (let i = 0, j = xs.length - 1; i < xs.length; j = i++) {
+    const [y1, y2] = [((ys[j] ?? 0) - top) * SAMPLES, ((ys[i] ?? 0) - top) * SAMPLES];
+    addSide((xs[j] ?? 0) - left, y1, (xs[i] ?? 0) - left, y2, width, height);
+  }
+  const { pixels, tiles } = raster;
+  const ramp = rampOf(rgb);
+  for (let row = 0; row < height; row++) {
+    const first = firsts[row] ?? 0;
+    const last = lasts[row] ?? 0;
+    if (first < last && !tiles.all)
+      markTiles(tiles, left + first, top + row, left + last, top + row);
+    for (let x = first, cover = 0; x <= last; x++) {
+      cover += changes[row * stride + x] ?? 0;
+      changes[row * stride + x] = 0;
+      if (cover === 0) continue;
+      const strength = (Math.min(255, Math.abs(cover)) * alpha) | 0;
+      const at = (top + row) * raster.width + left + x;
+      pixels[at] = blendOver(ramp[strength] ?? 0, strength, pixels[at] ?? 0);
+    }
+  }
+}
+
+/** `y1` and `y2` count sample lines. */
+function addSide(x1: number, y1: number, x2: number, y2: number, width: number, height: number) {
+  const sign = y2 > y1 ? 1 : -1;
+  const slope = (x2 - x1) / (y2 - y1);
+  const end = Math.min(height * SAMPLES, Math.round(Math.max(y1, y2)));
+  for (let line = Math.max(0, Math.round(Math.min(y1, y2))); line < end; line++) {
+    const x = clamp(x1 + slope * (line + 0.5 - y1), 0, width);
+    const column = x | 0;
+    const row = (line / SAMPLES) | 0;
+    const rest = ((x - column) * FULL) | 0;
+    const at = row * (width + 2) + column;
+    changes[at] = (changes[at] ?? 0) + sign * (FULL - rest);
+    changes[at + 1] = (changes[at + 1] ?? 0) + sign * rest;
+    if (column < (firsts[row] ?? 0)) firsts[row] = column;
+    if (column >= (lasts[row] ?? 0)) lasts[row] = column + 1;
+  }
+}

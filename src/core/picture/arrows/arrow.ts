@@ -1,0 +1,72 @@
+/** An arrow, and its outline as polygons, which the canvas and SVG files fill alike. */
+import type { Point } from "../../base/index.ts";
+import { type Curve, headingOn, lengthOf, pointOn } from "./curve.ts";
+import { LOST_AT } from "./timetable.ts";
+
+export interface ArrowLook {
+  /** The text of the message that gives it its colour. */
+  readonly kind: string;
+  readonly width: number;
+  /** Dashed, with an open head. */
+  readonly isReply: boolean;
+  /** An `unused` arrow is grey. A `lost` one is grey too, and ends in a cross. */
+  readonly state: "used" | "unused" | "lost";
+}
+
+export interface Arrow extends ArrowLook {
+  /** Indexes of nodes. */
+  readonly from: number;
+  readonly to: number;
+  readonly curve: Curve;
+}
+
+const DASH = { drawn: 7, gap: 5 };
+/** A curve is drawn as straight pieces of this length. */
+const PIECE = { curve: 20, loop: 4 };
+/** From the end of a lost arrow to the middle of its cross. */
+const BEFORE_CROSS = 14;
+
+/** `scale`: the size of its head; 1 beside large nodes. */
+export function outlineOf({ curve, width, isReply, state }: Arrow, scale: number): Point[][] {
+  const length = lengthOf(curve);
+  if (state === "lost") {
+    return [ribbon(curve, 0, Math.max(0, LOST_AT - (BEFORE_CROSS * scale) / length), width)];
+  }
+  const [start, end] = curve.isLoop ? [0.08, 0.92] : [0, 1];
+  const head = Math.min(length / 2, isReply ? 7 * scale + 2.4 * width : 9 * scale + 2.6 * width);
+  const tip = pointOn(curve, end);
+  const { x, y } = headingOn(curve, end - head / 2 / length);
+  const at = (back: number, aside: number): Point => ({
+    x: tip.x - x * back - y * aside,
+    y: tip.y - y * back + x * aside,
+  });
+  if (!isReply) {
+    const shaft = ribbon(curve, start, end - (head * 0.8) / length, width);
+    return [shaft, [tip, at(head, head * 0.45), at(head, -head * 0.45)]];
+  }
+  // Each barb is at 30° to the shaft.
+  const barb = Math.max(1.8, width * 0.9);
+  const barbAt = (side: number): Point[] => [
+    at(head, side * head * 0.58),
+    at(head + barb / 2, side * (head * 0.58 - barb * 0.87)),
+  ];
+  const shapes = [[tip, ...barbAt(1), at(2 * barb, 0), ...barbAt(-1).toReversed()]];
+  for (let to = end - (1.5 * barb) / length; to > start; to -= (DASH.drawn + DASH.gap) / length) {
+    shapes.push(ribbon(curve, Math.max(start, to - DASH.drawn / length), to, width));
+  }
+  return shapes;
+}
+
+function ribbon(curve: Curve, from: number, to: number, width: number): Point[] {
+  const piece = PIECE[curve.isLoop ? "loop" : "curve"];
+  const pieces = Math.max(1, Math.ceil(((to - from) * lengthOf(curve)) / piece));
+  const corners: Point[] = [];
+  for (let i = 0; i <= pieces; i++) {
+    const share = from + ((to - from) * i) / pieces;
+    const [{ x, y }, heading] = [pointOn(curve, share), headingOn(curve, share)];
+    const [byX, byY] = [(-heading.y * width) / 2, (heading.x * width) / 2];
+    corners.push({ x: x + byX, y: y + byY });
+    corners.unshift({ x: x - byX, y: y - byY });
+  }
+  return corners;
+}

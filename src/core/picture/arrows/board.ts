@@ -1,0 +1,141 @@
+/** Finds places for plates, where they cover no node, name or other plate, and few arrows. */
+import { type Point, clamp } from "../../base/index.ts";
+import { isFree, nameSizeFor } from "../labels/index.ts";
+import type { Box, Room } from "../layout/index.ts";
+import { PALETTES, type ThemeName, graphKind, kindStyle } from "../theme/index.ts";
+import type { Arrow, ArrowLook } from "./arrow.ts";
+import { headingOn, pointOn, touches } from "./curve.ts";
+import { type Ink, type Plate, cross } from "./plates.ts";
+import { LOST_AT } from "./timetable.ts";
+
+export interface PlacedPlate extends Plate, Point {
+  readonly box: Box;
+}
+
+/** What is in the picture before any plate. */
+export interface Ground {
+  readonly theme: ThemeName;
+  readonly greyed: boolean;
+  readonly nodes: Readonly<Record<"x" | "y" | "reach" | "radii", Float32Array>> &
+    Readonly<Record<"count" | "radius", number>>;
+  readonly arrows: readonly Arrow[];
+}
+
+interface Wish {
+  readonly size: number;
+  /** Gives the colour; by default the arrow's. */
+  readonly kind?: string;
+  /** Rather on the arrow than beside it. */
+  readonly isOn?: boolean;
+  /** It may cover other arrows if it must. */
+  readonly isNeeded?: boolean;
+}
+
+/** Places along an arrow, the best first. */
+const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+const SMALLEST_FONT = 12;
+/** Kept free around a plate. */
+const MARGIN = 3;
+/** Nodes that are smaller than this lie in a crowd, where a plate can't avoid them all. */
+const CROWDED_REACH = 8;
+
+export function arrowColor(
+  { kind, state }: Pick<ArrowLook, "kind" | "state">,
+  { theme, greyed }: Pick<Ground, "theme" | "greyed">,
+): string {
+  return greyed || state !== "used"
+    ? PALETTES[theme].edge
+    : kindStyle(graphKind(kind)).color[theme];
+}
+
+export function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
+  const [across, down] = [width / 2 + margin, height / 2 + margin];
+  return { left: x - across, top: y - down, right: x + across, bottom: y + down };
+}
+
+export class Board {
+  readonly plates: PlacedPlate[] = [];
+  readonly ground: Ground;
+  /** The font size of names. */
+  readonly size: number;
+  readonly #room: Parameters<typeof isFree>[1];
+  readonly #taken: { readonly box: Box }[];
+  #nodes: readonly number[] | undefined;
+
+  /** Begins with the crosses of lost arrows. */
+  constructor(ground: Ground, free: Room, taken: readonly { readonly box: Box }[]) {
+    const { nodes, arrows, theme, greyed } = ground;
+    this.ground = ground;
+    this.size = nameSizeFor(nodes.radius);
+    this.#room = { x: nodes.x, y: nodes.y, reach: nodes.reach, free };
+    this.#taken = [...taken];
+    const reach = clamp(Math.round(nodes.radius / 6), 4, 7);
+    const mark = cross(reach, PALETTES[theme][greyed ? "muted" : "alarm"]);
+    for (const { state, curve } of arrows) {
+      if (state === "lost") this.put(mark, pointOn(curve, LOST_AT));
+    }
+  }
+
+  put(plate: Plate, { x, y }: Point): void {
+    const at = { x: Math.round(x), y: Math.round(y) };
+    const placed = { ...plate, ...at, box: boxAround(plate, at, 1) };
+    this.plates.push(placed);
+    this.#taken.push(placed);
+  }
+
+  isFree(plate: Plate, at: Point): boolean {
+    const { count, reach } = this.ground.nodes;
+    this.#nodes ??= [...reach.subarray(0, count).keys()].filter(
+      (node) => (reach[node] ?? 0) >= CROWDED_REACH,
+    );
+    return isFree(boxAround(plate, at, MARGIN), this.#room, this.#nodes, this.#taken);
+  }
+
+  /** That font size, and smaller ones for where it has no room. */
+  inks(color: string, largest: number): readonly Ink[] {
+    const sizes = [1, 0.82, 0.64].map((by) => Math.max(SMALLEST_FONT, Math.round(largest * by)));
+    return [...new Set(sizes)].map((size) => ({ theme: this.ground.theme, color, size }));
+  }
+
+  /** Writes on or beside an arrow, and returns false if there is no room. */
+  label(
+    arrow: Arrow,
+    plateOf: (ink: Ink) => Plate,
+    { size, kind = arrow.kind, isOn = false, isNeeded = false }: Wish,
+  ): boolean {
+    const color = arrowColor({ kind, state: "used" }, this.ground);
+    const plates = this.inks(color, size).map(plateOf);
+    const others = this.ground.arrows.filter((each) => each !== arrow && each.state !== "unused");
+    const tip = pointOn(arrow.curve, 1);
+    const tryAt = (side: number, avoided: readonly Arrow[]): boolean =>
+      plates.some((plate) =>
+        SHARES.some((share) => {
+          const at = this.#spot(arrow, plate, share, side);
+          const box = boxAround(plate, at);
+          const toTip = Math.max(
+            Math.abs(tip.x - at.x) - plate.width / 2,
+            Math.abs(tip.y - at.y) - plate.height / 2,
+          );
+          if ((side === 0 && toTip < this.size) || !this.isFree(plate, at)) return false;
+          if (avoided.some(({ curve }) => touches(curve, box, MARGIN))) return false;
+          this.put(plate, at);
+          return true;
+        }),
+      );
+    if (!isNeeded) return tryAt(1, others);
+    return (
+      (isOn ? [0, 1] : [1, 0]).some((side) => tryAt(side, others)) ||
+      [0, 1, -1, 2, -2, 3, -3].some((side) => tryAt(side, []))
+    );
+  }
+
+  /** `side`: 0 on the arrow, 1 just to its right, where packets still pass; more is further out. */
+  #spot({ curve, state }: Arrow, { width, height }: Plate, share: number, side: number): Point {
+    const along = state === "lost" ? share * LOST_AT : share;
+    const [{ x, y }, heading] = [pointOn(curve, along), headingOn(curve, along)];
+    const half = (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
+    const gap = (Math.abs(side) - 0.65) * this.size;
+    const away = Math.sign(curve.isLoop ? -side : side) * (half + gap);
+    return { x: x - heading.y * away, y: y + heading.x * away };
+  }
+}

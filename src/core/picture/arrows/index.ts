@@ -1,0 +1,14 @@
+export { type Arrow, outlineOf } from "./arrow.ts";
+export { Board, type PlacedPlate, arrowColor } from "./board.ts";
+export { type Curve, pointOn, touches } from "./curve.ts";
+export { RECENT_MS } from "./edge-log.ts";
+export { RecentTraffic } from "./recent-traffic.ts";
+export { FRACTION_RADIUS, type StepArrow, labelStep, stepArrows } from "./step-arrows.ts";
+export {
+  DEFAULT_FLIGHT_MS,
+  LOST_AT,
+  TIMED_RECORDS,
+  flightMsOf,
+  longestFlightMs,
+} from "./timetable.ts";
+export { type EdgeLook, edgeLooksAt, isSameLook, labelTraffic } from "./traffic-arrows.ts";

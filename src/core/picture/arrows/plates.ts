@@ -1,0 +1,98 @@
+/** What is written on the graph besides names: pills, words, tallies, and the crosses of losses. */
+import { type Size, displayText } from "../../base/index.ts";
+import type { Vote, VoteTally } from "../../history/replay/election-replay.ts";
+import { textWidth } from "../labels/index.ts";
+import type { Pen } from "../pen/pen.ts";
+import { paintVoteMark } from "../pen/symbols.ts";
+import { PALETTES, type ThemeName, crossPath } from "../theme/index.ts";
+
+/** A small drawing that has no place yet. */
+export interface Plate extends Size {
+  readonly text: string;
+  /** Those that look the same have the same key. */
+  readonly key: string;
+  /** Paints it around (0, 0). */
+  readonly paint: (pen: Pen) => void;
+}
+
+export interface Ink {
+  readonly theme: ThemeName;
+  readonly color: string;
+  /** The font size. */
+  readonly size: number;
+}
+
+const MOST_LETTERS = 28;
+/** From the middle of a line of text to its baseline, in font sizes. */
+const BASELINE = 0.34;
+
+/** An event's `details`, safe to display and short enough for an edge. */
+export function edgeText(details: string): string {
+  const text = displayText(details.trim(), MOST_LETTERS);
+  return text.length > MOST_LETTERS ? displayText(details.trim(), MOST_LETTERS - 1) : text;
+}
+
+export function word(text: string, { theme, color, size }: Ink): Plate {
+  const width = textWidth(text, size);
+  const halo = { color: PALETTES[theme].background, width: 4 };
+  const look = { size, color, halo, anchor: "middle", maxWidth: width } as const;
+  return {
+    text,
+    width: width + 4,
+    height: size * 1.3,
+    key: `word ${color} ${size} ${text}`,
+    paint: (pen) => pen.text(text, 0, size * BASELINE, look),
+  };
+}
+
+/** A granted vote is filled; all other pills are outlined. */
+export function pill(text: string, { theme, color, size }: Ink, vote?: Vote): Plate {
+  const { surface } = PALETTES[theme];
+  const mark = vote === undefined ? 0 : size * 1.2;
+  const letters = textWidth(text, size, true);
+  // Odd sizes keep the outline sharp: (0, 0) is the middle of a pixel.
+  const [width, height] = [(letters + mark + size * 1.4) | 1, (size * 1.76) | 1];
+  const isFilled = vote === "granted";
+  const paint = (pen: Pen): void => {
+    const fill = (inset: number, ground: string): void => {
+      const [across, down] = [width - 2 * inset, height - 2 * inset];
+      pen.rect({ x: -across / 2, y: -down / 2, width: across, height: down }, ground, 1, down / 2);
+    };
+    fill(0, color);
+    if (!isFilled) fill(2, surface);
+    if (vote) paintVoteMark(pen, vote, { x: size - width / 2, y: 0, scale: size / 20 }, theme);
+    const look = { size, weight: 600, color: isFilled ? surface : color, maxWidth: letters + 6 };
+    pen.text(text, mark / 2, size * BASELINE, { ...look, anchor: "middle" });
+  };
+  return { text, width, height, key: `pill ${color} ${size} ${vote} ${text}`, paint };
+}
+
+export function cross(reach: number, color: string): Plate {
+  const look = { stroke: color, width: Math.max(2, reach / 2), cap: "round" } as const;
+  const paint = (pen: Pen): void => pen.path(crossPath(reach), look);
+  return { text: "", width: 3 * reach, height: 3 * reach, key: `cross ${color} ${reach}`, paint };
+}
+
+/** More ballots than `most` can't be counted at a glance, and the text says it all. */
+const BALLOTS = { inRow: 8, most: 24 };
+
+/** A bold text, with a mark for each ballot under it. */
+export function tally(text: string, all: VoteTally["ballots"], ink: Ink): Plate {
+  const { theme, color, size } = ink;
+  const votes = all.length > BALLOTS.most ? [] : all.map(({ vote }) => vote);
+  const rows = Math.ceil(votes.length / BALLOTS.inRow);
+  const inRow = Math.ceil(votes.length / Math.max(1, rows));
+  const [line, pitch] = [size * 1.4, size * 1.54];
+  const width = Math.max(textWidth(text, size, true), inRow * pitch) + 2;
+  const height = line + rows * pitch;
+  const paint = (pen: Pen): void => {
+    const look = { size, color, weight: 600, anchor: "middle", maxWidth: width } as const;
+    pen.text(text, 0, (line - height) / 2 + size * BASELINE, look);
+    for (const [i, vote] of votes.entries()) {
+      const x = ((i % inRow) - (inRow - 1) / 2) * pitch;
+      const y = line - height / 2 + (Math.floor(i / inRow) + 0.5) * pitch;
+      paintVoteMark(pen, vote, { x, y, scale: size / 17 }, theme);
+    }
+  };
+  return { text, width, height, key: `tally ${color} ${size} ${votes.join()} ${text}`, paint };
+}

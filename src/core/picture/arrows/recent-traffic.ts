@@ -1,0 +1,132 @@
+/**
+ * What was sent up to an instant: the use of each edge, rare events, votes, losses, and the
+ * timetable of the packets. While time runs forwards, each record is read once.
+ */
+import { type Instant, instant } from "../../base/index.ts";
+import { electionKindOf, isHeartbeat, isReply } from "../../stream/protocol/index.ts";
+import { NO_EDGE, OUTCOME, RECORD, type Timeline } from "../../stream/timeline/index.ts";
+import { EdgeLog, GONE_MS, RECENT_MS } from "./edge-log.ts";
+import { Timetable } from "./timetable.ts";
+
+/** A text is rare if it appeared at most this often within `RECENT_MS`. */
+const RARE_COUNT = 3;
+/** The most records that are read in one call. */
+const READ_AT_ONCE = 50_000;
+/** The most events in each list; the oldest are dropped. */
+const MOST = { rare: 32, votes: 32, lost: 200 };
+
+export interface SentEvent {
+  readonly seq: number;
+  readonly edge: number;
+  readonly kind: number;
+  readonly at: number;
+}
+
+interface KindLog {
+  readonly isHidden: boolean;
+  readonly isReply: boolean;
+  readonly isVote: boolean;
+  readonly canBeRare: boolean;
+  /** When it last appeared, as a ring. */
+  readonly times: number[];
+  count: number;
+  isRare: boolean;
+}
+
+/** Whose edges are logged: the number of a node's uuid, or -1 for nobody's. */
+export type Focus = number | "all";
+
+export class RecentTraffic {
+  readonly timeline: Timeline;
+  timetable = new Timetable();
+  edges = new Map<number, EdgeLog>();
+  /** Each of these has the oldest first. */
+  rare: SentEvent[] = [];
+  votes: SentEvent[] = [];
+  lost: SentEvent[] = [];
+  #kinds: (KindLog | undefined)[] = [];
+  #end = 0;
+  #cuts = -1;
+  #hidden: ReadonlySet<string> = new Set();
+  #focus: Focus = "all";
+
+  constructor(timeline: Timeline) {
+    this.timeline = timeline;
+  }
+
+  /** Returns true if anything may have changed. */
+  update(at: Instant, hidden: ReadonlySet<string>, focus: Focus): boolean {
+    const { timeline } = this;
+    const end = timeline.seqAt(instant(at + 0.001));
+    const first = Math.max(timeline.first, end - READ_AT_ONCE);
+    const isSame = this.#cuts === timeline.cuts && this.#hidden === hidden && this.#focus === focus;
+    if (isSame && end === this.#end) return false;
+    if (!isSame || end < this.#end || this.#end < first) {
+      [this.#cuts, this.#hidden, this.#focus] = [timeline.cuts, hidden, focus];
+      [this.#kinds, this.rare, this.votes, this.lost] = [[], [], [], []];
+      this.timetable = new Timetable();
+      this.edges = new Map();
+      // From a round instant before the last record, so that nearby instants get one timetable.
+      const lastAt = timeline.columns.at[timeline.indexOf(end - 1)] ?? 0;
+      const since = Math.floor((lastAt - GONE_MS) / RECENT_MS - 1) * RECENT_MS;
+      this.#end = Math.max(first, timeline.seqAt(instant(since)));
+    }
+    this.#read(end);
+    for (const list of ["rare", "votes", "lost"] as const) {
+      this[list].splice(0, this[list].length - MOST[list]);
+    }
+    return true;
+  }
+
+  readonly isReply = (kind: number): boolean => this.#kinds[kind]?.isReply === true;
+
+  #read(end: number): void {
+    const { columns } = this.timeline;
+    const focus = this.#focus;
+    const mask = columns.at.length - 1;
+    for (let seq = this.#end; seq < end; seq++) {
+      const index = seq & mask;
+      const edge = columns.edge[index] ?? NO_EDGE;
+      if (edge === NO_EDGE || columns.record[index] !== RECORD.event) continue;
+      const kind = columns.kind[index] ?? 0;
+      const log = (this.#kinds[kind] ??= this.#open(kind));
+      if (log.isHidden) continue;
+      const at = columns.at[index] ?? 0;
+      if (log.canBeRare) this.#count(log, kind, at);
+      this.timetable.add(columns, seq, log.isReply, log.isRare || log.isVote);
+      if (log.isRare) this.rare.push({ seq, edge, kind, at });
+      if (log.isVote) this.votes.push({ seq, edge, kind, at });
+      if (columns.outcome[index] === OUTCOME.dropped) this.lost.push({ seq, edge, kind, at });
+      if (focus === "all" || columns.source[index] === focus || columns.target[index] === focus) {
+        let used = this.edges.get(edge);
+        if (used === undefined) this.edges.set(edge, (used = new EdgeLog()));
+        used.add(seq);
+      }
+    }
+    this.#end = end;
+  }
+
+  #count(log: KindLog, kind: number, at: number): void {
+    const slot = log.count++ % RARE_COUNT;
+    const isRare = at - (log.times[slot] ?? -Infinity) >= RECENT_MS;
+    if (log.isRare && !isRare) {
+      this.rare = this.rare.slice(-MOST.rare).filter((event) => event.kind !== kind);
+    }
+    log.times[slot] = at;
+    log.isRare = isRare;
+  }
+
+  #open(kind: number): KindLog {
+    const text = this.timeline.kinds.textOf(kind);
+    const election = electionKindOf(text);
+    return {
+      isHidden: this.#hidden.has(text),
+      isReply: isReply(text) || election === "reply",
+      isVote: election !== undefined,
+      canBeRare: !isHeartbeat(text),
+      times: [],
+      count: 0,
+      isRare: false,
+    };
+  }
+}

@@ -1,0 +1,118 @@
+/** One step of an election in slow motion: its exchange, the texts on it, and the tallies. */
+import { type Point, distance } from "../../base/index.ts";
+import type { ElectionStep, StepMessage, VoteTally } from "../../history/replay/election-replay.ts";
+import { detailSizeOf } from "../labels/index.ts";
+import { CIRCLE_LIMIT } from "../layout/index.ts";
+import { PALETTES, VOTE_MARKS } from "../theme/index.ts";
+import type { Arrow } from "./arrow.ts";
+import { type Board, boxAround } from "./board.ts";
+import { type Curve, touches } from "./curve.ts";
+import { type Plate, edgeText, pill, tally, word } from "./plates.ts";
+
+export interface StepArrow extends Arrow {
+  readonly message: StepMessage;
+  /** It is sent in this step; otherwise it is the request that the step answers. */
+  readonly isNew: boolean;
+}
+
+export interface StepPlaces {
+  indexOf(uuid: string): number | undefined;
+  curveBetween(from: number, to: number): Curve;
+}
+
+/** With more messages than this, arrows are thinner, and equal answers share one label. */
+const FEW = 4;
+/** A smaller node has no room for a fraction. */
+export const FRACTION_RADIUS = 18;
+
+export function stepArrows({ requests, messages }: ElectionStep, places: StepPlaces): StepArrow[] {
+  const [thin, bold] = messages.length > FEW ? [1.5, 2.5] : [2.5, 4.5];
+  const arrows = new Map<string, StepArrow>();
+  for (const [i, message] of [...requests, ...messages].entries()) {
+    const [from, to] = [places.indexOf(message.source), places.indexOf(message.target)];
+    if (from === undefined || to === undefined) continue;
+    const { details: kind, isReply, isLost } = message;
+    const isNew = i >= requests.length;
+    const width = isNew && !isLost ? bold : thin;
+    const curve = places.curveBetween(from, to);
+    const state = isLost ? "lost" : "used";
+    arrows.set(`${from} ${to}`, { from, to, curve, kind, width, isReply, state, message, isNew });
+  }
+  return [...arrows.values()];
+}
+
+export function labelStep(
+  board: Board,
+  step: ElectionStep,
+  arrows: readonly StepArrow[],
+  places: StepPlaces,
+): void {
+  for (const count of step.tallies) placeTally(board, count, step, places);
+  const said = new Set<string>();
+  // The step's own messages choose first.
+  for (const arrow of arrows.toSorted((a, b) => Number(b.isNew) - Number(a.isNew))) {
+    const { vote, details, isLost, isReply } = arrow.message;
+    const name = step.kind === "message" ? `“${edgeText(details)}”` : edgeText(details);
+    const text = (vote === undefined ? name : VOTE_MARKS[vote].text) + (isLost ? ", lost" : "");
+    if (said.has(text) && !(isReply && step.messages.length <= FEW)) continue;
+    const size = vote === undefined ? detailSizeOf(board.size) : board.size;
+    const isPlaced =
+      arrow.isNew && (!isLost || said.size === 0 || isReply)
+        ? board.label(arrow, (ink) => pill(text, ink, vote), { size, isOn: true, isNeeded: true })
+        : board.label(arrow, (ink) => word(text, ink), { size });
+    if (isPlaced) said.add(text);
+  }
+}
+
+function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: StepPlaces): void {
+  const node = places.indexOf(count.candidate);
+  if (node === undefined) return;
+  const { nodes, theme, arrows } = board.ground;
+  const palette = PALETTES[theme];
+  const middleOf = (i: number): Point => ({ x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 });
+  const [middle, radius] = [middleOf(node), nodes.radii[node] ?? 0];
+  const candidate = step.cluster.nodes.get(count.candidate);
+  if (count.fraction !== undefined && radius >= FRACTION_RADIUS) {
+    const color = candidate?.role === "leader" ? palette.background : palette.ink;
+    const size = Math.round(radius * Math.min(0.56, 2.4 / count.fraction.length));
+    board.put(tally(count.fraction, [], { theme, color, size }), middle);
+  }
+  const peers = (nodes.count > CIRCLE_LIMIT ? [] : [...step.cluster.nodes.values()])
+    .map(({ uuid, isInactive }) => ({ index: places.indexOf(uuid) ?? node, isInactive }))
+    .filter(({ index }) => index !== node);
+  const drawn = arrows.map(({ curve }) => curve);
+  // It keeps clear of the arrows of other steps too, so that it stays in its place.
+  const possible = peers
+    .filter(({ isInactive }) => !isInactive)
+    .flatMap(({ index }) => [places.curveBetween(node, index), places.curveBetween(index, node)]);
+  const isOwn = (at: Point): boolean =>
+    peers.every(({ index }) => distance(at, middleOf(index)) > distance(at, middle));
+  const plates = board
+    .inks(palette.text.candidate, board.size)
+    .map((ink) => tally(count.text, count.ballots, ink));
+  const tryWith = (curves: readonly Curve[], mustBeOwn: boolean): boolean =>
+    plates.some((plate) => {
+      const spot = spotsAround(middle, nodes.reach[node] ?? 0, plate).find(
+        (at) =>
+          (!mustBeOwn || isOwn(at)) &&
+          board.isFree(plate, at) &&
+          !curves.some((curve) => touches(curve, boxAround(plate, at), 8)),
+      );
+      if (spot !== undefined) board.put(plate, spot);
+      return spot !== undefined;
+    });
+  if (!tryWith([...drawn, ...possible], true) && !tryWith(drawn, true)) tryWith(drawn, false);
+}
+
+/** The nearest first, and among those above before beside and below. */
+function spotsAround({ x, y }: Point, reach: number, { width, height }: Plate): Point[] {
+  return [6, 20, 40, 60, 85, 110].flatMap((gap) => {
+    const [across, down] = [reach + gap + width / 2, reach + gap + height / 2];
+    return [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5, -0.75, 0.75].flatMap((shift) => [
+      { x: x + shift * across, y: y - down },
+      { x: x - across, y: y + shift * down },
+      { x: x + across, y: y + shift * down },
+      { x: x + shift * across, y: y + down },
+    ]);
+  });
+}

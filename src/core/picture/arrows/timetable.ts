@@ -1,0 +1,94 @@
+/**
+ * When each packet leaves, and how long it flies. A real call takes a millisecond and its picture
+ * much longer, so a packet waits until the preceding one in the other direction has landed.
+ */
+import { clamp } from "../../base/index.ts";
+import { OUTCOME, type TimelineColumns } from "../../stream/timeline/index.ts";
+
+/** Long enough to follow with the eye. */
+export const DEFAULT_FLIGHT_MS = 600;
+/** A packet that had to wait catches up, but takes at least this long. */
+const HURRIED_MS = 200;
+/** Two frames, so that every packet can be seen. */
+const SHORTEST_MS = 34;
+/** Longer flights are drawn as if they took this long. */
+const LONGEST_MS = 10_000;
+/** An exchange that would begin later than this is not flown. */
+const LATE_MS = 1_500;
+/** The same for votes and rare events: only an endless storm of them gets this far behind. */
+const HOPELESS_MS = 10_000;
+/** A dropped packet disappears at this share of its flight. */
+export const LOST_AT = 0.5;
+/** The timetable remembers this many of the latest records. */
+export const TIMED_RECORDS = 8_192;
+
+/** How long a packet flies in the picture: its latency, or `DEFAULT_FLIGHT_MS` if unknown or 0. */
+export function flightMsOf(latencyMs: number, waitMs = 0): number {
+  if (latencyMs > 0) return clamp(latencyMs, SHORTEST_MS, LONGEST_MS);
+  return Math.max(HURRIED_MS, DEFAULT_FLIGHT_MS - waitMs / 2);
+}
+
+/** The longest time ago at which a packet still in flight can have started. */
+export function longestFlightMs(longestLatencyMs: number): number {
+  return Math.max(DEFAULT_FLIGHT_MS, Math.min(longestLatencyMs, LONGEST_MS));
+}
+
+/** One direction between two nodes. */
+interface Lane {
+  /** When its packets have landed in the picture, and when the last one really arrived. */
+  landsAt: number;
+  arrivesAt: number;
+  /** Its last request was too late to fly. */
+  isSkipping: boolean;
+  back: Lane | undefined;
+}
+
+export class Timetable {
+  longestWaitMs = 0;
+  #last = 0;
+  readonly #waits = new Float64Array(TIMED_RECORDS);
+  readonly #byEdge: (Lane | undefined)[] = [];
+  readonly #byEnds = new Map<number, Lane>();
+
+  /** Infinity for a record that is not flown. */
+  waitMs(seq: number): number {
+    if (seq <= this.#last - TIMED_RECORDS) return 0;
+    return this.#waits[seq & (TIMED_RECORDS - 1)] ?? 0;
+  }
+
+  /** Takes the events in their order. */
+  add(columns: TimelineColumns, seq: number, isReply: boolean, mustFly: boolean): void {
+    const index = seq & (columns.at.length - 1);
+    const at = columns.at[index] ?? 0;
+    const latency = columns.latency[index] ?? 0;
+    const lane = (this.#byEdge[columns.edge[index] ?? 0] ??= this.#open(columns, index));
+    const { back } = lane;
+    // Where the source times its messages, those that really crossed cross in the picture, too.
+    const follows = back !== undefined && (latency === 0 || (isReply && back.arrivesAt <= at));
+    let wait = follows ? Math.max(0, back.landsAt - at) : 0;
+    const isLate = isReply
+      ? follows && (back.isSkipping || wait > LATE_MS + DEFAULT_FLIGHT_MS)
+      : wait > LATE_MS;
+    const isSkipped = mustFly ? wait > HOPELESS_MS : isLate && wait > 0;
+    if (!isReply) lane.isSkipping = isSkipped;
+    if (isSkipped) wait = Infinity;
+    else {
+      this.longestWaitMs = Math.max(this.longestWaitMs, wait);
+      if (columns.outcome[index] !== OUTCOME.dropped) {
+        lane.landsAt = Math.max(lane.landsAt, at + wait + flightMsOf(latency, wait));
+        lane.arrivesAt = at + latency;
+      }
+    }
+    this.#waits[seq & (TIMED_RECORDS - 1)] = wait;
+    this.#last = seq;
+  }
+
+  #open(columns: TimelineColumns, index: number): Lane {
+    const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
+    const back = this.#byEnds.get((target << 16) | source);
+    const lane = { landsAt: -Infinity, arrivesAt: -Infinity, isSkipping: false, back };
+    if (back !== undefined) back.back = lane;
+    this.#byEnds.set((source << 16) | target, lane);
+    return lane;
+  }
+}

@@ -1,0 +1,113 @@
+/** The arrows that traffic leaves in the graph, and the texts on them. */
+import type { Instant } from "../../base/index.ts";
+import type { Vote } from "../../history/replay/election-replay.ts";
+import { OUTCOME, VOTE } from "../../stream/timeline/index.ts";
+import { detailSizeOf } from "../labels/index.ts";
+import type { Arrow, ArrowLook } from "./arrow.ts";
+import type { Board } from "./board.ts";
+import { EVENT_MS, GONE_MS, RECENT_MS, THINNEST } from "./edge-log.ts";
+import { edgeText, pill, word } from "./plates.ts";
+import type { RecentTraffic } from "./recent-traffic.ts";
+
+const RARE_WIDTH = 2.5;
+const MOST_RARE_LABELS = 3;
+/** The most arrows that are tried for a label while pausing or pointing. */
+const MOST_LABELS = 30;
+/** Every direction between fifteen nodes, and their loops. More can't be told apart. */
+const MOST_ARROWS = 225;
+
+export interface EdgeLook extends ArrowLook {
+  readonly edge: number;
+  /** The rare events that it shows, the oldest first. */
+  readonly events: readonly { seq: number; kind: string; vote: Vote | undefined }[];
+}
+
+/** The look of each edge, from back to front, and when time alone will change one. */
+export function edgeLooksAt(
+  traffic: RecentTraffic,
+  at: Instant,
+  isVisible: (edge: number) => boolean,
+  waitMs: (seq: number) => number,
+): { readonly looks: readonly EdgeLook[]; readonly nextAt: number } {
+  const { timeline } = traffic;
+  const { kinds, columns } = timeline;
+  const { source, target } = timeline.traffic.edges;
+  const looks = new Map<number, EdgeLook>();
+  let nextAt = Infinity;
+  const isBefore = (change: number): boolean => {
+    if (at < change) nextAt = Math.min(nextAt, change);
+    return at < change;
+  };
+  for (const [edge, log] of traffic.edges) {
+    if (looks.size === MOST_ARROWS) break;
+    if (!isVisible(edge)) continue;
+    const { lastAt, kind, width, hasOnlyReplies, isLost } = log.use(timeline, traffic.isReply);
+    const lasts = source[edge] === target[edge] ? EVENT_MS : isLost ? RECENT_MS : GONE_MS;
+    if (!isBefore(lastAt + lasts)) continue;
+    const state = isLost ? "lost" : isBefore(lastAt + RECENT_MS) ? "used" : "unused";
+    looks.set(edge, {
+      edge,
+      kind: kinds.textOf(kind),
+      width: hasOnlyReplies || state !== "used" ? THINNEST : width,
+      isReply: hasOnlyReplies,
+      state,
+      events: [],
+    });
+  }
+  for (const { seq, edge, kind: number, at: sentAt } of traffic.rare) {
+    if (seq < timeline.first || !isVisible(edge)) continue;
+    const leavesAt = sentAt + waitMs(seq);
+    if (isBefore(leavesAt) || !isBefore(leavesAt + EVENT_MS)) continue;
+    const [index, kind, usual] = [timeline.indexOf(seq), kinds.textOf(number), looks.get(edge)];
+    const vote = (["granted", "refused"] as const).find((v) => columns.vote[index] === VOTE[v]);
+    const isLost = columns.outcome[index] === OUTCOME.dropped;
+    const earlier = usual?.events.filter((event) => event.kind !== kind) ?? [];
+    looks.set(edge, {
+      edge,
+      kind,
+      width: isLost ? THINNEST : Math.max(RARE_WIDTH, usual?.width ?? 0),
+      isReply: traffic.isReply(number),
+      state: isLost ? "lost" : "used",
+      events: [...earlier, { seq, kind, vote }],
+    });
+  }
+  const depth = ({ state, events }: EdgeLook) => (events.length > 0 ? 2 : Number(state === "used"));
+  const sorted = [...looks.values()].toSorted((a, b) => depth(a) - depth(b) || a.edge - b.edge);
+  return { looks: sorted, nextAt };
+}
+
+export function isSameLook(a: EdgeLook, b: EdgeLook | undefined): boolean {
+  return (
+    a.edge === b?.edge &&
+    a.kind === b.kind &&
+    a.width === b.width &&
+    a.isReply === b.isReply &&
+    a.state === b.state &&
+    a.events.length === b.events.length &&
+    a.events.at(-1)?.seq === b.events.at(-1)?.seq
+  );
+}
+
+/** Labels the latest rare events, and the other arrows that the viewer `isAskingFor`. */
+export function labelTraffic(
+  board: Board,
+  arrows: readonly (Arrow & EdgeLook)[],
+  isAskingFor: (arrow: Arrow) => boolean,
+): void {
+  const size = detailSizeOf(board.size);
+  const rare = arrows
+    .flatMap((arrow) => arrow.events.map((event) => ({ ...event, arrow })))
+    .filter(({ kind }) => kind.trim() !== "")
+    .toSorted((a, b) => a.seq - b.seq)
+    .slice(-MOST_RARE_LABELS);
+  for (const { arrow, kind, vote } of rare) {
+    board.label(arrow, (ink) => pill(edgeText(kind), ink, vote), { size, kind, isNeeded: true });
+  }
+  const others = arrows
+    .filter((arrow) => isAskingFor(arrow) && !rare.some((event) => event.arrow === arrow))
+    .filter(({ state, kind }) => state !== "unused" && kind.trim() !== "")
+    .toSorted((a, b) => Number(a.isReply) - Number(b.isReply));
+  for (const arrow of others.slice(0, MOST_LABELS)) {
+    board.label(arrow, (ink) => word(edgeText(arrow.kind), ink), { size: detailSizeOf(size) });
+  }
+}

@@ -1,0 +1,212 @@
+/** Composes all that messages leave in the scene: packets, arrows, wires, texts and crosses. */
+import type { Instant } from "../../base/index.ts";
+import type { ElectionStep } from "../../history/replay/election-replay.ts";
+import type { Timeline } from "../../stream/timeline/index.ts";
+import {
+  Board,
+  type EdgeLook,
+  RecentTraffic,
+  type StepArrow,
+  edgeLooksAt,
+  isSameLook,
+  labelStep,
+  labelTraffic,
+  stepArrows,
+} from "../arrows/index.ts";
+import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
+import { composeEdges, createNodePairs, edgeSignature } from "./compose-edges.ts";
+import { composePackets } from "./compose-packets.ts";
+import { type Flight, flightsOf, stepFlights } from "./flights.ts";
+import { crossesAt } from "./lost-packets.ts";
+import { createPacketPaths, curveOf, stepCurve, updatePacketPaths } from "./packet-paths.ts";
+import { PacketsInFlight } from "./packets-in-flight.ts";
+import type { Scene } from "./scene.ts";
+
+export interface TrafficInput {
+  readonly layout: Layout;
+  readonly at: Instant;
+  readonly selected: string | undefined;
+  readonly hovered: string | undefined;
+  readonly hiddenKinds: ReadonlySet<string>;
+  /** Packets stay at the middle of their path. */
+  readonly reducedMotion: boolean;
+  /** The clock is paused: every change must be drawn at once. */
+  readonly isPaused?: boolean;
+  /**
+   * For a picture that stands still. All arrows are labelled, and there is no ring around a new
+   * leader, which would look like a status.
+   */
+  readonly standsStill?: boolean;
+  /** Slow motion: only this exchange is drawn. `cluster` must be that of the step. */
+  readonly step?: ElectionStep | undefined;
+}
+
+/** Flows are measured this often: they would flicker with every packet. */
+const FLOW_MS = 250;
+
+export class TrafficComposer {
+  /** When the scene will change without a new message. */
+  nextChangeAt = Infinity;
+  readonly #timeline: Timeline;
+  readonly #scene: Scene;
+  readonly #packets: PacketsInFlight;
+  readonly #pairs = createNodePairs();
+  #paths = createPacketPaths(0);
+  #hidden = new Uint8Array(0);
+  #last: TrafficInput | undefined;
+  #looks: readonly EdgeLook[] = [];
+  #broken: ReadonlySet<number> = new Set();
+  #stepArrows: readonly StepArrow[] = [];
+  /** When the next arrow changes, a wire disappears, a flow is measured. */
+  #looksAt = 0;
+  #fadesAt = 0;
+  #flowsAt = 0;
+  #hasFlow = false;
+
+  constructor(timeline: Timeline, scene: Scene) {
+    this.#timeline = timeline;
+    this.#scene = scene;
+    this.#packets = new PacketsInFlight(new RecentTraffic(timeline));
+  }
+
+  /** `isNew`: nodes or names have changed. Returns true if anything under the packets has. */
+  compose(input: TrafficInput, nodeIndexOf: Int32Array, isNew: boolean): boolean {
+    const { at, step, hiddenKinds, layout, selected } = input;
+    if (step !== undefined) {
+      if (isNew) this.#composeStep(step, layout);
+      return isNew;
+    }
+    const [scene, packets, timeline] = [this.#scene, this.#packets, this.#timeline];
+    if (isNew) this.#layPaths(nodeIndexOf);
+    this.#setHidden(hiddenKinds);
+    const isLarge = layout.count > CIRCLE_LIMIT;
+    const picked = selected === undefined ? undefined : layout.indexOf(selected);
+    const focus = isLarge ? (picked === undefined ? -1 : nodeIndexOf.indexOf(picked)) : "all";
+    const hasNews = packets.traffic.update(at, hiddenKinds, focus);
+    const [paths, hidden] = [this.#paths, this.#hidden];
+    composePackets(scene, packets, { timeline, at, paths, hidden, areFixed: input.reducedMotion });
+    const isStale = isNew || at < (this.#last?.at ?? 0);
+    const arrowsDiffer = (isStale || hasNews || at >= this.#looksAt) && this.#setLooks(at);
+    if (isNew || arrowsDiffer) this.#composeArrows(input, nodeIndexOf);
+    if (!isLarge) [scene.edges.count, this.#fadesAt, this.#hasFlow] = [0, Infinity, false];
+    const wiresDiffer =
+      isLarge &&
+      (isStale || this.#areWiresDue(input, hasNews)) &&
+      this.#composeWires(at, nodeIndexOf);
+    const { crosses: before } = scene;
+    const { crosses, nextAt } = crossesAt(at, packets, paths, this.#broken);
+    scene.crosses = crosses;
+    this.#last = input;
+    // A flow must disappear when its last packet has landed, even if no wire fades then.
+    const wiresAt = Math.min(this.#fadesAt, this.#hasFlow ? this.#flowsAt : Infinity);
+    this.nextChangeAt = Math.min(this.#looksAt, wiresAt, nextAt, packets.nextDepartureAt);
+    return (
+      arrowsDiffer ||
+      wiresDiffer ||
+      crosses.length !== before.length ||
+      crosses.some(({ since, x }, i) => since !== before[i]?.since || x !== before[i].x)
+    );
+  }
+
+  flights({ step, at, reducedMotion }: TrafficInput): readonly Flight[] {
+    if (step !== undefined) return reducedMotion ? [] : stepFlights(this.#stepArrows, at);
+    return flightsOf(this.#scene, this.#timeline, this.#paths, this.#packets, reducedMotion);
+  }
+
+  #composeStep(step: ElectionStep, layout: Layout): void {
+    const scene = this.#scene;
+    const places = {
+      indexOf: (uuid: string) => layout.indexOf(uuid),
+      curveBetween: (from: number, to: number) => stepCurve(scene.nodes, from, to),
+    };
+    scene.edges.count = scene.packets.count = scene.inFlight = 0;
+    scene.packetsPerSymbol = 1;
+    scene.crosses = [];
+    scene.arrows = this.#stepArrows = stepArrows(step, places);
+    labelStep(this.#newBoard(layout), step, this.#stepArrows, places);
+    this.nextChangeAt = Infinity;
+  }
+
+  #newBoard({ room }: Layout): Board {
+    const scene = this.#scene;
+    const board = new Board(scene, room, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
+    scene.plates = board.plates;
+    return board;
+  }
+
+  #layPaths(nodeIndexOf: Int32Array): void {
+    const { edges } = this.#timeline.traffic;
+    this.#pairs.update(edges);
+    if (this.#paths.visible.length < edges.source.length) {
+      const { version } = this.#paths;
+      this.#paths = { ...createPacketPaths(edges.source.length * 2), version: version + 1 };
+    }
+    updatePacketPaths(this.#paths, edges, this.#scene.nodes, nodeIndexOf);
+  }
+
+  #setHidden(kinds: ReadonlySet<string>): void {
+    const { size } = this.#timeline.kinds;
+    if (this.#last?.hiddenKinds === kinds && this.#hidden.length === size) return;
+    this.#hidden = new Uint8Array(size);
+    for (let kind = 0; kind < size; kind++) {
+      if (kinds.has(this.#timeline.kinds.textOf(kind))) this.#hidden[kind] = 1;
+    }
+  }
+
+  /** True when the arrows look different. */
+  #setLooks(at: Instant): boolean {
+    const [before, packets] = [this.#looks, this.#packets];
+    const isVisible = (edge: number): boolean => this.#paths.visible[edge] === 1;
+    const { looks, nextAt } = edgeLooksAt(packets.traffic, at, isVisible, (seq) =>
+      packets.waitMs(seq),
+    );
+    [this.#looks, this.#looksAt] = [looks, nextAt];
+    return looks.length !== before.length || looks.some((look, i) => !isSameLook(look, before[i]));
+  }
+
+  #composeArrows(input: TrafficInput, nodeIndexOf: Int32Array): void {
+    const { layout, selected, hovered, standsStill = false } = input;
+    const { source, target } = this.#timeline.traffic.edges;
+    const arrows = this.#looks.map((look) => ({
+      ...look,
+      from: nodeIndexOf[source[look.edge] ?? 0] ?? 0,
+      to: nodeIndexOf[target[look.edge] ?? 0] ?? 0,
+      curve: curveOf(this.#paths, look.edge),
+    }));
+    this.#scene.arrows = arrows;
+    this.#broken = new Set(arrows.filter(({ state }) => state === "lost").map(({ edge }) => edge));
+    const isPicked = (node: number): boolean => [selected, hovered].includes(layout.uuids[node]);
+    labelTraffic(
+      this.#newBoard(layout),
+      arrows,
+      ({ from, to }) => standsStill || isPicked(from) || isPicked(to),
+    );
+  }
+
+  #areWiresDue({ at, isPaused }: TrafficInput, hasNews: boolean): boolean {
+    return (
+      at >= this.#fadesAt ||
+      at >= this.#flowsAt ||
+      // A wire that disappeared comes back with the next message.
+      (hasNews && this.#scene.edges.count < this.#pairs.a.length) ||
+      (isPaused === true && at !== this.#last?.at)
+    );
+  }
+
+  /** True when the wires look different. */
+  #composeWires(at: Instant, nodeIndexOf: Int32Array): boolean {
+    const [scene, timeline, pairs] = [this.#scene, this.#timeline, this.#pairs];
+    const before = edgeSignature(scene);
+    this.#fadesAt = composeEdges(scene, {
+      timeline,
+      at,
+      pairs,
+      nodeIndexOf,
+      flights: this.#packets,
+    });
+    this.#flowsAt = at + FLOW_MS;
+    const { flow, count } = scene.edges;
+    this.#hasFlow = flow.subarray(0, count).some((width) => width > 0);
+    return edgeSignature(scene) !== before;
+  }
+}
