@@ -4,7 +4,7 @@ import { type Table, rooms } from "./import-row.ts";
 export const WATCHING = rooms(
   "core base diagnosis logs inputs answer",
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
-  "stream failover",
+  "stream failover splits",
   "history replay playhead incidents fold rules violations figures alarms compare report",
   "picture axis theme pen layout labels scene problems tape diagram",
 );

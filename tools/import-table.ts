@@ -20,6 +20,9 @@ export const TABLE: Table = {
   "src/core/stream/recording": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/analysis": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/observer": { folders: rooms("core base", "stream protocol cluster analysis") },
+  "src/core/stream/splits": {
+    folders: rooms("core base", "stream protocol cluster timeline analysis"),
+  },
   "src/core/stream/failover": { folders: rooms("core base", "stream protocol cluster observer") },
   "src/core/stream/journal-reader": { folders: rooms("core base", "stream protocol observer") },
 

@@ -19,7 +19,7 @@ export function nodeUnder(nodes: SceneNodes, at: Point): number | undefined {
   return best;
 }
 
-/** The nearest node up to 60° beside a direction (a unit vector); those straight ahead win. */
+/** The nearest node up to 70° beside a direction (a unit vector); those straight ahead win. */
 export function nodeTowards(
   nodes: SceneNodes,
   from: number,
@@ -36,8 +36,8 @@ export function nodeTowards(
     const toY = (nodes.y[i] ?? 0) - y;
     const ahead = toX * dx + toY * dy;
     const aside = Math.abs(toX * dy - toY * dx);
-    if (ahead <= 0 || aside > ahead * 1.75) continue;
-    const cost = ahead + 2 * aside;
+    if (ahead <= 0 || aside > ahead * 2.75) continue;
+    const cost = ahead + 3 * aside;
     if (cost < least) {
       least = cost;
       best = i;

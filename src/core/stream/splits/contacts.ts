@@ -1,0 +1,116 @@
+/** Reads from the timeline which members have reached each other, and which have tried in vain. */
+import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
+import { type ClusterNode, isIsolated } from "../cluster/index.ts";
+import { electionKindOf, isHeartbeat, isReply, requestKindOf } from "../protocol/index.ts";
+import { OUTCOME, RECORD, type Timeline } from "../timeline/index.ts";
+
+/** The messages from one member to another. Members are given by their indexes. */
+export interface Path {
+  readonly from: number;
+  readonly to: number;
+  /** When a message last showed that the two are in contact. */
+  contactAt: number;
+  /** When messages were sent that Raft repeats, or that were lost: newest first, one a round. */
+  readonly sentAt: number[];
+  readonly lostAt: number[];
+}
+
+export interface Contacts {
+  readonly paths: readonly Path[];
+  /** When each member was reported as cut off, if that happened in the time read. */
+  readonly cutOffAt: ReadonlyMap<string, number>;
+  /** Nothing before this instant was read. */
+  readonly from: number;
+}
+
+/** Messages on one path that are closer than this are one round. */
+const ROUND_MS = 250;
+const MOST_RECORDS = 100_000;
+
+/** Reads backwards from `until`, but not beyond a gap in the stream or the reported end of a cut. */
+export function readContacts(
+  timeline: Timeline,
+  members: readonly ClusterNode[],
+  since: number,
+  until: Instant,
+): Contacts {
+  const { columns } = timeline;
+  const timeOf = (seq: number): number => columns.at[timeline.indexOf(seq)] ?? 0;
+  const end = firstIndexWhere(timeline.first, timeline.next, (seq) => timeOf(seq) > until);
+  const first = Math.max(timeline.seqAt(instant(since)), end - MOST_RECORDS);
+  const memberOf = new Map(members.map(({ uuid }, index) => [timeline.uuids.find(uuid), index]));
+  const traitsOf = kindTraits(timeline);
+  const paths = new Map<number, Path & { passedAt: number }>();
+  const cutOffAt = new Map<string, number>();
+  let seq = end - 1;
+  for (; seq >= first; seq--) {
+    const index = timeline.indexOf(seq);
+    const at = columns.at[index] ?? 0;
+    if (columns.record[index] !== RECORD.event) {
+      const note = timeline.noteAt(seq);
+      if (note?.type === "connection" && note.state === "open") break;
+      const { before, after } = note?.type === "change" ? note.change : {};
+      if (!before || !after || after.isInactive || isIsolated(before) === isIsolated(after))
+        continue;
+      if (!isIsolated(after) && !members.some(isIsolated)) break;
+      if (!cutOffAt.has(after.uuid)) cutOffAt.set(after.uuid, at);
+      continue;
+    }
+    const from = memberOf.get(columns.source[index]);
+    const to = memberOf.get(columns.target[index]);
+    const outcome = columns.outcome[index];
+    // A node that refuses a message is down, which says nothing about the network.
+    if (from === undefined || to === undefined || from === to || outcome === OUTCOME.refused)
+      continue;
+    const key = from * members.length + to;
+    let path = paths.get(key);
+    if (path === undefined) {
+      path = { from, to, contactAt: -Infinity, passedAt: -Infinity, sentAt: [], lostAt: [] };
+      paths.set(key, path);
+    }
+    const { isRepeated, needsReply } = traitsOf(columns.kind[index] ?? 0);
+    const isLost = outcome === OUTCOME.dropped;
+    if (isLost || isRepeated || members[from]?.role === "leader") addRound(path.sentAt, at);
+    if (isLost) addRound(path.lostAt, at);
+    else path.passedAt = Math.max(path.passedAt, at);
+    if (!isLost && !needsReply) path.contactAt = Math.max(path.contactAt, at);
+  }
+  const all = [...paths.values()];
+  // A source that reports losses has delivered the rest. Others only say what was sent.
+  if (all.some(({ lostAt }) => lostAt.length > 0))
+    for (const path of all) path.contactAt = path.passedAt;
+  const isWhole = seq < first && seq >= timeline.first && timeOf(seq) < since;
+  return { paths: all, cutOffAt, from: isWhole ? since : seq + 1 < end ? timeOf(seq + 1) : until };
+}
+
+function addRound(times: number[], at: number): void {
+  if ((times.at(-1) ?? Infinity) - at >= ROUND_MS) times.push(at);
+}
+
+interface KindTraits {
+  /** Heartbeats, votes and their replies go on for as long as a node runs. */
+  readonly isRepeated: boolean;
+  /** This source would show the reply, so the message alone proves no contact. */
+  readonly needsReply: boolean;
+}
+
+const USUAL_NAMES: Readonly<Record<string, string>> = {
+  request: "request-vote",
+  reply: "request-vote-reply",
+};
+
+function kindTraits({ kinds, traffic }: Timeline): (kind: number) => KindTraits {
+  const nameOf = (kind: number): string => {
+    const text = kinds.textOf(kind);
+    return USUAL_NAMES[electionKindOf(text) ?? ""] ?? text;
+  };
+  const seen = traffic.byKind.flatMap((count, kind) => (count > 0 ? nameOf(kind) : []));
+  const answered = seen.filter(isReply).map(requestKindOf);
+  const showsReplies = answered.some(isHeartbeat);
+  const known: KindTraits[] = [];
+  const read = (name: string): KindTraits => ({
+    isRepeated: isHeartbeat(name) || /vote/i.test(name),
+    needsReply: !isReply(name) && (answered.includes(name) || (showsReplies && !isHeartbeat(name))),
+  });
+  return (kind) => (known[kind] ??= read(nameOf(kind)));
+}

@@ -1,0 +1,46 @@
+/** Says in words how a cluster has split, and no more than the evidence shows. */
+import { type Instant, compareNames, listOf, plural, since } from "../../base/index.ts";
+import { formatWholeSeconds } from "../analysis/index.ts";
+import { type Cluster, majorityOf, nameOf } from "../cluster/index.ts";
+import type { Split } from "./split.ts";
+
+/** "cut for 14 s", or "no messages across" if no cut was reported. Without `at`, it has no age. */
+export function cutText(split: Split, at: Instant | undefined): string {
+  const { evidence, beganUnseen } = split;
+  if (evidence === "no messages" || evidence === "no replies") return `${evidence} across`;
+  const age = at === undefined ? "" : formatWholeSeconds(since(split.since, at));
+  return age === "" ? "cut" : `cut for ${beganUnseen ? "at least " : ""}${age}`;
+}
+
+export function splitSentence(
+  split: Split,
+  cluster: Cluster,
+): { readonly headline: string; readonly rest: string } {
+  return { headline: "The cluster has split:", rest: `${whoIsApart(split, cluster)}.` };
+}
+
+function whoIsApart({ sides, evidence }: Split, { nodes, counts }: Cluster): string {
+  const namesOf = (uuids: readonly string[]): string => {
+    const names = uuids
+      .flatMap((id) => nodes.get(id) ?? [])
+      .map(nameOf)
+      .toSorted(compareNames);
+    return listOf(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} more`] : names);
+  };
+  if (sides.every(({ standing }) => standing === "minority"))
+    return sides.length === 2
+      ? "neither side has a majority"
+      : `none of its ${sides.length} sides has a majority`;
+  const smaller = sides.toSorted((a, b) => b.voters - a.voters).slice(1);
+  const apart = smaller.flatMap(({ members }) => members);
+  if (evidence === "no messages" || evidence === "no replies")
+    return `${namesOf(apart)} ${plural(apart.length, "gets", "get")} ${evidence} from the others`;
+  for (const { members, standing } of smaller) {
+    const leader = members.find((uuid) => nodes.get(uuid)?.role === "leader");
+    if (leader === undefined || standing !== "minority" || evidence === "reported") continue;
+    const others = members.filter((uuid) => uuid !== leader);
+    const reached = others.length === 0 ? "nobody" : `only ${namesOf(others)}`;
+    return `${namesOf([leader])} reaches ${reached}, and a majority takes ${majorityOf(counts)}`;
+  }
+  return `${namesOf(apart)} ${plural(apart.length, "is", "are")} cut off from the others`;
+}

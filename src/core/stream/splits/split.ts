@@ -1,0 +1,226 @@
+/**
+ * Finds the sides of a network partition. Silence is no evidence: each side must be seen to run, or
+ * be reported as cut off. So a crashed or frozen node is no side, nor is one that is out of sight.
+ */
+import { type Instant, instant } from "../../base/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  isIsolated,
+  isLearner,
+  isTakingPart,
+  isUnreachable,
+  lastKnownCluster,
+  majorityOf,
+} from "../cluster/index.ts";
+import type { Timeline } from "../timeline/index.ts";
+import { type Contacts, type Path, readContacts } from "./contacts.ts";
+
+export interface Side {
+  /** By uuid. */
+  readonly members: readonly string[];
+  readonly voters: number;
+  /** Undefined if that depends on voters whose side is unknown. */
+  readonly standing: "majority" | "minority" | undefined;
+}
+
+export interface Split {
+  /** Two or more. A node that is down, or shows no sign of life, is on none. */
+  readonly sides: readonly Side[];
+  /** Those of the whole cluster. */
+  readonly voters: number;
+  /** `reported`: one side has the nodes that are said to be cut off, perhaps also from each other. */
+  readonly evidence: "reported" | "losses" | "no replies" | "no messages";
+  /** The first evidence. */
+  readonly since: Instant;
+  /** It may have begun earlier than that, before what was read. */
+  readonly beganUnseen: boolean;
+}
+
+/** Members, by their indexes. */
+type Group = readonly number[];
+
+const EVIDENCE_MS = 3_000;
+/** pfsd's longest election timeout, and a heartbeat. */
+const ONE_WAY_MS = 7_000;
+/** Traffic is regular from this many rounds on. */
+const LEAST_ROUNDS = 3;
+/** A side must have sent something so recently: longer than a slow election timeout. */
+const FRESH_MS = 15_000;
+const WINDOW_MS = 2 * FRESH_MS;
+/** A bridge may report messages this long after it has reported the cut. */
+const REPORT_LAG_MS = 1_000;
+/** The work grows with the square of the nodes. */
+const NODES_LIMIT = 64;
+
+export function canSplit({ nodes }: Cluster): boolean {
+  return nodes.size > 1 && nodes.size <= NODES_LIMIT;
+}
+
+/** `present`: the cluster as of `at`. Records after that instant are ignored. */
+export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Split | undefined {
+  if (!canSplit(present)) return undefined;
+  const cluster = lastKnownCluster(present);
+  const members = [...cluster.nodes.values()].filter(
+    ({ isDescribed, flags }) => isDescribed && !flags.includes("no member"),
+  );
+  const recent = readContacts(timeline, members, at - WINDOW_MS, at);
+  const observed = observedGroups(members, recent.paths, at);
+  const reported = reportedGroups(members, recent, at);
+  const groups = reported.flat().length > observed.flat().length ? reported : observed;
+  if (groups.length < 2) return undefined;
+  const isReported = groups === reported;
+  let onset = onsetOf(groups, members, recent, isReported);
+  if (onset.beganUnseen)
+    onset = onsetOf(groups, members, readContacts(timeline, members, 0, at), isReported);
+  const sides = groups.map((group) => group.flatMap((index) => members[index] ?? []));
+  return { ...onset, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
+}
+
+/** The split in which an election ended at `at`. Its evidence may have come in only afterwards. */
+export function splitDuring(timeline: Timeline, cluster: Cluster, at: Instant): Split | undefined {
+  const laterAt = instant(Math.max(at, Math.min(timeline.lastAt, at + 2 * EVIDENCE_MS)));
+  const split = splitAt(timeline, cluster, at) ?? splitAt(timeline, cluster, laterAt);
+  return split !== undefined && split.since <= at ? split : undefined;
+}
+
+/** Those that the source calls cut off, and the rest; unless messages still pass between them. */
+function reportedGroups(members: readonly ClusterNode[], contacts: Contacts, at: Instant): Group[] {
+  const groups = [
+    members.flatMap((node, index) => (runsCutOff(node) ? index : [])),
+    members.flatMap((node, index) => (isTakingPart(node) === "yes" ? index : [])),
+  ];
+  if (groups.some((group) => group.length === 0)) return [];
+  const since = Math.max(contacts.from, reportedAt(members, contacts));
+  const across = pathsAcross(groups, contacts.paths);
+  const contactAt = lastContact(across);
+  const isApart = contactAt <= since + REPORT_LAG_MS;
+  // Where losses show, a cut may be one way only. An election timeout later, that would show too.
+  const losesFrom = (group: Group): boolean =>
+    across.some(({ from, lostAt }) => group.includes(from) && (lostAt[0] ?? -Infinity) >= since);
+  const waitMs = groups.filter(losesFrom).length === 1 ? ONE_WAY_MS : EVIDENCE_MS;
+  return isApart && at - Math.max(since, contactAt) >= waitMs ? groups : [];
+}
+
+/** Without a role, a node may be left out because its Raft is off, or is that of another cluster. */
+function runsCutOff(node: ClusterNode): boolean {
+  return isIsolated(node) && !node.isInactive && node.role !== "unknown";
+}
+
+function reportedAt(members: readonly ClusterNode[], { cutOffAt }: Contacts): number {
+  return Math.max(...members.filter(runsCutOff).map(({ uuid }) => cutOffAt.get(uuid) ?? -Infinity));
+}
+
+/**
+ * Joins members by their contacts, the newest first. Before each join, the groups have been apart
+ * since that contact. Returns the most groups that have all shown it.
+ */
+function observedGroups(
+  members: readonly ClusterNode[],
+  paths: readonly Path[],
+  at: Instant,
+): readonly Group[] {
+  const sentAt = members.map(() => -Infinity);
+  for (const path of paths) {
+    sentAt[path.from] = Math.max(sentAt[path.from] ?? 0, path.sentAt[0] ?? -Infinity);
+  }
+  const hasSent = (index: number, since: number): boolean => (sentAt[index] ?? since) > since;
+  const runs = members.map((node, index) => {
+    const isInDoubt = isUnreachable(node) || node.flags.includes("silent");
+    return !node.isInactive && (!isInDoubt || hasSent(index, at - EVIDENCE_MS));
+  });
+  let groups: Group[] = members.map((_, index) => [index]);
+  let best: readonly Group[] = [];
+  const judge = (since: number): void => {
+    if (at - since < EVIDENCE_MS) return;
+    const alive = groups
+      .map((group) => group.filter((index) => runs[index]))
+      .filter((group) => group.some((index) => hasSent(index, Math.max(since, at - FRESH_MS))));
+    if (alive.length < Math.max(2, best.length)) return;
+    if (alive.every((a, i) => alive.slice(0, i).every((b) => areApart(a, b, paths, since))))
+      best = alive;
+  };
+  const contacts = paths.filter(({ contactAt }) => contactAt > -Infinity);
+  for (const { from, to, contactAt } of contacts.toSorted((a, b) => b.contactAt - a.contactAt)) {
+    const joined = groups.filter((group) => group.includes(from) || group.includes(to));
+    if (joined.length < 2) continue;
+    judge(contactAt);
+    groups = [...groups.filter((group) => !joined.includes(group)), joined.flat()];
+  }
+  judge(-Infinity);
+  return best;
+}
+
+/** Messages were lost both ways, or both groups went on at the same time without the other. */
+function areApart(a: Group, b: Group, paths: readonly Path[], since: number): boolean {
+  const times = (from: Group, to: Group, key: "sentAt" | "lostAt"): number[][] =>
+    paths
+      .filter((path) => from.includes(path.from) && to.includes(path.to))
+      .map((path) => path[key].filter((at) => at > since))
+      .filter((rounds) => rounds.length > 0);
+  const [there, back] = [times(a, b, "lostAt"), times(b, a, "lostAt")];
+  const losses = [...there, ...back];
+  if (there.length > 0 && back.length > 0) return newest(losses) - oldest(losses) >= EVIDENCE_MS;
+  const activity = (own: Group, other: Group): number[][] => [
+    ...times(own, other, "sentAt"),
+    ...times(own, own, "sentAt").filter((rounds) => rounds.length >= LEAST_ROUNDS),
+  ];
+  const both = [activity(a, b), activity(b, a)];
+  return Math.min(...both.map(newest)) - Math.max(...both.map(oldest)) >= EVIDENCE_MS;
+}
+
+function onsetOf(
+  groups: readonly Group[],
+  members: readonly ClusterNode[],
+  contacts: Contacts,
+  isReported: boolean,
+): Pick<Split, "evidence" | "since" | "beganUnseen"> {
+  const across = pathsAcross(groups, contacts.paths);
+  const contactAt = lastContact(across);
+  const firstOf = (key: "sentAt" | "lostAt"): number =>
+    oldest(across.map((path) => path[key].filter((at) => at > contactAt)));
+  const [lostAt, toldAt] = [firstOf("lostAt"), reportedAt(members, contacts)];
+  const isTold = isReported || members.some(runsCutOff);
+  const unreported = firstOf("sentAt") < Infinity ? "no replies" : "no messages";
+  const evidence = isReported ? "reported" : isTold || lostAt < Infinity ? "losses" : unreported;
+  const beganAt = Math.max(contactAt, toldAt);
+  const since =
+    lostAt < Infinity && toldAt <= contactAt ? lostAt : Math.max(beganAt, contacts.from);
+  return { evidence, since: instant(since), beganUnseen: beganAt === -Infinity };
+}
+
+function sidesOf(groups: readonly (readonly ClusterNode[])[], { nodes, counts }: Cluster): Side[] {
+  const votersIn = (some: readonly ClusterNode[]) => some.filter((node) => !isLearner(node)).length;
+  const down = [...nodes.values()].filter(({ isInactive }) => isInactive);
+  const unplaced = counts.voters - votersIn([...groups.flat(), ...down]);
+  const needed = majorityOf(counts);
+  const sides = groups.map((group): Side => {
+    const voters = votersIn(group);
+    const isShort = voters + unplaced < needed || (voters < needed && group.every(isIsolated));
+    const isEnough = voters >= needed && !group.every(isIsolated);
+    const standing = isEnough ? "majority" : isShort ? "minority" : undefined;
+    const members = group.map(({ uuid }) => uuid).toSorted();
+    // Without a list of the members, nobody knows what a majority is.
+    return { members, voters, standing: counts.listed === 0 ? undefined : standing };
+  });
+  return sides.toSorted((a, b) => (`${a.members[0]}` < `${b.members[0]}` ? -1 : 1));
+}
+
+function pathsAcross(groups: readonly Group[], paths: readonly Path[]): readonly Path[] {
+  const sideOf = new Map(groups.flatMap((group) => group.map((index) => [index, group] as const)));
+  return paths.filter(
+    ({ from, to }) => sideOf.has(from) && sideOf.has(to) && sideOf.get(from) !== sideOf.get(to),
+  );
+}
+
+function lastContact(paths: readonly Path[]): number {
+  return Math.max(...paths.map(({ contactAt }) => contactAt));
+}
+
+function newest(lists: readonly (readonly number[])[]): number {
+  return Math.max(...lists.map((times) => times[0] ?? -Infinity));
+}
+
+function oldest(lists: readonly (readonly number[])[]): number {
+  return Math.min(...lists.map((times) => times.at(-1) ?? Infinity));
+}
