@@ -44,6 +44,7 @@ const layout: Layout = {
   sync: () => undefined,
   resize: () => undefined,
   tick: () => false,
+  unpinAll: () => undefined,
   closeUp: () => undefined,
   pin: () => undefined,
   unpin: () => undefined,

@@ -189,21 +189,7 @@ it(
     }
     // In seconds since 13:43:00, the cut lasted from 170.4 to 188.9.
     const shown = new Map([...seconds].filter(([, text]) => text !== undefined));
-    expect([...shown.keys()]).toMatchInlineSnapshot(`
-    [
-      179,
-      180,
-      181,
-      182,
-      183,
-      184,
-      185,
-      186,
-      187,
-      188,
-      189,
-    ]
-  `);
+    expect([...shown.keys()]).toEqual(Array.from({ length: 11 }, (_, second) => 179 + second));
     expect([...new Set(shown.values())]).toMatchInlineSnapshot(`
     [
       "host-1 and host-2 get no messages from the others.",

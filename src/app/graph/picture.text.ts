@@ -12,6 +12,7 @@ export const pictureText = {
   selected: (node: string, status: string) => `${node} selected, ${status}`,
   noNodes: { title: "The cluster has no nodes", text: nodesAppear },
   notDescribed: { title: "No node has been reported yet", text: nodesAppear },
+  resetLayout: "Reset layout",
   zoom: {
     in: "Zoom in",
     out: "Zoom out",

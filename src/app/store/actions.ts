@@ -87,6 +87,9 @@ export interface StageControls {
   zoomBy(factor: number): void;
   pin(uuid: string, pinned: boolean): void;
   isPinned(uuid: string): boolean;
+  /** The viewer has pinned a node or moved the camera; `resetLayout` undoes both. */
+  readonly isRearranged: boolean;
+  resetLayout(): void;
   positionOf(uuid: string): { readonly x: number; readonly y: number } | undefined;
   /** Folded flows: one of how many packets is drawn; 1 when every one is. */
   readonly packetsPerSymbol: number;

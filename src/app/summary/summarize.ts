@@ -2,6 +2,8 @@
 import type { Instant } from "../../core/base/index.ts";
 import { kindOf } from "../../core/history/incidents/index.ts";
 import { type ClusterNode, isIsolated, isUnreachable } from "../../core/stream/cluster/index.ts";
+import { splitSentence } from "../../core/stream/splits/index.ts";
+import { splitInView } from "../graph/stage/index.ts";
 import { isDemo, sourceTitle } from "../header/source-items.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { sessionHistory } from "../incidents/session-history.ts";
@@ -30,10 +32,17 @@ export function summarize(
     lastMessageAt === undefined ? "" : text.noChange(formatColumnAge(lastMessageAt, now));
   const { lead, rest } =
     describeMove(view, now) ??
+    describeSplit(view, line) ??
     describeTrouble(view, line) ??
     describeWorking(view, now, line) ??
     describeCalm(view, line, Boolean(idle || warning));
   return { lead, rest: sentences(rest, warning, idle) };
+}
+
+/** A reported problem says more: it names the cause. */
+function describeSplit(view: View, { problem }: ExplainedLine): Sentence | undefined {
+  const split = problem === "" ? splitInView({ ...view, slowMotion: undefined }) : undefined;
+  return split && splitSentence(split, view.cluster);
 }
 
 function describeTrouble(view: View, line: ExplainedLine): Sentence | undefined {

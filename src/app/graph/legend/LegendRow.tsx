@@ -4,6 +4,7 @@ import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.
 import { crossPath } from "../../../core/picture/theme/index.ts";
 import { isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
 import type { StageControls } from "../../store/index.ts";
+import { ResetLayout } from "../ResetLayout.tsx";
 import { pictureText } from "../picture.text.ts";
 import { KindName } from "../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
@@ -39,6 +40,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
           {text.open}
           <Icon name="down" />
         </Button>
+        <ResetLayout stage={stage} />
         <PacketsNote stage={stage} />
         <SharedNames />
       </div>

@@ -2,4 +2,5 @@ export { type Stage, mountStage } from "./stage.ts";
 export { type PointerIntents, listenToPointer } from "./pointer.ts";
 export { watchPage } from "./page-environment.ts";
 export { type Ticker, createTicker } from "./ticker.ts";
-export { layOutMoment, momentOf } from "./moment.ts";
+export { layOutMoment } from "./moment.ts";
+export { splitInView } from "./view-split.ts";

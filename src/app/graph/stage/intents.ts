@@ -47,7 +47,7 @@ function createMoveIntents(deps: IntentDeps): MoveIntents {
     onChange();
   };
   const pinAt = (uuid: string, at: Point): void => {
-    staged()?.layout.pin(uuid, at);
+    staged()?.pin(uuid, at);
     onChange();
   };
   const free = (uuid: string): void => {

@@ -1,13 +1,16 @@
 /** What the graph shows of a view: the instant in view, or a step of slow motion. */
 import { START } from "../../../core/base/index.ts";
-import type { Layout } from "../../../core/picture/layout/index.ts";
+import type { Layout, Link } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import type { View } from "../../store/index.ts";
+import type { Session, View } from "../../store/index.ts";
+import { splitInView } from "./view-split.ts";
+
+const LINK_MS = 10_000;
 
 type Moment = Pick<PictureInput, "cluster" | "at" | "step" | "greyed" | "isLastKnown">;
 
-export function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: View): Moment {
+function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: View): Moment {
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
   return step === undefined
@@ -16,12 +19,29 @@ export function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: 
 }
 
 /** Brings the layout to the moment in view, and returns that moment. */
-export function layOutMoment(layout: Layout, view: View): Moment {
+export function layOutMoment(layout: Layout, view: View) {
   const moment = momentOf(view);
+  const split = splitInView(view);
   // A large cluster has its leader in the middle: the winner stands there through all steps.
   const outcome = view.slowMotion?.replay.steps.at(-1)?.cluster;
-  layout.sync(outcome && hasSameMembers(outcome, moment.cluster) ? outcome : moment.cluster);
-  return moment;
+  layout.sync(
+    outcome && hasSameMembers(outcome, moment.cluster) ? outcome : moment.cluster,
+    split?.sides,
+  );
+  return { ...moment, split };
+}
+
+/** The pairs of nodes that have exchanged messages lately, each once. */
+export function linksOf(session: Session): readonly Link[] {
+  const { traffic, uuids } = session.timeline;
+  const since = session.playheadTime() - LINK_MS;
+  const links = new Map<string, Link>();
+  for (const [edge, lastAt] of traffic.edges.lastAt.entries()) {
+    const [a = 0, b = 0] = [traffic.edges.source[edge], traffic.edges.target[edge]];
+    if (lastAt < since || a === b || links.has(`${b} ${a}`)) continue;
+    links.set(`${a} ${b}`, [uuids.textOf(a), uuids.textOf(b)]);
+  }
+  return [...links.values()];
 }
 
 function hasSameMembers({ nodes }: Cluster, other: Cluster): boolean {

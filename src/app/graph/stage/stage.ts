@@ -12,6 +12,7 @@ import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
 import { type StagedSession, looksDifferent, stageSession } from "./staged-session.ts";
 import { type PageEnvironment, watchPage } from "./page-environment.ts";
 import { type Ticker, createTicker } from "./ticker.ts";
+import { nextSplitAt } from "./view-split.ts";
 import { createViewport } from "./viewport.ts";
 
 export interface StageDeps {
@@ -52,6 +53,7 @@ function isLive({ name, playhead }: Session): boolean {
 class CanvasStage implements Stage {
   packetsPerSymbol = 1;
   hasFailingLinks = false;
+  isRearranged = false;
   hovered: string | undefined;
   #scene: Scene | undefined;
   readonly #deps: StageDeps;
@@ -117,6 +119,14 @@ class CanvasStage implements Stage {
 
   fit(): void {
     this.#intents.fit();
+  }
+
+  resetLayout(): void {
+    this.layout?.unpinAll();
+    this.fit();
+    this.#onPositionsChanged();
+    // The button that had the focus disappears.
+    this.#host.focus({ preventScroll: true });
   }
 
   zoomBy(factor: number): void {
@@ -191,7 +201,11 @@ class CanvasStage implements Stage {
     const { session } = state;
     const { size, reducedMotion, systemTheme } = this.#environment;
     if (session === undefined || size.width === 0 || size.height === 0) return false;
-    const elapsed = clamp(now - this.#lastFrameAt, 0, LONGEST_STEP_MS);
+    const elapsed = clamp(
+      now - this.#lastFrameAt,
+      0,
+      this.#wasSettling ? Infinity : LONGEST_STEP_MS,
+    );
     this.#lastFrameAt = now;
     const theme = state.theme === "system" ? systemTheme : state.theme;
     const surroundings = { size, theme, reducedMotion, hovered: this.hovered };
@@ -201,16 +215,16 @@ class CanvasStage implements Stage {
     const isRough = this.#canvas.draw(frame, instantInView, this.#environment);
     this.#setScene(frame.scene);
     this.#drawnAt = at;
-    if (this.#wasSettling && !frame.isSettling) this.#savePositions();
     this.#wasSettling = frame.isSettling;
     const isPaused = this.#isPaused;
     const needsFrames = this.#canvas.isFlying ? frame.hasEffects : frame.isMoving;
     const isMoving = needsFrames && !isPaused;
     if (isMoving || frame.isSettling || isRough) return true;
     this.#canvas.rest();
+    const nextAt = Math.min(frame.nextChangeAt, nextSplitAt(state));
     // Playback does not announce its next message, so poll for it.
     const patience = session.playhead === undefined ? Infinity : PLAYED_MS;
-    if (!isPaused) this.#ticker.requestIn(Math.min(frame.nextChangeAt - at, patience));
+    if (!isPaused) this.#ticker.requestIn(Math.min(nextAt - at, patience));
     return false;
   }
 
@@ -222,7 +236,10 @@ class CanvasStage implements Stage {
     this.#scene = scene;
     const { packetsPerSymbol } = scene;
     const hasLinks = scene.failing !== undefined;
-    if (this.packetsPerSymbol === packetsPerSymbol && this.hasFailingLinks === hasLinks) return;
+    const isRearranged = this.#staged?.isRearranged() ?? false;
+    const isSame = this.packetsPerSymbol === packetsPerSymbol && this.hasFailingLinks === hasLinks;
+    if (isSame && this.isRearranged === isRearranged) return;
+    this.isRearranged = isRearranged;
     this.packetsPerSymbol = packetsPerSymbol;
     this.hasFailingLinks = hasLinks;
     this.#notify();

@@ -1,6 +1,6 @@
 /** A session on the stage: its layout, camera and composer, and the nodes under the pointer. */
 import { type Instant, type Point, type Size, compareNames } from "../../../core/base/index.ts";
-import type { Layout } from "../../../core/picture/layout/index.ts";
+import { CIRCLE_LIMIT, type Layout } from "../../../core/picture/layout/index.ts";
 import type { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
 import {
   type ComposedScene,
@@ -12,7 +12,7 @@ import {
   toWorld,
 } from "../../../core/picture/scene/index.ts";
 import { type Session, type View, allProblems, lastingProblems } from "../../store/index.ts";
-import { layOutMoment } from "./moment.ts";
+import { layOutMoment, linksOf } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
 export type StageSurroundings = Pick<PictureInput, "size" | "theme" | "reducedMotion" | "hovered">;
@@ -27,6 +27,9 @@ export interface StagedSession {
   hasOtherProblems(view: View): boolean;
   /** Shows all nodes, without gaps between them. */
   fit(): void;
+  /** Keeps a node there; it pulls those with which it has exchanged messages. */
+  pin(uuid: string, at: Point): void;
+  isRearranged(): boolean;
   nodeUnder(at: Point): string | undefined;
   /** The next node in a direction; the first one if none is selected. */
   nodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
@@ -91,6 +94,8 @@ export function stageSession(
       viewport.fit();
       layout.closeUp();
     },
+    pin: (uuid, at) => layout.pin(uuid, at, layout.count > CIRCLE_LIMIT ? [] : linksOf(session)),
+    isRearranged: () => layout.pins.size > 0 || viewport.isMoved,
     nodeUnder(at) {
       const index = nodes && nodeUnder(nodes, at);
       return index === undefined ? undefined : layout.uuids[index];

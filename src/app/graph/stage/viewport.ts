@@ -31,13 +31,16 @@ export function createViewport(reducedMotion: () => boolean) {
     get camera(): Camera {
       return camera;
     },
+    get isMoved(): boolean {
+      return !isFitting;
+    },
     /** Moves one step; true while there is more to go. */
     advance(layout: Layout, size: Size, elapsedMs: number): boolean {
       if (layout.count === 0) return false;
       const resized = size !== lastSize;
       lastSize = size;
       if (!isFitting) return false;
-      const target = fitCamera(layout.x, layout.y, size);
+      const target = fitCamera(layout.x, layout.y, size, layout.radius);
       const isAtOnce = isFirst || resized || reducedMotion();
       isFirst = false;
       if (isSameCamera(camera, target)) return false;

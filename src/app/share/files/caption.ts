@@ -10,6 +10,12 @@ const RECORDS_SEARCHED = 2_000;
 
 /** Adds who leads or what is wrong, unless the title has it. The title may be of another time. */
 export function captionOf(view: View, title: string, scene?: Scene): Caption {
+  const step = view.slowMotion?.replay.steps[view.slowMotion.step];
+  if (step !== undefined) {
+    const details = joined([timeText(view, 1, step.at), "slow motion", sourceText(view)]);
+    const state = `${step.headline} ${step.explanation}`.trim();
+    return { title, details, state, ...legendOf(scene) };
+  }
   const state = stateText(view);
   const isInTitle = title.toLowerCase().includes(stateGist(view).toLowerCase());
   const details = joined([timeText(view, 0), sourceText(view)]);
@@ -39,11 +45,9 @@ function joined(parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" · ");
 }
 
-function timeText(view: View, decimals: 0 | 1): string {
+function timeText(view: View, decimals: 0 | 1, at = view.session?.playheadTime()): string {
   const format = instantFormat(view);
-  return view.session === undefined
-    ? ""
-    : `${format(view.session.playheadTime(), decimals)} ${format.zone}`;
+  return at === undefined ? "" : `${format(at, decimals)} ${format.zone}`;
 }
 
 function sourceText({ session }: View): string {

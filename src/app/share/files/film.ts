@@ -152,7 +152,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
   let drawnAt = -Infinity;
   return () => {
     const now = performance.now();
-    const state = view.getState();
+    const state = { ...view.getState(), slowMotion: undefined };
     const composed = composer.compose(state, theme, now - drawnAt);
     drawnAt = now;
     if (composed === undefined) return;

@@ -47,7 +47,8 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
       const moment = layOutMoment(layout, view);
       if (layout.count === 0) return undefined;
       layout.tick(elapsedMs);
-      if (layout.version !== cameraVersion) camera = fitCamera(layout.x, layout.y, SIZE);
+      if (layout.version !== cameraVersion)
+        camera = fitCamera(layout.x, layout.y, SIZE, layout.radius);
       cameraVersion = layout.version;
       return composer.compose({
         ...moment,

@@ -23,11 +23,12 @@ export function Preview({ shared }: { shared: Shared }) {
   const { view, pictured, composer, title, theme } = shared;
   const hasDiagram = useStore(diagramSaver, ({ save }) => save !== undefined);
   useEffect(() => {
-    let drawnAt: number | undefined;
+    let drawnAt: unknown;
     const draw = (): void => {
       const kind = hasDiagram ? "diagram" : "graph";
       const image = { view, pictured, composer, title, theme };
-      const at = viewOfImage(image, kind).session?.playheadTime();
+      const { session, slowMotion } = viewOfImage(image, kind);
+      const at = slowMotion ?? session?.playheadTime();
       if (canvas.current === null || at === drawnAt) return;
       drawnAt = at;
       void drawImage(canvas.current, kind, image, RATIO).catch(() => (drawnAt = undefined));
@@ -69,7 +70,7 @@ function createPictured(
   return () => {
     const state = view.getState();
     const { session } = state;
-    if (session === undefined) return state;
+    if (session === undefined || state.slowMotion !== undefined) return state;
     const inView = session.playheadTime();
     const card = name === "incident" ? openCard(state, session) : undefined;
     const inStretch = goesOn || (from <= inView && inView <= to) ? inView : to;

@@ -41,6 +41,7 @@ export interface Layout {
   /** Keeps a node there. The `links` of the first pin stay in force until no node is pinned. */
   pin(uuid: string, at: Point, links?: readonly Link[]): void;
   unpin(uuid: string): void;
+  unpinAll(): void;
   /** Closes the gaps of nodes that left a large cluster. */
   closeUp(): void;
   positionOf(uuid: string): Point | undefined;
@@ -52,8 +53,8 @@ export interface Layout {
   copyTo(size: Size): Layout;
 }
 
-/** Each node is on one side, by uuid. Empty without a split. */
-type Sides = readonly (readonly string[])[];
+/** Empty without a split. Nodes that are on no side stand apart, on the right. */
+type Sides = readonly { readonly members: readonly string[] }[];
 
 interface Glider {
   at: Place;
@@ -156,6 +157,11 @@ class GlidingLayout implements Layout {
     if (this.#pins.delete(uuid) && this.pins.has(uuid)) this.#aim();
   }
 
+  unpinAll(): void {
+    this.#pins.clear();
+    this.#aim();
+  }
+
   closeUp(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
     this.#seats.assign(this.#nodes);
@@ -197,11 +203,11 @@ class GlidingLayout implements Layout {
   #planSmall(): boolean {
     const uuids = [...this.#nodes.values()].toSorted(byName).map(({ uuid }) => uuid);
     const sides = this.#sides
-      .map((side) => uuids.flatMap((uuid, index) => (side.includes(uuid) ? index : [])))
+      .map(({ members }) => uuids.flatMap((uuid, index) => (members.includes(uuid) ? index : [])))
       .filter((side) => side.length > 0);
     const key = JSON.stringify([uuids, sides]);
     if (key === this.#shapeKey) return false;
-    const shape = shapeOf(uuids.length, sides.flat().length === uuids.length ? sides : []);
+    const shape = shapeOf(uuids.length, sides);
     [this.#shapeKey, this.#planIn] = [key, (size) => planShape(uuids, shape, size)];
     return true;
   }

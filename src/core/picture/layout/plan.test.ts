@@ -49,7 +49,10 @@ it("any split fits any stage, with a line between its sides, whatever came befor
       const fresh = createLayout();
       for (const each of [layout, fresh]) {
         each.resize(size);
-        each.sync(clusterOf(...uuids), sides);
+        each.sync(
+          clusterOf(...uuids),
+          sides.map((members) => ({ members })),
+        );
       }
       settle(layout);
       expect(places(layout)).toEqual(places(fresh));
@@ -74,7 +77,7 @@ describe("a dragged node", () => {
       settle(layout);
       expect(closest(layout)).toBeGreaterThan(1.3);
     }
-    for (const uuid of layout.pins) layout.unpin(uuid);
+    layout.unpinAll();
     settle(layout);
     expect(places(layout)).toEqual(before);
   });
@@ -96,7 +99,7 @@ describe("a dragged node", () => {
     const cluster = clusterOf(...names(3));
     const layout = settled(cluster);
     layout.pin("node-3", { x: 400, y: 0 });
-    layout.sync(cluster, [["node-3"], names(2)]);
+    layout.sync(cluster, [{ members: ["node-3"] }, { members: names(2) }]);
     settle(layout);
     expect(names(3).map((uuid) => sideOf(layout, uuid))).toEqual([1, 1, 0]);
     layout.sync(cluster);

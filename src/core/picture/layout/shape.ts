@@ -24,7 +24,7 @@ export interface Shape {
 
 type Seat = Pick<RestingNode, "anchor" | "side" | "outwards">;
 
-/** Nodes are numbered in the order of their names. In a split, each is on one of the `sides`. */
+/** Nodes are numbered in the order of their names. Those on none of the `sides` form a last one. */
 export function shapeOf(count: number, sides: readonly (readonly number[])[]): Shape {
   const seats =
     sides.length > 1
@@ -35,13 +35,15 @@ export function shapeOf(count: number, sides: readonly (readonly number[])[]): S
   const charge = TOTAL_CHARGE / count;
   const rest = settle(bodies, charge);
   const nodes = bodies.map((body, node) => ({ ...body, ...rest[node] }));
-  return { nodes, charge, sideCount: Math.max(1, sides.length) };
+  return { nodes, charge, sideCount: Math.max(0, ...seats.map(({ side }) => side)) + 1 };
 }
 
 /** The sides stand in a row. Each goes where its nodes were, turned so that they travel least. */
 function seatsOfSides(count: number, sides: readonly (readonly number[])[]): readonly Seat[] {
   const meanX = (side: readonly number[]): number => mean(side.map((i) => onRing(i, count).x));
   const row = sides.toSorted((a, b) => meanX(a) - meanX(b) || Math.min(...a) - Math.min(...b));
+  const rest = [...Array(count).keys()].filter((node) => !sides.flat().includes(node));
+  if (rest.length > 0) row.push(rest);
   const seats: Seat[] = [];
   let left = 0;
   for (const [index, side] of row.entries()) {

@@ -10,10 +10,10 @@ export interface Camera {
 
 export const SMALLEST_SCALE = 0.02;
 export const LARGEST_SCALE = 6;
-/** Space around a node at the edge. */
+/** The least space around a node at the edge. */
 const MARGIN = 16;
 
-/** Shows the rings as they were laid out: they fill the screen. */
+/** Shows the nodes as they were laid out: they fill the screen. */
 export const INITIAL_CAMERA: Camera = { x: 0, y: 0, scale: 1 };
 
 export function toScreen(camera: Camera, screen: Size, world: Point): Point {
@@ -46,14 +46,20 @@ export function zoomCamera(camera: Camera, screen: Size, factor: number, around:
 }
 
 /** The camera that shows all points: the initial one, unless some lie further out. */
-export function fitCamera(x: Float32Array, y: Float32Array, { width, height }: Size): Camera {
+export function fitCamera(
+  x: Float32Array,
+  y: Float32Array,
+  { width, height }: Size,
+  radius?: Float32Array,
+): Camera {
   if (width === 0 || height === 0) return INITIAL_CAMERA;
   let [left, right, top, bottom] = [-width / 2, width / 2, -height / 2, height / 2];
   for (let i = 0; i < x.length; i++) {
-    left = Math.min(left, (x[i] ?? 0) - MARGIN);
-    right = Math.max(right, (x[i] ?? 0) + MARGIN);
-    top = Math.min(top, (y[i] ?? 0) - MARGIN);
-    bottom = Math.max(bottom, (y[i] ?? 0) + MARGIN);
+    const margin = Math.max(MARGIN, radius?.[i] ?? 0);
+    left = Math.min(left, (x[i] ?? 0) - margin);
+    right = Math.max(right, (x[i] ?? 0) + margin);
+    top = Math.min(top, (y[i] ?? 0) - margin);
+    bottom = Math.max(bottom, (y[i] ?? 0) + margin);
   }
   const scale = Math.min(width / (right - left), height / (bottom - top));
   return {

@@ -15,8 +15,8 @@ export function cutText(split: Split, at: Instant | undefined): string {
 export function splitSentence(
   split: Split,
   cluster: Cluster,
-): { readonly headline: string; readonly rest: string } {
-  return { headline: "The cluster has split:", rest: `${whoIsApart(split, cluster)}.` };
+): { readonly lead: string; readonly rest: string } {
+  return { lead: "The cluster has split:", rest: `${whoIsApart(split, cluster)}.` };
 }
 
 function whoIsApart({ sides, evidence }: Split, { nodes, counts }: Cluster): string {

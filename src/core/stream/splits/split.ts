@@ -61,9 +61,7 @@ export function canSplit({ nodes }: Cluster): boolean {
 export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Split | undefined {
   if (!canSplit(present)) return undefined;
   const cluster = lastKnownCluster(present);
-  const members = [...cluster.nodes.values()].filter(
-    ({ isDescribed, flags }) => isDescribed && !flags.includes("no member"),
-  );
+  const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
   const recent = readContacts(timeline, members, at - WINDOW_MS, at);
   const observed = observedGroups(members, recent.paths, at);
   const reported = reportedGroups(members, recent, at);
