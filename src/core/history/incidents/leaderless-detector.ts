@@ -233,10 +233,11 @@ function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessI
 
 type Ending = Pick<LeaderlessIncident, "end" | "winner" | "hasReturned" | "cutOff">;
 
-/** A leader of an older term than a candidate's or an earlier leader's has not won. */
+/** A leader of an old term has not won now, unless it was seen to: a lone candidate runs ahead. */
 function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): Ending {
   const { at: end, members, changes } = update;
-  if ((members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
+  const hasWon = changes.some(({ before }) => before?.uuid === winner && isCandidate(before));
+  if (!hasWon && (members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
   const wasAway = changes.some(
     ({ before }) => before?.uuid === winner && isTakingPart(before) === "no",
   );

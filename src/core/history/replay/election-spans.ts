@@ -41,6 +41,7 @@ export function findElections(
   );
   return [...seen, ...reported]
     .toSorted((a, b) => (a.to ?? Infinity) - (b.to ?? Infinity))
+    .filter(({ to, winner }, index, all) => index === 0 || winner || to !== all[index - 1]?.to)
     .map((span, index, all) => ({ ...span, after: all[index - 1]?.to ?? -Infinity }));
 }
 

@@ -31,6 +31,7 @@ export class ElectionState {
   readonly #ballots = new Map<Campaign, Map<string, Vote>>();
   readonly #running = new Map<string, Campaign>();
   readonly #votedFor = new Map<string, string>();
+  #won: Campaign | undefined;
   #cluster: Cluster | undefined;
 
   constructor(records: ElectionRecords, drafts: readonly StepDraft[], base: Cluster) {
@@ -59,9 +60,12 @@ export class ElectionState {
       if (after === undefined || after.isInactive || !isCandidate(after))
         this.#running.delete(node);
     }
+    if (kind === "win") {
+      this.#won = campaign;
+      this.#running.clear();
+    }
     if (campaign === undefined) return;
     const { node, term, isPreVote } = campaign;
-    if (kind === "win") this.#running.clear();
     if (kind !== "answer" || !this.#ballots.has(campaign)) this.#running.set(node, campaign);
     const ballots = entryOf(this.#ballots, campaign, () => new Map<string, Vote>());
     if (!isPreVote) this.#votedFor.set(`${term} ${node}`, node);
@@ -133,14 +137,16 @@ export class ElectionState {
       const text = `${countOf(granted, noun)} seen`;
       return granted === 0 ? undefined : { candidate, term, ballots: answered, granted, text };
     }
+    // The winner had a majority, so the source has missed some of its votes.
+    const isPart = this.#won === campaign && granted < majorityOf(counts);
     const silent = voters.filter((voter) => !votes.has(voter)).map((voter) => ({ voter }));
     return {
       candidate,
       term,
       ballots: [...answered, ...silent],
       granted,
-      text: `${granted} of ${countOf(voters.length, noun)}`,
-      fraction: `${granted}/${voters.length}`,
+      text: `${granted} of ${countOf(voters.length, noun)}${isPart ? " seen" : ""}`,
+      ...(!isPart && { fraction: `${granted}/${voters.length}` }),
     };
   }
 }

@@ -1,0 +1,193 @@
+/** The words and the order of a replay, from frames as a page receives them. */
+import { describe, expect, test } from "vitest";
+import { shownIn, watchRun } from "../../../testing/app/exporter-runs.ts";
+import { fakePage } from "../../../testing/app/fake-session.ts";
+import { requireValue } from "../../core/base/index.ts";
+import { formatOffset } from "../../core/history/replay/index.ts";
+import type { Session } from "../store/index.ts";
+import { replayOf, sessionElections } from "./slow-motion.ts";
+
+const node = (uuid: string, state: string, term?: number, log?: object) => ({
+  uuid,
+  commonName: uuid,
+  state,
+  ...(term !== undefined && { raft: { term, ...log } }),
+});
+const change = (...report: Parameters<typeof node>) => ({
+  type: "nodechange",
+  data: { action: "update", node: node(...report) },
+});
+const event = (source: string, target: string, details: string, more?: object) => ({
+  type: "event",
+  data: { source, target, details, ...more },
+});
+const ask = (source: string, target: string, term: number, log?: object) =>
+  event(source, target, "request-vote", { payload: { term, ...log } });
+const reply = (source: string, target: string, term: number, granted: boolean, more?: object) =>
+  event(source, target, "request-vote-reply", { payload: { term, granted }, ...more });
+
+/** `a` leads the others and goes down; then the messages come, 10 ms apart. */
+function afterCrash(others: string, term: number | undefined, messages: readonly object[]) {
+  const page = fakePage(undefined, 16_384);
+  const followers = others.split(" ").map((uuid) => node(uuid, "follower", term));
+  const nodes = [node("a", "leader", term), ...followers];
+  page.advance(0, JSON.stringify({ type: "state", data: { nodes } }));
+  for (const [n, message] of [change("a", "inactive"), ...messages].entries())
+    page.advance(5_000 + 10 * n, JSON.stringify(message));
+  return { page, ...told(page.live) };
+}
+
+function told(session: Session, election = 0) {
+  const span = requireValue(sessionElections(session)[election], "an election");
+  const replay = requireValue(replayOf(session, span), "its replay");
+  const { steps, sections } = replay;
+  return {
+    ...replay,
+    labels: steps.map(({ label }) => label),
+    sentences: steps.map(({ headline, explanation }) => `${headline} ${explanation}`.trim()),
+    tallies: steps.map(({ tallies }) => tallies.map(({ text }) => text).join()),
+    terms: sections.map(({ title, outcome }) => `${title}: ${outcome}`),
+  };
+}
+
+describe("real daemons", () => {
+  test("three pfsd daemons split their votes, and then elect a leader", () => {
+    const { steps, sentences, terms } = told(watchRun("pfsd-killed-leader").live);
+    expect(steps.map(({ offset }, n) => `${formatOffset(offset)} ${sentences[n]}`)).toEqual([
+      "+0.000 s host-1 goes down. It was the leader of term 1.",
+      "+2.251 s host-2 is a candidate in term 2. It votes for itself.",
+      "+2.401 s host-2 asks host-3 for its vote. A majority takes 2 of 3.",
+      "+2.440 s host-3 refuses host-2. It stays in term 1, and does not join term 2.",
+      "+4.230 s host-3 is a candidate in term 2, too. It votes for itself.",
+      "+4.345 s host-3 asks host-2 for its vote. A majority takes 2 of 3.",
+      "+4.345 s host-2 refuses host-3. It has already voted for itself in term 2.",
+      "+7.500 s host-2 tries again in term 3. " +
+        "The votes of term 2 were split: nobody got the 2 needed.",
+      "+7.614 s host-2 asks host-3 for its vote. A majority takes 2 of 3.",
+      "+7.650 s host-3 votes for host-2. With its own vote, host-2 has 2 of 3: a majority.",
+      "+7.701 s host-2 leads term 3. host-3 voted for it.",
+    ]);
+    expect(terms).toEqual(["Term 1: host-1 led", "Term 2: nobody won", "Term 3: won in 201 ms"]);
+  });
+
+  test("a late vote is not counted, and an election behind a cut is not dated", () => {
+    const { live } = watchRun("pfsd-five-host-2");
+    expect(told(live).tallies.at(-1)).toBe("3 of 5 votes");
+    expect(told(live).sentences.at(-1)).toContain("So did host-5, a moment later.");
+    expect(told(live, 2).sentences.at(-1)).toContain("Its election was not seen");
+  });
+
+  test("a pre-vote is no vote, and a role that is reported late is dated by its requests", () => {
+    const { sentences, steps, votes } = told(watchRun("hashicorp-frozen-leader").live);
+    expect(sentences[4]).toMatch(/^b would vote for c\. .* would have 2 of 3/);
+    expect(steps[1]?.offset).toBe(0);
+    expect(votes).toBe("2 vote requests, 1 granted");
+  });
+});
+
+describe("causal order", () => {
+  const [stands, wins] = [change("b", "candidate", 2), change("b", "leader", 2)];
+  const [request, vote] = [ask("b", "c", 2), reply("c", "b", 2, true)];
+  test.each([
+    ["the reply first", [stands, vote, request, wins]],
+    ["the candidacy after the reply", [vote, request, stands, wins]],
+    ["the win before the messages", [stands, wins, vote, request]],
+  ])("holds with %s", (_, messages) => {
+    const { labels } = afterCrash("b c", 1, messages);
+    expect(labels.slice(1)).toEqual(["b is a candidate", "b asks c", "c votes yes", "b leads"]);
+  });
+
+  test("beyond five voters, equal answers share a step", () => {
+    const voters = ["c", "d", "e", "f", "g"];
+    const { labels, tallies } = afterCrash("b c d e f g", 1, [
+      stands,
+      ...voters.map((voter) => ask("b", voter, 2)),
+      ...voters.map((voter) => reply(voter, "b", 2, voter !== "d")),
+      wins,
+    ]);
+    expect(labels.slice(2)).toEqual(["b asks 5 nodes", "d refuses", "4 nodes vote yes", "b leads"]);
+    expect(tallies.at(-1)).toBe("5 of 7 votes");
+  });
+
+  test("a lost, a repeated and an outdated vote add nothing to the tally", () => {
+    const { tallies, sentences } = afterCrash("b c d e", 1, [
+      stands,
+      vote,
+      vote,
+      reply("d", "b", 2, true, { outcome: "dropped" }),
+      change("b", "candidate", 3),
+      reply("e", "b", 2, true),
+    ]);
+    expect(
+      tallies
+        .slice(1)
+        .map((text) => text[0])
+        .join(""),
+    ).toBe("122211");
+    expect(sentences.at(-1)).toBe("e votes for b. By now, that attempt of b is over.");
+  });
+
+  test("the middle of a very long election is left out, and a note says so", () => {
+    const attempts = Array.from({ length: 300 }, (_, n) => change("b", "candidate", n + 2));
+    const { steps, notes } = afterCrash("b c", 1, [...attempts, change("b", "leader", 301)]);
+    expect(steps.at(199)?.label).toBe("b leads");
+    expect(notes).toEqual(["After step 50, 102 steps are left out."]);
+  });
+
+  test("a winner has won although a lone candidate is terms ahead", () => {
+    const { page, title } = afterCrash("b c d e", 1, [change("e", "candidate", 9), stands, wins]);
+    expect(title).toBe("How b was elected");
+    expect(shownIn(page).cards[0]?.text).toContain("b won");
+  });
+});
+
+const log = (lastLogIndex: number, lastLogTerm: number) => ({ lastLogIndex, lastLogTerm });
+
+test.each([
+  [[reply("c", "b", 5, false)], "It is already in term 5, and the request is for term 3."],
+  [[reply("c", "d", 3, true), reply("c", "b", 3, false)], "It has already voted for d in term 3."],
+  [
+    [reply("c", "b", 3, false), change("c", "candidate", 3)],
+    "It has already voted for itself in term 3.",
+  ],
+  [
+    [change("c", "follower", 3, log(9, 1)), reply("c", "b", 3, false)],
+    "It has a longer log: up to entry 9, not 7.",
+  ],
+  [
+    [reply("c", "b", 3, false), change("c", "follower", 3, log(4, 2))],
+    "It has a newer log: its last entry is of term 2, not 1.",
+  ],
+  [
+    [change("c", "follower", 3, log(7, 1)), reply("c", "b", 3, false)],
+    "The source does not show why.",
+  ],
+])("a refusal has the reason that the stream shows: %#", (messages, reason) => {
+  const start = [change("b", "candidate", 3), ask("b", "c", 3, log(7, 1))];
+  const { sentences } = afterCrash("b c d", 2, [...start, ...messages]);
+  expect(sentences).toContain(`c refuses b. ${reason}`);
+});
+
+describe("without terms or payloads", () => {
+  const [stands, wins] = [change("b", "candidate"), change("b", "leader")];
+  const request = event("b", "c", "request-vote");
+  const elect = (...events: object[]) => afterCrash("b c", undefined, [stands, ...events, wins]);
+
+  test("only explicit votes are counted", () => {
+    const { tallies, terms, isTimedAsReceived } = elect(request, event("c", "b", "vote-granted"));
+    expect([tallies.at(-1), terms, isTimedAsReceived]).toEqual(["1 vote seen", [], true]);
+    expect(elect(request, event("c", "b", "request-vote-reply")).tallies.join("")).toBe("");
+  });
+
+  test("unknown words are quoted", () => {
+    const { sentences, tallies } = elect(request, event("c", "b", "ballot ack"));
+    expect([sentences[3], tallies.join("")]).toEqual(["c sends “ballot ack” to b.", ""]);
+  });
+
+  test("no candidate is invented", () => {
+    expect(afterCrash("b c", undefined, [wins]).sentences).toEqual([
+      "a goes down. It was the leader.",
+      "b leads. No messages were reported.",
+    ]);
+  });
+});
