@@ -25,6 +25,8 @@ interface Fixtures {
   readonly sinceStart: boolean;
   /** The viewer has unfolded the side panel on an earlier visit: most tests read it. */
   readonly hasPanel: boolean;
+  /** The viewer has unfolded the timeline, with its lanes and all its controls. */
+  readonly hasTimeline: boolean;
   /** What else Chromium itself writes in this test, on purpose. */
   readonly expected: RegExp;
   /** Another viewer: another browser profile, watched like the first. */
@@ -113,8 +115,14 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   expected: [NEVER, { option: true }],
   sinceStart: [false, { option: true }],
   hasPanel: [true, { option: true }],
-  context: async ({ context, hasPanel, expected, sinceStart }, provide) => {
+  hasTimeline: [false, { option: true }],
+  context: async ({ context, hasPanel, hasTimeline, expected, sinceStart }, provide) => {
     if (hasPanel) await unfoldPanel(context);
+    if (hasTimeline) {
+      await context.addInitScript(() => {
+        if (location.origin !== "null") localStorage.setItem("raftglass.timeline", "unfolded");
+      });
+    }
     if (sinceStart) {
       await context.addInitScript(() => {
         // A page without an address has no storage.

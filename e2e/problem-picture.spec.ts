@@ -6,6 +6,8 @@ import { pictureText } from "../src/app/graph/picture.text.ts";
 import { pageText } from "../src/app/parts/page.text.ts";
 import { tapeText } from "../src/app/time/time.text.ts";
 
+test.use({ hasTimeline: true });
+
 const START = Date.UTC(2026, 0, 1, 12);
 const [LEADER, FOLLOWER, FULL] = [node(1, "leader"), node(2), node(3)];
 const DISK_FULL = {

@@ -3,7 +3,7 @@ import { expect, test } from "./fixtures.ts";
 import { SOON, watched, whileClockRuns } from "./tape.ts";
 import { tapeText, timeText } from "../src/app/time/time.text.ts";
 
-test.use({ sinceStart: true });
+test.use({ hasTimeline: true, sinceStart: true });
 
 test("a click shows that instant, and one behind the present is live again", async ({
   page,

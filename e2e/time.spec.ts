@@ -12,7 +12,7 @@ import { startText } from "../src/app/start/start.text.ts";
 const [FIRST = "", SECOND = ""] = UUIDS;
 const button = (name: string) => ({ name, exact: true }) as const;
 
-test.use({ sinceStart: true });
+test.use({ hasTimeline: true, sinceStart: true });
 
 async function chooseSpeed(page: Page, speed: number): Promise<void> {
   await page.getByRole("button", { name: /^Speed / }).click();
@@ -121,7 +121,7 @@ test(
     await test.step("who goes live by keyboard can pause again at once", async () => {
       await page.getByRole("button", button("Pause")).press("Space");
       await expect(raftglass.badge).toContainText("paused");
-      await page.getByRole("button", button("Go live")).press("Enter");
+      await page.getByRole("button", button("Back to live")).press("Enter");
       await expect(raftglass.badge).toHaveText("live");
       await page.keyboard.press("Space");
       await expect(raftglass.badge).toContainText("paused");

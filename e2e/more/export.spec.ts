@@ -12,6 +12,8 @@ import { captureText } from "../../src/app/capture/capture.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 
+test.use({ hasTimeline: true });
+
 const { image, data, stretch } = shareText;
 
 async function sample(page: Page, raftglass: Raftglass): Promise<void> {

@@ -8,7 +8,7 @@ import { playButton, playhead, changeSource } from "../find.ts";
 import { Raftglass } from "../raftglass.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 
-test.use({ sinceStart: true });
+test.use({ hasTimeline: true, sinceStart: true });
 
 /** So many chunks are in the browser's storage. */
 function chunks(page: Page): Promise<number> {

@@ -11,7 +11,7 @@ const [FIRST = "", SECOND = ""] = UUIDS;
 
 const CAP = 65_536;
 
-test.use({ sinceStart: true });
+test.use({ hasTimeline: true, sinceStart: true });
 
 /** The menu of how much is kept. */
 async function openHistory(page: Page): Promise<Locator> {

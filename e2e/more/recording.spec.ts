@@ -11,6 +11,8 @@ import { captureText } from "../../src/app/capture/capture.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { later } from "../page-clock.ts";
 
+test.use({ hasTimeline: true });
+
 const CLI = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 const run = promisify(execFile);
 /** The button while it records. */

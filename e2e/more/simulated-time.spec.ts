@@ -17,6 +17,8 @@ import { timeText } from "../../src/app/time/time.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { runText } from "../../src/app/teach/simulation.text.ts";
 
+test.use({ hasTimeline: true });
+
 const PAST = /^simulation paused$/i;
 const PRESENT = /^simulation$/i;
 

@@ -11,6 +11,8 @@ import { pageText } from "../../src/app/parts/page.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 
+test.use({ hasTimeline: true });
+
 const back = (page: Page) =>
   strip(page).getByRole("button", { name: timeText.previousChange, exact: true });
 const clock = (page: Page) => playhead(strip(page));

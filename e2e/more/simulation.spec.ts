@@ -5,6 +5,8 @@ import { expect, test } from "../fixtures.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
+test.use({ hasTimeline: true });
+
 test("a live cluster continues in the sandbox, with its names and its leader", async ({
   raftglass,
   exporter,

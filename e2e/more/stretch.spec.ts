@@ -10,6 +10,8 @@ import { shareText } from "../../src/app/share/export.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { tapeText, timeText } from "../../src/app/time/time.text.ts";
 
+test.use({ hasTimeline: true });
+
 const { link } = shareText;
 
 /** Two seconds of a calm cluster. */

@@ -4,7 +4,7 @@ import { chooseFromTime } from "../find.ts";
 import { SOON, watched, whileClockRuns } from "../tape.ts";
 import { tapeText, timeText } from "../../src/app/time/time.text.ts";
 
-test.use({ sinceStart: true });
+test.use({ hasTimeline: true, sinceStart: true });
 
 test("a stretch that is dragged over can be repeated, or shown alone", async ({
   page,

@@ -7,6 +7,8 @@ import { captureText } from "../../src/app/capture/capture.text.ts";
 import { pageText } from "../../src/app/parts/page.text.ts";
 import { tapeText, timeText } from "../../src/app/time/time.text.ts";
 
+test.use({ hasTimeline: true });
+
 const SIZES = [
   { width: 1_920, height: 1_080 },
   { width: 1_280, height: 720 },

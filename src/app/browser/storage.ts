@@ -13,6 +13,8 @@ const STORAGE = {
   "panel.files": "localStorage",
   alarms: "localStorage",
   diagram: "localStorage",
+  /** Whether the viewer has folded or unfolded it. */
+  timeline: "localStorage",
   plots: "localStorage",
   memory: "localStorage",
   keep: "localStorage",

@@ -6,7 +6,7 @@ import { formatCount } from "../parts/format.text.ts";
 export const exportersText = {
   title: "Compare with other exporters",
   introduction: "Other nodes may see the cluster differently. Add their exporters to compare.",
-  onlyLive: "You are looking at the past. Go live to compare.",
+  onlyLive: "You are looking at the past. Go back to live to compare.",
   link: {
     name: "The link",
     question: (hosts: readonly string[]) => `The link asks to compare with ${hosts.join(", ")}.`,

@@ -22,7 +22,7 @@ export function CrashLeader() {
   return (
     <Button className="button demo-crash" title={text.crashHint} onClick={crash}>
       <StatusGlyph status="inactive" />
-      <span>{text.crash}</span>
+      <span className="ellipsis">{text.crash}</span>
     </Button>
   );
 }

@@ -47,7 +47,7 @@ export const timeText = {
   toTimeOfDay: "Show the time of day",
   zone: "Time zone",
   zones: { local: "Local time", utc: "UTC", elapsed: "Since the start" },
-  goLive: "Go live",
+  goLive: "Back to live",
   toPresent: "Back to now",
   distance: {
     live: (behind: string) => `${behind} behind`,
@@ -80,6 +80,7 @@ export const timeText = {
 
 export const tapeText = {
   label: "Timeline",
+  foldHint: "Stepping, speed, markers, recording, and a row for each node",
   tools: "Zoom in time",
   zoomIn: "Zoom in on time",
   zoomOut: "Zoom out in time",

@@ -11,7 +11,9 @@ import { useCapture } from "./LastSession.tsx";
 
 const FILE_NAME_LENGTH = 80;
 
-export function RecordButton({ className = "button quiet" }: { className?: string }) {
+/** Without `mayStart`, it shows only while it records. */
+export function RecordButton(props: { className?: string; mayStart?: boolean }) {
+  const { className = "button quiet", mayStart = true } = props;
   const capture = useCapture();
   const isLive = useView(({ session }) => session?.name.type === "live");
   const { recorder } = useStore(capture.state);
@@ -29,7 +31,7 @@ export function RecordButton({ className = "button quiet" }: { className?: strin
       </Button>
     );
   }
-  if (!isLive) return null;
+  if (!isLive || !mayStart) return null;
   return (
     <Button
       className={className}

@@ -42,7 +42,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   );
   useTimeKeys(focus, controls, onOtherKey);
   // The chooser of the second recording had the focus, and is gone.
-  useEffect(() => row.current?.querySelector<HTMLElement>(".primary")?.focus(), []);
+  useEffect(() => row.current?.querySelector<HTMLElement>(".play")?.focus(), []);
   return (
     <>
       <MarkerRow pair={pair} controls={controls} />

@@ -16,7 +16,11 @@ import { usePlots } from "./use-plots.ts";
 import { type MountedTapeProps, useTapeStage } from "./use-tape-stage.ts";
 import { LoadingBar } from "../../files/drop/index.ts";
 
-export function SessionTape(props: Pick<MountedTapeProps, "enqueue" | "onStage">) {
+interface SessionTapeProps extends Pick<MountedTapeProps, "enqueue" | "onStage"> {
+  readonly isFolded: boolean;
+}
+
+export function SessionTape(props: SessionTapeProps) {
   const { view } = usePage();
   const session = useView((state) => state.session);
   const format = useView(instantFormat);
@@ -31,18 +35,20 @@ export function SessionTape(props: Pick<MountedTapeProps, "enqueue" | "onStage">
 /** Dragging with a finger pans the tape instead of marking a stretch. */
 const hasFinger = (): boolean => window.matchMedia("(pointer: coarse)").matches;
 
-function MountedTape({ format, ...props }: MountedTapeProps & { format: FormatInstant }) {
+function MountedTape(props: SessionTapeProps & MountedTapeProps & { format: FormatInstant }) {
+  const { format, isFolded } = props;
   const { host, plots, stage, description, grips } = useTapeStage(props);
-  const hasPlots = usePlots();
+  const hasPlots = usePlots() && !isFolded;
   const stretch = useView((state) => state.stretch);
   const isSharing = useView((state) => state.isSharing);
   const marked = stretch && stretchText(stretch, format);
+  const hint = hasFinger() ? tapeText.fingerHint : tapeText.hint;
   const text = marked && isSharing ? tapeText.toShare(marked) : (marked ?? description);
   return (
     <>
       <ReadingLine
-        text={text ?? (hasFinger() ? tapeText.fingerHint : tapeText.hint)}
-        tools={stage !== undefined && <ZoomButtons stage={stage} />}
+        text={text ?? (isFolded ? "" : hint)}
+        tools={stage !== undefined && !isFolded && <ZoomButtons stage={stage} />}
       >
         {stage !== undefined && !isSharing && <StretchTools stage={stage} />}
         <LoadingProgress />

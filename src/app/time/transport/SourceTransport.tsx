@@ -3,7 +3,6 @@ import { useRef } from "react";
 import { RecordButton } from "../../capture/buttons/index.ts";
 import { captureText } from "../../capture/capture.text.ts";
 import { captureOf } from "../../capture/recorder/index.ts";
-import { CrashLeader } from "../../demo/DemoButtons.tsx";
 import { NowChip } from "../../incidents/alarms/index.ts";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { TAPE_KEYS } from "../../keys/lazy-keys.ts";
@@ -21,8 +20,12 @@ import { type Duration, duration } from "../../../core/base/index.ts";
 import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "../../../core/stream/timeline/index.ts";
 import { writeStored } from "../../browser/index.ts";
 
-export function SourceTransport(props: { controls: TimeControls; tape: TapeStage | undefined }) {
-  const { controls, tape } = props;
+export function SourceTransport(props: {
+  controls: TimeControls;
+  tape: TapeStage | undefined;
+  isFolded: boolean;
+}) {
+  const { controls, tape, isFolded } = props;
   const { view, actions } = usePage();
   const row = useRef<HTMLDivElement>(null);
   const room = useRoom(row);
@@ -44,15 +47,16 @@ export function SourceTransport(props: { controls: TimeControls; tape: TapeStage
     ],
     source: sourceItems(view, actions),
   });
-  // The button also watches over a running recording, so it is hidden rather than removed.
-  const record = (
-    <span hidden={!room.record}>
-      <RecordButton />
-    </span>
-  );
   return (
-    <Transport ref={row} room={room} controls={{ ...controls, mark }} tools={record} menu={menu}>
-      <div className="time-where line">
+    <Transport
+      ref={row}
+      room={room}
+      controls={{ ...controls, mark }}
+      isFolded={isFolded}
+      tools={<RecordButton mayStart={room.record && !isFolded} />}
+      menu={menu}
+    >
+      <div className={`time-where line${isPast ? " is-past" : ""}`}>
         <Clock />
         <Distance />
         {type === "simulation" && <ForkNotice />}
@@ -63,8 +67,7 @@ export function SourceTransport(props: { controls: TimeControls; tape: TapeStage
             {type === "live" ? timeText.goLive : timeText.toPresent}
           </OneTimeButton>
         )}
-        {type === "simulation" && room.record && <ForkButtons />}
-        <CrashLeader />
+        {type === "simulation" && room.record && !isFolded && <ForkButtons />}
       </div>
       <div className="time-chip">
         <NowChip />

@@ -16,7 +16,7 @@ import { TransportButtons } from "./TransportButtons.tsx";
 /** A simulation can't run faster. */
 const MOST_SIMULATED = 100;
 /** The row's width from which each control fits. In rem, so that larger text needs a wider page. */
-const LEAST_WIDTH = { messageSteps: 44, record: 54, speed: 62, loop: 68, mark: 75 } as const;
+const LEAST_WIDTH = { messageSteps: 44, record: 54, speed: 59, loop: 64, mark: 70 } as const;
 
 export type FittingControls = Readonly<Record<keyof typeof LEAST_WIDTH, boolean>>;
 
@@ -37,9 +37,32 @@ interface TransportProps {
   /** Before the menu's button. */
   readonly tools?: ReactNode;
   readonly menu?: () => SourceMenu;
+  /** Stepping, speed, loop, markers and the menu are left out. */
+  readonly isFolded?: boolean;
 }
 
-export function Transport({ ref, room, controls, children, tools, menu }: TransportProps) {
+export function Transport(props: TransportProps) {
+  const { ref, room, controls, children, tools, isFolded = false } = props;
+  const isPlaying = useView(({ time, simulation }) => (time ?? simulation)?.playing ?? true);
+  const isNewest = useView(({ time }) => time === undefined);
+  const isSimulation = useView(({ simulation }) => simulation !== undefined);
+  return (
+    <div ref={ref} className="transport">
+      <TransportButtons
+        time={controls}
+        isPlaying={isPlaying}
+        isLiveSimulation={isNewest && isSimulation}
+        isNewest={isNewest}
+        hasSteps={!isFolded}
+        hasMessageSteps={room.messageSteps}
+      />
+      {children}
+      <div className="transport-tools line">{isFolded ? tools : <Tools {...props} />}</div>
+    </div>
+  );
+}
+
+function Tools({ room, controls, tools, menu }: TransportProps) {
   const time = useView((view) => view.time);
   const simulation = useView((view) => view.simulation);
   const isLiveSimulation = time === undefined && simulation !== undefined;
@@ -68,43 +91,33 @@ export function Transport({ ref, room, controls, children, tools, menu }: Transp
       .map((items) => ({ items }));
   };
   return (
-    <div ref={ref} className="transport">
-      <TransportButtons
-        time={controls}
-        isPlaying={(time ?? simulation)?.playing ?? true}
-        isLiveSimulation={isLiveSimulation}
-        isNewest={time === undefined}
-        hasMessageSteps={room.messageSteps}
-      />
-      {children}
-      <div className="transport-tools line">
-        {room.speed && <SpeedMenu {...speed} />}
-        {room.loop && (
-          <Button
-            className="button quiet"
-            title={timeText.loopHint}
-            aria-pressed={loop.isChecked}
-            onClick={loop.onChoose}
-          >
-            {timeText.loop}
-          </Button>
-        )}
-        {room.mark && (
-          <Button className="button quiet" onClick={() => controls.mark()}>
-            {timeText.mark}
-          </Button>
-        )}
-        {tools}
-        <MenuButton
-          className="icon-button"
-          name={timeText.more}
-          title={timeText.more}
-          groups={groups}
+    <>
+      {room.speed && <SpeedMenu {...speed} />}
+      {room.loop && (
+        <Button
+          className="button quiet"
+          title={timeText.loopHint}
+          aria-pressed={loop.isChecked}
+          onClick={loop.onChoose}
         >
-          <Icon name="more" />
-        </MenuButton>
-      </div>
-    </div>
+          {timeText.loop}
+        </Button>
+      )}
+      {room.mark && (
+        <Button className="button quiet" onClick={() => controls.mark()}>
+          {timeText.mark}
+        </Button>
+      )}
+      {tools}
+      <MenuButton
+        className="icon-button"
+        name={timeText.more}
+        title={timeText.more}
+        groups={groups}
+      >
+        <Icon name="more" />
+      </MenuButton>
+    </>
   );
 }
 

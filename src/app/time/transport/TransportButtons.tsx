@@ -23,10 +23,11 @@ export function TransportButtons(props: {
   isLiveSimulation: boolean;
   /** Nothing has come after the instant in view. */
   isNewest: boolean;
+  hasSteps: boolean;
   /** There is room for the steps from message to message. */
   hasMessageSteps: boolean;
 }) {
-  const { time, isPlaying, isLiveSimulation, isNewest, hasMessageSteps } = props;
+  const { time, isPlaying, isLiveSimulation, isNewest, hasSteps, hasMessageSteps } = props;
   const play = isLiveSimulation ? timeText.playSimulation : timeText.play;
   const pause = isLiveSimulation ? timeText.pauseSimulation : timeText.pause;
   const step = (
@@ -34,6 +35,7 @@ export function TransportButtons(props: {
     label: string = timeText[action],
     isDisabled = false,
   ) => {
+    if (!hasSteps) return null;
     const [icon, by, unit] = STEPS[action];
     return (
       <ToolButton
@@ -51,7 +53,7 @@ export function TransportButtons(props: {
       {step("previousChange")}
       {hasMessageSteps && step("previousMessage")}
       <Button
-        className="button primary play"
+        className="button play"
         aria-label={isPlaying ? pause : play}
         aria-keyshortcuts={shortcutOf(TIME_KEYS, "toggle")}
         title={`${isPlaying ? pause : play} (${shortcutOf(TIME_KEYS, "toggle")})`}

@@ -85,9 +85,9 @@ describe("a member's problem", () => {
   });
 
   it("gets the member a lane of its own in a crowd, or else names it in the last one", () => {
-    const scene = sceneOf([during("crash", "efgh", 500)], cluster("abcdefgh"));
-    expect(scene.rows.map(({ label }) => label)).toEqual(["a", "e", "f", "g", "4 more"]);
-    expect(bandsOf(scene).at(-1)).toBe("4 more 500-1000 h crashed");
+    const scene = sceneOf([during("crash", "efghi", 500)], cluster("abcdefghi"));
+    expect(scene.rows.map(({ label }) => label)).toEqual(["a", "e", "f", "g", "h", "4 more"]);
+    expect(bandsOf(scene).at(-1)).toBe("4 more 500-1000 i crashed");
   });
 
   it("has its label where it hides no change of the lane, and none on a narrow band", () => {

@@ -44,7 +44,7 @@ describe("the capture", () => {
   it("has a lane for each node, in the order of the names", () => {
     const names = ["node-1", "node-2", "node-3", "node-4", "node-5"];
     expect(scene.rows.map(({ label }) => label)).toEqual(names);
-    expect(scene.rows.every(({ type, height }) => type === "node" && height === ROW_PX)).toBe(true);
+    expect(scene.rows.every(({ type, height }) => type === "node" && height === 16)).toBe(true);
   });
 
   it("has no lanes where there is only room for the band and the axis", () => {
@@ -102,7 +102,7 @@ describe("the capture", () => {
 });
 
 describe("rows", () => {
-  it("are five at most: those with changes, and one for all without", () => {
+  it("are six at most: those with changes, and one for all without", () => {
     const fixture = many(60);
     becomes(fixture, 20_000, "node-1", "inactive");
     becomes(fixture, 22_000, "node-7", "candidate");
@@ -110,9 +110,9 @@ describe("rows", () => {
     becomes(fixture, 24_000, "node-33", "inactive");
     becomes(fixture, 25_000, "node-5", "inactive");
     const { rows } = composed(fixture, 40_000);
-    const labels = ["node-1", "node-5", "node-7", "node-33", "56 more"];
+    const labels = ["node-1", "node-2", "node-5", "node-7", "node-33", "55 more"];
     expect(rows.map(({ label }) => label)).toEqual(labels);
-    expect(rows.map(({ type }) => type)).toEqual(["node", "node", "node", "node", "rest"]);
+    expect(rows.map(({ type }) => type)).toEqual(["node", "node", "node", "node", "node", "rest"]);
   });
 
   it("are those with most changes, and the last shows the worst of the others", () => {
@@ -127,12 +127,13 @@ describe("rows", () => {
     const { rows, runs } = composed(fixture, 60_000);
     expect(rows.map(({ label }) => label)).toEqual([
       "node-1",
+      "node-37",
       "node-38",
       "node-39",
       "node-40",
-      "46 more",
+      "45 more",
     ]);
-    const isLastRow = (_: number, n: number): boolean => n < runs.count && runs.row[n] === 4;
+    const isLastRow = (_: number, n: number): boolean => n < runs.count && runs.row[n] === 5;
     expect(STATUS_BY_PRIORITY[runs.code.findLast(isLastRow) ?? -1]).toBe("inactive");
   });
 
@@ -143,7 +144,7 @@ describe("rows", () => {
     states(fixture, 0, all);
     const shortNames = new Map([["g", "short"]]);
     const { rows } = composed(fixture, 40_000, { shortNames });
-    expect(rows.map(({ label }) => label)).toEqual(["a", "b", "c", "short", "3 more"]);
+    expect(rows.map(({ label }) => label)).toEqual(["a", "b", "c", "d", "short", "2 more"]);
   });
 
   it("fit at every size, and together stand for all nodes", () => {
@@ -180,7 +181,7 @@ describe("the band", () => {
     const inOrder = bars.toSorted((one, other) => one.x0 - other.x0);
     expect(inOrder.map(({ type, texts }) => [type, texts[0]])).toEqual([
       ["leader", "a"],
-      ["two-leaders", "2 leaders · 10.0 s"],
+      ["two-leaders", "two leaders · 10.0 s"],
       ["leader", "b · term 2"],
       ["quorum-lost", expect.stringMatching(/^no majority · /)],
       ["leaderless", "no leader · 10.0 s"],

@@ -65,10 +65,30 @@ const TICKS_APART = 100;
 const BAND_PX = 20;
 const GAP_PX = 4;
 const AXIS_PX = 20;
+/** The lines of now and the playhead reach beyond a band that stands alone. */
+const OVERHANG_PX = 2;
+
+/** Without room for an axis, the tape is only its band. */
+const isBandOnly = ({ height }: Size): boolean => height < BAND_PX + GAP_PX + AXIS_PX;
+
+function stripsOf(size: Size): Pick<TapeScene, "band" | "lanes" | "axis"> {
+  const { height } = size;
+  if (isBandOnly(size)) {
+    const band = { y: OVERHANG_PX, height: height - 2 * OVERHANG_PX };
+    // Markers and stretches, which otherwise lie on the lanes, lie on the band.
+    return { band, lanes: band, axis: { y: height, height: 0 } };
+  }
+  return {
+    band: { y: 0, height: BAND_PX },
+    lanes: { y: BAND_PX + GAP_PX, height: height - BAND_PX - GAP_PX - AXIS_PX },
+    axis: { y: height - AXIS_PX, height: AXIS_PX },
+  };
+}
 
 /** Names are on the left; the rest has one column for each pixel. */
-export function measureTape({ width }: Size): { readonly left: number; readonly columns: number } {
-  const left = width < NARROW ? 68 : 80;
+export function measureTape(size: Size): { readonly left: number; readonly columns: number } {
+  const { width } = size;
+  const left = isBandOnly(size) ? 0 : width < NARROW ? 68 : 80;
   return { left, columns: Math.max(1, Math.floor(width) - left) };
 }
 
@@ -79,14 +99,12 @@ export function composeTape(scene: TapeScene, view: TapeInput): void {
   const { left, columns: count } = measureTape(size);
   const columns = columnsOf(window, count, tape.from, liveTime);
   const x = (at: number): number => left + xOf(columns, at);
-  const axisY = Math.max(BAND_PX + GAP_PX, size.height - AXIS_PX);
   scene.size = size;
   scene.left = left;
   scene.columns = count;
-  scene.band = { y: 0, height: BAND_PX };
-  scene.lanes = { y: BAND_PX + GAP_PX, height: axisY - BAND_PX - GAP_PX };
-  scene.axis = { y: axisY, height: AXIS_PX };
-  const rows = rowsOf(tape.lanes, columns, scene.lanes, problems, (uuid) => shortNames?.get(uuid));
+  Object.assign(scene, stripsOf(size));
+  const lanes = isBandOnly(size) ? [] : tape.lanes;
+  const rows = rowsOf(lanes, columns, scene.lanes, problems, (uuid) => shortNames?.get(uuid));
   scene.rows = rows.map(({ row }) => row);
   const { confirmedTime = liveTime } = view;
   const known = columnsOf(window, count, tape.from, Math.min(confirmedTime, liveTime));
@@ -112,10 +130,8 @@ export function composeTape(scene: TapeScene, view: TapeInput): void {
   if (view.groups !== undefined) scene.bars = groupBars(view.groups, scene.bars, rows, x, inView);
   scene.problems = composeProblemBands(scene, problems, rows, known);
   const apart = (spanOf(window) / Math.max(1, count)) * TICKS_APART;
-  scene.ticks = ticksOf(window.from, window.to, apart, dayShift).map(({ at, label }) => ({
-    x: x(at),
-    text: label,
-  }));
+  const ticks = isBandOnly(size) ? [] : ticksOf(window.from, window.to, apart, dayShift);
+  scene.ticks = ticks.map(({ at, label }) => ({ x: x(at), text: label }));
   scene.memory = { x: x(tape.from), text: memoryText(tape, dayShift) };
   scene.liveX = x(liveTime);
   scene.hasNow = hasNow;

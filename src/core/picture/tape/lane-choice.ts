@@ -7,6 +7,8 @@ export interface LaneActivity {
   /** The code of a status. */
   readonly lastStatus: number;
   readonly hasProblem?: boolean;
+  /** It is no longer a member, so it gets only a place that no member needs. */
+  readonly hasLeft?: boolean;
 }
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
@@ -23,5 +25,7 @@ function byInterest(a: LaneActivity, b: LaneActivity): number {
   const leads = Number(b.lastStatus === LEADER) - Number(a.lastStatus === LEADER);
   const cutOff = Number(b.lastStatus >= CUT_OFF) - Number(a.lastStatus >= CUT_OFF);
   const troubled = Number(b.hasProblem === true) - Number(a.hasProblem === true);
-  return leads || troubled || b.changes - a.changes || cutOff || a.lastStatus - b.lastStatus;
+  const stays = Number(a.hasLeft === true) - Number(b.hasLeft === true);
+  const changed = b.changes - a.changes;
+  return leads || troubled || stays || changed || cutOff || a.lastStatus - b.lastStatus;
 }

@@ -8,8 +8,8 @@ import { type NodeTrack, isMemberCode } from "../../history/fold/index.ts";
 import { type TapeProblems, firstRangeAfter } from "./tape-problems.ts";
 import type { TapeRow, TapeStrip } from "./tape-scene.ts";
 
-/** As high as the text beside it. */
-export const ROW_PX = 16;
+/** The least height: that of the text beside it. */
+export const ROW_PX = 13;
 /** Few rows may be higher, so that they fill the tape. */
 const MAX_ROW_PX = 24;
 
@@ -81,7 +81,9 @@ function lanesInView(
     const isAbsent = last < 0 || (first === last && !isMemberCode(track.codeOf(first)));
     if (isAbsent && !hasProblem) continue;
     if (first < 0 && track.beginOf(0) <= begin) first = 0;
-    inView.push({ lane, changes: last - first, lastStatus: track.codeOf(last), hasProblem });
+    const lastStatus = track.codeOf(last);
+    const hasLeft = !isMemberCode(lastStatus);
+    inView.push({ lane, changes: last - first, lastStatus, hasProblem, hasLeft });
   }
   return inView;
 }

@@ -12,6 +12,8 @@ import {
 type Context = CanvasRenderingContext2D;
 
 const SIZE = 12;
+/** On a band that stands alone. */
+const LARGE_SIZE = 14;
 /** Between a name and its lane. */
 const NAME_GAP = 12;
 /** Between two texts of the axis. */
@@ -30,13 +32,13 @@ export function writeTape(
 ): void {
   context.setTransform(scale, 0, 0, scale, 0, 0);
   context.textBaseline = "middle";
-  writeNames(context, scene, palette);
+  if (scene.left > 0) writeNames(context, scene, palette);
   const taken = writeBand(context, scene, palette, colors);
   drawEnds(context, scene, palette);
   for (const { x } of scene.markers) drawLine(context, scene, x, palette.ink, 1, scene.lanes.y);
   writeProblems(context, scene, taken, palette, colors);
   drawLines(context, scene, palette, colors);
-  new AxisWriter(context, scene, palette, colors).write();
+  if (scene.axis.height > 0) new AxisWriter(context, scene, palette, colors).write();
   context.setTransform(1, 0, 0, 1, 0, 0);
 }
 
@@ -44,8 +46,8 @@ function middle({ y, height }: TapeStrip): number {
   return y + height / 2 + 0.5;
 }
 
-function font(context: Context, weight = 400): void {
-  context.font = `${weight} ${SIZE}px ${FONT}`;
+function font(context: Context, weight = 400, size = SIZE): void {
+  context.font = `${weight} ${size}px ${FONT}`;
 }
 
 /** A marker's name may be a sentence, and its beginning matters most: as many words as fit. */
@@ -81,7 +83,7 @@ function writeBand(
   colors: TapeColors,
 ): readonly PixelRange[] {
   const taken: PixelRange[] = scene.bars.filter(({ type }) => type !== "leader");
-  font(context, 600);
+  font(context, 600, scene.axis.height > 0 ? SIZE : LARGE_SIZE);
   context.textAlign = "start";
   for (const { type, x0, x1, texts, strip = scene.band } of scene.bars) {
     const from = x0 + (type === "leader" ? 12 : 8);
@@ -91,7 +93,7 @@ function writeBand(
       taken.push({ x0, x1: from + context.measureText(text).width });
     if (type === "gap") {
       context.fillStyle = palette.surface;
-      context.fillRect(from - 4, scene.band.y + 2, context.measureText(text).width + 8, 16);
+      context.fillRect(from - 4, middle(strip) - 8.5, context.measureText(text).width + 8, 16);
     }
     const isOnInk = type === "leader" || type === "gap" || type === "expected";
     context.fillStyle = isOnInk ? palette.ink : colors.onAlarm;

@@ -39,7 +39,7 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
   band: ({ leaders }) => ({
     look: "two-leaders",
     // They may have claimed it one after the other.
-    text: leaders.length > 2 ? "several leaders" : "2 leaders",
+    text: leaders.length > 2 ? "several leaders" : "two leaders",
   }),
   isHandover: ({ transferredTo, remaining }) =>
     remaining !== undefined && transferredTo === remaining,

@@ -1,0 +1,20 @@
+/** Whether the dock shows the whole timeline, or only who led. */
+import { useStore } from "zustand";
+import { createStore } from "zustand/vanilla";
+import { readStored, writeStored } from "../browser/index.ts";
+import { useView } from "../parts/page/index.ts";
+
+const choice = createStore(() => readStored("timeline"));
+
+/** Logs and recordings are opened to look through time. The viewer's own choice wins. */
+export function useIsFolded(): boolean {
+  const chosen = useStore(choice);
+  const isRecording = useView(({ session }) => session?.name.type === "recording");
+  return chosen === "folded" || (chosen !== "unfolded" && !isRecording);
+}
+
+export function setFolded(isFolded: boolean): void {
+  const chosen = isFolded ? "folded" : "unfolded";
+  choice.setState(chosen);
+  writeStored("timeline", chosen);
+}
