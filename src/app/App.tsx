@@ -105,7 +105,8 @@ function useTheme(): void {
 /** The start page and the time bar have a place of their own for it. */
 function PageComplaint({ isLearning }: { isLearning: boolean }) {
   const isStart = useView((view) => view.session === undefined);
-  const hasTimeBar = !document.documentElement.matches(".embedded:not(.embedded-time)");
+  const isSlow = useView((view) => view.slowMotion !== undefined);
+  const hasTimeBar = !isSlow && !document.documentElement.matches(".embedded:not(.embedded-time)");
   return !isLearning && (isStart || hasTimeBar) ? null : <Complaint returnFocus={passFocusOn} />;
 }
 

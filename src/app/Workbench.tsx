@@ -47,6 +47,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   // The sequence has a row for each step, so it needs no list of them.
   const hasSequence = useDiagramSettings(({ viewMode }) => viewMode !== "graph");
   useReturnFocus(isSharing, passFocusOn);
+  useReturnFocus(isSlow, passFocusOn);
   // On a phone, the button that opened this was further down.
   useLayoutEffect(() => {
     window.scrollTo(0, 0);

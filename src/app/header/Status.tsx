@@ -1,5 +1,12 @@
 /** The state of connection and cluster in the header: the pill, the headline, a few figures. */
-import { type Connection, type StatusLine, connectionOf } from "../store/index.ts";
+import {
+  type Connection,
+  type StatusLine,
+  type View,
+  connectionOf,
+  instantFormat,
+} from "../store/index.ts";
+import type { Instant } from "../../core/base/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useView } from "../parts/page/index.ts";
 import { Button } from "../parts/controls/index.ts";
@@ -10,10 +17,7 @@ import { Announcements } from "../incidents/alarms/index.ts";
 /** `isAlone`: no summary stands below it, so it also says why. */
 export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }) {
   const actions = useActions();
-  const saysNow = useView(
-    ({ slowMotion, time, session }) =>
-      slowMotion !== undefined && time === undefined && session?.name.type !== "recording",
-  );
+  const moment = useSampled(nameMoment);
   const { headline, remark, since, retry } = line;
   const whole = [headline, since, remark].filter(Boolean).join(", ");
   return (
@@ -25,7 +29,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
           className={`status-headline${line.isBad ? " status-bad" : ""}`}
           title={`${whole}\n${headerText.health.observed}`}
         >
-          {saysNow && !line.isUnconfirmed && headerText.health.now}
+          {!line.isUnconfirmed && moment}
           {headline}
         </bdi>{" "}
         {isAlone ? <StatusSentence line={line} /> : <Facts line={line} />}
@@ -38,6 +42,13 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
       )}
     </div>
   );
+}
+
+/** In slow motion the picture shows another moment than the header. */
+function nameMoment(view: View, now: Instant): string {
+  if (view.slowMotion === undefined) return "";
+  const isPresent = view.time === undefined && view.session?.name.type !== "recording";
+  return isPresent ? headerText.health.now : headerText.health.at(instantFormat(view)(now));
 }
 
 const DOT = " · ";

@@ -10,6 +10,7 @@ export const headerText = {
   health: {
     name: "Cluster health",
     now: "Now: ",
+    at: (time: string) => `At ${time}: `,
     since: (time: string) => `since ${time}`,
     /** For a state that no message confirms any more. */
     lastKnown: (state: string) => `Last known: ${state}`,

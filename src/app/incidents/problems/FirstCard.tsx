@@ -21,11 +21,11 @@ import { type Session, confirmedTime, instantFormat } from "../../store/index.ts
 import { CardText } from "../cards/CardText.tsx";
 import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { dayOf, useSampled, useView } from "../../parts/page/index.ts";
-import { shortLabel } from "../../parts/controls/index.ts";
+import { dayOf, useActions, useSampled, useView } from "../../parts/page/index.ts";
+import { Button, shortLabel } from "../../parts/controls/index.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "../cards/incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { sessionHistory } from "../session-history.ts";
+import { jumpToStart, sessionHistory } from "../session-history.ts";
 import { LogAnswer, Sentence, Warnings } from "./LogAnswer.tsx";
 import { MemberList } from "./MemberList.tsx";
 import { ProblemDetails } from "./ProblemDetails.tsx";
@@ -130,11 +130,23 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
         isOfGroups={isOfGroups(session)}
       />
       <Leads card={card} logs={logs} isFolded={isFolded} />
+      {!isFolded && <JumpButton session={session} card={card} />}
     </article>
   );
 }
 
-/** How far a few lines go, and which logs to add. The header has a source's warning already. */
+function JumpButton({ session, card }: { session: Session; card: IncidentGroup }) {
+  const actions = useActions();
+  return (
+    <div className="buttons">
+      <Button onClick={() => jumpToStart(actions, card.begin, session)}>
+        {incidentsText.jump}
+      </Button>
+    </div>
+  );
+}
+
+/** How far a few lines go, and which logs to add. The summary has a source's warning already. */
 function Doubt({ logs }: { logs: OpenedLogs | undefined }) {
   if (logs?.answer.status.state !== "unknown" || logs.history.isInconclusive) return null;
   return <Sentence text={logs.answer.status.sentence} />;
