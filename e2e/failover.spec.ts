@@ -57,7 +57,7 @@ test(
 test(
   "a listed exporter needs a click",
   { tag: "@more" },
-  async ({ page, raftglass, exporter, standby }) => {
+  async ({ raftglass, exporter, standby }) => {
     const origin = { kind: "pfsd", exporters: [`ws://${standby.address}/`] };
     exporter.greeting = [JSON.stringify({ type: "state", data: { nodes: FIVE, origin } })];
     await raftglass.open(exporter.address);

@@ -1,5 +1,5 @@
 /** Finds elements as users do, by role and name: in the whole page, or in one part of it. */
-import { type FrameLocator, type Locator, type Page, expect } from "@playwright/test";
+import { type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { headerText } from "../src/app/header/header.text.ts";
 import { lessonText } from "../src/app/teach/lessons.text.ts";
 import { timeText } from "../src/app/time/time.text.ts";

@@ -108,7 +108,6 @@ test("two leaders, no majority, at risk: the header says each in one line", asyn
 });
 
 test("what nobody confirms any more is called last known", async ({
-  page,
   clock,
   raftglass,
   exporter,

@@ -178,7 +178,8 @@ describe("a source that sends nothing", () => {
       "for longer than usual",
       { cluster: clusterOf() },
       9_000,
-      "No data | 4 s ago | Last known: node-1 led | Longer than usual. An election may be under way.",
+      "No data | 4 s ago | Last known: node-1 led | " +
+        "Longer than usual. An election may be under way.",
     ],
     [
       "for long",
@@ -196,7 +197,8 @@ describe("a source that sends nothing", () => {
       "and had no leader",
       { cluster: clusterOf(DOWN, "", "", "", ""), status: offline },
       17_000,
-      "No data | 12 s ago | Last known: no leader for 3 s | host:10100 no longer answers. | Reconnect",
+      "No data | 12 s ago | Last known: no leader for 3 s | " +
+        "host:10100 no longer answers. | Reconnect",
     ],
     [
       "and forgot its nodes",

@@ -8,7 +8,7 @@ import { sessionHistory } from "../incidents/session-history.ts";
 import { formatColumnAge } from "../parts/format.text.ts";
 import { hostOf } from "../sources/index.ts";
 import type { Connection, View } from "../store/index.ts";
-import { type Sentence, summaryText as text } from "./summary.text.ts";
+import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /** A move to another exporter is news for this long. */
 const MOVE_NEWS_MS = 15_000;
@@ -18,7 +18,7 @@ export function describeSilence(
   view: View,
   now: Instant,
   connection: Connection,
-): Sentence | undefined {
+): SummarySentence | undefined {
   const { session, cluster, usualPause, lastMessageAt, lastFrameAt } = view;
   if (session?.name.type !== "live" || view.time !== undefined || isFromLogs(cluster))
     return undefined;
@@ -37,7 +37,10 @@ export function describeSilence(
   };
 }
 
-export function describeMove({ session, cluster, time }: View, now: Instant): Sentence | undefined {
+export function describeMove(
+  { session, cluster, time }: View,
+  now: Instant,
+): SummarySentence | undefined {
   const move = session?.exporters?.lastMove();
   if (session?.name.type !== "live" || move === undefined) return undefined;
   if (time !== undefined || now - move.at >= MOVE_NEWS_MS) return undefined;

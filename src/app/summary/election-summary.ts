@@ -5,9 +5,9 @@ import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { memberNames, sessionHistory } from "../incidents/session-history.ts";
 import { formatColumnAge } from "../parts/format.text.ts";
 import { type View, instantFormat } from "../store/index.ts";
-import { type Sentence, summaryText as text } from "./summary.text.ts";
+import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
-export interface ElectionSentence extends Sentence {
+export interface ElectionSentence extends SummarySentence {
   /** The uuid of the old leader, if the sentence says how it was lost. */
   readonly lost?: string;
 }

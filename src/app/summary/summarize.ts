@@ -13,7 +13,7 @@ import { formatColumnAge } from "../parts/format.text.ts";
 import { type Connection, type View, confirmedTime, idleSince } from "../store/index.ts";
 import { describeMove, describeSilence } from "./connection-summary.ts";
 import { describeElection } from "./election-summary.ts";
-import { type Sentence, summaryText as text } from "./summary.text.ts";
+import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
 export function summarize(
@@ -21,7 +21,7 @@ export function summarize(
   now: Instant,
   line: ExplainedLine,
   connection: Connection,
-): Sentence {
+): SummarySentence {
   const warning = connection.isStale ? undefined : view.cluster.origin?.warning;
   if (line.isUnconfirmed) {
     const { lead, rest } = describeSilence(view, now, connection) ?? { lead: line.sentence };
@@ -40,12 +40,12 @@ export function summarize(
 }
 
 /** A reported problem says more: it names the cause. */
-function describeSplit(view: View, { problem }: ExplainedLine): Sentence | undefined {
+function describeSplit(view: View, { problem }: ExplainedLine): SummarySentence | undefined {
   const split = problem === "" ? splitInView({ ...view, slowMotion: undefined }) : undefined;
   return split && splitSentence(split, view.cluster);
 }
 
-function describeTrouble(view: View, line: ExplainedLine): Sentence | undefined {
+function describeTrouble(view: View, line: ExplainedLine): SummarySentence | undefined {
   const { headline, remark, cause, problem, outlook, trouble } = line;
   if (problem !== "") return { lead: sentences(problem), rest: "" };
   const isWorking = !line.isBad && (trouble === "quorum-at-risk" || outlook === "") && cause === "";
@@ -62,7 +62,7 @@ function describeWorking(
   view: View,
   now: Instant,
   { risk, alarm }: ExplainedLine,
-): Sentence | undefined {
+): SummarySentence | undefined {
   const { cluster } = view;
   const election = describeElection(view, now);
   const missing = [...cluster.nodes.values()].filter((node) => absenceOf(node) !== undefined);
@@ -89,7 +89,7 @@ function absenceOf(node: ClusterNode): string | undefined {
 }
 
 /** `hasRemark`: another sentence follows. */
-function describeCalm(view: View, line: ExplainedLine, hasRemark: boolean): Sentence {
+function describeCalm(view: View, line: ExplainedLine, hasRemark: boolean): SummarySentence {
   const { session, time } = view;
   const state = line.headline;
   const isHealthy = line.state === "healthy";

@@ -27,7 +27,7 @@ export const summaryText = {
 };
 
 /** Its first words answer, and are bold. */
-export interface Sentence {
+export interface SummarySentence {
   readonly lead: string;
   readonly rest: string;
 }
