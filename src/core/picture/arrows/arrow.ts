@@ -26,8 +26,10 @@ const PIECE = { curve: 20, loop: 4 };
 /** From the end of a lost arrow to the middle of its cross. */
 const BEFORE_CROSS = 14;
 
-/** `scale`: the size of its head; 1 beside large nodes. */
-export function outlineOf({ curve, width, isReply, state }: Arrow, scale: number): Point[][] {
+/** `scale`: 1 beside large nodes. Beside small ones an arrow is finer. */
+export function outlineOf(arrow: Arrow, scale: number): Point[][] {
+  const { curve, isReply, state } = arrow;
+  const width = arrow.width * Math.min(1, 0.3 + scale);
   const length = lengthOf(curve);
   if (state === "lost") {
     return [ribbon(curve, 0, Math.max(0, LOST_AT - (BEFORE_CROSS * scale) / length), width)];
@@ -45,7 +47,7 @@ export function outlineOf({ curve, width, isReply, state }: Arrow, scale: number
     return [shaft, [tip, at(head, head * 0.45), at(head, -head * 0.45)]];
   }
   // Each barb is at 30° to the shaft.
-  const barb = Math.max(1.8, width * 0.9);
+  const barb = 0.7 + width * 0.7;
   const barbAt = (side: number): Point[] => [
     at(head, side * head * 0.58),
     at(head + barb / 2, side * (head * 0.58 - barb * 0.87)),

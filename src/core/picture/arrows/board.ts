@@ -4,12 +4,14 @@ import { isFree, nameSizeFor } from "../labels/index.ts";
 import type { Box, Room } from "../layout/index.ts";
 import { PALETTES, type ThemeName, graphKind, kindStyle } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
-import { headingOn, pointOn, touches } from "./curve.ts";
+import { type Curve, headingOn, pointOn, touches } from "./curve.ts";
 import { type Ink, type Plate, cross } from "./plates.ts";
 import { LOST_AT } from "./timetable.ts";
 
 export interface PlacedPlate extends Plate, Point {
   readonly box: Box;
+  /** There was no room at its arrow, so a dotted line leads there. */
+  readonly pointsAt?: (Point & { readonly color: string }) | undefined;
 }
 
 /** What is in the picture before any plate. */
@@ -17,7 +19,7 @@ export interface Ground {
   readonly theme: ThemeName;
   readonly greyed: boolean;
   readonly nodes: Readonly<Record<"x" | "y" | "reach" | "radii", Float32Array>> &
-    Readonly<Record<"count" | "radius", number>>;
+    Readonly<Record<"count" | "radius", number>> & { readonly name: readonly string[] };
   readonly arrows: readonly Arrow[];
 }
 
@@ -27,13 +29,15 @@ interface Wish {
   readonly kind?: string;
   /** Rather on the arrow than beside it. */
   readonly isOn?: boolean;
-  /** It may cover other arrows if it must. */
+  /** If it must, it stands further away or covers other arrows. */
   readonly isNeeded?: boolean;
 }
 
 /** Places along an arrow, the best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SMALLEST_FONT = 12;
+/** Distances of a plate from what it speaks of, in pixels. */
+const [SEARCH_STEP, NEARBY, FURTHEST] = [10, 110, 600];
 /** Kept free around a plate. */
 const MARGIN = 3;
 /** Nodes that are smaller than this lie in a crowd, where a plate can't avoid them all. */
@@ -48,7 +52,7 @@ export function arrowColor(
     : kindStyle(graphKind(kind)).color[theme];
 }
 
-export function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
+function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
   const [across, down] = [width / 2 + margin, height / 2 + margin];
   return { left: x - across, top: y - down, right: x + across, bottom: y + down };
 }
@@ -76,19 +80,38 @@ export class Board {
     }
   }
 
-  put(plate: Plate, { x, y }: Point): void {
+  put(plate: Plate, { x, y }: Point, pointsAt?: PlacedPlate["pointsAt"]): void {
     const at = { x: Math.round(x), y: Math.round(y) };
-    const placed = { ...plate, ...at, box: boxAround(plate, at, 1) };
+    const placed = { ...plate, ...at, box: boxAround(plate, at, 1), pointsAt };
     this.plates.push(placed);
     this.#taken.push(placed);
   }
 
-  isFree(plate: Plate, at: Point): boolean {
+  /** It covers nothing there, and stays `clear` pixels away from the curves. */
+  isFree(plate: Plate, at: Point, curves: readonly Curve[], clear = MARGIN): boolean {
     const { count, reach } = this.ground.nodes;
     this.#nodes ??= [...reach.subarray(0, count).keys()].filter(
       (node) => (reach[node] ?? 0) >= CROWDED_REACH,
     );
-    return isFree(boxAround(plate, at, MARGIN), this.#room, this.#nodes, this.#taken);
+    const box = boxAround(plate, at, MARGIN);
+    return (
+      isFree(box, this.#room, this.#nodes, this.#taken) &&
+      !curves.some((curve) => touches(curve, box, clear - MARGIN))
+    );
+  }
+
+  /** The free place nearest to a point, at most `reach` pixels away. */
+  nearest(plate: Plate, to: Point, curves: readonly Curve[], reach = FURTHEST): Point | undefined {
+    for (let away = SEARCH_STEP; away <= reach; away += Math.max(SEARCH_STEP, away / 10)) {
+      for (let turn = 0; turn < 1; turn += 1 / 32) {
+        const at = {
+          x: to.x + Math.sin(turn * 2 * Math.PI) * (away + plate.width / 2),
+          y: to.y - Math.cos(turn * 2 * Math.PI) * (away + plate.height / 2),
+        };
+        if (this.isFree(plate, at, curves, 2 * MARGIN)) return at;
+      }
+    }
+    return undefined;
   }
 
   /** That font size, and smaller ones for where it has no room. */
@@ -105,37 +128,46 @@ export class Board {
   ): boolean {
     const color = arrowColor({ kind, state: "used" }, this.ground);
     const plates = this.inks(color, size).map(plateOf);
-    const others = this.ground.arrows.filter((each) => each !== arrow && each.state !== "unused");
+    const curves = this.ground.arrows
+      .filter(({ state }) => state !== "unused")
+      .map(({ curve }) => curve);
+    const others = curves.filter((curve) => curve !== arrow.curve);
     const tip = pointOn(arrow.curve, 1);
-    const tryAt = (side: number, avoided: readonly Arrow[]): boolean =>
+    const tryAt = (side: number, avoided: readonly Curve[]): boolean =>
       plates.some((plate) =>
         SHARES.some((share) => {
           const at = this.#spot(arrow, plate, share, side);
-          const box = boxAround(plate, at);
           const toTip = Math.max(
             Math.abs(tip.x - at.x) - plate.width / 2,
             Math.abs(tip.y - at.y) - plate.height / 2,
           );
-          if ((side === 0 && toTip < this.size) || !this.isFree(plate, at)) return false;
-          if (avoided.some(({ curve }) => touches(curve, box, MARGIN))) return false;
+          if ((side === 0 && toTip < this.size) || !this.isFree(plate, at, avoided)) return false;
           this.put(plate, at);
           return true;
         }),
       );
     if (!isNeeded) return tryAt(1, others);
+    const middle = pointOn(arrow.curve, arrow.state === "lost" ? LOST_AT / 2 : 0.5);
+    const tryAway = (avoided: readonly Curve[], reach?: number): boolean =>
+      plates.some((plate) => {
+        const at = this.nearest(plate, middle, avoided, reach);
+        if (at !== undefined) this.put(plate, at, { ...middle, color });
+        return at !== undefined;
+      });
     return (
       (isOn ? [0, 1] : [1, 0]).some((side) => tryAt(side, others)) ||
-      [0, 1, -1, 2, -2, 3, -3].some((side) => tryAt(side, []))
+      tryAway(curves, NEARBY) ||
+      tryAt(0, []) ||
+      tryAway([arrow.curve])
     );
   }
 
-  /** `side`: 0 on the arrow, 1 just to its right, where packets still pass; more is further out. */
+  /** `side`: 0 on the arrow, 1 to its right, where packets still pass. */
   #spot({ curve, state }: Arrow, { width, height }: Plate, share: number, side: number): Point {
     const along = state === "lost" ? share * LOST_AT : share;
     const [{ x, y }, heading] = [pointOn(curve, along), headingOn(curve, along)];
     const half = (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
-    const gap = (Math.abs(side) - 0.65) * this.size;
-    const away = Math.sign(curve.isLoop ? -side : side) * (half + gap);
+    const away = (curve.isLoop ? -side : side) * (half + this.size / 2);
     return { x: x - heading.y * away, y: y + heading.x * away };
   }
 }

@@ -74,15 +74,15 @@ export function cross(reach: number, color: string): Plate {
 }
 
 /** More ballots than `most` can't be counted at a glance, and the text says it all. */
-const BALLOTS = { inRow: 8, most: 24 };
+const BALLOTS = { inRow: 8, inBareRow: 3, most: 24 };
 
-/** A bold text, with a mark for each ballot under it. */
+/** A bold text, if any, with a mark for each ballot under it. */
 export function tally(text: string, all: VoteTally["ballots"], ink: Ink): Plate {
   const { theme, color, size } = ink;
   const votes = all.length > BALLOTS.most ? [] : all.map(({ vote }) => vote);
-  const rows = Math.ceil(votes.length / BALLOTS.inRow);
+  const rows = Math.ceil(votes.length / (text === "" ? BALLOTS.inBareRow : BALLOTS.inRow));
   const inRow = Math.ceil(votes.length / Math.max(1, rows));
-  const [line, pitch] = [size * 1.4, size * 1.54];
+  const [line, pitch] = [text === "" ? 0 : size * 1.4, size * 1.54];
   const width = Math.max(textWidth(text, size, true), inRow * pitch) + 2;
   const height = line + rows * pitch;
   const paint = (pen: Pen): void => {

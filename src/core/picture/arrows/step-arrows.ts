@@ -5,8 +5,8 @@ import { detailSizeOf } from "../labels/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { PALETTES, VOTE_MARKS } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";
-import { type Board, boxAround } from "./board.ts";
-import { type Curve, touches } from "./curve.ts";
+import type { Board } from "./board.ts";
+import type { Curve } from "./curve.ts";
 import { type Plate, edgeText, pill, tally, word } from "./plates.ts";
 
 export interface StepArrow extends Arrow {
@@ -57,7 +57,7 @@ export function labelStep(
     if (said.has(text) && !(isReply && step.messages.length <= FEW)) continue;
     const size = vote === undefined ? detailSizeOf(board.size) : board.size;
     const isPlaced =
-      arrow.isNew && (!isLost || said.size === 0 || isReply)
+      arrow.isNew && (!isLost || isReply || step.messages.every((each) => each.isLost))
         ? board.label(arrow, (ink) => pill(text, ink, vote), { size, isOn: true, isNeeded: true })
         : board.label(arrow, (ink) => word(text, ink), { size });
     if (isPlaced) said.add(text);
@@ -72,10 +72,12 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
   const middleOf = (i: number): Point => ({ x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 });
   const [middle, radius] = [middleOf(node), nodes.radii[node] ?? 0];
   const candidate = step.cluster.nodes.get(count.candidate);
-  if (count.fraction !== undefined && radius >= FRACTION_RADIUS) {
+  const { fraction } = count;
+  const hasFraction = fraction !== undefined && radius >= FRACTION_RADIUS;
+  if (hasFraction) {
     const color = candidate?.role === "leader" ? palette.background : palette.ink;
-    const size = Math.round(radius * Math.min(0.56, 2.4 / count.fraction.length));
-    board.put(tally(count.fraction, [], { theme, color, size }), middle);
+    const size = Math.round(radius * Math.min(0.56, 2.4 / fraction.length));
+    board.put(tally(fraction, [], { theme, color, size }), middle);
   }
   const peers = (nodes.count > CIRCLE_LIMIT ? [] : [...step.cluster.nodes.values()])
     .map(({ uuid, isInactive }) => ({ index: places.indexOf(uuid) ?? node, isInactive }))
@@ -87,27 +89,34 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
     .flatMap(({ index }) => [places.curveBetween(node, index), places.curveBetween(index, node)]);
   const isOwn = (at: Point): boolean =>
     peers.every(({ index }) => distance(at, middleOf(index)) > distance(at, middle));
-  const plates = board
-    .inks(palette.text.candidate, board.size)
-    .map((ink) => tally(count.text, count.ballots, ink));
-  const tryWith = (curves: readonly Curve[], mustBeOwn: boolean): boolean =>
-    plates.some((plate) => {
-      const spot = spotsAround(middle, nodes.reach[node] ?? 0, plate).find(
-        (at) =>
-          (!mustBeOwn || isOwn(at)) &&
-          board.isFree(plate, at) &&
-          !curves.some((curve) => touches(curve, boxAround(plate, at), 8)),
-      );
-      if (spot !== undefined) board.put(plate, spot);
-      return spot !== undefined;
-    });
-  if (!tryWith([...drawn, ...possible], true) && !tryWith(drawn, true)) tryWith(drawn, false);
+  const inks = board.inks(palette.text.candidate, board.size);
+  const plates = inks.map((ink) => tally(count.text, count.ballots, ink));
+  // Where the node has the fraction, the ballots alone will do.
+  const brief = hasFraction ? inks.map((ink) => tally("", count.ballots, ink)) : [];
+  const attempts = [
+    [plates, [...drawn, ...possible]],
+    [plates, drawn],
+    [brief, drawn],
+  ] as const;
+  for (const [some, curves] of attempts) {
+    for (const plate of some) {
+      const spots = spotsAround(middle, nodes.reach[node] ?? 0, plate);
+      const spot = spots.find((at) => isOwn(at) && board.isFree(plate, at, curves, 8));
+      if (spot !== undefined) return board.put(plate, spot);
+    }
+  }
+  // Away from its node, it must say whose it is.
+  for (const ink of inks) {
+    const plate = tally(`${nodes.name[node]}: ${count.text}`, count.ballots, ink);
+    const spot = board.nearest(plate, middle, drawn);
+    if (spot !== undefined) return board.put(plate, spot);
+  }
 }
 
 /** The nearest first, and among those above before beside and below. */
 function spotsAround({ x, y }: Point, reach: number, { width, height }: Plate): Point[] {
-  return [6, 20, 40, 60, 85, 110].flatMap((gap) => {
-    const [across, down] = [reach + gap + width / 2, reach + gap + height / 2];
+  return [0.1, 0.35, 0.7, 1.1, 1.5].flatMap((gap) => {
+    const [across, down] = [reach * (1 + gap) + width / 2, reach * (1 + gap) + height / 2];
     return [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5, -0.75, 0.75].flatMap((shift) => [
       { x: x + shift * across, y: y - down },
       { x: x - across, y: y + shift * down },

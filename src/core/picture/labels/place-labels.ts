@@ -7,6 +7,7 @@ import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../stream/cluster/index.ts";
 import type { Box, NameSide as Side, Room } from "../layout/index.ts";
 import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf } from "./label-size.ts";
+import { NARROWEST, ON_KEPT_SIDE, VARIANTS, type Variant } from "./label-variants.ts";
 import { textWidth } from "./text-width.ts";
 
 export type LabelAnchor = "start" | "middle" | "end";
@@ -50,8 +51,8 @@ export interface LabelRoom {
 }
 
 const LINE = lineHeightOf(DETAIL_SIZE);
-/** Between a node and its name, in font sizes. */
-const GAP = 0.6;
+/** Between a node and its name. */
+const gapFor = (size: number): number => Math.round(size * 0.9 - 5);
 /** Beside the text, on its plate. */
 const PAD = 3;
 /** How far off centre a name above or below its node may be, at the edge of the picture. */
@@ -64,55 +65,28 @@ const SMALL_REACH = 11;
 const LEAST_LETTERS = 8;
 /** In the narrowest variant. */
 const FEWEST_LETTERS = 5;
-const NARROWEST = 56;
-
-interface Variant {
-  /** The name's largest width, in pixels. */
-  readonly width: number;
-  readonly hasDetail?: boolean;
-  /** Its share of the font size that was asked for; without it, the smallest that is tried. */
-  readonly font?: number;
-  /** Before a name is cut, both of its outer sides are tried with all of it. */
-  readonly isWhole?: boolean;
-  /** For required names only. */
-  readonly isRequired?: boolean;
-  /** The nodes that it may cover, unless their name is required. */
-  readonly covers?: "small" | "all";
-  /** How much higher or lower it is than usual, in lines of text. */
-  readonly lines?: number;
-  /** How far it moves along the side of its node, from -1 to 1. */
-  readonly aside?: number;
-}
-
 const NAME_ONLY = [{ problem: "", detail: "", term: undefined }];
 const SMALLEST_FONT = 0.7;
-/** Offsets in lines of text, for stacking the names of nodes that lie side by side. */
-const LINES = [0, 1, -1, 2, -2, 3, -3, 4, -4];
 
-/** What is tried for each label, the best first. */
-const VARIANTS: readonly Variant[] = [
-  ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
-  { width: Infinity, hasDetail: true, isWhole: true },
-  { width: Infinity, hasDetail: true },
-  { width: 110, hasDetail: true },
-  { width: Infinity, isWhole: true },
-  { width: Infinity },
-  { width: 110 },
-  ...[-0.6, 0.6, -1, 1].map((aside) => ({ width: 72, aside })),
-  { width: 72, isRequired: true },
-  ...LINES.map((lines) => ({ width: 72, isRequired: true, covers: "small", lines }) as const),
-  ...LINES.map(
-    (lines) => ({ width: NARROWEST, isRequired: true, covers: "small", lines }) as const,
-  ),
-  ...LINES.map((lines) => ({ width: 110, isRequired: true, covers: "all", lines }) as const),
-];
+interface Neighbours {
+  readonly near: readonly number[];
+  readonly required: ReadonlySet<number>;
+  readonly placed: readonly SceneLabel[];
+}
 
 export function placeLabels(requests: readonly LabelRequest[], room: LabelRoom): SceneLabel[] {
   const placed: SceneLabel[] = [];
   const near = nodesInView(room);
   const required = new Set(requests.filter(({ isRequired }) => isRequired).map(({ node }) => node));
   for (const request of requests) {
-    const label = placeLabel(request, room, { near, required }, placed);
+    const sides = sidesFor(request, room);
+    const place = (on: readonly Side[], variants: readonly Variant[]) =>
+      placeLabel(request, room, { near, required, placed }, on, variants);
+    // A name would rather shrink or be cut than leave its side for one that arrows pass.
+    const label =
+      (request.side && place([request.side], ON_KEPT_SIDE)) ??
+      place(sides, VARIANTS) ??
+      (request.isPicked ? labelAt(request, room, sides[0] ?? "below") : undefined);
     if (label !== undefined) placed.push(label);
   }
   return placed;
@@ -121,10 +95,10 @@ export function placeLabels(requests: readonly LabelRequest[], room: LabelRoom):
 function placeLabel(
   request: LabelRequest,
   room: LabelRoom,
-  { near, required }: { readonly near: readonly number[]; readonly required: ReadonlySet<number> },
-  placed: readonly SceneLabel[],
+  { near, required, placed }: Neighbours,
+  sides: readonly Side[],
+  variants: readonly Variant[],
 ): SceneLabel | undefined {
-  const sides = sidesFor(request, room);
   const { node, problem, detail, term } = request;
   // The role gives way to the problem before the name moves to another side: the shape shows it.
   const details = [{ problem, detail, term }];
@@ -132,9 +106,9 @@ function placeLabel(
     details.push({ problem, detail, term: undefined }, { problem, detail: "", term: undefined });
   const withoutTerm = [...details, { problem, detail, term: undefined }];
   const staysWhole = !request.isRequired && request.name.length <= LEAST_LETTERS;
-  for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of VARIANTS) {
+  for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of variants) {
     const size = Math.max(DETAIL_SIZE, Math.round(request.size * (font ?? SMALLEST_FONT)));
-    if (font !== undefined && size === DETAIL_SIZE) continue;
+    if (font !== undefined && size === DETAIL_SIZE && variants === VARIANTS) continue;
     if (aside !== undefined && request.mayStepAside !== true) continue;
     if (staysWhole && isWhole !== true && aside === undefined) continue;
     if (hasDetail === true && font === undefined && problem + detail === "") continue;
@@ -147,7 +121,7 @@ function placeLabel(
       const name = cutToFit(request, size, room, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
       const isBeside = side === "left" || side === "right";
-      for (const below of hasDetail ? (isWhole ? details : withoutTerm) : NAME_ONLY) {
+      for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : NAME_ONLY) {
         for (const isTermBeside of below.term === undefined ? [false] : [isBeside, !isBeside]) {
           // Spreads are slow, and a moving picture places every name in each frame.
           const { problem, detail, term } = below;
@@ -158,8 +132,7 @@ function placeLabel(
       }
     }
   }
-  const [first = "below"] = sides;
-  return request.isPicked ? labelAt(request, room, first) : undefined;
+  return undefined;
 }
 
 /** The best first: outwards. */
@@ -189,7 +162,7 @@ function cutToFit(
   most: number,
 ): string | undefined {
   const at = x[node] ?? 0;
-  const away = (reach[node] ?? 0) + GAP * size + 2 * PAD;
+  const away = (reach[node] ?? 0) + gapFor(size) + 2 * PAD;
   const free = {
     left: at - away,
     right: width - at - away,
@@ -220,7 +193,7 @@ function labelAt(
 ): SceneLabel {
   const { node, name, problem, detail, term, isTermBeside = false, size } = request;
   const { width, height } = labelSize(request);
-  const away = (reach[node] ?? 0) + Math.round(GAP * size);
+  const away = (reach[node] ?? 0) + gapFor(size);
   const anchor = ANCHORS[side];
   const at = xs[node] ?? 0;
   // One extra pixel allows for rounding.

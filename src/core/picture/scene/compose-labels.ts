@@ -1,5 +1,5 @@
 /** Chooses which nodes get a name in the picture, and what the lines under it say. */
-import { type Instant, type Point, instant } from "../../base/index.ts";
+import { type Instant, type Point, clamp, instant } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -18,6 +18,7 @@ import {
   nameSizeFor,
   nextDetailIn,
   placeLabels,
+  textWidth,
 } from "../labels/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { NODE_STATUSES } from "../theme/index.ts";
@@ -32,6 +33,8 @@ const LARGE_RADIUS = 20;
 const LEAST_SPACING = 32;
 /** More names can't be read, and take long to place. */
 const MOST = 150;
+/** The share of the picture's width that a name may have before it gets smaller. */
+const NAME_SHARE = 0.22;
 const LEADER = NODE_STATUSES.indexOf("leader");
 
 /** What is wrong with a member, under its name. */
@@ -79,6 +82,13 @@ function currentWord({ nodes }: Scene, i: number, node: ClusterNode, { step }: L
   return !hasFraction && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
 }
 
+/** The names of a small cluster have one size. Long ones make it smaller, by up to a third. */
+function sharedNameSize({ nodes, size }: Scene): number {
+  const largest = nameSizeFor(nodes.radius);
+  const widest = Math.max(...nodes.name.map((name) => textWidth(name, 1, true)));
+  return Math.round(clamp((size.width * NAME_SHARE) / widest, largest * 0.68, largest));
+}
+
 /** Returns the next instant at which a label changes just because time passes. */
 export function composeLabels(
   scene: Scene,
@@ -92,6 +102,7 @@ export function composeLabels(
   const requests: (LabelRequest & { readonly rank: number })[] = [];
   // In a circle each name has room outside, if it is short enough.
   const isCircle = nodes.count <= CIRCLE_LIMIT;
+  const nameSize = isCircle ? sharedNameSize(scene) : 0;
   let next = Infinity;
   for (let i = 0; i < nodes.count; i++) {
     const flags = nodes.flags[i] ?? 0;
@@ -119,7 +130,7 @@ export function composeLabels(
       problem: problem?.text ?? "",
       detail: [role, currentWord(scene, i, node, input)].filter(Boolean).join(" · "),
       term: hasDetail && hasTerm ? node.raft?.term : undefined,
-      size: isCircle ? nameSizeFor(nodes.radii[i] ?? 0) : isLarge ? 14 : 12,
+      size: isCircle ? nameSize : isLarge ? 14 : 12,
       side: layout.nameSides[i],
       isPicked,
       isRequired: isSingled || isCircle,

@@ -8,17 +8,17 @@ import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { DIRECTIONS, NODE_FLAG, type SceneNodes } from "./scene.ts";
 
 /** Paths keep to the right, so that replies pass requests. */
-interface Lane {
+interface PathStyle {
   /** In radii: how far their ends lie to the right, and away from the node. */
   readonly aside: number;
   readonly gap: number;
   readonly bow: number;
 }
 
-const TRAFFIC_LANE: Lane = { aside: 0.2, gap: 0.2, bow: 0.03 };
-const CROWDED_LANE: Lane = { aside: 0.2, gap: 0, bow: 0 };
+const TRAFFIC_LANE: PathStyle = { aside: 0.2, gap: 0.2, bow: 0.03 };
+const CROWDED_LANE: PathStyle = { aside: 0.2, gap: 0, bow: 0 };
 /** Leaves room for a pill on the arrow. */
-const STEP_LANE: Lane = { aside: 0.35, gap: 0.16, bow: 0.07 };
+const STEP_LANE: PathStyle = { aside: 0.35, gap: 0.16, bow: 0.07 };
 /** Between a node and the end of a wire. */
 const WIRE_GAP = 5;
 /** The radius of a loop, relative to its node's. */
@@ -63,7 +63,7 @@ export function updatePacketPaths(
   nodeIndexOf: Int32Array,
 ): void {
   const lane = nodes.count > CIRCLE_LIMIT ? CROWDED_LANE : TRAFFIC_LANE;
-  paths.bow = lane.bow;
+  paths.bow = bowOf(lane, nodes);
   for (let edge = 0; edge < edges.source.length; edge++) {
     const from = nodeIndexOf[edges.source[edge] ?? 0] ?? -1;
     const to = nodeIndexOf[edges.target[edge] ?? 0] ?? -1;
@@ -76,6 +76,11 @@ export function updatePacketPaths(
     if (from === to) setLoopPath(paths, edge, nodes, from);
     else setPath(paths, edge, nodes, from, to, lane);
   }
+}
+
+/** The more arrows fan out from a node, the flatter they must be to stay apart. */
+function bowOf({ bow }: PathStyle, { count }: SceneNodes): number {
+  return bow * Math.min(1, 5 / count);
 }
 
 export function curveOf(paths: PacketPaths, edge: number): Curve {
@@ -91,7 +96,7 @@ export function curveOf(paths: PacketPaths, edge: number): Curve {
 
 /** The path between two nodes in slow motion. */
 export function stepCurve(nodes: SceneNodes, from: number, to: number): Curve {
-  const paths = { ...createPacketPaths(1), bow: STEP_LANE.bow };
+  const paths = { ...createPacketPaths(1), bow: bowOf(STEP_LANE, nodes) };
   if (from === to) setLoopPath(paths, 0, nodes, from);
   else setPath(paths, 0, nodes, from, to, STEP_LANE);
   return curveOf(paths, 0);
@@ -110,7 +115,7 @@ function setPath(
   nodes: SceneNodes,
   from: number,
   to: number,
-  lane: Lane,
+  lane: PathStyle,
 ): void {
   const x1 = nodes.x[from] ?? 0;
   const y1 = nodes.y[from] ?? 0;
@@ -122,7 +127,8 @@ function setPath(
   const uy = dy / length;
   // Packets fly from rim to rim; where nodes touch, a short path is left.
   const most = length * 0.42;
-  const gap = nodes.radius * lane.gap;
+  // Among many small nodes arrows end early, so that their heads don't run together.
+  const gap = lane.gap * Math.max(nodes.radius, (length * Math.min(10, nodes.count - 5)) / 30);
   const first = Math.min((nodes.reach[from] ?? 0) + gap, most);
   const last = Math.min((nodes.reach[to] ?? 0) + gap, most);
   const offset = nodes.radius * lane.aside;
