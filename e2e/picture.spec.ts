@@ -225,7 +225,7 @@ test(
       await open.click();
       await expect(page.getByText(pictureText.legend.noMessage)).toBeVisible();
       exporter.send(...heartbeats());
-      await expect(page.getByText(pictureText.legend.itsReply, { exact: true })).toBeVisible();
+      await expect(page.getByText(pictureText.legend.reply, { exact: true })).toBeVisible();
       const legend = page.getByRole("region", { name: pictureText.legend.name });
       const beat = legend.getByRole("button", { name: /^heartbeat \d/ });
       const reply = legend.getByRole("button", { name: /^heartbeat-reply \d/ });

@@ -82,6 +82,18 @@ export function edgesOf({ edges }: Scene): string[] {
   });
 }
 
+export function arrowsOf({ arrows, nodes: { name } }: Scene): string[] {
+  return arrows.map(({ from, to, kind, width, isReply, state }) => {
+    const arrow = `${name[from]} ${isReply ? "⇢" : "→"} ${name[to]}`;
+    return `${arrow} ${state === "used" ? `${kind} ${width}` : state}`;
+  });
+}
+
+/** What is written in the picture, besides the labels of nodes. */
+export function textsOf({ plates }: Scene): string[] {
+  return plates.map(({ text }) => text).filter(Boolean);
+}
+
 export function nodesOf({ nodes }: Scene): string[] {
   return Array.from({ length: nodes.count }, (_, i) => {
     const place = `${rounded(nodes.x[i])} ${rounded(nodes.y[i])}`;

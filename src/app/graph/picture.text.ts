@@ -1,5 +1,4 @@
 /** Texts of the graph, its legend and its notes. */
-import { ITS_REPLY } from "../../core/picture/theme/index.ts";
 import { formatNumber } from "../parts/format.text.ts";
 
 const nodesAppear = "Nodes appear here when the exporter reports them.";
@@ -25,7 +24,9 @@ export const pictureText = {
     name: "Legend",
     open: "Full legend",
     close: "Close the legend",
-    itsReply: ITS_REPLY,
+    reply: "reply",
+    traffic: "more traffic",
+    unused: "idle for 10 s",
     lost: "lost",
     failing: "connection fails",
     hindered: "cut off, or no majority",
@@ -47,6 +48,6 @@ export const pictureText = {
     onlyThis: (kind: string) => `Only ${kind}`,
     onlyHint: (kind: string) => `Only ${kind}; again for all`,
     statuses: "Roles of nodes",
-    exporter: "data source",
+    exporter: "current: reports what you see",
   },
 };

@@ -1,11 +1,12 @@
 /** The legend: kinds of message, which can be hidden, and statuses of nodes. */
 import { PanelCover } from "../../panels/PanelCover.tsx";
-import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
+import { NODE_STATUSES, graphKind, statusText } from "../../../core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useActions, useView, formatNumber } from "../../parts/page/index.ts";
 import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { Button, DataSourceMark, StatusGlyph } from "../../parts/controls/index.ts";
+import { ArrowSign, VoteSigns } from "./LegendSigns.tsx";
 import { type LegendRow, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
@@ -15,6 +16,12 @@ export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
   return (
     <PanelCover id={id} title={text.name} closeLabel={text.close} onClose={onClose}>
       <Kinds />
+      <div className="legend-statuses muted">
+        {(["reply", "traffic", "unused", "lost"] as const).map((name) => (
+          <ArrowSign key={name} name={name} />
+        ))}
+        <VoteSigns />
+      </div>
       <Statuses />
     </PanelCover>
   );
@@ -53,7 +60,7 @@ function Kind({ row: { kind, count }, hidden }: { row: LegendRow; hidden: boolea
         title={hidden ? text.show(label) : text.hide(label)}
         onClick={() => actions.toggleKind(kind)}
       >
-        <KindSwatch kind={kind} />
+        <KindSwatch kind={graphKind(kind)} />
         <KindName kind={kind} />
         <span className="muted">{formatNumber(count)}</span>
       </Button>

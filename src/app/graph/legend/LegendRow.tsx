@@ -1,25 +1,27 @@
 /** The row below the graph: the kinds of message in view, what its rings mean, and all names. */
 import { useId, useRef, useState, useSyncExternalStore } from "react";
+import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
-import { crossPath } from "../../../core/picture/theme/index.ts";
-import { isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
+import { voteOfKind } from "../../../core/picture/theme/index.ts";
 import type { StageControls } from "../../store/index.ts";
 import { ResetLayout } from "../ResetLayout.tsx";
 import { pictureText } from "../picture.text.ts";
 import { KindName } from "../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { useSampled, useView } from "../../parts/page/index.ts";
-import { Button, Icon } from "../../parts/controls/index.ts";
+import { Button, DataSourceMark } from "../../parts/controls/index.ts";
+import { ArrowSign, VoteSign, VoteSigns } from "./LegendSigns.tsx";
 import { type RecentKinds, isSameRecent, recentKinds } from "./legend-rows.ts";
 import { Legend } from "./Legend.tsx";
 
 const text = pictureText.legend;
-const NOTHING: RecentKinds = { kinds: [], hasLost: false };
+const NOTHING: RecentKinds = { kinds: [], hasReplies: false, hasLost: false };
 
 export function LegendRow({ stage }: { stage: StageControls }) {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const id = useId();
+  const isSlow = useView((view) => view.slowMotion !== undefined);
   const close = (): void => {
     setOpen(false);
     button.current?.focus();
@@ -27,8 +29,8 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   return (
     <>
       {isOpen && <Legend id={id} onClose={close} />}
-      <div className="legend-row muted small">
-        <Kinds stage={stage} />
+      <div className="legend-row muted">
+        <span className="legend-recent">{isSlow ? <StepSigns /> : <Kinds stage={stage} />}</span>
         <Rings />
         <Button
           ref={button}
@@ -38,7 +40,6 @@ export function LegendRow({ stage }: { stage: StageControls }) {
           onClick={() => setOpen(!isOpen)}
         >
           {text.open}
-          <Icon name="down" />
         </Button>
         <ResetLayout stage={stage} />
         <PacketsNote stage={stage} />
@@ -49,7 +50,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
 }
 
 function Kinds({ stage }: { stage: StageControls }) {
-  const { kinds, hasLost } = useSampled(
+  const { kinds, hasReplies, hasLost } = useSampled(
     ({ session }, now) => (session === undefined ? NOTHING : recentKinds(session.timeline, now)),
     isSameRecent,
     1_000,
@@ -59,35 +60,51 @@ function Kinds({ stage }: { stage: StageControls }) {
     (listener) => stage.subscribe(listener),
     () => stage.hasFailingLinks,
   );
+  const hasCurrent = useView(({ cluster }) => cluster.counts.exporters > 0);
+  const isSmall = useView(({ cluster }) => cluster.nodes.size <= CIRCLE_LIMIT);
   return (
-    <span className="legend-recent">
-      {hasFailingLinks && (
-        <span className="legend-kind">
-          <svg className="lost-mark failing-mark" viewBox="0 0 28 14" aria-hidden="true">
-            <path d="M0 7h6m4 0h6m2-4 8 8m0-8-8 8" />
-          </svg>
-          {text.failing}
-        </span>
-      )}
-      {kinds.map((kind, index) => (
-        <span key={kind} className={hidden.has(kind) ? "legend-kind kind-off" : "legend-kind"}>
-          <KindSwatch kind={kind} />
-          {isReply(kind) && kinds[index - 1] === requestKindOf(kind) ? (
-            <span className="kind">{text.itsReply}</span>
-          ) : (
+    <>
+      {hasFailingLinks && <ArrowSign name="failing" />}
+      {kinds.map((kind) => {
+        const vote = voteOfKind(kind);
+        if (vote !== undefined) return <VoteSign key={kind} vote={vote} />;
+        return (
+          <span key={kind} className={hidden.has(kind) ? "legend-kind kind-off" : "legend-kind"}>
+            <KindSwatch kind={kind} />
             <KindName kind={kind} />
-          )}
-        </span>
-      ))}
-      {hasLost && (
+          </span>
+        );
+      })}
+      {hasReplies && isSmall && <ArrowSign name="reply" />}
+      {hasReplies && !isSmall && (
         <span className="legend-kind">
-          <svg className="lost-mark" viewBox="-7 -7 14 14" aria-hidden="true" focusable="false">
-            <path d={crossPath(4.5)} />
-          </svg>
-          {text.lost}
+          <KindSwatch kind="heartbeat-reply" />
+          {text.reply}
         </span>
       )}
-    </span>
+      {hasLost && <ArrowSign name="lost" />}
+      {kinds.length > 0 && isSmall && <ArrowSign name="traffic" />}
+      {hasCurrent && (
+        <span className="legend-kind">
+          <DataSourceMark />
+          {text.exporter}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** The same for all steps of an election, so that the row stands still. */
+function StepSigns() {
+  const steps = useView((view) => view.slowMotion?.replay.steps) ?? [];
+  const messages = steps.flatMap((step) => step.messages);
+  const hasVotes =
+    messages.some(({ vote }) => vote) || steps.some(({ tallies }) => tallies.length > 0);
+  return (
+    <>
+      {hasVotes && <VoteSigns />}
+      {messages.some(({ isLost }) => isLost) && <ArrowSign name="lost" />}
+    </>
   );
 }
 

@@ -45,19 +45,17 @@ test("the protocol's own kinds are listed, however many others were seen before"
   ]);
 });
 
-it("lists elections first, and each reply after its request, whichever came first", () => {
-  const timeline = createTimeline();
-  for (const details of ["heartbeat-reply", "heartbeat", "request-vote"]) {
-    timeline.appendEvent(instant(1), { type: "event", source: "a", target: "b", details });
-  }
-  const { kinds } = recentKinds(timeline, instant(2));
-  expect(kinds).toEqual(["request-vote", "heartbeat", "heartbeat-reply"]);
+it("lists elections first, and all replies as one entry", () => {
+  const timeline = seen("heartbeat-reply", "heartbeat", "VoteGranted", "RequestVote");
+  expect(recentKinds(timeline, instant(2))).toEqual({
+    kinds: ["request-vote", "vote-granted", "heartbeat"],
+    hasReplies: true,
+    hasLost: false,
+  });
 });
 
-it("lists the kinds seen last, if there are too many", () => {
-  const timeline = createTimeline();
-  for (const details of "abcdefgha") {
-    timeline.appendEvent(instant(1), { type: "event", source: "a", target: "b", details });
-  }
-  expect(recentKinds(timeline, instant(2)).kinds.join("")).toBe("adefgh");
+it("gives all unknown texts one entry, for ten seconds", () => {
+  const timeline = seen("put x", "put y", "write", "gossip");
+  expect(recentKinds(timeline, instant(10_000)).kinds).toEqual(["write", "other"]);
+  expect(recentKinds(timeline, instant(10_001)).kinds).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** The kinds of message in the legend: all, or the recent ones. Replies follow requests. */
-import { isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
+import { KNOWN_KINDS, isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
 import {
   type Timeline,
   NO_EDGE,
@@ -9,7 +9,13 @@ import {
   VOTE,
 } from "../../../core/stream/timeline/index.ts";
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { REFUSED_VOTE } from "../../../core/picture/theme/index.ts";
+import { RECENT_MS } from "../../../core/picture/scene/index.ts";
+import {
+  GRANTED_VOTE,
+  OTHER_KIND,
+  REFUSED_VOTE,
+  graphKind,
+} from "../../../core/picture/theme/index.ts";
 
 export interface LegendRow {
   readonly kind: string;
@@ -36,18 +42,17 @@ export function legendRows({ kinds, traffic }: Timeline): readonly LegendRow[] {
 }
 
 export interface RecentKinds {
-  /** Elections first, then as the timeline first had them; each reply after its request. */
+  /** Without replies, in a fixed order. All unknown texts are one kind. */
   readonly kinds: readonly string[];
+  readonly hasReplies: boolean;
   readonly hasLost: boolean;
 }
 
-/** Long enough that a recurring kind stays listed. */
-const RECENT_MS = 10_000;
 const RECORDS_READ = 5_000;
-/** With more kinds than this, the latest are listed, because they are in the picture. */
-const LISTED = 6;
-/** They explain the picture when it matters, and a phone has room for one kind. */
-const OF_ELECTIONS: ReadonlySet<string> = new Set(["request-vote", REFUSED_VOTE, "timeout-now"]);
+/** Elections come first: they explain the picture when it matters, and a phone has little room. */
+const ORDER = [
+  ...new Set(["request-vote", GRANTED_VOTE, REFUSED_VOTE, ...KNOWN_KINDS, OTHER_KIND]),
+];
 
 /** The kinds of message that flew just now, for the row of the legend. */
 export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
@@ -55,29 +60,24 @@ export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
   const end = timeline.seqAt(instant(now + 0.001));
   const begin = Math.max(timeline.seqAt(instant(now - RECENT_MS)), end - RECORDS_READ);
   const seen = new Set<number>();
-  let [hasLost, hasRefusal] = [false, false];
+  const looks = new Set<string>();
+  let hasLost = false;
   for (let seq = end - 1; seq >= begin; seq--) {
     const index = timeline.indexOf(seq);
     if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
-    if (columns.vote[index] === VOTE.refused) hasRefusal = true;
-    else if (seen.size < LISTED) seen.add(columns.kind[index] ?? 0);
+    if (columns.vote[index] === VOTE.refused) looks.add(REFUSED_VOTE);
+    else if (columns.vote[index] === VOTE.granted) looks.add(GRANTED_VOTE);
+    else seen.add(columns.kind[index] ?? 0);
     hasLost ||= columns.outcome[index] === OUTCOME.dropped;
   }
-  const names = [...seen]
-    .toSorted((a, b) => a - b)
-    .map((kind) => kinds.textOf(kind))
-    .concat(hasRefusal ? REFUSED_VOTE : [])
-    // The first message of a stream may be a reply.
-    .toSorted((a, b) => Number(isReply(a)) - Number(isReply(b)));
-  const requests = [...new Set(names.map(requestKindOf))].toSorted(
-    (a, b) => Number(OF_ELECTIONS.has(b)) - Number(OF_ELECTIONS.has(a)),
-  );
+  for (const kind of seen) looks.add(graphKind(kinds.textOf(kind)));
   return {
-    kinds: requests.flatMap((request) => names.filter((kind) => requestKindOf(kind) === request)),
+    kinds: ORDER.filter((kind) => looks.has(kind) || looks.has(`${kind}-reply`)),
+    hasReplies: [...looks].some(isReply),
     hasLost,
   };
 }
 
 export function isSameRecent(a: RecentKinds, b: RecentKinds): boolean {
-  return a.hasLost === b.hasLost && a.kinds.join("\n") === b.kinds.join("\n");
+  return JSON.stringify(a) === JSON.stringify(b);
 }

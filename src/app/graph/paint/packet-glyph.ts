@@ -1,4 +1,4 @@
-/** Paints a packet around (0, 0): the shape of its kind, hollow for a reply. A small one has a tail. */
+/** Paints a packet around (0, 0): the shape of its kind, hollow for a reply, and its tail. */
 import type { Pen } from "../../../core/picture/pen/pen.ts";
 import { paintVoteMark } from "../../../core/picture/pen/symbols.ts";
 import { DIRECTIONS } from "../../../core/picture/scene/index.ts";

@@ -77,6 +77,15 @@ function sceneOf({ nodes, edges, packets, sweep, theme, radius, timeline }: Seen
       isAbove: false,
       box: { left: x - 30, top: y + radius, right: x + 30, bottom: y + radius + 32 },
     })),
+    arrows: nodes.map(({ x, y }, from) => ({
+      from,
+      to: 0,
+      kind: "write",
+      width: 4,
+      isReply: from % 2 === 1,
+      state: "used",
+      curve: { x, y, spanX: 100 - x, spanY: 80 - y, bow: 0.05, isLoop: false },
+    })),
     orbits: nodes.slice(0, 1).map(({ x, y }) => ({ x, y, radiusX: 90, radiusY: 50 })),
     edges: {
       count: nodes.length === 0 ? 0 : edges.length,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { FakeCanvas } from "../../../../testing/app/fake-canvas.ts";
-import type { NodeLabel } from "./node-glyph.ts";
+import type { NodeLabel } from "./node-label.ts";
 import { createSpriteCache } from "./sprite-cache.ts";
 
 const LABEL: Omit<NodeLabel, "name" | "width"> = {
@@ -8,7 +8,7 @@ const LABEL: Omit<NodeLabel, "name" | "width"> = {
   problemColor: "#b84300",
   detail: "follower",
   size: 12,
-  isBold: false,
+  height: 50,
   anchor: "middle",
   color: "#000",
   detailColor: "#333",

@@ -1,7 +1,7 @@
 /** Words the caption of an image or a video. */
 import { displayText } from "../../../core/base/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
-import { NODE_STATUSES } from "../../../core/picture/theme/index.ts";
+import { NODE_STATUSES, graphKind } from "../../../core/picture/theme/index.ts";
 import { type View, instantFormat, leadershipSentence, viewHealth } from "../../store/index.ts";
 import type { Caption } from "./paint-caption.ts";
 import { sessionTitle } from "./session-title.ts";
@@ -29,14 +29,15 @@ export function filmCaptionOf(view: View, title: string, scene: Scene): Caption 
   return { title, details, state, ...legendOf(scene), isFilm: true };
 }
 
-/** The kinds of message in flight, and the roles of the nodes. */
+/** The kinds of message in the picture, and the roles of the nodes. */
 function legendOf(scene: Scene | undefined): Pick<Caption, "kinds" | "roles"> {
   if (scene === undefined) return { kinds: [] };
   const { packets, nodes, kindName } = scene;
+  const drawn = scene.arrows.filter(({ state }) => state === "used").map(({ kind }) => kind);
   const numbers = new Set(packets.kind.subarray(0, packets.count));
   const statuses = nodes.status.subarray(0, nodes.count);
   return {
-    kinds: [...new Set([...numbers].map((kind) => kindName(kind)))].toSorted(),
+    kinds: [...new Set([...[...numbers].map(kindName), ...drawn].map(graphKind))].toSorted(),
     roles: NODE_STATUSES.filter((_, status) => statuses.includes(status)),
   };
 }

@@ -26,7 +26,7 @@ function picture(first = "leader", problems: readonly Problem[] = []) {
     timeline.appendEvent(instant(20), { type: "event", source, target, details });
   };
   send("a", "b", "append-entries");
-  send("b", "a", `${HOSTILE}-reply`);
+  send("c", "a", `${HOSTILE}-reply`);
   const { scene } = createSceneComposer(timeline)({
     cluster,
     layout,
@@ -53,7 +53,7 @@ describe("the picture as SVG", () => {
     expect(count(svg, 'class="node"')).toBe(3);
     expect(scene.packets.count).toBeGreaterThan(0);
     expect(count(svg, 'class="packet"')).toBe(scene.packets.count);
-    expect(count(svg, 'class="edge"')).toBe(scene.edges.count);
+    expect(count(svg, 'class="edge"')).toBe(2);
   });
 
   test("tells roles in words, too", () => {
@@ -79,7 +79,7 @@ test("a leader that is cut off has a dashed ring, and its label says so", () => 
   expect(picture().svg).not.toMatch(ring);
   const { svg } = picture("leader|isolated");
   expect(svg).toMatch(ring);
-  expect(svg).toContain(">cut off</text>");
+  expect(svg).toContain(">leader, cut off</text>");
 });
 
 test("a problem stands under its member's name, and its link is dashed and labelled", () => {

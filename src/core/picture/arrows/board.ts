@@ -158,6 +158,7 @@ export class Board {
       (isOn ? [0, 1] : [1, 0]).some((side) => tryAt(side, others)) ||
       tryAway(curves, NEARBY) ||
       tryAt(0, []) ||
+      tryAway(curves, 2 * NEARBY) ||
       tryAway([arrow.curve])
     );
   }

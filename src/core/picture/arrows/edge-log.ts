@@ -12,7 +12,7 @@ const WIDEST = 7;
 const KEPT = 400;
 /** An edge counts as broken after this many losses in a row, or if nothing else was sent. */
 const LOSSES = 3;
-/** Among kinds that are nearly as common, the one seen first wins, so that colours don't flicker. */
+/** Among kinds nearly as common, the one seen first wins, so that colours don't flicker. */
 const NEARLY = 0.8;
 
 export interface EdgeUse {

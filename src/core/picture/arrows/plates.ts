@@ -1,6 +1,6 @@
 /** What is written on the graph besides names: pills, words, tallies, and the crosses of losses. */
 import { type Size, displayText } from "../../base/index.ts";
-import type { Vote, VoteTally } from "../../history/replay/election-replay.ts";
+import type { Vote, VoteTally } from "../../history/replay/index.ts";
 import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";
 import { paintVoteMark } from "../pen/symbols.ts";

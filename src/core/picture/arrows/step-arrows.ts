@@ -1,12 +1,12 @@
 /** One step of an election in slow motion: its exchange, the texts on it, and the tallies. */
 import { type Point, distance } from "../../base/index.ts";
-import type { ElectionStep, StepMessage, VoteTally } from "../../history/replay/election-replay.ts";
+import type { ElectionStep, StepMessage, VoteTally } from "../../history/replay/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { PALETTES, VOTE_MARKS } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";
 import type { Board } from "./board.ts";
-import type { Curve } from "./curve.ts";
+import { type Curve, lengthOf } from "./curve.ts";
 import { type Plate, edgeText, pill, tally, word } from "./plates.ts";
 
 export interface StepArrow extends Arrow {
@@ -49,8 +49,11 @@ export function labelStep(
 ): void {
   for (const count of step.tallies) placeTally(board, count, step, places);
   const said = new Set<string>();
-  // The step's own messages choose first.
-  for (const arrow of arrows.toSorted((a, b) => Number(b.isNew) - Number(a.isNew))) {
+  // The step's own messages choose first, and a shared label goes on the longest arrow.
+  const sorted = arrows.toSorted(
+    (a, b) => Number(b.isNew) - Number(a.isNew) || lengthOf(b.curve) - lengthOf(a.curve),
+  );
+  for (const arrow of sorted) {
     const { vote, details, isLost, isReply } = arrow.message;
     const name = step.kind === "message" ? `“${edgeText(details)}”` : edgeText(details);
     const text = (vote === undefined ? name : VOTE_MARKS[vote].text) + (isLost ? ", lost" : "");
@@ -92,7 +95,8 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
   const inks = board.inks(palette.text.candidate, board.size);
   const plates = inks.map((ink) => tally(count.text, count.ballots, ink));
   // Where the node has the fraction, the ballots alone will do.
-  const brief = hasFraction ? inks.map((ink) => tally("", count.ballots, ink)) : [];
+  const brief =
+    hasFraction && peers.length > 0 ? inks.map((ink) => tally("", count.ballots, ink)) : [];
   const attempts = [
     [plates, [...drawn, ...possible]],
     [plates, drawn],

@@ -1,6 +1,6 @@
 /** The arrows that traffic leaves in the graph, and the texts on them. */
 import type { Instant } from "../../base/index.ts";
-import type { Vote } from "../../history/replay/election-replay.ts";
+import type { Vote } from "../../history/replay/index.ts";
 import { OUTCOME, VOTE } from "../../stream/timeline/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";

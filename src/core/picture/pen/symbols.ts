@@ -1,4 +1,4 @@
-/** Paints the small symbols that stand beside a text: a node's status, a kind of message, a vote. */
+/** Paints the small symbols beside a text: a node's status, a kind of message, a vote. */
 import type { Point } from "../../base/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import {

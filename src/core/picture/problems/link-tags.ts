@@ -47,7 +47,7 @@ const WAYS: readonly { readonly isBeside: boolean; readonly clear?: number }[] =
   { isBeside: false },
 ];
 
-interface Plate extends Point {
+interface TagPlate extends Point {
   readonly lines: readonly string[];
   readonly width: number;
   readonly height: number;
@@ -89,7 +89,7 @@ export function placeTags(links: readonly SceneLink[], scene: Scene, room: TagRo
 }
 
 /** The best first. `back`: the other direction. `gap`: from the link to the plate; 0 for on it. */
-function* platesOf(link: SceneLink, back: SceneLink | undefined, gap: number): Generator<Plate> {
+function* platesOf(link: SceneLink, back: SceneLink | undefined, gap: number): Generator<TagPlate> {
   const { fault, ends } = link;
   if (fault === undefined) return;
   const isShared = back?.fault === fault;
@@ -123,7 +123,7 @@ function between([x1, y1, x2, y2]: LineEnds, [x3, y3, x4, y4]: LineEnds): LineEn
   return [(x1 + x4) / 2, (y1 + y4) / 2, (x2 + x3) / 2, (y2 + y3) / 2];
 }
 
-function boxOf({ x, y, width, height }: Omit<Plate, "lines">, margin = 0): Box {
+function boxOf({ x, y, width, height }: Omit<TagPlate, "lines">, margin = 0): Box {
   const [across, down] = [width / 2 + margin, height / 2 + margin];
   return { left: x - across, top: y - down, right: x + across, bottom: y + down };
 }
@@ -137,7 +137,7 @@ function passesThrough([x1, y1, x2, y2]: LineEnds, { left, top, right, bottom }:
   return new Set(sides).size > 1;
 }
 
-function tagOf(plate: Plate, { theme, greyed }: Scene): LinkTag {
+function tagOf(plate: TagPlate, { theme, greyed }: Scene): LinkTag {
   const { x, y, lines, width, height } = plate;
   const { alarm, muted, surface, border } = PALETTES[theme];
   const { soft, line } = greyed ? { soft: surface, line: border } : PROBLEM_COLORS[theme];

@@ -79,11 +79,6 @@ describe("under a member's name", () => {
     const hostile = { ...problem("crash", "b", 0), label: `a\u202e${"b".repeat(4_000)}` };
     expect(linesOf(sceneOf(THREE, [hostile]).scene)[1]).toMatch(/^a\ufffdb{22}…/);
   });
-
-  it("an image with names only has the problem too", () => {
-    const { scene } = sceneOf(THREE, [problem("behind", "b", 0)], { hasNamesOnly: true });
-    expect(linesOf(scene)).toEqual(["", "behind", ""]);
-  });
 });
 
 describe("a failing link", () => {

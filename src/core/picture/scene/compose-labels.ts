@@ -10,7 +10,7 @@ import {
   isUnreachable,
   statusOf,
 } from "../../stream/cluster/index.ts";
-import type { ElectionStep } from "../../history/replay/election-replay.ts";
+import type { ElectionStep } from "../../history/replay/index.ts";
 import { FRACTION_RADIUS } from "../arrows/index.ts";
 import {
   type LabelRequest,

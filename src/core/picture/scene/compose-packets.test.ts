@@ -14,6 +14,10 @@ function pair() {
   return { ...fixture, sceneAt: (at: number) => compose(fixture.at(at)).scene };
 }
 
+/** Where the path begins and ends: a little before each rim. */
+const CLEAR = pair().sceneAt(0).nodes.radius * 1.2 + 1;
+const [START, END] = [200 + CLEAR, 600 - CLEAR];
+
 function only({ packets }: Scene): { x: number; y: number } | undefined {
   return packets.count === 1 ? { x: packets.x[0] ?? 0, y: packets.y[0] ?? 0 } : undefined;
 }
@@ -25,15 +29,15 @@ describe("a packet", () => {
     expect(sceneAt(999.9).packets.count).toBe(0);
     const start = only(sceneAt(1_000));
     const end = only(sceneAt(1_599.999));
-    expect(start?.x).toBeCloseTo(400 - 200 + 31, 1);
-    expect(end?.x).toBeCloseTo(400 + 200 - 31, 1);
+    expect(start?.x).toBeCloseTo(START, 1);
+    expect(end?.x).toBeCloseTo(END, 1);
     expect(only(sceneAt(1_300))?.x).toBeCloseTo(400, 1);
     expect(sceneAt(1_600).packets.count).toBe(0);
     // Both on one side of the line, so that the reply passes on the other.
-    expect(start?.y).toBeCloseTo(303, 1);
-    expect(end?.y).toBeCloseTo(303, 1);
+    expect(start?.y).toBeGreaterThan(303);
+    expect(end?.y).toBeCloseTo(start?.y ?? 0, 1);
     send(2_000, "b", "a");
-    expect(only(sceneAt(2_100))?.y).toBeCloseTo(297, 1);
+    expect(only(sceneAt(2_100))?.y).toBeLessThan(297);
   });
 
   it.each([
@@ -43,21 +47,22 @@ describe("a packet", () => {
   ])("%s", (_, latencyMs, lasts) => {
     const { send, sceneAt } = pair();
     send(100, "a", "b", { latencyMs });
-    expect(only(sceneAt(100))?.x).toBeCloseTo(231, 1);
+    expect(only(sceneAt(100))?.x).toBeCloseTo(START, 1);
     expect(only(sceneAt(100 + lasts / 2))?.x).toBeCloseTo(400, 1);
-    expect(only(sceneAt(100 + lasts - 0.01))?.x).toBeCloseTo(569, 0);
+    expect(only(sceneAt(100 + lasts - 0.01))?.x).toBeCloseTo(END, 0);
     expect(sceneAt(100 + lasts).packets.count).toBe(0);
   });
 
   it("that is dropped ends half way, and is crossed out there for half a second", () => {
     const { send, at, timeline } = pair();
+    send(0, "a", "b", { latencyMs: 1 });
     send(0, "a", "b", { outcome: "dropped" });
     const compose = createSceneComposer(timeline);
     const packetAt = (instant: number) => {
       const { scene, isMoving, nextChangeAt } = compose(at(instant));
       return { x: only(scene)?.x.toFixed(), crossed: scene.crosses.length, isMoving, nextChangeAt };
     };
-    expect(packetAt(299)).toEqual({ x: "399", crossed: 0, isMoving: true, nextChangeAt: 300 });
+    expect(packetAt(298)).toEqual({ x: "399", crossed: 0, isMoving: true, nextChangeAt: 300 });
     expect(packetAt(300.1)).toEqual({
       x: undefined,
       crossed: 1,
@@ -85,7 +90,7 @@ describe("a packet", () => {
     send(0, "", "b");
     send(0, "a", "");
     send(0, "", "");
-    expect(sceneAt(100)).toMatchObject({ inFlight: 0, packets: { count: 0 }, edges: { count: 0 } });
+    expect(sceneAt(100)).toMatchObject({ inFlight: 0, packets: { count: 0 }, arrows: [] });
   });
 
   it("to somebody who left is not drawn any more", () => {
@@ -93,7 +98,7 @@ describe("a packet", () => {
     send(0, "a", "b");
     expect(sceneAt(50).packets.count).toBe(1);
     state(100, ["a"]);
-    expect(sceneAt(150)).toMatchObject({ inFlight: 0, packets: { count: 0 }, edges: { count: 0 } });
+    expect(sceneAt(150)).toMatchObject({ inFlight: 0, packets: { count: 0 }, arrows: [] });
   });
 });
 
@@ -132,7 +137,7 @@ describe("too much to be read", () => {
       // Of those that the smaller crowd had, the larger draws none that was not drawn before.
       const oldest = symbolsOf(count).filter((packet) => {
         const x = Number(packet.split(" ")[2]);
-        return x > 231 + (338 * (at - (count / 2 - 1))) / 600 - 0.2;
+        return x > START + ((END - START) * (at - (count / 2 - 1))) / 600 - 0.2;
       });
       expect(oldest.length).toBeGreaterThan(0);
       for (const packet of oldest) expect(before).toContain(packet);

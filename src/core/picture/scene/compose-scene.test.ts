@@ -3,7 +3,8 @@ import { describe, expect, it } from "vitest";
 import { NODE_STATUSES } from "../theme/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import {
-  edgesOf,
+  arrowsOf,
+  textsOf,
   createPictureFixture,
   effectsOf,
   nodesOf,
@@ -13,11 +14,10 @@ import { NODE_FLAG, type Scene } from "./scene.ts";
 import { shortOrLong } from "../../../../testing/core/long.ts";
 
 const FIVE = ["a", "b", "c", "d", "e"];
-/** The weight of a flow is looked at a few times a second, so it may lag: it is left out. */
-const withoutFlow = (scene: Scene) => edgesOf(scene).map((edge) => edge.replace(/ flow .*/, ""));
 const all = (scene: Scene) => ({
   nodes: nodesOf(scene),
-  edges: withoutFlow(scene),
+  arrows: arrowsOf(scene),
+  texts: textsOf(scene),
   packets: packetsOf(scene),
   moments: effectsOf(scene),
   summary: [scene.inFlight, scene.packetsPerSymbol, scene.greyed, scene.theme],
@@ -39,8 +39,8 @@ describe("a node that can't do the work of its role", () => {
 
   it.each([
     [{ a: "leader", c: "follower|isolated" }, ["leader", "follower", "(ring) cut off"]],
-    [{ a: "leader|isolated", b: "leader" }, ["(ring) cut off", "leader", "follower"]],
-    [{ a: "leader", b: "inactive", c: "inactive" }, ["(ring) no majority", "down", "down"]],
+    [{ a: "leader|isolated", b: "leader" }, ["(ring) leader, cut off", "leader", "follower"]],
+    [{ a: "leader", b: "inactive", c: "inactive" }, ["(ring) leader, no majority", "down", "down"]],
     [{ a: "leader", b: "unreachable", c: "inactive" }, ["leader", "unreachable", "down"]],
     [{ a: "leader", c: "inactive|isolated" }, ["leader", "follower", "down"]],
   ])("is marked: %j", (states, labels) => {
@@ -68,7 +68,7 @@ describe("the picture", () => {
     fixture.layout.resize(size);
     const { scene } = createSceneComposer(fixture.timeline)(fixture.at(0, { size }));
     expect(scene.labels.map(({ size: font, detail }) => `${font} ${detail}`)).toEqual(
-      Array.from({ length: 3 }, () => "12 follower"),
+      Array.from({ length: 3 }, () => "18 follower"),
     );
   });
 
@@ -85,30 +85,37 @@ describe("the picture", () => {
     const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1_800, { selected: "b" }));
     expect(all(scene)).toMatchInlineSnapshot(`
       {
-        "edges": [
-          "0-1 level 0",
-          "3-3 level 0",
-          "3-5 level 0",
+        "arrows": [
+          "a → b heartbeat 1.5",
+          "b ⇢ a heartbeat-reply 1.5",
+          "d → d write 2.5",
+          "d → ghost-1 request-vote 2.5",
         ],
         "moments": [],
         "nodes": [
-          "a leader at 400.0 89.5 marks 64",
-          "b follower at 626.4 254.0 marks 5",
-          "c inactive at 539.9 520.0 marks 0",
-          "d candidate at 260.1 520.0 marks 0",
-          "e follower at 173.6 254.0 marks 0",
-          "ghost-1 ghost at 173.4 178.8 marks 0",
+          "a leader at 400.0 158.5 marks 64",
+          "b follower at 623.2 266.6 marks 69",
+          "c inactive at 537.9 441.5 marks 0",
+          "d candidate at 262.1 441.5 marks 0",
+          "e follower at 176.8 266.6 marks 0",
+          "ghost-1 ghost at 169.1 211.1 marks 64",
         ],
         "packets": [
-          "heartbeat at 515.1 176.8 towards 3",
-          "write at 254.1 482.0 towards 19",
-          "request-vote at 248.2 461.0 towards 23",
+          "heartbeat at 512.4 226.4 towards 2",
+          "write at 253.1 385.0 towards 19",
+          "request-vote at 243.6 369.0 towards 22",
         ],
         "summary": [
           3,
           1,
           false,
           "dark",
+        ],
+        "texts": [
+          "write",
+          "request-vote",
+          "heartbeat",
+          "heartbeat-reply",
         ],
       }
     `);
@@ -181,70 +188,6 @@ describe("the picture", () => {
     expect(kindsWithout()).toEqual(["write", "heartbeat"]);
     expect([fixture.timeline.next, ...fixture.timeline.traffic.byKind]).toEqual(before);
   });
-});
-
-describe("edges", () => {
-  it("are there for two seconds, loops as long as their message, and come back", () => {
-    const fixture = createPictureFixture(["a", "b"]);
-    fixture.send(0, "a", "b");
-    fixture.send(0, "b", "b");
-    const compose = createSceneComposer(fixture.timeline);
-    const edgesAt = (at: number) => edgesOf(compose(fixture.at(at)).scene);
-    expect(edgesAt(599)).toEqual(["0-1 level 0 flow 0", "1-1 level 0 flow 0"]);
-    expect(edgesAt(600)).toEqual(["0-1 level 0 flow 0"]);
-    expect(edgesAt(1_999)).toEqual(["0-1 level 0 flow 0"]);
-    expect(edgesAt(2_000)).toEqual([]);
-    fixture.send(2_100, "b", "a");
-    expect(edgesAt(2_100)).toEqual(["0-1 level 0 flow 0"]);
-  });
-
-  it("are not drawn where all messages are lost, until one arrives", () => {
-    const fixture = createPictureFixture(["a", "b"]);
-    fixture.send(0, "a", "b", { outcome: "dropped" });
-    const compose = createSceneComposer(fixture.timeline);
-    expect(edgesOf(compose(fixture.at(1)).scene)).toEqual([]);
-    fixture.send(10, "a", "b");
-    expect(edgesOf(compose(fixture.at(10)).scene)).toEqual(["0-1 level 0 flow 0"]);
-  });
-
-  it("are one line for both directions, and a loop for one's own", () => {
-    const fixture = createPictureFixture(["a", "b"]);
-    fixture.send(0, "a", "b");
-    fixture.send(0, "b", "a");
-    fixture.send(0, "b", "b");
-    expect(edgesOf(createSceneComposer(fixture.timeline)(fixture.at(1)).scene)).toEqual([
-      "0-1 level 0 flow 0",
-      "1-1 level 0 flow 0",
-    ]);
-  });
-
-  it(
-    "carry a flow as wide as the rate, until the last packet of it has landed",
-    { tags: "long" },
-    () => {
-      const flowOf = (count: number): number => {
-        const fixture = createPictureFixture(["a", "b"]);
-        for (let n = 0; n < count; n++) fixture.send(0, "a", "b");
-        return createSceneComposer(fixture.timeline)(fixture.at(1)).scene.edges.flow[0] ?? 0;
-      };
-      const flows = [10, 40, 160, 5_000].map(flowOf);
-      expect(flows[0]).toBe(0);
-      expect(flows.toSorted((a, b) => a - b)).toEqual(flows);
-      expect(new Set(flows).size).toBe(4);
-      expect(flowOf(200_000)).toBeLessThan(24);
-
-      const fixture = createPictureFixture(["a", "b"]);
-      for (let n = 0; n < 100; n++) fixture.send(0, "a", "b");
-      const compose = createSceneComposer(fixture.timeline);
-      compose(fixture.at(590));
-      const over = compose(fixture.at(601));
-      expect(over.isMoving).toBe(false);
-      // What is left of the flow is not left standing until the edge happens to fade.
-      expect(over.nextChangeAt).toBeLessThanOrEqual(601 + 250);
-      const { scene, backdropChanged } = compose(fixture.at(over.nextChangeAt));
-      expect([scene.edges.flow[0], backdropChanged]).toEqual([0, true]);
-    },
-  );
 });
 
 describe("with reduced motion", () => {

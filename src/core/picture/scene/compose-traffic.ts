@@ -1,6 +1,6 @@
 /** Composes all that messages leave in the scene: packets, arrows, wires, texts and crosses. */
 import type { Instant } from "../../base/index.ts";
-import type { ElectionStep } from "../../history/replay/election-replay.ts";
+import type { ElectionStep } from "../../history/replay/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import {
   Board,

@@ -1,17 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { pointOn } from "../arrows/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import type { Flight } from "./flights.ts";
 import { createPictureFixture } from "../../../../testing/core/picture-fixture.ts";
 
 /** Where a packet is by its flight alone. */
-function placeOf({ startsAt, durationMs, from, to, radius }: Flight, at: number) {
-  const done = (at - startsAt) / durationMs;
-  const between = (a: number, b: number): number => a + (b - a) * done;
-  const angle = 2 * Math.PI * between(from.loopProgress, to.loopProgress);
-  return {
-    x: between(from.x, to.x) - radius * Math.sin(angle),
-    y: between(from.y, to.y) + radius * Math.cos(angle),
-  };
+function placeOf({ startsAt, durationMs, from, to, curve }: Flight, at: number) {
+  return pointOn(curve, from + ((to - from) * (at - startsAt)) / durationMs);
 }
 
 describe("flights", () => {
@@ -42,7 +37,7 @@ describe("flights", () => {
   });
 
   it.each([
-    ["request-vote-reply", true, "request-vote-reply"],
+    ["request-vote-reply", true, "vote-granted"],
     ["request-vote-reply", false, "vote-refused"],
     ["vote-granted", undefined, "vote-granted"],
   ])("start a %s (granted: %s) when its request has landed", (details, granted, kind) => {
@@ -53,7 +48,7 @@ describe("flights", () => {
     const waiting = compose(fixture.at(699));
     expect(waiting.flights()).toMatchObject([{ kind: "request-vote" }]);
     expect(waiting.nextChangeAt).toBe(700);
-    expect(compose(fixture.at(1_299)).flights()).toMatchObject([{ kind, startsAt: 700 }]);
+    expect(compose(fixture.at(701)).flights()).toMatchObject([{ kind, startsAt: 700 }]);
     expect(compose(fixture.at(1_301)).scene.inFlight).toBe(0);
   });
 
@@ -65,7 +60,10 @@ describe("flights", () => {
     const [before] = compose(fixture.at(10, { hiddenKinds: new Set(["vote"]) })).flights();
     const moved = compose(fixture.at(20, { camera: { x: 30, y: 0, scale: 1 } })).flights();
     expect(moved.map(({ kind }) => kind)).toEqual(["vote", "heartbeat"]);
-    expect(moved[1]).toMatchObject({ seq: before?.seq, from: { x: (before?.from.x ?? 0) - 30 } });
+    expect(moved[1]).toMatchObject({
+      seq: before?.seq,
+      curve: { x: expect.closeTo((before?.curve.x ?? 0) - 30) },
+    });
   });
 
   it("stand in the middle of the way where motion is reduced", () => {
@@ -75,7 +73,7 @@ describe("flights", () => {
     const [flight] = compose(fixture.at(10, { reducedMotion: true })).flights();
     const { packets } = compose(fixture.at(300)).scene;
     expect(flight?.to).toEqual(flight?.from);
-    expect(flight?.from.x).toBeCloseTo(packets.x[0] ?? 0, 2);
-    expect(flight?.from.y).toBeCloseTo(packets.y[0] ?? 0, 2);
+    expect(flight && placeOf(flight, 10).x).toBeCloseTo(packets.x[0] ?? 0, 2);
+    expect(flight && placeOf(flight, 10).y).toBeCloseTo(packets.y[0] ?? 0, 2);
   });
 });

@@ -1,0 +1,127 @@
+/** The graph in slow motion, and what labels say there and live. */
+import { expect, it } from "vitest";
+import {
+  arrowsOf,
+  createPictureFixture,
+  textsOf,
+} from "../../../../testing/core/picture-fixture.ts";
+import { instant } from "../../base/index.ts";
+import type { ElectionStep, StepMessage } from "../../history/replay/index.ts";
+import { touches } from "../arrows/index.ts";
+import type { Box } from "../layout/index.ts";
+import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
+import { NODE_FLAG, type Scene } from "./scene.ts";
+
+const ASKED: StepMessage = {
+  record: 1,
+  source: "n2",
+  target: "n3",
+  details: "request-vote",
+  isReply: false,
+  isLost: false,
+};
+const ANSWER: StepMessage = {
+  ...ASKED,
+  record: 2,
+  source: "n3",
+  target: "n2",
+  details: "request-vote-reply",
+  isReply: true,
+};
+const WIDE = { width: 920, height: 516 };
+
+/** n1 has led and is down; n2, the exporter, asks n3. Live traffic goes on. */
+function election(more: Partial<ElectionStep> = {}, count = 3, size = WIDE) {
+  const fixture = createPictureFixture([]);
+  const nodes = Array.from({ length: count }, (_, n) => ({
+    uuid: `n${n + 1}`,
+    state: ["leader|inactive", "candidate|current"][n] ?? "follower",
+    raft: { term: 2 },
+  }));
+  fixture.layout.resize(size);
+  fixture.receive(0, { type: "state", nodes });
+  fixture.layout.tick(Infinity);
+  fixture.send(0, "n3", "n1", { details: "write" });
+  const ballots = nodes.map(({ uuid }) => ({ voter: uuid }));
+  const step: ElectionStep = {
+    kind: "answer",
+    at: instant(0),
+    offset: 0,
+    cluster: fixture.at(0).cluster,
+    changes: [],
+    requests: [ASKED],
+    messages: [{ ...ANSWER, vote: "refused" }],
+    tallies: [{ candidate: "n2", ballots, granted: 1, text: "1 of 3 votes", fraction: "1/3" }],
+    label: "",
+    headline: "",
+    explanation: "",
+    ...more,
+  };
+  const compose = createSceneComposer(fixture.timeline);
+  return (at = 1, other?: Partial<PictureInput>) =>
+    compose(fixture.at(at, { size, step, ...other }));
+}
+
+const labelsOf = ({ labels }: Scene) =>
+  labels.toSorted((a, b) => a.node - b.node).map(({ detail, term }) => [detail, term]);
+
+it("draws only the step's exchange, with the answer, the tally and all terms", () => {
+  const { scene } = election()();
+  expect(arrowsOf(scene)).toEqual(["n2 → n3 request-vote 2.5", "n3 ⇢ n2 request-vote-reply 4.5"]);
+  expect(textsOf(scene)).toEqual(["1/3", "1 of 3 votes", "refused", "request-vote"]);
+  expect(labelsOf(scene)).toEqual([
+    ["down, was leader", undefined],
+    ["candidate · current", 2],
+    ["follower", 2],
+  ]);
+  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([0, 0]);
+});
+
+it("rests during a step, and shows the present again afterwards", () => {
+  const compose = election();
+  compose();
+  expect(compose(99)).toMatchObject({
+    backdropChanged: false,
+    isMoving: false,
+    nextChangeAt: Infinity,
+  });
+  const { scene } = compose(100, { step: undefined });
+  expect([arrowsOf(scene), textsOf(scene)]).toEqual([["n3 → n1 write 2.5"], ["write"]]);
+  expect(labelsOf(scene).map(([, term]) => term)).toEqual([undefined, 2, undefined]);
+  expect((scene.nodes.flags[1] ?? 0) & NODE_FLAG.current).toBe(NODE_FLAG.current);
+});
+
+it("flies the step's own messages, unless motion is reduced", () => {
+  expect(election()().flights()).toMatchObject([{ kind: "vote-refused" }]);
+  expect(election()(1, { reducedMotion: true }).flights()).toEqual([]);
+});
+
+it.each([
+  ["message", { ...ASKED, details: "ballot ack" }, "“ballot ack”"],
+  ["answer", ANSWER, "request-vote-reply"],
+  ["answer", { ...ANSWER, vote: "granted", isLost: true }, "granted, lost"],
+] as const)("claims only what was said: %s %#", (kind, message, text) => {
+  const { scene } = election({ kind, messages: [message], requests: [], tallies: [] })();
+  expect(textsOf(scene)).toEqual([text]);
+  expect(scene.arrows.map(({ state }) => state === "lost")).toEqual([message.isLost]);
+});
+
+const overlap = (a: Box, b: Box): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+for (const size of [WIDE, { width: 390, height: 352 }]) {
+  it.each([3, 4, 5, 7, 15])(
+    `has room for answer and tally: %i nodes in ${size.width} px`,
+    (count) => {
+      const { plates, labels, arrows } = election({}, count, size)().scene;
+      const placed = plates.filter(({ text }) => text !== "1/3");
+      expect(placed.slice(0, 2).map(({ key }) => key.split(" ")[0])).toEqual(["tally", "pill"]);
+      for (const [i, { box }] of placed.entries()) {
+        expect([...labels, ...placed.slice(0, i)].filter((each) => overlap(box, each.box))).toEqual(
+          [],
+        );
+        if (i === 0) expect(arrows.filter(({ curve }) => touches(curve, box, 0))).toEqual([]);
+      }
+    },
+  );
+}
