@@ -47,7 +47,7 @@ export class SessionWriter {
   readonly #line = createLineWriter();
   #chunks: WrittenChunk[] = [];
   #next = 0;
-  #lines: string[] = [];
+  #lines: (string | RecordedLine)[] = [];
   #letters = 0;
   #hasKeyframe = false;
   #wall = 0;
@@ -55,6 +55,8 @@ export class SessionWriter {
   #keyframeLength = 0;
   /** Lines are missing: the next chunk does not continue the saved ones. */
   #hasGap = false;
+  /** A flood may overrun the next chunk too, so lines become text only when they are saved. */
+  #wasOverrun = false;
   #writing = false;
   #failures = 0;
   #hadGap = false;
@@ -71,11 +73,11 @@ export class SessionWriter {
     return this.#letters;
   }
 
-  add({ at, kind, text }: RecordedLine): void {
+  add(line: RecordedLine): void {
     if (this.#hasGap) return;
-    this.#add(this.#line(at, kind, text));
+    this.#add(this.#wasOverrun ? line : this.#textOf(line));
     if (this.#letters <= (this.#deps.limits ?? SESSION_LIMITS).waiting) return;
-    this.#hasGap = true;
+    this.#hasGap = this.#wasOverrun = true;
     this.#lines = [];
   }
 
@@ -89,8 +91,8 @@ export class SessionWriter {
     if (this.#sinceLines === 0) return;
     this.#writing = true;
     const { storage, id, source, wall, pack } = this.#deps;
-    const text = this.#lines.join("");
-    const [letters, hasKeyframe, began] = [this.#letters, this.#hasKeyframe, this.#wall];
+    const text = this.#lines.map((line) => this.#textOf(line)).join("");
+    const [letters, hasKeyframe, began] = [text.length, this.#hasKeyframe, this.#wall];
     const startsOver = this.#chunks.length > 0 && this.#hadGap;
     this.#hadGap = false;
     this.#startChunk();
@@ -122,10 +124,15 @@ export class SessionWriter {
     }
   }
 
-  #add(line: string): void {
+  #textOf(line: string | RecordedLine): string {
+    return typeof line === "string" ? line : this.#line(line.at, line.kind, line.text);
+  }
+
+  #add(line: string | RecordedLine): void {
+    const { length } = typeof line === "string" ? line : line.text;
     this.#lines.push(line);
-    this.#letters += line.length;
-    this.#sinceKeyframe += line.length;
+    this.#letters += length;
+    this.#sinceKeyframe += length;
     this.#sinceLines += 1;
   }
 

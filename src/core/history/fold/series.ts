@@ -20,6 +20,7 @@ export class Series {
   used = 0;
   readonly #kinds: string[] = [];
   readonly #slots = new Map<string, number>();
+  readonly #slotsByDetails = new Map<string, number>();
   readonly #counts = new Uint32Array(SPANS_LIMIT * (KINDS + 1));
   readonly #active = new Int32Array(SPANS_LIMIT).fill(NOT_KNOWN);
   /** The number of active nodes since the last change. */
@@ -43,7 +44,12 @@ export class Series {
 
   message(at: number, details: string): void {
     const span = this.#spanOf(at);
-    const place = span * (KINDS + 1) + this.#slotOf(requestKindOf(details));
+    let slot = this.#slotsByDetails.get(details);
+    if (slot === undefined) {
+      slot = this.#slotOf(requestKindOf(details));
+      if (slot < KINDS) this.#slotsByDetails.set(details, slot);
+    }
+    const place = span * (KINDS + 1) + slot;
     this.#counts[place] = (this.#counts[place] ?? 0) + 1;
   }
 

@@ -17,10 +17,11 @@ const NONE: readonly ClusterNode[] = [];
 /** True if the event names no new node, and changes none. */
 export function saysNothingNew(cluster: EventContext, event: EventMessage, at: Instant): boolean {
   const { nodes } = cluster;
+  const sender = nodes.get(event.source);
   return (
-    (event.source === "" || nodes.has(event.source)) &&
+    (event.source === "" || sender !== undefined) &&
     (event.target === "" || nodes.has(event.target)) &&
-    revisedBy(cluster, event, at).length === 0
+    revisedBy(cluster, event, at, sender).length === 0
   );
 }
 
@@ -29,8 +30,8 @@ export function revisedBy(
   cluster: EventContext,
   event: EventMessage,
   at: Instant,
+  node = cluster.nodes.get(event.source),
 ): readonly ClusterNode[] {
-  const node = cluster.nodes.get(event.source);
   if (node === undefined) return NONE;
   if (isNewPeer(cluster, node, event, at)) return [{ ...node, isPeer: true }];
   if (node.isInactive || !isLeaderKind(event.details)) return NONE;

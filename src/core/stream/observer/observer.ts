@@ -91,7 +91,8 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   /** What to apply for a message that has just arrived: changes that it reveals, then itself. */
   interpret(message: Message, at: Instant): readonly Message[] {
     const changes = this.#silent.changesBefore(message, at, this.#draft ?? this.#cluster);
-    return [...changes, this.#silent.amend(message, at)];
+    const amended = this.#silent.amend(message, at);
+    return changes.length === 0 ? [amended] : [...changes, amended];
   }
 
   /** Applies a message, and reports each node that changed. */

@@ -67,8 +67,8 @@ function decodeMessage(json: unknown, into: DecodeResult[], refuse: Refuse): voi
     into.push(refuse("not-a-message", sentence, json));
     return;
   }
-  const type = own(json, "type");
-  const data = own(json, "data");
+  // No object inherits the names of an event's fields, and `own` is slow in a flood.
+  const { type, data } = json;
   if (type !== "event" && type !== "nodechange" && type !== "state") {
     const sentence = (): string =>
       typeof type === "string"
@@ -99,9 +99,9 @@ function decodeEvent(
     into.push(refuse("wrong-shape", sentence, json));
     return;
   }
-  const source = own(fields, "source") ?? "";
-  const target = own(fields, "target") ?? "";
-  const details = own(fields, "details") ?? "";
+  const source = fields["source"] ?? "";
+  const target = fields["target"] ?? "";
+  const details = fields["details"] ?? "";
   if (typeof source !== "string" || typeof target !== "string" || typeof details !== "string") {
     const sentence = (): string =>
       `An event's source, target and details must be text; they are ` +
@@ -123,29 +123,28 @@ function decodeEvent(
  * fields; then nested fields that only have details.
  */
 function eventFields(data: JsonObject): JsonObject | undefined {
-  const nested = own(data, "event");
+  const nested = data["event"];
   if (!isObject(nested)) return hasEventFields(data) ? data : undefined;
-  const ends = [own(nested, "source") ?? "", own(nested, "target") ?? ""];
-  if (ends.some((end) => end !== "")) return nested;
+  if ((nested["source"] ?? "") !== "" || (nested["target"] ?? "") !== "") return nested;
   if (hasEventFields(data)) return data;
   return hasEventFields(nested) ? nested : undefined;
 }
 
-function hasEventFields(fields: JsonObject): boolean {
-  return ["source", "target", "details"].some((name) => own(fields, name) != null);
+function hasEventFields({ source, target, details }: JsonObject): boolean {
+  return (source ?? target ?? details) != null;
 }
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
 function addEventOptions(event: EventMessage, fields: JsonObject, json: JsonObject): EventMessage {
   const full = event as Writable<EventMessage>;
-  const id = textOf(own(fields, "id"));
+  const id = textOf(fields["id"]);
   if (id !== undefined) full.id = id;
-  const latencyMs = finite(own(fields, "latencyMs"));
+  const latencyMs = finite(fields["latencyMs"]);
   if (latencyMs !== undefined && latencyMs >= 0) full.latencyMs = latencyMs;
-  const outcome = own(fields, "outcome");
+  const outcome = fields["outcome"];
   if (isOutcome(outcome)) full.outcome = outcome;
-  const payload = own(fields, "payload");
+  const payload = fields["payload"];
   if (isObject(payload)) full.payload = payload;
   return stamp(full, json);
 }
@@ -156,9 +155,9 @@ function isOutcome(value: unknown): value is DeliveryOutcome {
 
 function stamp<M extends Message>(message: M, json: JsonObject): M {
   const stamped = message as Writable<Message>;
-  const ts = finite(own(json, "ts"));
+  const ts = finite(json["ts"]);
   if (ts !== undefined) stamped.ts = ts;
-  const seq = own(json, "seq");
+  const seq = json["seq"];
   if (Number.isSafeInteger(seq)) stamped.seq = seq as number;
   return message;
 }

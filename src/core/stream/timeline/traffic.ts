@@ -57,7 +57,8 @@ export function createTrafficCounter(): TrafficCounter {
       received[to] = (received[to] ?? 0) + 1;
     },
     countEdge(from, to, at) {
-      const key = from * 0x1_0000_0000 + to;
+      // Both have 16 bits. A small integer is the fastest key.
+      const key = (from << 16) | to;
       let edge = edgeOf.get(key);
       if (edge === undefined) {
         if (source.length >= EDGE_LIMIT) return NO_EDGE;
