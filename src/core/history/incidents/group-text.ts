@@ -13,7 +13,7 @@ import {
 import { KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
 import { electionSentence } from "./kinds/election.ts";
 import { isProblem } from "./kinds/problem.ts";
-import { lengthText } from "./phrases.ts";
+import { isNoTime, lengthText } from "./phrases.ts";
 import { worstProblem } from "./problem-groups.ts";
 
 const OUTAGES = WORST_FIRST.filter((type) => KINDS[type].severity === "outage");
@@ -100,6 +100,7 @@ function spanText(group: IncidentGroup, main: Incident, now: Instant, isSilent: 
   const same = incidentsInTitle(group, main);
   const lasted = totalDuration(same, now);
   const isPart = same.some(({ cutOff, beganUnseen }) => cutOff === true || beganUnseen === true);
+  if (isNoTime(duration(lasted))) return "";
   if (same.every(({ end }) => end !== undefined))
     return lengthText("for", duration(lasted), isPart);
   if (lasted < 1_000) return "";

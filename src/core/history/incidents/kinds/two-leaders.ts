@@ -4,7 +4,7 @@ import { leadersText } from "../../../stream/analysis/index.ts";
 import type { ClusterChange } from "../../../stream/cluster/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep, Story } from "../incident.ts";
 import { type IncidentDetector, TRANSFER_MS, type Transfer } from "../incident-detector.ts";
-import { CAUSE_UNKNOWN, namesText, lossText, lossesIn } from "../phrases.ts";
+import { CAUSE_UNKNOWN, isNoTime, namesText, lossText, lossesIn } from "../phrases.ts";
 
 interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";
@@ -33,7 +33,10 @@ declare module "../incident.ts" {
 export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
   severity: "outage",
   detector,
-  title: ({ leaders }, span) => `${leaders.length === 2 ? "Two" : "Several"} leaders${span}`,
+  title: (incident, span) =>
+    span === "" && isOneChange(incident)
+      ? "Leader changed"
+      : `${incident.leaders.length === 2 ? "Two" : "Several"} leaders${span}`,
   sentence,
   steps: (incident, { nameOf }) => twoLeadersSteps(incident, nameOf),
   band: ({ leaders }) => ({
@@ -55,6 +58,21 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
     }),
   },
 };
+
+/**
+ * One change of the cluster takes several reports. Claims that overlap for no measurable time only
+ * show the order of those, unless they are for the same term.
+ */
+function isOneChange({
+  begin,
+  end,
+  remaining,
+  sameTerm,
+  beganUnseen,
+}: TwoLeadersIncident): boolean {
+  if (end === undefined || remaining === undefined) return false;
+  return isNoTime(since(begin, end)) && sameTerm === undefined && beganUnseen !== true;
+}
 
 function detector(
   onIncident: (incident: TwoLeadersIncident) => void,
@@ -103,7 +121,8 @@ function detector(
         };
       } else if (open !== undefined) {
         const [remaining] = leaders;
-        onIncident({ ...open, end: at, ...(remaining !== undefined && { remaining }) });
+        const ended = { ...open, end: at, ...(remaining !== undefined && { remaining }) };
+        if (!changesNothing(ended)) onIncident(ended);
         open = undefined;
       }
       wasKnown = leaders.size > 0 || assessment.leaderless === "yes";
@@ -120,6 +139,12 @@ function detector(
       wasKnown = false;
     },
   };
+}
+
+/** A claim that was withdrawn at once, while the leader stayed. */
+function changesNothing(incident: TwoLeadersIncident): boolean {
+  const { leaders, hasReturned, remaining } = incident;
+  return isOneChange(incident) && remaining === leaders[hasReturned ? 1 : 0];
 }
 
 /** The leader that was down and led before the others: a node that is down keeps its role. */
@@ -162,6 +187,7 @@ function sentence(incident: TwoLeadersIncident, story: Story): string {
       ? `${nameOf(old)} handed the lead to ${nameOf(transferredTo)}.`
       : `${nameOf(old)} asked ${nameOf(transferredTo)} to take over.`;
   }
+  if (isOneChange(incident)) return `${nameOf(remaining ?? "")} took over from ${nameOf(old)}.`;
   const loss = group.incidents.find(
     (incident) => incident.type === "leaderless" && incident.lost?.uuid === old,
   );

@@ -1,0 +1,50 @@
+import { expect, it } from "vitest";
+import { createTapeFixture } from "../../../../../testing/core/tape-fixture.ts";
+import { read } from "../../../../../testing/core/composed-fixture.ts";
+import { instant } from "../../../base/index.ts";
+import { groupSentence, groupTitle } from "../index.ts";
+
+type Report = readonly [at: number, uuid: string, state: string, term: number];
+
+/** At first a leads term 1. */
+function cardsAfter(...reports: readonly Report[]): readonly string[] {
+  const fixture = createTapeFixture();
+  const nodes = ["a", "b", "c"].map((uuid) => ({
+    uuid,
+    state: uuid === "a" ? "leader" : "follower",
+    raft: { term: 1 },
+  }));
+  fixture.receive({ at: 0, message: { type: "state", nodes } });
+  for (const [at, uuid, state, term] of reports) {
+    const node = { uuid, state, raft: { term } };
+    fixture.receive({ at, message: { type: "nodechange", action: "update", node } });
+  }
+  const context = { now: instant(20_000), nameOf: String };
+  return read(fixture, context.now).tape.history.groups.map(
+    (group) => `${groupTitle(group, context)}: ${groupSentence(group, context)}`,
+  );
+}
+
+it("has no card for a leader that returns and steps down in the same moment", () => {
+  const titles = (stepsDownAt: number) =>
+    cardsAfter(
+      [1_000, "a", "inactive", 1],
+      [2_000, "b", "leader", 2],
+      [9_000, "a", "leader", 1],
+      [stepsDownAt, "a", "follower", 2],
+    ).map((card) => card.split(":")[0]);
+  expect(titles(9_000.2)).toEqual(["No leader for 1.0 s"]);
+  expect(titles(9_040)).toEqual(["No leader for 1.0 s", "Two leaders for 40 ms"]);
+});
+
+it("calls it a change of leader if the winner is only reported first", () => {
+  expect(cardsAfter([1_000, "b", "leader", 2], [1_000.2, "a", "follower", 2])).toEqual([
+    "Leader changed: b took over from a.",
+  ]);
+});
+
+it("tells of two leaders in one term, however briefly they led", () => {
+  expect(cardsAfter([1_000, "b", "leader", 1], [1_000.2, "a", "follower", 1])).toEqual([
+    expect.stringMatching(/^Two leaders: a and b claimed to lead the same term/),
+  ]);
+});
