@@ -3,12 +3,8 @@ import { countOf, ok } from "../../src/core/base/index.ts";
 import type { ExitCode, Installation, Io } from "../shared/io.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
 import { openSimulationExporter } from "../simulation/simulation-exporter.ts";
-import {
-  type ClusterFlags,
-  demoSchedule,
-  demoSetup,
-  worldWithLeader,
-} from "../simulation/cluster-setup.ts";
+import { type ClusterFlags, demoSetup, worldWithLeader } from "../simulation/cluster-setup.ts";
+import { demoSchedule } from "../simulation/demo-schedule.ts";
 
 export interface DemoFlags extends PageFlags, ClusterFlags {
   readonly speed: number;
@@ -23,7 +19,7 @@ export function demo(
   return servePage(flags, pageFolder, io, async (guard, listenOn) => {
     const world = worldWithLeader(demoSetup(flags));
     const schedule = chaos ? demoSchedule(world.now) : [];
-    const options = { world, schedule, speed, version, guard, listenOn };
+    const options = { world, schedule, speed, version, guard, listenOn, waitsForViewer: true };
     const opened = await openSimulationExporter(options);
     if (!opened.ok) return opened;
     return ok({ ...opened.value, title: `a simulation, ${countOf(nodes, "node")}, seed ${seed}` });

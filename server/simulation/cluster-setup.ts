@@ -6,11 +6,9 @@ import {
   type RaftRules,
 } from "../../src/core/teach/raft/index.ts";
 import {
-  type Action,
   type ClusterPace,
   type IdentifyHost,
   MAX_VOTERS,
-  type Microseconds,
   PACES,
   type Setup,
   type SetupOptions,
@@ -109,26 +107,4 @@ export function daemonIdentity(seed: number): IdentifyHost {
     const uuid = `${digits(8)}-${digits(4)}-4${digits(3)}-a${digits(3)}-${digits(12)}`;
     return { uuid, addr: `localhost:${4_000 + id}` };
   };
-}
-
-/** Actions on a simulated world at fixed times, such as the crash of the leader in the demo. */
-export interface ScheduledActions {
-  /** In the world's time. */
-  readonly at: Microseconds;
-  /** The actions may depend on the world at that time. */
-  readonly actions: (world: World) => readonly Action[];
-}
-
-/** The leader soon crashes, another is elected, the old one returns; then the autopilot starts. */
-export function demoSchedule(from: Microseconds): readonly ScheduledActions[] {
-  return [
-    { at: from + seconds(8), actions: crashLeader },
-    { at: from + seconds(20), actions: () => [{ type: "resume-all" }] },
-    { at: from + seconds(24), actions: () => [{ type: "autopilot", on: true }] },
-  ];
-}
-
-function crashLeader(world: World): readonly Action[] {
-  const leader = leaderOf(world);
-  return leader === undefined ? [] : [{ type: "crash", node: leader.id }];
 }

@@ -5,8 +5,7 @@ import {
   seconds,
   setupOf,
 } from "../../src/core/teach/simulation/index.ts";
-import { STEPS_PER_SLICE, runInRealTime } from "./real-time-pace.ts";
-import type { ScheduledActions } from "./cluster-setup.ts";
+import { type ScheduledActions, STEPS_PER_SLICE, runInRealTime } from "./real-time-pace.ts";
 import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
 
 interface Lived {

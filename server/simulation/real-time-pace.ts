@@ -1,19 +1,28 @@
 /** Advances a simulated world in real time, at any speed. Skips time that it can't keep up with. */
 import {
+  type Action,
   type FactListener,
+  type Microseconds,
   type World,
   act,
   advance,
 } from "../../src/core/teach/simulation/index.ts";
-import type { ScheduledActions } from "./cluster-setup.ts";
 import type { Clock } from "../shared/clock.ts";
+
+/** Actions on a simulated world at fixed times, such as the crash of the leader in the demo. */
+export interface ScheduledActions {
+  /** In the world's time. */
+  readonly at: Microseconds;
+  /** The actions may depend on the world at that time. */
+  readonly actions: (world: World) => readonly Action[];
+}
 
 export interface RealTimeOptions {
   readonly world: World;
   /** Simulated time per real time. */
   readonly speed: number;
-  /** Sorted by time. */
-  readonly schedule: readonly ScheduledActions[];
+  /** Sorted by time; it may be endless. */
+  readonly schedule: Iterable<ScheduledActions>;
   readonly clock: Clock;
   /** Asked before each slice: whether the world is paused. */
   readonly isPaused?: () => boolean;
@@ -33,7 +42,8 @@ export const STEPS_PER_SLICE = 2_000;
 export function runInRealTime(options: RealTimeOptions): () => void {
   const { speed, clock, onFact, onAdvance, isPaused = () => false } = options;
   let { world } = options;
-  const schedule = [...options.schedule];
+  const schedule = options.schedule[Symbol.iterator]();
+  let next = schedule.next();
   let last = clock.now();
   /** In the world's time, with fractions: a slow world advances less than 1 µs per slice. */
   let target = world.now;
@@ -47,10 +57,10 @@ export function runInRealTime(options: RealTimeOptions): () => void {
       left -= advanced.steps;
       return left > 0;
     };
-    for (let next = schedule[0]; next !== undefined && next.at <= until; next = schedule[0]) {
-      if (!move(next.at)) return;
-      for (const action of next.actions(world)) ({ world } = act(world, action, onFact));
-      schedule.shift();
+    while (next.done !== true && next.value.at <= until) {
+      if (!move(next.value.at)) return;
+      for (const action of next.value.actions(world)) ({ world } = act(world, action, onFact));
+      next = schedule.next();
     }
     move(until);
   };

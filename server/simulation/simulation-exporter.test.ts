@@ -13,13 +13,8 @@ import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { createWorld, leaderOf } from "../../src/core/teach/simulation/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";
-import {
-  daemonIdentity,
-  demoSchedule,
-  demoSetup,
-  pfsdSetup,
-  worldWithLeader,
-} from "./cluster-setup.ts";
+import { daemonIdentity, demoSetup, pfsdSetup, worldWithLeader } from "./cluster-setup.ts";
+import { demoSchedule } from "./demo-schedule.ts";
 import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
 import { opened } from "../../testing/server/temporary.ts";
 import { type TestViewer, watch } from "../../testing/server/test-viewer.ts";
@@ -144,12 +139,17 @@ describe("an exporter of a simulated cluster", () => {
     expect(greeted.filter(({ role }) => role === "leader")).toHaveLength(1);
   });
 
-  it("shows a leader that fails and another that wins within 20 s, for any seed", async () => {
+  it("shows its first viewer an election within 15 s, however late that one comes", async () => {
     for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
       const world = worldWithLeader(demoSetup({ nodes: 5, seed, chaos: true }));
-      const simulated = await simulate({ world, schedule: demoSchedule(world.now) });
+      const simulated = await simulate({
+        world,
+        schedule: demoSchedule(world.now),
+        waitsForViewer: true,
+      });
+      simulated.clock.advance(60_000);
       const viewer = await watch(simulated.exporter.address);
-      simulated.clock.advance(20_000);
+      simulated.clock.advance(15_000);
       const changes = messagesOf(await allOf(viewer, simulated)).flatMap((message) =>
         message.type === "nodechange" ? [message.node] : [],
       );

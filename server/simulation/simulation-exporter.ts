@@ -9,8 +9,7 @@ import {
 } from "../exporter/exporter-server.ts";
 import { createHub } from "../exporter/broadcast.ts";
 import { type PfsdQuirks, createQuirkyHub } from "./pfsd-quirks.ts";
-import { runInRealTime } from "./real-time-pace.ts";
-import type { ScheduledActions } from "./cluster-setup.ts";
+import { type ScheduledActions, runInRealTime } from "./real-time-pace.ts";
 import { type SimulationMessageOptions, createSimulationMessages } from "./simulation-messages.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
 
@@ -18,7 +17,9 @@ export interface SimulationExporterOptions
   extends Omit<ExporterOptions, "hub">, SimulationMessageOptions {
   /** The world when the exporter opens. */
   readonly world: World;
-  readonly schedule?: readonly ScheduledActions[];
+  readonly schedule?: Iterable<ScheduledActions>;
+  /** Time stands still until the first viewer connects, who then misses nothing. */
+  readonly waitsForViewer?: boolean;
   readonly clock?: Clock;
   readonly quirks?: PfsdQuirks;
 }
@@ -29,8 +30,13 @@ export async function openSimulationExporter(
   const { speed, schedule = [], clock = systemClock, quirks = {}, dialect } = options;
   let { world } = options;
   const messages = createSimulationMessages(world, options);
+  let isWaiting = options.waitsForViewer === true;
+  const greet = (): string => {
+    isWaiting = false;
+    return messages.initialState(world, Date.now());
+  };
   const hub = createQuirkyHub(
-    createHub(undefined, () => messages.initialState(world, Date.now())),
+    createHub(undefined, greet),
     quirks,
     encode({ type: "state", nodes: [] }, dialect),
   );
@@ -42,7 +48,7 @@ export async function openSimulationExporter(
     speed,
     schedule,
     clock,
-    isPaused: hub.isFrozen,
+    isPaused: () => isWaiting || hub.isFrozen(),
     onFact: messages.onFact,
     onAdvance(now) {
       world = now;

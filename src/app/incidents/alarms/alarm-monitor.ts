@@ -158,7 +158,7 @@ export class AlarmMonitor {
     const leaderlessThreshold = duration(this.#state.settings.patienceMs ?? learnedThreshold);
     return {
       now,
-      incidents,
+      incidents: isSimulated(session) ? incidents.filter((each) => !isStaged(each)) : incidents,
       connection,
       lastMessageAt: lastMessageAt ?? lastFrameAt,
       leaderlessThreshold,
@@ -190,6 +190,15 @@ function alarmingIncidents({ incidents, groups }: TimelineHistory): readonly Inc
   return incidents.filter((each) => !explained.has(each) || !each.type.startsWith("quorum"));
 }
 
+function isSimulated({ journal }: Session): boolean {
+  return journal.observer.cluster.origin?.kind === "simulation";
+}
+
+/** A simulation fails and elects on purpose. A broken rule of Raft is an alarm there too. */
+function isStaged(incident: Incident): boolean {
+  return incident.type !== "broken-rule" && !isProblem(incident);
+}
+
 /** An outage counts only from when a test has ended its own cuts and crashes. */
 function beyondTest(session: Session, incident: Incident, now: Instant): readonly Incident[] {
   const fault = testFaultAt(session, instant((incident.end ?? now) - 0.001));
@@ -212,7 +221,7 @@ function liveTroubleOf(
   const { cluster, pace } = session.journal.observer;
   const at = confirmedTime(session);
   if (isStale) return brief("gap", at);
-  if (testFaultAt(session, at)?.cause) return undefined;
+  if (isSimulated(session) || testFaultAt(session, at)?.cause) return undefined;
   const lasting = session.problems?.lastingAt(at);
   const grace = silenceLimits(pace.usualPause).quiet;
   const { trouble, level, state, problem } = healthOf(cluster, at, grace, () => "", lasting);
