@@ -9,6 +9,7 @@ import { Complaint } from "../parts/Complaint.tsx";
 import { usePassFocusOn } from "../parts/lazy/pass-focus-on.ts";
 import { useView } from "../parts/page/index.ts";
 import { Button, Logo } from "../parts/controls/index.ts";
+import { RealElectionButton } from "../slow-motion/index.ts";
 import { LinkQuestion } from "./LinkQuestion.tsx";
 import { SourceForm } from "./SourceForm.tsx";
 import { Tableau } from "../graph/Tableau.tsx";
@@ -40,6 +41,7 @@ export function StartPage({ onHelp }: { onHelp: () => void }) {
         <section className="start-intro">
           <h2>{startText.headline}</h2>
           <p className="muted">{startText.introduction}</p>
+          <RealElectionButton />
           <Tableau />
         </section>
         <div className="start-choices">

@@ -2,10 +2,11 @@
 import { useState } from "react";
 import { LESSONS, type Lesson } from "../../../../core/teach/lessons/index.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";
-import { Button, Logo } from "../../../parts/controls/index.ts";
+import { Button, ChoiceButton, Logo } from "../../../parts/controls/index.ts";
 import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
 import { pageText } from "../../../parts/page.text.ts";
 import { useActions } from "../../../parts/page/index.ts";
+import { RealElectionButton } from "../../../slow-motion/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { ExerciseList } from "../../exercises/index.ts";
 import { lessonListText, lessonSheetText } from "../../lessons.text.ts";
@@ -33,7 +34,7 @@ export function LessonList() {
     close();
     void actions.openPlayground();
   };
-  const open = (place: LessonPlace): void => {
+  const open = (place: LessonPlace | undefined): void => {
     close();
     actions.setLesson(place);
   };
@@ -65,9 +66,8 @@ export function LessonList() {
       ) : (
         <>
           <div className="lesson-starts">
-            <Button className="lesson-box lesson-start" onClick={openPlayground}>
-              <b>{lessonListText.playground}</b> <span>{lessonListText.playgroundHint}</span>
-            </Button>
+            <ChoiceButton icon="wave" choice={lessonListText.playground} onClick={openPlayground} />
+            <RealElectionButton onOpen={() => open(undefined)} />
             <Start place={isNewcomer ? INTRODUCTION : goOn} onOpen={open} />
           </div>
           <ol>
