@@ -5,7 +5,7 @@ import { startText } from "../../src/app/start/start.text.ts";
 import { exerciseText } from "../../src/app/teach/exercises.text.ts";
 import { lessonListText, lessonText } from "../../src/app/teach/lessons.text.ts";
 import { playgroundText } from "../../src/app/teach/playground/playground.text.ts";
-import { EXERCISES } from "../../src/core/teach/exercises/index.ts";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 
 function screensOf(page: Page) {
   const list = page.getByRole("dialog", { name: lessonListText.title });
@@ -39,7 +39,7 @@ test("each screen is one step back, and one forward", async ({ plain }) => {
   await go("goBack", start);
   await press(startText.simulation.start, playground);
   await press(playgroundText.learn, list);
-  await press(EXERCISES[0]?.title ?? "", exercise);
+  await press("Another leader", exercise);
   await go("goBack", list, playground, start);
   await go("goForward", playground, list, exercise);
 });
@@ -60,7 +60,7 @@ test("Back and closing both return to the watched cluster", async ({ plain, expo
   expect(page.url()).toBe(watched);
 
   await press(lessonListText.title, list);
-  await press(lessonListText.playgroundHint, playground);
+  await press(lessonListText.playground.text, playground);
   await expect(page).toHaveURL(/#run=/);
   await page.reload();
   await press(playgroundText.close, cluster);
@@ -73,9 +73,26 @@ test("a file opens again, though no address names it", async ({ plain }) => {
   await plain.open();
   await page.locator("input[type=file]").setInputFiles("e2e/released/demo.ndjson");
   await press(lessonListText.title, list);
-  await press(lessonListText.playgroundHint, playground);
+  await press(lessonListText.playground.text, playground);
   await press(playgroundText.close, plain.health);
   await go("goBack", playground, list, plain.health, start);
   await go("goForward", plain.health);
   await expect(page).toHaveTitle(/^demo\.ndjson/);
+});
+
+test("the start page and Learn Raft offer a real election, one step away", async ({ plain }) => {
+  const { page } = plain;
+  const { start, list, press, go } = screensOf(page);
+  const election = page.getByRole("heading", { name: /^How .* was elected/ });
+  await plain.open();
+  const first = page.url();
+  await press(slowMotionText.sample.title, election);
+  await go("goBack", start);
+  expect(page.url()).toBe(first);
+  await go("goForward", election);
+  await go("goBack", start);
+  await press(startText.lessons, list);
+  await press(slowMotionText.sample.title, election);
+  await press(lessonListText.title, list);
+  await go("goBack", election, list, start);
 });

@@ -13,7 +13,12 @@ testOnTop("past", 25);
 testOnTop("two leaders", 5, "different");
 
 test.describe("on a touch screen", () => {
-  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+  test.use({
+    hasTimeline: true,
+    hasTouch: true,
+    isMobile: true,
+    viewport: { width: 390, height: 844 },
+  });
 
   test("a full row of the legend leaves room for the buttons, and a tap goes to the past", async ({
     page,

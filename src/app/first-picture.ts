@@ -1,5 +1,6 @@
 /** Draws the picture in its place before React and the rest of the page are loaded. */
 import type { RunningApp } from "./app.ts";
+import { readStored } from "./browser/index.ts";
 
 /** The rest of the page waits so long for the exporter's first nodes. */
 const PATIENCE_MS = 150;
@@ -17,7 +18,7 @@ export function drawFirstPicture(root: Element, app: RunningApp): RunningApp["mo
   // As the page will be, so that nothing moves when it comes.
   const workbench = add(add(root, "page"), "workbench");
   const main = add(workbench, "main");
-  add(workbench, "time-bar");
+  add(workbench, readStored("timeline") === "unfolded" ? "time-bar will-unfold" : "time-bar");
   add(workbench, "header");
   add(workbench, "summary");
   if (panelOpen) add(workbench, "panel");

@@ -155,7 +155,7 @@ export const lessonListText = {
   title: "Learn Raft",
   open: "All lessons",
   newcomer: "New to Raft? Start here",
-  newcomerHint: "What it is for in a minute, then lesson 1",
+  newcomerHint: "What it is for, in one minute",
   introduction: "Introduction: what Raft is for",
   playground: { title: "Playground", text: "Five servers to crash, cut off and write to" },
   goOn: (lesson: number) => `Go on with lesson ${lesson}`,

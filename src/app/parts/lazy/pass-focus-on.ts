@@ -19,8 +19,8 @@ export function usePassFocusOn(part: RefObject<HTMLElement | null>): void {
 
 export function passFocusOn(): void {
   const playButton =
-    document.querySelector<HTMLElement>("dialog[open] .transport .primary") ??
-    document.querySelector<HTMLElement>(".time .primary");
+    document.querySelector<HTMLElement>("dialog[open] .transport .play") ??
+    document.querySelector<HTMLElement>(".time .play");
   isWaiting = playButton === null;
   playButton?.focus();
 }
