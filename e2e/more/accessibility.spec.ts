@@ -132,10 +132,9 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await exporter.kill();
       await expect(raftglass.badge).toHaveText("unreachable");
       await look(raftglass, "refused");
-      // On a phone the button is on the card alone.
+      // The summary offers another exporter instead.
       await raftglass.tab(pageText.panels.titles.incidents);
-      const card = raftglass.banner.getByRole("button", { name: "Reconnect" });
-      const button = viewport.width < 600 ? card : raftglass.reconnect;
+      const button = raftglass.banner.getByRole("button", { name: "Reconnect" });
       await button.scrollIntoViewIfNeeded();
       await expect(button).toBeInViewport();
       await raftglass.tab(pageText.panels.titles.nodes);

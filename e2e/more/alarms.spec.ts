@@ -43,6 +43,7 @@ test("no leader: the header says so, why, and how it began", async ({
   await expect(page.getByRole("alert")).toContainText("Nothing can be committed");
 
   // The past is in view, and the trouble is of now.
+  await page.getByRole("button", { name: incidentsText.details }).click();
   await jump(page).press("Enter");
   await expect(raftglass.badge).toHaveText("paused");
   await expect(jump(page)).toBeFocused();

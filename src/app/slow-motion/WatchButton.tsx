@@ -21,21 +21,27 @@ const hasElection = (view: View): boolean => latestElection(view) !== undefined;
 const clusterOf = (view: View): unknown => view.tableCluster;
 
 /** Replays the latest election, if there is one. */
-export function WatchButton() {
+export function WatchButton({ label = text.watch }: { label?: string | undefined }) {
   const { view } = usePage();
   const isShown = useSampled(hasElection, Object.is, undefined, clusterOf);
   return (
     isShown && (
-      <SlowMotionButton onClick={() => watchElection(view, latestElection(view.getState()))} />
+      <SlowMotionButton
+        label={label}
+        onClick={() => watchElection(view, latestElection(view.getState()))}
+      />
     )
   );
 }
 
-export function SlowMotionButton(props: ComponentProps<"button">) {
+export function SlowMotionButton({
+  label = text.watch,
+  ...props
+}: ComponentProps<"button"> & { label?: string }) {
   return (
-    <Button className="button primary watch-button" aria-label={text.watch} {...props}>
+    <Button className="button primary watch-button" aria-label={label} {...props}>
       <Icon name="play" />
-      <span>{text.watch}</span>
+      <span>{label}</span>
     </Button>
   );
 }

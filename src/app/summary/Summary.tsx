@@ -30,13 +30,13 @@ function useHistory<T>(read: (view: View, now: Instant) => T): T {
 export function Summary({ line }: { line: ExplainedLine }) {
   const present = useConnection();
   const connection = useFailure() ?? present;
-  const { lead, rest } = useHistory(
+  const { lead, rest, isAboutElection } = useHistory(
     useCallback((view, now) => summarize(view, now, line, connection), [line, connection]),
   );
   const isFolded = useView((view) => !view.panelOpen && !view.isSharing);
   const isLive = useView((view) => view.session?.name.type === "live" && view.time === undefined);
   const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
-  // Beside present trouble, “it” would be an earlier election.
+  // Present trouble needs the room, and the attention.
   const mayWatch = !line.isBad && !line.isUnconfirmed && line.problem + line.cause === "";
   const whole = `${lead} ${rest}`.trim();
   return (
@@ -48,7 +48,7 @@ export function Summary({ line }: { line: ExplainedLine }) {
         </p>
         {mayRetry && <Remedy retryLabel={connection.retryLabel} />}
       </div>
-      {mayWatch && <WatchButton />}
+      {mayWatch && <WatchButton label={isAboutElection ? undefined : summaryText.watchLast} />}
       {isFolded && <IncidentsButton />}
     </section>
   );

@@ -30,13 +30,13 @@ export function summarize(
   const lastMessageAt = idleSince(view, now);
   const idle =
     lastMessageAt === undefined ? "" : text.noChange(formatColumnAge(lastMessageAt, now));
-  const { lead, rest } =
+  const main =
     describeMove(view, now) ??
     describeSplit(view, line) ??
     describeTrouble(view, line) ??
     describeWorking(view, now, line) ??
     describeCalm(view, line, Boolean(idle || warning));
-  return { lead, rest: sentences(rest, warning, idle) };
+  return { ...main, rest: sentences(main.rest, warning, idle) };
 }
 
 /** A reported problem says more: it names the cause. */
@@ -76,7 +76,7 @@ function describeWorking(
     });
     return { lead: sentences(...clauses), rest: sentences(risk && text.risk(risk), alarm) };
   }
-  if (alarm === undefined) return election;
+  if (alarm === undefined) return election && { ...election, isAboutElection: true };
   return { lead: sentences(alarm), rest: election ? `${election.lead} ${election.rest}` : "" };
 }
 

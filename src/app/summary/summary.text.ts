@@ -18,6 +18,7 @@ export const summaryText = {
   seenLeading: (node: string) => `${node} was reported as leader`,
   stillClaimed: (node: string) => `while ${node} still claimed to lead`,
   handedOver: "handed over the lead",
+  watchLast: "Watch the last election",
   justNow: "just now",
   missing(names: readonly string[], how: string) {
     const who = names.length > 2 ? `${names.length} nodes` : names.join(" and ");
@@ -30,4 +31,5 @@ export const summaryText = {
 export interface SummarySentence {
   readonly lead: string;
   readonly rest: string;
+  readonly isAboutElection?: true;
 }
