@@ -14,6 +14,9 @@ import { StatusSentence } from "../parts/status/index.ts";
 import { sourceTitle } from "./source-items.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
 
+/** A narrow header sets longer ones smaller. */
+const LONG_HEADLINE = 40;
+
 /** `isAlone`: no summary stands below it, so it also says why. */
 export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }) {
   const actions = useActions();
@@ -26,7 +29,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
       <div className="status-text" role="group" aria-label={headerText.health.name}>
         <bdi
           dir="ltr"
-          className={`status-headline${line.isBad ? " status-bad" : ""}`}
+          className={`status-headline${line.isBad ? " status-bad" : ""}${headline.length > LONG_HEADLINE ? " status-long" : ""}`}
           title={`${whole}\n${headerText.health.observed}`}
         >
           {!line.isUnconfirmed && moment}

@@ -71,6 +71,15 @@ it("puts a member that is down before an alarm, and an alarm before calm", () =>
   );
 });
 
+it.each([
+  ["etcd", "n2 is unreachable."],
+  ["logs", /^(?!.*unreachable)/],
+])("of %s, a member that only the source can't see is not called missing", (kind, says) => {
+  const { view, send } = watch("host0");
+  send(0, stateOf(["leader|unreachable", "follower", "unknown|unreachable"], kind));
+  expect(read(view())).toMatch(says);
+});
+
 it("says for a while that another exporter took over, and how long the gap was", () => {
   const { view, send, socket, environment } = watch("host0, host1");
   send(0, stateOf(["current|leader", "follower", "follower"]));

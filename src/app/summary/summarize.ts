@@ -1,6 +1,7 @@
 /** Chooses the sentence above the picture: what is wrong now, else the last election. */
 import type { Instant } from "../../core/base/index.ts";
 import { kindOf } from "../../core/history/incidents/index.ts";
+import { isFromLogs } from "../../core/stream/analysis/index.ts";
 import { type ClusterNode, isIsolated, isUnreachable } from "../../core/stream/cluster/index.ts";
 import { splitSentence } from "../../core/stream/splits/index.ts";
 import { splitInView } from "../graph/stage/index.ts";
@@ -65,7 +66,9 @@ function describeWorking(
 ): SummarySentence | undefined {
   const { cluster } = view;
   const election = describeElection(view, now);
-  const missing = [...cluster.nodes.values()].filter((node) => absenceOf(node) !== undefined);
+  // A log that ends proves nothing. What logs do show of a member comes as a reported problem.
+  const members = isFromLogs(cluster) ? [] : [...cluster.nodes.values()];
+  const missing = members.filter((node) => absenceOf(node) !== undefined);
   if (missing.some(({ uuid }) => uuid !== election?.lost)) {
     const clauses = [...new Set(missing.flatMap((node) => absenceOf(node) ?? []))].map((how) => {
       const nodes = missing.filter((node) => absenceOf(node) === how);
@@ -84,7 +87,8 @@ function absenceOf(node: ClusterNode): string | undefined {
   if (node.isStale) return undefined;
   if (node.isInactive) return "down";
   if (isIsolated(node)) return "cut off";
-  if (isUnreachable(node)) return "unreachable";
+  // While the others know its role, only the source has lost sight of it.
+  if (isUnreachable(node) && (node.absence || node.role === "unknown")) return "unreachable";
   return node.absence && "silent";
 }
 
