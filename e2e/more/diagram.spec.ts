@@ -9,13 +9,13 @@ import { pageText } from "../../src/app/parts/page.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;
 
-test("its legend says what colours and lines mean, below it, and switches kinds", async ({
+test("its legend says what colours and lines mean, beside it, and switches kinds", async ({
   raftglass,
   exporter,
 }) => {
   const beat = [event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply")];
   const diagram = await diagramWith(raftglass, exporter, ...beat);
-  const legend = diagram.part.getByRole("region", { name: diagramKeyText.label });
+  const legend = raftglass.page.getByRole("region", { name: diagramKeyText.label });
   await expect(legend).toBeHidden();
   await diagram.part.getByRole("button", { name: diagramKeyText.open }).click();
   await expect(legend.getByRole("list", { name: diagramKeyText.lines })).toContainText("candidate");
@@ -26,9 +26,10 @@ test("its legend says what colours and lines mean, below it, and switches kinds"
   await diagram.expectCaption("1 message in");
   await diagram.expectCaption("1 kind hidden");
   const [under, over] = [await diagram.canvas.boundingBox(), await legend.boundingBox()];
-  expect(over?.y).toBeGreaterThanOrEqual((under?.y ?? 0) + (under?.height ?? 0));
-  await diagram.part.getByRole("button", { name: diagramKeyText.open }).click();
+  expect(over?.x).toBeGreaterThanOrEqual((under?.x ?? 0) + (under?.width ?? 0));
+  await raftglass.page.keyboard.press("Escape");
   await expect(legend).toBeHidden();
+  await expect(diagram.part.getByRole("button", { name: diagramKeyText.open })).toBeFocused();
 });
 
 test("a click on a name selects the node, a click on an arrow the message", async ({

@@ -73,7 +73,7 @@ it("puts a member that is down before an alarm, and an alarm before calm", () =>
 
 it.each([
   ["etcd", "n2 is unreachable."],
-  ["logs", /^(?!.*unreachable)/],
+  ["etcd logs", /^(?!.*unreachable)/],
 ])("of %s, a member that only the source can't see is not called missing", (kind, says) => {
   const { view, send } = watch("host0");
   send(0, stateOf(["leader|unreachable", "follower", "unknown|unreachable"], kind));

@@ -10,6 +10,8 @@ import {
 } from "../../../core/picture/theme/index.ts";
 import { diagramKeyText } from "../diagram.text.ts";
 import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
+import { pictureText } from "../../graph/picture.text.ts";
+import { PanelCover } from "../../panels/PanelCover.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { useActions, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
@@ -57,20 +59,27 @@ export function ShortKey() {
   return <ul className="short-key muted">{useArrowItems().slice(0, 2)}</ul>;
 }
 
-export function DiagramKey({ id }: { id: string }) {
+export function DiagramKey({ id, onClose }: { id: string; onClose: () => void }) {
   return (
-    <section id={id} className="key muted small" aria-label={diagramKeyText.label}>
-      <Kinds />
-      <ul aria-label={diagramKeyText.arrows}>{useArrowItems()}</ul>
-      <ul aria-label={diagramKeyText.lines}>
-        {LINES.map((status) => (
-          <li key={status}>
-            <LineSample status={status} />
-            {status === "blind" ? diagramKeyText.noConnection : statusText(status)}
-          </li>
-        ))}
-      </ul>
-    </section>
+    <PanelCover
+      id={id}
+      title={diagramKeyText.label}
+      closeLabel={pictureText.legend.close}
+      onClose={onClose}
+    >
+      <div className="key muted">
+        <Kinds />
+        <ul aria-label={diagramKeyText.arrows}>{useArrowItems()}</ul>
+        <ul aria-label={diagramKeyText.lines}>
+          {LINES.map((status) => (
+            <li key={status}>
+              <LineSample status={status} />
+              {status === "blind" ? diagramKeyText.noConnection : statusText(status)}
+            </li>
+          ))}
+        </ul>
+      </div>
+    </PanelCover>
   );
 }
 

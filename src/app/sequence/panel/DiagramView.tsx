@@ -3,11 +3,12 @@ import { useCallback, useEffect, useId, useState } from "react";
 import { useStore } from "zustand";
 import { EMPTY_SEARCH, parseSearch } from "../../../core/picture/diagram/index.ts";
 import { diagramText } from "../diagram.text.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
+import { usePage, useReturnFocus, useView } from "../../parts/page/index.ts";
 import { Canvas } from "../../parts/controls/index.ts";
 import { setPointed } from "../../parts/reading/reading-line.ts";
 import { useDiagramSettings } from "./diagram-settings.ts";
 import { DiagramFoot } from "./DiagramFoot.tsx";
+import { passFocusOn } from "../../parts/lazy/pass-focus-on.ts";
 import { DiagramKey } from "./DiagramKey.tsx";
 import { DiagramTools } from "./DiagramTools.tsx";
 import { MountedDiagram } from "./diagram-controller.ts";
@@ -67,6 +68,7 @@ export function DiagramView() {
 /** `isBare`: only the picture is shown. */
 function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: boolean }) {
   const [isLegendOpen, setLegendOpen] = useState(false);
+  useReturnFocus(isLegendOpen, passFocusOn);
   const legend = { id: useId(), isOpen: isLegendOpen, toggle: () => setLegendOpen(!isLegendOpen) };
   const problemId = useId();
   const text = useProblem(diagram);
@@ -74,7 +76,7 @@ function Surroundings({ diagram, isBare }: { diagram: MountedDiagram; isBare: bo
   return (
     <>
       {!isBare && <DiagramTools diagram={diagram} problemId={problem?.id} legend={legend} />}
-      {!isBare && isLegendOpen && <DiagramKey id={legend.id} />}
+      {!isBare && isLegendOpen && <DiagramKey id={legend.id} onClose={legend.toggle} />}
       <DiagramFoot diagram={diagram} problem={problem} isBare={isBare} />
       <SelectedMessageAnnouncement diagram={diagram} />
     </>
