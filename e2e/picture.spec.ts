@@ -2,8 +2,9 @@
 import { Exporter } from "./exporter.ts";
 import { expect, test } from "./fixtures.ts";
 import { chooseInHeader } from "./find.ts";
-import { distance, middle } from "./raftglass.ts";
-import { FIVE, UUIDS, heartbeats, node, nodechange, state } from "./wire.ts";
+import { later } from "./page-clock.ts";
+import { distance } from "./raftglass.ts";
+import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "./wire.ts";
 import { tapeText } from "../src/app/time/time.text.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
@@ -87,6 +88,7 @@ test(
     const other = await Exporter.open();
     await raftglass.show(exporter.address);
     await raftglass.idle();
+    const untouched = await raftglass.places(UUIDS);
     await raftglass.drag(SECOND, -60, 80);
     await chooseInHeader(page, pictureText.zoom.all);
     await raftglass.idle();
@@ -100,11 +102,7 @@ test(
     }
     await raftglass.show(other.address);
     await raftglass.idle();
-    const places = await raftglass.places(UUIDS);
-    const centre = middle(places);
-    for (const place of places) {
-      expect(distance(place, centre)).toBeCloseTo(distance(places[0] ?? centre, centre), 0);
-    }
+    expect(await raftglass.places(UUIDS)).toEqual(untouched);
     await other.kill();
 
     await test.step("the theme follows the system, and can be switched for good", async () => {
@@ -145,12 +143,12 @@ test(
     await expect.poll(spread).toBeCloseTo(whole * 1.3, 0);
 
     // The wheel zooms around the pointer: what lies under it stays there.
-    const point = await raftglass.pointOf(FIRST);
-    const under = await raftglass.placeOf(FIRST);
+    const point = await raftglass.pointOf(SECOND);
+    const under = await raftglass.placeOf(SECOND);
     await page.mouse.move(point.x, point.y);
     await page.mouse.wheel(0, 200);
     await expect.poll(spread).toBeLessThan(whole * 1.2);
-    expect(distance(await raftglass.placeOf(FIRST), under)).toBeLessThan(0.5);
+    expect(distance(await raftglass.placeOf(SECOND), under)).toBeLessThan(0.5);
 
     // Dragging the ground moves all of it.
     const box = await raftglass.graph.boundingBox();
@@ -160,7 +158,7 @@ test(
     await page.mouse.move(corner.x + 40, corner.y + 25, { steps: 4 });
     await page.mouse.up();
     await raftglass.idle();
-    const panned = await raftglass.placeOf(FIRST);
+    const panned = await raftglass.placeOf(SECOND);
     expect(distance(panned, { x: under.x + 40, y: under.y + 25 })).toBeLessThan(0.5);
 
     await chooseInHeader(page, pictureText.zoom.all);
@@ -177,7 +175,7 @@ test(
       await raftglass.drag(FIRST, 90, 60);
       const [dragged = { x: 0, y: 0 }, ...rest] = await raftglass.places(UUIDS);
       expect(distance(dragged, { x: before.x + 90, y: before.y + 60 })).toBeLessThan(1);
-      expect(rest).toEqual(others);
+      expect(rest).not.toEqual(others);
 
       const pin = page.getByRole("button", { name: inspectorText.unpin, exact: true });
       await raftglass.row("node-1").click();
@@ -188,6 +186,18 @@ test(
       await expect(page.getByRole("button", { name: "Pin", exact: true })).toBeVisible();
       await raftglass.idle();
       expect(distance(await raftglass.placeOf(FIRST), dragged)).toBeGreaterThan(1);
+    });
+
+    await test.step("a node makes way for another, and Reset layout undoes it all", async () => {
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      const [from, to] = [await raftglass.placeOf(FIRST), await raftglass.placeOf(SECOND)];
+      await raftglass.drag(FIRST, to.x - from.x, to.y - from.y);
+      expect(distance(await raftglass.placeOf(SECOND), to)).toBeGreaterThan(60);
+      const reset = page.getByRole("button", { name: pictureText.resetLayout });
+      await reset.click();
+      await expect(reset).toHaveCount(0);
+      await expect(raftglass.graph).toBeFocused();
+      await expect.poll(() => raftglass.places(UUIDS)).toEqual(fitted);
     });
   },
 );
@@ -247,5 +257,27 @@ test(
       await expect(legend).toHaveCount(0);
       await expect(open).toBeFocused();
     });
+  },
+);
+
+test(
+  "the sides of a split move apart, and come back",
+  { tag: "@more" },
+  async ({ page, raftglass, exporter }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await raftglass.show(exporter.address);
+    await raftglass.idle();
+    const before = await raftglass.places(UUIDS);
+    const beat = (from: number, to: number) => event(node(from).uuid, node(to).uuid, "heartbeat");
+    for (let round = 0; round < 6; round++)
+      exporter.send(later(1_000), beat(1, 5), beat(2, 3), beat(2, 4));
+    await expect(raftglass.summary).toContainText(
+      "The cluster has split: node-1 and node-5 get no messages from the others.",
+    );
+    const gap = async () =>
+      (await raftglass.placeOf(node(4).uuid)).x - (await raftglass.placeOf(FIRST)).x;
+    await expect.poll(gap).toBeGreaterThan(250);
+    exporter.send(...heartbeats());
+    await expect.poll(() => raftglass.places(UUIDS)).toEqual(before);
   },
 );

@@ -130,7 +130,7 @@ export const TABLE: Table = {
   "src/core/picture/scene": {
     folders: rooms(
       "core base",
-      "stream protocol cluster timeline",
+      "stream protocol cluster timeline splits",
       "picture theme layout labels arrows",
     ),
     types: rooms("picture pen", "history replay"),

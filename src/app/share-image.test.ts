@@ -3,6 +3,9 @@ import { distance } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { createLayout } from "../core/picture/layout/index.ts";
 import { startLiveApp } from "../../testing/app/app-fixture.ts";
+import { simulatedPage } from "../../testing/app/split-fixture.ts";
+import { pointOn } from "../core/picture/arrows/index.ts";
+import type { View } from "./store/index.ts";
 import { captionOf, createImageComposer, graphSvg } from "./share/files/index.ts";
 
 const NODES = ["a", "b", "c", "d", "e"].map((uuid) => ({ uuid, commonName: `node-${uuid}` }));
@@ -61,4 +64,65 @@ it("its caption says when and where it was, what it shows, and the kinds in view
   });
   // Not twice.
   expect(captionOf(view, "At last node-a leads", scene).state).toBeUndefined();
+});
+
+function splitPage() {
+  const page = simulatedPage();
+  page.act({
+    type: "partition",
+    groups: [
+      [1, 5],
+      [2, 3, 4],
+    ],
+  });
+  page.pass(14_000);
+  return page;
+}
+
+function sceneOf(view: View) {
+  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
+  if (scene === undefined) throw new Error("nothing is composed");
+  return scene;
+}
+
+it("shows a split with its captions, and messages that are lost at the line", () => {
+  const view = splitPage().view.getState();
+  const scene = sceneOf(view);
+  const captions = scene.divide?.captions.map(({ text }) => text);
+  expect(captions).toEqual(["2 of 5 minority", "3 of 5 majority", "cut for 14 s"]);
+  const crossing = scene.arrows.flatMap(({ from, to, state, curve }) => {
+    const line = scene.divide?.lineBetween(from, to);
+    return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, 0.5).x - line)}`;
+  });
+  expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));
+  expect(graphSvg(scene, view, "")).toMatch(/class="cut".*>minority<.*>cut for 14 s</s);
+});
+
+it("shows the step in slow motion, in colour, with the sides of that time", () => {
+  const page = splitPage();
+  const step = {
+    kind: "role",
+    at: page.live.liveTime(),
+    offset: 0,
+    cluster: page.view.getState().cluster,
+    changes: [],
+    messages: [],
+    requests: [],
+    tallies: [],
+    label: "",
+    headline: "node-2 leads.",
+    explanation: "",
+  } as const;
+  page.act({ type: "heal" });
+  page.pass(5_000);
+  expect(sceneOf(page.view.getState()).divide).toBeUndefined();
+  const slowMotion = {
+    replay: { steps: [step], isTimedAsReceived: false },
+    step: 0,
+    isPlaying: false,
+  };
+  const view = { ...page.view.getState(), slowMotion, greyed: true };
+  const scene = sceneOf(view);
+  expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
+  expect(captionOf(view, "", scene).state).toBe("node-2 leads.");
 });

@@ -11,7 +11,7 @@ export function ResetLayout({ stage }: { stage: StageControls }) {
   );
   if (!isRearranged) return null;
   return (
-    <Button className="legend-toggle line" onClick={() => stage.resetLayout()}>
+    <Button className="legend-toggle reset-layout line" onClick={() => stage.resetLayout()}>
       {pictureText.resetLayout}
     </Button>
   );

@@ -80,6 +80,7 @@ export function paintWires(strokes: Strokes, scene: Scene, edges = paintEdges): 
   for (const { x, y, pointsAt: to } of scene.plates) {
     if (to) strokes.line([to.x, to.y, x, y], { stroke: to.color, width: 1, dash: [2, 2] });
   }
+  scene.divide?.paintLines(strokes);
   scene.failing?.paintLines(strokes);
   for (const { x, y, age } of scene.sweeps) {
     const radius = scene.nodes.radius * 1.2 + (1 - (1 - age) ** 3) * 70;

@@ -9,14 +9,14 @@ import type { View } from "../../store/index.ts";
 /** While time runs, the timeline is read this often. */
 const READ_MS = 500;
 
-interface Reading {
+interface SplitReading {
   readonly split: Split | undefined;
   readonly cluster: Cluster;
   readonly at: Instant;
   readonly next: number;
 }
 
-const readings = new WeakMap<Timeline, Reading>();
+const readings = new WeakMap<Timeline, SplitReading>();
 const ofElections = new WeakMap<ElectionReplay, Split | undefined>();
 
 /** The same object until it changes. Slow motion has that of its election, through all steps. */

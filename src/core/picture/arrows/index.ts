@@ -1,5 +1,5 @@
 export { type Arrow, outlineOf } from "./arrow.ts";
-export { Board, type PlacedPlate, arrowColor } from "./board.ts";
+export { Board, type PlacedPlate, arrowColor, boxAround } from "./board.ts";
 export { type Curve, pointOn, touches } from "./curve.ts";
 export { RECENT_MS } from "./edge-log.ts";
 export { RecentTraffic } from "./recent-traffic.ts";

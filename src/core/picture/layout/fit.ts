@@ -15,6 +15,8 @@ const REACH = 1.3;
 const SHARE = 0.3;
 const SMALLEST_RADIUS = 4;
 const MOST_STRETCH = 1.5;
+/** Up to so many nodes leave room between them. */
+const FEW = 7;
 const MARGIN = 10;
 
 /** Pixels from the middle of the stage = units × `scale` + `shift`. */
@@ -27,7 +29,7 @@ export interface Fit {
 }
 
 /** A node on one axis: its position in units, and the pixels that it needs on either side. */
-type Span = readonly [at: number, before: number, after: number];
+type AxisExtent = readonly [at: number, before: number, after: number];
 
 /** The size of text beside a node of this radius: 1 for names of 22 px. */
 export function textScaleOf(radius: number): number {
@@ -72,8 +74,10 @@ function nameSideOf(shape: Shape, node: RestingNode, isBeside: boolean): NameSid
   const { x, y } = node.outwards;
   const count = ringSize(shape, node);
   const upright = y < -0.01 ? "above" : "below";
-  if (Math.abs(x) >= 0.3) return isBeside ? (x < 0 ? "left" : "right") : upright;
-  return shape.sideCount === 1 && count > 1 && count <= (isBeside ? 7 : 4) ? "right" : upright;
+  // On the flanks of a full ring, the neighbours are above and below.
+  const isFlanked = count > FEW && Math.abs(y) < 0.6;
+  if (Math.abs(x) >= 0.3) return isBeside || isFlanked ? (x < 0 ? "left" : "right") : upright;
+  return shape.sideCount === 1 && count > 1 && count <= (isBeside ? FEW : 4) ? "right" : upright;
 }
 
 function spansOf(
@@ -82,17 +86,17 @@ function spansOf(
   radius: number,
   { sideCount, nodes }: Shape,
   { width }: Size,
-): { readonly x: Span; readonly y: Span } {
+): { readonly x: AxisExtent; readonly y: AxisExtent } {
   const [reach, text] = [REACH * radius, textScaleOf(radius)];
   const isBeside = side === "left" || side === "right";
   const label = LABEL[isBeside ? "beside" : "stacked"];
   // On a phone, long labels are shifted or cut rather than shrinking the cluster.
-  const long = Math.min(label.width * text, width * 0.28);
+  const long = Math.min(label.width * text, width * (isBeside && nodes.length > FEW ? 0.16 : 0.28));
   const halfX = isBeside ? reach : Math.max(reach, long / 2);
   const halfY = isBeside ? Math.max(reach, (label.height * text) / 2) : reach;
   // A name beside a tip counts on both sides, so that the cluster stays centred.
   const isTip = isBeside && Math.abs(node.outwards.x) < 0.3;
-  const fitsBetween = sideCount === 2 && nodes.length <= 7 && width >= 840 * text;
+  const fitsBetween = sideCount === 2 && nodes.length <= FEW && width >= 840 * text;
   const bands = sideCount === 1 || fitsBetween ? 0 : text;
   return {
     x: [
@@ -108,7 +112,7 @@ function spansOf(
   };
 }
 
-function largestScale(spans: readonly Span[], length: number): number {
+function largestScale(spans: readonly AxisExtent[], length: number): number {
   let scale = length;
   for (const [from, before] of spans) {
     for (const [to, , after] of spans) {
@@ -119,7 +123,7 @@ function largestScale(spans: readonly Span[], length: number): number {
   return scale;
 }
 
-function middleOf(spans: readonly Span[], scale: number): number {
+function middleOf(spans: readonly AxisExtent[], scale: number): number {
   const from = Math.min(...spans.map(([at, before]) => at * scale - before));
   const to = Math.max(...spans.map(([at, , after]) => at * scale + after));
   return (from + to) / 2;

@@ -37,7 +37,7 @@ describe("nothing jumps", () => {
     const node =
       what.type === "role"
         ? { uuid: `node-${what.node + 1}`, state: STATES[what.state] ?? "" }
-        : { uuid: "node-1", commonName: "another name", addr: "10.0.0.1:67890" };
+        : { uuid: "node-3", commonName: "another name", addr: "10.0.0.1:67890" };
     return reduce(cluster, { type: "nodechange", action: "update", node }, instant(1));
   };
 

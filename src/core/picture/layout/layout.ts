@@ -4,10 +4,10 @@
  */
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
-import { type Link, type Plan, planRings, planShape } from "./plan.ts";
+import type { Link, Plan } from "./plan.ts";
 import type { NameSide, Orbit, Place, Room } from "./room.ts";
-import { Seats, byName } from "./seats.ts";
-import { CIRCLE_LIMIT, shapeOf } from "./shape.ts";
+import { Planner, type Sides } from "./planner.ts";
+import { CIRCLE_LIMIT } from "./shape.ts";
 
 export interface Layout {
   readonly count: number;
@@ -53,9 +53,6 @@ export interface Layout {
   copyTo(size: Size): Layout;
 }
 
-/** Empty without a split. Nodes that are on no side stand apart, on the right. */
-type Sides = readonly { readonly members: readonly string[] }[];
-
 interface Glider {
   at: Place;
   from: Place;
@@ -90,7 +87,7 @@ class GlidingLayout implements Layout {
   room: Room = { ...USUAL_SIZE, tools: [] };
   pins: ReadonlySet<string> = new Set();
   version = 0;
-  #seats = new Seats();
+  #planner = new Planner();
   /** Also those of nodes that are not in the cluster now; the newest comes last. */
   #pins = new Map<string, Point>();
   #links: readonly Link[] = [];
@@ -99,9 +96,6 @@ class GlidingLayout implements Layout {
   #indexes = new Map<string, number>();
   #nodes: Cluster["nodes"] = new Map();
   #sides = NO_SIDES;
-  /** The order and the sides of a small cluster's nodes. */
-  #shapeKey = "";
-  #planIn: ((size: Size) => Plan) | undefined;
   #plan: Plan | undefined;
   #glide = { totalMs: 0, leftMs: 0 };
 
@@ -116,8 +110,8 @@ class GlidingLayout implements Layout {
   sync({ nodes }: Cluster, sides = NO_SIDES): void {
     if (nodes === this.#nodes && sides === this.#sides) return;
     [this.#nodes, this.#sides] = [nodes, sides];
-    const hasNewPlan = nodes.size > CIRCLE_LIMIT ? this.#planLarge() : this.#planSmall();
-    if (hasNewPlan) this.#plan = this.#planIn?.(this.room);
+    const hasNewPlan = this.#planner.update(nodes, sides) || this.#plan === undefined;
+    if (hasNewPlan) this.#plan = this.#planner.planIn(this.room);
     const isSame = nodes.size === this.count && this.uuids.every((uuid) => nodes.has(uuid));
     if (!isSame) this.#setMembers(hasNewPlan);
     if (hasNewPlan || !isSame) this.#aim();
@@ -126,7 +120,7 @@ class GlidingLayout implements Layout {
   resize({ width, height }: Size): void {
     if (width === this.room.width && height === this.room.height) return;
     this.room = { width, height, tools: [] };
-    this.#plan = this.#planIn?.(this.room);
+    this.#plan &&= this.#planner.planIn(this.room);
     this.#aim();
     this.tick(Infinity);
   }
@@ -164,8 +158,8 @@ class GlidingLayout implements Layout {
 
   closeUp(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
-    this.#seats.assign(this.#nodes);
-    this.#plan = this.#planIn?.(this.room);
+    this.#planner.seats.assign(this.#nodes);
+    this.#plan = this.#planner.planIn(this.room);
     this.#aim();
   }
 
@@ -190,32 +184,13 @@ class GlidingLayout implements Layout {
   copyTo(size: Size): Layout {
     const copy = new GlidingLayout();
     copy.room = { ...size, tools: [] };
-    copy.#seats = this.#seats.copy();
-    const plan = this.#planIn?.(size);
+    copy.#planner = this.#planner.copy();
+    const plan = this.#planner.planIn(size);
     for (const [uuid, at] of this.#pins) {
-      copy.#pins.set(uuid, this.#plan && plan ? plan.toPixels(this.#plan.toUnits(at)) : at);
+      copy.#pins.set(uuid, this.#plan ? plan.toPixels(this.#plan.toUnits(at)) : at);
     }
     copy.#links = this.#links;
     return copy;
-  }
-
-  /** True when the plan has changed, as for `#planLarge`. */
-  #planSmall(): boolean {
-    const uuids = [...this.#nodes.values()].toSorted(byName).map(({ uuid }) => uuid);
-    const sides = this.#sides
-      .map(({ members }) => uuids.flatMap((uuid, index) => (members.includes(uuid) ? index : [])))
-      .filter((side) => side.length > 0);
-    const key = JSON.stringify([uuids, sides]);
-    if (key === this.#shapeKey) return false;
-    const shape = shapeOf(uuids.length, sides);
-    [this.#shapeKey, this.#planIn] = [key, (size) => planShape(uuids, shape, size)];
-    return true;
-  }
-
-  #planLarge(): boolean {
-    const hasChanged = this.#seats.update(this.#nodes) || this.count <= CIRCLE_LIMIT;
-    [this.#shapeKey, this.#planIn] = ["", (size) => planRings(this.#seats, size)];
-    return hasChanged;
   }
 
   #setMembers(hasNewPlan: boolean): void {

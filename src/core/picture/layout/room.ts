@@ -8,7 +8,7 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** Where nodes and names may lie: from the upper left corner on, without `tools`. */
+/** Where nodes and names may lie: from the upper left corner on, without the boxes in `tools`. */
 export interface Room extends Size {
   readonly tools: readonly Box[];
 }

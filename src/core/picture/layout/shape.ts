@@ -1,4 +1,4 @@
-/** Where up to `CIRCLE_LIMIT` nodes rest, in the units of the forces: on a ring, or one per side. */
+/** Where up to `CIRCLE_LIMIT` nodes rest, in the forces' units: on a ring, or one per side. */
 import { type Point, distance } from "../../base/index.ts";
 import { type Body, settle } from "./forces.ts";
 

@@ -141,7 +141,7 @@ export function composeLabels(
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);
   scene.labels = placeLabels(byRank.slice(0, MOST), {
     size,
-    free: layout.room,
+    free: { ...layout.room, tools: scene.divide?.captions.map(({ box }) => box) ?? [] },
     x: nodes.x,
     y: nodes.y,
     reach: nodes.reach,

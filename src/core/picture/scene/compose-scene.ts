@@ -6,8 +6,10 @@ import { type Instant, type Point, type Size, instant } from "../../base/index.t
 import { type Camera, toScreen } from "./camera.ts";
 import type { Layout } from "../layout/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
+import type { Split } from "../../stream/splits/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
+import { composeDivide } from "./compose-divide.ts";
 import { composeNodes } from "./compose-nodes.ts";
 import { packetKindName } from "./compose-packets.ts";
 import { TrafficComposer, type TrafficInput } from "./compose-traffic.ts";
@@ -27,6 +29,8 @@ export interface PictureInput extends TrafficInput {
   readonly isLastKnown?: boolean;
   /** Those that last at this instant; the same object until they change. */
   readonly problems?: PicturedProblems | undefined;
+  /** The layout has its sides; the same object until it changes. */
+  readonly split?: Split | undefined;
 }
 
 /** `picture/problems` makes these, and is loaded only for a source that reports any. */
@@ -137,6 +141,7 @@ class SceneComposer {
       picture.greyed === last.greyed &&
       picture.isLastKnown === last.isLastKnown &&
       picture.problems === last.problems &&
+      picture.split === last.split &&
       picture.selected === last.selected &&
       picture.hovered === last.hovered &&
       picture.reducedMotion === last.reducedMotion &&
@@ -157,7 +162,9 @@ class SceneComposer {
       radiusY: radiusY * camera.scale,
     }));
     const middle = this.#scene.orbits[0] ?? toScreen(camera, size, { x: 0, y: 0 });
-    this.#labelsAt = composeLabels(this.#scene, picture, camera.scale, middle);
+    this.#scene.divide = composeDivide(this.#scene, picture);
+    const namesAt = composeLabels(this.#scene, picture, camera.scale, middle);
+    this.#labelsAt = Math.min(namesAt, this.#scene.divide?.nextAt ?? Infinity);
     this.#scene.failing = picture.problems?.composeLinks(this.#scene, picture);
   }
 

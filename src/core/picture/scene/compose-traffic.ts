@@ -16,6 +16,7 @@ import {
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { composeEdges, createNodePairs, edgeSignature } from "./compose-edges.ts";
 import { composePackets } from "./compose-packets.ts";
+import { layDividedPaths, stopAtLine } from "./divided-paths.ts";
 import { type Flight, flightsOf, stepFlights } from "./flights.ts";
 import { crossesAt } from "./lost-packets.ts";
 import { createPacketPaths, curveOf, stepCurve, updatePacketPaths } from "./packet-paths.ts";
@@ -122,7 +123,11 @@ export class TrafficComposer {
     scene.edges.count = scene.packets.count = scene.inFlight = 0;
     scene.packetsPerSymbol = 1;
     scene.crosses = [];
-    scene.arrows = this.#stepArrows = stepArrows(step, places);
+    scene.arrows = this.#stepArrows = stepArrows(step, places).map((arrow) => {
+      const line =
+        arrow.state === "lost" ? scene.divide?.lineBetween(arrow.from, arrow.to) : undefined;
+      return { ...arrow, curve: stopAtLine(arrow.curve, line, true) };
+    });
     labelStep(this.#newBoard(layout), step, this.#stepArrows, places);
     this.nextChangeAt = Infinity;
   }
@@ -130,6 +135,7 @@ export class TrafficComposer {
   #newBoard({ room }: Layout): Board {
     const scene = this.#scene;
     const board = new Board(scene, room, [...scene.labels, ...(scene.failing?.stamps ?? [])]);
+    for (const caption of scene.divide?.captions ?? []) board.put(caption, caption);
     scene.plates = board.plates;
     return board;
   }
@@ -141,7 +147,9 @@ export class TrafficComposer {
       const { version } = this.#paths;
       this.#paths = { ...createPacketPaths(edges.source.length * 2), version: version + 1 };
     }
-    updatePacketPaths(this.#paths, edges, this.#scene.nodes, nodeIndexOf);
+    const { divide, nodes } = this.#scene;
+    if (divide === undefined) updatePacketPaths(this.#paths, edges, nodes, nodeIndexOf);
+    else layDividedPaths(this.#paths, edges, nodes, nodeIndexOf, divide);
   }
 
   #setHidden(kinds: ReadonlySet<string>): void {
@@ -166,13 +174,21 @@ export class TrafficComposer {
 
   #composeArrows(input: TrafficInput, nodeIndexOf: Int32Array): void {
     const { layout, selected, hovered, standsStill = false } = input;
-    const { source, target } = this.#timeline.traffic.edges;
-    const arrows = this.#looks.map((look) => ({
+    const { source, target, lastAt } = this.#timeline.traffic.edges;
+    const all = this.#looks.map((look) => ({
       ...look,
       from: nodeIndexOf[source[look.edge] ?? 0] ?? 0,
       to: nodeIndexOf[target[look.edge] ?? 0] ?? 0,
       curve: curveOf(this.#paths, look.edge),
     }));
+    // An arrow from before the split would seem to cross the cut.
+    const { divide } = this.#scene;
+    const arrows = all.filter(
+      ({ from, to, state, edge }) =>
+        divide?.lineBetween(from, to) === undefined ||
+        state === "lost" ||
+        (lastAt[edge] ?? 0) > divide.since,
+    );
     this.#scene.arrows = arrows;
     this.#broken = new Set(arrows.filter(({ state }) => state === "lost").map(({ edge }) => edge));
     const isPicked = (node: number): boolean => [selected, hovered].includes(layout.uuids[node]);

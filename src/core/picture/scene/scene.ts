@@ -9,6 +9,7 @@ import type { SceneLabel } from "../labels/index.ts";
 import type { Box, Orbit } from "../layout/index.ts";
 import type { LineEnds, Pen, Strokes } from "../pen/pen.ts";
 import type { ThemeName } from "../theme/index.ts";
+import type { Divide } from "./compose-divide.ts";
 
 /** Bits of `SceneNodes.flags`. */
 export const NODE_FLAG = {
@@ -145,6 +146,8 @@ export interface Scene {
   arrows: readonly Arrow[];
   /** Texts on arrows, the crosses of lost ones, and tallies. */
   plates: readonly PlacedPlate[];
+  /** Only in a split. */
+  divide?: Divide | undefined;
   /** Absent if none is drawn. */
   failing?: FailingLinks | undefined;
   packets: ScenePackets;

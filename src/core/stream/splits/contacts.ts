@@ -5,7 +5,7 @@ import { electionKindOf, isHeartbeat, isReply, requestKindOf } from "../protocol
 import { OUTCOME, RECORD, type Timeline } from "../timeline/index.ts";
 
 /** The messages from one member to another. Members are given by their indexes. */
-export interface Path {
+export interface MemberPath {
   readonly from: number;
   readonly to: number;
   /** When a message last showed that the two are in contact. */
@@ -16,7 +16,7 @@ export interface Path {
 }
 
 export interface Contacts {
-  readonly paths: readonly Path[];
+  readonly paths: readonly MemberPath[];
   /** When each member was reported as cut off, if that happened in the time read. */
   readonly cutOffAt: ReadonlyMap<string, number>;
   /** Nothing before this instant was read. */
@@ -27,7 +27,7 @@ export interface Contacts {
 const ROUND_MS = 250;
 const MOST_RECORDS = 100_000;
 
-/** Reads backwards from `until`, but not beyond a gap in the stream or the reported end of a cut. */
+/** Reads back from `until`, but not beyond a gap in the stream or the reported end of a cut. */
 export function readContacts(
   timeline: Timeline,
   members: readonly ClusterNode[],
@@ -40,7 +40,7 @@ export function readContacts(
   const first = Math.max(timeline.seqAt(instant(since)), end - MOST_RECORDS);
   const memberOf = new Map(members.map(({ uuid }, index) => [timeline.uuids.find(uuid), index]));
   const traitsOf = kindTraits(timeline);
-  const paths = new Map<number, Path & { passedAt: number }>();
+  const paths = new Map<number, MemberPath & { passedAt: number }>();
   const cutOffAt = new Map<string, number>();
   let seq = end - 1;
   for (; seq >= first; seq--) {

@@ -1,2 +1,2 @@
-export { type Side, type Split, canSplit, splitAt, splitDuring } from "./split.ts";
+export { type Split, canSplit, splitAt, splitDuring } from "./split.ts";
 export { cutText, splitSentence } from "./split-text.ts";

@@ -14,9 +14,9 @@ import {
   majorityOf,
 } from "../cluster/index.ts";
 import type { Timeline } from "../timeline/index.ts";
-import { type Contacts, type Path, readContacts } from "./contacts.ts";
+import { type Contacts, type MemberPath, readContacts } from "./contacts.ts";
 
-export interface Side {
+export interface SplitSide {
   /** By uuid. */
   readonly members: readonly string[];
   readonly voters: number;
@@ -26,10 +26,10 @@ export interface Side {
 
 export interface Split {
   /** Two or more. A node that is down, or shows no sign of life, is on none. */
-  readonly sides: readonly Side[];
+  readonly sides: readonly SplitSide[];
   /** Those of the whole cluster. */
   readonly voters: number;
-  /** `reported`: one side has the nodes that are said to be cut off, perhaps also from each other. */
+  /** `reported`: one side has the nodes said to be cut off, perhaps also from each other. */
   readonly evidence: "reported" | "losses" | "no replies" | "no messages";
   /** The first evidence. */
   readonly since: Instant;
@@ -38,7 +38,7 @@ export interface Split {
 }
 
 /** Members, by their indexes. */
-type Group = readonly number[];
+type MemberGroup = readonly number[];
 
 const EVIDENCE_MS = 3_000;
 /** pfsd's longest election timeout, and a heartbeat. */
@@ -83,7 +83,11 @@ export function splitDuring(timeline: Timeline, cluster: Cluster, at: Instant): 
 }
 
 /** Those that the source calls cut off, and the rest; unless messages still pass between them. */
-function reportedGroups(members: readonly ClusterNode[], contacts: Contacts, at: Instant): Group[] {
+function reportedGroups(
+  members: readonly ClusterNode[],
+  contacts: Contacts,
+  at: Instant,
+): MemberGroup[] {
   const groups = [
     members.flatMap((node, index) => (runsCutOff(node) ? index : [])),
     members.flatMap((node, index) => (isTakingPart(node) === "yes" ? index : [])),
@@ -94,13 +98,13 @@ function reportedGroups(members: readonly ClusterNode[], contacts: Contacts, at:
   const contactAt = lastContact(across);
   const isApart = contactAt <= since + REPORT_LAG_MS;
   // Where losses show, a cut may be one way only. An election timeout later, that would show too.
-  const losesFrom = (group: Group): boolean =>
+  const losesFrom = (group: MemberGroup): boolean =>
     across.some(({ from, lostAt }) => group.includes(from) && (lostAt[0] ?? -Infinity) >= since);
   const waitMs = groups.filter(losesFrom).length === 1 ? ONE_WAY_MS : EVIDENCE_MS;
   return isApart && at - Math.max(since, contactAt) >= waitMs ? groups : [];
 }
 
-/** Without a role, a node may be left out because its Raft is off, or is that of another cluster. */
+/** A node without a role may have Raft switched off, or belong to another cluster. */
 function runsCutOff(node: ClusterNode): boolean {
   return isIsolated(node) && !node.isInactive && node.role !== "unknown";
 }
@@ -115,9 +119,9 @@ function reportedAt(members: readonly ClusterNode[], { cutOffAt }: Contacts): nu
  */
 function observedGroups(
   members: readonly ClusterNode[],
-  paths: readonly Path[],
+  paths: readonly MemberPath[],
   at: Instant,
-): readonly Group[] {
+): readonly MemberGroup[] {
   const sentAt = members.map(() => -Infinity);
   for (const path of paths) {
     sentAt[path.from] = Math.max(sentAt[path.from] ?? 0, path.sentAt[0] ?? -Infinity);
@@ -127,8 +131,8 @@ function observedGroups(
     const isInDoubt = isUnreachable(node) || node.flags.includes("silent");
     return !node.isInactive && (!isInDoubt || hasSent(index, at - EVIDENCE_MS));
   });
-  let groups: Group[] = members.map((_, index) => [index]);
-  let best: readonly Group[] = [];
+  let groups: MemberGroup[] = members.map((_, index) => [index]);
+  let best: readonly MemberGroup[] = [];
   const judge = (since: number): void => {
     if (at - since < EVIDENCE_MS) return;
     const alive = groups
@@ -150,8 +154,13 @@ function observedGroups(
 }
 
 /** Messages were lost both ways, or both groups went on at the same time without the other. */
-function areApart(a: Group, b: Group, paths: readonly Path[], since: number): boolean {
-  const times = (from: Group, to: Group, key: "sentAt" | "lostAt"): number[][] =>
+function areApart(
+  a: MemberGroup,
+  b: MemberGroup,
+  paths: readonly MemberPath[],
+  since: number,
+): boolean {
+  const times = (from: MemberGroup, to: MemberGroup, key: "sentAt" | "lostAt"): number[][] =>
     paths
       .filter((path) => from.includes(path.from) && to.includes(path.to))
       .map((path) => path[key].filter((at) => at > since))
@@ -159,7 +168,7 @@ function areApart(a: Group, b: Group, paths: readonly Path[], since: number): bo
   const [there, back] = [times(a, b, "lostAt"), times(b, a, "lostAt")];
   const losses = [...there, ...back];
   if (there.length > 0 && back.length > 0) return newest(losses) - oldest(losses) >= EVIDENCE_MS;
-  const activity = (own: Group, other: Group): number[][] => [
+  const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
     ...times(own, other, "sentAt"),
     ...times(own, own, "sentAt").filter((rounds) => rounds.length >= LEAST_ROUNDS),
   ];
@@ -168,7 +177,7 @@ function areApart(a: Group, b: Group, paths: readonly Path[], since: number): bo
 }
 
 function onsetOf(
-  groups: readonly Group[],
+  groups: readonly MemberGroup[],
   members: readonly ClusterNode[],
   contacts: Contacts,
   isReported: boolean,
@@ -187,12 +196,15 @@ function onsetOf(
   return { evidence, since: instant(since), beganUnseen: beganAt === -Infinity };
 }
 
-function sidesOf(groups: readonly (readonly ClusterNode[])[], { nodes, counts }: Cluster): Side[] {
+function sidesOf(
+  groups: readonly (readonly ClusterNode[])[],
+  { nodes, counts }: Cluster,
+): SplitSide[] {
   const votersIn = (some: readonly ClusterNode[]) => some.filter((node) => !isLearner(node)).length;
   const down = [...nodes.values()].filter(({ isInactive }) => isInactive);
   const unplaced = counts.voters - votersIn([...groups.flat(), ...down]);
   const needed = majorityOf(counts);
-  const sides = groups.map((group): Side => {
+  const sides = groups.map((group): SplitSide => {
     const voters = votersIn(group);
     const isShort = voters + unplaced < needed || (voters < needed && group.every(isIsolated));
     const isEnough = voters >= needed && !group.every(isIsolated);
@@ -204,14 +216,17 @@ function sidesOf(groups: readonly (readonly ClusterNode[])[], { nodes, counts }:
   return sides.toSorted((a, b) => (`${a.members[0]}` < `${b.members[0]}` ? -1 : 1));
 }
 
-function pathsAcross(groups: readonly Group[], paths: readonly Path[]): readonly Path[] {
+function pathsAcross(
+  groups: readonly MemberGroup[],
+  paths: readonly MemberPath[],
+): readonly MemberPath[] {
   const sideOf = new Map(groups.flatMap((group) => group.map((index) => [index, group] as const)));
   return paths.filter(
     ({ from, to }) => sideOf.has(from) && sideOf.has(to) && sideOf.get(from) !== sideOf.get(to),
   );
 }
 
-function lastContact(paths: readonly Path[]): number {
+function lastContact(paths: readonly MemberPath[]): number {
   return Math.max(...paths.map(({ contactAt }) => contactAt));
 }
 

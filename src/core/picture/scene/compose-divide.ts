@@ -1,0 +1,123 @@
+/** Composes the lines between the sides of a split, and the captions of sides and cut. */
+import { type Point, clamp } from "../../base/index.ts";
+import { cutText } from "../../stream/splits/index.ts";
+import { type PlacedPlate, boxAround } from "../arrows/index.ts";
+import { detailSizeOf, nameSizeFor, textWidth } from "../labels/index.ts";
+import type { Strokes, TextLook } from "../pen/pen.ts";
+import { PALETTES } from "../theme/index.ts";
+import { toScreen } from "./camera.ts";
+import type { PictureInput } from "./compose-scene.ts";
+import type { Scene } from "./scene.ts";
+
+export interface Divide {
+  readonly since: number;
+  readonly captions: readonly PlacedPlate[];
+  /** When the age of the cut counts on. */
+  readonly nextAt: number;
+  isOnASide(node: number): boolean;
+  /** The x of the first line on the way between two nodes, if they are on different sides. */
+  lineBetween(from: number, to: number): number | undefined;
+  paintLines(strokes: Strokes): void;
+}
+
+type TextLine = readonly [text: string, look: TextLook];
+
+const MARGIN = 8;
+/** In font sizes. */
+const LINE_HEIGHT = 1.25;
+
+/** Undefined until the nodes have crossed to their sides. The scene has its nodes. */
+export function composeDivide(scene: Scene, picture: PictureInput): Divide | undefined {
+  const { split, layout, camera, size, at, cluster } = picture;
+  if (split === undefined || layout.dividers.length === 0) return undefined;
+  const lines = layout.dividers.map((x) => Math.round(toScreen(camera, size, { x, y: 0 }).x));
+  const columnOf = layout.uuids.map(
+    (_, i) => lines.filter((x) => x < (scene.nodes.x[i] ?? 0)).length,
+  );
+  const sideOf = layout.uuids.map((uuid) =>
+    split.sides.find((side) => side.members.includes(uuid)),
+  );
+  const columns = Array.from({ length: lines.length + 1 }, (_, n) => sideOf[columnOf.indexOf(n)]);
+  if (sideOf.some((side, i) => columns.indexOf(side) !== columnOf[i])) return undefined;
+  const { ink, muted, border, ...palette } = PALETTES[scene.theme];
+  const alarm = scene.greyed ? muted : palette.alarm;
+  const large = nameSizeFor(layout.radius[0] ?? 0);
+  const small = detailSizeOf(large);
+  const areDown = layout.uuids.every((uuid, i) => sideOf[i] ?? cluster.nodes.get(uuid)?.isInactive);
+  const heads = columns.map((side, n) => {
+    const isMinority = side?.standing === "minority";
+    const texts: readonly TextLine[] = side
+      ? [
+          [
+            `${side.voters} of ${split.voters}`,
+            { size: large, weight: 700, color: isMinority ? alarm : ink },
+          ],
+          [side.standing ?? "seen", { size: small, color: isMinority ? alarm : muted }],
+        ]
+      : [[areDown ? "down" : "side unknown", { size: small, color: muted }]];
+    const [left = 0, right = size.width] = [lines[n - 1], lines[n]];
+    const anchor = lines.length > 1 ? "middle" : n === 0 ? "end" : "start";
+    const x = { start: left + small, middle: (left + right) / 2, end: right - small }[anchor];
+    return caption(texts, { x, y: MARGIN }, anchor, Math.max(2 * small, right - left - MARGIN));
+  });
+  const cuts = lines.slice(0, split.sides.length - 1);
+  const hasAge = picture.step === undefined && !scene.greyed && picture.isLastKnown !== true;
+  const text = cutText(split, hasAge ? at : undefined);
+  const half = textWidth(text, small, true) / 2;
+  const middle = clamp(((cuts[0] ?? 0) + (cuts.at(-1) ?? 0)) / 2, half, size.width - half);
+  const bottom = size.height - MARGIN - small * LINE_HEIGHT;
+  const look = { size: small, weight: 700, color: alarm };
+  const captions = [
+    ...heads,
+    caption([[text, look]], { x: middle, y: bottom }, "middle", size.width),
+  ];
+  return {
+    since: split.since,
+    captions,
+    nextAt:
+      text === cutText(split, undefined) ? Infinity : at + 1_000 - ((at - split.since) % 1_000),
+    isOnASide: (node) => sideOf[node] !== undefined,
+    lineBetween(from, to) {
+      if (!sideOf[from] || !sideOf[to] || sideOf[from] === sideOf[to]) return undefined;
+      const [own = 0, other = 0] = [columnOf[from], columnOf[to]];
+      return lines[own < other ? own : own - 1];
+    },
+    paintLines(strokes) {
+      const cut = { name: "cut", stroke: alarm, width: 3, dash: [10, 7] } as const;
+      for (const x of lines)
+        strokes.line(
+          [x, MARGIN, x, bottom - MARGIN],
+          cuts.includes(x) ? cut : { stroke: border, width: 1 },
+        );
+    },
+  };
+}
+
+/** Lines of text below `top`, squeezed to at most `maxWidth`. */
+function caption(
+  texts: readonly TextLine[],
+  top: Point,
+  anchor: NonNullable<TextLook["anchor"]>,
+  maxWidth: number,
+): PlacedPlate {
+  const widths = texts.map(([text, { size }]) => textWidth(text, size, true));
+  const width = Math.ceil(Math.min(maxWidth, Math.max(...widths)));
+  const height = texts.reduce((sum, [, { size }]) => sum + size * LINE_HEIGHT, 0);
+  const offset = { start: -width / 2, middle: 0, end: width / 2 }[anchor];
+  const plate: Omit<PlacedPlate, "box"> = {
+    x: Math.round(top.x - offset),
+    y: Math.round(top.y + height / 2),
+    width,
+    height,
+    text: texts.map(([text]) => text).join(" "),
+    key: JSON.stringify([texts, anchor, width]),
+    paint(pen) {
+      let y = -height / 2;
+      for (const [text, look] of texts) {
+        pen.text(text, offset, y + look.size * 0.95, { ...look, anchor, maxWidth: width });
+        y += look.size * LINE_HEIGHT;
+      }
+    },
+  };
+  return { ...plate, box: boxAround(plate, plate, 1) };
+}
