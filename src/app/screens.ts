@@ -16,7 +16,7 @@ const layersOf = (view: View) => ({
   isSlowMotion: view.slowMotion !== undefined,
 });
 
-interface Place {
+interface ScreenPlace {
   /** Undefined on the start page. */
   readonly source: { readonly type: SourceName["type"]; readonly id: string } | undefined;
   /** A step of a lesson, which opens its own simulation. */
@@ -24,12 +24,12 @@ interface Place {
   readonly layers: ReturnType<typeof layersOf>;
 }
 
-interface Screen extends Place {
+interface Screen extends ScreenPlace {
   /** The last screen outside lessons and playground: closing them leads there. */
-  readonly home?: { readonly place: Place; readonly href: string } | undefined;
+  readonly home?: { readonly place: ScreenPlace; readonly href: string } | undefined;
 }
 
-const keyOf = ({ source, step, layers }: Place): string =>
+const keyOf = ({ source, step, layers }: ScreenPlace): string =>
   JSON.stringify(step === undefined ? [source?.id, layers] : [step, layers.isListingLessons]);
 
 export class ScreenNavigator {
@@ -37,7 +37,7 @@ export class ScreenNavigator {
   readonly #ids = new WeakMap<object, string>();
   readonly #openers = new Map<string, () => unknown>();
   /** The source that is being reopened: it keeps its id, which other entries have too. */
-  #expected: Place["source"];
+  #expected: ScreenPlace["source"];
   #home: Screen["home"];
 
   constructor(app: RunningApp) {
@@ -131,7 +131,7 @@ export class ScreenNavigator {
     }));
   }
 
-  async #open(source: Place["source"], exercise: string | undefined): Promise<unknown> {
+  async #open(source: ScreenPlace["source"], exercise: string | undefined): Promise<unknown> {
     const { actions } = this.#app;
     const { href } = window.location;
     this.#expected = source;

@@ -4,10 +4,10 @@ import { read } from "../../../../../testing/core/composed-fixture.ts";
 import { instant } from "../../../base/index.ts";
 import { groupSentence, groupTitle } from "../index.ts";
 
-type Report = readonly [at: number, uuid: string, state: string, term: number];
+type RoleReport = readonly [at: number, uuid: string, state: string, term: number];
 
 /** At first a leads term 1. */
-function cardsAfter(...reports: readonly Report[]): readonly string[] {
+function cardsAfter(...reports: readonly RoleReport[]): readonly string[] {
   const fixture = createTapeFixture();
   const nodes = ["a", "b", "c"].map((uuid) => ({
     uuid,
