@@ -1,23 +1,20 @@
 /**
- * Films the README's picture: the real page, playing a recording of `raftglass demo` through a
- * leader crash and the election after it. Writes an animated PNG. Run it after the build:
+ * Films the README's picture: the real page, stepping through the recorded election of three
+ * pfsd daemons. Writes an animated PNG. Run it after the build:
  * `node tools/with-chromium.mjs node tools/readme-picture.mjs`.
  */
-import { execFileSync, spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { spawn } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { crc32, deflateSync } from "node:zlib";
 import { chromium } from "@playwright/test";
 
 const OUTPUT = "docs/raftglass.png";
 const CLI = "dist/server/cli.js";
-const SIZE = { width: 1080, height: 640 };
-const [BEFORE_CRASH_MS, AFTER_CRASH_MS] = [2_000, 7_000];
-const FRAME_MS = 80;
-/** The last frame stays, so that the incident can be read. */
-const LAST_FRAME_MS = 2_500;
+const SIZE = { width: 1280, height: 720 };
+const FRAME_MS = 2_200;
+/** The last frame stays, so that the result can be read. */
+const LAST_FRAME_MS = 4_000;
 /** A colour with more pixels than this is kept exactly. */
 const FLAT_AREA = 5_000;
 
@@ -33,30 +30,15 @@ function serve(what) {
   });
 }
 
-function crashTimeIn(recording) {
-  let at = 0;
-  for (const line of readFileSync(recording, "utf8").trim().split("\n").slice(1)) {
-    const [interval, , text] = JSON.parse(line);
-    at += interval;
-    if (text.includes("inactive")) return Math.round(at);
-  }
-  throw new Error("No node crashes in the recording.");
-}
-
-/** The page's clock is ours, so the film is smooth however busy the machine is. */
-async function film(page, address, crashAt) {
-  await page.clock.install({ time: 0 });
-  await page.clock.pauseAt(1_000);
-  await page.goto(address);
-  const isPlaying = () => page.getByRole("button", { name: "Pause", exact: true }).isVisible();
-  for (let tries = 0; !(await isPlaying()); tries += 1) {
-    if (tries === 2_000) throw new Error("The recording does not play.");
-    await page.clock.runFor(16);
-  }
-  await page.clock.runFor(Math.max(0, crashAt - BEFORE_CRASH_MS));
+/** One screenshot for each step. */
+async function film(page, address) {
+  await page.goto(`${address}?election=pfsd`);
+  const steps = page.locator(".step-rows button");
+  await steps.first().waitFor();
   const screenshots = [];
-  for (let at = -BEFORE_CRASH_MS; at < AFTER_CRASH_MS; at += FRAME_MS) {
-    await page.clock.runFor(FRAME_MS);
+  for (const step of await steps.all()) {
+    await step.click();
+    await page.waitForTimeout(500);
     screenshots.push(await page.screenshot());
   }
   return screenshots;
@@ -137,19 +119,19 @@ function animatedPng(frames) {
   return Buffer.concat([...chunks, chunk("IEND")]);
 }
 
-const folder = mkdtempSync(join(tmpdir(), "raftglass-picture-"));
-const recording = join(folder, "leader-crash.ndjson");
 let browser;
 try {
-  const { exporter } = await serve("demo");
-  execFileSync("node", [CLI, "record", exporter, "--for", "16", "--output", recording]);
-  const { page: address } = await serve(recording);
+  const { page: address } = await serve("demo");
   browser = await chromium.launch({
     executablePath: process.env.RAFTGLASS_CHROMIUM,
     args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
   });
-  const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
-  const screenshots = await film(page, address, crashTimeIn(recording));
+  const page = await browser.newPage({
+    viewport: SIZE,
+    colorScheme: "dark",
+    reducedMotion: "reduce",
+  });
+  const screenshots = await film(page, address);
   const decoder = await browser.newPage();
   const frames = [];
   for (const screenshot of screenshots)
@@ -160,5 +142,4 @@ try {
 } finally {
   await browser?.close();
   for (const server of servers) server.kill("SIGINT");
-  rmSync(folder, { recursive: true });
 }

@@ -1,6 +1,6 @@
 /** The page that a member of a real hashicorp/raft cluster serves. Time passes for real here. */
 import { expect, test } from "@playwright/test";
-import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { ExportedRaft } from "../../testing/exporter/exported-raft.ts";
 import { wrongsOf } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
@@ -22,11 +22,13 @@ for (const signal of ["SIGKILL", "SIGSTOP"] as const) {
       const next = await cluster.leader(first);
       await expect(raftglass.health).toContainText(`${next.id} leads`);
       await expect(raftglass.banner).toHaveCount(0);
-      const cards = page.getByRole("list", { name: incidentsText.list });
-      await expect(cards).toContainText(/[1-9] granted/);
+      await page.getByRole("button", { name: slowMotionText.watch }).first().click();
+      const steps = page.getByRole("region", { name: slowMotionText.steps });
+      await expect(steps).toContainText(`${next.id} leads`);
+      await expect(steps).toContainText("votes yes");
       // This part of the page is first needed after its server has gone.
-      await cards.getByRole("button", { name: "Show messages" }).first().click();
-      await expect(raftglass.feed.filter({ hasText: "request-vote-reply" })).not.toHaveCount(0);
+      await page.getByRole("button", { name: "Share…" }).first().click();
+      await expect(page.locator(".share-part").first()).toBeVisible();
       expect(wrongs).toEqual([]);
     } finally {
       cluster.remove();

@@ -8,7 +8,7 @@ import { usePage, useStepKeys, useView } from "../parts/page/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 import { StepList } from "./StepList.tsx";
 import { slowMotionText as text } from "./slow-motion.text.ts";
-import { leaveSlowMotion, playNextStep, togglePlaying } from "./slow-motion.ts";
+import { leaveSlowMotion, playNextStep, togglePlaying, updateReplay } from "./slow-motion.ts";
 
 const STEP_MS = 2_500;
 
@@ -27,12 +27,8 @@ export function StepDock() {
     toggle: () => togglePlaying(view),
     leave: isSharing ? undefined : () => leaveSlowMotion(view),
   });
-  useEffect(() => {
-    // The link that is being shared names the step in view.
-    if (slowMotion?.isPlaying !== true || isSharing) return undefined;
-    const timer = window.setTimeout(() => playNextStep(view), STEP_MS);
-    return () => window.clearTimeout(timer);
-  }, [view, slowMotion, isSharing]);
+  // The link that is being shared names the step in view.
+  usePlaying(slowMotion?.isPlaying === true && !isSharing);
   if (slowMotion === undefined) return null;
   const { step, isPlaying } = slowMotion;
   return (
@@ -67,6 +63,19 @@ export function StepDock() {
         {isLive ? text.backToLive : text.close}
       </Button>
     </section>
+  );
+}
+
+function usePlaying(isPlaying: boolean): void {
+  const { view } = usePage();
+  useEffect(() => {
+    if (!isPlaying) return undefined;
+    const timer = window.setInterval(() => playNextStep(view), STEP_MS);
+    return () => window.clearInterval(timer);
+  }, [view, isPlaying]);
+  useEffect(
+    () => view.subscribe(({ version }, before) => version !== before.version && updateReplay(view)),
+    [view],
   );
 }
 

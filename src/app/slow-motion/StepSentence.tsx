@@ -1,4 +1,5 @@
 /** The step in view, in a sentence above the picture. */
+import { WholeNames } from "../parts/controls/index.ts";
 import { useView } from "../parts/page/index.ts";
 
 export function StepSentence() {
@@ -6,7 +7,10 @@ export function StepSentence() {
   return (
     <p className="step-sentence" aria-live="polite" aria-atomic="true">
       <bdi dir="ltr">
-        <b>{step?.headline}</b> {step?.explanation}
+        <b>
+          <WholeNames text={step?.headline ?? ""} />
+        </b>{" "}
+        <WholeNames text={step?.explanation ?? ""} />
       </bdi>
     </p>
   );

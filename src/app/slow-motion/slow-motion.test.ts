@@ -114,7 +114,8 @@ describe("causal order", () => {
       stands,
       vote,
       vote,
-      reply("d", "b", 2, true, { outcome: "dropped" }),
+      reply("d", "b", 2, true, { id: "7" }),
+      reply("d", "b", 2, true, { id: "7", outcome: "dropped" }),
       change("b", "candidate", 3),
       reply("e", "b", 2, true),
     ]);

@@ -36,6 +36,22 @@ export function watchElection(
   });
 }
 
+/** Adds what has arrived since: the election may go on, and votes may be reported after the win. */
+export function updateReplay(view: ViewStore): void {
+  const { session, slowMotion } = view.getState();
+  if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
+  const { span, steps } = slowMotion.replay;
+  const newer = sessionElections(session).find(({ after }) => after === span.after);
+  const replay = newer && replayOf(session, newer);
+  // Once steps are left out, a new one would move the step in view.
+  if (replay !== undefined && replay.steps.length > steps.length)
+    view.setState({ slowMotion: { ...slowMotion, replay } });
+  else if (replay?.isComplete !== false)
+    view.setState({
+      slowMotion: { ...slowMotion, replay: { ...slowMotion.replay, isComplete: true } },
+    });
+}
+
 /** At the end, it begins again. */
 export function togglePlaying(view: ViewStore): void {
   const { slowMotion } = view.getState();

@@ -1,4 +1,5 @@
 /** A sentence of a card. Sources write its times in UTC, which the page around it may not. */
+import { WholeNames } from "../../parts/controls/index.ts";
 import { keepUnits } from "../../parts/format.text.ts";
 import { useView } from "../../parts/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
@@ -8,5 +9,9 @@ const BARE_TIME =
 
 export function CardText({ text }: { text: string }) {
   const isLocal = /^UTC./.test(useView(instantFormat).zone);
-  return <bdi dir="ltr">{keepUnits(isLocal ? text.replaceAll(BARE_TIME, "$& UTC") : text)}</bdi>;
+  return (
+    <bdi dir="ltr">
+      <WholeNames text={keepUnits(isLocal ? text.replaceAll(BARE_TIME, "$& UTC") : text)} />
+    </bdi>
+  );
 }

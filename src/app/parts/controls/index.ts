@@ -9,3 +9,4 @@ export { shortLabel, withShortNames } from "./short-names.ts";
 export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
 export { VoteMark } from "./VoteMark.tsx";
 export { StepDots } from "./StepDots.tsx";
+export { WholeNames } from "./WholeNames.tsx";

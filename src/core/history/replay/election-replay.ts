@@ -85,6 +85,8 @@ export interface ElectionReplay {
   readonly votes: string;
   /** What the steps leave out, and what is peculiar to this system. */
   readonly notes: readonly string[];
+  /** The election is over, and no more of its reports are expected. */
+  readonly isComplete: boolean;
   /** Never empty. */
   readonly steps: readonly ElectionStep[];
   /** The source has no clock of its own, so times are those of arrival. */

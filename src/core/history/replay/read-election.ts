@@ -95,8 +95,23 @@ export function readElection(
     .filter(isLeading)
     .toSorted((a, b) => (a.raft?.term ?? 0) - (b.raft?.term ?? 0))
     .at(-1);
-  const inOrder = { changes: changes.toReversed(), messages: messages.toReversed() };
+  const inOrder = { changes: changes.toReversed(), messages: withLosses(messages.toReversed()) };
   return { nodes, ...inOrder, win, leader, hasEvents, hasGap };
+}
+
+/** A message that is lost on its way is reported a second time, with the same id. */
+function withLosses(reports: readonly MessageRecord[]): readonly MessageRecord[] {
+  const messages: MessageRecord[] = [];
+  const places = new Map<string, number>();
+  for (const report of reports) {
+    const { id, source, target, details, isLost } = report;
+    const key = JSON.stringify([id, source, target, details]);
+    const place = id !== undefined && isLost ? (places.get(key) ?? -1) : -1;
+    const sent = messages[place];
+    if (sent === undefined) places.set(key, messages.push(report) - 1);
+    else messages[place] = { ...sent, isLost };
+  }
+  return messages;
 }
 
 function isWin({ before, after }: ChangeRecord): boolean {

@@ -9,7 +9,7 @@ import { type StepDraft, orderSteps } from "./causal-order.ts";
 import type { ElectionReplay, ElectionStep, ReplaySection } from "./election-replay.ts";
 import type { ElectionSpan } from "./election-spans.ts";
 import { ElectionState } from "./election-state.ts";
-import { type ElectionRecords, type Timed, readElection } from "./read-election.ts";
+import { type ElectionRecords, LATE_MS, type Timed, readElection } from "./read-election.ts";
 import { type StepContext, describeChange, describeStep, explainFailure } from "./step-text.ts";
 
 /** Of a longer election, the middle is left out. */
@@ -46,6 +46,7 @@ export function replayElection(
   return {
     span,
     title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
+    isComplete: timeline.lastAt >= (span.to ?? Infinity) + LATE_MS,
     steps,
     sections: createSections(shown, steps, span, { state, nameOf }),
     isTimedAsReceived: !isStamped,

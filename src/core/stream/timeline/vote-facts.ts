@@ -1,4 +1,5 @@
 /** Keeps what the messages of elections say beyond the columns: slow motion explains them by it. */
+import { hashOf } from "../../base/index.ts";
 import { type LogPosition, RaftFields } from "../printed/index.ts";
 import {
   type EventMessage,
@@ -8,6 +9,8 @@ import {
 } from "../protocol/index.ts";
 
 export interface VoteFacts {
+  /** A hash of the event's `id`, which may be long. */
+  readonly id?: number | undefined;
   /** Unix milliseconds by the sender's clock. */
   readonly ts?: number | undefined;
   readonly term?: number | undefined;
@@ -34,12 +37,13 @@ export class VoteFactStore {
     if (!this.#isOfElection[kind]) return undefined;
     if (this.#newer.size >= VOTE_FACTS_LIMIT / 2)
       [this.#older, this.#newer] = [this.#newer, new Map()];
+    const id = event.id === undefined ? undefined : hashOf(event.id);
     if (payload !== undefined) {
       const { term, lastLog, isGranted, isPreVote } = new RaftFields(event);
-      this.#newer.set(seq, { ts, term, lastLog, isGranted, isPreVote });
-    } else if (ts !== undefined || this.at(seq) !== undefined) {
+      this.#newer.set(seq, { id, ts, term, lastLog, isGranted, isPreVote });
+    } else if ((id ?? ts ?? this.at(seq)) !== undefined) {
       // After a cut, sequence numbers are used again.
-      this.#newer.set(seq, { ts });
+      this.#newer.set(seq, { id, ts });
     }
     return isVoteGranted(event);
   }

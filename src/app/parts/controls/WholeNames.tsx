@@ -1,0 +1,16 @@
+/** A text in which no line ends at the hyphen of a short name such as "host-2". */
+
+const HYPHENATED = /(?<!\S)(\S{1,12}-\S{1,8})(?!\S)/;
+
+export function WholeNames({ text }: { text: string }) {
+  return text.split(HYPHENATED).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      // oxlint-disable-next-line react/no-array-index-key -- a name may occur twice
+      <span key={index} style={{ whiteSpace: "nowrap" }}>
+        {part}
+      </span>
+    ),
+  );
+}
