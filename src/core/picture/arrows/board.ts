@@ -52,7 +52,7 @@ export function arrowColor(
     : kindStyle(graphKind(kind)).color[theme];
 }
 
-function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
+export function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
   const [across, down] = [width / 2 + margin, height / 2 + margin];
   return { left: x - across, top: y - down, right: x + across, bottom: y + down };
 }
