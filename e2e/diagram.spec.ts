@@ -39,6 +39,21 @@ test("the diagram stands instead of the graph or beside it, and a link keeps whi
   await expect(page).not.toHaveURL(/view=/);
 });
 
+test("in slow motion each step has a row, and a click goes to it", async ({ page, plain }) => {
+  await plain.visit("?view=diagram&election=pfsd&step=3");
+  const { canvas, fold } = diagramOf(page);
+  await expect(fold).toBeChecked();
+  await expect(page.getByText("step 3 of 11")).toBeVisible();
+  await expect(async () => {
+    await canvas.click({ position: { x: 40, y: 60 } });
+    expect(page.url()).toMatch(/step=1\b/);
+  }).toPass();
+  await canvas.press("ArrowRight");
+  await expect(page.getByText("step 2 of 11")).toBeVisible();
+  await canvas.press("Escape");
+  await expect(page).not.toHaveURL(/step=/);
+});
+
 test(
   "arrow keys walk the messages and the nodes, and each is said",
   { tag: "@more" },

@@ -75,7 +75,7 @@ function paintGround(pen: Pen, scene: RowsScene, row: PlacedRow, theme: ThemeNam
 function paintRow(pen: Pen, { fontSize }: RowsScene, row: PlacedRow, theme: ThemeName): void {
   const unit = fontSize / 18;
   // A label above the arrow needs the upper half of the row.
-  const y = row.y + (row.words.some(({ look }) => look === "above") ? 7 * unit : 0);
+  const y = row.y + (row.words.some(({ isAbove }) => isAbove) ? 7 * unit : 0);
   paintRowArrows(pen, row, y, unit, theme);
   for (const { x, status } of row.icons) {
     pen.path((path) => path.circle(x, y, 11 * unit), { fill: groundOf(row, theme) });
@@ -88,7 +88,7 @@ function groundOf({ time, isOutlined }: PlacedRow, theme: ThemeName): string {
   return PALETTES[theme][time === "" ? "line" : isOutlined ? "surface" : "background"];
 }
 
-/** Arrows of one row lie on one line; if there are several, each sender has a dot. */
+/** Arrows of one row lie on one line. Each sender has a dot. */
 function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme: ThemeName): void {
   const { isReply, icons } = row;
   if (row.arrows.length === 0) return;
@@ -128,7 +128,7 @@ function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme
     }
   };
   const dots = (path: Tracer): void => {
-    for (const x of new Set(row.arrows.map(({ from }) => from))) path.circle(x, y, 4.5 * unit);
+    for (const x of new Set(row.arrows.map(({ from }) => from))) path.circle(x, y, 4 * unit);
   };
   pen.path(shafts, { stroke: color, width, dash: isReply ? [7 * unit, 5 * unit] : undefined });
   pen.path(
@@ -136,13 +136,13 @@ function paintRowArrows(pen: Pen, row: PlacedRow, y: number, unit: number, theme
     isReply ? { stroke: color, width, cap: "round", join: "round" } : { fill: color },
   );
   pen.path(crosses, { stroke: PALETTES[theme].alarm, width });
-  if (arrows.length > 1) pen.path(dots, { fill: color });
+  pen.path(dots, { fill: color });
 }
 
 function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): void {
   const { text, x, width, size, weight, look } = word;
   const palette = PALETTES[theme];
-  const y = row.y - (look === "above" ? size * 0.55 : 0);
+  const y = row.y - (word.isAbove ? size * 0.5 : 0);
   const font = { size, weight, anchor: "middle", isCentered: true } as const;
   const plate = (color: string, height: number, corner: number, inset = 0): void => {
     const [w, h] = [width - 2 * inset, height - 2 * inset];
@@ -157,8 +157,8 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
     return pen.text(text, x + size * 0.55, y + 1, { ...font, color });
   }
   const kind = kindStyle(row.kind).color[theme];
-  const colors = { ...palette.text, kind, above: kind, tally: palette.ink, remark: palette.muted };
-  plate(groundOf(row, theme), size + 2, 0);
+  const colors = { ...palette.text, kind, tally: palette.ink, remark: palette.muted };
+  plate(groundOf(row, theme), size, 0);
   pen.text(text, x, y, { ...font, color: colors[look] });
 }
 

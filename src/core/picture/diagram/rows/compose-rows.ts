@@ -157,7 +157,7 @@ function laneAlong(
     extend(before ?? status, index, yOf(index + 0.5));
     extend(change?.status ?? status, index + 0.5, yOf(index + 1));
   }
-  const isNewest = !rows[0]?.step && yOf(rows.length + 1) < size.height - 8;
+  const isNewest = !rows[0]?.step && yOf(rows.length + 1) < size.height;
   const now = statusAt(history, uuid, rows.length === 0 ? playheadTime : liveTime);
   extend(isNewest ? now : (current ?? now), rows.length, size.height);
   const node = rows.at(-1)?.step?.cluster.nodes.get(uuid);

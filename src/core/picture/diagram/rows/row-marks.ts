@@ -24,8 +24,10 @@ export interface RowWord {
   readonly width: number;
   readonly size: number;
   readonly weight: number;
-  /** A vote is a pill; `above` is a kind that has no room on its arrow. */
-  readonly look: NodeStatus | Vote | "kind" | "above" | "tally" | "remark";
+  /** A vote is a pill. */
+  readonly look: NodeStatus | Vote | "kind" | "tally" | "remark";
+  /** It stands above the arrows, whose ends it would cover. */
+  readonly isAbove?: boolean;
 }
 
 export interface RowMarks {
@@ -99,6 +101,8 @@ class WordLine {
       if (width <= spacing) return this.#add(word, this.#gapAt(middle));
       return links.length === 1 && this.#add(word, middle);
     };
+    const addAbove = (text: string): void =>
+      this.#addInView({ ...this.#word(text, "kind", this.#small), isAbove: true }, middle);
     if (event.isGranted === undefined) {
       const during = spanMs > PAUSE_MS ? ` in ${lengthText(spanMs)}` : "";
       const refused = event.outcome === "refused" ? ", refused" : "";
@@ -106,7 +110,7 @@ class WordLine {
       if ([fontSize, this.#small].some((size) => addOnArrow(this.#word(text, "kind", size))))
         return;
       if (left === right) this.addBeside(left, [text], "kind");
-      if (this.words.length === 0) this.#addInView(this.#word(text, "above", this.#small), middle);
+      if (this.words.length === 0) addAbove(text);
       return;
     }
     const vote = event.isGranted ? "granted" : "refused";
@@ -117,7 +121,7 @@ class WordLine {
     const sides = [left - reach, right + reach];
     // The candidate's side is for its tally.
     if (places.get(event.target) === left) sides.reverse();
-    if (!sides.some((x) => this.#add(pill, x))) this.#addInView(pill, middle);
+    if (!sides.some((x) => this.#add(pill, x))) addAbove(word.text);
   }
 
   /** Adds the first of the texts that has room beside a lane, clear of the arrows if it can. */
@@ -126,14 +130,17 @@ class WordLine {
     if (lane < low || lane > high) return;
     const sides = lane > (low + high) / 2 + 1 ? [1, -1] : [-1, 1];
     const options = texts.flatMap((text) =>
-      [fontSize, this.#small].flatMap((size) => {
-        const word = this.#word(text, look, size);
-        return sides.map((side) => {
+      [fontSize, this.#small].flatMap((size) =>
+        sides.map((side) => {
           const isOnArrow = lane + side > this.#left && lane + side < this.#right;
-          const gap = fontSize * (isOnArrow ? 1.5 : look === "tally" ? 0.4 : 0.9);
+          const word = {
+            ...this.#word(text, look, isOnArrow ? this.#small : size),
+            isAbove: isOnArrow,
+          };
+          const gap = fontSize * (look === "tally" && !isOnArrow ? 0.4 : 0.9);
           return { word, isOnArrow, x: lane + side * (gap + word.width / 2) };
-        });
-      }),
+        }),
+      ),
     );
     options.sort((a, b) => Number(a.isOnArrow) - Number(b.isOnArrow));
     for (const { word, x } of options) if (this.#add(word, x)) return;
@@ -148,7 +155,7 @@ class WordLine {
 
   #word(full: string, look: RowWord["look"], size: number): Unplaced {
     const { measure, low, high } = this.#area;
-    const weight = look === "kind" || look === "above" || look === "remark" ? 400 : 700;
+    const weight = look === "kind" || look === "remark" ? 400 : 700;
     const widthOf = (text: string): number => measure(text, { size, weight }) + size * 0.6;
     const share = (high - low) / widthOf(full);
     const text = share < 1 ? displayText(full, Math.floor(full.length * share * 0.9)) : full;
