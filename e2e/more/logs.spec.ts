@@ -25,7 +25,7 @@ test("an arrow of the sequence and a step of an incident open their log lines", 
   const input = page.getByLabel(startText.recording.input);
   await input.setInputFiles(["a", "b", "c"].map((name) => `${LOGS}etcd-3.5-json/etcd-${name}.log`));
   const cards = page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
-  await cards.first().getByRole("button").click();
+  await cards.first().getByRole("button").first().click();
   const steps = page.getByRole("list", { name: incidentsText.steps }).getByRole("listitem");
   const elected = steps.filter({ hasText: "etcd-b becomes leader" });
   await elected.getByRole("button", { name: "+", exact: false }).click();

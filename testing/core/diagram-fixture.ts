@@ -64,17 +64,17 @@ export function createDiagramFixture(capacity?: number) {
     receive,
     input,
     cluster: () => cluster,
-    pass(at: number): void {
+    pass: (at: number): void => {
       now = at;
     },
-    state(at: number, states: Readonly<Record<string, string>>): void {
+    state: (at: number, states: Readonly<Record<string, string>>): void => {
       const nodes = Object.entries(states).map(([uuid, state]) => ({ uuid, state }));
       receive(at, { type: "state", nodes });
     },
-    become(at: number, uuid: string, state: string): void {
+    become: (at: number, uuid: string, state: string): void => {
       receive(at, { type: "nodechange", action: "update", node: { uuid, state } });
     },
-    connection(at: number, state: "open" | "lost" | "ended"): void {
+    connection: (at: number, state: "open" | "lost" | "ended"): void => {
       now = at;
       const note = { type: "connection", at: instant(at), state, sentence: "" } as const;
       timeline.appendNote(instant(at), note);

@@ -152,9 +152,10 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
     const [vote, height] = [palette.status.candidate, size + 11];
     plate(vote, height, height / 2);
     if (look === "refused") plate(palette.surface, height, height / 2, 2);
-    paintVoteMark(pen, look, { x: x - width / 2 + size, y, scale: size / 20 }, theme);
+    if (word.hasMark)
+      paintVoteMark(pen, look, { x: x - width / 2 + size, y, scale: size / 20 }, theme);
     const color = look === "granted" ? palette.surface : vote;
-    return pen.text(text, x + size * 0.55, y + 1, { ...font, color });
+    return pen.text(text, x + (word.hasMark ? size * 0.55 : 0), y + 1, { ...font, color });
   }
   const kind = kindStyle(row.kind).color[theme];
   const colors = { ...palette.text, kind, tally: palette.ink, remark: palette.muted };

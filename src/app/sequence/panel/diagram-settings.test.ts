@@ -28,7 +28,9 @@ afterEach(() => void vi.unstubAllGlobals());
 
 describe("the settings of the diagram", () => {
   it("keep the proportional axis in the address; time runs across only there", async () => {
-    const { diagramSettings, setFolded, setOrientation } = await loaded(`${PAGE}&fold=off`);
+    const { diagramSettings, setFolded, setOrientation } = await loaded(
+      "http://page.test/?fold=off",
+    );
     expect(diagramSettings.getState().isFolded).toBe(false);
     setFolded(true);
     setOrientation("across");

@@ -2,7 +2,7 @@
 import type { Point } from "../../../core/base/index.ts";
 import {
   type DiagramInput,
-  type Row,
+  type SequenceRow,
   RowWindow,
   type RowsScene,
   composeRows,
@@ -17,7 +17,7 @@ import type { ShownMessages } from "./view-state.ts";
 export class FoldedView {
   readonly window = new RowWindow();
   /** The rows in view. */
-  rows: readonly Row[] = [];
+  rows: readonly SequenceRow[] = [];
   #scene: RowsScene | undefined;
 
   compose(input: DiagramInput, { time, slowMotion, cluster }: View, isFollowing: boolean) {
@@ -41,7 +41,11 @@ export class FoldedView {
   }
 }
 
-function shownIn(rows: readonly Row[], row: Row | undefined, input: DiagramInput): ShownMessages {
+function shownIn(
+  rows: readonly SequenceRow[],
+  row: SequenceRow | undefined,
+  input: DiagramInput,
+): ShownMessages {
   const events = rows.reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
   const span = Math.max(0, ...rows.map(({ last }) => last - (rows[0]?.at ?? 0)));
   const selected = row?.messages && {

@@ -32,7 +32,7 @@ export { arrowText, laneText } from "./diagram-text.ts";
 export { type TimeWindow, spanOf } from "../axis/time-window.ts";
 export { type CutName, lettersThatFit } from "../../stream/cluster/index.ts";
 export { type PlacedRow, type RowsScene, composeRows, rowText } from "./rows/compose-rows.ts";
-export type { Row } from "./rows/row.ts";
+export type { SequenceRow } from "./rows/row.ts";
 export type { RowWord } from "./rows/row-marks.ts";
 export { RowWindow } from "./rows/row-window.ts";
 export { endsOf } from "./lane-words.ts";

@@ -8,15 +8,15 @@ import { statusAt } from "../diagram-lanes.ts";
 import type { DiagramLane, DiagramScene, LaneSegment } from "../diagram-scene.ts";
 import { messageText } from "../diagram-text.ts";
 import { type MeasureText, type RowMarks, placeMarks } from "./row-marks.ts";
-import { type Row, pauseText } from "./row.ts";
+import { type SequenceRow, pauseText } from "./row.ts";
 import { rowsUntil } from "./stream-rows.ts";
 
 export interface RowsInput {
   /** The rows in view. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly SequenceRow[];
   /** How much of the first one is scrolled out of view, from 0 to 1. */
   readonly hidden: number;
-  readonly outlined: Row | undefined;
+  readonly outlined: SequenceRow | undefined;
   readonly zoom: number;
   /** The uuid of the node that reports. */
   readonly exporter: string | undefined;
@@ -95,7 +95,7 @@ export function composeRows(input: DiagramInput, view: RowsInput): RowsScene {
   };
 }
 
-export function rowText(row: Row, { history, dayShift }: DiagramInput): string {
+export function rowText(row: SequenceRow, { history, dayShift }: DiagramInput): string {
   if (row.isPause) return pauseText(history, row);
   if (row.step !== undefined) return row.step.headline;
   const nameOf = (uuid: string): string =>
@@ -120,7 +120,10 @@ export function rowText(row: Row, { history, dayShift }: DiagramInput): string {
   return `${messageText(facts, dayShift)}${event.isGranted === true ? ", granted" : ""}`;
 }
 
-function isFilteredOut({ step, messages }: Row, { timeline, matcher }: DiagramInput): boolean {
+function isFilteredOut(
+  { step, messages }: SequenceRow,
+  { timeline, matcher }: DiagramInput,
+): boolean {
   if (step === undefined || messages === undefined) return false;
   matcher.update();
   return step.messages.every(
@@ -131,7 +134,7 @@ function isFilteredOut({ step, messages }: Row, { timeline, matcher }: DiagramIn
 /** A status changes in the middle of a row. The last one lasts to the end of the picture. */
 function laneAlong(
   lane: DiagramLane,
-  rows: readonly Row[],
+  rows: readonly SequenceRow[],
   { history, playheadTime, liveTime, size }: DiagramInput,
   yOf: (index: number) => number,
 ): DiagramLane {

@@ -1,10 +1,10 @@
 /** Gives each step of an election in slow motion a row, with bands for the pauses between them. */
 import type { ElectionReplay, ElectionStep } from "../../../history/replay/index.ts";
 import type { Timeline } from "../../../stream/timeline/index.ts";
-import { PAUSE_MS, type Row, type RowMessages } from "./row.ts";
+import { PAUSE_MS, type SequenceRow, type RowMessages } from "./row.ts";
 
-export function replayRows({ steps }: ElectionReplay, timeline: Timeline): readonly Row[] {
-  const rows: Row[] = [];
+export function replayRows({ steps }: ElectionReplay, timeline: Timeline): readonly SequenceRow[] {
+  const rows: SequenceRow[] = [];
   let reached = -Infinity;
   for (const [index, step] of steps.entries()) {
     const { at, changes, messages, tallies } = step;

@@ -3,7 +3,7 @@ import { clamp, displayText } from "../../../base/index.ts";
 import type { Vote } from "../../../history/replay/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { kindCountText } from "../diagram-text.ts";
-import { PAUSE_MS, type Row, type RowMessages, lengthText } from "./row.ts";
+import { PAUSE_MS, type SequenceRow, type RowMessages, lengthText } from "./row.ts";
 
 export type MeasureText = (text: string, font: { size: number; weight: number }) => number;
 
@@ -28,6 +28,8 @@ export interface RowWord {
   readonly look: NodeStatus | Vote | "kind" | "tally" | "remark";
   /** It stands above the arrows, whose ends it would cover. */
   readonly isAbove?: boolean;
+  /** A pill has room for its tick or bar. */
+  readonly hasMark?: boolean;
 }
 
 export interface RowMarks {
@@ -41,7 +43,7 @@ export interface RowMarks {
 type Unplaced = Omit<RowWord, "x">;
 
 /** `text` stands in a band, and in a row whose nodes are all scrolled out of view. */
-export function placeMarks(row: Row, text: string, area: RowArea): RowMarks {
+export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMarks {
   const { messages, changes = [], tally } = row;
   const { places, low, high } = area;
   const arrows = (messages?.links ?? []).flatMap(({ source, target, isLost }) => {
@@ -90,13 +92,13 @@ class WordLine {
     this.#addInView(word, word.width < spacing ? this.#gapAt(middle) : middle);
   }
 
-  /** On the arrow if that leaves its heads free; otherwise above it, or a pill beside it. */
+  /** On the arrow if that leaves its heads free; otherwise above it. */
   addLabel({ event, count, links }: RowMessages, spanMs: number): void {
-    const { fontSize, spacing, places } = this.#area;
+    const { fontSize, spacing } = this.#area;
     const [left, right] = [this.#left, this.#right];
     const middle = (left + right) / 2;
     const addOnArrow = (word: Unplaced): boolean => {
-      const width = word.width + 3 * fontSize;
+      const width = word.width + 2.5 * fontSize;
       if (width > right - left) return false;
       if (width <= spacing) return this.#add(word, this.#gapAt(middle));
       return links.length === 1 && this.#add(word, middle);
@@ -115,13 +117,9 @@ class WordLine {
     }
     const vote = event.isGranted ? "granted" : "refused";
     const word = this.#word(count > 1 ? `${count} ${vote}` : vote, vote, fontSize - 2);
-    const pill = { ...word, width: word.width + 2 * word.size };
-    if (addOnArrow(pill)) return;
-    const reach = pill.width / 2 + fontSize;
-    const sides = [left - reach, right + reach];
-    // The candidate's side is for its tally.
-    if (places.get(event.target) === left) sides.reverse();
-    if (!sides.some((x) => this.#add(pill, x))) addAbove(word.text);
+    const pill = { ...word, width: word.width + 2 * word.size, hasMark: true };
+    const plain = { ...word, width: word.width + 6 };
+    if (!addOnArrow(pill) && !addOnArrow(plain)) addAbove(word.text);
   }
 
   /** Adds the first of the texts that has room beside a lane, clear of the arrows if it can. */

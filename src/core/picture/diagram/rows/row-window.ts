@@ -4,7 +4,7 @@ import type { ElectionReplay } from "../../../history/replay/index.ts";
 import { type DiagramInput, plotOf } from "../compose-diagram.ts";
 import { type RowsInput, rowSizes } from "./compose-rows.ts";
 import { replayRows } from "./replay-rows.ts";
-import type { Row } from "./row.ts";
+import type { SequenceRow } from "./row.ts";
 import { StreamRows, rowsUntil } from "./stream-rows.ts";
 
 export interface RowsFocus {
@@ -18,7 +18,7 @@ export interface RowsFocus {
 export class RowWindow {
   #stream: StreamRows | undefined;
   #replay: ElectionReplay | undefined;
-  #rows: readonly Row[] = [];
+  #rows: readonly SequenceRow[] = [];
   /** The index of the first row in view, with a fraction, and how many rows fit. */
   #top = 0;
   #fit = 1;
@@ -27,7 +27,7 @@ export class RowWindow {
   /** The instant to put at the top in the next frame. */
   #wanted: number | undefined;
   /** The step or playhead that was last brought into view. */
-  #shown: Row | number | undefined;
+  #shown: SequenceRow | number | undefined;
 
   update(input: DiagramInput, focus: RowsFocus): Omit<RowsInput, "measure" | "exporter"> {
     const { slowMotion } = focus;
@@ -89,7 +89,10 @@ export class RowWindow {
   }
 
   /** Returns the selected row. */
-  #read(input: DiagramInput, { isFollowing, isLive, isPlaying }: RowsFocus): Row | undefined {
+  #read(
+    input: DiagramInput,
+    { isFollowing, isLive, isPlaying }: RowsFocus,
+  ): SequenceRow | undefined {
     const { timeline, matcher, playheadTime } = input;
     // A viewer who moves the playhead wants to see it.
     const isSeeking = !isLive && !isPlaying && playheadTime !== this.#shown;

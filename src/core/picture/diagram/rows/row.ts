@@ -27,7 +27,7 @@ export interface RowMessages {
   latency: number;
 }
 
-export interface Row {
+export interface SequenceRow {
   /** Its first and last instant. */
   readonly at: number;
   last: number;
@@ -40,7 +40,10 @@ export interface Row {
 }
 
 /** What is true of a time without rows: the stream may hold records that are not shown. */
-export function pauseText({ timeline, tracks }: TimelineHistory, { at, last }: Row): string {
+export function pauseText(
+  { timeline, tracks }: TimelineHistory,
+  { at, last }: SequenceRow,
+): string {
   const length = lengthText(last - at);
   if (at < timeline.from) return `${length} later`;
   let blind = 0;

@@ -14,7 +14,7 @@ import { NO_EDGE, RECORD, type Timeline } from "../../../stream/timeline/index.t
 import { statusText } from "../../theme/index.ts";
 import type { EventMatcher } from "../event-matcher.ts";
 import { wordOf } from "../lane-words.ts";
-import { PAUSE_MS, type Row, type RowLink, type RowMessages } from "./row.ts";
+import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages } from "./row.ts";
 
 /** A kind with more messages a second is routine, like heartbeats. */
 const READABLE_RATE = 30;
@@ -40,13 +40,13 @@ interface KindTraffic {
 }
 
 interface SharedRow {
-  readonly row: Row;
+  readonly row: SequenceRow;
   readonly messages: RowMessages;
   readonly edges: Set<number>;
 }
 
 export class StreamRows {
-  readonly rows: Row[] = [];
+  readonly rows: SequenceRow[] = [];
   /** How many rows came before the first of `rows`. */
   dropped = 0;
   readonly #timeline: Timeline;
@@ -98,7 +98,7 @@ export class StreamRows {
   }
 
   /** The pause that still lasts, in whole seconds. */
-  pauseUntil(now: number): Row | undefined {
+  pauseUntil(now: number): SequenceRow | undefined {
     const at = this.#lastAt;
     if (at === undefined || this.#next < this.#timeline.next || now <= this.#due) return undefined;
     const last = at + Math.floor((now - at) / 1_000) * 1_000;
@@ -211,7 +211,7 @@ export class StreamRows {
 }
 
 /** How many of the rows have begun by that instant. */
-export function rowsUntil(rows: readonly Row[], at: number): number {
+export function rowsUntil(rows: readonly SequenceRow[], at: number): number {
   return firstIndexWhere(0, rows.length, (index) => {
     const row = rows[index];
     return row === undefined || row.at > at || (row.at === at && row.isPause === true);
@@ -224,7 +224,7 @@ function trafficOf(kind: string): KindTraffic {
 }
 
 /** At the end; but a request goes before a reply that has just come without one. */
-function placeOf(rows: readonly Row[], sent: RowMessages): number {
+function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
   const { at, source, target, details, outcome } = sent.event;
   if (sent.isReply || outcome === "dropped") return rows.length;
   const isVote = electionKindOf(details) === "request";
@@ -244,7 +244,7 @@ function placeOf(rows: readonly Row[], sent: RowMessages): number {
 }
 
 /** Undefined unless the status changed, or a candidate or leader has a new term. */
-function roleChanges({ before, after }: ClusterChange): Row["changes"] {
+function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   // A node's first status is no change: it was so before.
   if (before?.isDescribed !== true || after?.isDescribed !== true) return undefined;
   const [was, status] = [statusOf(before), statusOf(after)];
@@ -254,6 +254,6 @@ function roleChanges({ before, after }: ClusterChange): Row["changes"] {
   let text = wordOf(status, was) ?? (status === "follower" ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
   // After a lost connection nobody knows when it changed.
-  if (before.isStale === true) text = `now ${statusText(status)}`;
+  if (before.isStale) text = `now ${statusText(status)}`;
   return [{ node: after.uuid, status, before: was, text }];
 }
