@@ -49,10 +49,10 @@ export interface RowsScene extends Pick<
   readonly playheadY: number | undefined;
 }
 
-/** Letters grow with the width of the picture, and rows with their letters. */
-export function rowSizes({ width }: Size, zoom: number) {
-  const fontSize = Math.round(clamp(width / 56, 13, 18) * zoom);
-  return { fontSize, rowHeight: Math.round(fontSize * 0.8 + 18 * zoom) };
+/** Letters grow with the picture, and rows with their letters. */
+export function rowSizes({ width, height }: Size, zoom: number) {
+  const fontSize = Math.round(clamp(width / 56, 13, clamp(height / 34, 18, 26)) * zoom);
+  return { fontSize, rowHeight: Math.round(Math.max(28 * zoom, fontSize * 1.78)) };
 }
 
 export function composeRows(input: DiagramInput, view: RowsInput): RowsScene {

@@ -62,6 +62,8 @@ export class StreamRows {
   #due = 0;
   /** The instant before which rows were dropped for room. */
   #keptFrom = -Infinity;
+  /** When the newest row of replies began. */
+  #replyAt = -Infinity;
   #isBlind = false;
 
   constructor(timeline: Timeline, matcher: EventMatcher) {
@@ -143,7 +145,7 @@ export class StreamRows {
     const isOnTime = traffic.isHeartbeat && this.#isOnTime(edge, at);
     this.#passTo(at, isOnTime && this.#shared.size > 0 ? Infinity : PAUSE_MS);
     if (!traffic.isHeartbeat && Math.max(traffic.count, traffic.before) <= READABLE_RATE) {
-      this.#shared.clear();
+      if (this.#shared.size > 0) this.#shared.clear();
       this.#addRow(traffic, edge);
       return;
     }
@@ -205,7 +207,9 @@ export class StreamRows {
     const [links, latency] = [[this.#link()], event.latencyMs ?? 0];
     const messages = { event, seq, isReply: traffic.isReply, links, count: 1, latency };
     const row = { at: event.at, last: event.at, messages };
-    this.rows.splice(placeOf(this.rows, messages), 0, row);
+    if (traffic.isReply) this.#replyAt = event.at;
+    if (event.at - this.#replyAt > PAIRING.earlyMs) this.rows.push(row);
+    else this.rows.splice(placeOf(this.rows, messages), 0, row);
     return { row, messages, edges: new Set([edge]) };
   }
 }
