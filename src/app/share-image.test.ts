@@ -5,6 +5,7 @@ import { createLayout } from "../core/picture/layout/index.ts";
 import { startLiveApp } from "../../testing/app/app-fixture.ts";
 import { simulatedPage } from "../../testing/app/split-fixture.ts";
 import { pointOn } from "../core/picture/arrows/index.ts";
+import { replayOf, sessionElections } from "./slow-motion/index.ts";
 import type { View } from "./store/index.ts";
 import { captionOf, createImageComposer, graphSvg } from "./share/files/index.ts";
 
@@ -100,29 +101,19 @@ it("shows a split with its captions, and messages that are lost at the line", ()
 
 it("shows the step in slow motion, in colour, with the sides of that time", () => {
   const page = splitPage();
-  const step = {
-    kind: "role",
-    at: page.live.liveTime(),
-    offset: 0,
-    cluster: page.view.getState().cluster,
-    changes: [],
-    messages: [],
-    requests: [],
-    tallies: [],
-    label: "",
-    headline: "node-2 leads.",
-    explanation: "",
-  } as const;
   page.act({ type: "heal" });
   page.pass(5_000);
   expect(sceneOf(page.view.getState()).divide).toBeUndefined();
-  const slowMotion = {
-    replay: { steps: [step], isTimedAsReceived: false },
-    step: 0,
-    isPlaying: false,
-  };
-  const view = { ...page.view.getState(), slowMotion, greyed: true };
-  const scene = sceneOf(view);
-  expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
-  expect(captionOf(view, "", scene).state).toBe("node-2 leads.");
+  const present = page.view.getState();
+  const election = sessionElections(page.live).at(-1);
+  const replay = election && replayOf(page.live, election);
+  if (replay === undefined) throw new Error("there was no election");
+  const places = replay.steps.map(({ headline }, step) => {
+    const view = { ...present, slowMotion: { replay, step, isPlaying: false }, greyed: true };
+    const scene = sceneOf(view);
+    expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
+    expect(captionOf(view, "", scene).state).toContain(headline);
+    return scene.nodes.x.join();
+  });
+  expect(new Set(places).size).toBe(1);
 });

@@ -27,8 +27,10 @@ export interface Spring {
 /** The space that a node keeps free, in radii. */
 export const COLLISION = 1.4;
 const TICKS = 300;
+/** From this speed on, the remaining ticks would move a node by less than one unit. */
+const AT_REST = 0.01;
 const VELOCITY_DECAY = 0.6;
-const STRENGTH = { anchor: 0.1, link: 0.05 };
+export const STRENGTH = { anchor: 0.1, link: 0.05 };
 
 type Datum = Body & SimulationNodeDatum;
 
@@ -57,7 +59,10 @@ export function settle(
     .force("y", forceY<Datum>(({ anchor }) => anchor.y).strength(STRENGTH.anchor))
     .force("charge", forceManyBody().strength(charge).theta(0))
     .force("link", links.distance(({ length }) => length).strength(STRENGTH.link))
-    .force("collide", forceCollide<Datum>(({ radius }) => COLLISION * radius).iterations(2))
-    .tick(TICKS);
+    .force("collide", forceCollide<Datum>(({ radius }) => COLLISION * radius).iterations(2));
+  for (let tick = 0; tick < TICKS; tick++) {
+    simulation.tick();
+    if (data.every(({ vx = 0, vy = 0 }) => Math.abs(vx) + Math.abs(vy) < AT_REST)) break;
+  }
   return data.map(({ x, y }) => ({ x, y }));
 }

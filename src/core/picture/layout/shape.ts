@@ -1,6 +1,6 @@
 /** Where up to `CIRCLE_LIMIT` nodes rest, in the forces' units: on a ring, or one per side. */
 import { type Point, distance } from "../../base/index.ts";
-import { type Body, settle } from "./forces.ts";
+import { type Body, STRENGTH, settle } from "./forces.ts";
 
 export const CIRCLE_LIMIT = 15;
 
@@ -31,8 +31,13 @@ export function shapeOf(count: number, sides: readonly (readonly number[])[]): S
       ? seatsOfSides(count, sides)
       : Array.from({ length: count }, (_, node) => seatAt(onRing(node, count), RING, 0, 0));
   const radius = Math.min(40, 120 * Math.sin(Math.PI / Math.max(2, count)));
-  const bodies = seats.map((seat) => ({ ...seat, ...seat.anchor, radius }));
   const charge = TOTAL_CHARGE / count;
+  // A single ring starts where anchors and charge balance, which speeds up the first picture.
+  const push = (-charge * (count - 1)) / (2 * STRENGTH.anchor * RING ** 2);
+  const out = sides.length > 1 ? 1 : 0.5 + Math.sqrt(0.25 + push);
+  const bodies = seats.map(({ anchor, side, outwards }) => {
+    return { anchor, side, outwards, radius, x: anchor.x * out, y: anchor.y * out };
+  });
   const rest = settle(bodies, charge);
   const nodes = bodies.map((body, node) => ({ ...body, ...rest[node] }));
   return { nodes, charge, sideCount: Math.max(0, ...seats.map(({ side }) => side)) + 1 };

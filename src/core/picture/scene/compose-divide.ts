@@ -1,23 +1,24 @@
 /** Composes the lines between the sides of a split, and the captions of sides and cut. */
-import { type Point, clamp } from "../../base/index.ts";
-import { cutText } from "../../stream/splits/index.ts";
+import { type Instant, type Point, type Size, clamp } from "../../base/index.ts";
+import type { Cluster } from "../../stream/cluster/index.ts";
+import { type Split, cutText } from "../../stream/splits/index.ts";
 import { type PlacedPlate, boxAround } from "../arrows/index.ts";
 import { detailSizeOf, nameSizeFor, textWidth } from "../labels/index.ts";
-import type { Strokes, TextLook } from "../pen/pen.ts";
+import type { Layout } from "../layout/index.ts";
+import type { TextLook } from "../pen/pen.ts";
 import { PALETTES } from "../theme/index.ts";
-import { toScreen } from "./camera.ts";
-import type { PictureInput } from "./compose-scene.ts";
-import type { Scene } from "./scene.ts";
+import { type Camera, toScreen } from "./camera.ts";
+import type { Divide, Scene } from "./scene.ts";
 
-export interface Divide {
-  readonly since: number;
-  readonly captions: readonly PlacedPlate[];
-  /** When the age of the cut counts on. */
-  readonly nextAt: number;
-  isOnASide(node: number): boolean;
-  /** The x of the first line on the way between two nodes, if they are on different sides. */
-  lineBetween(from: number, to: number): number | undefined;
-  paintLines(strokes: Strokes): void;
+interface DivideInput {
+  readonly split?: Split | undefined;
+  readonly cluster: Cluster;
+  readonly layout: Layout;
+  readonly camera: Camera;
+  readonly size: Size;
+  readonly at: Instant;
+  readonly isLastKnown?: boolean;
+  readonly step?: object | undefined;
 }
 
 type TextLine = readonly [text: string, look: TextLook];
@@ -27,7 +28,7 @@ const MARGIN = 8;
 const LINE_HEIGHT = 1.25;
 
 /** Undefined until the nodes have crossed to their sides. The scene has its nodes. */
-export function composeDivide(scene: Scene, picture: PictureInput): Divide | undefined {
+export function composeDivide(scene: Scene, picture: DivideInput): Divide | undefined {
   const { split, layout, camera, size, at, cluster } = picture;
   if (split === undefined || layout.dividers.length === 0) return undefined;
   const lines = layout.dividers.map((x) => Math.round(toScreen(camera, size, { x, y: 0 }).x));

@@ -1,9 +1,8 @@
 /** The paths of messages in a split: none crosses the line between two sides. */
 import type { Edges } from "../../stream/timeline/index.ts";
 import { type Curve, LOST_AT, pointOn } from "../arrows/index.ts";
-import type { Divide } from "./compose-divide.ts";
 import { type PacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
-import type { SceneNodes } from "./scene.ts";
+import type { Divide, SceneNodes } from "./scene.ts";
 
 /** From a cross or an arrowhead to the line. */
 const BEFORE_LINE = 20;

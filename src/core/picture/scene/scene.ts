@@ -9,7 +9,6 @@ import type { SceneLabel } from "../labels/index.ts";
 import type { Box, Orbit } from "../layout/index.ts";
 import type { LineEnds, Pen, Strokes } from "../pen/pen.ts";
 import type { ThemeName } from "../theme/index.ts";
-import type { Divide } from "./compose-divide.ts";
 
 /** Bits of `SceneNodes.flags`. */
 export const NODE_FLAG = {
@@ -129,6 +128,18 @@ export interface FailingLinks {
   readonly tags: readonly LinkTag[];
   /** The crosses, and the tags. */
   readonly stamps: readonly SceneStamp[];
+  paintLines(strokes: Strokes): void;
+}
+
+/** The lines between the sides of a split. */
+export interface Divide {
+  readonly since: number;
+  readonly captions: readonly PlacedPlate[];
+  /** When the age of the cut counts on. */
+  readonly nextAt: number;
+  isOnASide(node: number): boolean;
+  /** The x of the first line on the way between two nodes, if they are on different sides. */
+  lineBetween(from: number, to: number): number | undefined;
   paintLines(strokes: Strokes): void;
 }
 

@@ -33,11 +33,12 @@ export function readContacts(
   members: readonly ClusterNode[],
   since: number,
   until: Instant,
+  mostRecords = MOST_RECORDS,
 ): Contacts {
   const { columns } = timeline;
   const timeOf = (seq: number): number => columns.at[timeline.indexOf(seq)] ?? 0;
   const end = firstIndexWhere(timeline.first, timeline.next, (seq) => timeOf(seq) > until);
-  const first = Math.max(timeline.seqAt(instant(since)), end - MOST_RECORDS);
+  const first = Math.max(timeline.seqAt(instant(since)), end - mostRecords);
   const memberOf = new Map(members.map(({ uuid }, index) => [timeline.uuids.find(uuid), index]));
   const traitsOf = kindTraits(timeline);
   const paths = new Map<number, MemberPath & { passedAt: number }>();

@@ -62,6 +62,7 @@ export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Spli
   if (!canSplit(present)) return undefined;
   const cluster = lastKnownCluster(present);
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
+  if (isPlainlyWhole(timeline, members, at)) return undefined;
   const recent = readContacts(timeline, members, at - WINDOW_MS, at);
   const observed = observedGroups(members, recent.paths, at);
   const reported = reportedGroups(members, recent, at);
@@ -80,6 +81,18 @@ export function splitDuring(timeline: Timeline, cluster: Cluster, at: Instant): 
   const laterAt = instant(Math.max(at, Math.min(timeline.lastAt, at + 2 * EVIDENCE_MS)));
   const split = splitAt(timeline, cluster, at) ?? splitAt(timeline, cluster, laterAt);
   return split !== undefined && split.since <= at ? split : undefined;
+}
+
+/** The usual case, which needs few records: the last messages connect all members that run. */
+function isPlainlyWhole(timeline: Timeline, members: readonly ClusterNode[], at: Instant): boolean {
+  const { paths } = readContacts(timeline, members, at - EVIDENCE_MS / 2, at, 16 * members.length);
+  const reached = new Set([members.findIndex(({ isInactive }) => !isInactive)]);
+  for (const member of reached) {
+    for (const { from, to, contactAt } of paths) {
+      if (contactAt > -Infinity && (from === member || to === member)) reached.add(from).add(to);
+    }
+  }
+  return members.every(({ isInactive }, index) => isInactive || reached.has(index));
 }
 
 /** Those that the source calls cut off, and the rest; unless messages still pass between them. */
