@@ -89,7 +89,7 @@ class GlidingLayout implements Layout {
   version = 0;
   #planner = new Planner();
   /** Also those of nodes that are not in the cluster now; the newest comes last. */
-  #pins = new Map<string, Point>();
+  readonly #pins = new Map<string, Point>();
   #links: readonly Link[] = [];
   readonly #departed = new Map<string, Point>();
   readonly #gliders = new Map<string, Glider>();

@@ -4,7 +4,7 @@ import type { Cluster } from "../../stream/cluster/index.ts";
 import { type Split, cutText } from "../../stream/splits/index.ts";
 import { type PlacedPlate, boxAround } from "../arrows/index.ts";
 import { detailSizeOf, nameSizeFor, textWidth } from "../labels/index.ts";
-import type { Layout } from "../layout/index.ts";
+import type { Box, Layout } from "../layout/index.ts";
 import type { TextLook } from "../pen/pen.ts";
 import { PALETTES } from "../theme/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
@@ -23,6 +23,8 @@ interface DivideInput {
 
 type TextLine = readonly [text: string, look: TextLook];
 
+/** On a narrower side, a label crosses the line rather than lose its role. */
+const ROOMY_SIDE = 250;
 const MARGIN = 8;
 /** In font sizes. */
 const LINE_HEIGHT = 1.25;
@@ -75,6 +77,7 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   return {
     since: split.since,
     captions,
+    boxes: [...captions.map(({ box }) => box), ...wallsAt(lines, size)],
     nextAt:
       text === cutText(split, undefined) ? Infinity : at + 1_000 - ((at - split.since) % 1_000),
     isOnASide: (node) => sideOf[node] !== undefined,
@@ -92,6 +95,11 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
         );
     },
   };
+}
+
+function wallsAt(lines: readonly number[], { width, height }: Size): readonly Box[] {
+  if (width / (lines.length + 1) < ROOMY_SIDE) return [];
+  return lines.map((x) => ({ left: x - 1, top: 0, right: x + 1, bottom: height }));
 }
 
 /** Lines of text below `top`, squeezed to at most `maxWidth`. */

@@ -113,7 +113,7 @@ export function composeLabels(
     const problem = input.problems?.lines.get(node.uuid);
     const isSingled = isPicked || isLeader || problem !== undefined || isInTrouble(node);
     const spacing = (layout.spacing[i] ?? 0) * scale;
-    if (!isSingled && spacing < LEAST_SPACING) continue;
+    if (!isSingled && spacing < LEAST_SPACING && !(isCircle && scale >= 1)) continue;
     const isLarge = (nodes.radii[i] ?? 0) >= LARGE_RADIUS;
     const hasRoom = (isLarge || isCircle) && spacing >= DETAIL_SPACING;
     const isReplaced = problem !== undefined && !isLastKnown && replacesRole(problem, node);
@@ -141,7 +141,7 @@ export function composeLabels(
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);
   scene.labels = placeLabels(byRank.slice(0, MOST), {
     size,
-    free: { ...layout.room, tools: scene.divide?.captions.map(({ box }) => box) ?? [] },
+    free: { ...layout.room, tools: scene.divide?.boxes ?? [] },
     x: nodes.x,
     y: nodes.y,
     reach: nodes.reach,

@@ -135,6 +135,8 @@ export interface FailingLinks {
 export interface Divide {
   readonly since: number;
   readonly captions: readonly PlacedPlate[];
+  /** Names keep clear of these: the captions, and the lines if there is room between them. */
+  readonly boxes: readonly Box[];
   /** When the age of the cut counts on. */
   readonly nextAt: number;
   isOnASide(node: number): boolean;
