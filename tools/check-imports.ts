@@ -87,6 +87,8 @@ function problemOf(
     return { rule, instead: "Write the name, or a table of functions that import." };
   }
   if (!specifier.startsWith(".")) return packageProblem(folder, specifier, rows);
+  // A data file beside its reader is no module, and the build fails if it is missing.
+  if (/^\.\/[\w-]+\.ndjson\?raw$/.test(specifier)) return undefined;
   const target = posix.join(posix.dirname(file), specifier.replace(/\?.*$/, ""));
   if (!tree.has(target)) {
     const rule = `${specifier} names no file`;

@@ -2,7 +2,7 @@
 import type { RunningApp } from "./app.ts";
 import { LECTURE_RUN, asksForOperatorView, readAddress } from "./browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
-import { followElectionLinks } from "./slow-motion/election-links.ts";
+import { followElectionLinks } from "./slow-motion/index.ts";
 import { hostOf } from "./sources/index.ts";
 import type { SourceName } from "./store/index.ts";
 

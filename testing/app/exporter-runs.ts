@@ -8,7 +8,7 @@ import { connectionOf } from "../../src/app/store/connection.ts";
 import { statusLineOf } from "../../src/app/store/status-line.ts";
 import { instant } from "../../src/core/base/index.ts";
 import { electionsIn } from "../../src/core/history/replay/index.ts";
-import { replayOf, sessionElections } from "../../src/app/slow-motion/slow-motion.ts";
+import { replayOf, sessionElections } from "../../src/app/slow-motion/index.ts";
 import { fakePage } from "./fake-session.ts";
 import { readRun } from "../server/exporter-runs.ts";
 

@@ -18,7 +18,7 @@ import {
   setupOf,
 } from "../../src/core/teach/simulation/index.ts";
 import { randomFaults } from "./faults.ts";
-import { replayOf, sessionElections } from "../../src/app/slow-motion/slow-motion.ts";
+import { replayOf, sessionElections } from "../../src/app/slow-motion/index.ts";
 
 type Frames = readonly { readonly at: number; readonly text: string }[];
 

@@ -7,7 +7,7 @@ import type { Actions, Session, View, ViewStore } from "../store/index.ts";
 import { sessionElections, watchElection } from "./slow-motion.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
-interface Page {
+interface LinkedPage {
   readonly view: ViewStore;
   readonly actions: Actions;
 }
@@ -27,7 +27,7 @@ export function electionParameters({ session, slowMotion }: View, start = 0) {
   return { election: `${Math.round(time)}`, step: `${slowMotion.step + 1}` };
 }
 
-export function followElectionLinks(page: Page): void {
+export function followElectionLinks(page: LinkedPage): void {
   const { view } = page;
   let stopWaiting: (() => void) | undefined;
   const openLinked = (): void => {
@@ -54,7 +54,7 @@ function isSample(session: Session | undefined): boolean {
 }
 
 /** The recording is a script of the page, so that a saved classroom has it too. */
-export async function openSampleElection(page: Page, step?: number): Promise<void> {
+export async function openSampleElection(page: LinkedPage, step?: number): Promise<void> {
   const { view, actions } = page;
   const sample = await import("./pfsd-election.ndjson?raw").catch(() => undefined);
   if (sample === undefined) return view.setState({ complaint: pageText.partMissing });
@@ -63,7 +63,7 @@ export async function openSampleElection(page: Page, step?: number): Promise<voi
 }
 
 /** Waits until the source has been read. `time`: undefined for its first election. */
-function watchWhenRead({ view }: Page, time: number | undefined, step: number | undefined) {
+function watchWhenRead({ view }: LinkedPage, time: number | undefined, step: number | undefined) {
   let name = view.getState().session?.name;
   const look = (): void => {
     const { session } = view.getState();

@@ -14,7 +14,7 @@ export interface ClusterUpdate {
 }
 
 /** A vote request or its reply. */
-export interface Vote {
+export interface SeenVote {
   readonly at: Instant;
   readonly source: string;
   readonly target: string;
@@ -35,7 +35,7 @@ export const TRANSFER_MS = 10_000;
 
 export interface IncidentDetector<Found> {
   update(moment: ClusterUpdate): void;
-  vote?(vote: Vote): void;
+  vote?(vote: SeenVote): void;
   transfer?(transfer: Transfer): void;
   /** Time has passed without a change. */
   advance?(now: Instant): void;

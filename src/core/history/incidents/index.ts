@@ -13,7 +13,7 @@ export {
   type ClusterUpdate,
   type IncidentDetector,
   type Transfer,
-  type Vote,
+  type SeenVote,
   uuidOfChange,
 } from "./incident-detector.ts";
 export { groupIncidents } from "./incident-group.ts";

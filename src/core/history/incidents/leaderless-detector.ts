@@ -10,7 +10,7 @@ import type { IncidentBase } from "./incident.ts";
 import {
   type IncidentDetector,
   type ClusterUpdate,
-  type Vote,
+  type SeenVote,
   uuidOfChange,
 } from "./incident-detector.ts";
 import { type Candidacy, ElectionRounds } from "./election-rounds.ts";
@@ -205,19 +205,19 @@ function leavesUnknownTime({ at, how }: LeaderLoss): boolean {
   );
 }
 
-function noteVote(election: OngoingElection, vote: Vote): void {
+function noteVote(election: OngoingElection, vote: SeenVote): void {
   const { at, source, target, isAnswer, arrivesAt } = vote;
   countVote(election, vote);
   if (!isAnswer) election.rounds.requestVote(source, target, at, arrivesAt !== undefined);
   else if (arrivesAt !== undefined) election.rounds.receiveVote(source, target, arrivesAt);
 }
 
-function countVote(counts: VoteCounts, { isAnswer, arrivesAt }: Vote): void {
+function countVote(counts: VoteCounts, { isAnswer, arrivesAt }: SeenVote): void {
   if (!isAnswer) counts.votesAsked += 1;
   else if (arrivesAt !== undefined) counts.votesAnswered += 1;
 }
 
-function isLateVote(vote: Vote, { winner, end = vote.at }: Ending): boolean {
+function isLateVote(vote: SeenVote, { winner, end = vote.at }: Ending): boolean {
   return (vote.isAnswer ? vote.target : vote.source) === winner && vote.at - end <= LATE_VOTE_MS;
 }
 

@@ -50,8 +50,8 @@ export function electionsIn(
   { incidents, begin, end }: IncidentGroup,
   spans: readonly ElectionSpan[],
 ): readonly ElectionSpan[] {
-  const types = ["leaderless", "leader-change", "two-leaders", "election", "churn"];
-  if (!incidents.some(({ type }) => types.includes(type))) return [];
+  const types = new Set(["leaderless", "leader-change", "two-leaders", "election", "churn"]);
+  if (!incidents.some(({ type }) => types.has(type))) return [];
   // Groups that begin together are moved apart by a fraction of a millisecond.
   return spans.filter(({ to = Infinity }) => to > begin - 1 && to <= (end ?? Infinity));
 }

@@ -1,3 +1,11 @@
-export * from "./election-replay.ts";
+export {
+  type ElectionReplay,
+  type ElectionStep,
+  type RoleChange,
+  type StepMessage,
+  type Vote,
+  type VoteTally,
+  formatOffset,
+} from "./election-replay.ts";
 export { type ElectionSpan, electionsIn, findElections } from "./election-spans.ts";
 export { replayElection } from "./replay-election.ts";

@@ -13,19 +13,19 @@ import { RECORD, type Timeline, type VoteFacts } from "../../stream/timeline/ind
 import type { StepMessage } from "./election-replay.ts";
 import type { ElectionSpan } from "./election-spans.ts";
 
-export interface Timed {
+export interface TimedRecord {
   readonly record: number;
   readonly at: Instant;
   readonly ts?: number | undefined;
 }
 
-export interface ChangeRecord extends Timed {
+export interface ChangeRecord extends TimedRecord {
   readonly node: string;
   readonly before?: ClusterNode;
   readonly after?: ClusterNode;
 }
 
-export interface MessageRecord extends Timed, StepMessage, VoteFacts {
+export interface MessageRecord extends TimedRecord, StepMessage, VoteFacts {
   readonly kind: "request" | "reply" | "transfer" | "unknown";
   readonly isPreVote: boolean;
   readonly latencyMs: number | undefined;

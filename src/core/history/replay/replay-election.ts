@@ -9,14 +9,14 @@ import { type StepDraft, orderSteps } from "./causal-order.ts";
 import type { ElectionReplay, ElectionStep, ReplaySection } from "./election-replay.ts";
 import type { ElectionSpan } from "./election-spans.ts";
 import { ElectionState } from "./election-state.ts";
-import { type ElectionRecords, LATE_MS, type Timed, readElection } from "./read-election.ts";
-import { type StepContext, describeChange, describeStep, explainFailure } from "./step-text.ts";
+import { type ElectionRecords, LATE_MS, type TimedRecord, readElection } from "./read-election.ts";
+import { type WordingContext, describeChange, describeStep, explainFailure } from "./step-text.ts";
 
 /** Of a longer election, the middle is left out. */
 export const FIRST_STEPS = 50;
 export const LAST_STEPS = 150;
 
-type Clock = (record: Timed | undefined) => number;
+type TimeOfRecord = (record: TimedRecord | undefined) => number;
 
 /** `cluster`: the state after the timeline's last record. Undefined if the records are gone. */
 export function replayElection(
@@ -31,7 +31,7 @@ export function replayElection(
   if (all.length === 0) return undefined;
   const shown = all.filter((_, index) => index < FIRST_STEPS || index >= all.length - LAST_STEPS);
   const isStamped = shown.every((draft) => firstRecord(draft)?.ts !== undefined);
-  const timeOf: Clock = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
+  const timeOf: TimeOfRecord = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
   const start = timeOf(firstRecord(shown[0]));
   const state = new ElectionState(records, drafts, cluster);
   const steps: ElectionStep[] = [];
@@ -76,7 +76,7 @@ function votersAtEnd({ nodes, changes }: ElectionRecords): number {
 }
 
 /** The record that dates a step. A source may report a role or a silence after it has shown. */
-function firstRecord(draft: StepDraft | undefined): Timed | undefined {
+function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
   if (draft?.kind === "candidacy") return draft.campaign?.first;
   const [change] = draft?.changes ?? [];
   const since = change?.before?.absence ? undefined : change?.after?.absence?.since;
@@ -84,9 +84,13 @@ function firstRecord(draft: StepDraft | undefined): Timed | undefined {
   return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };
 }
 
-function createStep(draft: StepDraft, offsetOf: Clock, context: StepContext): ElectionStep {
+function createStep(
+  draft: StepDraft,
+  offsetOf: TimeOfRecord,
+  context: WordingContext,
+): ElectionStep {
   const { kind, messages, changes } = draft;
-  const first = firstRecord(draft) as Timed;
+  const first = firstRecord(draft) as TimedRecord;
   const answers = kind === "answer" ? draft.answers : [];
   const waited = offsetOf(first) - offsetOf(answers[0]?.request);
   return {
@@ -112,7 +116,7 @@ function createSections(
   drafts: readonly StepDraft[],
   steps: readonly ElectionStep[],
   span: ElectionSpan,
-  { state, nameOf }: StepContext,
+  { state, nameOf }: WordingContext,
 ): readonly ReplaySection[] {
   const { leader, win } = state.records;
   const wonTerm = win && (win.after?.raft?.term ?? drafts.at(-1)?.campaign?.term);

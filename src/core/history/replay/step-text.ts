@@ -15,9 +15,9 @@ import type { ElectionStep, RoleChange } from "./election-replay.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
 
-type StepText = Pick<ElectionStep, "label" | "headline" | "explanation">;
+type StepWording = Pick<ElectionStep, "label" | "headline" | "explanation">;
 
-export interface StepContext {
+export interface WordingContext {
   /** The state after the step. */
   readonly state: ElectionState;
   readonly nameOf: NameOfUuid;
@@ -25,7 +25,7 @@ export interface StepContext {
 
 const DETAILS_LENGTH = 40;
 
-export function describeStep(draft: StepDraft, context: StepContext): StepText {
+export function describeStep(draft: StepDraft, context: WordingContext): StepWording {
   const { kind, campaign } = draft;
   const [change] = draft.changes;
   if (kind === "win" && change) return describeWin(draft, change, context);
@@ -79,7 +79,7 @@ function briefNames(uuids: readonly string[], nameOf: NameOfUuid): string {
   return size > 1 ? `${size} nodes` : listNames(uuids, nameOf);
 }
 
-function describeCandidacy(campaign: Campaign, { state, nameOf }: StepContext): StepText {
+function describeCandidacy(campaign: Campaign, { state, nameOf }: WordingContext): StepWording {
   const { node, term, isPreVote, candidacy } = campaign;
   const name = nameOf(node);
   if (isPreVote) {
@@ -114,8 +114,8 @@ export function explainFailure(term: number, state: ElectionState, nameOf: NameO
 function describeRequests(
   { messages }: StepDraft,
   { node, term, isPreVote, candidacy }: Campaign,
-  { state, nameOf }: StepContext,
-): StepText {
+  { state, nameOf }: WordingContext,
+): StepWording {
   const targets = messages.map(({ target }) => target);
   const what = isPreVote
     ? "whether it could win"
@@ -137,7 +137,11 @@ function explainLosses(messages: StepDraft["messages"], nameOf: NameOfUuid): str
   return lost.length === 0 ? "" : `It does not reach ${listNames(lost, nameOf)}.`;
 }
 
-function describeAnswer(draft: StepDraft, campaign: Campaign, context: StepContext): StepText {
+function describeAnswer(
+  draft: StepDraft,
+  campaign: Campaign,
+  context: WordingContext,
+): StepWording {
   const { nameOf } = context;
   const voters = [...new Set(draft.messages.map(({ source }) => source))];
   const { vote, isLost } = draft.messages[0] ?? {};
@@ -163,7 +167,7 @@ function describeAnswer(draft: StepDraft, campaign: Campaign, context: StepConte
   };
 }
 
-function explainTally(campaign: Campaign, { state, nameOf }: StepContext): string {
+function explainTally(campaign: Campaign, { state, nameOf }: WordingContext): string {
   const name = nameOf(campaign.node);
   if (!state.isRunning(campaign)) return `By now, that attempt of ${name} is over.`;
   const tally = state.tally(campaign);
@@ -179,7 +183,7 @@ function explainTally(campaign: Campaign, { state, nameOf }: StepContext): strin
 function explainRefusal(
   { reply, request }: VoteAnswer,
   { node, term, isPreVote }: Campaign,
-  { state, nameOf }: StepContext,
+  { state, nameOf }: WordingContext,
 ): string {
   if (term === undefined) return "";
   const { source: voter, term: own = term } = reply;
@@ -196,7 +200,7 @@ function explainRefusal(
     : `has a longer log: up to entry ${its.index}, not ${theirs.index}`;
 }
 
-function describeMessage({ messages }: StepDraft, { nameOf }: StepContext): StepText {
+function describeMessage({ messages }: StepDraft, { nameOf }: WordingContext): StepWording {
   const { source = "", details = "", kind } = messages[0] ?? {};
   const name = nameOf(source);
   const targets = listNames(
@@ -212,7 +216,7 @@ function describeMessage({ messages }: StepDraft, { nameOf }: StepContext): Step
   return { label, headline: `${label} to ${targets}.`, explanation };
 }
 
-function describeWin(draft: StepDraft, win: ChangeRecord, context: StepContext): StepText {
+function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContext): StepWording {
   const { state, nameOf } = context;
   const label = `${nameOf(win.node)} leads`;
   const { before, after } = win;

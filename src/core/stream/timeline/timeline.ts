@@ -94,9 +94,8 @@ const OUTCOMES: readonly DeliveryOutcome[] = ["delivered", "dropped", "refused"]
 
 /** Rounds `capacity` up to a power of two, at least 1,024. */
 export function createTimeline(capacity: number = DEFAULT_CAPACITY): Timeline {
-  const uuids = createInterner(UUIDS);
   const kinds = createInterner({ ...KINDS_LIMIT, reserved: RESERVED_KINDS });
-  const counter = createTrafficCounter();
+  const [uuids, counter] = [createInterner(UUIDS), createTrafficCounter()];
   const [notes, votes] = [createNotes(), new VoteFactStore()];
   const ring = new RecordRing(capacity, (record, seq) => {
     if (record !== RECORD.event) notes.delete(seq);

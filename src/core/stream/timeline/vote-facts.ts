@@ -36,7 +36,7 @@ export class VoteFactStore {
     this.#isOfElection[kind] ??= (electionKindOf(details) ?? preVoteKindOf(details)) !== undefined;
     if (!this.#isOfElection[kind]) return undefined;
     if (this.#newer.size >= VOTE_FACTS_LIMIT / 2)
-      [this.#older, this.#newer] = [this.#newer, new Map()];
+      [this.#older, this.#newer] = [this.#newer, new Map<number, VoteFacts>()];
     const id = event.id === undefined ? undefined : hashOf(event.id);
     if (payload !== undefined) {
       const { term, lastLog, isGranted, isPreVote } = new RaftFields(event);
