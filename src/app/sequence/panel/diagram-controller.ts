@@ -1,6 +1,11 @@
 /** Draws the diagram on its canvas; the loop sleeps while nothing moves and nothing arrives. */
 import type { Point } from "../../../core/base/index.ts";
-import { type TimeBounds, windowOver, windowWith } from "../../../core/picture/axis/time-window.ts";
+import {
+  type TimeBounds,
+  spanOf,
+  windowOver,
+  windowWith,
+} from "../../../core/picture/axis/time-window.ts";
 import {
   type DiagramComposer,
   type DiagramInput,
@@ -181,8 +186,9 @@ export class MountedDiagram implements DiagramControls {
     const { window } = this;
     const folded = this.#diagram?.folded;
     if (folded && isFolded !== window.isFolded && !window.isFollowing) {
+      const [from = 0, to = 0] = [folded.rows[0]?.at, folded.rows.at(-1)?.last];
       if (isFolded) folded.window.showFrom(window.window.from);
-      else window.window = windowOver(folded.rows[0]?.at ?? 0, folded.rows.at(-1)?.last ?? 0);
+      else window.window = windowOver(from, to, spanOf(window.window));
     }
     if (orientation !== window.orientation) window.scrolled = 0;
     [window.isFolded, window.orientation] = [isFolded, orientation];
