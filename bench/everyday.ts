@@ -14,7 +14,7 @@ import { type Sites, type Who, openViewer } from "./viewer.ts";
 import { sized } from "./form.ts";
 
 /** The most that ours may cost, as a share of force-graph with heartbeats. */
-const TARGETS = { live: 0.7, paused: 0.2, quiet: 0.2, playground: 1 } as const;
+const TARGETS = { live: 0.5, paused: 0.2, quiet: 0.2, playground: 1 } as const;
 type Phase = keyof typeof TARGETS;
 const PHASES: Readonly<Record<Phase, string>> = {
   live: "live",

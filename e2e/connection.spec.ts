@@ -27,9 +27,9 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
   expect((await raftglass.header.boundingBox())?.height).toBe(48);
   await raftglass.complete();
   await raftglass.idle();
-  // Below its middle, where the mark of the data source is.
+  // Above its eye.
   const { x, y } = await raftglass.placeOf(LEADER);
-  const leader = { x, y: y + 14 };
+  const leader = { x, y: y - 28 };
   const colourful = await raftglass.chromaAt(leader);
   expect(colourful).toBeGreaterThan(60);
 
@@ -156,8 +156,8 @@ test("an exporter is killed and started again: the picture greys, then heals, an
   await raftglass.complete();
   await raftglass.idle();
   const [leader = { x: 0, y: 0 }, ...others] = await raftglass.places(UUIDS);
-  // Below its middle, where the mark of the data source is.
-  const disc = { x: leader.x, y: leader.y + 14 };
+  // Above its eye.
+  const disc = { x: leader.x, y: leader.y - 28 };
   const colourful = await raftglass.chromaAt(disc);
 
   await first.kill();

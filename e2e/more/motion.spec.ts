@@ -1,7 +1,7 @@
 /** What moves, and when it stops: packets fly, floods fold, and the loop sleeps. */
 import { expect, test } from "../fixtures.ts";
 import { recordFlights, halfway, slowMessage } from "../flights.ts";
-import { middle, type Probe } from "../raftglass.ts";
+import type { Probe } from "../raftglass.ts";
 import { UUIDS, event, node, nodechange, state } from "../wire.ts";
 import { nodesOf } from "../page-states.ts";
 import { later } from "../page-clock.ts";
@@ -11,21 +11,25 @@ const [FIRST = "", SECOND = ""] = UUIDS;
 
 declare const window: { readonly raftglass: Probe };
 
-test("a wire is there for two seconds after its last message", async ({
+test("an arrow is there for a minute after its last message", async ({
   clock,
   raftglass,
   exporter,
 }) => {
   await raftglass.show(exporter.address);
   await raftglass.idle();
-  const spot = middle(await raftglass.places([FIRST, SECOND]));
-  const ground = await raftglass.lightAt(spot);
-  const shade = async (): Promise<number> => Math.abs((await raftglass.lightAt(spot)) - ground);
+  const pixels = () => raftglass.canvas.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const empty = await pixels();
   await clock.stop();
   exporter.send(event(FIRST, SECOND, "write-request"), later(1_000));
-  await expect.poll(shade).toBeGreaterThan(10);
-  await clock.pass(2_000);
-  await expect.poll(shade).toBe(0);
+  // With its text, without it, and grey.
+  const seen = new Set([empty]);
+  for (const ms of [3_000, 54_000, 3_000]) {
+    await expect.poll(async () => seen.has(await pixels())).toBe(false);
+    seen.add(await pixels());
+    await clock.pass(ms);
+  }
+  await expect.poll(async () => (await pixels()) === empty).toBe(true);
 });
 
 test("where motion is reduced a packet stands on its way, and fades", async ({

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROBLEM_COLORS } from "../core/picture/problems/problem-look.ts";
-import { PALETTES } from "../core/picture/theme/index.ts";
+import { PALETTES, termColor } from "../core/picture/theme/index.ts";
 import { TAPE_COLORS } from "./time/tape/canvas/index.ts";
 
 const css = readFileSync(new URL("./styles/tokens.css", import.meta.url), "utf8");
@@ -37,4 +37,10 @@ test("the style sheet and the tape have the same colours, in both themes", () =>
   for (const [key, name] of Object.entries(names) as [keyof typeof names, string][]) {
     expect([name, ...token(name)]).toEqual([name, light[key], dark[key]]);
   }
+});
+
+test("a term has the same colour in the graph and in the playground", () => {
+  const parts = readFileSync(new URL("./teach/lessons/parts.css", import.meta.url), "utf8");
+  const colors = [...parts.matchAll(/--term: (#\w+);/g)].map(([, color]) => color);
+  expect(Array.from({ length: 16 }, (_, n) => termColor(n + 1))).toEqual([...colors, ...colors]);
 });

@@ -78,8 +78,8 @@ describe("an arrow", () => {
 
   it.each([50, 100, 500, 1_000, 2_000])("is not repainted for heartbeats every %i ms", (period) => {
     const { call, compose } = cluster();
+    for (let n = 0; n * period < 25_000; n++) call(n * period + (n % 7));
     for (let n = 0; n * period < 25_000; n++) {
-      call(n * period + (n % 7));
       const { backdropChanged } = compose(n * period + 10);
       if (n * period > 10_000) expect(backdropChanged).toBe(false);
     }

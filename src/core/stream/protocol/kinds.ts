@@ -1,6 +1,6 @@
 /**
  * The kinds of event that the protocol knows: the words in `details`. Other words are legal, and
- * drawn in a colour of their own. Source: docs/wire-format.md, "details".
+ * shown as they are written. Source: docs/wire-format.md, "details".
  */
 export const KNOWN_KINDS = [
   "heartbeat",
