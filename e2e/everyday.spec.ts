@@ -36,10 +36,13 @@ test("a packet flies between its nodes, also when they are dragged", async ({
   exporter.send(slowMessage(FIRST, SECOND));
   const away = async (): Promise<number> => {
     const packet = await halfway(page);
-    const halfPath = middle(await raftglass.places([FIRST, SECOND]));
+    const [from, to] = [await raftglass.placeOf(FIRST), await raftglass.placeOf(SECOND)];
+    // The arrow bends to its right, so that replies pass requests.
+    const { x, y } = middle([from, to]);
+    const aside = 14 / distance(from, to);
+    const halfPath = { x: x - (to.y - from.y) * aside, y: y + (to.x - from.x) * aside };
     return packet === undefined ? Infinity : distance(packet, halfPath);
   };
-  // Beside the line, so that replies pass requests.
   await expect.poll(away).toBeLessThan(8);
   const before = await raftglass.placeOf(FIRST);
   await raftglass.graph.focus();
@@ -66,9 +69,8 @@ test(
     await raftglass.idle();
     // One for each message at most; a loop would ask for 36 in 600 ms, and for more if they differ.
     expect((await asked()) - before).toBeLessThan(16);
-    // The wires stay for two seconds after the last message; after six the roles are the last
-    // known.
-    await page.clock.runFor(7_000);
+    // Arrows turn grey ten seconds after the last message.
+    await page.clock.runFor(11_000);
     const [landed, painted] = [await asked(), await raftglass.frames()];
     await page.clock.runFor(5_000);
     // The strip of time moves once a second, the picture not at all. A loop would ask for 300.

@@ -205,12 +205,6 @@ export class Raftglass {
     return Math.max(...color) - Math.min(...color);
   }
 
-  /** How light it is: 0 to 255. */
-  async lightAt(place: Place): Promise<number> {
-    const color = await this.#colorAt(place);
-    return color.reduce((sum, part) => sum + part, 0) / color.length;
-  }
-
   #colorAt({ x, y }: Place): Promise<readonly number[]> {
     return this.canvas.evaluate(
       (element, at) => {

@@ -26,7 +26,7 @@ export const pictureText = {
     close: "Close the legend",
     reply: "reply",
     traffic: "more traffic",
-    unused: "idle for 10 s",
+    unused: "no longer used",
     lost: "lost",
     failing: "connection fails",
     hindered: "cut off, or no majority",

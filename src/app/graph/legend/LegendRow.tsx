@@ -29,7 +29,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   return (
     <>
       {isOpen && <Legend id={id} onClose={close} />}
-      <div className="legend-row muted">
+      <div className={isSlow ? "legend-row muted legend-of-step" : "legend-row muted"}>
         <span className="legend-recent">{isSlow ? <StepSigns /> : <Kinds stage={stage} />}</span>
         <Rings />
         <Button
@@ -60,8 +60,9 @@ function Kinds({ stage }: { stage: StageControls }) {
     (listener) => stage.subscribe(listener),
     () => stage.hasFailingLinks,
   );
-  const hasCurrent = useView(({ cluster }) => cluster.counts.exporters > 0);
-  const isSmall = useView(({ cluster }) => cluster.nodes.size <= CIRCLE_LIMIT);
+  const nodes = useView(({ cluster }) => cluster.nodes);
+  const hasCurrent = [...nodes.values()].some(({ isExporter }) => isExporter);
+  const isSmall = nodes.size <= CIRCLE_LIMIT;
   return (
     <>
       {hasFailingLinks && <ArrowSign name="failing" />}

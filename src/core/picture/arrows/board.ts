@@ -37,7 +37,9 @@ interface Wish {
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SMALLEST_FONT = 12;
 /** Distances of a plate from what it speaks of, in pixels. */
-const [SEARCH_STEP, NEARBY, FURTHEST] = [10, 110, 600];
+const [SEARCH_STEP, FURTHEST] = [10, 600];
+/** The same in font sizes. */
+const NEARBY = 4;
 /** Kept free around a plate. */
 const MARGIN = 3;
 /** Nodes that are smaller than this lie in a crowd, where a plate can't avoid them all. */
@@ -156,9 +158,9 @@ export class Board {
       });
     return (
       (isOn ? [0, 1] : [1, 0]).some((side) => tryAt(side, others)) ||
-      tryAway(curves, NEARBY) ||
+      tryAway(curves, NEARBY * this.size) ||
       tryAt(0, []) ||
-      tryAway(curves, 2 * NEARBY) ||
+      tryAway(curves, 2 * NEARBY * this.size) ||
       tryAway([arrow.curve])
     );
   }

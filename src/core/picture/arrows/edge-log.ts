@@ -17,7 +17,7 @@ const NEARLY = 0.8;
 
 export interface EdgeUse {
   readonly lastAt: number;
-  /** The commonest one. */
+  /** The commonest one, except that recent requests go before replies. */
   readonly kind: number;
   readonly width: number;
   readonly hasOnlyReplies: boolean;
@@ -45,7 +45,8 @@ export class EdgeLog {
     const records = this.#records;
     const mask = columns.at.length - 1;
     const kinds: number[] = [];
-    let [lastAt, count, most, losses, hasRequest] = [-Infinity, 0, 0, 0, false];
+    const requests: number[] = [];
+    let [lastAt, count, losses] = [-Infinity, 0, 0];
     for (; count < Math.min(KEPT, records.length); count++) {
       const seq = records[records.length - 1 - count] ?? 0;
       const at = columns.at[seq & mask] ?? 0;
@@ -55,12 +56,12 @@ export class EdgeLog {
       const seen = (counts[kind] = (counts[kind] ?? 0) + 1);
       if (seen === 1) {
         kinds.push(kind);
-        hasRequest ||= lastAt - at < EVENT_MS && !isReply(kind);
+        if (lastAt - at < EVENT_MS && !isReply(kind)) requests.push(kind);
       }
-      most = Math.max(most, seen);
       if (losses === count && columns.outcome[seq & mask] === OUTCOME.dropped) losses += 1;
     }
-    const kind = Math.min(...kinds.filter((each) => (counts[each] ?? 0) >= most * NEARLY));
+    const usual = commonest(kinds);
+    const kind = isReply(usual) && requests.length > 0 ? commonest(requests) : usual;
     for (const each of kinds) counts[each] = 0;
     const width = THINNEST + Math.log2(1 + (count * 1_000) / RECENT_MS);
     return {
@@ -68,8 +69,13 @@ export class EdgeLog {
       kind,
       // In half pixels: steady heartbeats must not change it.
       width: Math.min(WIDEST, Math.round(width * 2) / 2),
-      hasOnlyReplies: !hasRequest && isReply(kind),
+      hasOnlyReplies: isReply(kind),
       isLost: losses >= Math.min(LOSSES, count),
     };
   }
+}
+
+function commonest(kinds: readonly number[]): number {
+  const most = Math.max(...kinds.map((kind) => counts[kind] ?? 0));
+  return Math.min(...kinds.filter((kind) => (counts[kind] ?? 0) >= most * NEARLY));
 }

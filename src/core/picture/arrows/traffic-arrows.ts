@@ -3,12 +3,15 @@ import type { Instant } from "../../base/index.ts";
 import type { Vote } from "../../history/replay/index.ts";
 import { OUTCOME, VOTE } from "../../stream/timeline/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
+import { VOTE_MARKS, voteOfKind } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
 import type { Board } from "./board.ts";
 import { EVENT_MS, GONE_MS, RECENT_MS, THINNEST } from "./edge-log.ts";
 import { edgeText, pill, word } from "./plates.ts";
 import type { RecentTraffic } from "./recent-traffic.ts";
 
+/** For this long after a node went down, others still answer its last messages. */
+const ANSWERED_MS = 1_000;
 const RARE_WIDTH = 2.5;
 const MOST_RARE_LABELS = 3;
 /** The most arrows that are tried for a label while pausing or pointing. */
@@ -22,12 +25,18 @@ export interface EdgeLook extends ArrowLook {
   readonly events: readonly { seq: number; kind: string; vote: Vote | undefined }[];
 }
 
+interface EdgeFacts {
+  readonly isVisible: (edge: number) => boolean;
+  /** By the number of a node's uuid; -Infinity if it runs. */
+  readonly downSince: (node: number) => number;
+  readonly waitMs: (seq: number) => number;
+}
+
 /** The look of each edge, from back to front, and when time alone will change one. */
 export function edgeLooksAt(
   traffic: RecentTraffic,
   at: Instant,
-  isVisible: (edge: number) => boolean,
-  waitMs: (seq: number) => number,
+  { isVisible, downSince, waitMs }: EdgeFacts,
 ): { readonly looks: readonly EdgeLook[]; readonly nextAt: number } {
   const { timeline } = traffic;
   const { kinds, columns } = timeline;
@@ -44,7 +53,10 @@ export function edgeLooksAt(
     const { lastAt, kind, width, hasOnlyReplies, isLost } = log.use(timeline, traffic.isReply);
     const lasts = source[edge] === target[edge] ? EVENT_MS : isLost ? RECENT_MS : GONE_MS;
     if (!isBefore(lastAt + lasts)) continue;
-    const state = isLost ? "lost" : isBefore(lastAt + RECENT_MS) ? "used" : "unused";
+    // A node that went down must not seem to go on sending and receiving.
+    const isOver =
+      lastAt <= Math.max(downSince(source[edge] ?? 0), downSince(target[edge] ?? 0) + ANSWERED_MS);
+    const state = isLost ? "lost" : !isOver && isBefore(lastAt + RECENT_MS) ? "used" : "unused";
     looks.set(edge, {
       edge,
       kind: kinds.textOf(kind),
@@ -66,7 +78,7 @@ export function edgeLooksAt(
       edge,
       kind,
       width: isLost ? THINNEST : Math.max(RARE_WIDTH, usual?.width ?? 0),
-      isReply: traffic.isReply(number),
+      isReply: traffic.isReply(number) && usual?.isReply !== false,
       state: isLost ? "lost" : "used",
       events: [...earlier, { seq, kind, vote }],
     });
@@ -101,7 +113,9 @@ export function labelTraffic(
     .toSorted((a, b) => a.seq - b.seq)
     .slice(-MOST_RARE_LABELS);
   for (const { arrow, kind, vote } of rare) {
-    board.label(arrow, (ink) => pill(edgeText(kind), ink, vote), { size, kind, isNeeded: true });
+    // The answer says more than the name of the reply.
+    const text = vote === undefined || voteOfKind(kind) ? edgeText(kind) : VOTE_MARKS[vote].text;
+    board.label(arrow, (ink) => pill(text, ink, vote), { size, kind, isNeeded: true });
   }
   const others = arrows
     .filter((arrow) => isAskingFor(arrow) && !rare.some((event) => event.arrow === arrow))

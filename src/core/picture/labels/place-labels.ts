@@ -109,7 +109,7 @@ function placeLabel(
   for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of variants) {
     const size = Math.max(DETAIL_SIZE, Math.round(request.size * (font ?? SMALLEST_FONT)));
     if (font !== undefined && size === DETAIL_SIZE && variants === VARIANTS) continue;
-    if (aside !== undefined && request.mayStepAside !== true) continue;
+    if (aside !== undefined && request.mayStepAside !== true && !request.isRequired) continue;
     if (staysWhole && isWhole !== true && aside === undefined) continue;
     if (hasDetail === true && font === undefined && problem + detail === "") continue;
     if (isRequired === true && !request.isRequired) continue;
@@ -206,7 +206,9 @@ function labelAt(
   const shift = lines * LINE;
   // Arrows leave the tip of a ring sideways, so a name beside it moves outwards.
   const isTip = Math.abs(at - center.x) < UPRIGHT * Math.abs(middle - center.y);
-  const outwards = isTip ? Math.sign(middle - center.y) * Math.max(0, away - size - height / 2) : 0;
+  const outwards = isTip
+    ? Math.sign(middle - center.y) * Math.max(0, away - size * 0.65 - height / 2)
+    : 0;
   const beside = middle - height / 2 + outwards + shift + aside * LINE;
   const y = Math.round(
     {

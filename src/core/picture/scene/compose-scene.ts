@@ -5,7 +5,6 @@
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
 import type { Layout } from "../layout/index.ts";
-import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
@@ -19,7 +18,6 @@ import { createTransientEffects } from "./transient-effects.ts";
 import { type FailingLinks, type Scene, createScene } from "./scene.ts";
 
 export interface PictureInput extends TrafficInput {
-  readonly cluster: Cluster;
   readonly camera: Camera;
   readonly size: Size;
   readonly theme: ThemeName;

@@ -59,6 +59,15 @@ describe("an arrow", () => {
     ]);
   });
 
+  it("turns grey at once when one of its nodes goes down, unless it is used again", () => {
+    const { call, send, become, arrowsAt } = cluster();
+    call(0);
+    become(500, "a", "inactive");
+    expect(arrowsAt(500)).toEqual(["a → b unused", "b ⇢ a unused"]);
+    send(2_000, "b", "a", { details: "append-entries" });
+    expect(arrowsAt(2_000)).toEqual(["a → b unused", "b → a append-entries 2"]);
+  });
+
   it("has the commonest kind that is not hidden", () => {
     const { send, arrowsAt } = cluster();
     for (let n = 0; n < 10; n++) send(n, "a", "b", n % 3 ? { details: "append-entries" } : {});

@@ -1,6 +1,7 @@
 /** Composes all that messages leave in the scene: packets, arrows, wires, texts and crosses. */
 import type { Instant } from "../../base/index.ts";
 import type { ElectionStep } from "../../history/replay/index.ts";
+import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Timeline } from "../../stream/timeline/index.ts";
 import {
   Board,
@@ -24,6 +25,7 @@ import { PacketsInFlight } from "./packets-in-flight.ts";
 import type { Scene } from "./scene.ts";
 
 export interface TrafficInput {
+  readonly cluster: Cluster;
   readonly layout: Layout;
   readonly at: Instant;
   readonly selected: string | undefined;
@@ -87,7 +89,7 @@ export class TrafficComposer {
     const [paths, hidden] = [this.#paths, this.#hidden];
     composePackets(scene, packets, { timeline, at, paths, hidden, areFixed: input.reducedMotion });
     const isStale = isNew || at < (this.#last?.at ?? 0);
-    const arrowsDiffer = (isStale || hasNews || at >= this.#looksAt) && this.#setLooks(at);
+    const arrowsDiffer = (isStale || hasNews || at >= this.#looksAt) && this.#setLooks(input);
     if (isNew || arrowsDiffer) this.#composeArrows(input, nodeIndexOf);
     if (!isLarge) [scene.edges.count, this.#fadesAt, this.#hasFlow] = [0, Infinity, false];
     const wiresDiffer =
@@ -162,12 +164,16 @@ export class TrafficComposer {
   }
 
   /** True when the arrows look different. */
-  #setLooks(at: Instant): boolean {
+  #setLooks({ at, cluster }: TrafficInput): boolean {
     const [before, packets] = [this.#looks, this.#packets];
-    const isVisible = (edge: number): boolean => this.#paths.visible[edge] === 1;
-    const { looks, nextAt } = edgeLooksAt(packets.traffic, at, isVisible, (seq) =>
-      packets.waitMs(seq),
-    );
+    const { looks, nextAt } = edgeLooksAt(packets.traffic, at, {
+      isVisible: (edge) => this.#paths.visible[edge] === 1,
+      downSince: (id) => {
+        const node = cluster.nodes.get(this.#timeline.uuids.textOf(id));
+        return (node?.isInactive ? node.changedAt : undefined) ?? -Infinity;
+      },
+      waitMs: (seq) => packets.waitMs(seq),
+    });
     [this.#looks, this.#looksAt] = [looks, nextAt];
     return looks.length !== before.length || looks.some((look, i) => !isSameLook(look, before[i]));
   }
