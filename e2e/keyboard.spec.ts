@@ -137,6 +137,7 @@ test(
       await tabTo(page, kind);
       await page.keyboard.press("Space");
       await expect(kind).toHaveAttribute("aria-pressed", "false");
+      await page.keyboard.press("Escape");
     });
 
     await test.step("a live region tells when the leader changes, and nothing else", async () => {

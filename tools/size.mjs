@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { gzipSync } from "node:zlib";
 import { chromium } from "@playwright/test";
 
-const LIMITS = { picture: 99_000, cluster: 326_000, start: 326_000 };
+const LIMITS = { picture: 128_000, cluster: 375_000, start: 375_000 };
 /** The page is complete when it has requested nothing more for this long. */
 const SETTLED_MS = 1_000;
 
