@@ -13,7 +13,7 @@ import { startText } from "../../src/app/start/start.text.ts";
 import { lessonText } from "../../src/app/teach/lessons.text.ts";
 import { speedUp, toOperatorView } from "../classroom.ts";
 
-test.use({ serviceWorkers: "allow" });
+test.use({ serviceWorkers: "allow", hasTimeline: true });
 
 interface Launch {
   readonly files: readonly { getFile(): Promise<File> }[];

@@ -22,6 +22,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
   const actions = useActions();
   const moment = useSampled(nameMoment);
   const { headline, remark, since, retry } = line;
+  const size = headline.length > LONG_HEADLINE ? " status-long" : "";
   const whole = [headline, since, remark].filter(Boolean).join(", ");
   return (
     <div className={`status line${line.isAlarm ? " status-alarm" : ""}`}>
@@ -29,7 +30,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
       <div className="status-text" role="group" aria-label={headerText.health.name}>
         <bdi
           dir="ltr"
-          className={`status-headline${line.isBad ? " status-bad" : ""}${headline.length > LONG_HEADLINE ? " status-long" : ""}`}
+          className={`status-headline${line.isBad ? " status-bad" : ""}${size}`}
           title={`${whole}\n${headerText.health.observed}`}
         >
           {!line.isUnconfirmed && moment}
