@@ -28,7 +28,8 @@ export function sceneFromAddress(): BenchScene {
   const edges: { source: string; target: string }[] = [];
   for (let i = 1; i < count; i++) {
     edges.push({ source: "node-0", target: `node-${i}` });
-    edges.push({ source: `node-${i}`, target: `node-${(i + NEIGHBOUR) % count}` });
+    // Not back to the leader: those packets would wait, and fewer would be drawn.
+    edges.push({ source: `node-${i}`, target: `node-${(i + NEIGHBOUR) % count || 1}` });
   }
   const radius = count <= 5 ? 22 : count <= 50 ? 14 : count <= 1_000 ? 4 : 3;
   return { nodes, edges, packets, radius, moving: query.get("moving") === "1" };

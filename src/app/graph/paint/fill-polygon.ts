@@ -8,6 +8,8 @@ import { markTiles } from "./tiles.ts";
 const SAMPLES = 4;
 /** What one of them adds to a pixel that it covers. */
 const FULL = 256 / SAMPLES;
+/** Changed tiles are marked once for this many rows. */
+const BAND = 16;
 
 /** By pixel of the polygon's box: how much more it is covered than the one to its left. */
 let changes = new Int16Array(0);
@@ -41,14 +43,20 @@ export function fillPolygon(
   }
   const { pixels, tiles } = raster;
   const ramp = rampOf(rgb);
+  const cells = changes;
+  let [from, to] = [stride, 0];
   for (let row = 0; row < height; row++) {
     const first = firsts[row] ?? 0;
     const last = lasts[row] ?? 0;
-    if (first < last && !tiles.all)
-      markTiles(tiles, left + first, top + row, left + last, top + row);
+    from = Math.min(from, first);
+    to = Math.max(to, last);
+    if ((row % BAND === BAND - 1 || row === height - 1) && from < to) {
+      markTiles(tiles, left + from, top + row - (row % BAND), left + to, top + row);
+      [from, to] = [stride, 0];
+    }
     for (let x = first, cover = 0; x <= last; x++) {
-      cover += changes[row * stride + x] ?? 0;
-      changes[row * stride + x] = 0;
+      cover += cells[row * stride + x] ?? 0;
+      cells[row * stride + x] = 0;
       if (cover === 0) continue;
       const strength = (Math.min(255, Math.abs(cover)) * alpha) | 0;
       const at = (top + row) * raster.width + left + x;
@@ -61,15 +69,22 @@ export function fillPolygon(
 function addSide(x1: number, y1: number, x2: number, y2: number, width: number, height: number) {
   const sign = y2 > y1 ? 1 : -1;
   const slope = (x2 - x1) / (y2 - y1);
-  const end = Math.min(height * SAMPLES, Math.round(Math.max(y1, y2)));
-  for (let line = Math.max(0, Math.round(Math.min(y1, y2))); line < end; line++) {
-    const x = clamp(x1 + slope * (line + 0.5 - y1), 0, width);
+  // On a steep side one line in each row is enough, except at its ends.
+  const isSteep = Math.abs(slope) * SAMPLES <= 1;
+  const end = clamp(Math.round(Math.max(y1, y2)), 0, height * SAMPLES) | 0;
+  for (
+    let line = clamp(Math.round(Math.min(y1, y2)), 0, end) | 0, lines = 1;
+    line < end;
+    line += lines
+  ) {
+    lines = isSteep && line % SAMPLES === 0 && line + SAMPLES <= end ? SAMPLES : 1;
+    const x = clamp(x1 + slope * (line + lines / 2 - y1), 0, width);
     const column = x | 0;
     const row = (line / SAMPLES) | 0;
     const rest = ((x - column) * FULL) | 0;
     const at = row * (width + 2) + column;
-    changes[at] = (changes[at] ?? 0) + sign * (FULL - rest);
-    changes[at + 1] = (changes[at + 1] ?? 0) + sign * rest;
+    changes[at] = (changes[at] ?? 0) + sign * lines * (FULL - rest);
+    changes[at + 1] = (changes[at + 1] ?? 0) + sign * lines * rest;
     if (column < (firsts[row] ?? 0)) firsts[row] = column;
     if (column >= (lasts[row] ?? 0)) lasts[row] = column + 1;
   }

@@ -12,6 +12,8 @@ import { Timetable } from "./timetable.ts";
 const RARE_COUNT = 3;
 /** The most records that are read in one call. */
 const READ_AT_ONCE = 50_000;
+/** In a flood nothing waits, so it needs no timetable. */
+const FLOOD = { records: 1_000, ms: 1_000 };
 /** The most events in each list; the oldest are dropped. */
 const MOST = { rare: 32, votes: 32, lost: 200 };
 
@@ -81,7 +83,7 @@ export class RecentTraffic {
   readonly isReply = (kind: number): boolean => this.#kinds[kind]?.isReply === true;
 
   #read(end: number): void {
-    const { columns } = this.timeline;
+    const { columns, first } = this.timeline;
     const focus = this.#focus;
     const mask = columns.at.length - 1;
     for (let seq = this.#end; seq < end; seq++) {
@@ -93,7 +95,9 @@ export class RecentTraffic {
       if (log.isHidden) continue;
       const at = columns.at[index] ?? 0;
       if (log.canBeRare) this.#count(log, kind, at);
-      this.timetable.add(columns, seq, log.isReply, log.isRare || log.isVote);
+      const earlier = seq - FLOOD.records;
+      const isFlood = earlier >= first && at - (columns.at[earlier & mask] ?? 0) < FLOOD.ms;
+      if (!isFlood) this.timetable.add(columns, seq, log.isReply, log.isRare || log.isVote);
       if (log.isRare) this.rare.push({ seq, edge, kind, at });
       if (log.isVote) this.votes.push({ seq, edge, kind, at });
       if (columns.outcome[index] === OUTCOME.dropped) this.lost.push({ seq, edge, kind, at });

@@ -9,6 +9,8 @@ import { OUTCOME, type TimelineColumns } from "../../stream/timeline/index.ts";
 export const DEFAULT_FLIGHT_MS = 600;
 /** A packet that had to wait catches up, but takes at least this long. */
 const HURRIED_MS = 200;
+/** For routine packets that others wait for: the reply then takes `HURRIED_MS`. */
+const AWAITED_MS = 350;
 /** Two frames, so that every packet can be seen. */
 const SHORTEST_MS = 34;
 /** Longer flights are drawn as if they took this long. */
@@ -23,14 +25,22 @@ export const LOST_AT = 0.5;
 export const TIMED_RECORDS = 8_192;
 
 /** How long a packet flies in the picture: its latency, or `DEFAULT_FLIGHT_MS` if unknown or 0. */
-export function flightMsOf(latencyMs: number, waitMs = 0): number {
-  if (latencyMs > 0) return clamp(latencyMs, SHORTEST_MS, LONGEST_MS);
-  return Math.max(HURRIED_MS, DEFAULT_FLIGHT_MS - waitMs / 2);
+export function flightMsOf(latencyMs: number): number {
+  return latencyMs > 0 ? clamp(latencyMs, SHORTEST_MS, LONGEST_MS) : DEFAULT_FLIGHT_MS;
 }
 
 /** The longest time ago at which a packet still in flight can have started. */
 export function longestFlightMs(longestLatencyMs: number): number {
   return Math.max(DEFAULT_FLIGHT_MS, Math.min(longestLatencyMs, LONGEST_MS));
+}
+
+/** Routine packets hurry when there is a queue. Votes and rare events keep more of their time. */
+function pace(waitMs: number, isAwaited: boolean, mustFly: boolean): number {
+  if (mustFly) return Math.max(HURRIED_MS, DEFAULT_FLIGHT_MS - waitMs / 3);
+  return Math.max(
+    HURRIED_MS,
+    (isAwaited || waitMs > 0 ? AWAITED_MS : DEFAULT_FLIGHT_MS) - waitMs / 2,
+  );
 }
 
 /** One direction between two nodes. */
@@ -40,20 +50,29 @@ interface Lane {
   arrivesAt: number;
   /** Its last request was too late to fly. */
   isSkipping: boolean;
+  /** Its last packet kept another waiting, so the next one probably will. */
+  isAwaited: boolean;
   back: Lane | undefined;
 }
 
 export class Timetable {
   longestWaitMs = 0;
-  #last = 0;
+  readonly #records = new Float64Array(TIMED_RECORDS).fill(-1);
   readonly #waits = new Float64Array(TIMED_RECORDS);
+  readonly #flights = new Float64Array(TIMED_RECORDS);
   readonly #byEdge: (Lane | undefined)[] = [];
   readonly #byEnds = new Map<number, Lane>();
 
   /** Infinity for a record that is not flown. */
   waitMs(seq: number): number {
-    if (seq <= this.#last - TIMED_RECORDS) return 0;
-    return this.#waits[seq & (TIMED_RECORDS - 1)] ?? 0;
+    const slot = seq & (TIMED_RECORDS - 1);
+    return this.#records[slot] === seq ? (this.#waits[slot] ?? 0) : 0;
+  }
+
+  /** Undefined for a record that is not in the timetable. */
+  flightMs(seq: number): number | undefined {
+    const slot = seq & (TIMED_RECORDS - 1);
+    return this.#records[slot] === seq ? this.#flights[slot] : undefined;
   }
 
   /** Takes the events in their order. */
@@ -66,6 +85,9 @@ export class Timetable {
     // Where the source times its messages, those that really crossed cross in the picture, too.
     const follows = back !== undefined && (latency === 0 || (isReply && back.arrivesAt <= at));
     let wait = follows ? Math.max(0, back.landsAt - at) : 0;
+    const flightMs = latency > 0 ? flightMsOf(latency) : pace(wait, lane.isAwaited, mustFly);
+    lane.isAwaited = false;
+    if (follows && wait > 0) back.isAwaited = true;
     const isLate = isReply
       ? follows && (back.isSkipping || wait > LATE_MS + DEFAULT_FLIGHT_MS)
       : wait > LATE_MS;
@@ -75,18 +97,26 @@ export class Timetable {
     else {
       this.longestWaitMs = Math.max(this.longestWaitMs, wait);
       if (columns.outcome[index] !== OUTCOME.dropped) {
-        lane.landsAt = Math.max(lane.landsAt, at + wait + flightMsOf(latency, wait));
+        lane.landsAt = Math.max(lane.landsAt, at + wait + flightMs);
         lane.arrivesAt = at + latency;
       }
     }
-    this.#waits[seq & (TIMED_RECORDS - 1)] = wait;
-    this.#last = seq;
+    const slot = seq & (TIMED_RECORDS - 1);
+    this.#records[slot] = seq;
+    this.#waits[slot] = wait;
+    this.#flights[slot] = flightMs;
   }
 
   #open(columns: TimelineColumns, index: number): Lane {
     const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
     const back = this.#byEnds.get((target << 16) | source);
-    const lane = { landsAt: -Infinity, arrivesAt: -Infinity, isSkipping: false, back };
+    const lane = {
+      landsAt: -Infinity,
+      arrivesAt: -Infinity,
+      isSkipping: false,
+      isAwaited: false,
+      back,
+    };
     if (back !== undefined) back.back = lane;
     this.#byEnds.set((source << 16) | target, lane);
     return lane;

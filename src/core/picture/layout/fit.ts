@@ -40,6 +40,9 @@ export function fitShape(shape: Shape, size: Size): Fit {
   const stacked = largestFit(shape, size, false);
   if (shape.sideCount > 1 && !shape.nodes.some((node) => ringSize(shape, node) > 5)) return stacked;
   const beside = largestFit(shape, size, true);
+  // A full ring has no room above or below the nodes on its flanks.
+  if (shape.sideCount === 1 && shape.nodes.length > 9 && beside.radius >= stacked.radius)
+    return beside;
   const worth = ({ scale, radius }: Fit): number => scale.x ** 1.5 * scale.y * radius ** 2;
   return worth(beside) > worth(stacked) ? beside : stacked;
 }

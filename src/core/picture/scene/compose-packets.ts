@@ -12,7 +12,6 @@ import {
   type PacketsInFlight,
   MAX_PACKETS,
   isThinnedOut,
-  flightProgress,
 } from "./packets-in-flight.ts";
 import { curveOf, directionOn } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene, type ScenePackets } from "./scene.ts";
@@ -82,7 +81,7 @@ function place(
     const index = (candidates[i] ?? 0) & mask;
     const edge = columns.edge[index] ?? NO_EDGE;
     if (isThinnedOut(columns.ordinal[index] ?? 0, thinning[edge] ?? 0) !== areLeftOut) continue;
-    const flown = flightProgress(columns, index, at, flights.waitMs(candidates[i] ?? 0));
+    const flown = flights.progress(columns, candidates[i] ?? 0, index, at);
     if (flown >= 1 || flown < 0) continue;
     const progress = areFixed ? FIXED_AT : flown;
     packets.seq[n] = candidates[i] ?? 0;

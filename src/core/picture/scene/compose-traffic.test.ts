@@ -194,6 +194,13 @@ describe("causal order", () => {
     expect(kinds.map((kind) => of(kind).length)).toEqual([5, 5, 1, 1]);
   });
 
+  it("hurries routine calls once a reply has had to wait, but not a rare one", () => {
+    const { call, flights } = cluster();
+    for (const [n, details] of ["heartbeat", "heartbeat", "write"].entries())
+      call(n * 1_000, details, 0);
+    expect(flights().map(({ durationMs }) => durationMs)).toEqual([600, 200, 350, 200, 600, 400]);
+  });
+
   it("holds for a reply that is lost, and for a call that is timed", () => {
     const { send, flights } = cluster();
     send(0, "a", "b");

@@ -4,7 +4,7 @@
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { OUTCOME, type Timeline } from "../../stream/timeline/index.ts";
-import { type Curve, LOST_AT, type StepArrow, flightMsOf } from "../arrows/index.ts";
+import { type Curve, LOST_AT, type StepArrow } from "../arrows/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import { FIXED_AT } from "./compose-packets.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
@@ -49,7 +49,7 @@ export function flightsOf(
       kind: kindName(packets.kind[n] ?? 0),
       direction: firstDirection(curve),
       startsAt: instant((columns.at[index] ?? 0) + waitMs),
-      durationMs: flightMsOf(columns.latency[index] ?? 0, waitMs) * end,
+      durationMs: inFlight.flightMs(seq) * end,
       curve,
       from: areFixed ? FIXED_AT : 0,
       to: areFixed ? FIXED_AT : end,

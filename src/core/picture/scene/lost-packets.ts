@@ -1,6 +1,6 @@
 /** Crosses out the messages that were lost just now. */
 import { type Instant, instant } from "../../base/index.ts";
-import { LOST_AT, flightMsOf, pointOn } from "../arrows/index.ts";
+import { LOST_AT, pointOn } from "../arrows/index.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
 import { type PacketPaths, curveOf, directionOn } from "./packet-paths.ts";
 import type { Cross } from "./scene.ts";
@@ -14,13 +14,11 @@ export function crossesAt(
   paths: PacketPaths,
   broken: ReadonlySet<number>,
 ): { readonly crosses: readonly Cross[]; readonly nextAt: number } {
-  const { lost, timeline } = packets.traffic;
+  const { lost } = packets.traffic;
   const crosses: Cross[] = [];
   let nextAt = Infinity;
   for (const { seq, edge, kind, at: sentAt } of lost) {
-    const waitMs = packets.waitMs(seq);
-    const flightMs = flightMsOf(timeline.columns.latency[timeline.indexOf(seq)] ?? 0, waitMs);
-    const since = instant(sentAt + waitMs + flightMs * LOST_AT);
+    const since = instant(sentAt + packets.waitMs(seq) + packets.flightMs(seq) * LOST_AT);
     if (at >= since + LOST_MS || paths.visible[edge] !== 1 || broken.has(edge)) continue;
     nextAt = Math.min(nextAt, at < since ? since : since + LOST_MS);
     if (at < since) continue;

@@ -77,6 +77,18 @@ export class PacketsInFlight {
     return this.#isOrdered ? this.traffic.timetable.waitMs(seq) : 0;
   }
 
+  flightMs(seq: number): number {
+    const { timetable, timeline } = this.traffic;
+    const planned = this.#isOrdered ? timetable.flightMs(seq) : undefined;
+    return planned ?? flightMsOf(timeline.columns.latency[timeline.indexOf(seq)] ?? 0);
+  }
+
+  /** As `flightProgress`, by the timetable; negative while it waits. */
+  progress(columns: TimelineColumns, seq: number, index: number, at: number): number {
+    if (!this.#isOrdered) return flightProgress(columns, index, at);
+    return flightProgress(columns, index, at - this.waitMs(seq), this.flightMs(seq));
+  }
+
   update(input: FlightInput): void {
     const { timeline, at, paths, hidden } = input;
     const end = timeline.seqAt((at + 0.001) as Instant);
@@ -160,7 +172,7 @@ export class PacketsInFlight {
         continue;
       }
       // Without latencies every record in the range is in flight, unless it was dropped.
-      if ((isPlain && !isLost) || flightProgress(columns, index, at, waitMs) < 1) {
+      if ((isPlain && !isLost) || this.progress(columns, seq, index, at) < 1) {
         count[edge] = (count[edge] ?? 0) + step;
       }
     }
@@ -254,10 +266,9 @@ export function flightProgress(
   columns: TimelineColumns,
   index: number,
   at: number,
-  waitMs = 0,
+  flightMs = flightMsOf(columns.latency[index] ?? 0),
 ): number {
-  const leftAt = (columns.at[index] ?? 0) + waitMs;
-  const done = (at - leftAt) / flightMsOf(columns.latency[index] ?? 0, waitMs);
+  const done = (at - (columns.at[index] ?? 0)) / flightMs;
   return columns.outcome[index] === OUTCOME.dropped && done > LOST_AT ? 1 : done;
 }
 
