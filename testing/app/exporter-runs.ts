@@ -5,6 +5,7 @@ import {
   incidentCards,
 } from "../../src/app/incidents/cards/incident-cards.ts";
 import { connectionOf } from "../../src/app/store/connection.ts";
+import type { Session } from "../../src/app/store/index.ts";
 import { statusLineOf } from "../../src/app/store/status-line.ts";
 import { instant } from "../../src/core/base/index.ts";
 import { electionsIn } from "../../src/core/history/replay/index.ts";
@@ -23,6 +24,10 @@ export function watchRun(name: string, until?: string) {
   }
   page.advance(end);
   return { ...page, ...shownIn(page) };
+}
+
+export function replaysIn(session: Session) {
+  return sessionElections(session).map((span) => ({ span, replay: replayOf(session, span) }));
 }
 
 export function shownIn({ view: store, live }: ReturnType<typeof fakePage>) {

@@ -1,6 +1,7 @@
 /** What holds for the replay of every election, in simulated worlds and in real recordings. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
+import { replaysIn } from "../../testing/app/exporter-runs.ts";
 import { fakePage } from "../../testing/app/fake-session.ts";
 import { shortOrLong } from "../../testing/core/long.ts";
 import { readRun } from "../../testing/server/exporter-runs.ts";
@@ -18,7 +19,6 @@ import {
   setupOf,
 } from "../../src/core/teach/simulation/index.ts";
 import { randomFaults } from "./faults.ts";
-import { replayOf, sessionElections } from "../../src/app/slow-motion/index.ts";
 
 type Frames = readonly { readonly at: number; readonly text: string }[];
 
@@ -88,8 +88,8 @@ function checkReplays(frames: Frames): number {
   }
   const faults: string[] = [];
   let count = 0;
-  for (const span of sessionElections(live)) {
-    const { steps = [], sections = [] } = replayOf(live, span) ?? {};
+  for (const { span, replay } of replaysIn(live)) {
+    const { steps = [], sections = [] } = replay ?? {};
     const shown = new Set<number>();
     const check = (step: ElectionStep | undefined, rule: string, holds: boolean): void => {
       if (!holds) faults.push(`${rule}: ${span.to} ${step?.headline} ${step?.explanation}`);

@@ -22,7 +22,7 @@ export function passFocusOn(): void {
     document.querySelector<HTMLElement>("dialog[open] .transport .play") ??
     document.querySelector<HTMLElement>(".time .play");
   isWaiting = playButton === null;
-  playButton?.focus();
+  playButton?.focus({ preventScroll: true });
 }
 
 /** For the part that holds the play button. */
