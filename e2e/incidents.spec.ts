@@ -52,7 +52,8 @@ test("a failover is shown while it lasts, replayed, and read message by message"
   await expect(cardList(page)).toContainText(
     "node-1 went down while it was leader. As node-1 sees it, nothing can be committed until",
   );
-  // Nobody opened it: an outage now is open, and its lines grow.
+  // The lines of an outage grow while it lasts.
+  await titles(page).first().getByRole("button").click();
   await expect(steps(page).first()).toContainText("node-1, the leader, goes down");
   await expect(steps(page).last()).toContainText(incidentsText.now);
   exporter.send(...captured(20_000, 24_000));

@@ -45,6 +45,11 @@ test("a clicker steps through a live election, and a link opens at a step", asyn
   await another.page.goto(await copied());
   await expect(sentenceOf(another.page)).toContainText("host-3 refuses host-2.");
 
+  const hosts = another.page.getByRole("textbox", { name: "Hosts" });
+  await hosts.fill(exporter.address);
+  await hosts.press("Enter");
+  await expect(sentenceOf(another.page), "another source ends the replay").toHaveCount(0);
+
   await button(page, text.backToLive).click();
   await expect(page).not.toHaveURL(/election=/);
 });

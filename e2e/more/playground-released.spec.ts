@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { exerciseText } from "../../src/app/teach/exercises.text.ts";
 import { clusterText, moreText } from "../../src/app/teach/simulation.text.ts";
 import { tapeText } from "../../src/app/time/time.text.ts";
+import { headerText } from "../../src/app/header/header.text.ts";
 import { axeFinds } from "../axe.ts";
 import { RUN, more, moreButton, openGroup, press, toPlayground, withLeader } from "../classroom.ts";
 import { EmbeddingPage, pageServer } from "../embedding-page.ts";
@@ -122,6 +123,7 @@ test("on a phone the ring stays in view beside More and Earlier", async ({ page,
   await expect(earlier.getByRole("listitem")).toHaveCount(0);
   expect(await axeFinds(page)).toEqual([]);
   await moreButton(page).press("+");
-  await toPlayground(page);
+  await page.getByRole("banner").getByRole("button", { name: headerText.more.name }).click();
+  await page.getByRole("menuitem", { name: moreText.back }).click();
   await expect(moreButton(page)).toBeVisible();
 });

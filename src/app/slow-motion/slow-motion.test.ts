@@ -128,6 +128,21 @@ describe("causal order", () => {
     expect(sentences.at(-1)).toBe("e votes for b. By now, that attempt of b is over.");
   });
 
+  test("a role that is reported before its term is one candidacy", () => {
+    const { labels, terms } = afterCrash("b c", 1, [change("b", "candidate", 1), stands, wins]);
+    expect(labels).toEqual(["a goes down", "b is a candidate", "b leads"]);
+    expect(terms.at(-1)).toBe("Term 2: won in 20 ms");
+  });
+
+  test("the number of a call outranks a reply's outdated term", () => {
+    const { tallies } = afterCrash("b c", 1, [
+      stands,
+      ask("b", "c", 2, { call: 8 }),
+      event("c", "b", "request-vote-reply", { payload: { Term: 1, VoteGranted: true, call: 8 } }),
+    ]);
+    expect(tallies.at(-1)).toBe("2 of 3 votes");
+  });
+
   test("the middle of a very long election is left out, and a note says so", () => {
     const attempts = Array.from({ length: 300 }, (_, n) => change("b", "candidate", n + 2));
     const { steps, notes } = afterCrash("b c", 1, [...attempts, change("b", "leader", 301)]);
@@ -159,10 +174,7 @@ test.each([
     [reply("c", "b", 3, false), change("c", "follower", 3, log(4, 2))],
     "It has a newer log: its last entry is of term 2, not 1.",
   ],
-  [
-    [change("c", "follower", 3, log(7, 1)), reply("c", "b", 3, false)],
-    "The source does not show why.",
-  ],
+  [[change("c", "follower", 3, log(7, 1)), reply("c", "b", 3, false)], "No reason is given."],
 ])("a refusal has the reason that the stream shows: %#", (messages, reason) => {
   const start = [change("b", "candidate", 3), ask("b", "c", 3, log(7, 1))];
   const { sentences } = afterCrash("b c d", 2, [...start, ...messages]);

@@ -109,7 +109,7 @@ export interface View {
   readonly simulation: SimulationPlayback | undefined;
   /** Undefined while the picture is live. */
   readonly time: TimeView | undefined;
-  readonly slowMotion?: SlowMotion | undefined;
+  readonly slowMotion: SlowMotion | undefined;
   /** Sorted by time: the viewer's own, and those of a recording. */
   readonly markers: readonly TimeMarker[];
   /** The stretch of time that the viewer has marked on the tape; its ends can be dragged. */
@@ -197,6 +197,7 @@ export const INITIAL_VIEW: View = {
   status: undefined,
   simulation: undefined,
   time: undefined,
+  slowMotion: undefined,
   markers: [],
   stretch: undefined,
   cluster: EMPTY_CLUSTER,

@@ -6,11 +6,11 @@ import { useView } from "../parts/page/index.ts";
 
 const choice = createStore(() => readStored("timeline"));
 
-/** Logs and recordings are opened to look through time. The viewer's own choice wins. */
+/** Only a live source begins folded: others are opened to move in time. The viewer's choice wins. */
 export function useIsFolded(): boolean {
   const chosen = useStore(choice);
-  const isRecording = useView(({ session }) => session?.name.type === "recording");
-  return chosen === "folded" || (chosen !== "unfolded" && !isRecording);
+  const isLive = useView(({ session }) => session?.name.type === "live");
+  return chosen === "folded" || (chosen !== "unfolded" && isLive);
 }
 
 export function setFolded(isFolded: boolean): void {

@@ -7,6 +7,7 @@ import {
   type ElectionRecords,
   LATE_MS,
   type MessageRecord,
+  hasOldTerm,
 } from "./read-election.ts";
 
 /** One attempt of one node to be elected, or to learn with a pre-vote whether it could be. */
@@ -66,7 +67,7 @@ class CampaignFinder {
   addCandidacy(change: ChangeRecord): void {
     const { node, after, at } = change;
     const isPreVote = after?.role === "pre-candidate";
-    const reported = after?.raft?.term;
+    const reported = hasOldTerm(change) ? undefined : after?.raft?.term;
     const term = reported === undefined ? undefined : reported + Number(isPreVote);
     let campaign = this.#find(node, isPreVote, term, change.record);
     const isSame =
@@ -100,7 +101,11 @@ class CampaignFinder {
     const next = firstIndexWhere(0, all.length, (i) => (all[i]?.request.record ?? 0) > record);
     const [open] = all
       .slice(Math.max(0, next - NEARBY), next + NEARBY)
-      .filter(({ request, campaign }) => mayAnswer(reply, request) && mayBeIn(campaign, term))
+      .filter(({ request, campaign }) =>
+        reply.call === undefined || request.call === undefined
+          ? mayAnswer(reply, request) && mayBeIn(campaign, term)
+          : reply.call === request.call,
+      )
       .toSorted((a, b) => mismatch(reply, a) - mismatch(reply, b));
     if (open !== undefined) open.isAnswered = true;
     const campaign =

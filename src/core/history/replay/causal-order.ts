@@ -26,7 +26,7 @@ export interface StepDraft {
   readonly answers: readonly VoteAnswer[];
 }
 
-/** With more voters, equal answers share a step. */
+/** With more voters, equal answers share a step. Those that state no vote always do. */
 const SINGLE_ANSWERS = 5;
 /** Small enough that a chain of moved steps stays between two records. */
 const JUST = 1 / 16;
@@ -122,7 +122,9 @@ function draftCampaign(
       drafts.push({ ...draft("requests", first - JUST, campaign), messages });
   }
   const equal = groupBy(answers, ({ reply }) =>
-    voters > SINGLE_ANSWERS ? `${reply.vote} ${reply.isLost}` : `${reply.record}`,
+    voters > SINGLE_ANSWERS || reply.vote === undefined
+      ? `${reply.vote} ${reply.isLost}`
+      : `${reply.record}`,
   );
   const asked = drafts[0]?.position ?? -Infinity;
   for (const group of equal.values()) {

@@ -95,6 +95,11 @@ export class ElectionState {
     return running.flatMap((campaign) => this.tally(campaign) ?? []);
   }
 
+  /** The campaigns that the steps have shown so far. */
+  get begun(): readonly Campaign[] {
+    return [...this.#ballots.keys()];
+  }
+
   isRunning(campaign: Campaign): boolean {
     return this.#running.get(campaign.node) === campaign;
   }

@@ -49,6 +49,8 @@ export interface ElectionRecords {
 export const LATE_MS = 1_000;
 /** Candidates may stand this long before the source notices that the leader is gone. */
 const EARLY_MS = 10_000;
+/** Shorter than any election timeout. */
+const SAME_CHANGE_MS = 100;
 /** Of an outage with more vote messages than this, only the end is read. */
 const MESSAGES_LIMIT = 50_000;
 
@@ -95,8 +97,32 @@ export function readElection(
     .filter(isLeading)
     .toSorted((a, b) => (a.raft?.term ?? 0) - (b.raft?.term ?? 0))
     .at(-1);
-  const inOrder = { changes: changes.toReversed(), messages: withLosses(messages.toReversed()) };
+  const inOrder = {
+    changes: withNewTerms(changes.toReversed()),
+    messages: withLosses(messages.toReversed()),
+  };
   return { nodes, ...inOrder, win, leader, hasEvents, hasGap };
+}
+
+/** A candidate raises its term, but a source may report the role before the term. */
+export function hasOldTerm({ before, after }: ChangeRecord): boolean {
+  const term = after?.role === "candidate" ? after.raft?.term : undefined;
+  return term !== undefined && before?.role !== "candidate" && before?.raft?.term === term;
+}
+
+/** Joins such a role with the term that follows it. */
+function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeRecord[] {
+  const changes: ChangeRecord[] = [];
+  const places = new Map<string, number>();
+  for (const report of reports) {
+    const { node, after, at } = report;
+    const place = places.get(node) ?? -1;
+    const last = changes[place];
+    if (last && hasOldTerm(last) && after?.role === "candidate" && at - last.at < SAME_CHANGE_MS)
+      changes[place] = { ...last, after };
+    else places.set(node, changes.push(report) - 1);
+  }
+  return changes;
 }
 
 /** A message that is lost on its way is reported a second time, with the same id. */

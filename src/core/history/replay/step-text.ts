@@ -8,6 +8,7 @@ import {
   statusOf,
 } from "../../stream/cluster/index.ts";
 import { isBehind } from "../../stream/printed/index.ts";
+import { originTraits } from "../../stream/protocol/index.ts";
 import { type NameOfUuid, namesText } from "../incidents/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
@@ -37,8 +38,10 @@ export function describeStep(draft: StepDraft, context: WordingContext): StepWor
   const { before, after } = change;
   const isLoss = before?.role === "leader" && !before.isInactive && !isIsolated(before);
   const isLeading = after !== undefined && statusOf(after) === "leader";
+  const isLate = context.state.begun.length > 0 && (after?.isInactive || after?.role === "unknown");
+  const late = isLate ? " This may have been noticed late." : "";
   const led = `It ${isLeading ? "is" : "was"} the leader${termText(" of", before?.raft?.term)}.`;
-  return { label, headline: `${label}.`, explanation: isLoss ? led : "" };
+  return { label, headline: `${label}.`, explanation: isLoss ? `${led}${late}` : "" };
 }
 
 export function describeChange(change: ChangeRecord, kind?: StepDraft["kind"]): RoleChange {
@@ -58,7 +61,7 @@ function verbOf({ before, after }: ChangeRecord): string {
   if (isIsolated(after) !== isIsolated(was))
     return isIsolated(was) ? "is reconnected" : "is cut off";
   if (isUnreachable(after) !== isUnreachable(was))
-    return isUnreachable(was) ? "answers again" : "does not answer";
+    return isUnreachable(was) ? "is heard from" : "does not answer";
   if (after.role === "unknown") return "is out of sight";
   if (after.role === "leader") return "claims to lead";
   if (isCandidate(after)) return `is a ${after.role}`;
@@ -80,14 +83,14 @@ function briefNames(uuids: readonly string[], nameOf: NameOfUuid): string {
 }
 
 function describeCandidacy(campaign: Campaign, { state, nameOf }: WordingContext): StepWording {
-  const { node, term, isPreVote, candidacy } = campaign;
+  const { node, term, isPreVote } = campaign;
   const name = nameOf(node);
   if (isPreVote) {
     const label = `${name} is a pre-candidate`;
     const explanation = "Before it starts an election, it asks whether it could win.";
     return { label, headline: `${label}.`, explanation };
   }
-  const isAgain = candidacy?.before?.role === "candidate" && !candidacy.before.isInactive;
+  const isAgain = hasStood(campaign, state);
   const label = `${name} ${isAgain ? "tries again" : "is a candidate"}`;
   if (term === undefined) return { label, headline: `${label}.`, explanation: "" };
   const isFirst = state.byTerm.get(term)?.[0] === campaign;
@@ -96,6 +99,11 @@ function describeCandidacy(campaign: Campaign, { state, nameOf }: WordingContext
     headline: `${label} in term ${term}${isFirst ? "" : ", too"}.`,
     explanation: (isFirst && explainFailure(term - 1, state, nameOf)) || "It votes for itself.",
   };
+}
+
+function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
+  const { node, isPreVote } = campaign;
+  return begun.some((one) => one !== campaign && one.node === node && one.isPreVote === isPreVote);
 }
 
 /** Why the candidates of a term did not win; empty if their votes don't show it. */
@@ -113,9 +121,11 @@ export function explainFailure(term: number, state: ElectionState, nameOf: NameO
 
 function describeRequests(
   { messages }: StepDraft,
-  { node, term, isPreVote, candidacy }: Campaign,
+  campaign: Campaign,
   { state, nameOf }: WordingContext,
 ): StepWording {
+  const { node, term, isPreVote, candidacy } = campaign;
+  const again = candidacy === undefined && hasStood(campaign, state) ? " again" : "";
   const targets = messages.map(({ target }) => target);
   const what = isPreVote
     ? "whether it could win"
@@ -126,8 +136,8 @@ function describeRequests(
     counts.listed > 0 ? `A majority takes ${majorityOf(counts)} of ${counts.voters}.` : "";
   const asked = (targets.length > 3 ? briefNames : listNames)(targets, nameOf);
   return {
-    label: `${nameOf(node)} asks ${briefNames(targets, nameOf)}`,
-    headline: `${nameOf(node)} asks ${asked} ${what}${inTerm}.`,
+    label: `${nameOf(node)} asks ${briefNames(targets, nameOf)}${again}`,
+    headline: `${nameOf(node)} asks ${asked}${again} ${what}${inTerm}.`,
     explanation: explainLosses(messages, nameOf) || needs,
   };
 }
@@ -142,9 +152,9 @@ function describeAnswer(
   campaign: Campaign,
   context: WordingContext,
 ): StepWording {
-  const { nameOf } = context;
+  const { state, nameOf } = context;
   const voters = [...new Set(draft.messages.map(({ source }) => source))];
-  const { vote, isLost } = draft.messages[0] ?? {};
+  const { vote, isLost, latencyMs } = draft.messages[0] ?? {};
   const verb = (word: string): string => plural(voters.length, `${word}s`, word);
   const votes = campaign.isPreVote ? "would vote" : verb("vote");
   const does = vote === "granted" ? votes : verb(vote === undefined ? "answer" : "refuse");
@@ -152,12 +162,14 @@ function describeAnswer(
   const explain = (): string => {
     if (isLost === true) return `But the ${plural(voters.length, "reply is", "replies are")} lost.`;
     if (vote === undefined) return "The source does not say whether that is a yes or a no.";
-    if (vote === "granted") return explainTally(campaign, context);
+    if (vote === "granted") return explainTally(campaign, latencyMs !== undefined, context);
     const [reason = "", ...others] = new Set(
       draft.answers.map((answer) => explainRefusal(answer, campaign, context)),
     );
     if (others.length > 0) return "";
-    if (reason === "") return "The source does not show why.";
+    // A log may give a reason that is no part of the reply.
+    if (reason === "")
+      return originTraits(state.cluster.origin).isLogs ? "" : "No reason is given.";
     return `${voters.length > 1 ? "Each" : "It"} ${reason}.`;
   };
   return {
@@ -167,7 +179,11 @@ function describeAnswer(
   };
 }
 
-function explainTally(campaign: Campaign, { state, nameOf }: WordingContext): string {
+function explainTally(
+  campaign: Campaign,
+  isInFlight: boolean,
+  { state, nameOf }: WordingContext,
+): string {
   const name = nameOf(campaign.node);
   if (!state.isRunning(campaign)) return `By now, that attempt of ${name} is over.`;
   const tally = state.tally(campaign);
@@ -175,7 +191,7 @@ function explainTally(campaign: Campaign, { state, nameOf }: WordingContext): st
   const { granted, ballots } = tally;
   const missing = majorityOf(state.cluster.counts) - granted;
   const own = ballots[0]?.voter === campaign.node ? "With its own vote, " : "";
-  const has = `${campaign.isPreVote ? "would have" : "has"} ${granted} of ${ballots.length}`;
+  const has = `${campaign.isPreVote ? "would have" : isInFlight ? "will have" : "has"} ${granted} of ${ballots.length}`;
   return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
 }
 
@@ -242,9 +258,7 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
     voters.length > 0 && isShort && "No other vote for it was reported.",
     late.length > 0 && `So did ${listNames(late, nameOf)}, a moment later.`,
     voters.length === 0 &&
-      (state.records.hasEvents
-        ? "The source does not say who voted for it."
-        : "No messages were reported."),
+      (state.records.hasEvents ? "Who voted for it is not known." : "No messages were reported."),
   ];
   return {
     label,

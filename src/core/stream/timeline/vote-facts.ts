@@ -13,6 +13,8 @@ export interface VoteFacts {
   readonly id?: number | undefined;
   /** Unix milliseconds by the sender's clock. */
   readonly ts?: number | undefined;
+  /** The same on a request and its reply, if the program numbers its calls. */
+  readonly call?: number | undefined;
   readonly term?: number | undefined;
   readonly lastLog?: LogPosition | undefined;
   readonly isGranted?: boolean | undefined;
@@ -39,8 +41,8 @@ export class VoteFactStore {
       [this.#older, this.#newer] = [this.#newer, new Map<number, VoteFacts>()];
     const id = event.id === undefined ? undefined : hashOf(event.id);
     if (payload !== undefined) {
-      const { term, lastLog, isGranted, isPreVote } = new RaftFields(event);
-      this.#newer.set(seq, { id, ts, term, lastLog, isGranted, isPreVote });
+      const { term, call, lastLog, isGranted, isPreVote } = new RaftFields(event);
+      this.#newer.set(seq, { id, ts, term, call, lastLog, isGranted, isPreVote });
     } else if ((id ?? ts ?? this.at(seq)) !== undefined) {
       // After a cut, sequence numbers are used again.
       this.#newer.set(seq, { id, ts });
