@@ -109,11 +109,17 @@ function placeTally(board: Board, count: VoteTally, step: ElectionStep, places: 
       if (spot !== undefined) return board.put(plate, spot);
     }
   }
-  // Away from its node, it must say whose it is.
-  for (const ink of inks) {
-    const plate = tally(`${nodes.name[node]}: ${count.text}`, count.ballots, ink);
-    const spot = board.nearest(plate, middle, drawn);
-    if (spot !== undefined) return board.put(plate, spot);
+  // Away from its node, it must say whose it is. It gives up its ballots, then covers arrows.
+  for (const [ballots, curves] of [
+    [count.ballots, drawn],
+    [[], drawn],
+    [[], []],
+  ] as const) {
+    for (const ink of inks) {
+      const plate = tally(`${nodes.name[node]}: ${count.text}`, ballots, ink);
+      const spot = board.nearest(plate, middle, curves);
+      if (spot !== undefined) return board.put(plate, spot);
+    }
   }
 }
 

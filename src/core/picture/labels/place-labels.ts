@@ -28,6 +28,8 @@ export interface LabelRequest extends LabelTexts {
   readonly node: number;
   /** Where the layout has kept room for it. */
   readonly side?: Side | undefined;
+  /** What remains of `detail` however short the room is. */
+  readonly leastDetail?: string;
   /** The viewer picked the node, so its name is shown even if it covers other names. */
   readonly isPicked: boolean;
   /** The name is shown even if it must be cut, or covers nodes whose name is not required. */
@@ -65,7 +67,6 @@ const SMALL_REACH = 11;
 const LEAST_LETTERS = 8;
 /** In the narrowest variant. */
 const FEWEST_LETTERS = 5;
-const NAME_ONLY = [{ problem: "", detail: "", term: undefined }];
 const SMALLEST_FONT = 0.7;
 
 interface Neighbours {
@@ -99,11 +100,15 @@ function placeLabel(
   sides: readonly Side[],
   variants: readonly Variant[],
 ): SceneLabel | undefined {
-  const { node, problem, detail, term } = request;
+  const { node, problem, detail, term, leastDetail = "" } = request;
+  const least = [{ problem: "", detail: leastDetail, term: undefined }];
   // The role gives way to the problem before the name moves to another side: the shape shows it.
   const details = [{ problem, detail, term }];
   if (problem !== "")
-    details.push({ problem, detail, term: undefined }, { problem, detail: "", term: undefined });
+    details.push(
+      { problem, detail, term: undefined },
+      { problem, detail: leastDetail, term: undefined },
+    );
   const withoutTerm = [...details, { problem, detail, term: undefined }];
   const staysWhole = !request.isRequired && request.name.length <= LEAST_LETTERS;
   for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of variants) {
@@ -121,7 +126,7 @@ function placeLabel(
       const name = cutToFit(request, size, room, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
       const isBeside = side === "left" || side === "right";
-      for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : NAME_ONLY) {
+      for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : least) {
         for (const isTermBeside of below.term === undefined ? [false] : [isBeside, !isBeside]) {
           // Spreads are slow, and a moving picture places every name in each frame.
           const { problem, detail, term } = below;

@@ -54,14 +54,19 @@ export function fitCamera(
 ): Camera {
   if (width === 0 || height === 0) return INITIAL_CAMERA;
   let [left, right, top, bottom] = [-width / 2, width / 2, -height / 2, height / 2];
+  let largest = 0;
   for (let i = 0; i < x.length; i++) {
+    largest = Math.max(largest, radius?.[i] ?? 0);
     const margin = Math.max(MARGIN, radius?.[i] ?? 0);
     left = Math.min(left, (x[i] ?? 0) - margin);
     right = Math.max(right, (x[i] ?? 0) + margin);
     top = Math.min(top, (y[i] ?? 0) - margin);
     bottom = Math.max(bottom, (y[i] ?? 0) + margin);
   }
-  const scale = Math.min(width / (right - left), height / (bottom - top));
+  // Rings and names shrink less than distances do, so zooming out leaves a border for them.
+  const scaleFor = (room: number, needed: number): number =>
+    (room - Math.min(2 * largest, 2 * (needed - room))) / needed;
+  const scale = Math.min(scaleFor(width, right - left), scaleFor(height, bottom - top));
   return {
     x: (left + right) / 2,
     y: (top + bottom) / 2,

@@ -21,7 +21,7 @@ import {
   textWidth,
 } from "../labels/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
-import { NODE_STATUSES } from "../theme/index.ts";
+import { NODE_STATUSES, statusText } from "../theme/index.ts";
 import { hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
@@ -49,6 +49,12 @@ export interface ProblemLine {
 /** The nodes that matter to somebody investigating an outage. */
 function isInTrouble(node: ClusterNode): boolean {
   return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
+}
+
+/** After leaders and picked nodes: who chooses a place first. */
+function rankOf(node: ClusterNode, isSingled: boolean): number {
+  if (isSingled) return isCandidate(node) ? 2 : 3;
+  return isLearner(node) ? 5 : 4;
 }
 
 function replacesRole(problem: ProblemLine, node: ClusterNode): boolean {
@@ -129,13 +135,14 @@ export function composeLabels(
       name: nodes.name[i] ?? "",
       problem: problem?.text ?? "",
       detail: [role, currentWord(scene, i, node, input)].filter(Boolean).join(" · "),
+      leastDetail: isLeader ? statusText("leader", isOld) : "",
       term: hasDetail && hasTerm ? node.raft?.term : undefined,
       size: isCircle ? nameSize : isLarge ? 14 : 12,
       side: layout.nameSides[i],
       isPicked,
       isRequired: isSingled || isCircle,
       mayStepAside: hasLearnerRing(cluster) && !isLearner(node),
-      rank: isLeader ? 0 : isPicked ? 1 : isSingled ? 2 : isLearner(node) ? 4 : 3,
+      rank: isLeader ? 0 : isPicked ? 1 : rankOf(node, isSingled),
     });
   }
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);

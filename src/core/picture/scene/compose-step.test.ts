@@ -9,6 +9,7 @@ import { instant } from "../../base/index.ts";
 import type { ElectionStep, StepMessage } from "../../history/replay/index.ts";
 import { touches } from "../arrows/index.ts";
 import type { Box } from "../layout/index.ts";
+import { fitCamera } from "./camera.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
@@ -125,3 +126,37 @@ for (const size of [WIDE, { width: 390, height: 352 }]) {
     },
   );
 }
+
+const PHONE = { width: 390, height: 320 };
+
+it.each([9, 15, 20, 60])("keeps the tally on a phone when all of %i nodes answer", (count) => {
+  const messages = Array.from({ length: count - 2 }, (_, n) => ({
+    ...ANSWER,
+    source: `n${n + 3}`,
+  }));
+  expect(textsOf(election({ messages }, count, PHONE)().scene).join()).toMatch(/1 of 3 votes|1\/3/);
+});
+
+it.each([9, 15, 20, 60, 200])("says “leader” on a phone with %i nodes", (count) => {
+  const fixture = createPictureFixture([]);
+  const nodes = Array.from({ length: count }, (_, n) => ({
+    uuid: `node-${n}`,
+    state: ["leader|current", "leader"][n] ?? "follower",
+  }));
+  fixture.layout.resize(PHONE);
+  fixture.receive(0, { type: "state", nodes });
+  fixture.layout.tick(Infinity);
+  const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1, { size: PHONE }));
+  expect(scene.labels.filter(({ detail }) => detail.startsWith("leader"))).toHaveLength(2);
+});
+
+it("keeps a pinned node whole when the stage narrows", () => {
+  const { layout, ...fixture } = createPictureFixture([]);
+  const nodes = ["leader", "follower", "candidate"].map((state) => ({ uuid: state, state }));
+  fixture.receive(0, { type: "state", nodes });
+  layout.pin("leader", { x: 400, y: 0 });
+  layout.resize(PHONE);
+  const camera = fitCamera(layout.x, layout.y, PHONE, layout.radius);
+  const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1, { size: PHONE, camera }));
+  expect((scene.nodes.x[0] ?? NaN) + (scene.nodes.reach[0] ?? NaN)).toBeLessThan(PHONE.width);
+});
