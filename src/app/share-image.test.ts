@@ -57,12 +57,16 @@ it("its caption says when and where it was, what it shows, and the kinds in view
   const view = liveView();
   const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
   expect(captionOf(view, "A title", scene)).toEqual({
-    roles: ["leader", "unknown"],
     title: "A title",
     state: "node-a leads",
     details: expect.stringMatching(/^\d\d:\d\d:\d\d UTC · 127\.0\.0\.1:10100$/) as string,
-    kinds: ["request-vote"],
+    legend: [
+      { type: "kind", kind: "request-vote", text: "request-vote" },
+      { type: "sign", sign: "traffic", text: "more traffic" },
+    ],
   });
+  const unlabelled = captionOf(view, "", scene && { ...scene, labels: [] });
+  expect(unlabelled.legend.slice(2)).toMatchObject([{ role: "leader" }, { role: "unknown" }]);
   // Not twice.
   expect(captionOf(view, "At last node-a leads", scene).state).toBeUndefined();
 });
@@ -96,6 +100,7 @@ it("shows a split with its captions, and messages that are lost at the line", ()
     return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, 0.5).x - line)}`;
   });
   expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));
+  expect(captionOf(view, "", scene).legend[0]?.text).toBe("lost");
   expect(graphSvg(scene, view, "")).toMatch(/class="cut".*>minority<.*>cut for 14 s</s);
 });
 
@@ -113,6 +118,7 @@ it("shows the step in slow motion, in colour, with the sides of that time", () =
     const scene = sceneOf(view);
     expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
     expect(captionOf(view, "", scene).state).toContain(headline);
+    expect(graphSvg(scene, view, "")).toMatch(/class="caption".*>granted<.*>refused</s);
     return scene.nodes.x.join();
   });
   expect(new Set(places).size).toBe(1);

@@ -12,7 +12,8 @@ export const shareText = {
     name: "What to share",
     titles: { marked: "Marked", incident: "Incident", recent: "Last 10 s", all: "All" },
     range: (from: string, to: string, length: Duration) =>
-      `${from} to ${to} (${formatDuration(length)}). Drag its ends on the timeline.`,
+      `${from} to ${to} (${formatDuration(length)}).`,
+    drag: "Drag its ends on the timeline.",
     truncated: (from: string) => `Links and files begin at ${from}: older messages are gone.`,
   },
   link: {

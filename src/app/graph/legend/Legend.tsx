@@ -6,10 +6,12 @@ import { useActions, useView, formatNumber } from "../../parts/page/index.ts";
 import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
 import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { Button, DataSourceMark, StatusGlyph } from "../../parts/controls/index.ts";
-import { ArrowSign, VoteSigns } from "./LegendSigns.tsx";
+import { VOTE_ENTRIES, signEntry } from "./legend-entries.ts";
+import { LegendSigns } from "./LegendSigns.tsx";
 import { type LegendRow, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
+const ARROWS = (["reply", "traffic", "unused", "lost"] as const).map(signEntry);
 const HINDERED = { stroke: "var(--alarm)" };
 
 export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
@@ -17,10 +19,7 @@ export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
     <PanelCover id={id} title={text.name} closeLabel={text.close} onClose={onClose}>
       <Kinds />
       <div className="legend-statuses muted">
-        {(["reply", "traffic", "unused", "lost"] as const).map((name) => (
-          <ArrowSign key={name} name={name} />
-        ))}
-        <VoteSigns />
+        <LegendSigns entries={[...ARROWS, ...VOTE_ENTRIES]} />
       </div>
       <Statuses />
     </PanelCover>

@@ -1,21 +1,17 @@
 /** The row below the graph: the kinds of message in view, what its rings mean, and all names. */
-import { useId, useRef, useState, useSyncExternalStore } from "react";
-import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
+import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
-import { voteOfKind } from "../../../core/picture/theme/index.ts";
 import type { StageControls } from "../../store/index.ts";
 import { ResetLayout } from "../ResetLayout.tsx";
 import { pictureText } from "../picture.text.ts";
-import { KindName } from "../../parts/kinds/KindName.tsx";
-import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
 import { useSampled, useView } from "../../parts/page/index.ts";
-import { Button, DataSourceMark } from "../../parts/controls/index.ts";
-import { ArrowSign, VoteSign, VoteSigns } from "./LegendSigns.tsx";
-import { type RecentKinds, isSameRecent, recentKinds } from "./legend-rows.ts";
+import { Button } from "../../parts/controls/index.ts";
+import { LegendSigns } from "./LegendSigns.tsx";
+import { legendEntries } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
 
 const text = pictureText.legend;
-const NOTHING: RecentKinds = { kinds: [], hasReplies: false, hasLost: false };
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export function LegendRow({ stage }: { stage: StageControls }) {
   const [isOpen, setOpen] = useState(false);
@@ -30,7 +26,9 @@ export function LegendRow({ stage }: { stage: StageControls }) {
     <>
       {isOpen && <Legend id={id} onClose={close} />}
       <div className={isSlow ? "legend-row muted legend-of-step" : "legend-row muted"}>
-        <span className="legend-recent">{isSlow ? <StepSigns /> : <Kinds stage={stage} />}</span>
+        <span className="legend-recent">
+          <Entries stage={stage} />
+        </span>
         <Rings />
         <Button
           ref={button}
@@ -49,64 +47,17 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   );
 }
 
-function Kinds({ stage }: { stage: StageControls }) {
-  const { kinds, hasReplies, hasLost } = useSampled(
-    ({ session }, now) => (session === undefined ? NOTHING : recentKinds(session.timeline, now)),
-    isSameRecent,
-    1_000,
-  );
-  const hidden = useView((view) => view.hiddenKinds);
+function Entries({ stage }: { stage: StageControls }) {
   const hasFailingLinks = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.hasFailingLinks,
   );
-  const nodes = useView(({ cluster }) => cluster.nodes);
-  const hasCurrent = [...nodes.values()].some(({ isExporter }) => isExporter);
-  const isSmall = nodes.size <= CIRCLE_LIMIT;
-  return (
-    <>
-      {hasFailingLinks && <ArrowSign name="failing" />}
-      {kinds.map((kind) => {
-        const vote = voteOfKind(kind);
-        if (vote !== undefined) return <VoteSign key={kind} vote={vote} />;
-        return (
-          <span key={kind} className={hidden.has(kind) ? "legend-kind kind-off" : "legend-kind"}>
-            <KindSwatch kind={kind} />
-            <KindName kind={kind} />
-          </span>
-        );
-      })}
-      {hasReplies && isSmall && <ArrowSign name="reply" />}
-      {hasReplies && !isSmall && (
-        <span className="legend-kind">
-          <KindSwatch kind="heartbeat-reply" />
-          {text.reply}
-        </span>
-      )}
-      {hasLost && <ArrowSign name="lost" />}
-      {kinds.length > 0 && isSmall && <ArrowSign name="traffic" />}
-      {hasCurrent && (
-        <span className="legend-kind">
-          <DataSourceMark />
-          {text.exporter}
-        </span>
-      )}
-    </>
+  const entries = useSampled(
+    useCallback((view, now) => legendEntries(view, now, hasFailingLinks), [hasFailingLinks]),
+    isSame,
+    1_000,
   );
-}
-
-/** The same for all steps of an election, so that the row stands still. */
-function StepSigns() {
-  const steps = useView((view) => view.slowMotion?.replay.steps) ?? [];
-  const messages = steps.flatMap((step) => step.messages);
-  const hasVotes =
-    messages.some(({ vote }) => vote) || steps.some(({ tallies }) => tallies.length > 0);
-  return (
-    <>
-      {hasVotes && <VoteSigns />}
-      {messages.some(({ isLost }) => isLost) && <ArrowSign name="lost" />}
-    </>
-  );
+  return <LegendSigns entries={entries} />;
 }
 
 /** In a small cluster learners stand among the others. */

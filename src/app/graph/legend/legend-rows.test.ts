@@ -59,3 +59,8 @@ it("gives all unknown texts one entry, for ten seconds", () => {
   expect(recentKinds(timeline, instant(10_000)).kinds).toEqual(["write", "other"]);
   expect(recentKinds(timeline, instant(10_001)).kinds).toEqual([]);
 });
+
+it("lists rare kinds before routine ones", () => {
+  const { kinds } = recentKinds(seen("heartbeat", "append-entries", "timeout-now"), instant(2));
+  expect(kinds).toEqual(["timeout-now", "append-entries", "heartbeat"]);
+});

@@ -49,10 +49,11 @@ export interface RecentKinds {
 }
 
 const RECORDS_READ = 5_000;
-/** Elections come first: they explain the picture when it matters, and a phone has little room. */
+const ROUTINE = ["append-entries", "heartbeat"];
+/** Elections come first and routine last, because a narrow row drops its end. */
 const ORDER = [
   ...new Set(["request-vote", GRANTED_VOTE, REFUSED_VOTE, ...KNOWN_KINDS, OTHER_KIND]),
-];
+].toSorted((a, b) => ROUTINE.indexOf(a) - ROUTINE.indexOf(b));
 
 /** The kinds of message that flew just now, for the row of the legend. */
 export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
@@ -76,8 +77,4 @@ export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
     hasReplies: [...looks].some(isReply),
     hasLost,
   };
-}
-
-export function isSameRecent(a: RecentKinds, b: RecentKinds): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
 }

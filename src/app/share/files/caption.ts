@@ -1,8 +1,9 @@
 /** Words the caption of an image or a video. */
 import { displayText } from "../../../core/base/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
-import { NODE_STATUSES, graphKind } from "../../../core/picture/theme/index.ts";
+import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
 import { type View, instantFormat, leadershipSentence, viewHealth } from "../../store/index.ts";
+import { legendEntries } from "../../graph/legend/legend-entries.ts";
 import type { Caption } from "./paint-caption.ts";
 import { sessionTitle } from "./session-title.ts";
 
@@ -14,32 +15,32 @@ export function captionOf(view: View, title: string, scene?: Scene): Caption {
   if (step !== undefined) {
     const details = joined([timeText(view, 1, step.at), "slow motion", sourceText(view)]);
     const state = `${step.headline} ${step.explanation}`.trim();
-    return { title, details, state, ...legendOf(scene) };
+    return { title, details, state, legend: legendOf(view, scene) };
   }
   const state = stateText(view);
   const isInTitle = title.toLowerCase().includes(stateGist(view).toLowerCase());
   const details = joined([timeText(view, 0), sourceText(view)]);
-  return { title, details, ...(!isInTitle && { state }), ...legendOf(scene) };
+  return { title, details, ...(!isInTitle && { state }), legend: legendOf(view, scene) };
 }
 
 /** All frames have the same lines. */
 export function filmCaptionOf(view: View, title: string, scene: Scene): Caption {
   const details = joined([timeText(view, 1), sourceText(view)]);
   const state = joined([stateText(view), lastChangeText(view)]);
-  return { title, details, state, ...legendOf(scene), isFilm: true };
+  return { title, details, state, legend: legendOf(view, scene), isFilm: true };
 }
 
-/** The kinds of message in the picture, and the roles of the nodes. */
-function legendOf(scene: Scene | undefined): Pick<Caption, "kinds" | "roles"> {
-  if (scene === undefined) return { kinds: [] };
-  const { packets, nodes, kindName } = scene;
-  const drawn = scene.arrows.filter(({ state }) => state === "used").map(({ kind }) => kind);
-  const numbers = new Set(packets.kind.subarray(0, packets.count));
-  const statuses = nodes.status.subarray(0, nodes.count);
-  return {
-    kinds: [...new Set([...[...numbers].map(kindName), ...drawn].map(graphKind))].toSorted(),
-    roles: NODE_STATUSES.filter((_, status) => statuses.includes(status)),
-  };
+/** The page's legend, and the roles that no label names: an image has no full legend to open. */
+function legendOf(view: View, scene: Scene | undefined): Caption["legend"] {
+  if (scene === undefined || view.session === undefined) return [];
+  const { nodes, labels, failing } = scene;
+  const named = new Set(labels.map(({ node, detail }) => detail !== "" && node));
+  const unnamed = nodes.status.subarray(0, nodes.count).filter((_, node) => !named.has(node));
+  const roles = NODE_STATUSES.filter((_, status) => unnamed.includes(status));
+  return [
+    ...legendEntries(view, view.session.playheadTime(), failing !== undefined),
+    ...roles.map((role) => ({ type: "role", role, text: statusText(role) }) as const),
+  ];
 }
 
 function joined(parts: readonly string[]): string {

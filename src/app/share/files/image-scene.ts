@@ -17,6 +17,8 @@ import { type Session, type View, lastingProblems } from "../../store/index.ts";
 
 /** The stage in a window of 1280x720. */
 const SIZE: Size = { width: 1_280, height: 500 };
+/** The same beside the list of steps. */
+const STEP_SIZE: Size = { width: 920, height: 516 };
 
 export interface ImageComposer {
   /** Composes the moment in view. With `elapsedMs` since the last frame, nodes glide. */
@@ -38,9 +40,11 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
         composer = { session, compose: createSceneComposer(session.timeline) };
       }
       const page = pageLayout() ?? fallback;
+      const size = view.slowMotion === undefined ? SIZE : STEP_SIZE;
+      if (copied?.layout.room.width !== size.width) copied = undefined;
       // A video keeps its copy. While nothing moves, only the messages are drawn again.
       if (copied?.page !== page || (copied.version !== page.version && elapsedMs === Infinity)) {
-        copied = { page, version: page.version, layout: page.copyTo(SIZE) };
+        copied = { page, version: page.version, layout: page.copyTo(size) };
         cameraVersion = undefined;
       }
       const { layout } = copied;
@@ -48,12 +52,12 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
       if (layout.count === 0) return undefined;
       layout.tick(elapsedMs);
       if (layout.version !== cameraVersion)
-        camera = fitCamera(layout.x, layout.y, SIZE, layout.radius);
+        camera = fitCamera(layout.x, layout.y, size, layout.radius);
       cameraVersion = layout.version;
       return composer.compose({
         ...moment,
         layout,
-        size: SIZE,
+        size,
         camera,
         problems: moment.step ? undefined : picturedProblems(lastingProblems(view)),
         theme,

@@ -1,18 +1,23 @@
 /**
- * Lays out and paints the caption below a shared image: title, time of day, cluster, and a legend
- * of roles and kinds. In its units, every image is `CAPTION_WIDTH` wide.
+ * Lays out and paints the caption below a shared image: title, time of day, cluster, and the
+ * legend. In its units, every image is `CAPTION_WIDTH` wide.
  */
 import { type Point, type Size, displayText } from "../../../core/base/index.ts";
 import type { Pen } from "../../../core/picture/pen/pen.ts";
-import { paintKindSymbol, paintStatusIcon } from "../../../core/picture/pen/symbols.ts";
 import {
-  ITS_REPLY,
-  PALETTES,
-  STATUS_STYLES,
-  type ThemeName,
-} from "../../../core/picture/theme/index.ts";
+  paintKindSymbol,
+  paintStatusIcon,
+  paintVoteMark,
+} from "../../../core/picture/pen/symbols.ts";
+import { PALETTES, type ThemeName } from "../../../core/picture/theme/index.ts";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
-import { isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
+import { textWidth } from "../../../core/picture/scene/index.ts";
+import { type LegendEntry, SIGNS } from "../../graph/legend/legend-entries.ts";
+import { paintEye } from "../../graph/paint/index.ts";
+
+type Entry =
+  | LegendEntry
+  | { readonly type: "role"; readonly role: NodeStatus; readonly text: string };
 
 export interface Caption {
   readonly title: string;
@@ -20,18 +25,18 @@ export interface Caption {
   readonly details: string;
   /** “node-4 leads”, and in a video what happens. */
   readonly state?: string;
-  readonly kinds: readonly string[];
-  readonly roles?: readonly NodeStatus[];
-  /** Kinds and roles have a line each in every frame, so that all have the same height. */
+  readonly legend: readonly Entry[];
+  /** State and legend have a fixed number of lines, so that all frames have the same height. */
   readonly isFilm?: true;
 }
 
 interface CaptionText extends Point {
   readonly text: string;
-  readonly isBold: boolean;
+  readonly style: keyof typeof STYLES;
 }
 
-type CaptionSymbol = Point & ({ readonly kind: string } | { readonly role: NodeStatus });
+/** At the middle of its left edge. */
+type CaptionSymbol = Point & Entry;
 
 export interface CaptionLayout {
   readonly height: number;
@@ -39,69 +44,51 @@ export interface CaptionLayout {
   readonly symbols: readonly CaptionSymbol[];
 }
 
-export const CAPTION_WIDTH = 328;
-const TEXT_SIZE = 12;
-const MARGIN = 12;
-const LINE = 16;
-const SYMBOL = 4;
-const ICON_SCALE = 0.55;
-const SYMBOL_GAP = 12;
-const KIND_GAP = 8;
-/** The assumed width of a letter: generous for any system's font, so that texts don't collide. */
-const LETTER = { usual: 6.3, bold: 6.9 };
-const TITLE_LENGTH = 200;
-const KIND_LENGTH = 40;
+export const CAPTION_WIDTH = 1_120;
+const STYLES = {
+  title: { size: 20, line: 27, weight: 600, color: "ink" },
+  state: { size: 18, line: 25, weight: 400, color: "ink" },
+  note: { size: 14, line: 25, weight: 400, color: "muted" },
+} as const;
+const MARGIN = 24;
+const ROOM = CAPTION_WIDTH - 2 * MARGIN;
+const SYMBOL = 18;
+const GAP = { symbol: 7, entry: 16 };
+const TEXT_LENGTH = 600;
 
 export function captionLayout({
   title,
   details,
-  state,
-  kinds,
-  roles = [],
+  state = "",
+  legend,
   isFilm,
 }: Caption): CaptionLayout {
-  const room = CAPTION_WIDTH - 2 * MARGIN;
   const texts: CaptionText[] = [];
   const symbols: CaptionSymbol[] = [];
-  const write = (text: string, x: number, y: number, isBold = false): void => {
-    texts.push({ x, y, text, isBold });
+  let [x, y] = [MARGIN, 4];
+  const write = (whole: string, style: CaptionText["style"], mostLines: number): number => {
+    const lines = wrapped(displayText(whole, TEXT_LENGTH), style, mostLines);
+    for (const text of lines) texts.push({ x, y: (y += STYLES[style].line), text, style });
+    return mostLines - lines.length;
   };
-  const lines = wrapped(displayText(title, TITLE_LENGTH), room / LETTER.bold);
-  let y = 0;
-  for (const line of lines) write(line, MARGIN, (y += LINE), true);
-  if (state !== undefined) write(cut(displayText(state, TITLE_LENGTH), room), MARGIN, (y += LINE));
-  const shownDetails = cut(displayText(details, TITLE_LENGTH), room);
-  write(shownDetails, MARGIN, (y += LINE));
-  const legend = kinds.map((kind) => {
-    const isAnswer = isReply(kind) && kinds.includes(requestKindOf(kind));
-    const name = isAnswer ? ITS_REPLY : displayText(kind, KIND_LENGTH);
-    return { kind, name, width: SYMBOL_GAP + name.length * LETTER.usual + KIND_GAP };
-  });
-  const width = legend.reduce((sum, part) => sum + part.width, -KIND_GAP);
-  const free = room - shownDetails.length * LETTER.usual - 2 * KIND_GAP;
-  const isBeside = isFilm !== true && width <= free;
-  let x = isBeside ? CAPTION_WIDTH - MARGIN - width : MARGIN;
-  if (!isBeside) y += LINE;
-  for (const part of legend) {
-    if (x + part.width - KIND_GAP > CAPTION_WIDTH - MARGIN + 0.1) break;
-    symbols.push({ kind: part.kind, x: x + SYMBOL, y: y - SYMBOL });
-    write(part.name, x + SYMBOL_GAP, y);
-    x += part.width;
-  }
-  x = MARGIN;
-  if (roles.length > 0) y += LINE;
-  for (const role of roles) {
-    const { text } = STATUS_STYLES[role];
-    const needed = SYMBOL_GAP + text.length * LETTER.usual;
-    if (x + needed > CAPTION_WIDTH - MARGIN) {
-      if (isFilm === true) break;
-      [x, y] = [MARGIN, y + LINE];
+  write(title, "title", 3);
+  const spareLines = write(state, "state", isFilm ? 2 : 5);
+  if (isFilm) y += spareLines * STYLES.state.line;
+  write(details, "note", isFilm ? 1 : 2);
+  const { size, line } = STYLES.note;
+  if (isFilm || legend.length > 0) y += line;
+  for (const entry of legend) {
+    const indent = (entry.type === "sign" ? SIGNS[entry.sign].width : SYMBOL) + GAP.symbol;
+    const width = indent + textWidth(entry.text, size);
+    if (x + width > MARGIN + ROOM) {
+      if (isFilm) break;
+      [x, y] = [MARGIN, y + line];
     }
-    symbols.push({ role, x: x + SYMBOL, y: y - SYMBOL });
-    write(text, x + SYMBOL_GAP, y);
-    x += needed + 1.5 * KIND_GAP;
+    symbols.push({ ...entry, x, y: y - size / 3 });
+    texts.push({ x: x + indent, y, text: entry.text, style: "note" });
+    x += width + GAP.entry;
   }
-  return { height: y + 8, texts, symbols };
+  return { height: y + 16, texts, symbols };
 }
 
 /** The caption's height below an image of that width, in the image's units. */
@@ -110,33 +97,46 @@ export function captionHeight({ height }: CaptionLayout, imageWidth: number): nu
 }
 
 export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme: ThemeName): void {
-  const { background, edge, ink, muted } = PALETTES[theme];
+  const palette = PALETTES[theme];
   const area = { x: 0, y: 0, width: CAPTION_WIDTH };
   pen.group({ name: "caption", y: image.height, scale: image.width / CAPTION_WIDTH }, () => {
     // A little higher than the caption, because a canvas is rounded up to whole pixels.
-    pen.rect({ ...area, height: layout.height + 4 }, background);
-    pen.rect({ ...area, height: 1 }, edge, 0.3);
-    for (const { x, y, text, isBold } of layout.texts) {
-      const look = isBold ? { weight: 600, color: ink } : { color: muted };
-      pen.text(text, x, y, { ...look, size: TEXT_SIZE, maxWidth: CAPTION_WIDTH - x });
+    pen.rect({ ...area, height: layout.height + 4 }, palette.background);
+    pen.rect({ ...area, height: 1 }, palette.edge, 0.3);
+    for (const { x, y, text, style } of layout.texts) {
+      const { size, weight, color } = STYLES[style];
+      pen.text(text, x, y, { size, weight, color: palette[color], maxWidth: CAPTION_WIDTH - x });
     }
-    for (const { x, y, ...symbol } of layout.symbols) {
-      if ("role" in symbol) paintStatusIcon(pen, symbol.role, { x, y, scale: ICON_SCALE }, theme);
-      else paintKindSymbol(pen, symbol.kind, { x, y, size: SYMBOL, width: 1 }, theme);
-    }
+    for (const symbol of layout.symbols) paintSymbol(pen, symbol, theme);
   });
 }
 
-function cut(text: string, room: number): string {
-  const letters = Math.floor(room / LETTER.usual);
-  return text.length > letters ? `${text.slice(0, letters - 1)}…` : text;
+function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeName): void {
+  const { alarm, muted, status } = PALETTES[theme];
+  const at = { x: x + SYMBOL / 2, y, scale: 0.8 };
+  if (entry.type === "role") paintStatusIcon(pen, entry.role, at, theme);
+  else if (entry.type === "vote") paintVoteMark(pen, entry.vote, at, theme);
+  else if (entry.type === "current") pen.group(at, () => paintEye(pen, 32, status.follower, 0));
+  else if (entry.type === "kind") {
+    paintKindSymbol(pen, entry.kind, { ...at, size: 5, width: 1.5 }, theme);
+  } else {
+    const stroke = entry.sign === "lost" || entry.sign === "failing" ? alarm : muted;
+    const look = entry.sign === "traffic" ? { fill: muted } : { stroke, width: 2 };
+    pen.group({ x, y: y - 7 }, () => pen.path(SIGNS[entry.sign].d, { ...look, cap: "round" }));
+  }
 }
 
-/** Two lines at most, broken between words where that is possible. */
-function wrapped(text: string, letters: number): readonly string[] {
-  if (text.length <= letters) return [text];
-  const space = text.lastIndexOf(" ", letters);
-  const end = space > letters / 2 ? space : Math.floor(letters);
-  const rest = text.slice(end).trimStart();
-  return [text.slice(0, end), rest.length > letters ? `${rest.slice(0, letters - 1)}…` : rest];
+/** Breaks between words where that is possible, and cuts the last line. */
+function wrapped(text: string, style: CaptionText["style"], mostLines: number): readonly string[] {
+  let [end, width] = [0, 0];
+  for (const letter of text) {
+    width += textWidth(letter, STYLES[style].size, style === "title");
+    if (width > ROOM) break;
+    end += letter.length;
+  }
+  if (end === text.length) return text === "" ? [] : [text];
+  if (mostLines === 1) return [`${text.slice(0, end)}…`];
+  const space = text.lastIndexOf(" ", end);
+  if (space > end / 2) end = space;
+  return [text.slice(0, end), ...wrapped(text.slice(end).trimStart(), style, mostLines - 1)];
 }

@@ -139,6 +139,7 @@ function StretchSwitch(props: { shared: SharedStretch; begins: number | undefine
   const { names, name: chosen, stretch } = shared;
   const format = useView(instantFormat);
   const { from, to } = stretch;
+  const hasTimeline = useView((view) => view.slowMotion === undefined);
   const isTruncated = begins > from + LATER_MS;
   return (
     <div className="share-part">
@@ -149,7 +150,9 @@ function StretchSwitch(props: { shared: SharedStretch; begins: number | undefine
           </Button>
         ))}
       </div>
-      <p className="small muted">{text.range(format(from), format(to), since(from, to))}</p>
+      <p className="small muted">
+        {text.range(format(from), format(to), since(from, to))} {hasTimeline && text.drag}
+      </p>
       {isTruncated && <p className="small">{text.truncated(format(instant(begins)))}</p>}
     </div>
   );

@@ -1,6 +1,5 @@
 export {
   GRANTED_VOTE,
-  ITS_REPLY,
   OTHER_KIND,
   REFUSED_VOTE,
   graphKind,

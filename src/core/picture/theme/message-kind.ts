@@ -44,9 +44,6 @@ function isKnown(word: string): word is KnownKind {
   return (KNOWN_KINDS as readonly string[]).includes(word);
 }
 
-/** What a legend calls a reply beside its request. */
-export const ITS_REPLY = "its reply";
-
 /** What the picture calls the replies that state a vote. */
 export const GRANTED_VOTE = "vote-granted";
 export const REFUSED_VOTE = "vote-refused";

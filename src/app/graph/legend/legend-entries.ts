@@ -1,0 +1,72 @@
+/** What the legend explains, below the graph and in a shared image. The rarest comes first. */
+import type { Instant } from "../../../core/base/index.ts";
+import type { ElectionStep } from "../../../core/history/replay/index.ts";
+import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
+import { VOTE_MARKS, voteOfKind } from "../../../core/picture/theme/index.ts";
+import type { View } from "../../store/index.ts";
+import { pictureText } from "../picture.text.ts";
+import { recentKinds } from "./legend-rows.ts";
+
+/** Each is 14 pixels high. */
+export const SIGNS = {
+  reply: { width: 30, d: "M1 7h6m5 0h6m5 0h6m-8-5 8 5-8 5" },
+  traffic: { width: 30, d: "M0 7l30-4v8z" },
+  unused: { width: 30, d: "M1 7h20m0-3 7 3-7 3z" },
+  lost: { width: 14, d: "m2 2 10 10m0-10L2 12" },
+  failing: { width: 30, d: "M1 7h5m5 0h5m4-4 8 8m0-8-8 8" },
+};
+
+type Vote = "granted" | "refused" | undefined;
+
+export type LegendEntry = { readonly text: string } & (
+  | { readonly type: "kind"; readonly kind: string }
+  | { readonly type: "vote"; readonly vote: Vote }
+  | { readonly type: "sign"; readonly sign: keyof typeof SIGNS }
+  | { readonly type: "current" }
+);
+
+const text = pictureText.legend;
+
+export function signEntry(sign: keyof typeof SIGNS): LegendEntry {
+  return { type: "sign", sign, text: text[sign] };
+}
+
+function voteEntry(vote: Vote): LegendEntry {
+  return { type: "vote", vote, text: VOTE_MARKS[vote ?? "unanswered"].text };
+}
+
+function kindEntry(kind: string, name = kind): LegendEntry {
+  const vote = voteOfKind(kind);
+  return vote === undefined ? { type: "kind", kind, text: name } : voteEntry(vote);
+}
+
+export const VOTE_ENTRIES = (["granted", "refused", undefined] as const).map(voteEntry);
+const CURRENT: LegendEntry = { type: "current", text: text.exporter };
+
+export function legendEntries(
+  { session, cluster, slowMotion }: View,
+  now: Instant,
+  hasFailingLinks: boolean,
+): readonly LegendEntry[] {
+  if (slowMotion !== undefined) return electionEntries(slowMotion.replay.steps);
+  if (session === undefined) return [];
+  const { kinds, hasReplies, hasLost } = recentKinds(session.timeline, now);
+  const hasArrows = cluster.nodes.size <= CIRCLE_LIMIT;
+  return [
+    hasFailingLinks && signEntry("failing"),
+    hasLost && signEntry("lost"),
+    ...kinds.map((kind) => kindEntry(kind)),
+    hasReplies && (hasArrows ? signEntry("reply") : kindEntry("heartbeat-reply", text.reply)),
+    kinds.length > 0 && hasArrows && signEntry("traffic"),
+    [...cluster.nodes.values()].some(({ isExporter }) => isExporter) && CURRENT,
+  ].filter((entry) => entry !== false);
+}
+
+/** The same for all steps, so that the row stands still. A step labels its own losses. */
+function electionEntries(steps: readonly ElectionStep[]): readonly LegendEntry[] {
+  const messages = steps.flatMap((step) => step.messages);
+  const hasVotes =
+    messages.some(({ vote }) => vote) || steps.some(({ tallies }) => tallies.length > 0);
+  const hasLost = messages.some(({ isLost }) => isLost);
+  return [...(hasVotes ? VOTE_ENTRIES : []), ...(hasLost ? [signEntry("lost")] : [])];
+}
