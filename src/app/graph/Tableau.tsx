@@ -1,6 +1,5 @@
 /** An example of a cluster, for the start page: who leads, who is down, and what flies. */
-import type { ReactNode } from "react";
-import type { Point } from "../../core/base/index.ts";
+import { type Point, distance } from "../../core/base/index.ts";
 import { startText } from "../start/start.text.ts";
 
 const text = startText.example;
@@ -24,19 +23,9 @@ export function Tableau() {
       role="img"
       aria-label={text.description}
     >
-      <circle className="tableau-ring" cx={CENTRE.x} cy={CENTRE.y} r={RADIUS} />
       {[FIRST, SECOND, THIRD].map((to) => (
-        <line key={to.x} className="tableau-edge" x1={LEADER.x} y1={LEADER.y} x2={to.x} y2={to.y} />
+        <Exchange key={to.x} to={to} />
       ))}
-      <Packet from={LEADER} to={FIRST}>
-        <circle r="4.5" />
-      </Packet>
-      <Packet from={LEADER} to={SECOND}>
-        <rect className="append" x="-4.5" y="-4.5" width="9" height="9" />
-      </Packet>
-      <Packet from={THIRD} to={LEADER}>
-        <circle className="reply" r="4.5" />
-      </Packet>
       <ExampleNode at={FIRST} number={1} status="follower" />
       <ExampleNode at={SECOND} number={2} status="follower" />
       <ExampleNode at={THIRD} number={3} status="follower" />
@@ -46,14 +35,25 @@ export function Tableau() {
   );
 }
 
-function Packet({ from, to, children }: { from: Point; to: Point; children: ReactNode }) {
-  const x = (from.x + to.x) / 2;
-  const y = (from.y + to.y) / 2;
-  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+/** A heartbeat and its reply, drawn along the x axis and then turned towards the follower. */
+function Exchange({ to }: { to: Point }) {
+  const degrees = (Math.atan2(to.y - LEADER.y, to.x - LEADER.x) * 180) / Math.PI;
+  const [start, end] = [NODE_RADIUS + 18, distance(LEADER, to) - NODE_RADIUS - 6];
+  const [middle, bend] = [(start + end) / 2, (end - start) / 12];
   return (
-    <g className="tableau-packet" transform={`translate(${x} ${y})`}>
-      <path className="tail" d="M0-4L-24 0 0 4z" transform={`rotate(${degrees})`} />
-      {children}
+    <g
+      className="tableau-arrows"
+      transform={`translate(${LEADER.x} ${LEADER.y}) rotate(${degrees})`}
+    >
+      <path d={`M${start} 6Q${middle} ${6 + bend} ${end - 8} 7`} />
+      <path className="head" d={`M${end} 6l-11-3 1.5 9z`} />
+      <circle cx={middle} cy={6 + bend / 2} r="4" />
+      <path
+        className="reply"
+        d={`M${end} -6Q${middle} ${-6 - bend} ${start} -6`}
+        strokeDasharray="6 5"
+      />
+      <path className="reply" d={`M${start + 8} -11l-8 5 9 3`} />
     </g>
   );
 }

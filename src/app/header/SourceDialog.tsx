@@ -3,6 +3,7 @@ import { startText } from "../start/start.text.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { usePage, useView } from "../parts/page/index.ts";
 import { Button, ChoiceButton } from "../parts/controls/index.ts";
+import { RealElectionButton } from "../slow-motion/index.ts";
 import { SourceForm } from "../start/index.ts";
 
 const { change } = startText;
@@ -20,6 +21,7 @@ export function SourceDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog className="source-dialog" title={change.title} onClose={onClose}>
       <SourceForm onOpened={onClose} />
+      <RealElectionButton onOpen={onClose} />
       {isRecording && (
         <ChoiceButton
           icon="panel"

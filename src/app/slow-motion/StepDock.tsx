@@ -96,6 +96,7 @@ function Progress({ replay: { steps, isTimedAsReceived }, step }: SlowMotion) {
         <StepDots count={steps.length} current={step} />
         <span className="step-place">
           <b>{text.name}</b>, {text.place(step + 1, steps.length)}
+          <Icon name="down" />
         </span>{" "}
         <b className="step-offset">{formatOffset(offset)}</b>{" "}
         <span className="muted ellipsis">

@@ -1,6 +1,12 @@
 /** The step in view, in a sentence above the picture. */
 import { WholeNames } from "../parts/controls/index.ts";
 import { useView } from "../parts/page/index.ts";
+import { slowMotionText } from "./slow-motion.text.ts";
+
+/** It stands in the sentence's row, where it can't cover the graph. */
+export function SlowMotionBadge() {
+  return <span className="slow-badge">{slowMotionText.name}</span>;
+}
 
 export function StepSentence() {
   const step = useView(({ slowMotion }) => slowMotion?.replay.steps[slowMotion.step]);

@@ -1,6 +1,6 @@
 export { StepDock } from "./StepDock.tsx";
 export { StepList } from "./StepList.tsx";
-export { StepSentence } from "./StepSentence.tsx";
+export { SlowMotionBadge, StepSentence } from "./StepSentence.tsx";
 export { RealElectionButton, SlowMotionButton, WatchButton } from "./WatchButton.tsx";
 export { electionParameters, followElectionLinks } from "./election-links.ts";
 export { replayOf, sessionElections, watchElection } from "./slow-motion.ts";

@@ -17,7 +17,7 @@ import {
   useView,
 } from "../parts/page/index.ts";
 import { useFailure } from "../parts/status/index.ts";
-import { StepSentence, WatchButton } from "../slow-motion/index.ts";
+import { SlowMotionBadge, StepSentence, WatchButton } from "../slow-motion/index.ts";
 import type { View } from "../store/index.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
@@ -62,6 +62,7 @@ export function StepSummary() {
     .toSorted((a, b) => b.length - a.length);
   return (
     <section className="summary line" aria-label={summaryText.name}>
+      <SlowMotionBadge />
       <div className="summary-text line" style={sizeFor(longest)}>
         <StepSentence />
       </div>
@@ -114,6 +115,8 @@ function IncidentsButton() {
         // Safari does not focus a clicked button.
         currentTarget.focus();
         unfold(open);
+        // On a phone it opens below the dock.
+        document.querySelector(".panel")?.scrollIntoView({ block: "nearest" });
       }}
     >
       <Icon name="panel" />

@@ -22,7 +22,7 @@ export const nodesText = {
     formatCount(described, "node") +
     (others === 0 ? "" : `, and ${formatNumber(others)} not described`),
   sortBy: (column: string) => `Sort by ${column.toLowerCase()}`,
-  isExporter: "data source",
+  isExporter: "current",
   noAddress: "none",
   noChange: "Not since Raftglass started watching",
   changedAt: (time: string) => `At ${time}, observed`,
