@@ -245,9 +245,11 @@ test(
       await expect(beat).toHaveAttribute("aria-pressed", "false");
       exporter.send(...heartbeats());
       await expect(beat).toHaveText("heartbeat8");
+      await page.keyboard.press("Escape");
       await raftglass.tab(pageText.panels.titles.events);
       await expect(raftglass.feed.filter({ hasText: /heartbeat$/ })).toHaveCount(8);
 
+      await open.click();
       await legend.getByRole("button", { name: "Only heartbeat", exact: true }).click();
       await expect(beat).toHaveAttribute("aria-pressed", "true");
       await expect(reply).toHaveAttribute("aria-pressed", "false");

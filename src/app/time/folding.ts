@@ -6,7 +6,7 @@ import { useView } from "../parts/page/index.ts";
 
 const choice = createStore(() => readStored("timeline"));
 
-/** Only a live source begins folded: others are opened to move in time. The viewer's choice wins. */
+/** Only a live source begins folded. The viewer's own choice wins. */
 export function useIsFolded(): boolean {
   const chosen = useStore(choice);
   const isLive = useView(({ session }) => session?.name.type === "live");

@@ -191,7 +191,8 @@ function explainTally(
   const { granted, ballots } = tally;
   const missing = majorityOf(state.cluster.counts) - granted;
   const own = ballots[0]?.voter === campaign.node ? "With its own vote, " : "";
-  const has = `${campaign.isPreVote ? "would have" : isInFlight ? "will have" : "has"} ${granted} of ${ballots.length}`;
+  const verb = campaign.isPreVote ? "would have" : isInFlight ? "will have" : "has";
+  const has = `${verb} ${granted} of ${ballots.length}`;
   return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
 }
 

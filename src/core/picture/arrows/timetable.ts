@@ -10,7 +10,7 @@ export const DEFAULT_FLIGHT_MS = 600;
 /** A packet that had to wait catches up, but takes at least this long. */
 const HURRIED_MS = 200;
 /** For routine packets that others wait for: the reply then takes `HURRIED_MS`. */
-const AWAITED_MS = 350;
+const AWAITED_MS = 250;
 /** Two frames, so that every packet can be seen. */
 const SHORTEST_MS = 34;
 /** Longer flights are drawn as if they took this long. */

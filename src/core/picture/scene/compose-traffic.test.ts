@@ -198,7 +198,7 @@ describe("causal order", () => {
     const { call, flights } = cluster();
     for (const [n, details] of ["heartbeat", "heartbeat", "write"].entries())
       call(n * 1_000, details, 0);
-    expect(flights().map(({ durationMs }) => durationMs)).toEqual([600, 200, 350, 200, 600, 400]);
+    expect(flights().map(({ durationMs }) => durationMs)).toEqual([600, 200, 250, 200, 600, 400]);
   });
 
   it("holds for a reply that is lost, and for a call that is timed", () => {
