@@ -20,7 +20,7 @@ export function demo(
     const world = worldWithLeader(demoSetup(flags));
     const schedule = chaos ? demoSchedule(world.now) : [];
     const options = { world, schedule, speed, version, guard, listenOn, waitsForViewer: true };
-    const opened = await openSimulationExporter(options);
+    const opened = await openSimulationExporter({ ...options, keepsAlive: true });
     if (!opened.ok) return opened;
     return ok({ ...opened.value, title: `a simulation, ${countOf(nodes, "node")}, seed ${seed}` });
   });

@@ -20,6 +20,8 @@ export interface SimulationMessageOptions extends Pick<
   readonly dialect?: Dialect;
   /** Reports every node's state as `unknown`. */
   readonly unknownStates?: boolean;
+  /** Says each second that it is still there: a cluster without a leader may send nothing. */
+  readonly keepsAlive?: boolean;
   /** Simulated time per real time. */
   readonly speed: number;
 }
@@ -32,6 +34,8 @@ export interface SimulationMessages {
   readonly takeNew: (world: World, wallMs: number) => readonly string[];
 }
 
+const KEEP_ALIVE_MS = 1_000;
+
 export function createSimulationMessages(
   world: World,
   options: SimulationMessageOptions,
@@ -40,7 +44,8 @@ export function createSimulationMessages(
   const forReporter = { ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
   // Counts as sent, because every new viewer gets the current state.
-  reporter.state(world);
+  const uuid = reporter.state(world).nodes[0]?.uuid;
+  let sentAt: number | undefined;
   const written = (message: Message, { now }: World, wallMs: number): string => {
     const specified = options.plain === true ? inSpecification(message) : message;
     const said = options.unknownStates === true ? withNodes(specified, unknownNode) : specified;
@@ -53,8 +58,17 @@ export function createSimulationMessages(
       const { seq: _seq, ...state } = new ClusterReporter(forReporter).state(world);
       return written(state, world, wallMs);
     },
-    takeNew: (world, wallMs) =>
-      reporter.takeMessages(world).map((message) => written(message, world, wallMs)),
+    takeNew(world, wallMs) {
+      const wires = reporter.takeMessages(world).map((message) => written(message, world, wallMs));
+      sentAt ??= wallMs;
+      const isQuiet = wires.length === 0 && Math.abs(wallMs - sentAt) >= KEEP_ALIVE_MS;
+      if (isQuiet && options.keepsAlive === true && uuid !== undefined)
+        wires.push(
+          encode({ type: "nodechange", action: "update", node: { uuid }, ts: wallMs }, dialect),
+        );
+      if (wires.length > 0) sentAt = wallMs;
+      return wires;
+    },
   };
 }
 

@@ -8,8 +8,8 @@ import { startApp } from "./app-fixture.ts";
 export function watchDemo(nodes: number, seed: number) {
   const started = startApp();
   const { environment } = started;
-  const world = worldWithLeader(demoSetup({ nodes, seed, chaos: true }));
-  const messages = createSimulationMessages(world, { speed: 1 });
+  let world = worldWithLeader(demoSetup({ nodes, seed, chaos: true }));
+  const messages = createSimulationMessages(world, { speed: 1, keepsAlive: true });
   const frames: string[] = [];
   const send = (frame: string): void => {
     frames.push(frame);
@@ -24,7 +24,10 @@ export function watchDemo(nodes: number, seed: number) {
     schedule: demoSchedule(world.now),
     clock: { now: () => environment.now(), after: (ms, call) => environment.timer(ms, call) },
     onFact: messages.onFact,
-    onAdvance: (now) => messages.takeNew(now, environment.unixTime()).forEach(send),
+    onAdvance(now) {
+      world = now;
+      messages.takeNew(now, environment.unixTime()).forEach(send);
+    },
   });
-  return { ...started, frames };
+  return { ...started, frames, world: () => world };
 }

@@ -14,6 +14,7 @@ export const headerText = {
     since: (time: string) => `since ${time}`,
     /** For a state that no message confirms any more. */
     lastKnown: (state: string) => `Last known: ${state}`,
+    asOf: (age: string) => `as of ${age} ago`,
     lastKnownAgo: (age: string, state: string) => `Last known, ${age} ago: ${state}`,
     asSeenBy: (node: string) => `as ${node} sees it`,
     quiet: "Longer than usual. An election may be under way.",

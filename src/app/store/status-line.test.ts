@@ -197,7 +197,7 @@ describe("a source that sends nothing", () => {
       "and had no leader",
       { cluster: clusterOf(DOWN, "", "", "", ""), status: offline },
       17_000,
-      "No data | 12 s ago | Last known: no leader for 3 s | " +
+      "No data | as of 12 s ago | Last known: no leader for 3 s | " +
         "host:10100 no longer answers. | Reconnect",
     ],
     [

@@ -88,7 +88,7 @@ export function statusLineOf(view: View, now: Instant, connection: Connection): 
     facts: why === undefined ? factsOf(health, isTight) : "",
     outlook: why === undefined && !byTest ? health.outlook : "",
     risk: isTight ? health.tolerance : "",
-    age: ageText(view, now),
+    age: ageText(view, now, health),
     isUnconfirmed: why !== undefined,
     warning: [isTight && health.tolerance, !isBroken && view.cluster.origin?.warning]
       .filter(Boolean)
@@ -163,12 +163,13 @@ function factsOf(health: ViewHealth, isTight: boolean): string {
   return isTight || isTrouble(health) ? voters : quorum;
 }
 
-function ageText(view: View, now: Instant): string {
+function ageText(view: View, now: Instant, { lastKnown }: ViewHealth): string {
   const isLive = isNow(view) && view.session?.name.type === "live";
   // The pill says how long logs have been quiet.
   const isQuietLog = view.status?.type === "open" && isFromLogs(view.cluster);
   const age = isLive && !isQuietLog ? wholeAge(lastConfirmation(view, now) ?? now, now) : "";
-  return age && pill.ago(age);
+  // Two lengths of time side by side would read as one.
+  return age && (/ for .*\d/.test(lastKnown) ? text.asOf(age) : pill.ago(age));
 }
 
 function sentenceOf(health: ViewHealth): string {
