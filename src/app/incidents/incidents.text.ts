@@ -23,6 +23,7 @@ export const incidentsText = {
   to: " to ",
   figures: {
     name: "Leaders and elections",
+    ledSoFar: (percent: string) => `${percent} % led until then`,
     withLeader: (percent: string) => `${percent} % with a leader`,
     leaderless: "No leader",
     notKnown: "unknown",

@@ -25,10 +25,10 @@ export function LeaderFigures({ session }: { session: Session }) {
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
+  const isPast = session.timeline !== session.fullTimeline;
   let figures = lastFigures.get(session.timeline);
   // Reading can take long: not while the playhead is dragged.
   if (figures === undefined || isSettled) {
-    const isPast = session.timeline !== session.fullTimeline;
     const history = isPast
       ? timelineHistory(session.timeline).read({ cluster, until }, now)
       : sessionHistory(session);
@@ -43,7 +43,9 @@ export function LeaderFigures({ session }: { session: Session }) {
         <Icon name="down" />
         {text.name}
         {ledPart !== undefined && (
-          <span className="muted small">{text.withLeader(formatPercent(ledPart))}</span>
+          <span className="muted small">
+            {(isPast ? text.ledSoFar : text.withLeader)(formatPercent(ledPart))}
+          </span>
         )}
       </summary>
       {isOpen && (

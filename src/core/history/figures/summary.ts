@@ -1,5 +1,5 @@
 /** Sums up a history in figures: the time without a leader, and the time as leader. */
-import { type Duration, type Instant, duration, median, since } from "../../base/index.ts";
+import { type Duration, type Instant, duration, instant, median, since } from "../../base/index.ts";
 import type { Tenure, TimelineHistory } from "../fold/index.ts";
 import type { Incident } from "../incidents/index.ts";
 
@@ -33,17 +33,31 @@ export function summaryOf(
   const known = led + coveredDuration(unled, from, now);
   // Nothing is said of the time before the first report.
   const firstAt = Math.min(...[...tenures, ...list].map(({ begin }) => Math.max(begin, from)));
-  const watched = incidents.watched - (firstAt - from) + (silentUntil - now);
+  // "All the time" would also speak of the time in which the first leader was awaited.
+  const countedFrom = led === known ? firstRoleAt(history, firstAt) : firstAt;
+  const watched = incidents.watched - (countedFrom - from) + (silentUntil - now);
   const tenure = tenureFigures(tenures, now, incidents.watched);
   // A leader was lost, and nothing says for how long.
   const isUntimed =
-    incidents.leaderless.total === 0 && incidents.leaderless.times + tenure.changes > 0;
+    (incidents.leaderless.total === 0 && incidents.leaderless.times + tenure.changes > 0) ||
+    (led === known && tenures.some(({ wentDown }) => wentDown === true));
   return {
     incidents,
     tenure,
     isUnknown: known === 0,
     ledPart: known > 0 && !isUntimed && known >= KNOWN_PART * watched ? led / known : undefined,
   };
+}
+
+/** When the first role was reported, or `latest` if none was before that. */
+function firstRoleAt({ timeline, from }: TimelineHistory, latest: number): number {
+  if (latest === Infinity) return latest;
+  const end = timeline.seqAt(instant(latest));
+  for (let seq = timeline.seqAt(from); seq < end; seq += 1) {
+    const note = timeline.noteAt(seq);
+    if (note?.type === "change" && note.change.after?.role !== "unknown") return note.change.at;
+  }
+  return latest;
 }
 
 export interface IncidentFigures {

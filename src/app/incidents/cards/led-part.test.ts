@@ -1,0 +1,23 @@
+/** The share of the time with a leader, for a program that never lists its members. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { startApp } from "../../../../testing/app/app-fixture.ts";
+import { instant, requireValue } from "../../../core/base/index.ts";
+import { summaryOf } from "../../../core/history/figures/index.ts";
+import { timelineHistory } from "../../../core/history/fold/index.ts";
+
+const RUN = new URL("../../../../testing/app/hashicorp-observer.ndjson", import.meta.url);
+
+it("is not given at any playhead, since the times without a leader can't be measured", async () => {
+  const { app, environment, view } = startApp();
+  await app.actions.openRecording("run.ndjson", readFileSync(RUN, "utf8"));
+  environment.pass(30_000);
+  for (const at of [5_000, 9_000, 15_000, 27_000].map(instant)) {
+    await app.actions.seek(at);
+    environment.pass(500);
+    const { session, cluster, version: until } = view();
+    const { timeline } = requireValue(session, "the run is open");
+    const figures = summaryOf(timelineHistory(timeline).read({ cluster, until }, at), at);
+    expect(figures).toMatchObject({ isUnknown: false, ledPart: undefined });
+  }
+});
