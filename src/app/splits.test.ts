@@ -5,6 +5,8 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { cutText, splitAt, splitDuring, splitSentence } from "../core/stream/splits/index.ts";
 import { type Action, isCut } from "../core/teach/simulation/index.ts";
+import { encode } from "../core/stream/protocol/index.ts";
+import { cardSentence, incidentCards } from "./incidents/cards/incident-cards.ts";
 import { fakePage } from "../../testing/app/fake-session.ts";
 import { simulatedPage, writtenPage } from "../../testing/app/split-fixture.ts";
 import { readRun } from "../../testing/server/exporter-runs.ts";
@@ -136,6 +138,37 @@ describe("an exporter that follows only the Export API", () => {
 
   it("names no minority while a voter's side is unknown", () => {
     expect(writtenPage().repeat(5, "heartbeat", "15 23")).toBe("1 5: 2 | 2 3: 2");
+  });
+
+  it("puts nobody on a side by the last messages before the cut", () => {
+    const page = writtenPage();
+    page.repeat(5, "heartbeat", "12 13 14 15");
+    page.repeat(1, "heartbeat", "13 14 15");
+    page.repeat(4, "heartbeat", "12! 13! 14! 15");
+    expect(page.repeat(1, "request-vote", "21! 25!")).toBe("1 5: 2 | 2: 1");
+    expect(splitSentence(page.split(), page.view.getState().cluster).rest).toBe(
+      "node-2 is cut off from node-1 and node-5.",
+    );
+  });
+
+  it.each([
+    ["12 34 35", "The cluster had split, and 1 was probably cut off"],
+    ["12 32 34 35", "The cause is unknown."],
+  ])("explains two leaders with heartbeats on %s, also afterwards", (paths, cause) => {
+    const { live, repeat, advance } = writtenPage();
+    const become = (uuid: string, state: string) =>
+      advance(
+        live.liveTime(),
+        encode({ type: "nodechange", action: "update", node: { uuid, state } }),
+      );
+    const cards = () => incidentCards(live, String).map((card) => cardSentence(live, card, String));
+    repeat(5, "heartbeat", "12 13 14 15");
+    become("3", "leader");
+    repeat(4, "heartbeat", paths);
+    expect(cards()[0]).toContain(cause);
+    become("1", "follower");
+    repeat(40, "heartbeat", "31 32 34 35");
+    expect(cards()[0]).toContain(cause);
   });
 
   it("shows none by writes, or by losses to nodes that may be down", () => {

@@ -23,20 +23,22 @@ export function describeElection(view: View, now: Instant): ElectionSentence | u
   const winner = leadersOf(cluster)[0]?.uuid;
   if (winner === undefined || winner !== winnerOf(last)) return undefined;
   const nameOf = memberNames(session, cluster);
-  const at = last.type === "two-leaders" ? last.begin : last.end;
+  const at =
+    last.type !== "two-leaders"
+      ? last.end
+      : last.elected?.uuid === winner
+        ? last.elected.at
+        : last.begin;
   const ago = now - at < 1_000 ? text.justNow : `${formatColumnAge(at, now)} ago`;
   const isPresent = time === undefined && session.name.type !== "recording";
   const when = isPresent ? ago : `at ${instantFormat(view)(at)}`;
-  if (last.type === "two-leaders")
-    return {
-      lead: text.seenLeading(nameOf(winner)),
-      rest: `${when}, ${text.stillClaimed(nameOf(last.leaders[0] ?? ""))}.`,
-    };
   const isLogged = last.explanations?.some(
     ({ type, node }) => type === "election" && node === winner,
   );
   const wasElected = isLogged === true || kindOf(last).wasElected?.(last) === true;
   const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
+  if (last.type === "two-leaders")
+    return { lead, rest: `${when}, ${text.stillClaimed(nameOf(last.leaders[0] ?? ""))}.` };
   const lost = last.type === "leaderless" || last.type === "leader-change" ? last.lost : undefined;
   if (lost === undefined || lost.how === "went out of sight") return { lead, rest: `${when}.` };
   const who = lost.uuid === winner ? "it" : nameOf(lost.uuid);

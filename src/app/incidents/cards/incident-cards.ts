@@ -1,6 +1,7 @@
 /** The groups of a history as cards: their words depend on how fresh the source is. */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { countLosses } from "../../../core/history/fold/index.ts";
+import { wasSplitOff } from "../../../core/stream/splits/index.ts";
 import {
   type GroupContext,
   type IncidentGroup,
@@ -88,6 +89,8 @@ function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
     now: lastKnownTime(session),
     isSilent: isSilent(session),
     nameOf,
+    wasSplitOff: (uuid, at) =>
+      wasSplitOff(session.fullTimeline, session.journal.observer.cluster, uuid, at),
     lossesOf: (uuid, since, until) => countLosses(session.fullTimeline, uuid, since, until),
   };
 }

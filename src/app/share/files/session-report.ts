@@ -2,6 +2,7 @@
 import { type Instant, instant, displayText } from "../../../core/base/index.ts";
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import { countLosses } from "../../../core/history/fold/index.ts";
+import { wasSplitOff } from "../../../core/stream/splits/index.ts";
 import type { Report } from "../../../core/history/report/report.ts";
 import { sessionHistory } from "../../incidents/session-history.ts";
 import type { Session } from "../../store/index.ts";
@@ -26,6 +27,8 @@ export function reportOf(session: Session, stretch: Stretch): Report {
       const node = cluster.nodes.get(uuid);
       return node === undefined ? displayText(uuid) : nameOf(node);
     },
+    wasSplitOff: (uuid, at) =>
+      wasSplitOff(fullTimeline, session.journal.observer.cluster, uuid, at),
     lossesOf: (uuid, since, end) => countLosses(fullTimeline, uuid, since, end),
     dateAt(at) {
       const unixTime = session.unixTimeAt?.(at);

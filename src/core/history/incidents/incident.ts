@@ -96,6 +96,8 @@ export interface GroupContext {
   readonly nameOf: NameOfUuid;
   /** Messages to and from a node since that instant, and until it was connected again. */
   readonly lossesOf?: (uuid: string, since: Instant, until: Instant) => MessageLosses;
+  /** Whether messages show that the node was on a side without a majority at that instant. */
+  readonly wasSplitOff?: ((uuid: string, at: Instant) => boolean) | undefined;
 }
 
 export interface MessageLosses {

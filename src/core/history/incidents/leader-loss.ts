@@ -4,7 +4,7 @@ import { isIsolated, isUnreachable, seesOnlyMinority } from "../../stream/cluste
 import type { NameOfUuid, RankedStep, Story } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
-import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
+import { lossText, unreportedCause } from "./phrases.ts";
 
 export interface LeaderLoss extends NodeLoss {
   /** Present if that was before the incident began. */
@@ -150,8 +150,9 @@ export function lossSentence(lost: LeaderLoss, story: Story): string {
   if (lost.transferredTo !== undefined) {
     return `${name} asked ${nameOf(lost.transferredTo)} to take over, and stepped down.`;
   }
+  const { at = story.group.begin } = lost;
   return lost.higherTerm === undefined
-    ? `${name}, the leader, stepped down. ${CAUSE_UNKNOWN}`
+    ? `${name}, the leader, stepped down. ${unreportedCause(lost.uuid, at, story)}`
     : `${name}, the leader, stepped down for the higher term ${lost.higherTerm}.`;
 }
 

@@ -5,6 +5,13 @@ import type { MessageLosses, RankedStep, Story } from "./incident.ts";
 
 export const CAUSE_UNKNOWN = "The cause is unknown.";
 
+/** Why a leader lost its place, where the source has reported no cause. */
+export function unreportedCause(uuid: string, at: Instant, { wasSplitOff, nameOf }: Story): string {
+  return wasSplitOff?.(uuid, at) === true
+    ? `The cluster had split, and ${nameOf(uuid)} was probably cut off from the majority.`
+    : CAUSE_UNKNOWN;
+}
+
 /** “ for 3.7 s or longer”; nothing if only a part was seen, and that had no length. */
 export function lengthText(word: string, lasted: Duration, isPart: boolean): string {
   if (isPart && isNoTime(lasted)) return "";

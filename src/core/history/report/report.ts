@@ -21,6 +21,7 @@ export interface Report {
   readonly tenures: readonly Tenure[];
   readonly nameOf: NameOfUuid;
   readonly lossesOf: NonNullable<GroupContext["lossesOf"]>;
+  readonly wasSplitOff?: GroupContext["wasSplitOff"];
   /** Date and time of day, ISO 8601; undefined where nobody knows it. */
   readonly dateAt: (at: Instant) => string | undefined;
 }
@@ -107,10 +108,10 @@ export function reportJson(report: Report): string {
 }
 
 /** What the card of its outage says of each incident. */
-function causesOf({ incidents, until: now, nameOf, lossesOf }: Report) {
+function causesOf({ incidents, until: now, nameOf, lossesOf, wasSplitOff }: Report) {
   const causes = new Map<Incident, string>();
   for (const group of groupIncidents(incidents)) {
-    const sentence = groupSentence(group, { now, nameOf, lossesOf });
+    const sentence = groupSentence(group, { now, nameOf, lossesOf, wasSplitOff });
     for (const incident of group.incidents) causes.set(incident, sentence);
   }
   return causes;

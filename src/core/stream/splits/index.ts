@@ -1,2 +1,3 @@
 export { type Split, canSplit, splitAt, splitDuring } from "./split.ts";
 export { cutText, splitSentence } from "./split-text.ts";
+export { wasSplitOff } from "./split-off.ts";

@@ -31,16 +31,22 @@ function whoIsApart({ sides, evidence }: Split, { nodes, counts }: Cluster): str
     return sides.length === 2
       ? "neither side has a majority"
       : `none of its ${sides.length} sides has a majority`;
-  const smaller = sides.toSorted((a, b) => b.voters - a.voters).slice(1);
+  const [largest, ...smaller] = sides.toSorted((a, b) => b.voters - a.voters);
+  const placed = new Set(sides.flatMap(({ members }) => members));
+  // Nothing is said of a member whose side is unknown.
+  const isPartial = [...nodes.values()].some(
+    ({ uuid, isDescribed, isInactive }) => isDescribed && !isInactive && !placed.has(uuid),
+  );
+  const rest = isPartial ? namesOf(largest?.members ?? []) : "the others";
   const apart = smaller.flatMap(({ members }) => members);
   if (evidence === "no messages" || evidence === "no replies")
-    return `${namesOf(apart)} ${plural(apart.length, "gets", "get")} ${evidence} from the others`;
-  for (const { members, standing } of smaller) {
+    return `${namesOf(apart)} ${plural(apart.length, "gets", "get")} ${evidence} from ${rest}`;
+  for (const { members, standing } of isPartial ? [] : smaller) {
     const leader = members.find((uuid) => nodes.get(uuid)?.role === "leader");
     if (leader === undefined || standing !== "minority" || evidence === "reported") continue;
     const others = members.filter((uuid) => uuid !== leader);
     const reached = others.length === 0 ? "nobody" : `only ${namesOf(others)}`;
     return `${namesOf([leader])} reaches ${reached}, and a majority takes ${majorityOf(counts)}`;
   }
-  return `${namesOf(apart)} ${plural(apart.length, "is", "are")} cut off from the others`;
+  return `${namesOf(apart)} ${plural(apart.length, "is", "are")} cut off from ${rest}`;
 }

@@ -43,10 +43,12 @@ type MemberGroup = readonly number[];
 const EVIDENCE_MS = 3_000;
 /** pfsd's longest election timeout, and a heartbeat. */
 const ONE_WAY_MS = 7_000;
+/** The last messages before one cut are spread over a heartbeat's interval and its replies. */
+const SAME_CUT_MS = 1_500;
 /** Traffic is regular from this many rounds on. */
 const LEAST_ROUNDS = 3;
 /** A side must have sent something so recently: longer than a slow election timeout. */
-const FRESH_MS = 15_000;
+export const FRESH_MS = 15_000;
 const WINDOW_MS = 2 * FRESH_MS;
 /** A bridge may report messages this long after it has reported the cut. */
 const REPORT_LAG_MS = 1_000;
@@ -65,8 +67,8 @@ export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Spli
   if (isPlainlyWhole(timeline, members, at)) return undefined;
   const recent = readContacts(timeline, members, at - WINDOW_MS, at);
   const observed = observedGroups(members, recent.paths, at);
-  const reported = reportedGroups(members, recent, at);
-  const groups = reported.flat().length > observed.flat().length ? reported : observed;
+  const reported = reportedGroups(members, recent, at, observed.length > 1);
+  const groups = refines(observed, reported) ? observed : reported;
   if (groups.length < 2) return undefined;
   const isReported = groups === reported;
   let onset = onsetOf(groups, members, recent, isReported);
@@ -81,6 +83,26 @@ export function splitDuring(timeline: Timeline, cluster: Cluster, at: Instant): 
   const laterAt = instant(Math.max(at, Math.min(timeline.lastAt, at + 2 * EVIDENCE_MS)));
   const split = splitAt(timeline, cluster, at) ?? splitAt(timeline, cluster, laterAt);
   return split !== undefined && split.since <= at ? split : undefined;
+}
+
+/** Messages outrank a report only if they place all its members, and join none that it parts. */
+function refines(observed: readonly MemberGroup[], reported: readonly MemberGroup[]): boolean {
+  const placed = new Set(observed.flat());
+  const joinsSides = (group: MemberGroup): boolean =>
+    reported.filter((side) => side.some((index) => group.includes(index))).length > 1;
+  return reported.flat().every((index) => placed.has(index)) && !observed.some(joinsSides);
+}
+
+/** The groups that messages alone show at `at`, if they have had no contact after `since`. */
+export function groupsApart(
+  timeline: Timeline,
+  members: readonly ClusterNode[],
+  since: Instant,
+  at: Instant,
+): readonly MemberGroup[] {
+  const { paths } = readContacts(timeline, members, at - WINDOW_MS, at);
+  const groups = observedGroups(members, paths, at);
+  return lastContact(pathsAcross(groups, paths)) <= since ? groups : [];
 }
 
 /** The usual case, which needs few records: the last messages connect all members that run. */
@@ -100,6 +122,7 @@ function reportedGroups(
   members: readonly ClusterNode[],
   contacts: Contacts,
   at: Instant,
+  isObserved: boolean,
 ): MemberGroup[] {
   const groups = [
     members.flatMap((node, index) => (runsCutOff(node) ? index : [])),
@@ -114,7 +137,7 @@ function reportedGroups(
   const losesFrom = (group: MemberGroup): boolean =>
     across.some(({ from, lostAt }) => group.includes(from) && (lostAt[0] ?? -Infinity) >= since);
   const waitMs = groups.filter(losesFrom).length === 1 ? ONE_WAY_MS : EVIDENCE_MS;
-  return isApart && at - Math.max(since, contactAt) >= waitMs ? groups : [];
+  return isApart && (isObserved || at - Math.max(since, contactAt) >= waitMs) ? groups : [];
 }
 
 /** A node without a role may have Raft switched off, or belong to another cluster. */
@@ -146,8 +169,10 @@ function observedGroups(
   });
   let groups: MemberGroup[] = members.map((_, index) => [index]);
   let best: readonly MemberGroup[] = [];
+  let joinedAt = Infinity;
   const judge = (since: number): void => {
-    if (at - since < EVIDENCE_MS) return;
+    // A contact that ended along with this one puts nobody on a side.
+    if (at - since < EVIDENCE_MS || joinedAt - since < SAME_CUT_MS) return;
     const alive = groups
       .map((group) => group.filter((index) => runs[index]))
       .filter((group) => group.some((index) => hasSent(index, Math.max(since, at - FRESH_MS))));
@@ -160,6 +185,7 @@ function observedGroups(
     const joined = groups.filter((group) => group.includes(from) || group.includes(to));
     if (joined.length < 2) continue;
     judge(contactAt);
+    joinedAt = contactAt;
     groups = [...groups.filter((group) => !joined.includes(group)), joined.flat()];
   }
   judge(-Infinity);

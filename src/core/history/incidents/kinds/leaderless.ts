@@ -53,9 +53,10 @@ const JUST_LOST_MS = 6_000;
 /** Otherwise the winner may have led all the time, and is only seen again. */
 function wasElected(incident: LeaderlessIncident): boolean {
   const { begin, winner, lost, beganUnseen, hasReturned, candidacies } = incident;
+  if (candidacies.some(({ uuid }) => uuid === winner)) return true;
   if (winner === undefined || winner === lost?.uuid) return false;
   const wasWatched = beganUnseen !== true || begin - (lost?.at ?? -Infinity) <= JUST_LOST_MS;
-  return (wasWatched && hasReturned !== true) || candidacies.some(({ uuid }) => uuid === winner);
+  return wasWatched && hasReturned !== true;
 }
 
 function viewText({ exporter }: LeaderlessIncident, nameOf: NameOfUuid): string {
@@ -85,8 +86,10 @@ function electionText(
 ): string {
   const { winner, lost, rounds, end, cutOff, candidacies, exporter } = incident;
   if (winner !== undefined) {
-    // Whether it was elected again, or only seen again, is not known.
-    if (winner === lost?.uuid) return "Then it led again.";
+    if (winner === lost?.uuid)
+      return wasElected(incident)
+        ? "It asked for votes and was elected again."
+        : "Then it led again.";
     if (!wasElected(incident)) return `Then ${nameOf(winner)} led.`;
     if (rounds > 1) return `${nameOf(winner)} won after at least ${rounds} rounds.`;
     const hasAsked = candidacies.some(({ uuid }) => uuid === winner);

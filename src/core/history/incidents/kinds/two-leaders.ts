@@ -1,10 +1,10 @@
 /** Several nodes claim to lead. In different terms Raft allows that for a moment. */
-import { since } from "../../../base/index.ts";
+import { type Instant, since } from "../../../base/index.ts";
 import { leadersText } from "../../../stream/analysis/index.ts";
-import type { ClusterChange } from "../../../stream/cluster/index.ts";
+import { type ClusterChange, isCandidate } from "../../../stream/cluster/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep, Story } from "../incident.ts";
 import { type IncidentDetector, TRANSFER_MS, type Transfer } from "../incident-detector.ts";
-import { CAUSE_UNKNOWN, isNoTime, namesText, lossText, lossesIn } from "../phrases.ts";
+import { isNoTime, namesText, lossText, lossesIn, unreportedCause } from "../phrases.ts";
 
 interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";
@@ -20,6 +20,8 @@ interface TwoLeadersIncident extends IncidentBase {
   readonly sameTerm?: number;
   /** Each of them is known to claim another term. */
   readonly inDifferentTerms?: true;
+  /** The last of them that was seen to win an election, and when. */
+  readonly elected?: { readonly uuid: string; readonly at: Instant };
   /** The one that still leads after it. */
   readonly remaining?: string;
 }
@@ -44,6 +46,7 @@ export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
     // They may have claimed it one after the other.
     text: leaders.length > 2 ? "several leaders" : "two leaders",
   }),
+  wasElected: ({ elected, remaining }) => elected !== undefined && elected.uuid === remaining,
   isHandover: ({ transferredTo, remaining }) =>
     remaining !== undefined && transferredTo === remaining,
   alarm: {
@@ -83,6 +86,7 @@ function detector(
   const terms = new Map<string, number>();
   /** Before this update it was known who claims to lead, or that nobody does. */
   let wasKnown = false;
+  const askedAt = new Map<string, Instant>();
   return {
     update({ seq, at, members: { claimants: leaders, assessment }, changes }) {
       for (const { before, after } of changes) {
@@ -95,17 +99,13 @@ function detector(
         const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
         const first = returned === undefined ? [] : [returned];
         const all = new Set([...(open?.leaders ?? first), ...leaders]);
-        const isTransfer =
-          transfer !== undefined &&
-          since(transfer.at, at) <= TRANSFER_MS &&
-          all.has(transfer.source) &&
-          all.has(transfer.target);
-        const transferredTo = open?.transferredTo ?? (isTransfer ? transfer?.target : undefined);
+        const transferredTo = open?.transferredTo ?? successorAmong(all, transfer, at);
         const claimed = new Set([...leaders].map((uuid) => terms.get(uuid) ?? 0));
         const [term = 0, other] = claimed;
         const wasOutOfSight = changes.some(
           ({ before, after }) => before?.absence && after && leaders.has(after.uuid),
         );
+        const winner = changes.find((change) => isWin(change, askedAt))?.after;
         open = {
           type: "two-leaders",
           seq,
@@ -114,6 +114,7 @@ function detector(
           ...(wasOutOfSight && { wasOutOfSight, beganUnseen: true }),
           ...open,
           leaders: [...all],
+          ...(winner && { elected: { uuid: winner.uuid, at } }),
           ...(term > 0 && other === undefined && { sameTerm: term }),
           ...(claimed.size === leaders.size && !claimed.has(0) && { inDifferentTerms: true }),
           ...(returned !== undefined && { hasReturned: true }),
@@ -127,6 +128,9 @@ function detector(
       }
       wasKnown = leaders.size > 0 || assessment.leaderless === "yes";
     },
+    vote({ at, source, isAnswer }) {
+      if (!isAnswer) askedAt.set(source, at);
+    },
     transfer(next) {
       transfer = next;
     },
@@ -134,11 +138,25 @@ function detector(
       return open === undefined ? [] : [open];
     },
     reset() {
-      open = undefined;
-      transfer = undefined;
+      open = transfer = undefined;
       wasKnown = false;
     },
   };
+}
+
+function successorAmong(leaders: ReadonlySet<string>, transfer: Transfer | undefined, at: Instant) {
+  if (transfer === undefined || since(transfer.at, at) > TRANSFER_MS) return undefined;
+  return leaders.has(transfer.source) && leaders.has(transfer.target) ? transfer.target : undefined;
+}
+
+/** An older vote request may belong to another election. */
+const CAMPAIGN_MS = 3_000;
+
+/** A node in sight begins to lead, and was a candidate or has just asked for votes. */
+function isWin({ at, before, after }: ClusterChange, askedAt: ReadonlyMap<string, Instant>) {
+  if (after?.role !== "leader" || before === undefined || before.role === "leader") return false;
+  if (before.isStale || before.isInactive || before.absence) return false;
+  return isCandidate(before) || at - (askedAt.get(after.uuid) ?? -Infinity) <= CAMPAIGN_MS;
 }
 
 /** A claim that was withdrawn at once, while the leader stayed. */
@@ -200,7 +218,7 @@ function sentence(incident: TwoLeadersIncident, story: Story): string {
     return `${nameOf(old)}, the leader, ${how}${losses}. The others elected ${next}.`;
   }
   const outlook = end === undefined ? " Only a leader of the newest term can commit." : "";
-  const cause = story.isByTest === true ? "" : ` ${CAUSE_UNKNOWN}`;
+  const cause = story.isByTest === true ? "" : ` ${unreportedCause(old, incident.begin, story)}`;
   return `${next} became leader while ${nameOf(old)} ${claims} to lead.${cause}${outlook}`;
 }
 

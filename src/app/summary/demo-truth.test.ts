@@ -1,0 +1,53 @@
+/** What the page says of the demo, held against the simulator's world. */
+import { expect, it } from "vitest";
+import { watchDemo } from "../../../testing/app/demo-fixture.ts";
+import { requireValue } from "../../core/base/index.ts";
+import { isCut, leaderOf } from "../../core/teach/simulation/index.ts";
+import { splitInView } from "../graph/stage/index.ts";
+import { connectionOf, statusLineOf } from "../store/index.ts";
+import { summarize } from "./summarize.ts";
+
+const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
+
+it.each([
+  [5, 1],
+  [3, 2],
+  [7, 3],
+])("is true for ten minutes with %i nodes and seed %i", { tags: "long" }, (nodes, seed) => {
+  const { environment, view, world } = watchDemo(nodes, seed);
+  const ids = world().hosts.map(({ id }) => id);
+  const sideOf = (id = 0) => ids.filter((other) => !isCut(world().network, id, other));
+  const wrong: string[] = [];
+  const seen = { splits: 0, elections: 0 };
+  // Between the instants at which the demo acts.
+  environment.pass(400);
+  for (let second = 0; second < 600; second += 0.5) {
+    // The view may be a moment behind the world.
+    const leaderBefore = leaderOf(world())?.id;
+    environment.pass(500);
+    const now = requireValue(view().session, "the demo is open").liveTime();
+    const connection = connectionOf(view(), now);
+    const line = { ...statusLineOf(view(), now, connection), alarm: undefined };
+    const { lead, rest } = summarize(view(), now, line, connection);
+    const hold = (isTrue: boolean) => isTrue || wrong.push(`${second} s: ${lead} ${rest}`);
+    hold(line.pill === "Live" && !line.isUnconfirmed && !lead.includes("reported as leader"));
+    for (const { members } of splitInView(view())?.sides ?? []) {
+      const side = members.flatMap((uuid) => numbersIn(view().cluster.nodes.get(uuid)?.commonName));
+      hold(side.toSorted((a, b) => a - b).join() === sideOf(side[0]).join());
+    }
+    if (lead.includes("has split")) {
+      seen.splits += 1;
+      const minority = ids.filter((id) => sideOf(id).length < nodes / 2);
+      hold(
+        numbersIn(rest)
+          .toSorted((a, b) => a - b)
+          .join() === minority.join(),
+      );
+    } else if (lead.includes("was elected")) {
+      seen.elections += 1;
+      hold([leaderBefore, leaderOf(world())?.id].includes(numbersIn(lead)[0] ?? 0));
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect(Math.min(seen.splits, seen.elections)).toBeGreaterThan(200);
+});
