@@ -35,8 +35,10 @@ function legendOf(view: View, scene: Scene | undefined): Caption["legend"] {
   if (scene === undefined || view.session === undefined) return [];
   const { nodes, labels, failing } = scene;
   const named = new Set(labels.map(({ node, detail }) => detail !== "" && node));
-  const unnamed = nodes.status.subarray(0, nodes.count).filter((_, node) => !named.has(node));
-  const roles = NODE_STATUSES.filter((_, status) => unnamed.includes(status));
+  const unnamed = new Set(
+    nodes.status.subarray(0, nodes.count).filter((_, node) => !named.has(node)),
+  );
+  const roles = NODE_STATUSES.filter((_, status) => unnamed.has(status));
   return [
     ...legendEntries(view, view.session.playheadTime(), failing !== undefined),
     ...roles.map((role) => ({ type: "role", role, text: statusText(role) }) as const),
