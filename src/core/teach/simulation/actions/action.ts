@@ -70,6 +70,10 @@ export const ACTION_FIELDS = {
   partition: { groups: list(list(NODE, MAX_NODES), MAX_NODES) },
   /** Cuts one direction of a connection. */
   cut: { from: NODE, to: NODE },
+  /** Cuts both directions. */
+  "cut-link": { from: NODE, to: NODE },
+  /** Undoes the cut of one direction, or of `both`. Partitions and isolations stay. */
+  "heal-link": { from: NODE, to: NODE, both: flag },
   "slow-path": { from: NODE, to: NODE, latency: SPAN, jitter: SPAN },
   /** Latency of the whole network, except for slow paths. */
   latency: { latency: SPAN, jitter: SPAN },

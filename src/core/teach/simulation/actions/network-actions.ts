@@ -2,7 +2,7 @@
 
 import type { ActionHandlers, ActionRefusal } from "./host-actions.ts";
 import type { WorldDraft } from "../world/draft.ts";
-import type { NetworkPacket } from "../world/network.ts";
+import type { NetworkPacket, NetworkPath } from "../world/network.ts";
 import { putInFlight, losePacket } from "../world/send.ts";
 
 export const NETWORK_ACTIONS = {
@@ -26,11 +26,18 @@ export const NETWORK_ACTIONS = {
     return undefined;
   },
 
-  cut({ network }, { from, to }) {
-    if (from === to) return "A node needs no path to itself.";
-    if (!network.cuts.some((cut) => cut.from === from && cut.to === to)) {
-      network.cuts = [...network.cuts, { from, to }];
-    }
+  cut: cutPath,
+
+  "cut-link": (draft, { from, to }) =>
+    cutPath(draft, { from, to }) ?? cutPath(draft, { from: to, to: from }),
+
+  "heal-link"({ network }, { from, to, both }) {
+    const left = network.cuts.filter(
+      (cut) =>
+        !(cut.from === from && cut.to === to) && !(both && cut.from === to && cut.to === from),
+    );
+    if (left.length === network.cuts.length) return "This link has no cut of its own.";
+    network.cuts = left;
     return undefined;
   },
 
@@ -69,6 +76,14 @@ export const NETWORK_ACTIONS = {
       putInFlight(draft, { ...packet, arrivesAt: packet.arrivesAt + by, inOrder: false });
     }),
 } satisfies ActionHandlers;
+
+function cutPath({ network }: WorldDraft, { from, to }: NetworkPath): ActionRefusal {
+  if (from === to) return "A node needs no path to itself.";
+  if (!network.cuts.some((cut) => cut.from === from && cut.to === to)) {
+    network.cuts = [...network.cuts, { from, to }];
+  }
+  return undefined;
+}
 
 function setRate(
   { network }: WorldDraft,

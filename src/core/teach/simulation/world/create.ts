@@ -52,7 +52,7 @@ export function newHost(setup: Setup, id: NodeId, now: Microseconds): Host {
   const raft = startNode(nodeOptions(setup, id, 1), membership);
   const host: Host = {
     id,
-    name: setup.names[id - 1] ?? `node-${id}`,
+    name: hostName(setup, id),
     status: "running",
     raft,
     disk: emptyDisk(membership),
@@ -69,6 +69,13 @@ export function newHost(setup: Setup, id: NodeId, now: Microseconds): Host {
     wiped: false,
   };
   return { ...host, dueAt: timeoutOf(host) };
+}
+
+/** A host without a name continues the numbering of the others: S6 follows S1 to S5. */
+function hostName({ names }: Setup, id: NodeId): string {
+  const prefix = names[0]?.slice(0, -1);
+  const areNumbered = names.length > 0 && names.every((name, at) => name === `${prefix}${at + 1}`);
+  return names[id - 1] ?? `${areNumbered ? prefix : "node-"}${id}`;
 }
 
 /** The options of a node. Each start gets other random election timeouts. */
