@@ -11,7 +11,7 @@ import { GraphCanvas } from "./graph-canvas.ts";
 import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
 import { type StagedSession, looksDifferent, stageSession } from "./staged-session.ts";
 import { type PageEnvironment, watchPage } from "./page-environment.ts";
-import { type Ticker, createTicker } from "./ticker.ts";
+import { type Ticker, createFloodFilter, createTicker } from "./ticker.ts";
 import { nextSplitAt } from "./view-split.ts";
 import { createViewport } from "./viewport.ts";
 
@@ -70,6 +70,7 @@ class CanvasStage implements Stage {
   #wasSettling = false;
   #hadNodes = false;
   #lastFrameAt = 0;
+  readonly #skipsFrame = createFloodFilter();
 
   constructor(host: HTMLElement, deps: StageDeps) {
     this.#host = host;
@@ -201,6 +202,7 @@ class CanvasStage implements Stage {
     const { session } = state;
     const { size, reducedMotion, systemTheme } = this.#environment;
     if (session === undefined || size.width === 0 || size.height === 0) return false;
+    if (isLive(session) && this.#skipsFrame(session.timeline.next)) return true;
     const elapsed = clamp(
       now - this.#lastFrameAt,
       0,

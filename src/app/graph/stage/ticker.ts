@@ -58,3 +58,20 @@ export function createTicker(frame: (now: number) => boolean): Ticker {
     },
   };
 }
+
+/** About 5,000 messages a second, of which the graph shows only a sample anyway. */
+const FLOOD_PER_FRAME = 80;
+const FRAMES_PER_PICTURE = 3;
+
+/**
+ * While a flood lasts, only every third frame is drawn, which leaves more time for receiving. The
+ * function takes the number of records so far, and says whether to skip this frame.
+ */
+export function createFloodFilter(): (records: number) => boolean {
+  let [before, flooded] = [0, 0];
+  return (records) => {
+    flooded = records - before >= FLOOD_PER_FRAME ? flooded + 1 : 0;
+    before = records;
+    return flooded > 0 && flooded % FRAMES_PER_PICTURE !== 1;
+  };
+}

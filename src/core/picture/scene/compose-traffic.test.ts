@@ -20,12 +20,12 @@ function cluster(names = "abc") {
     compose,
     arrowsAt: (...moment: Parameters<typeof compose>) => arrowsOf(compose(...moment).scene),
     textsAt: (...moment: Parameters<typeof compose>) => textsOf(compose(...moment).scene),
-    call(at: number, details = "heartbeat", delayMs = 1): void {
+    call: (at: number, details = "heartbeat", delayMs = 1): void => {
       fixture.send(at, "a", "b", { details });
       fixture.send(at + delayMs, "b", "a", { details: `${details}-reply` });
     },
     /** Wakes up only when the scene asks for it, as the stage does after the last message. */
-    flights(): Flight[] {
+    flights: (): Flight[] => {
       const seen = new Map<number, Flight>();
       for (let at = 0; at < Infinity;) {
         const composed = compose(at);

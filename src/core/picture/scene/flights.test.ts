@@ -60,10 +60,8 @@ describe("flights", () => {
     const [before] = compose(fixture.at(10, { hiddenKinds: new Set(["vote"]) })).flights();
     const moved = compose(fixture.at(20, { camera: { x: 30, y: 0, scale: 1 } })).flights();
     expect(moved.map(({ kind }) => kind)).toEqual(["vote", "heartbeat"]);
-    expect(moved[1]).toMatchObject({
-      seq: before?.seq,
-      curve: { x: expect.closeTo((before?.curve.x ?? 0) - 30) },
-    });
+    expect(moved[1]?.seq).toBe(before?.seq);
+    expect(moved[1]?.curve.x).toBeCloseTo((before?.curve.x ?? 0) - 30);
   });
 
   it("stand in the middle of the way where motion is reduced", () => {
