@@ -79,7 +79,9 @@ test("a leader that is cut off still leads, and a wiped disk does not count", as
 
   await expect(page).toHaveURL(/'partition'/);
   await page.goto(page.url().replace(/'partition',.*?\*\*/, "'wipe-disk',2"));
-  await expect(page.getByText("Does not count. A disk was wiped.")).toBeVisible();
+  await expect(
+    page.getByText("Does not count. This exercise does not allow wiping a disk."),
+  ).toBeVisible();
 });
 
 for (const [width, height] of [

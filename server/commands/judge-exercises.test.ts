@@ -81,9 +81,14 @@ const LOST_WRITE = requireValue(
 const SOLVED = solve(LOST_WRITE);
 const linkTo = (run: Run): string => `${PAGE}lost-write/${encodeRun(run)}`;
 
-test("identical runs are pointed out, also if one ends later; untouched ones are not", async () => {
+test("identical runs are pointed out, whatever follows Done; untouched ones are not", async () => {
   const untouched = `${PAGE}lost-write/${encodeRun(startOf(LOST_WRITE))}`;
-  const longer = linkTo({ ...SOLVED, until: SOLVED.until + 1 });
+  const later = { at: SOLVED.until, action: { type: "autopilot", on: true } } as const;
+  const longer = linkTo({
+    ...SOLVED,
+    actions: [...SOLVED.actions, later],
+    until: SOLVED.until + 1,
+  });
   const other = linkTo({ ...SOLVED, actions: SOLVED.actions.slice(0, -1) });
   const { err } = await judged(
     `Week 3\nAnn: ${linkTo(SOLVED)}\nBob: ${longer}\nCem: ${other}\nCem: ${other}\n` +

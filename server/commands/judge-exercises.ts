@@ -3,13 +3,8 @@ import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import { type Result, fail, groupBy, listOf, ok } from "../../src/core/base/index.ts";
-import {
-  EXERCISES,
-  Judge,
-  type Judgement,
-  actionsOfViewer,
-} from "../../src/core/teach/exercises/index.ts";
-import { decodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
+import { EXERCISES, Judge, type Judgement } from "../../src/core/teach/exercises/index.ts";
+import { type Run, decodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
 import { type HandIn, readHandIns } from "../marking/hand-ins.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 
@@ -20,20 +15,32 @@ const NO_RUN = "The link opens the task, but holds no run. Use “Copy link to h
 
 type Verdict = Judgement | { readonly type: "no-run"; readonly missing: string };
 
+interface Marked {
+  readonly handIn: HandIn;
+  readonly verdict: Verdict;
+  /** The student's own, up to the moment when the run was done. */
+  readonly actions: Run["actions"];
+}
+
 /** Prints a line for each student and link. `path`: a text file, or `-` for stdin. */
 export async function judgeExercises(path: string, isJson: boolean, io: Io): Promise<ExitCode> {
   const read = await readBytes(path, io);
   if (!read.ok) return exitWith(io, read.error);
   const { handIns, skipped } = readHandIns(read.value);
-  const copies = identicalRuns(handIns);
-  const verdicts: Verdict["type"][] = [];
+  const marked: Marked[] = [];
   for (const handIn of handIns) {
-    const verdict = await judgeHandIn(handIn, io.stop);
-    if (verdict === undefined) return exitWith(io, "Stopped before the end.");
-    const same = copies.find(({ members }) => members.includes(handIn))?.members ?? [];
-    io.out(isJson ? jsonOf(handIn, verdict, same) : lineOf(handIn, verdict));
-    verdicts.push(verdict.type);
+    const one = await judgeHandIn(handIn, io.stop);
+    if (one === undefined) return exitWith(io, "Stopped before the end.");
+    if (!isJson) io.out(lineOf(handIn, one.verdict));
+    marked.push(one);
   }
+  const copies = identicalRuns(marked);
+  // An object names later copies too, so it has to wait for all verdicts.
+  for (const { handIn, verdict } of isJson ? marked : []) {
+    const same = copies.find(({ members }) => members.includes(handIn))?.members ?? [];
+    io.out(jsonOf(handIn, verdict, same));
+  }
+  const verdicts = marked.map(({ verdict }) => verdict.type);
   if (verdicts.every((type) => type === "no-run")) {
     return exitWith(io, "No line has a link to the run of an exercise.");
   }
@@ -66,14 +73,12 @@ async function readBytes(path: string, { input }: Io): Promise<Result<Buffer, st
 }
 
 /** Runs of different students with the same actions at the same microseconds, wherever they end. */
-function identicalRuns(handIns: readonly HandIn[]) {
-  const played = handIns.flatMap((handIn) => {
-    if (typeof handIn.link === "string") return [];
-    const { exercise, runText } = handIn.link;
-    const [known, run] = [EXERCISES.find(({ id }) => id === exercise), decodeRun(runText)];
-    const actions = known !== undefined && run.ok ? actionsOfViewer(known, run.value) : [];
-    return actions.length === 0 ? [] : [{ handIn, exercise, actions }];
-  });
+function identicalRuns(marked: readonly Marked[]) {
+  const played = marked.flatMap(({ handIn, actions }) =>
+    typeof handIn.link === "string" || actions.length === 0
+      ? []
+      : [{ handIn, exercise: handIn.link.exercise, actions }],
+  );
   const groups = groupBy(played, ({ exercise, actions }) => JSON.stringify([exercise, actions]));
   return [...groups.values()]
     .map((same) => ({ ...same[0], members: same.map(({ handIn }) => handIn) }))
@@ -81,17 +86,20 @@ function identicalRuns(handIns: readonly HandIn[]) {
 }
 
 /** Undefined if it was stopped. */
-async function judgeHandIn({ link }: HandIn, stop: AbortSignal): Promise<Verdict | undefined> {
-  if (typeof link === "string") return { type: "no-run", missing: link };
-  if (link.runText === "") return { type: "no-run", missing: NO_RUN };
+async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<Marked | undefined> {
+  const { link } = handIn;
+  const mark = (verdict: Verdict, actions: Run["actions"] = []) => ({ handIn, verdict, actions });
+  if (typeof link === "string") return mark({ type: "no-run", missing: link });
+  if (link.runText === "") return mark({ type: "no-run", missing: NO_RUN });
   const exercise = EXERCISES.find((known) => known.id === link.exercise);
-  if (exercise === undefined) return { type: "refused", reason: "There is no such exercise." };
+  if (exercise === undefined)
+    return mark({ type: "refused", reason: "There is no such exercise." });
   const run = decodeRun(link.runText);
-  if (!run.ok) return { type: "refused", reason: run.error };
+  if (!run.ok) return mark({ type: "refused", reason: run.error });
   const judge = new Judge(exercise);
   for (;;) {
     const judgement = judge.follow(run.value, EVENTS_AT_ONCE);
-    if (judgement !== undefined) return judgement;
+    if (judgement !== undefined) return mark(judgement, judge.actionsOfViewer(run.value));
     await setImmediate();
     if (stop.aborted) return undefined;
   }

@@ -19,11 +19,11 @@ import {
   timedAction,
 } from "../../src/core/teach/simulation/index.ts";
 
-/** With these two, a run does not count. */
-type Button = Exclude<Action["type"], "wipe-disk" | "break-rules">;
+/** Every action that a link can hold, whether an exercise allows it or not. */
+type Button = Action["type"];
 
 /** How often each button is pressed. The type makes sure that a new one is not forgotten. */
-const WEIGHTS: Readonly<Record<Button, number>> = {
+export const WEIGHTS: Readonly<Record<Button, number>> = {
   crash: 6,
   restart: 6,
   pause: 2,
@@ -58,6 +58,8 @@ const WEIGHTS: Readonly<Record<Button, number>> = {
   "align-timers": 2,
   "resume-all": 2,
   "big-outage": 1,
+  "wipe-disk": 1,
+  "break-rules": 1,
 };
 
 function press(type: Button, world: World, random: RandomGenerator): Action {
@@ -100,6 +102,8 @@ function press(type: Button, world: World, random: RandomGenerator): Action {
       ] as const;
       return { type, change: { transition: random.happens(500) ? "auto" : "explicit", changes } };
     }
+    case "break-rules":
+      return { type, faults: ["votes-twice"] };
     case "pre-vote":
     case "check-quorum":
     case "autopilot":
@@ -121,6 +125,7 @@ function press(type: Button, world: World, random: RandomGenerator): Action {
     case "isolate":
     case "reconnect":
     case "compact":
+    case "wipe-disk":
     case "transfer-leadership":
     case "remove-node":
       break;

@@ -163,21 +163,24 @@ const figure7e: Statement = (played) =>
     );
   });
 
-/** An entry was on most disks at once, and one of another term is committed at its index. */
+/** An entry was on most voters at once, and one of another term is committed at its index. */
 const lostMajority: Statement = (played) => {
   const onMost: LogEntry[] = [];
   const termAt = new Map<number, number>();
+  let leader: RaftNode | undefined;
   return first(played, (fact, all) => {
+    const before = leader?.membership;
+    const node = fact.type === "stepped" ? fact.output.node : undefined;
+    if (node?.role === "leader" && node.term >= (leader?.term ?? 0)) leader = node;
     const committed = committedBy(fact, all);
     for (const one of committed) termAt.set(one.index, one.term);
-    if (fact.type === "wrote" || fact.type === "status") {
+    if (fact.type === "wrote" || fact.type === "status" || leader?.membership !== before) {
       const servers = all.filter(({ status }) => status !== "removed");
       const copies = servers.flatMap(logOf);
       for (const entry of copies.filter(({ index, term }) => termAt.get(index) !== term)) {
-        const same = copies.filter(
-          ({ index, term }) => index === entry.index && term === entry.term,
-        );
-        if (2 * same.length > servers.length) onMost.push(entry);
+        const isSame = ({ index, term }: LogEntry) => index === entry.index && term === entry.term;
+        const holders = servers.filter((server) => logOf(server).some(isSame)).map(({ id }) => id);
+        if (leader && isQuorum(leader.membership, (id) => holders.includes(id))) onMost.push(entry);
       }
     } else if (committed.length === 0) return false;
     return onMost.some(({ index, term }) => (termAt.get(index) ?? term) !== term);

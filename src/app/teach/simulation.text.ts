@@ -12,14 +12,25 @@ import type {
 export const moreText = {
   label: "More",
   groups: { server: "Server", cluster: "Cluster", network: "Network", run: "This run" },
+  /** With the action that must be offered for those words to appear. */
   contents: {
-    server: "Its state, pause, read, write, compact its log, its clock, remove it",
-    cluster:
-      "All votes, add a voter or learner, crash or restart all, randomise or synchronise timers, " +
-      "PreVote, CheckQuorum, autopilot",
-    network: "Loss, latency, cuts, messages in flight",
-    run: "Replay, earlier runs, SHA-256, operator’s view",
-  },
+    server: [
+      ["Its state, pause, read, write"],
+      ["compact its log", "compact"],
+      ["its clock", "clock-speed"],
+      ["remove it", "remove-node"],
+    ],
+    cluster: [
+      ["All votes"],
+      ["add a voter or learner", "add-voter"],
+      ["crash or restart all, randomise or synchronise timers"],
+      ["PreVote", "pre-vote"],
+      ["CheckQuorum", "check-quorum"],
+      ["autopilot", "autopilot"],
+    ],
+    network: [["Cuts, messages in flight"], ["loss", "loss"], ["latency", "latency"]],
+    run: [["Replay, earlier runs, SHA-256, operator’s view"]],
+  } as const,
   outsideExercises: ", break a rule, new cluster",
   violation: (sentence: string) => `First violation: ${sentence}`,
   back: "Playground",

@@ -1,2 +1,3 @@
 export { ExerciseBox, ExerciseTitle } from "./ExerciseBox.tsx";
 export { ExerciseList } from "./ExerciseList.tsx";
+export { type IsOffered, useIsOffered } from "./offered-actions.ts";

@@ -22,6 +22,7 @@ export const ANOTHER_LEADER: Exercise = {
   section: "5.2",
   setup: briskCluster(1),
   start: ledByS1(),
+  alsoAllows: ["clock-speed"],
   goal: reached(() => (world) => {
     const leaders = leadersOf(world);
     if (leaders.some(({ id }) => id === 3)) return [met("S3 leads.")];
@@ -43,6 +44,7 @@ export const NO_LEADER: Exercise = {
   section: "5.2",
   setup: briskCluster(2),
   start: ledByS1(),
+  alsoAllows: ["check-quorum", "latency"],
   goal: lasting(10, "No leader", (world) => [nobodyLeads(world)]),
   hints: [
     "A candidate needs votes from a majority: three of five.",
@@ -59,6 +61,7 @@ export const TWO_LEADERS: Exercise = {
   section: "5.1",
   setup: briskCluster(3),
   start: ledByS1(),
+  alsoAllows: [],
   goal: lasting(5, "Two leaders", (world) => {
     const { length } = leadersOf(world);
     if (length > 1) return [met(`${leadingText(world)}, in different terms.`)];
@@ -144,6 +147,7 @@ export const SPLIT_VOTE: Exercise = {
   section: "5.2",
   setup: briskCluster(6),
   start: ledByS1(),
+  alsoAllows: ["latency"],
   goal: reached(split),
   hints: [
     "Each server has one vote in a term, and a candidate votes for itself.",
@@ -160,6 +164,7 @@ export const NOBODY_WINS: Exercise = {
   section: "5.2",
   setup: briskCluster(7),
   start: ledByS1(),
+  alsoAllows: ["check-quorum", "latency"],
   goal: lasting(10, "No leader", (world) => {
     // A server that was added and removed again is not one of the five.
     const servers = world.hosts.filter(({ id, status }) => id <= 5 || status !== "removed");
@@ -225,6 +230,7 @@ export const DISRUPTIVE_SERVER: Exercise = {
   section: "6",
   setup: briskCluster(8),
   start: ledByS1(),
+  alsoAllows: ["pre-vote", "check-quorum", "clock-speed"],
   goal: reached(deposed),
   hints: [
     "A server that hears no leader starts one election after another, each in a new term.",

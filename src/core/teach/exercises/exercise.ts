@@ -2,6 +2,7 @@
 import type { PlayedStep } from "../lessons/index.ts";
 import type { LogEntry } from "../raft/index.ts";
 import {
+  type Action,
   type Microseconds,
   type Operation,
   type Setup,
@@ -24,6 +25,8 @@ export interface Exercise {
   readonly setup: Setup;
   /** What happens before the viewer takes over. */
   readonly start: PlayedStep;
+  /** Beyond the basic actions of `allowed-actions.ts`. */
+  readonly alsoAllows: readonly Action["type"][];
   readonly goal: Goal;
   /** From a first nudge to what to press. */
   readonly hints: readonly string[];

@@ -15,14 +15,16 @@ import {
   write,
 } from "../lessons/index.ts";
 import { checkSetup, decodeRun, encodeRun, seconds } from "../simulation/index.ts";
+import { OFFERED_IN_VERSION_2 } from "./allowed-actions.ts";
 import { EXERCISES } from "./catalogue.ts";
 import type { Exercise } from "./exercise.ts";
 import { Judge, startOf } from "./judge.ts";
 import { solve } from "../../../../testing/core/exercise-solutions.ts";
 
+/** With the actions of earlier links, which a goal must cope with too. */
 function exerciseOf(id: string): Exercise {
   const found = EXERCISES.find((exercise) => exercise.id === id);
-  return requireValue(found, `the exercise ${id}`);
+  return { ...requireValue(found, `the exercise ${id}`), alsoAllows: OFFERED_IN_VERSION_2 };
 }
 
 test("there are at least eight exercises, each with its own id, from easy to hard", () => {

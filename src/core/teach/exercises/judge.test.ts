@@ -55,12 +55,22 @@ test.each<readonly [string, PlayedStep, string]>([
   [
     "a rule is switched off",
     { actions: [act({ type: "break-rules", faults: ["votes-twice"] })], until: after(1) },
-    "A rule of Raft was switched off. The exercise is about Raft as it is.",
+    "This exercise does not allow switching off a rule of Raft.",
   ],
   [
     "a disk is wiped",
     { actions: [host("wipe-disk", 1)], until: after(1) },
-    "A disk was wiped. Raft promises nothing after that.",
+    "This exercise does not allow wiping a disk.",
+  ],
+  [
+    "the autopilot is on",
+    { actions: [act({ type: "autopilot", on: true })], until: after(1) },
+    "This exercise does not allow Autopilot.",
+  ],
+  [
+    "it uses an action of another exercise",
+    { actions: [host("compact", 1)], until: after(1) },
+    "This exercise does not allow compacting a log.",
   ],
 ])("a run does not count if %s", (_, script, reason) => {
   expect(new Judge(NO_LEADER).follow(solve(NO_LEADER, script))).toEqual({

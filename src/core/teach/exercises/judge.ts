@@ -1,6 +1,6 @@
 /** Judges a run by replaying it: nothing that a link claims is believed. */
 import { type StepEnd, playStep } from "../lessons/index.ts";
-import type { LogEntry } from "../raft/index.ts";
+import type { LogEntry, RaftRules } from "../raft/index.ts";
 import {
   type Action,
   type FactListener,
@@ -17,6 +17,7 @@ import {
   nextEventAt,
   runUntil,
 } from "../simulation/index.ts";
+import { OFFERED_IN_VERSION_2, allows, refusalOf } from "./allowed-actions.ts";
 import type { Condition, Exercise, Goal } from "./exercise.ts";
 
 export type Judgement =
@@ -30,8 +31,10 @@ const OTHER_START = "This run did not begin with the cluster of this exercise.";
 
 /** Judges a run while it grows, without replaying it from the beginning each time. */
 export class Judge {
-  readonly #exercise: Exercise;
-  readonly #start: Run;
+  readonly #current: Exercise;
+  /** The exercise as it was when the run was made. */
+  #exercise: Exercise;
+  #start: Run;
   #world: World;
   /** The actions performed so far. */
   #done: Run["actions"] = [];
@@ -44,10 +47,15 @@ export class Judge {
   readonly #onFact: FactListener = (fact) => {
     if (fact.type === "returned" || fact.type === "given-up") this.#ended.push(fact.operation);
   };
+  /** An action that happens by itself is the autopilot's. Until then, its switch did no harm. */
+  readonly #onEvent: FactListener = (fact, world) => {
+    this.#onFact(fact, world);
+    if (fact.type === "acted") this.#refuse("autopilot");
+  };
   #judgement: Judgement | undefined;
 
   constructor(exercise: Exercise) {
-    this.#exercise = exercise;
+    this.#current = this.#exercise = exercise;
     this.#start = startOf(exercise);
     this.#world = createWorld(exercise.setup);
     this.#watch = exercise.goal();
@@ -55,6 +63,13 @@ export class Judge {
 
   /** Undefined if `maxSteps` events were not enough. Call it again to go on. */
   follow(run: Run, maxSteps = NEVER): Judgement | undefined {
+    if (run.setup.rules !== this.#exercise.setup.rules) {
+      // No exercise has ever followed etcd's rules.
+      if (run.setup.rules === "etcd") return { type: "refused", reason: OTHER_START };
+      this.#exercise = underRules(this.#current, run.setup.rules);
+      this.#start = startOf(this.#exercise);
+      this.#restart();
+    }
     if (!this.#beginsLikeExercise(run)) return { type: "refused", reason: OTHER_START };
     if (!this.#continues(run)) this.#restart();
     const last = Math.min(NEVER, this.#world.steps + maxSteps);
@@ -74,6 +89,13 @@ export class Judge {
       this.#done = run.actions.slice(0, this.#done.length + 1);
     }
     return this.#judgement;
+  }
+
+  /** What the viewer did in the run just judged until it was done, timed from where they began. */
+  actionsOfViewer({ actions, until }: Run): Run["actions"] {
+    const all = this.#judgement?.type === "done" ? this.#done : actions;
+    const own = all.slice(this.#start.actions.length).filter(({ at }) => at <= until);
+    return own.map(({ at, action }) => ({ at: at - this.#start.until, action }));
   }
 
   #isDecided(): boolean {
@@ -112,21 +134,22 @@ export class Judge {
       const quietUntil = Math.min(nextEventAt(this.#world), until);
       if (quietUntil > this.#world.now) this.#look({ ...this.#world, now: quietUntil });
       if (this.#isDecided()) return;
-      const { world, steps } = advance(this.#world, until, { onFact: this.#onFact, maxSteps: 1 });
+      const { world, steps } = advance(this.#world, until, { onFact: this.#onEvent, maxSteps: 1 });
       this.#world = world;
-      if (steps === 0) return;
+      if (steps === 0 || this.#isDecided()) return;
       this.#look(world);
     }
   }
 
   #perform(action: Action): void {
-    const reason = this.#world.now < this.#start.until ? undefined : refusalOf(action);
-    if (reason !== undefined) {
-      this.#judgement = { type: "refused", reason };
-      return;
-    }
+    const isViewers = this.#done.length >= this.#start.actions.length;
+    if (isViewers && !allows(this.#exercise, action.type)) return this.#refuse(action.type);
     this.#world = act(this.#world, action, this.#onFact).world;
     this.#look(this.#world);
+  }
+
+  #refuse(type: Action["type"]): void {
+    this.#judgement = { type: "refused", reason: refusalOf(type) };
   }
 
   #look(world: World): void {
@@ -145,11 +168,10 @@ export class Judge {
   }
 }
 
-/** Without its rules or its disks Raft promises nothing, and any exercise would be trivial. */
-function refusalOf(action: Action): string | undefined {
-  if (action.type === "wipe-disk") return "A disk was wiped. Raft promises nothing after that.";
-  if (action.type !== "break-rules" || action.faults.length === 0) return undefined;
-  return "A rule of Raft was switched off. The exercise is about Raft as it is.";
+/** A run that was handed in under earlier rules keeps them, and the actions offered then. */
+export function underRules(exercise: Exercise, rules: RaftRules): Exercise {
+  if (rules === exercise.setup.rules) return exercise;
+  return { ...exercise, setup: { ...exercise.setup, rules }, alsoAllows: OFFERED_IN_VERSION_2 };
 }
 
 /** Playing the beginning takes some milliseconds. */
@@ -158,13 +180,6 @@ const starts = new WeakMap<Exercise, StepEnd>();
 export function startOf(exercise: Exercise): Run {
   const { world, actions } = beginningOf(exercise);
   return { setup: exercise.setup, actions, until: world.now };
-}
-
-/** What the viewer did in the run, timed from where they took over. */
-export function actionsOfViewer(exercise: Exercise, { actions, until }: Run): Run["actions"] {
-  const start = startOf(exercise);
-  const own = actions.slice(start.actions.length).filter(({ at }) => at <= until);
-  return own.map(({ at, action }) => ({ at: at - start.until, action }));
 }
 
 /** The text of the same run, if it had ended at that time. The text must be that of a run. */

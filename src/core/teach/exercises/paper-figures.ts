@@ -10,9 +10,9 @@ import {
   termsOf,
   write,
 } from "../lessons/index.ts";
-import { type LogEntry, entryAt, majorityOf } from "../raft/index.ts";
+import { type LogEntry, type RaftNode, entryAt } from "../raft/index.ts";
 import type { World } from "../simulation/index.ts";
-import { namesOf, patientCluster } from "./clusters.ts";
+import { isMajority, leadersOf, namesOf, patientCluster } from "./clusters.ts";
 import { type Condition, type Exercise, type WorldCheck, met, reached, toDo } from "./exercise.ts";
 
 const EVERYBODY = [1, 2, 3, 4, 5];
@@ -56,6 +56,7 @@ export const FIGURE_7_E: Exercise = {
     ],
     until: after(4),
   },
+  alsoAllows: [],
   goal: reached(() => bothLogs),
   hints: [
     "All servers are in term 3, and each new leader begins its term with an entry of its own.",
@@ -67,15 +68,21 @@ export const FIGURE_7_E: Exercise = {
 function lost(): WorldCheck {
   /** The entries that have been on a majority, until they are committed. */
   const seen = new Map<string, LogEntry>();
-  return ({ hosts }, { committed }) => {
+  /** The leader of the highest term so far: its configuration says who the voters are. */
+  let leader: RaftNode | undefined;
+  return (world, { committed }) => {
+    const { hosts } = world;
+    for (const { raft } of leadersOf(world)) if (raft.term >= (leader?.term ?? 0)) leader = raft;
+    const members = (leader ?? hosts[0]?.raft)?.membership;
     const servers = hosts.filter(({ status }) => status !== "removed");
     const holdersOf = ({ index, term }: LogEntry) =>
       servers.filter(({ disk }) => entryAt(disk, index)?.term === term);
-    const needed = majorityOf(servers.length);
+    const isOnMostVoters = (entry: LogEntry): boolean =>
+      members !== undefined && isMajority(members, holdersOf(entry));
     for (const entry of servers.flatMap(({ disk }) => disk.entries)) {
       const key = `${entry.index}/${entry.term}`;
       if (committed[entry.index - 1]?.term === entry.term) seen.delete(key);
-      else if (holdersOf(entry).length >= needed) seen.set(key, entry);
+      else if (isOnMostVoters(entry)) seen.set(key, entry);
     }
     const open = [...seen.values()];
     const entry = open.find(({ index }) => index <= committed.length) ?? open[0];
@@ -86,7 +93,7 @@ function lost(): WorldCheck {
     }
     const name = `Entry ${entry.index} from term ${entry.term}`;
     const holders = holdersOf(entry);
-    const isOnMajority = holders.length >= needed;
+    const isOnMajority = isOnMostVoters(entry);
     const missing = isOnMajority
       ? `${name} is on ${namesOf(holders)}. It is not replaced yet.`
       : `${name} was on a majority. No other is committed in its place yet.`;
@@ -124,6 +131,7 @@ export const LOST_MAJORITY: Exercise = {
     ],
     until: all(logTerms(3, 1), logTerms(4, 1), after(3)),
   },
+  alsoAllows: [],
   goal: reached(lost),
   hints: [
     "Figure 8 shows how. S1 and S5 are down, as after part (b).",

@@ -48,6 +48,7 @@ export const SEND_SNAPSHOT: Exercise = {
   section: "7",
   setup: briskCluster(4),
   start: ledByS1(),
+  alsoAllows: ["compact", "add-voter", "add-learner"],
   goal: reached(installed),
   hints: [
     "A leader sends entries as long as it has them. It deletes them when it compacts its log.",
@@ -101,6 +102,7 @@ export const LOST_WRITE: Exercise = {
   section: "5.3",
   setup: briskCluster(5),
   start: ledByS1(),
+  alsoAllows: [],
   goal: reached(replaced),
   hints: [
     "Only committed entries are safe. Followers replace entries that the leader does not have.",
@@ -151,6 +153,7 @@ export const TOLERATE_TWO: Exercise = {
   section: "6",
   setup: briskCluster(9, { voters: 3 }),
   start: ledByS1(3),
+  alsoAllows: ["add-voter", "add-learner", "remove-node"],
   goal: reached(writtenWithTwoDown),
   hints: [
     "A write needs a majority. Three of how many servers are one?",

@@ -60,6 +60,7 @@ export const STALE_READ: Exercise = {
     actions: [...(ledByS1().actions ?? []), write(1, "x", "red", leads(1))],
     until: all(committed(2, 1, 2, 3, 4, 5), answered),
   },
+  alsoAllows: ["clock-speed"],
   goal: reached(answeredStale),
   hints: [
     "The lease ends when S1 has heard no majority for an election timeout, by its own clock.",

@@ -3,7 +3,7 @@ import { type ReactNode, type SubmitEvent, useState } from "react";
 import type { Result } from "../../../../core/base/index.ts";
 import type { Action } from "../../../../core/teach/simulation/index.ts";
 import { Button } from "../../../parts/controls/index.ts";
-import { useView } from "../../../parts/page/index.ts";
+import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulationControls } from "../../simulation-view.ts";
 
 export interface MoreChoice {
@@ -13,8 +13,8 @@ export interface MoreChoice {
   readonly hint: string;
   readonly action?: Action;
   readonly form?: ReactNode;
-  /** It would make any exercise trivial. */
-  readonly isShortcut?: boolean;
+  /** The action that the form leads to. */
+  readonly needs?: Action["type"];
 }
 
 /** A ref that scrolls its element into view when that appears. */
@@ -26,9 +26,11 @@ export function Choices(props: {
   choices: readonly MoreChoice[];
   controls: Pick<SimulationControls, "act">;
 }) {
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const isOffered = useIsOffered();
   const [open, setOpen] = useState<string | undefined>(undefined);
-  const choices = props.choices.filter(({ isShortcut }) => !(isExercise && isShortcut === true));
+  const choices = props.choices.filter(
+    ({ action, needs = action?.type }) => !needs || isOffered(needs),
+  );
   const opened = choices.find(({ label }) => label === open);
   const choose = ({ action, label }: MoreChoice): void => {
     if (action === undefined) setOpen(label === open ? undefined : label);

@@ -8,6 +8,8 @@ import {
   setupOf,
 } from "../../../../core/teach/simulation/index.ts";
 import { Select } from "../../../parts/controls/index.ts";
+import { useView } from "../../../parts/page/index.ts";
+import { useIsOffered } from "../../exercises/index.ts";
 import { clusterText as text, runText } from "../../simulation.text.ts";
 import { BreakRule } from "./BreakRule.tsx";
 import { CheckedForm, Choices, type MoreChoice } from "./Choices.tsx";
@@ -16,6 +18,8 @@ import type { OpenSimulation } from "./use-simulation.ts";
 
 export function ClusterGroup(open: OpenSimulation) {
   const { autopilot, setup } = open.simulation.state;
+  const isOffered = useIsOffered();
+  const isExercise = useView((view) => view.exercise !== undefined);
   const switches = [
     [text.preVote, "pre-vote", setup.preVote],
     [text.checkQuorum, "check-quorum", setup.checkQuorum],
@@ -29,22 +33,24 @@ export function ClusterGroup(open: OpenSimulation) {
     { ...text.restartAll, action: { type: "resume-all" } },
     { ...text.spreadTimers, action: { type: "spread-timers" } },
     { ...text.alignTimers, action: { type: "align-timers" } },
-    { ...text.breakRule, form: <BreakRule {...open} />, isShortcut: true },
-    { ...text.newCluster, form: <NewCluster {...open} />, isShortcut: true },
+    { ...text.breakRule, form: <BreakRule {...open} />, needs: "break-rules" },
+    ...(isExercise ? [] : [{ ...text.newCluster, form: <NewCluster {...open} /> }]),
   ];
   return (
     <>
       <div className="checks row">
-        {switches.map(([{ label, hint }, type, isOn]) => (
-          <label key={type} className="row" title={hint}>
-            <input
-              type="checkbox"
-              checked={isOn}
-              onChange={(event) => open.controls.act({ type, on: event.target.checked })}
-            />
-            {label}
-          </label>
-        ))}
+        {switches
+          .filter(([, type]) => isOffered(type))
+          .map(([{ label, hint }, type, isOn]) => (
+            <label key={type} className="row" title={hint}>
+              <input
+                type="checkbox"
+                checked={isOn}
+                onChange={(event) => open.controls.act({ type, on: event.target.checked })}
+              />
+              {label}
+            </label>
+          ))}
       </div>
       <Choices choices={choices} controls={open.controls} />
     </>

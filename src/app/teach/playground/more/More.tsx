@@ -1,6 +1,7 @@
 /** Everything that can be done to a simulation beyond the dock, one group at a time. */
 import { useState } from "react";
 import { useView } from "../../../parts/page/index.ts";
+import { type IsOffered, useIsOffered } from "../../exercises/index.ts";
 import { moreText as text } from "../../simulation.text.ts";
 import { targetOf } from "../targets.ts";
 import { ChosenMessage } from "./ChosenMessage.tsx";
@@ -16,6 +17,7 @@ export function More() {
   const open = useSimulation();
   const selected = useView((view) => view.selected);
   const isExercise = useView((view) => view.exercise !== undefined);
+  const isOffered = useIsOffered();
   // Choosing a server opens its group.
   const [chosen, choose] = useState<{ group?: string; selected?: string | undefined }>();
   const group =
@@ -46,7 +48,7 @@ export function More() {
             {text.groups[name]} {name === "server" && <bdi>{server?.name}</bdi>}
             {name !== group && (
               <span className="hint">
-                {text.contents[name]}
+                {contentsOf(name, isOffered)}
                 {name === "cluster" && !isExercise && text.outsideExercises}
               </span>
             )}
@@ -56,4 +58,9 @@ export function More() {
       ))}
     </section>
   );
+}
+
+function contentsOf(group: (typeof GROUPS)[number], isOffered: IsOffered): string {
+  const offered = text.contents[group].filter(([, needs]) => !needs || isOffered(needs));
+  return offered.map(([words]) => words).join(", ");
 }

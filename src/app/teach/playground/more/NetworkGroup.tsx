@@ -3,6 +3,7 @@ import { type SubmitEvent, useId, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
 import { Button } from "../../../parts/controls/index.ts";
+import { useIsOffered } from "../../exercises/index.ts";
 import { messageText, networkText as text } from "../../simulation.text.ts";
 import { splitGroups } from "./split-groups.ts";
 import { type OpenSimulation, existingNodes, nameOf } from "./use-simulation.ts";
@@ -15,6 +16,7 @@ const MESSAGE_LIMIT = 20;
 
 export function NetworkGroup({ simulation, controls }: OpenSimulation) {
   const { setup, network } = simulation.state;
+  const isOffered = useIsOffered();
   const { latency, jitter } = setup.pace;
   const scaled = (factor: number) => ({
     latency: Math.round(latency * factor),
@@ -24,24 +26,28 @@ export function NetworkGroup({ simulation, controls }: OpenSimulation) {
     latency + jitter === 0 ? 1 : (network.latency + network.jitter) / (latency + jitter);
   return (
     <>
-      <Slider
-        label={text.loss}
-        textOf={text.lossValue}
-        steps={LOSSES}
-        value={network.loss}
-        onChange={(permille) => controls.act({ type: "loss", permille })}
-      />
-      <Slider
-        label={text.latency}
-        textOf={(factor) => {
-          // A link or a lesson may have set other values than the scale has.
-          const { latency: from, jitter: more } = factor === slower ? network : scaled(factor);
-          return text.latencyValue(inMilliseconds(from), inMilliseconds(from + more));
-        }}
-        steps={FACTORS}
-        value={slower}
-        onChange={(factor) => controls.act({ type: "latency", ...scaled(factor) })}
-      />
+      {isOffered("loss") && (
+        <Slider
+          label={text.loss}
+          textOf={text.lossValue}
+          steps={LOSSES}
+          value={network.loss}
+          onChange={(permille) => controls.act({ type: "loss", permille })}
+        />
+      )}
+      {isOffered("latency") && (
+        <Slider
+          label={text.latency}
+          textOf={(factor) => {
+            // A link or a lesson may have set other values than the scale has.
+            const { latency: from, jitter: more } = factor === slower ? network : scaled(factor);
+            return text.latencyValue(inMilliseconds(from), inMilliseconds(from + more));
+          }}
+          steps={FACTORS}
+          value={slower}
+          onChange={(factor) => controls.act({ type: "latency", ...scaled(factor) })}
+        />
+      )}
       <Partition simulation={simulation} controls={controls} />
       <InFlight simulation={simulation} controls={controls} />
     </>

@@ -9,6 +9,7 @@ import { takeFocus } from "../../../parts/lazy/take-focus.ts";
 import { MenuList } from "../../../parts/menu/MenuList.tsx";
 import { usePage, useView, useStepKeys } from "../../../parts/page/index.ts";
 import type { Actions, StageControls } from "../../../store/index.ts";
+import { useIsOffered } from "../../exercises/index.ts";
 import { LectureRun, finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { moreText as text } from "../../simulation.text.ts";
@@ -62,15 +63,18 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
   const [at, setAt] = useState<Point | undefined>(undefined);
   useEffect(() => listenToNodeMenu(view, stage, setAt), [view, stage]);
   const open = useSimulation();
+  const isOffered = useIsOffered();
   const now = view.getState();
   const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === now.selected);
   if (at === undefined || open === undefined || server === undefined) return null;
   const moves = Object.entries(movesOf(now) ?? {}).filter(([id]) => !/restart|drop/.test(id));
   const items = [
     ...moves.map(([id, { label, action }]) => ({ id, label: label.join(" "), action })),
-    ...serverChoices({ ...open, server }).filter((each) => !(each.isShortcut && now.exercise)),
+    ...serverChoices({ ...open, server }),
   ].flatMap(({ id, label, action }) =>
-    action ? [{ id: id ?? label, label, onChoose: () => open.controls.act(action) }] : [],
+    action && isOffered(action.type)
+      ? [{ id: id ?? label, label, onChoose: () => open.controls.act(action) }]
+      : [],
   );
   const rest = { id: "more", label: text.rest, onChoose: () => leave(actions, "more") };
   return (

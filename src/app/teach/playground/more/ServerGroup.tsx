@@ -30,10 +30,10 @@ export function serverChoices(props: ServerProps): readonly MoreChoice[] {
     { ...text.read, form: <RequestForm {...props} type="read" /> },
     { ...text.write, form: <RequestForm {...props} type="write" /> },
     { ...text.compact, action: { type: "compact", node } },
-    { ...text.clock, form: <ClockSpeed {...props} /> },
-    { ...text.transfer, form: <NextLeader {...props} />, isShortcut: true },
+    { ...text.clock, form: <ClockSpeed {...props} />, needs: "clock-speed" },
+    { ...text.transfer, form: <NextLeader {...props} />, needs: "transfer-leadership" },
     { ...text.remove, action: { type: "remove-node", node } },
-    { ...text.wipe, action: { type: "wipe-disk", node }, isShortcut: true },
+    { ...text.wipe, action: { type: "wipe-disk", node } },
   ];
 }
 
