@@ -75,8 +75,8 @@ export function addSim(program: Command, action: (flags: SimFlags) => Promise<vo
         .default(none, "none"),
     )
     .addOption(
-      new Option("--rules <name>", "the Raft paper's, or etcd's where they differ")
-        .choices(["etcd", "paper"])
+      new Option("--rules <name>", "figure-2: the Raft paper's; paper: those with etcd's RPCs")
+        .choices(["etcd", "figure-2", "paper"])
         // The hash of a seed has always been that of etcd's rules.
         .default("etcd"),
     )

@@ -1,6 +1,6 @@
 /** `raftglass sim`: simulates a cluster without a page, and checks Raft's properties. */
 import { countOf } from "../../src/core/base/index.ts";
-import { FAULTS, type RaftRules } from "../../src/core/teach/raft/index.ts";
+import { FAULTS } from "../../src/core/teach/raft/index.ts";
 import { encodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
@@ -8,11 +8,14 @@ import { type SimulationResult, runSimulation } from "../simulation/run-simulati
 import { type ClusterFlags, faultySetup } from "../simulation/cluster-setup.ts";
 import type { Violation } from "../../src/core/teach/invariants/index.ts";
 
+/** By the words of `--rules`. Each keeps the hashes that it was released with. */
+const RULES = { etcd: "etcd", paper: "hybrid", "figure-2": "paper" } as const;
+
 export interface SimFlags extends ClusterFlags {
   readonly steps: number;
   /** Ids as the user wrote them. */
   readonly faults: readonly string[];
-  readonly rules: RaftRules;
+  readonly rules: keyof typeof RULES;
   readonly json?: boolean;
   readonly listFaults?: boolean;
   /** A text file with links to the runs of exercises. */
@@ -32,7 +35,7 @@ export async function sim(flags: SimFlags, io: Io): Promise<ExitCode> {
     return exitWith(io, sentence, EXIT.usage);
   }
   if (faults.length > 0) io.err(`Modified Raft: ${faults.join(", ")}.`);
-  const setup = faultySetup(flags, faults, flags.rules);
+  const setup = faultySetup(flags, faults, RULES[flags.rules]);
   const simulated = await runSimulation(setup, flags.steps, io.stop);
   if (simulated === undefined)
     return exitWith(io, "It was stopped before its end, and nothing had fallen until then.");
@@ -77,8 +80,8 @@ function jsonLine({ seed, nodes, chaos, faults }: SimFlags, simulated: Simulatio
 function commandOf({ seed, nodes, faults, chaos, rules }: SimFlags, steps: number): string {
   const broken = faults.length === 0 ? "" : ` --faults ${faults.join(",")}`;
   const calm = chaos ? "" : " --no-chaos";
-  const byPaper = rules === "paper" ? " --rules paper" : "";
-  return `raftglass sim --seed ${seed} --steps ${steps} --nodes ${nodes}${broken}${calm}${byPaper}`;
+  const byRules = rules === "etcd" ? "" : ` --rules ${rules}`;
+  return `raftglass sim --seed ${seed} --steps ${steps} --nodes ${nodes}${broken}${calm}${byRules}`;
 }
 
 function faultLines(): readonly string[] {

@@ -143,6 +143,9 @@ export const runText = {
     paper:
       "It follows the Raft paper. In etcd a refused vote restarts the election timer, the commit " +
       "index survives a restart, and new members count only once the change is committed.",
+    hybrid:
+      "It keeps the rules of the older link that it came from. Unlike in the Raft paper, " +
+      "requests of an old term are ignored, and heartbeats don’t compare the logs.",
     etcd:
       "It follows etcd 3.4. Unlike in the Raft paper, a refused vote restarts the election " +
       "timer, the commit index survives a restart, and new members count only once the change " +

@@ -71,7 +71,7 @@ function decidedBy(fact: SteppedFact): Membership {
 function matchOf({ before, input, output }: SteppedFact, node: NodeId): number {
   const known = progressIn(output.node, node) ?? progressIn(before, node) ?? 0;
   const reply = input.type === "message" ? input.message : undefined;
-  if (reply?.type !== "append-entries-reply" || reply.from !== node || !reply.success) return known;
+  if (!reply || !("success" in reply) || reply.from !== node || !reply.success) return known;
   return Math.max(known, reply.index);
 }
 
@@ -84,18 +84,18 @@ function refusedAppend(
   message: RaftMessage,
   nameOf: NameOfNode,
 ): readonly Explanation[] {
-  if (message.type !== "append-entries-reply" || message.success) return [];
-  if (input.type !== "message" || input.message.type !== "append-entries") return [];
-  const { prevLogIndex, prevLogTerm, from } = input.message;
+  if (!("success" in message) || message.success) return [];
+  if (input.type !== "message" || !("prevLogIndex" in input.message)) return [];
+  const { prevLogIndex, prevLogTerm, from, term, type } = input.message;
   const { node } = output;
   const own = termAt(node.log, prevLogIndex);
   const why =
     own === undefined
       ? `its own log ends at ${lastIndex(node.log)}`
       : `its own entry ${prevLogIndex} is from term ${own}, not ${prevLogTerm}`;
-  const text =
-    `${nameOf(node.id)} rejected ${nameOf(from)}'s entries ` +
-    `after entry ${prevLogIndex}: ${why}.`;
+  const what = type === "heartbeat" ? type : "entries";
+  const how = term < node.term ? `of term ${term}: it is in term ${node.term}` : `after entry ${prevLogIndex}: ${why}`;
+  const text = `${nameOf(node.id)} rejected ${nameOf(from)}'s ${what} ${how}.`;
   return [{ kind: "append-refused", node: node.id, text }];
 }
 

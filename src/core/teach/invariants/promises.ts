@@ -52,7 +52,7 @@ function notOnDisk(message: RaftMessage, disk: CheckedStep["disk"]): string | un
   if (message.type === "request-vote" && disk.vote !== message.from) {
     return "that it voted for itself is not on disk";
   }
-  if (message.type === "append-entries-reply" && message.success) {
+  if ("success" in message && message.success) {
     const last = lastIndex(disk);
     if (message.index > last)
       return `it acknowledges ${message.index} entries with ${last} on disk`;

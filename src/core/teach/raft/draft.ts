@@ -4,7 +4,7 @@ import type { DiskWrite } from "./log/disk.ts";
 import type { FaultId } from "./faults.ts";
 import type { StepOutput } from "./inputs.ts";
 import { entriesBetween, lastIndex, lastTerm } from "./log/log.ts";
-import type { RaftMessage } from "./messages.ts";
+import type { AppendResult, RaftMessage } from "./messages.ts";
 import type { RaftNode } from "./node.ts";
 import {
   type LogEntry,
@@ -82,6 +82,11 @@ export function isEtcd({ node }: NodeDraft): boolean {
   return node.options.rules === "etcd";
 }
 
+/** Whether requests and replies are etcd's, and not those of the paper's Figures 2 and 13. */
+export function hasEtcdRpcs({ node }: NodeDraft): boolean {
+  return node.options.rules !== "paper";
+}
+
 /**
  * Moves the commit index forward, never back. Returns false when the log ends before it, which
  * means that this disk has lost acknowledged entries.
@@ -99,17 +104,19 @@ export function commitTo(draft: NodeDraft, index: LogIndex): boolean {
   return true;
 }
 
+/** The logs agree up to `index`. */
+export function accepted(index: LogIndex): AppendResult {
+  return { success: true, index, lastLogIndex: 0 };
+}
+
+export function rejected({ node }: NodeDraft, prevLogIndex: LogIndex): AppendResult {
+  return { success: false, index: prevLogIndex, lastLogIndex: lastIndex(node.log) };
+}
+
 /** Replies to append-entries or install-snapshot. */
-export function replyToAppend(
-  { node, messages }: NodeDraft,
-  to: NodeId,
-  success: boolean,
-  index: LogIndex,
-): void {
-  const { id: from, term, log } = node;
-  const lastLogIndex = success ? 0 : lastIndex(log);
-  const type = "append-entries-reply";
-  messages.push({ type, from, to, term, success, index, lastLogIndex });
+export function replyToAppend(draft: NodeDraft, to: NodeId, result: AppendResult): void {
+  const { id: from, term } = draft.node;
+  draft.messages.push({ type: "append-entries-reply", from, to, term, ...result });
 }
 
 export function closeDraft(draft: NodeDraft, before: RaftNode): StepOutput {

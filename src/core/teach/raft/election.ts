@@ -1,7 +1,7 @@
 /** Starting elections and voting (paper, 5.2 and 5.4.1; pre-vote: dissertation, 9.6). */
 
 import { electionResult } from "./log/agreement.ts";
-import { type NodeDraft, isBroken, isEtcd } from "./draft.ts";
+import { type NodeDraft, hasEtcdRpcs, isBroken, isEtcd } from "./draft.ts";
 import { isUpToDate, lastIndex, lastTerm } from "./log/log.ts";
 import { isVoter, votersOf } from "./membership.ts";
 import type { VoteRequest } from "./messages.ts";
@@ -68,12 +68,16 @@ function candidateTerm(draft: NodeDraft, kind: ElectionKind): Term {
   return stays ? Math.max(1, term) : term + 1;
 }
 
-/** Only the first answer of each node counts. */
+/**
+ * Each node counts once. In etcd its first answer stands. By the paper a vote replaces a refusal,
+ * which may have been the answer to a request of an earlier term.
+ */
 export function countVote(draft: NodeDraft, from: NodeId, granted: boolean): VoteResult {
   const { node } = draft;
-  if (!node.votes.some((answer) => answer.node === from)) {
-    node.votes = [...node.votes, { node: from, granted }];
-  }
+  const place = node.votes.findIndex((answer) => answer.node === from);
+  const answer = { node: from, granted };
+  if (place < 0) node.votes = [...node.votes, answer];
+  else if (granted && !hasEtcdRpcs(draft)) node.votes = node.votes.with(place, answer);
   return electionResult(draft);
 }
 
@@ -84,9 +88,11 @@ export function countVote(draft: NodeDraft, from: NodeId, granted: boolean): Vot
 export function answerVote(draft: NodeDraft, message: VoteRequest): void {
   const { node } = draft;
   const isPreVote = message.type === "pre-vote";
+  // Figure 2 only asks for the vote. etcd also refuses once it knows the leader of the term.
+  const isDecided = node.leader !== NOBODY && (isPreVote || hasEtcdRpcs(draft));
   const isFree =
     node.vote === message.from ||
-    (node.vote === NOBODY && node.leader === NOBODY) ||
+    (node.vote === NOBODY && !isDecided) ||
     (isPreVote && message.term > node.term) ||
     isBroken(draft, "votes-twice");
   const isGood =

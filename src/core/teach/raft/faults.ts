@@ -1,5 +1,5 @@
 /**
- * The rules of Raft that can be switched off, each at exactly one place in the code. They show what
+ * The rules of Raft that can be switched off, each where the code applies it. They show what
  * a rule is for, and test that the checks notice its absence.
  */
 
@@ -129,7 +129,7 @@ const DESCRIPTIONS = {
   "heartbeat-commits-all": {
     title: "Heartbeats commit everything",
     sentence:
-      "A leader's heartbeat carries its commit index, even to a node that lacks the entries.",
+      "A heartbeat commits a follower's entries, even those that differ from the leader's.",
     violates: "StateMachineSafety",
   },
   "commits-on-receipt": {

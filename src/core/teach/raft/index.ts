@@ -13,7 +13,7 @@ export {
 } from "./log/log.ts";
 export type { AppendEntries, Heartbeat, RaftMessage, VoteRequest } from "./messages.ts";
 export type { RaftNode } from "./node.ts";
-export { type RaftOptions, type RaftRules, optionsFor } from "./options.ts";
+export { type RaftOptions, type RaftRules, RAFT_RULES, optionsFor } from "./options.ts";
 export {
   type LogEntry,
   type EntryData,

@@ -36,23 +36,33 @@ export interface AppendEntries extends Envelope {
 export interface AppendEntriesReply extends Envelope {
   readonly type: "append-entries-reply";
   readonly success: boolean;
-  /** On success the logs agree up to here; otherwise the rejected prevLogIndex. */
+  /**
+   * On success the logs agree up to here; otherwise the rejected prevLogIndex.
+   * A request that is rejected for its old term gets 0, since no logs were compared.
+   */
   readonly index: LogIndex;
   /** After a rejection: where the follower's log ends, so that the leader can skip. Otherwise 0. */
   readonly lastLogIndex: LogIndex;
 }
 
-export interface Heartbeat extends Envelope {
+export type AppendArguments = Omit<AppendEntries, "type">;
+export type AppendResult = Omit<AppendEntriesReply, "type" | keyof Envelope>;
+
+interface EtcdHeartbeat extends Envelope {
   readonly type: "heartbeat";
   readonly leaderCommit: LogIndex;
-  /** The newest read that waits for a quorum; "" for none. */
-  readonly context: string;
+  /** The newest read that waits for a quorum, if there is one. etcd sends "" for none. */
+  readonly context?: string;
 }
 
-export interface HeartbeatReply extends Envelope {
+interface EtcdHeartbeatReply extends Envelope {
   readonly type: "heartbeat-reply";
-  readonly context: string;
+  readonly context?: string;
 }
+
+/** In the paper it is an AppendEntries without entries. etcd's says nothing about the log. */
+export type Heartbeat = EtcdHeartbeat | (EtcdHeartbeat & AppendArguments);
+export type HeartbeatReply = EtcdHeartbeatReply | (EtcdHeartbeatReply & AppendResult);
 
 /** Paper, section 7. */
 export interface InstallSnapshot extends Envelope {

@@ -9,7 +9,7 @@ export interface MemberProgress {
   readonly node: NodeId;
   /** The highest entry that is known to be on the member's disk. */
   readonly matchIndex: LogIndex;
-  /** The next entry to send. */
+  /** The next entry to send. By the paper only a reply moves it; etcd moves it as it sends. */
   readonly nextIndex: LogIndex;
   /**
    * `probe`: one message at a time, to find where the logs agree. `replicate`: a stream of messages
@@ -48,7 +48,7 @@ export interface RaftNode {
   readonly appliedMembership: Membership;
   /** A leader's view of each member, itself included, sorted by node. Empty for other roles. */
   readonly progress: readonly MemberProgress[];
-  /** The first answer of each node to this node's candidacy. */
+  /** The answer of each node to this node's candidacy. */
   readonly votes: readonly { readonly node: NodeId; readonly granted: boolean }[];
   /** The node that leadership is being transferred to; NOBODY when there is no transfer. */
   readonly transferee: NodeId;

@@ -3,8 +3,13 @@
 import type { FaultId } from "./faults.ts";
 import type { NodeId } from "./types.ts";
 
-/** `paper`: the Raft paper and the dissertation. `etcd`: etcd 3.4, where it differs from them. */
-export type RaftRules = "paper" | "etcd";
+/**
+ * `paper`: the Raft paper and the dissertation. `etcd`: etcd 3.4, where it differs from them.
+ * `hybrid`: the paper's timers, disk and membership with etcd's RPCs, for links of version 2.
+ */
+export const RAFT_RULES = ["paper", "hybrid", "etcd"] as const;
+
+export type RaftRules = (typeof RAFT_RULES)[number];
 
 export interface RaftOptions {
   readonly id: NodeId;

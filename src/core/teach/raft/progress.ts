@@ -1,7 +1,7 @@
 /** A leader's view of one member's log, and how it replicates to it (paper, section 5.3). */
 
 import { firstIndexWhere } from "../../base/index.ts";
-import type { NodeDraft } from "./draft.ts";
+import { type NodeDraft, hasEtcdRpcs } from "./draft.ts";
 import type { MemberProgress } from "./node.ts";
 import type { LogIndex, NodeId } from "./types.ts";
 
@@ -63,17 +63,19 @@ export function acknowledged(progress: MemberProgress, index: LogIndex): MemberP
  * undefined for an outdated reply.
  */
 export function refused(
+  draft: NodeDraft,
   progress: MemberProgress,
   refused: LogIndex,
   lastLogIndex: LogIndex,
 ): MemberProgress | undefined {
-  if (progress.state === "replicate") {
+  const isStreaming = progress.state === "replicate";
+  if (isStreaming && hasEtcdRpcs(draft)) {
     if (refused <= progress.matchIndex) return undefined;
     return becomeProbe(progress);
   }
   if (progress.nextIndex - 1 !== refused) return undefined;
   const nextIndex = Math.max(1, Math.min(refused, lastLogIndex + 1));
-  return { ...progress, nextIndex, probeSent: false };
+  return { ...(isStreaming ? becomeProbe(progress) : progress), nextIndex, probeSent: false };
 }
 
 /** Messages up to `index` have arrived, so they are no longer in flight. */

@@ -1,7 +1,7 @@
 /** Handles a message's term (paper, section 5.1), then hands the message to the node's role. */
 
 import { stepCandidate } from "./roles/candidate.ts";
-import { type NodeDraft, isBroken, isEtcd, replyToAppend } from "./draft.ts";
+import { type NodeDraft, accepted, hasEtcdRpcs, isBroken, isEtcd, rejected, replyToAppend } from "./draft.ts";
 import { answerVote } from "./election.ts";
 import { stepFollower } from "./roles/follower.ts";
 import { stepLeader } from "./roles/leader.ts";
@@ -13,7 +13,8 @@ import { NOBODY } from "./types.ts";
 /** A message from another node. */
 export function receive(draft: NodeDraft, message: RaftMessage): void {
   const { node } = draft;
-  if (isReply(message) && !isMember(node.membership, message.from)) {
+  const bringsTerm = message.term > node.term && !hasEtcdRpcs(draft);
+  if (isReply(message) && !bringsTerm && !isMember(node.membership, message.from)) {
     draft.refusal = `The reply is from node ${message.from}, which is not a member.`;
     return;
   }
@@ -62,21 +63,26 @@ function hasLease(draft: NodeDraft, { type }: VoteRequest): boolean {
 
 /** Returns true when the message is processed anyway, which happens only with broken rules. */
 function answerLowerTerm(draft: NodeDraft, message: RaftMessage): boolean {
-  const { node } = draft;
-  const { checkQuorum, preVote } = node.options;
   if (message.type === "append-entries" && isBroken(draft, "accepts-old-terms")) return true;
   if (message.type === "request-vote-reply" && isBroken(draft, "counts-old-votes")) return true;
-  const speaks = message.type === "append-entries" || message.type === "heartbeat";
-  if (speaks && (checkQuorum || preVote)) {
-    // Tells an outdated leader the new term. It may be ignoring this node's vote requests.
-    replyToAppend(draft, message.from, true, 0);
-  } else if (message.type === "pre-vote") {
-    // The reply lets the sender catch up with the term.
-    const { id: from, term } = node;
-    const { from: to } = message;
-    draft.messages.push({ type: "pre-vote-reply", from, to, term, granted: false });
+  const { type } = message;
+  const { checkQuorum, preVote } = draft.node.options;
+  if (!hasEtcdRpcs(draft) || type === "pre-vote") refuseOldTerm(draft, message);
+  else if ((type === "append-entries" || type === "heartbeat") && (checkQuorum || preVote)) {
+    // etcd only answers a leader that may be ignoring this node's vote requests.
+    replyToAppend(draft, message.from, accepted(0));
   }
   return false;
+}
+
+/** The refusal tells the sender the current term (Figures 2 and 13). Old replies get no answer. */
+function refuseOldTerm(draft: NodeDraft, message: RaftMessage): void {
+  const envelope = { from: draft.node.id, to: message.from, term: draft.node.term };
+  if (isVoteRequest(message)) {
+    draft.messages.push({ type: `${message.type}-reply`, ...envelope, granted: false });
+  } else if (message.type === "heartbeat") {
+    draft.messages.push({ type: "heartbeat-reply", ...envelope, ...rejected(draft, 0) });
+  } else if (isFromLeader(message)) replyToAppend(draft, message.from, rejected(draft, 0));
 }
 
 function isVoteRequest(message: RaftMessage): message is VoteRequest {

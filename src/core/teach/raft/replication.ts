@@ -1,11 +1,12 @@
 /** How a leader replicates its log (paper, sections 5.3 and 7). */
 
 import { replicatedIndex } from "./log/agreement.ts";
-import { type NodeDraft, isBroken } from "./draft.ts";
+import { type NodeDraft, hasEtcdRpcs, isBroken } from "./draft.ts";
 import { entriesBetween, firstIndex, lastIndex, termAt } from "./log/log.ts";
 import { appendToLog } from "./log/membership-in-log.ts";
 import { acknowledged, becomeSnapshot, isPaused, progressOf, setProgress } from "./progress.ts";
 import type { LogEntry, EntryData, NodeId } from "./types.ts";
+import type { Heartbeat } from "./messages.ts";
 import type { MemberProgress } from "./node.ts";
 
 /** Appends the leader's own entry. A leader never overwrites its log (Figure 3). */
@@ -56,7 +57,9 @@ export function sendAppend(
   const isGone = nextIndex < firstIndex(log);
   const end = nextIndex + options.maxEntriesPerMessage - 1;
   const entries = isGone ? [] : entriesBetween(log, nextIndex, end);
-  if (entries.length === 0 && when === "entries") return false;
+  const last = entries.at(-1);
+  const sentTo = hasEtcdRpcs(draft) ? 0 : (progress.inflight.at(-1) ?? 0);
+  if (when === "entries" && (last === undefined || last.index <= sentTo)) return false;
   if (isGone) return sendSnapshot(draft, progress);
   draft.messages.push({
     type: "append-entries",
@@ -68,16 +71,16 @@ export function sendAppend(
     entries,
     leaderCommit: draft.node.commitIndex,
   });
-  const last = entries.at(-1);
   if (last !== undefined) setProgress(draft, afterSending(draft, progress, last));
   return true;
 }
 
-/** While replicating, assumes that the message arrives; while probing, waits for the reply. */
+/** While probing, waits for the reply. While replicating, etcd assumes that the message arrives. */
 function afterSending(draft: NodeDraft, progress: MemberProgress, last: LogEntry): MemberProgress {
+  const nextIndex = hasEtcdRpcs(draft) ? last.index + 1 : progress.nextIndex;
   const sent: MemberProgress =
     progress.state === "replicate"
-      ? { ...progress, nextIndex: last.index + 1, inflight: [...progress.inflight, last.index] }
+      ? { ...progress, nextIndex, inflight: [...progress.inflight, last.index] }
       : { ...progress, probeSent: true };
   return isBroken(draft, "counts-sent") ? { ...sent, matchIndex: last.index } : sent;
 }
@@ -100,13 +103,33 @@ function sendSnapshot(draft: NodeDraft, progress: MemberProgress): boolean {
 
 /** Sends a heartbeat to all members. `context` asks them to confirm a read. */
 export function broadcastHeartbeat(draft: NodeDraft, context: string): void {
-  const { id, term, commitIndex, progress } = draft.node;
-  for (const { node: to, matchIndex } of progress) {
-    if (to === id) continue;
-    // The member may lack committed entries, or have different ones.
-    const known = isBroken(draft, "heartbeat-commits-all")
-      ? commitIndex
-      : Math.min(matchIndex, commitIndex);
-    draft.messages.push({ type: "heartbeat", from: id, to, term, leaderCommit: known, context });
+  const heartbeatFor = hasEtcdRpcs(draft) ? etcdHeartbeat : emptyAppend;
+  for (const member of draft.node.progress) {
+    if (member.node !== draft.node.id) draft.messages.push(heartbeatFor(draft, member, context));
   }
+}
+
+function emptyAppend({ node }: NodeDraft, member: MemberProgress, context: string): Heartbeat {
+  // The terms of entries before the snapshot's last one are no longer known.
+  const prevLogIndex = Math.max(member.nextIndex - 1, node.log.snapshot.index);
+  return {
+    type: "heartbeat",
+    from: node.id,
+    to: member.node,
+    term: node.term,
+    prevLogIndex,
+    prevLogTerm: termAt(node.log, prevLogIndex) ?? 0,
+    entries: [],
+    leaderCommit: node.commitIndex,
+    ...(context !== "" && { context }),
+  };
+}
+
+function etcdHeartbeat(draft: NodeDraft, member: MemberProgress, context: string): Heartbeat {
+  const { id: from, term, commitIndex } = draft.node;
+  // The member may lack committed entries, or have different ones.
+  const leaderCommit = isBroken(draft, "heartbeat-commits-all")
+    ? commitIndex
+    : Math.min(member.matchIndex, commitIndex);
+  return { type: "heartbeat", from, to: member.node, term, leaderCommit, context };
 }

@@ -1,6 +1,7 @@
 /** Taking snapshots, and installing those of the leader (paper, section 7). */
 
-import { type NodeDraft, commitTo, isBroken, replyToAppend } from "../draft.ts";
+import { type NodeDraft, accepted, commitTo, hasEtcdRpcs, isBroken, replyToAppend } from "../draft.ts";
+import { applyCommitted } from "./apply.ts";
 import { compacted, entriesBetween, firstIndex, lastIndex, termAt } from "./log.ts";
 import { adoptLatestMembership } from "./membership-in-log.ts";
 import { changeMembers } from "../membership.ts";
@@ -37,26 +38,47 @@ function membershipAt({ log, applied, appliedMembership }: RaftNode, index: LogI
 }
 
 export function installSnapshot(draft: NodeDraft, { from, snapshot }: InstallSnapshot): void {
-  const { node } = draft;
-  const index = restore(draft, snapshot) ? lastIndex(node.log) : node.commitIndex;
-  replyToAppend(draft, from, true, index);
+  const install = hasEtcdRpcs(draft) ? installAsEtcd : installByPaper;
+  replyToAppend(draft, from, accepted(install(draft, snapshot)));
 }
 
-/** Returns false when the snapshot is outdated or not meant for this node. */
-function restore(draft: NodeDraft, snapshot: Snapshot): boolean {
+/** Figure 13, with the whole snapshot in one chunk. Returns the index up to which logs agree. */
+function installByPaper(draft: NodeDraft, snapshot: Snapshot): LogIndex {
+  const { node } = draft;
+  const { index, term } = snapshot;
+  const wipes = index <= node.commitIndex && isBroken(draft, "old-snapshot-wipes-log");
+  if (index <= node.log.snapshot.index && !wipes) return index;
+  if (termAt(node.log, index) === term && !wipes) {
+    // The state machine gets the entries before the snapshot replaces them. Later ones stay.
+    commitTo(draft, index);
+    applyCommitted(draft);
+    node.log = compacted(node.log, snapshot);
+  } else restore(draft, snapshot);
+  return index;
+}
+
+/** etcd only saves a snapshot that it needs, and that names it as a member. */
+function installAsEtcd(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const { node } = draft;
   const { index, term, membership } = snapshot;
   const isOld = index <= node.commitIndex;
-  if (isOld && !isBroken(draft, "old-snapshot-wipes-log")) return false;
+  if (isOld && !isBroken(draft, "old-snapshot-wipes-log")) return node.commitIndex;
   if (!membership.voters.includes(node.id) && !membership.learners.includes(node.id)) {
     draft.refusal = "The snapshot's membership does not have this node.";
-    return false;
+    return node.commitIndex;
   }
   if (termAt(node.log, index) === term && !isOld) {
-    // The log already has these entries; only the commit index is new.
     commitTo(draft, index);
-    return false;
+    return node.commitIndex;
   }
+  restore(draft, snapshot);
+  return lastIndex(node.log);
+}
+
+/** The snapshot replaces the whole log, the state machine and the membership. */
+function restore(draft: NodeDraft, snapshot: Snapshot): void {
+  const { node } = draft;
+  const { index, membership } = snapshot;
   if (isBroken(draft, "snapshot-keeps-tail")) node.log = compacted(node.log, snapshot);
   else {
     node.log = { snapshot, entries: [] };
@@ -67,5 +89,4 @@ function restore(draft: NodeDraft, snapshot: Snapshot): boolean {
   node.appliedMembership = membership;
   adoptLatestMembership(draft);
   draft.restore = snapshot;
-  return true;
 }

@@ -1,12 +1,13 @@
 /** How a follower handles messages of its term (paper, section 5.2 to 5.4 and 7). */
 
-import { type NodeDraft, commitTo, isBroken, replyToAppend } from "../draft.ts";
+import { type NodeDraft, accepted, commitTo, hasEtcdRpcs, isBroken, rejected, replyToAppend } from "../draft.ts";
 import { campaign } from "../election.ts";
 import { firstMissing, lastIndex, termAt } from "../log/log.ts";
 import { appendToLog } from "../log/membership-in-log.ts";
 import { isVoter } from "../membership.ts";
 import {
-  type AppendEntries,
+  type AppendArguments,
+ type AppendResult,
   type Heartbeat,
   type LeaderMessage,
   type LeaderRequest,
@@ -35,9 +36,9 @@ export function stepFollower(draft: NodeDraft, message: RoleMessage): void {
 
 /** Handles a message from the leader of this term. */
 export function followLeader(draft: NodeDraft, message: LeaderMessage): void {
-  if (message.type === "append-entries") appendEntries(draft, message);
+  if (message.type === "install-snapshot") installSnapshot(draft, message);
   else if (message.type === "heartbeat") answerHeartbeat(draft, message);
-  else installSnapshot(draft, message);
+  else replyToAppend(draft, message.from, appendEntries(draft, message));
 }
 
 /**
@@ -54,35 +55,39 @@ function passOn(draft: NodeDraft, message: LeaderRequest): void {
   else draft.messages.push({ ...message, from, to, term: 0 });
 }
 
-function appendEntries(draft: NodeDraft, message: AppendEntries): void {
-  const { node } = draft;
-  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-  if (prevLogIndex < node.commitIndex) {
-    replyToAppend(draft, message.from, true, node.commitIndex);
-    return;
-  }
-  const isThere = prevLogIndex <= lastIndex(node.log);
+function appendEntries(draft: NodeDraft, message: AppendArguments): AppendResult {
+  const { log, commitIndex } = draft.node;
+  const { prevLogIndex, prevLogTerm, leaderCommit } = message;
+  if (prevLogIndex < commitIndex && hasEtcdRpcs(draft)) return accepted(commitIndex);
+  // What the snapshot stands for is committed, so the leader has the same.
+  const compacted = log.snapshot.index - prevLogIndex;
   const agrees =
-    termAt(node.log, prevLogIndex) === prevLogTerm || isBroken(draft, "skips-consistency-check");
-  if (!isThere || !agrees) {
-    replyToAppend(draft, message.from, false, prevLogIndex);
-    return;
-  }
+    compacted > 0 ||
+    termAt(log, prevLogIndex) === prevLogTerm ||
+    isBroken(draft, "skips-consistency-check");
+  if (prevLogIndex > lastIndex(log) || !agrees) return rejected(draft, prevLogIndex);
+  const entries = compacted > 0 ? message.entries.slice(compacted) : message.entries;
   // Only a conflict drops entries: the message may be old, and later ones already acknowledged.
-  const missing = isBroken(draft, "truncates-at-first")
-    ? entries[0]
-    : firstMissing(node.log, entries);
-  if (missing !== undefined) appendToLog(draft, entries.slice(missing.index - prevLogIndex - 1));
-  const lastNew = prevLogIndex + entries.length;
+  const missing = isBroken(draft, "truncates-at-first") ? entries[0] : firstMissing(log, entries);
+  if (missing !== undefined) {
+    appendToLog(draft, message.entries.slice(missing.index - prevLogIndex - 1));
+  }
+  const lastNew = prevLogIndex + message.entries.length;
   // Entries after the new ones were not compared, so they may differ from the leader's.
   const committed = isBroken(draft, "commits-on-receipt") ? lastNew : leaderCommit;
   commitTo(draft, Math.min(committed, lastNew));
-  replyToAppend(draft, message.from, true, lastNew);
+  return accepted(lastNew);
 }
 
 function answerHeartbeat(draft: NodeDraft, message: Heartbeat): void {
-  const { id, term } = draft.node;
+  const { id: from, term, log } = draft.node;
   const { from: to, leaderCommit, context } = message;
-  if (!commitTo(draft, leaderCommit)) return;
-  draft.messages.push({ type: "heartbeat-reply", from: id, to, term, context });
+  const reply = { type: "heartbeat-reply", from, to, term } as const;
+  const read = context === undefined ? undefined : { context };
+  if ("prevLogIndex" in message) {
+    if (isBroken(draft, "heartbeat-commits-all")) {
+      commitTo(draft, Math.min(leaderCommit, lastIndex(log)));
+    }
+    draft.messages.push({ ...reply, ...appendEntries(draft, message), ...read });
+  } else if (commitTo(draft, leaderCommit)) draft.messages.push({ ...reply, ...read });
 }

@@ -1,8 +1,8 @@
 /** How a leader handles messages of its term (paper, sections 5.3 and 5.4). */
-import { type NodeDraft, isBroken, isEtcd } from "../draft.ts";
+import { type NodeDraft, hasEtcdRpcs, isBroken, isEtcd } from "../draft.ts";
 import { lastIndex } from "../log/log.ts";
 import { changeMembers, isJoint, isLearner } from "../membership.ts";
-import type { AppendEntriesReply, HeartbeatReply, RoleMessage } from "../messages.ts";
+import type { AppendResult, HeartbeatReply, RoleMessage } from "../messages.ts";
 import type { MemberProgress } from "../node.ts";
 import {
   acknowledged,
@@ -23,19 +23,25 @@ export function stepLeader(draft: NodeDraft, message: RoleMessage): void {
   if (message.type === "write-request") return write(draft, message.data);
   if (message.type === "read-index") return read(draft, message);
   const progress = progressOf(draft.node.progress, message.from);
-  if (progress === undefined) return;
+  if (progress === undefined || refusesEarlierTerm(draft, message)) return;
   if (message.type === "append-entries-reply") onAppended(draft, message, progress);
   else if (message.type === "heartbeat-reply") onHeartbeatReply(draft, message, progress);
   else if (message.type === "transfer-leadership")
     transferLeadership(draft, message.from, progress);
 }
 
-function onAppended(draft: NodeDraft, message: AppendEntriesReply, before: MemberProgress): void {
+/** The answer to a request from this node's earlier leadership says nothing about this one. */
+function refusesEarlierTerm(draft: NodeDraft, message: RoleMessage): boolean {
+  return "success" in message && !message.success && message.index === 0 && !hasEtcdRpcs(draft);
+}
+
+function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgress): void {
   const { node } = draft;
   const progress = before.recentActive ? before : { ...before, recentActive: true };
-  const { from, index, lastLogIndex } = message;
+  const { node: from } = before;
+  const { index, lastLogIndex } = message;
   if (!message.success && !isBroken(draft, "counts-refused-appends")) {
-    const back = refused(progress, index, lastLogIndex);
+    const back = refused(draft, progress, index, lastLogIndex);
     setProgress(draft, back ?? progress);
     if (back !== undefined) sendAppend(draft, from, "even-if-empty");
     return;
@@ -43,7 +49,8 @@ function onAppended(draft: NodeDraft, message: AppendEntriesReply, before: Membe
   const wasPaused = isPaused(progress, node.options.maxInflight);
   const updated = acknowledged(progress, index);
   setProgress(draft, updated);
-  if (updated.matchIndex === progress.matchIndex) return;
+  const isKnown = hasEtcdRpcs(draft) ? index <= progress.matchIndex : updated === progress;
+  if (isKnown) return;
   setProgress(draft, afterAcknowledgement(updated, index));
   if (advanceCommit(draft)) {
     releaseEarlyReads(draft);
@@ -73,11 +80,18 @@ function sendTimeoutNow(draft: NodeDraft, to: NodeId): boolean {
   return true;
 }
 
-function onHeartbeatReply(
-  draft: NodeDraft,
-  { from, context }: HeartbeatReply,
-  before: MemberProgress,
-): void {
+function onHeartbeatReply(draft: NodeDraft, reply: HeartbeatReply, before: MemberProgress): void {
+  const { from, context = "" } = reply;
+  if ("success" in reply) onAppended(draft, reply, before);
+  if (!draft.messages.some(({ to }) => to === from)) {
+    sendAgain(draft, progressOf(draft.node.progress, from) ?? before);
+  }
+  // A member whose log differs has still accepted the leader.
+  confirmReads(draft, from, context);
+}
+
+/** The member answers, so what it has not acknowledged may have been lost. */
+function sendAgain(draft: NodeDraft, before: MemberProgress): void {
   const { options, log } = draft.node;
   let progress: MemberProgress =
     before.recentActive && !before.probeSent
@@ -90,8 +104,8 @@ function onHeartbeatReply(
     progress = arrived(progress, oldest);
   }
   setProgress(draft, progress);
-  if (progress.matchIndex < lastIndex(log)) sendAppend(draft, from, "even-if-empty");
-  confirmReads(draft, from, context);
+  const stored = hasEtcdRpcs(draft) ? progress.matchIndex : progress.nextIndex - 1;
+  if (stored < lastIndex(log)) sendAppend(draft, progress.node, "even-if-empty");
 }
 
 function transferLeadership(draft: NodeDraft, to: NodeId, progress: MemberProgress): void {

@@ -52,7 +52,7 @@ describe("a run as text", () => {
 
   it("is short, and only has characters that are allowed in an address", () => {
     const text = encodeRun({ setup: setupOf({ seed: 42 }), actions: [], until: 5_000_000 });
-    expect(text).toBe("!2,('pace':'paper','seed':42),!*,5000000*");
+    expect(text).toBe("!3,('pace':'paper','seed':42),!*,5000000*");
     expect(encodeRun(runOf(ACTIONS))).toMatch(/^[\w\-.~!*'(),:%]+$/);
   });
 
@@ -61,8 +61,8 @@ describe("a run as text", () => {
       const decoded = decodeRun(text);
       return decoded.ok ? decoded.value.setup.rules : undefined;
     };
-    const texts = ["!1,('pace':'paper'),!*,0*", "!2,('pace':'paper'),!*,0*"];
-    expect(texts.map(rulesOf)).toEqual(["etcd", "paper"]);
+    const texts = [1, 2, 3].map((version) => `!${version},('pace':'paper'),!*,0*`);
+    expect(texts.map(rulesOf)).toEqual(["etcd", "hybrid", "paper"]);
     const old = encodeRun({ setup: setupOf({ rules: "etcd" }), actions: [], until: 0 });
     expect(old).toBe("!1,('pace':'paper'),!*,0*");
   });
@@ -74,7 +74,7 @@ describe("a run as text", () => {
       "%",
       "!",
       "null",
-      "!3,(),!*,0*",
+      "!4,(),!*,0*",
       "!1,(),0,0*",
       "!1,('pace':'fast'),!*,0*",
       "!1,('pace':null),!*,0*",

@@ -7,7 +7,7 @@
  * an address are swapped with characters that are, and the rest is percent-encoded.
  */
 import { type Result, fail, isObject, ok } from "../../../base/index.ts";
-import type { RaftRules } from "../../raft/index.ts";
+import { RAFT_RULES, type RaftRules } from "../../raft/index.ts";
 import { type Microseconds, seconds } from "../world/time.ts";
 import { readCaptions, writeCaption } from "./captions.ts";
 import { ACTION_FIELDS, checkAction, isActionType } from "../actions/action.ts";
@@ -50,8 +50,8 @@ function swap(text: string): string {
   });
 }
 
-/** Links of version 1 were made when every cluster followed etcd. */
-const VERSIONS = { etcd: 1, paper: 2 } as const satisfies Record<RaftRules, number>;
+/** A link must always replay the same way, so rules that change get a new version. */
+const VERSIONS = { etcd: 1, hybrid: 2, paper: 3 } as const satisfies Record<RaftRules, number>;
 export const ACTIONS_LIMIT = 5_000;
 /** A replay lasts at most a day. */
 export const MAX_RUN_TIME: Microseconds = seconds(86_400);
@@ -72,7 +72,7 @@ function writeRun({ setup, actions, until, captions = [] }: Run): unknown {
 function readRun(json: unknown): Result<Run, string> {
   if (!Array.isArray(json)) return fail("A run must be a list of four.");
   const [version, options, actions, until, written = []] = json as readonly unknown[];
-  const rules = (["etcd", "paper"] as const).find((known) => VERSIONS[known] === version);
+  const rules = RAFT_RULES.find((known) => VERSIONS[known] === version);
   if (rules === undefined) return fail("This run was written by another version of Raftglass.");
   if (!isObject(options)) return fail("The setup of the run is missing.");
   const setup = checkSetup(longSetup({ ...options, rules }));

@@ -1,5 +1,6 @@
 /** The initial settings of a world. With the actions, they determine everything that happens. */
 import { type Result, fail, ok } from "../../../base/index.ts";
+import { RAFT_RULES } from "../../raft/index.ts";
 import { FAULT_IDS, MAX_NODES, PERMILLE, SPAN } from "../actions/action.ts";
 import { type Microseconds, milliseconds, seconds } from "../world/time.ts";
 import {
@@ -86,7 +87,7 @@ const FIELDS = {
   /** Seed of all randomness in the run; a 32-bit integer. */
   seed: integer(-2_147_483_648, 4_294_967_295),
   /** Fixed for the whole run: the version of its text stands for them. */
-  rules: oneOf(["paper", "etcd"]),
+  rules: oneOf(RAFT_RULES),
   /** Number of voters. They are numbered from 1. */
   voters: integer(1, MAX_VOTERS),
   /** Number of learners, numbered after the voters. */

@@ -158,7 +158,7 @@ export function releaseOutput(
   if (committed.length > 0) apply(draft, host, committed);
   if (reads.length > 0) host.reads = [...host.reads, ...reads];
   if (host.reads.length > 0) answerReads(draft, host);
-  if (draft.setup.rules === "paper") shutDown(draft, removed);
+  if (draft.setup.rules !== "etcd") shutDown(draft, removed);
   else if (restore !== undefined || committed.some(({ data }) => data.type === "change-members")) {
     noteMembership(draft, host);
   }
