@@ -58,7 +58,7 @@ describe("runs that go wrong without a rule", () => {
       network.act(2, { type: "message", message });
       return network.log(2);
     };
-    expect(both("old-snapshot-wipes-log", run)).toEqual([["1:no-op", "1:a"], []]);
+    expect(both("old-snapshot-wipes-log", run)).toEqual([["1:a"], []]);
   });
 
   it("a lease that nobody checks serves stale reads forever", () => {

@@ -20,7 +20,7 @@ export interface MemberProgress {
   readonly pendingSnapshot: LogIndex;
   /** The member has answered since the last quorum check. */
   readonly recentActive: boolean;
-  /** While probing: a message is in flight. */
+  /** Entries await their reply, and it is too early to repeat them. In etcd only while probing. */
   readonly probeSent: boolean;
   /** While replicating: the last index of each message in flight, oldest first. */
   readonly inflight: readonly LogIndex[];

@@ -37,8 +37,10 @@ export function advanceCommit(draft: NodeDraft): boolean {
 
 /** Sends each member the entries that it lacks, or at least the commit index. */
 export function broadcastAppend(draft: NodeDraft): void {
-  for (const { node } of draft.node.progress) {
-    if (node !== draft.node.id) sendAppend(draft, node, "even-if-empty");
+  for (const { node, inflight } of draft.node.progress) {
+    // By the paper, entries in flight would be repeated. The commit index waits for their reply.
+    const waits = inflight.length > 0 && !hasEtcdRpcs(draft);
+    if (node !== draft.node.id) sendAppend(draft, node, waits ? "entries" : "even-if-empty");
   }
 }
 
@@ -77,10 +79,10 @@ export function sendAppend(
 
 /** While probing, waits for the reply. While replicating, etcd assumes that the message arrives. */
 function afterSending(draft: NodeDraft, progress: MemberProgress, last: LogEntry): MemberProgress {
-  const nextIndex = hasEtcdRpcs(draft) ? last.index + 1 : progress.nextIndex;
+  const streamed = hasEtcdRpcs(draft) ? { nextIndex: last.index + 1 } : { probeSent: true };
   const sent: MemberProgress =
     progress.state === "replicate"
-      ? { ...progress, nextIndex, inflight: [...progress.inflight, last.index] }
+      ? { ...progress, ...streamed, inflight: [...progress.inflight, last.index] }
       : { ...progress, probeSent: true };
   return isBroken(draft, "counts-sent") ? { ...sent, matchIndex: last.index } : sent;
 }
@@ -105,7 +107,9 @@ function sendSnapshot(draft: NodeDraft, progress: MemberProgress): boolean {
 export function broadcastHeartbeat(draft: NodeDraft, context: string): void {
   const heartbeatFor = hasEtcdRpcs(draft) ? etcdHeartbeat : emptyAppend;
   for (const member of draft.node.progress) {
-    if (member.node !== draft.node.id) draft.messages.push(heartbeatFor(draft, member, context));
+    if (member.node === draft.node.id) continue;
+    draft.messages.push(heartbeatFor(draft, member, context));
+    if (member.probeSent && !hasEtcdRpcs(draft)) setProgress(draft, { ...member, probeSent: false });
   }
 }
 

@@ -166,9 +166,12 @@ function answer({ input, output: { node, messages } }: Step, name: NameOf): Told
   const { message: asked } = input;
   const [who, whom] = [name(node.id), name(asked.from)];
   const old = asked.term < node.term ? `it was in term ${node.term} already` : undefined;
-  if (asked.type === "append-entries" && "success" in reply && !reply.success) {
-    const why = old ?? `it had no entry ${asked.prevLogIndex} from term ${asked.prevLogTerm}`;
-    return { kind: "refused", text: `${who} rejected entries from ${whom}`, why };
+  if ("success" in reply && !reply.success) {
+    const from = "prevLogTerm" in asked ? ` from term ${asked.prevLogTerm}` : "";
+    const why = old ?? `it had no entry ${reply.index}${from}`;
+    const sent = "snapshot" in asked ? "a snapshot" : "entries";
+    const what = asked.type === "heartbeat" ? "a heartbeat" : sent;
+    return { kind: "refused", text: `${who} rejected ${what} from ${whom}`, why };
   }
   if (!("lastLogTerm" in asked && "granted" in reply) || reply.granted) return undefined;
   const ahead = lastTerm(node.log) - asked.lastLogTerm || lastIndex(node.log) - asked.lastLogIndex;

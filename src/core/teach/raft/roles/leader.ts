@@ -55,13 +55,19 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
   if (advanceCommit(draft)) {
     releaseEarlyReads(draft);
     broadcastAppend(draft);
-  } else if (wasPaused) {
+  } else if (wasPaused || awaitsCommit(draft, progress, index)) {
     // The member may have missed the commit index.
     sendAppend(draft, from, "even-if-empty");
   }
   let more = true;
   while (more) more = sendAppend(draft, from, "entries");
   if (from === node.transferee) sendTimeoutNow(draft, from);
+}
+
+/** By the paper's rules a member was not told of a commit while its entries were in flight. */
+function awaitsCommit(draft: NodeDraft, before: MemberProgress, index: number): boolean {
+  const isLast = index >= (before.inflight.at(-1) ?? 0);
+  return isLast && before.matchIndex < draft.node.commitIndex && !hasEtcdRpcs(draft);
 }
 
 /** The member's position is now known, so messages can be streamed. */
@@ -83,9 +89,8 @@ function sendTimeoutNow(draft: NodeDraft, to: NodeId): boolean {
 function onHeartbeatReply(draft: NodeDraft, reply: HeartbeatReply, before: MemberProgress): void {
   const { from, context = "" } = reply;
   if ("success" in reply) onAppended(draft, reply, before);
-  if (!draft.messages.some(({ to }) => to === from)) {
-    sendAgain(draft, progressOf(draft.node.progress, from) ?? before);
-  }
+  const progress = progressOf(draft.node.progress, from) ?? before;
+  if (hasEtcdRpcs(draft) || !progress.probeSent) sendAgain(draft, progress);
   // A member whose log differs has still accepted the leader.
   confirmReads(draft, from, context);
 }

@@ -46,9 +46,9 @@ function refusalOf(captionsText: string): string | undefined {
 describe("captions in the text of a run", () => {
   it("follow the four parts of a run without any", () => {
     const question = { question: "Who?", choices: ["S1", "S2"], answer: 1, because: "" };
-    expect(encodeRun({ ...RUN, captions: [] })).toBe("!2,('pace':'paper'),!*,1000*");
+    expect(encodeRun({ ...RUN, captions: [] })).toBe("!3,('pace':'paper'),!*,1000*");
     expect(encodeRun({ ...RUN, captions: [{ at: 5, text: "S1 leads.", question }] })).toBe(
-      "!2,('pace':'paper'),!*,1000,!!5,'S1_leads.','Who%3F',!'S1','S2'*,1,''***",
+      "!3,('pace':'paper'),!*,1000,!!5,'S1_leads.','Who%3F',!'S1','S2'*,1,''***",
     );
   });
 
