@@ -94,7 +94,10 @@ function refusedAppend(
       ? `its own log ends at ${lastIndex(node.log)}`
       : `its own entry ${prevLogIndex} is from term ${own}, not ${prevLogTerm}`;
   const what = type === "heartbeat" ? type : "entries";
-  const how = term < node.term ? `of term ${term}: it is in term ${node.term}` : `after entry ${prevLogIndex}: ${why}`;
+  const how =
+    term < node.term
+      ? `of term ${term}: it is in term ${node.term}`
+      : `after entry ${prevLogIndex}: ${why}`;
   const text = `${nameOf(node.id)} rejected ${nameOf(from)}'s ${what} ${how}.`;
   return [{ kind: "append-refused", node: node.id, text }];
 }

@@ -103,22 +103,23 @@ describe("an explanation", () => {
       { type: "crash", node: 3 },
       { type: "write", node: 1, key: "x", value: "1" },
     );
+    explanations.run(1, { type: "time-out-now", node: 2 });
     explanations.run(1, { type: "restart", node: 3 });
     expect(texts(explanations.all, "append-refused")[0]).toBe(
-      "node-3 rejected node-1's entries after entry 2: its own log ends at 1.",
+      "node-3 rejected node-2's heartbeat after entry 2: its own log ends at 1.",
     );
     explanations.run(
       1,
       { type: "crash", node: 3 },
       { type: "write", node: 1, key: "x", value: "2" },
     );
-    explanations.run(1, { type: "compact", node: 1 }, { type: "restart", node: 3 });
+    explanations.run(1, { type: "compact", node: 2 }, { type: "restart", node: 3 });
     expect(texts(explanations.all, "snapshot-sent").at(-1)).toBe(
-      "node-1 sends node-3 a snapshot at entry 3: its log begins at 4, " +
+      "node-2 sends node-3 a snapshot at entry 4: its log begins at 5, " +
         "after the entries that are missing there.",
     );
     expect(texts(explanations.all, "snapshot-installed")[0]).toBe(
-      "node-3 installed the snapshot from node-1 up to entry 3: its own log ended at 2.",
+      "node-3 installed the snapshot from node-2 up to entry 4: its own log ended at 3.",
     );
   });
 

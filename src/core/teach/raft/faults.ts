@@ -128,8 +128,7 @@ const DESCRIPTIONS = {
   },
   "heartbeat-commits-all": {
     title: "Heartbeats commit everything",
-    sentence:
-      "A heartbeat commits a follower's entries, even those that differ from the leader's.",
+    sentence: "A heartbeat commits a follower's entries, even those that differ from the leader's.",
     violates: "StateMachineSafety",
   },
   "commits-on-receipt": {
@@ -164,7 +163,7 @@ const DESCRIPTIONS = {
   },
   "snapshot-keeps-tail": {
     title: "A snapshot keeps the tail",
-    sentence: "A snapshot takes the place of the head only; a tail that contradicts it stays.",
+    sentence: "A follower keeps and acknowledges entries after a snapshot that contradicts them.",
     violates: "StateMachineSafety",
   },
   "reads-without-quorum": {

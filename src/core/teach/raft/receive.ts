@@ -1,7 +1,15 @@
 /** Handles a message's term (paper, section 5.1), then hands the message to the node's role. */
 
 import { stepCandidate } from "./roles/candidate.ts";
-import { type NodeDraft, accepted, hasEtcdRpcs, isBroken, isEtcd, rejected, replyToAppend } from "./draft.ts";
+import {
+  type NodeDraft,
+  accepted,
+  hasEtcdRpcs,
+  isBroken,
+  isEtcd,
+  rejected,
+  replyToAppend,
+} from "./draft.ts";
 import { answerVote } from "./election.ts";
 import { stepFollower } from "./roles/follower.ts";
 import { stepLeader } from "./roles/leader.ts";

@@ -107,8 +107,8 @@ describe("replication (paper, section 5.3)", () => {
     expect(messages).toMatchObject([{ success: true, index: 1 }]);
   });
 
-  it("does not reply to an outdated leader", () => {
-    const { node } = restartNode(optionsFor(1), diskOf([1], 3, [1, 2, 3]));
+  it("does not reply to an outdated leader in etcd", () => {
+    const { node } = restartNode(optionsFor(1, { rules: "etcd" }), diskOf([1], 3, [1, 2, 3]));
     const message = {
       type: "heartbeat",
       from: 2,
@@ -204,8 +204,17 @@ describe("a disk", () => {
     expect(network.give(1, { type: "tick", count: 1 }).write).toBeUndefined();
   });
 
-  it("that lost entries makes its node reject commits beyond its log", () => {
-    const network = new TestNetwork([1, 2, 3]);
+  it("that lost entries fails the next heartbeat's check, and gets them again", () => {
+    const network = new TestNetwork([1, 2, 3], { maxEntriesPerMessage: 1 });
+    network.campaign(1);
+    network.propose(1, "a", "b");
+    network.boot(3, emptyDisk(membershipOf([1, 2, 3])));
+    network.tick(1);
+    expect(network.applied.get(3)).toEqual(["a", "b"]);
+  });
+
+  it("that lost entries makes its node reject commits beyond its log in etcd", () => {
+    const network = new TestNetwork([1, 2, 3], { rules: "etcd" });
     network.campaign(1);
     network.propose(1, "a");
     network.boot(3, emptyDisk(membershipOf([1, 2, 3])));

@@ -109,7 +109,8 @@ export function broadcastHeartbeat(draft: NodeDraft, context: string): void {
   for (const member of draft.node.progress) {
     if (member.node === draft.node.id) continue;
     draft.messages.push(heartbeatFor(draft, member, context));
-    if (member.probeSent && !hasEtcdRpcs(draft)) setProgress(draft, { ...member, probeSent: false });
+    if (member.probeSent && !hasEtcdRpcs(draft))
+      setProgress(draft, { ...member, probeSent: false });
   }
 }
 

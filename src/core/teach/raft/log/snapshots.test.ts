@@ -52,6 +52,7 @@ describe("a snapshot (paper, section 7)", () => {
   it("has no effect when it is outdated", () => {
     const network = leftBehind();
     const { snapshot } = network.node(1).log;
+    network.act(2, { type: "compact", index: 4, data: "a b c" });
     const before = network.node(2);
     network.act(2, {
       type: "message",

@@ -1,6 +1,13 @@
 /** Taking snapshots, and installing those of the leader (paper, section 7). */
 
-import { type NodeDraft, accepted, commitTo, hasEtcdRpcs, isBroken, replyToAppend } from "../draft.ts";
+import {
+  type NodeDraft,
+  accepted,
+  commitTo,
+  hasEtcdRpcs,
+  isBroken,
+  replyToAppend,
+} from "../draft.ts";
 import { applyCommitted } from "./apply.ts";
 import { compacted, entriesBetween, firstIndex, lastIndex, termAt } from "./log.ts";
 import { adoptLatestMembership } from "./membership-in-log.ts";
@@ -48,12 +55,11 @@ function installByPaper(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const { index, term } = snapshot;
   const wipes = index <= node.commitIndex && isBroken(draft, "old-snapshot-wipes-log");
   if (index <= node.log.snapshot.index && !wipes) return index;
-  if (termAt(node.log, index) === term && !wipes) {
-    // The state machine gets the entries before the snapshot replaces them. Later ones stay.
-    commitTo(draft, index);
-    applyCommitted(draft);
-    node.log = compacted(node.log, snapshot);
-  } else restore(draft, snapshot);
+  if (termAt(node.log, index) !== term || wipes) return restore(draft, snapshot);
+  // The state machine gets the entries before the snapshot replaces them. Later ones stay.
+  commitTo(draft, index);
+  applyCommitted(draft);
+  node.log = compacted(node.log, snapshot);
   return index;
 }
 
@@ -71,12 +77,11 @@ function installAsEtcd(draft: NodeDraft, snapshot: Snapshot): LogIndex {
     commitTo(draft, index);
     return node.commitIndex;
   }
-  restore(draft, snapshot);
-  return lastIndex(node.log);
+  return restore(draft, snapshot);
 }
 
-/** The snapshot replaces the whole log, the state machine and the membership. */
-function restore(draft: NodeDraft, snapshot: Snapshot): void {
+/** Replaces the whole log, the state machine and the membership. Returns where the log ends. */
+function restore(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const { node } = draft;
   const { index, membership } = snapshot;
   if (isBroken(draft, "snapshot-keeps-tail")) node.log = compacted(node.log, snapshot);
@@ -89,4 +94,5 @@ function restore(draft: NodeDraft, snapshot: Snapshot): void {
   node.appliedMembership = membership;
   adoptLatestMembership(draft);
   draft.restore = snapshot;
+  return lastIndex(node.log);
 }

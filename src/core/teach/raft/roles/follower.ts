@@ -1,13 +1,21 @@
 /** How a follower handles messages of its term (paper, section 5.2 to 5.4 and 7). */
 
-import { type NodeDraft, accepted, commitTo, hasEtcdRpcs, isBroken, rejected, replyToAppend } from "../draft.ts";
+import {
+  type NodeDraft,
+  accepted,
+  commitTo,
+  hasEtcdRpcs,
+  isBroken,
+  rejected,
+  replyToAppend,
+} from "../draft.ts";
 import { campaign } from "../election.ts";
 import { firstMissing, lastIndex, termAt } from "../log/log.ts";
 import { appendToLog } from "../log/membership-in-log.ts";
 import { isVoter } from "../membership.ts";
 import {
   type AppendArguments,
- type AppendResult,
+  type AppendResult,
   type Heartbeat,
   type LeaderMessage,
   type LeaderRequest,

@@ -39,13 +39,14 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
   const { node } = draft;
   const progress = before.recentActive ? before : { ...before, recentActive: true };
   const { node: from } = before;
-  const { index, lastLogIndex } = message;
   if (!message.success && !isBroken(draft, "counts-refused-appends")) {
-    const back = refused(draft, progress, index, lastLogIndex);
+    const back = refused(draft, progress, message.index, message.lastLogIndex);
     setProgress(draft, back ?? progress);
     if (back !== undefined) sendAppend(draft, from, "even-if-empty");
     return;
   }
+  // With that rule broken, a refusal counts for all that the leader had to send.
+  const index = message.success || hasEtcdRpcs(draft) ? message.index : lastIndex(node.log);
   const wasPaused = isPaused(progress, node.options.maxInflight);
   const updated = acknowledged(progress, index);
   setProgress(draft, updated);

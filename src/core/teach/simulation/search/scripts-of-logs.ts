@@ -11,11 +11,13 @@ function writes(at: number, node: number, count: number): readonly ScriptedActio
   });
 }
 
-function delayNewest(type: RaftMessage["type"], milliseconds: number) {
+/** Makes the newest message of that type arrive at a time in milliseconds. */
+function delayNewest(type: RaftMessage["type"], until: number) {
   return (world: World): Action | undefined => {
     const packets = world.network.inFlight.filter(({ message }) => message.type === type);
     const newest = packets.toSorted((a, b) => b.id - a.id)[0];
-    return newest && { type: "delay-message", id: newest.id, by: milliseconds * 1_000 };
+    const by = newest === undefined ? 0 : until * 1_000 - newest.arrivesAt;
+    return newest && by > 0 ? { type: "delay-message", id: newest.id, by } : undefined;
   };
 }
 
@@ -66,7 +68,7 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
       [110, { type: "duplication", permille: 1_000 }],
       ...writes(110, 1, 1),
       [110, { type: "duplication", permille: 0 }],
-      [110, delayNewest("append-entries", 30)],
+      [110, delayNewest("append-entries", 150)],
       ...writes(110, 1, 1),
       [125, { type: "cut", from: 1, to: 2 }],
       [145, { type: "heal" }],
@@ -85,7 +87,10 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
       ...writes(300, 2, 2),
       [400, { type: "compact", node: 2 }],
       [500, { type: "reconnect", node: 1 }],
+      // Node 2 takes that tail for copies of its own entries, and commits one alone.
+      [1_390, { type: "isolate", node: 2 }],
       ...writes(1_400, 2, 1),
+      [1_500, { type: "time-out-now", node: 3 }],
     ],
     until: 2_400,
   },
@@ -98,8 +103,10 @@ export const LOG_SCRIPTS: readonly FailureScript[] = [
       [300, { type: "compact", node: 1 }],
       [310, { type: "heal" }],
       [320, { type: "duplication", permille: 1_000 }],
+      // etcd needs one round trip more before it sends the snapshot.
+      [1_045, delayNewest("install-snapshot", 2_070)],
       [1_065, { type: "duplication", permille: 0 }],
-      [1_065, delayNewest("install-snapshot", 1_000)],
+      [1_065, delayNewest("install-snapshot", 2_070)],
       [1_200, { type: "isolate", node: 2 }],
       ...writes(1_210, 1, 3),
       [2_075, { type: "crash", node: 1 }],

@@ -60,7 +60,9 @@ describe("a world", () => {
     expect(traceOf(1, 10, "etcd")).toBe(
       "acf255cf952ca1d9a63172ee3e3dc423cef2f49230570357afd54b0ea776ea5a",
     );
-    expect(traceOf(1, 10, "hybrid")).toBe("67539b226bba231d33323b4cbd9ae46b9a1fdd54e7e997b9484831402ca82d7f");
+    expect(traceOf(1, 10, "hybrid")).toBe(
+      "67539b226bba231d33323b4cbd9ae46b9a1fdd54e7e997b9484831402ca82d7f",
+    );
     expect(traceOf(1, 3)).toBe(traceOf(1, 3));
     expect(traceOf(2, 3)).not.toBe(traceOf(1, 3));
   });
