@@ -1,5 +1,6 @@
-/** A message in flight, chosen by keyboard alone: it is read, delayed and dropped. */
-import { more, moreButton, openGroup, tabTo } from "../classroom.ts";
+/** Close study in the playground: single messages, single links, and the leader's indexes. */
+import { axeFinds } from "../axe.ts";
+import { RUN as WITH_LEADER, more, moreButton, openGroup, tabTo } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import { fact } from "../find.ts";
 import { messageText } from "../../src/app/teach/simulation.text.ts";
@@ -17,8 +18,8 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
   await keyboard.press("Enter");
   const message = page.getByRole("region", { name: messageText.label });
   await expect(message).toBeInViewport();
-  await expect(fact(message, /^To$/)).toHaveText("node-3");
-  await expect(fact(message, /^Term$/)).toHaveText("1");
+  await expect(message.getByRole("heading")).toHaveText("node-1's RequestVote to node-3");
+  await expect(fact(message, /^term$/)).toHaveText("1");
   const arrives = fact(message, messageText.arrives);
   const before = await arrives.innerText();
   await tabTo(page, message.getByRole("button", { name: messageText.delay }));
@@ -39,4 +40,62 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
     await page.locator(".ring-picture .message").last().click({ button: "right" });
     await expect(fact(message, /^Kind$/)).toHaveText("RequestVote");
   });
+
+  await test.step("I goes to the next message, and Delete drops that one", async () => {
+    await expect(page.locator(".message-heading")).toHaveCount(3);
+    const heading = message.getByRole("heading");
+    for (let presses = 0; presses < 2; presses += 1) {
+      const shown = await heading.innerText();
+      await keyboard.press("i");
+      await expect(heading).not.toHaveText(shown);
+    }
+    const title = await heading.innerText();
+    expect(await axeFinds(page)).toEqual([]);
+    await keyboard.press("Delete");
+    await expect(page.locator(".playground-said p")).toHaveText(`${title} was dropped.`);
+  });
+});
+
+test("a link is cut and healed by click, stroke and keyboard", async ({ page, plain }) => {
+  const { mouse, keyboard } = page;
+  const sentence = page.locator(".playground-said p");
+  // Nothing has been sent yet, so no message lies on a link.
+  await plain.visit("#run=!2,('pace':'classroom'),!*,1000e");
+  const boxOf = (name: string) =>
+    page.getByRole("button", { name: `Choose ${name}` }).boundingBox();
+  const [left, right] = [await boxOf("node-4"), await boxOf("node-3")];
+  if (left === null || right === null) throw new Error("The ring is not shown.");
+  const [x, y] = [(left.x + left.width + right.x) / 2, left.y + left.height / 2];
+  for (const [at, words] of [
+    [x, "between node-3 and node-4 was cut."],
+    [x, "between node-3 and node-4 was healed."],
+    [right.x - 12, "from node-4 to node-3 was cut, but not"],
+    [x, "from node-4 to node-3 was healed."],
+  ] as const) {
+    await mouse.click(at, y);
+    await expect(sentence).toContainText(words);
+  }
+  await mouse.move(x, y - 25);
+  await mouse.down();
+  await mouse.move(x, y + 25, { steps: 2 });
+  await mouse.up();
+  await expect(sentence).toHaveText("The link between node-3 and node-4 was cut.");
+  await openGroup(page, "network");
+  const way = page.getByRole("button", { name: "node-2 → node-1", exact: true });
+  await way.focus();
+  await keyboard.press("Enter");
+  await expect(way).toHaveAttribute("aria-pressed", "true");
+  await expect(page.locator(".cut-link")).toHaveCount(2);
+  await expect(page.locator(".open-way")).toHaveCount(1);
+  expect(await axeFinds(page)).toEqual([]);
+});
+
+test("N marks the leader's indexes, and ? begins with this screen", async ({ page, plain }) => {
+  await plain.visit(`#run=${WITH_LEADER}`);
+  await expect(page.getByRole("button", { name: "nextIndex", pressed: false })).toBeVisible();
+  await page.keyboard.press("n");
+  await expect(page.getByRole("img", { name: "nextIndex 3, matchIndex 2" })).toHaveCount(4);
+  await expect(page.locator(".log-progress")).toHaveCount(8);
+  await page.keyboard.press("?");
+  await expect(page.locator("dialog h3").first()).toHaveText("In the playground");
 });

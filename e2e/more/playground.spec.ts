@@ -80,7 +80,7 @@ test("one key each crashes, restarts, times out and drops", async ({ plain }) =>
     expect(await page.locator(".message").count()).toBeGreaterThan(3);
   }).toPass({ intervals: [20] });
   await page.keyboard.press("Delete");
-  await expect(sentence(page)).toContainText(/^A message from S. to S. was dropped/);
+  await expect(sentence(page)).toHaveText(/^S.'s [\w ]+ S. was dropped\.\s*$/);
 });
 
 test("the pointer chooses, crashes, restarts, cuts and drops", async ({ plain }) => {
@@ -111,5 +111,6 @@ test("the pointer chooses, crashes, restarts, cuts and drops", async ({ plain })
     expect(await page.locator(".message").count()).toBeGreaterThan(3);
   }).toPass({ intervals: [20] });
   await page.locator(".message").last().click();
-  await expect(sentence(page)).toContainText(/^A message from S. to S. was dropped/);
+  await button(page, "Drop it").click();
+  await expect(sentence(page)).toHaveText(/^S.'s [\w ]+ S. was dropped\.\s*$/);
 });

@@ -9,7 +9,8 @@ import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
 import { PageProvider, useActions, usePageKey, useView } from "./parts/page/index.ts";
 import { Workbench } from "./Workbench.tsx";
 import { OpenFileLayer } from "./files/OpenFileLayer.tsx";
-import { HelpDialog } from "./help/HelpDialog.tsx";
+import { HelpDialog, type HelpScreen } from "./help/HelpDialog.tsx";
+import { useDiagramSettings } from "./sequence/panel/index.ts";
 import { StartPage } from "./start/index.ts";
 import { lazyPart } from "./parts/lazy/lazy-part.tsx";
 
@@ -57,6 +58,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const isSharing = useView((view) => view.isSharing);
   const isListingLessons = useView((view) => view.isListingLessons);
   const [isHelpOpen, setHelpOpen] = useState(false);
+  const otherScreen = useOperatorScreen();
   useTheme();
   usePageKey("openHelp", () => setHelpOpen(true));
   usePageKey("toggleStageOnly", isOpen ? () => actions.setStageOnly(!stageOnly) : undefined);
@@ -83,7 +85,20 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       </div>
       {hasLesson && <LessonDriver />}
       {isListingLessons && <LessonList />}
-      {isHelpOpen && <HelpDialog onClose={() => setHelpOpen(false)} />}
+      {isHelpOpen && (
+        <HelpDialog
+          screen={
+            isLearning
+              ? "lesson"
+              : isPlayground
+                ? "playground"
+                : isOwnRaft
+                  ? "ownRaft"
+                  : otherScreen
+          }
+          onClose={() => setHelpOpen(false)}
+        />
+      )}
       {isSharing && (isLearning || isPlayground) && <ClassroomShare />}
       <OpenFileLayer />
       <PageComplaint isLearning={isLearning || isPlayground || isOwnRaft} />
@@ -92,6 +107,16 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       </div>
     </>
   );
+}
+
+/** The start page, or what the workbench shows. */
+function useOperatorScreen(): HelpScreen {
+  const isDiagram = useDiagramSettings(({ viewMode }) => viewMode === "diagram");
+  return useView(({ session, slowMotion, simulation }) => {
+    if (session === undefined) return "page";
+    if (slowMotion !== undefined) return "slowMotion";
+    return isDiagram ? "diagram" : simulation === undefined ? "graph" : "simulation";
+  });
 }
 
 function useTheme(): void {

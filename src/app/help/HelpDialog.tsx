@@ -19,37 +19,51 @@ import { Dialog } from "../parts/Dialog.tsx";
 
 type KeyList = readonly [title: string, keys: KeyTable];
 
-const PAGE_HELP: readonly KeyList[] = [
-  [helpText.keys.graph, GRAPH_KEYS],
-  [helpText.keys.diagram, DIAGRAM_KEYS],
-  [helpText.keys.time, TIME_KEYS],
-  [helpText.keys.seek, SEEK_KEYS],
-  [helpText.keys.slowMotion, SLOW_MOTION_KEYS],
-  [helpText.keys.playground, PLAYGROUND_KEYS],
-  [helpText.keys.ownRaft, OWN_RAFT_KEYS],
-  [helpText.keys.simulation, SIMULATION_KEYS],
-  [helpText.keys.tape, TAPE_KEYS],
-  [helpText.keys.lesson, LESSON_KEYS],
-  [helpText.keys.page, PAGE_KEYS],
-];
+const TABLES = {
+  graph: GRAPH_KEYS,
+  diagram: DIAGRAM_KEYS,
+  time: TIME_KEYS,
+  seek: SEEK_KEYS,
+  tape: TAPE_KEYS,
+  page: PAGE_KEYS,
+  slowMotion: SLOW_MOTION_KEYS,
+  simulation: SIMULATION_KEYS,
+  playground: PLAYGROUND_KEYS,
+  lesson: LESSON_KEYS,
+  ownRaft: OWN_RAFT_KEYS,
+};
+
+/** A screen is named after the table of its own keys. */
+export type HelpScreen = keyof typeof TABLES | "comparison";
+
+/** The screen's own keys come first. */
+function listsOf(screen: HelpScreen): readonly KeyList[] {
+  if (screen === "comparison") return COMPARISON_HELP;
+  const playback = screen === "playground" || screen === "ownRaft" ? TIME_KEYS : [];
+  const others = (Object.keys(TABLES) as (keyof typeof TABLES)[]).filter((name) => name !== screen);
+  return [
+    [helpText.keys[screen], [...TABLES[screen], ...playback]],
+    ...others.map((name): KeyList => [helpText.keys[name], TABLES[name]]),
+  ];
+}
+
 const COMPARISON_HELP: readonly KeyList[] = [
   [helpText.keys.comparison, [...COMPARISON_KEYS, ...TIME_KEYS]],
   [helpText.keys.comparisonSeek, COMPARISON_SEEK_KEYS],
   [helpText.keys.comparisonGraph, GRAPH_KEYS],
 ];
 
-/** `beside`: two recordings are shown, side by side. */
-export function HelpDialog({ beside = false, onClose }: { beside?: boolean; onClose: () => void }) {
+export function HelpDialog({ screen, onClose }: { screen: HelpScreen; onClose: () => void }) {
   return (
     <Dialog title={helpText.title} onClose={onClose}>
-      {(beside ? COMPARISON_HELP : PAGE_HELP).map(([title, keys]) => (
+      {listsOf(screen).map(([title, keys]) => (
         <Keys key={title} title={title} keys={keys} />
       ))}
-      {!beside && (
+      {screen !== "comparison" && (
         <>
           <section>
             <h3>{helpText.pointer.title}</h3>
-            <p>{helpText.pointer.text}</p>
+            <p>{screen === "playground" ? helpText.pointer.playground : helpText.pointer.text}</p>
           </section>
           <section>
             <h3>{helpText.observed.title}</h3>

@@ -22,6 +22,9 @@ export const helpText = {
     text:
       "Drag a node to pin it, double-click to unpin it. Drag the background to move the picture; " +
       "the wheel or two fingers zoom.",
+    playground:
+      "Click a message to see its fields. Click a link to cut or heal it; near a server, only " +
+      "the direction towards it. Drag a line across the ring to split the cluster.",
   },
   observed: {
     title: "Reported and observed",

@@ -118,7 +118,9 @@ export const PLAYGROUND_KEYS = [
   [["C", "U"], "Crash the server; restart the one that crashed last", { c: "crash", u: "restart" }],
   [["W"], "Write to the server", { w: "write" }],
   [["X", "H"], "Cut the server off, or reconnect it; heal all cuts", { x: "cut", h: "heal" }],
-  [["Del"], "Drop the next message to arrive", { Delete: "drop", Backspace: "drop" }],
+  [["I"], "Pause, and show the fields of the next message", { i: "inspectMessage" }],
+  [["N"], "Mark the leader's nextIndex and matchIndex in the logs", { n: "toggleProgress" }],
+  [["Del"], "Drop the open message, or the next to arrive", { Delete: "drop", Backspace: "drop" }],
   [["T"], "Let an election timer run out", { t: "timeOut" }],
   [
     ["←", "→", "Home", "End"],

@@ -1,6 +1,6 @@
 /** The state of a simulated cluster as the page shows it, and everything that can be done to it. */
 import type { Duration, Instant } from "../../core/base/index.ts";
-import type { Fault, FaultId, NodeId, RaftRole } from "../../core/teach/raft/index.ts";
+import type { Fault, FaultId, NodeId, RaftMessage, RaftRole } from "../../core/teach/raft/index.ts";
 import {
   type Action,
   type Caption,
@@ -95,10 +95,9 @@ export interface SimulatedMessage {
   readonly from: string;
   readonly to: string;
   readonly kind: string;
-  readonly term: number;
   readonly sentAt: Instant;
   readonly arrivesAt: Instant;
-  readonly fields: readonly { readonly name: string; readonly value: string }[];
+  readonly body: RaftMessage;
 }
 
 /** Something that happened, told in the past tense. */
@@ -122,6 +121,8 @@ export interface TimedExplanation {
   readonly text: string;
   /** Without it, the sentence goes on with what holds at the instant in view. */
   readonly why?: string | undefined;
+  /** The text is the whole sentence: nothing in the cluster explains it. */
+  readonly standsAlone?: boolean;
   /** An action's label on the time strip. */
   readonly mark?: string;
   /** The term that was won, and the entry that was added. */

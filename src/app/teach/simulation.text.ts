@@ -28,7 +28,7 @@ export const moreText = {
       ["CheckQuorum", "check-quorum"],
       ["autopilot", "autopilot"],
     ],
-    network: [["Cuts, messages in flight"], ["loss", "loss"], ["latency", "latency"]],
+    network: [["Cuts, single links, messages in flight"], ["loss", "loss"], ["latency", "latency"]],
     run: [["Replay, earlier runs, SHA-256, operator’s view"]],
   } as const,
   outsideExercises: ", break a rule, new cluster",
@@ -82,6 +82,8 @@ export const stateText = {
   stored: "Stored values",
   nothing: "none",
   progress: (of: FollowerProgress) => `nextIndex ${of.nextIndex}, matchIndex ${of.matchIndex}`,
+  progressMarks: "● matchIndex ▲ nextIndex",
+  of: (leader: string) => ` of ${leader}`,
   log: "Log",
   entry: ({ index, term, text }: SimulatedEntry) => `${index}, term ${term}: ${text}`,
 };
@@ -101,7 +103,16 @@ export const clusterText = {
   checkQuorum: { label: "CheckQuorum", hint: "A leader that hears no majority steps down" },
 };
 
+type NamedWay = Readonly<Record<"from" | "to", { name: string }> & { both: boolean }>;
+
+const linkOf = ({ from, to, both }: NamedWay): string =>
+  both ? `link between ${from.name} and ${to.name}` : `link from ${from.name} to ${to.name}`;
+
 export const networkText = {
+  links: "Cut or heal a link of",
+  way: ({ from, to, both }: NamedWay) => `${from.name} ${both ? "⇄" : "→"} ${to.name}`,
+  toggle: (way: NamedWay, isCut: boolean) => `${isCut ? "Heal" : "Cut"} the ${linkOf(way)}`,
+  isCut: (way: NamedWay) => `The ${linkOf(way)} is cut.`,
   cut: "Cut these off",
   heal: "Heal all",
   loss: "Loss",
@@ -115,18 +126,11 @@ export const messageText = {
   inFlight: (count: number, shown: number) =>
     `${formatCount(count, "message")} in flight${count > shown ? `; the next ${shown}:` : ""}`,
   label: "Chosen message",
-  title: (id: number) => `Message ${id}`,
+  title: "Message",
+  next: "Next",
   close: "Close the message",
   gone: "It is no longer in flight: it has arrived, or was lost.",
   kind: "Kind",
-  /** As in the paper: “RequestVote reply” for `request-vote-reply`. */
-  nameOf: (kind: string) =>
-    kind
-      .replace(/-reply$/, " reply")
-      .replace(/(?:^|-)(\w)/g, (_, first: string) => first.toUpperCase()),
-  from: "From",
-  to: "To",
-  term: "Term",
   sent: "Sent",
   arrives: "Arrives",
   arrival: (at: Instant, left: number) =>

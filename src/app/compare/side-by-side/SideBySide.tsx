@@ -62,7 +62,7 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
           <ComparedRecordings pair={pair} panes={panes} />
         </div>
       </Dialog>
-      {help && <HelpDialog beside onClose={() => setHelp(false)} />}
+      {help && <HelpDialog screen="comparison" onClose={() => setHelp(false)} />}
     </>
   );
 }

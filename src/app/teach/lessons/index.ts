@@ -5,10 +5,16 @@ export { LessonList } from "./list/LessonList.tsx";
 export { LessonPage } from "./page/LessonPage.tsx";
 export { StepQuestion } from "./page/StepWords.tsx";
 export { type ProjectorView, useProjector } from "./page/use-projector.ts";
-export { ENTRY_LEGEND, Legend, type LegendItem, TIMER } from "./picture/Legend.tsx";
-export { CONFLICT, LogRows, LogTable, keepInView } from "./picture/LogRows.tsx";
-export { MessagePaths, MessageSign, MovingParts, kindColor } from "./picture/MovingParts.tsx";
-export { RingDrawing, ServerLabel, cutOf, pathOf, useSize } from "./picture/Ring.tsx";
+export { ENTRY_LEGEND, Legend, type LegendItem, TIMER, VOTE_LEGEND } from "./picture/Legend.tsx";
+export { CONFLICT, LogRows, LogTable, ProgressMarks, keepInView } from "./picture/LogRows.tsx";
+export {
+  MessagePaths,
+  MessageSign,
+  MovingParts,
+  arrowPath,
+  kindColor,
+} from "./picture/MovingParts.tsx";
+export { MOST_WIRED, RingDrawing, ServerLabel, cutOf, pathOf, useSize } from "./picture/Ring.tsx";
 export { ServerIcon } from "./picture/ServerShape.tsx";
 export { logRows } from "./picture/log-cells.ts";
 export {

@@ -14,12 +14,13 @@ import { TimeStrip } from "./TimeStrip.tsx";
 import { CaptionButton, CaptionQuestion, CaptionWords } from "./captions/Caption.tsx";
 import { CaptionEditor } from "./captions/CaptionEditor.tsx";
 import { useCaptions } from "./captions/use-captions.ts";
+import { ChosenMessage } from "./more/ChosenMessage.tsx";
 import { ModifiedMark } from "./more/ModifiedMark.tsx";
 import { More } from "./more/More.tsx";
 import { ServerState } from "./more/ServerState.tsx";
 import { usePlayground } from "./playground-state.ts";
 import { playgroundText, playgroundText as text } from "./playground.text.ts";
-import { Scene } from "./scene/Scene.tsx";
+import { ProgressButton, Scene } from "./scene/Scene.tsx";
 import { Earlier, Sentence } from "./sentence/Sentence.tsx";
 import { usePlaygroundKeys } from "./use-playground-keys.ts";
 import css from "./playground.css?inline";
@@ -70,11 +71,13 @@ export function Playground() {
                   <SideButton side="earlier" className="quiet" />
                 </div>
                 <More />
+                <ProgressButton className="narrow-only" />
                 {!isExercise && !isEmbedded && <CaptionButton className="button narrow-only" />}
               </>
             )}
             {opened === "caption" && <CaptionEditor />}
             {opened === "earlier" && <Earlier />}
+            {opened === "message" && <ChosenMessage />}
             {opened === "state" && <ServerState />}
           </div>
         )}

@@ -36,7 +36,9 @@ export function movesOf(view: View): Readonly<Record<MoveName, Move>> | undefine
     explanations.findLastIndex((each) => each.kind === "stopped" && each.uuid === uuid);
   const latest = crashed.toSorted((a, b) => crashOf(b) - crashOf(a))[0];
   const now = simulation.playing ? (session?.playheadTime() ?? 0) : 0;
-  const next = state.inFlight.find(({ arrivesAt }) => arrivesAt >= now);
+  const next =
+    state.inFlight.find(({ id }) => id === simulation.chosenMessage) ??
+    state.inFlight.find(({ arrivesAt }) => arrivesAt >= now);
   return {
     crash: on(target?.status === "stopped" ? "restart" : "crash", target),
     restart: on("restart", latest),

@@ -8,11 +8,13 @@ import { usePage, useView } from "../../parts/page/index.ts";
 import type { LessonPlace, SourceName } from "../../store/index.ts";
 import { type SimulationState, type TimedExplanation, simulationOf } from "../simulation-view.ts";
 
-export type SideColumn = "more" | "caption" | "earlier" | "state";
+export type SideColumn = "more" | "caption" | "earlier" | "state" | "message";
 
 export interface PlaygroundState {
   /** While none is open, an exercise shows its task there. */
   readonly side: SideColumn | undefined;
+  /** The logs mark the leader's nextIndex and matchIndex. */
+  readonly marksProgress?: boolean;
   /** It was opened with the live cluster's leader crashed. */
   readonly isCopyOfLive: boolean;
   /** The step of a lesson that the simulation of this name continues. */
@@ -32,6 +34,10 @@ export function usePlayground<T>(selector: (state: PlaygroundState) => T): T {
 
 export function toggleSide(side: SideColumn): void {
   playground.setState((state) => ({ side: state.side === side ? undefined : side }));
+}
+
+export function toggleProgress(): void {
+  playground.setState(({ marksProgress = false }) => ({ marksProgress: !marksProgress }));
 }
 
 export function closeSide(): void {

@@ -10,7 +10,8 @@ import { type ProjectorView, shownState } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
 import { makeMove } from "./moves.ts";
-import { closeSide, playground, toggleSide } from "./playground-state.ts";
+import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
+import { inspectMessage } from "./scene/inspect-message.ts";
 import { targetOf } from "./targets.ts";
 
 const TYPING = "textarea, select, input:not([type=range], [type=radio], [type=checkbox])";
@@ -35,6 +36,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       passKeyOn(event, isForTape ? "tape" : "picture");
     } else if (name === undefined) return false;
     else if (name === "toggleProjector") projector.toggle();
+    else if (name === "toggleProgress") toggleProgress();
     else if (name === "leave") {
       if (playground.getState().side !== undefined) closeSide();
       else if (selected !== undefined) actions.select(undefined);
@@ -43,6 +45,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     } else if (!canAct || state === undefined) return false;
     else if (name === "more") toggleSide("more");
     else if (name === "inspect") toggleSide("state");
+    else if (name === "inspectMessage") inspectMessage(view.getState());
     else if (name !== "choose") makeMove(view.getState(), name);
     else if (target.matches(SCROLLED)) return false;
     else actions.select(serverFor(event.key, state, selected));

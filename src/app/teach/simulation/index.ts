@@ -1,5 +1,6 @@
+export { messageFields, messageTitle, rpcName, rpcOf } from "./engine/message-words.ts";
 export { narrate } from "./engine/narrate.ts";
-export { simulationState } from "./engine/simulation-state.ts";
+export { simulationState, uuidOf } from "./engine/simulation-state.ts";
 export {
   type SimulationHost,
   type SimulationStart,

@@ -27,7 +27,7 @@ const PIECE = { curve: 20, loop: 4 };
 const BEFORE_CROSS = 14;
 
 /** `scale`: 1 beside large nodes. Beside small ones an arrow is finer. */
-export function outlineOf(arrow: Arrow, scale: number): Point[][] {
+export function outlineOf(arrow: Omit<Arrow, "kind" | "from" | "to">, scale: number): Point[][] {
   const { curve, isReply, state } = arrow;
   const width = arrow.width * Math.min(1, 0.3 + scale);
   const length = lengthOf(curve);

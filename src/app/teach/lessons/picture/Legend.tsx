@@ -1,6 +1,8 @@
 /** The legend of a lesson's pictures, on the screen and on paper. */
 import type { ReactNode } from "react";
 import type { PlannedStep } from "../../../../core/teach/lessons/index.ts";
+import { VOTE_MARKS } from "../../../../core/picture/theme/index.ts";
+import { VoteMark } from "../../../parts/controls/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { MessageSign } from "./MovingParts.tsx";
 
@@ -25,6 +27,11 @@ export const ENTRY_LEGEND: readonly LegendItem[] = [
   [signs.committed, <i key="committed" className="entry-cell committed t1" />],
   [signs.open, <i key="open" className="entry-cell open t1" />],
 ];
+
+export const VOTE_LEGEND = (["granted", "refused"] as const).map((vote): LegendItem => [
+  VOTE_MARKS[vote].text,
+  <VoteMark key={vote} vote={vote} />,
+]);
 
 export const TIMER = (
   <svg viewBox="-12 -12 24 24" fill="none" strokeWidth={5} aria-hidden="true">

@@ -3,7 +3,7 @@ import type { CSSProperties } from "react";
 import type { EntryId, PlannedStep } from "../../../../core/teach/lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
-import { LogRows } from "./LogRows.tsx";
+import { LogRows, ProgressMarks } from "./LogRows.tsx";
 import { type AskedFrame, askedFrames, logRows } from "./log-cells.ts";
 import { roleText, shownState, statusOfServer, termClass } from "./server-status.ts";
 
@@ -20,11 +20,12 @@ export function LogGrid(props: {
   const state = shownState(props.state);
   const rows = logRows(state, planned.before, props.about);
   const frames = askedFrames(rows);
+  const leader = state.nodes.find(({ followers }) => followers.length > 0);
   const hasVotes = marks === "votes";
   const marksOf = (node: SimulatedNode, row: number) => (
     <>
       {hasVotes && <span className={`log-vote ${voteOf(node, state)}`} />}
-      {marks === "progress" && <Progress node={node} state={state} />}
+      {marks === "progress" && <ProgressMarks node={node} leader={leader} first={1} />}
       {marks === "commit-index" && <span className="commit-index" style={at(node.commitIndex)} />}
       {frames.filter(({ top }) => top === row).map(frameOf)}
     </>
@@ -80,18 +81,4 @@ function voteOf(node: SimulatedNode, state: SimulationState): string {
   const isGiven = node.term === newest && node.votedFor === asking?.uuid;
   const isRefused = asking?.ballot?.refused.includes(node.uuid) === true;
   return isGiven ? "given" : isRefused || asking?.role === "leader" ? "denied" : "asked";
-}
-
-/** What the leader knows of a follower's log, and what it sends next. */
-function Progress({ node, state }: { node: SimulatedNode; state: SimulationState }) {
-  const leader = state.nodes.find(({ followers }) => followers.length > 0);
-  const { matchIndex = 0, nextIndex = 0 } =
-    leader?.followers.find(({ uuid }) => uuid === node.uuid) ?? {};
-  return Object.entries({ "●": matchIndex, "▲": nextIndex })
-    .filter(([, index]) => index > 0)
-    .map(([sign, index]) => (
-      <span key={sign} className="log-progress" style={at(index)}>
-        {sign}
-      </span>
-    ));
 }

@@ -26,6 +26,8 @@ export function LogRows(props: {
   headOf: (node: SimulatedNode) => ReactNode;
   /** Follows the entries. */
   marksOf?: (node: SimulatedNode, row: number) => ReactNode;
+  /** The marks in words. */
+  noteOf?: (node: SimulatedNode) => string | undefined;
   onHead?: (node: SimulatedNode) => void;
 }) {
   const { rows, indexes, hasConflicts = false } = props;
@@ -35,8 +37,10 @@ export function LogRows(props: {
     </span>
   ));
   if (props.lastColumn !== undefined) headings.push(<span key="last">{props.lastColumn}</span>);
-  const textOf = (_: unknown, at: number): string =>
-    rows[at]?.cells.map(({ term }) => term).join(", ") ?? "";
+  const textOf = (node: SimulatedNode, at: number): string =>
+    [rows[at]?.cells.map(({ term }) => term).join(", "), props.noteOf?.(node)]
+      .filter(Boolean)
+      .join("; ");
   const cellsOf = (node: SimulatedNode, at: number) => (
     <>
       {rows[at] && <Entries row={rows[at]} indexes={indexes} hasConflicts={hasConflicts} />}
@@ -84,6 +88,29 @@ export function LogTable<Server extends DrawnServer>(props: {
       ))}
     </>
   );
+}
+
+/** What the leader knows of a follower's log, and what it sends next. */
+export function ProgressMarks(props: {
+  node: SimulatedNode;
+  leader: SimulatedNode | undefined;
+  /** The index of the first column. */
+  first: number;
+}) {
+  const { node, leader, first } = props;
+  const { matchIndex = 0, nextIndex = 0 } =
+    leader?.followers.find(({ uuid }) => uuid === node.uuid) ?? {};
+  return Object.entries({ "●": matchIndex, "▲": nextIndex })
+    .filter(([, index]) => index >= first)
+    .map(([sign, index]) => (
+      <div
+        key={sign}
+        className="log-progress"
+        style={{ gridColumn: `${index - first + 2} / span 1` }}
+      >
+        {sign}
+      </div>
+    ));
 }
 
 /** Keeps the column of that index at the right edge, until the returned function is called. */

@@ -5,15 +5,21 @@
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
 import { type Instant, type Point, clamp, distance } from "../../../../core/base/index.ts";
+import { outlineOf } from "../../../../core/picture/arrows/index.ts";
 import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
+import { VoteMark } from "../../../parts/controls/index.ts";
 import { usePage, useView } from "../../../parts/page/index.ts";
 import { simulationOf, reaches } from "../../simulation-view.ts";
 import { type RingProps, pathOf } from "./Ring.tsx";
-import { between, em } from "./ring-layout.ts";
+import { type CutLine, between, em } from "./ring-layout.ts";
 
 interface MovingPartsProps extends RingProps {
   /** Absent where the picture plays. */
   readonly fixedAt?: Instant | undefined;
+  /** Replies show whether they grant a vote. In a lesson that could give an answer away. */
+  readonly hasVotes?: boolean;
+  /** The id of the message whose fields are shown. */
+  readonly chosen?: number | undefined;
   /** A message was clicked, with either button. */
   readonly onMessage?: ((id: number, event: MouseEvent) => void) | undefined;
 }
@@ -42,6 +48,25 @@ export function MessageSign({ kind }: { kind: string }) {
   return (
     <svg className="message-sign" viewBox="-16 -16 32 32" aria-hidden="true">
       <path d={packetPath(shape, 11)} fill={fill} stroke={stroke} />
+    </svg>
+  );
+}
+
+/** The outline of a straight arrow, as in the live graph: a reply is dashed, with an open head. */
+export function arrowPath([from, to]: CutLine, isReply = false): string {
+  const curve = { ...from, spanX: to.x - from.x, spanY: to.y - from.y, bow: 0, isLoop: false };
+  return outlineOf({ curve, isReply, width: 2, state: "used" }, 0.9)
+    .map((corners) => `M${corners.map(({ x, y }) => `${x} ${y}`).join("L")}Z`)
+    .join("");
+}
+
+/** Points from a message that stands still towards its receiver. */
+function Heading({ kind, start, end }: { kind: string; start: Point; end: Point }) {
+  const angle = Math.atan2(end.y - start.y, end.x - start.x);
+  const tip = { x: 29 * Math.cos(angle), y: 29 * Math.sin(angle) };
+  return (
+    <svg className="message-heading" viewBox="-16 -16 32 32" aria-hidden="true">
+      <path d={arrowPath([{ x: 0, y: 0 }, tip], kindStyle(kind).hollow)} fill={kindColor(kind)} />
     </svg>
   );
 }
@@ -97,7 +122,7 @@ const HIDDEN = "translate(-999em)";
 
 function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number]) {
   const { start, end, fixedAt, onMessage } = props;
-  const { id, kind, sentAt, arrivesAt } = props.message;
+  const { id, kind, body, sentAt, arrivesAt } = props.message;
   const { view } = usePage();
   const element = useRef<HTMLSpanElement>(null);
   const speed = useView(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
@@ -125,11 +150,16 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
   return (
     <span
       ref={element}
-      className="message"
+      className={id === props.chosen ? "message chosen" : "message"}
       style={style}
       onPointerDown={(event) => onMessage?.(id, event)}
     >
-      <MessageSign kind={kind} />
+      {at !== undefined && <Heading {...{ kind, start, end }} />}
+      {props.hasVotes === true && "granted" in body ? (
+        <VoteMark vote={body.granted ? "granted" : "refused"} />
+      ) : (
+        <MessageSign kind={kind} />
+      )}
     </span>
   );
 }

@@ -18,7 +18,7 @@ import {
 } from "./server-status.ts";
 
 /** With more servers, only those that lead have wires. */
-const MOST_WIRED = 7;
+export const MOST_WIRED = 7;
 
 export interface RingProps<State = SimulationState> {
   readonly state: State;

@@ -35,7 +35,7 @@ export function logRows(
       const isAsked = about.some((each) => each.index === index && each.term === term);
       return {
         ...entry,
-        text: text.replace("=", " = ").replaceAll("node-", "S"),
+        text: text.replace("=", " = "),
         state: isAsked ? "asked" : isCommitted(entry, state.nodes) ? "committed" : "open",
         replaced: old === term ? undefined : old,
       };
@@ -62,14 +62,8 @@ function comingTo({ uuid }: SimulatedNode, { inFlight }: SimulationState): reado
   return [...new Set(inFlight.filter(({ to }) => to === uuid).flatMap(entriesIn))];
 }
 
-function fieldOf({ fields }: SimulatedMessage, field: string): string {
-  return fields.find(({ name }) => name === field)?.value ?? "";
-}
-
-function entriesIn(message: SimulatedMessage): readonly number[] {
-  // "3: x=red, 4: x=blue"
-  const found = fieldOf(message, "entries").matchAll(/(?:^|, )(\d+): /g);
-  return [...found].map(([, index]) => Number(index));
+function entriesIn({ body }: SimulatedMessage): readonly number[] {
+  return "entries" in body ? body.entries.map(({ index }) => index) : [];
 }
 
 /** A step that asks about entries leaves out heartbeats, and the traffic of earlier entries. */
@@ -77,10 +71,10 @@ export function focusedOn(about: readonly EntryId[], state: SimulationState): Si
   if (about.length === 0) return state;
   const first = Math.min(...about.map(({ index }) => index));
   const inFlight = state.inFlight.filter((message) => {
-    const { kind } = message;
+    const { kind, body } = message;
     if (kind === "append-entries") return entriesIn(message).some((index) => index >= first);
     if (kind !== "append-entries-reply") return !kind.startsWith("heartbeat");
-    return fieldOf(message, "success") === "no" || Number(fieldOf(message, "index")) >= first;
+    return "success" in body && (!body.success || body.index >= first);
   });
   return { ...state, inFlight };
 }

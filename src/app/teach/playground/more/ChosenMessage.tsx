@@ -3,67 +3,104 @@ import { useEffect, useRef, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
 import { Button, IconButton, Select } from "../../../parts/controls/index.ts";
-import { formatInstant } from "../../../parts/page/index.ts";
+import { formatInstant, usePage } from "../../../parts/page/index.ts";
+import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulatedMessage } from "../../simulation-view.ts";
 import { messageText as text } from "../../simulation.text.ts";
+import { messageFields, messageTitle, rpcOf, uuidOf } from "../../simulation/index.ts";
+import { closeSide, playground, usePlayground } from "../playground-state.ts";
+import { inspectMessage } from "../scene/inspect-message.ts";
 import { Facts } from "./ServerState.tsx";
-import { type OpenSimulation, nameOf } from "./use-simulation.ts";
+import { type OpenSimulation, nameOf, useSimulation } from "./use-simulation.ts";
 
-export function ChosenMessage({ simulation, controls }: OpenSimulation) {
-  const { chosenMessage, state } = simulation;
+/** Alone in the side column, or at the top of More. */
+export function ChosenMessage() {
+  const { view } = usePage();
+  const open = useSimulation();
+  const isAlone = usePlayground(({ side }) => side === "message");
+  const [chosen, controls] = [open?.simulation.chosenMessage, open?.controls];
   const section = useRef<HTMLElement>(null);
+  const focus = (): void => section.current?.focus();
   useEffect(() => {
-    if (chosenMessage !== undefined) section.current?.focus();
-  }, [chosenMessage]);
-  if (chosenMessage === undefined) return null;
-  const message = state.inFlight.find(({ id }) => id === chosenMessage);
-  const close = (): void => controls.chooseMessage(undefined);
+    if (chosen !== undefined) section.current?.focus();
+  }, [chosen]);
+  useEffect(
+    () =>
+      playground.subscribe(
+        ({ side }, before) => side !== before.side && controls?.chooseMessage(undefined),
+      ),
+    [controls],
+  );
+  if (open === undefined || (chosen === undefined && !isAlone)) return null;
+  const { state } = open.simulation;
+  const message = state.inFlight.find(({ id }) => id === chosen);
+  const name = (id: number): string => nameOf(state, uuidOf(id));
+  const close = isAlone ? closeSide : () => controls?.chooseMessage(undefined);
   return (
-    <section ref={section} className="more-form" aria-label={text.label} tabIndex={-1}>
-      <div className="section-head row">
-        <h2>{text.title(chosenMessage)}</h2>
+    <section
+      ref={section}
+      className="more-form chosen-message"
+      aria-label={text.label}
+      tabIndex={-1}
+    >
+      <div className="line">
+        <h2 aria-live="polite">{message ? messageTitle(message.body, name) : text.title}</h2>
+        {state.inFlight.some(({ id }) => id !== chosen) && (
+          <Button className="button quiet" onClick={() => inspectMessage(view.getState())}>
+            {text.next}
+          </Button>
+        )}
         <IconButton icon="close" label={text.close} onClick={close} />
       </div>
       {message === undefined ? (
-        <p>{text.gone}</p>
+        <p>{chosen === undefined ? text.inFlight(state.inFlight.length, Infinity) : text.gone}</p>
       ) : (
-        <Contents {...{ message, simulation, controls }} />
+        <>
+          <Buttons {...open} message={message} onDrop={focus} />
+          <Facts facts={messageFields(message.body, name)} />
+          <Facts
+            facts={[
+              [text.kind, rpcOf(message.body)],
+              [text.sent, formatInstant(message.sentAt)],
+              [
+                text.arrives,
+                text.arrival(message.arrivesAt, Math.max(0, since(state.at, message.arrivesAt))),
+              ],
+            ]}
+          />
+        </>
       )}
     </section>
   );
 }
 
-function Contents(props: OpenSimulation & { message: SimulatedMessage }) {
-  const { message, simulation, controls } = props;
-  const { id, arrivesAt } = message;
-  const { state } = simulation;
-  const { heartbeat, election, latency } = state.setup.pace;
+function Buttons(props: OpenSimulation & { message: SimulatedMessage; onDrop: () => void }) {
+  const { simulation, controls } = props;
+  const { id } = props.message;
+  const isOffered = useIsOffered();
+  const { heartbeat, election, latency } = simulation.state.setup.pace;
   const delays = [...new Set([latency, heartbeat, election])];
   const [by, setBy] = useState(heartbeat);
-  const facts = [
-    [text.kind, text.nameOf(message.kind)],
-    [text.from, nameOf(state, message.from)],
-    [text.to, nameOf(state, message.to)],
-    [text.term, `${message.term}`],
-    ...message.fields.map(({ name, value }) => [name, value]),
-    [text.sent, formatInstant(message.sentAt)],
-    [text.arrives, text.arrival(arrivesAt, Math.max(0, since(state.at, arrivesAt)))],
-  ];
+  const drop = (): void => {
+    controls.act({ type: "drop-message", id });
+    props.onDrop();
+  };
   return (
-    <>
-      <Facts facts={facts} />
-      <div className="buttons">
-        <Button onClick={() => controls.act({ type: "drop-message", id })}>{text.drop}</Button>
-        <Button onClick={() => controls.act({ type: "delay-message", id, by })}>
-          {text.delay}
-        </Button>
-        <Select
-          aria-label={text.delayLabel}
-          value={by}
-          onChoice={(delay) => setBy(Number(delay))}
-          options={delays.map((delay) => [delay, text.milliseconds(inMilliseconds(delay))])}
-        />
-      </div>
-    </>
+    <div className="buttons">
+      {isOffered("drop-message") && <Button onClick={drop}>{text.drop}</Button>}
+      {isOffered("delay-message") && (
+        <>
+          <Button onClick={() => controls.act({ type: "delay-message", id, by })}>
+            {text.delay}
+          </Button>
+          <Select
+            aria-label={text.delayLabel}
+            value={by}
+            onChoice={(delay) => setBy(Number(delay))}
+            options={delays.map((delay) => [delay, text.milliseconds(inMilliseconds(delay))])}
+          />
+        </>
+      )}
+    </div>
   );
 }

@@ -36,7 +36,7 @@ export function More() {
   return (
     <section className="more" aria-label={text.label}>
       {violation !== undefined && <p className="problem">{text.violation(violation)}</p>}
-      <ChosenMessage {...open} />
+      <ChosenMessage />
       {GROUPS.map((name) => (
         <details key={name} open={name === group}>
           <summary

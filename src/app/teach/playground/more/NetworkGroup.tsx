@@ -2,9 +2,11 @@
 import { type SubmitEvent, useId, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import { Button } from "../../../parts/controls/index.ts";
+import { Button, Select } from "../../../parts/controls/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { messageText, networkText as text } from "../../simulation.text.ts";
+import { rpcName } from "../../simulation/index.ts";
+import { areApart, isWayCut, toggleOf } from "../scene/links.ts";
 import { splitGroups } from "./split-groups.ts";
 import { type OpenSimulation, existingNodes, nameOf } from "./use-simulation.ts";
 
@@ -49,6 +51,7 @@ export function NetworkGroup({ simulation, controls }: OpenSimulation) {
         />
       )}
       <Partition simulation={simulation} controls={controls} />
+      <Links simulation={simulation} controls={controls} />
       <InFlight simulation={simulation} controls={controls} />
     </>
   );
@@ -75,6 +78,45 @@ function Partition({ simulation: { state }, controls }: OpenSimulation) {
   );
 }
 
+/** The links of one server, each as a whole and by direction. Pressed means cut. */
+function Links({ simulation: { state }, controls }: OpenSimulation) {
+  const isOffered = useIsOffered();
+  const [chosen, choose] = useState("");
+  const nodes = existingNodes(state);
+  const one = nodes.find(({ uuid }) => uuid === chosen) ?? nodes[0];
+  if (one === undefined || !(isOffered("cut") || isOffered("cut-link"))) return null;
+  const ways = nodes
+    .filter((other) => other !== one)
+    .flatMap((other) => [
+      { from: one, to: other, both: true },
+      { from: one, to: other, both: false },
+      { from: other, to: one, both: false },
+    ]);
+  return (
+    <div className="link-choices">
+      <label className="row">
+        {text.links}
+        <Select
+          value={one.uuid}
+          options={nodes.map(({ uuid, name }) => [uuid, name])}
+          onChoice={choose}
+        />
+      </label>
+      {ways.map((way) => (
+        <Button
+          key={`${way.from.id} ${way.to.id} ${way.both}`}
+          title={text.toggle(way, isWayCut(state, way))}
+          aria-pressed={isWayCut(state, way)}
+          disabled={areApart(state, way.from, way.to) || !isOffered(toggleOf(state, way).type)}
+          onClick={() => controls.act(toggleOf(state, way))}
+        >
+          {text.way(way)}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
 /** As a list, so that the keyboard can choose one. */
 function InFlight({ simulation: { state }, controls }: OpenSimulation) {
   return (
@@ -84,7 +126,7 @@ function InFlight({ simulation: { state }, controls }: OpenSimulation) {
         {state.inFlight.slice(0, MESSAGE_LIMIT).map(({ id, kind, from, to, arrivesAt }) => (
           <li key={id}>
             <Button className="link" onClick={() => controls.chooseMessage(id)}>
-              {messageText.nameOf(kind)} {nameOf(state, from)} → {nameOf(state, to)}
+              {rpcName(kind)} {nameOf(state, from)} → {nameOf(state, to)}
             </Button>
             {messageText.milliseconds(Math.max(0, Math.round(since(state.at, arrivesAt))))}
           </li>

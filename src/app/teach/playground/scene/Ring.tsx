@@ -1,8 +1,7 @@
-/** The playground's ring: servers to choose, messages to drop, and a line to drag across. */
-import { type MouseEvent, type PointerEvent, useRef, useState } from "react";
-import { type Point, distance } from "../../../../core/base/index.ts";
+/** The playground's ring: servers to choose, messages to inspect, and links to cut. */
+import { type MouseEvent, useRef } from "react";
 import { Button } from "../../../parts/controls/index.ts";
-import { useActions, useView } from "../../../parts/page/index.ts";
+import { useActions, usePage, useView } from "../../../parts/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import * as picture from "../../lessons/index.ts";
 import {
@@ -12,15 +11,18 @@ import {
   simulationOf,
 } from "../../simulation-view.ts";
 import { MoveKey } from "../Dock.tsx";
-import { groupsAfter, lostMessages } from "./cuts.ts";
+import { networkText } from "../../simulation.text.ts";
+import { AimedLink, CutLink } from "./CutLink.tsx";
+import { lostMessages } from "./cuts.ts";
+import { inspectMessage } from "./inspect-message.ts";
+import { cutWays, isWayCut } from "./links.ts";
+import { useCutting } from "./use-cutting.ts";
 import { hasCut, movesOf } from "../moves.ts";
 import { playground } from "../playground-state.ts";
 import { playgroundText as text } from "../playground.text.ts";
 import { hasMajority } from "../sentence/situation.ts";
 import { isLeading } from "../targets.ts";
 
-/** A shorter stroke was drawn by accident. */
-const SHORTEST_CUT = 40;
 /** More cannot be followed by eye. */
 const MOST_MESSAGES = 60;
 
@@ -34,15 +36,23 @@ export function Ring({ state, target, canAct }: PlayProps) {
   const controls = useView((view) => controlsOf(view.session));
   const host = useRef<HTMLDivElement>(null);
   const layout = picture.ringLayout(state.nodes, picture.useSize(host));
-  const { line, handlers } = useDraggedLine((drawn) => {
-    const groups = groupsAfter(state, layout, drawn);
-    if (groups !== undefined) controls?.act({ type: "partition", groups });
-  });
+  const { line, aimed, handlers } = useCutting(state, layout);
+  const cuts = cutWays(state, layout);
+  const title = aimed && networkText.toggle(aimed, isWayCut(state, aimed));
   return (
-    <div ref={host} className={`ring-picture ${layout.labels}`} {...(canAct && handlers)}>
+    <div
+      ref={host}
+      className={`ring-picture ${layout.labels}`}
+      {...(canAct && { ...handlers, title })}
+    >
+      {cuts.length > 0 && <p className="hidden">{cuts.map(networkText.isCut).join(" ")}</p>}
       {layout.width > 0 && (
         <>
           <picture.RingDrawing state={state} layout={layout}>
+            {cuts.map((way) => (
+              <CutLink key={`${way.from.id} ${way.to.id}`} way={way} />
+            ))}
+            {canAct && aimed && <AimedLink way={aimed} />}
             {line && <path className="network-cut" d={picture.pathOf([line])} />}
             {lostMessages(state, layout).map(({ key, kind, path, at }) => (
               <g key={key} className="message-path" stroke={picture.kindColor(kind)}>
@@ -82,21 +92,21 @@ export function withoutHeartbeats({ inFlight }: SimulationState): SimulationStat
 
 /** Renders with each state, while the rest of the ring does not. */
 function Live({ layout, canAct }: { layout: picture.RingLayout; canAct: boolean }) {
-  const controls = useView((view) => controlsOf(view.session));
+  const page = usePage();
+  const chosen = useView((view) => simulationOf(view)?.chosenMessage);
   const whole = useView((view) => simulationOf(view)?.state);
   if (whole === undefined) return null;
   const state = { ...picture.shownState(whole), inFlight: whole.inFlight.slice(0, MOST_MESSAGES) };
   const onMessage = (id: number, event: MouseEvent): void => {
     event.stopPropagation();
-    if (event.button === 0) return controls?.act({ type: "drop-message", id });
-    // It would have arrived before anybody could read it.
-    controls?.pause();
-    controls?.chooseMessage(id);
-    playground.setState({ side: "more" });
+    // The browser would take the focus away from the fields again.
+    event.preventDefault();
+    inspectMessage(page.view.getState(), id);
   };
   return (
     <picture.MovingParts
-      {...{ state, layout }}
+      {...{ state, layout, chosen }}
+      hasVotes={canAct}
       hasTimers={layout.labels !== "none"}
       onMessage={canAct ? onMessage : undefined}
     />
@@ -142,35 +152,4 @@ function Restart({ node: { id, name } }: { node: SimulatedNode }) {
       {isLatest && <MoveKey name="restart" />}
     </Button>
   );
-}
-
-function useDraggedLine(onDrawn: (line: picture.CutLine) => void) {
-  const from = useRef<Point | undefined>(undefined);
-  const [line, setLine] = useState<picture.CutLine | undefined>(undefined);
-  const end = (): void => setLine((from.current = undefined));
-  const handlers = {
-    onContextMenu: (event: MouseEvent): void => event.preventDefault(),
-    onPointerDown: (event: PointerEvent): void => {
-      from.current = event.button === 0 ? pointOf(event) : undefined;
-    },
-    onPointerMove: (event: PointerEvent): void => {
-      if (from.current === undefined || event.buttons !== 1) return;
-      const to = pointOf(event);
-      const isLong = distance(from.current, to) >= SHORTEST_CUT;
-      if (isLong) event.currentTarget.setPointerCapture(event.pointerId);
-      setLine(isLong ? [from.current, to] : undefined);
-    },
-    onPointerUp: (): void => {
-      if (line !== undefined) onDrawn(line);
-      end();
-    },
-    onPointerCancel: end,
-  };
-  return { line, handlers };
-}
-
-function pointOf({ currentTarget, clientX, clientY }: PointerEvent): Point {
-  const unit = Number.parseFloat(getComputedStyle(currentTarget).fontSize) / 16;
-  const { left, top } = currentTarget.getBoundingClientRect();
-  return { x: (clientX - left) / unit, y: (clientY - top) / unit };
 }

@@ -1,14 +1,16 @@
 /** The ring and the logs, with their key. */
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
+import { Button } from "../../../parts/controls/index.ts";
 import { useActions, useView } from "../../../parts/page/index.ts";
 import * as picture from "../../lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
+import { stateText } from "../../simulation.text.ts";
 import { LOST, MoveKey } from "../Dock.tsx";
 import { Ring, withoutHeartbeats } from "./Ring.tsx";
 import { hasCut } from "../moves.ts";
-import { useStateBy } from "../playground-state.ts";
+import { toggleProgress, usePlayground, useStateBy } from "../playground-state.ts";
 import { playgroundText as text } from "../playground.text.ts";
-import { newestLeader, targetOf } from "../targets.ts";
+import { isLeading, newestLeader, targetOf } from "../targets.ts";
 
 const FEWEST_COLUMNS = 7;
 const MOST_COLUMNS = 200;
@@ -26,15 +28,25 @@ function keyOf(state: SimulationState): unknown {
 }
 
 export function Scene({ isQuestionOpen }: { isQuestionOpen: boolean }) {
-  const whole = useStateBy(keyOf);
+  const isMarked = usePlayground(({ marksProgress }) => marksProgress === true);
+  const whole = useStateBy((state) => [
+    keyOf(state),
+    isMarked && state.nodes.map(({ followers }) => followers),
+  ]);
   const selected = useView((view) => view.selected);
   if (whole === undefined) return null;
   const state = picture.shownState(whole);
   const target = isQuestionOpen ? undefined : targetOf(state, selected);
+  const leader = target && isLeading(target) ? target : newestLeader(state);
   return (
     <div className="playground-scene">
       <Ring state={state} target={target} canAct={!isQuestionOpen} />
-      <Logs state={state} target={target} hasConflicts={!isQuestionOpen} />
+      <Logs
+        leader={isMarked ? leader : undefined}
+        state={state}
+        target={target}
+        hasConflicts={!isQuestionOpen}
+      />
       <Key state={state} hasConflicts={!isQuestionOpen} />
     </div>
   );
@@ -45,13 +57,31 @@ interface LogsProps {
   readonly hasConflicts: boolean;
 }
 
-function Logs({ state, target, hasConflicts }: LogsProps & { target: SimulatedNode | undefined }) {
+/** Switches the marks in the logs on and off, and is their key. */
+export function ProgressButton(props: { className: string; leader?: string | undefined }) {
+  const isOn = usePlayground(({ marksProgress }) => marksProgress === true);
+  return (
+    <Button
+      className={`button progress-button ${props.className}`}
+      aria-pressed={isOn}
+      onClick={toggleProgress}
+    >
+      {stateText.progressMarks}
+      {props.leader !== undefined && stateText.of(props.leader)}
+    </Button>
+  );
+}
+
+/** `leader`: the one whose nextIndex and matchIndex are marked. */
+function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | undefined>) {
+  const { state, target, leader, hasConflicts } = props;
   const actions = useActions();
   const isExercise = useView((view) => view.exercise !== undefined);
   const scroller = useRef<HTMLDivElement>(null);
   const rows = picture.logRows(state, undefined, []);
   const newest = Math.max(
     ...state.nodes.map((node) => node.log.at(-1)?.index ?? node.snapshotIndex),
+    ...(leader?.followers.map(({ nextIndex }) => nextIndex) ?? []),
   );
   const last = Math.max(FEWEST_COLUMNS, newest);
   const kept = state.nodes.length > 15 ? 20 : MOST_COLUMNS;
@@ -78,9 +108,16 @@ function Logs({ state, target, hasConflicts }: LogsProps & { target: SimulatedNo
       >
         <picture.LogRows
           {...{ state, rows, indexes, hasConflicts, headOf }}
+          marksOf={(node) => (
+            <picture.ProgressMarks {...{ node, leader }} first={indexes[0] ?? 1} />
+          )}
+          noteOf={(node) =>
+            leader?.followers.filter(({ uuid }) => uuid === node.uuid).map(stateText.progress)[0]
+          }
           onHead={({ uuid }) => actions.select(uuid)}
         />
       </section>
+      <ProgressButton className="quiet" leader={leader?.name} />
     </div>
   );
 }
@@ -97,6 +134,7 @@ function Key({ state, hasConflicts }: LogsProps) {
       name,
       <picture.MessageSign key={kind} kind={kind} />,
     ]);
+  if (isVoting) ring.splice(1, 0, ...picture.VOTE_LEGEND);
   if (hasCut(state)) ring.push([text.lost, LOST]);
   ring.push([text.timer, picture.TIMER]);
   const logs: picture.LegendItem[] = [[text.number], ...picture.ENTRY_LEGEND.slice(1)];

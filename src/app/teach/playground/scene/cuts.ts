@@ -8,9 +8,10 @@ import {
   firstCrossing,
   sideOf,
 } from "../../lessons/index.ts";
-import { type SimulationState, reaches } from "../../simulation-view.ts";
+import type { SimulationState } from "../../simulation-view.ts";
 import { splitGroups } from "../more/split-groups.ts";
 import { isLeading } from "../targets.ts";
+import { areApart } from "./links.ts";
 
 /** Cuts add up. The line counts as endless; undefined if all servers are on one side. */
 export function groupsAfter(
@@ -35,9 +36,9 @@ export function lostMessages(state: SimulationState, layout: RingLayout) {
     const kind = node.ballot ? "request-vote" : hasOpen ? "append-entries" : "heartbeat";
     return state.nodes.flatMap((other, to) => {
       const [start, end] = [layout.servers[from], layout.servers[to]];
-      if (from === to || !start || !end || reaches(state, node, other)) return [];
+      if (from === to || !start || !end || !areApart(state, node, other)) return [];
       const length = distance(start, end);
-      // A single link that is cut has no line.
+      // Groups that are interleaved have no line.
       const share = firstCrossing([start, end], cut) ?? 0.6;
       const edge = layout.timerRadius + 6;
       const reach = Math.max(edge + 6, share * length - 14);

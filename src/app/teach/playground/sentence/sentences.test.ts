@@ -71,6 +71,37 @@ test("a leader that is cut off still leads, until it hears of a later term", () 
   expect(told.filter((text) => /^S[12] lost entry 4:/.test(text))).toHaveLength(2);
 });
 
+test("a link is told with its direction, and with what stays cut", () => {
+  const ends = { from: 1, to: 2 };
+  const both = [0, { type: "cut-link", ...ends }] as const;
+  const heal = (isBoth: boolean) => [0, { type: "heal-link", ...ends, both: isBoth }] as const;
+  const runs = [
+    after(0, both),
+    after(0, [0, { type: "cut", ...ends }]),
+    after(0, both, heal(true)),
+    after(0, both, heal(false)),
+    after(0, both, [0, { type: "isolate", node: 2 }], heal(true)),
+  ];
+  expect(runs.map((run) => newest(run).trim())).toEqual([
+    "The link between S1 and S2 was cut.",
+    "The link from S1 to S2 was cut, but not the one from S2 to S1.",
+    "The link between S1 and S2 was healed.",
+    "The link from S1 to S2 was healed, but not the one from S2 to S1.",
+    "The link between S1 and S2 was healed, but another cut still separated them.",
+  ]);
+  expect(runs.map(({ state }) => state.cuts?.length)).toEqual([2, 1, 0, 1, 0]);
+});
+
+test("a leader whose messages still arrive is not said to reach nobody", () => {
+  const cuts = [2, 3, 4, 5].map((from) => [0, { type: "cut", from, to: 1 }] as const);
+  expect(standing(after(0, ...cuts))).toContain("cannot commit: it gets replies from nobody,");
+});
+
+test("an added server continues the names of the others", () => {
+  const { nodes } = after(100, [0, { type: "add-voter" }]).state;
+  expect([nodes.at(-1)?.name, nodes[0]?.log.at(-1)?.text]).toEqual(["S6", "add S6"]);
+});
+
 test("a leader among servers of a later term is not called sound", () => {
   const overtaken = after(50, [0, { type: "time-out-now", node: 2 }]);
   expect(standing(overtaken)).toBe("S1 still leads term 1: it has not heard of term 2.");

@@ -1,6 +1,7 @@
 /** Chooses the one sentence, and words it so that it is true of the state in view. */
 import type { SimulationState, SimulationView, TimedExplanation } from "../../simulation-view.ts";
 import { hasMajority, reachOf, situationOf } from "./situation.ts";
+import { hasCut } from "../moves.ts";
 import { isLeading } from "../targets.ts";
 
 /** What happened, in bold, and the rest. */
@@ -73,6 +74,7 @@ export function nextShown(
 }
 
 export function wordsOf(news: TimedExplanation | undefined, state: SimulationState): Words {
+  if (news?.standsAlone === true) return [`${news.text}.`, ""];
   if (news?.why !== undefined) return [`${news.text}:`, `${news.why}.`];
   const { kind, what, why, brief } = situationOf(state);
   if (news === undefined) return [`${what}:`, `${why}.`];
@@ -92,6 +94,6 @@ export function wordsOf(news: TimedExplanation | undefined, state: SimulationSta
 export function invitationOf(state: SimulationState): Words | undefined {
   const { kind, what } = situationOf(state);
   const isFresh = state.nodes.every(({ term, status }) => term === 1 && status === "running");
-  const canTakeOver = kind === "calm" && isFresh && state.nodes.length > 2;
+  const canTakeOver = kind === "calm" && isFresh && !hasCut(state) && state.nodes.length > 2;
   return canTakeOver ? [`${what}.`, "Crash it and see who takes over."] : undefined;
 }

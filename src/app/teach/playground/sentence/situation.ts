@@ -27,6 +27,13 @@ function reachedBy(state: SimulationState, node: SimulatedNode): readonly Simula
   );
 }
 
+/** Where only the way back is cut, a server reaches more others than it can count on. */
+function contactVerb(state: SimulationState, ...senders: readonly SimulatedNode[]): string {
+  const losesReplies = (node: SimulatedNode): boolean =>
+    state.nodes.some((other) => reaches(state, node, other) && !reaches(state, other, node));
+  return senders.some(losesReplies) ? "gets replies from" : "reaches";
+}
+
 function areMajority(some: readonly SimulatedNode[], { members }: SimulatedNode): boolean {
   const agree = (list: readonly number[] = []): boolean =>
     some.filter(({ id }) => list.includes(id)).length >= majorityOf(list.length);
@@ -50,7 +57,7 @@ export function reachOf(state: SimulationState, node: SimulatedNode): string {
   const others = reachedBy(state, node).flatMap((other) => (other === node ? [] : [other.name]));
   const few = others.length > 1 ? `${inWords(others.length)} others` : listOf(others);
   const whom = others.length === 0 ? "nobody" : `only ${few}`;
-  return `it reaches ${whom}, and a majority takes ${inWords(needed)}`;
+  return `it ${contactVerb(state, node)} ${whom}, and a majority takes ${inWords(needed)}`;
 }
 
 function trouble(what: string, why: string, brief = what): Situation {
@@ -68,7 +75,7 @@ export function situationOf(state: SimulationState): Situation {
   }
   const leads = `${name} leads term ${term}`;
   if (!hasMajority(state, leader)) {
-    const brief = `${leads}, but reaches no majority`;
+    const brief = `${leads}, but ${contactVerb(state, leader)} no majority`;
     return trouble(`${leads}, but cannot commit`, reachOf(state, leader), brief);
   }
   const newest = Math.max(...reachedBy(state, leader).map((node) => node.term));
@@ -87,7 +94,7 @@ export function situationOf(state: SimulationState): Situation {
   }
   const [count, all] = [reachedBy(state, leader).length, leader.members?.voters.length ?? 0];
   const whom = count >= all ? "every server" : `${inWords(count)} of ${inWords(all)} servers`;
-  const why = `it reaches ${whom}${count >= all ? "" : ", counting itself"}`;
+  const why = `it ${contactVerb(state, leader)} ${whom}${count >= all ? "" : ", counting itself"}`;
   return { kind: "calm", what: leads, why, brief: `${leads} and reaches a majority` };
 }
 
@@ -101,7 +108,8 @@ function withoutLeader(state: SimulationState): Situation {
     .toSorted((a, b) => b.term - a.term);
   if (hopeful.length === 0) {
     const node = candidate ?? first;
-    return trouble(`${node.name} cannot win`, reachOf(state, node), "no server reaches a majority");
+    const brief = `no server ${contactVerb(state, ...running)} a majority`;
+    return trouble(`${node.name} cannot win`, reachOf(state, node), brief);
   }
   if (candidate?.ballot === undefined) {
     const why = "the followers wait until an election timer runs out";

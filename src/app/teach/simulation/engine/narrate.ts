@@ -12,15 +12,16 @@ import {
   type Action,
   type Fact,
   type World,
+  isCut,
   nameOf,
 } from "../../../../core/teach/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { instantOf } from "../protocol/simulation-time.ts";
+import { type NameOf, messageTitle } from "./message-words.ts";
 import { uuidOf } from "./simulation-state.ts";
 
 type Told = Omit<TimedExplanation, "at" | "uuid">;
 type Step = Extract<Fact, { type: "stepped" }>;
-type NameOf = (node: NodeId) => string;
 
 export function narrate(fact: Fact, world: World): readonly TimedExplanation[] {
   const name: NameOf = (id) => nameOf(world, id);
@@ -29,10 +30,11 @@ export function narrate(fact: Fact, world: World): readonly TimedExplanation[] {
     all = [roleChange(fact, name), logChange(fact, name, world), answer(fact, name)];
     all = [...all, ...snapshotsSent(fact, name), memberChange(fact, name)];
   } else if (fact.type === "status") all = [statusChange(fact, name(fact.host))];
-  else if (fact.type === "acted" && fact.refusal === undefined) all = [acted(fact.action, name)];
-  else if (fact.type === "lost" && fact.reason === "dropped") {
-    const { from, to } = fact.packet.message;
-    all = [action(`A message from ${name(from)} to ${name(to)} was dropped`, "drop")];
+  else if (fact.type === "acted" && fact.refusal === undefined) {
+    all = [acted(fact.action, name), linkChange(fact.action, name, world)];
+  } else if (fact.type === "lost" && fact.reason === "dropped") {
+    const { message } = fact.packet;
+    all = [plainAction(`${messageTitle(message, name)} was dropped`, "drop")];
   } else if (fact.type === "returned" && fact.operation.kind === "read") {
     const { node, key, result = "nothing" } = fact.operation;
     all = [
@@ -46,6 +48,27 @@ export function narrate(fact: Fact, world: World): readonly TimedExplanation[] {
 
 function action(text: string, mark: string, why?: string): Told {
   return { kind: "action", text, mark, why };
+}
+
+function plainAction(text: string, mark: string): Told {
+  return { ...action(text, mark), standsAlone: true };
+}
+
+function linkChange(done: Action, name: NameOf, { network }: World): Told | undefined {
+  if (done.type !== "cut" && done.type !== "cut-link" && done.type !== "heal-link")
+    return undefined;
+  const [from, to] = [name(done.from), name(done.to)];
+  const isHealed = done.type === "heal-link";
+  const isBoth = isHealed ? done.both : done.type === "cut-link";
+  const link = isBoth ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+  const text = `The link ${link} was ${isHealed ? "healed" : "cut"}`;
+  const mark = `${isHealed ? "heal" : "cut"} ${from}${isBoth ? "–" : "→"}${to}`;
+  const isBackCut = isCut(network, done.to, done.from);
+  if (isHealed && isCut(network, done.from, done.to)) {
+    return plainAction(`${text}, but another cut still separated them`, mark);
+  }
+  if (isHealed !== isBackCut) return plainAction(text, mark);
+  return plainAction(`${text}, but not the one from ${to} to ${from}`, mark);
 }
 
 function statusChange({ cause }: Extract<Fact, { type: "status" }>, name: string): Told {
@@ -65,7 +88,7 @@ function acted(done: Action, name: NameOf): Told | undefined {
   const who = "node" in done ? name(done.node) : "";
   if (done.type === "isolate") return action(`${who} was cut off`, `cut off ${who}`);
   if (done.type === "reconnect") return action(`${who} was reconnected`, `reconnect ${who}`);
-  if (done.type === "partition" || done.type === "cut") return action("The network was cut", "cut");
+  if (done.type === "partition") return action("The network was cut", "cut");
   if (done.type === "heal") return action("The network was healed", "heal");
   if (done.type === "wipe-disk") return action(`${who} lost its disk`, `wipe ${who}`);
   if (done.type !== "compact") return undefined;

@@ -1,9 +1,6 @@
 /** The true state of a world, as the panels and the picture show it. */
 import {
-  type LogEntry,
-  type NodeChange,
   type NodeId,
-  type RaftMessage,
   type RaftNode,
   entriesBetween,
   isLearner,
@@ -18,7 +15,7 @@ import {
   type NetworkPacket,
   type World,
   leaderOf,
-  parseCommand,
+  nameOf,
 } from "../../../../core/teach/simulation/index.ts";
 import type {
   ElectionTimer,
@@ -29,6 +26,7 @@ import type {
   VoteCount,
 } from "../../simulation-view.ts";
 import { instantOf } from "../protocol/simulation-time.ts";
+import { entryText } from "./message-words.ts";
 
 const MAX_MESSAGES = 500;
 /** Larger clusters get shorter logs, since nobody reads them all. */
@@ -43,7 +41,7 @@ export function simulationState(world: World): SimulationState {
   return {
     at: instantOf(now),
     setup,
-    nodes: hosts.map((host) => simulatedNode(host, hosts, terms, maxEntries)),
+    nodes: hosts.map((host) => simulatedNode(host, world, terms, maxEntries)),
     inFlight: network.inFlight.slice(-MAX_MESSAGES).toReversed().map(simulatedMessage),
     groups: network.groups,
     isolated: network.isolated,
@@ -60,45 +58,21 @@ function simulatedMessage({ id, message, sentAt, arrivesAt }: NetworkPacket): Si
     from: uuidOf(message.from),
     to: uuidOf(message.to),
     kind: message.type,
-    term: message.term,
     sentAt: instantOf(sentAt),
     arrivesAt: instantOf(arrivesAt),
-    fields: fieldsOf(message),
+    body: message,
   };
-}
-
-const ELSEWHERE: ReadonlySet<string> = new Set(["type", "from", "to", "term"]);
-
-function fieldsOf(message: RaftMessage): SimulatedMessage["fields"] {
-  return Object.entries(message)
-    .filter(([name]) => !ELSEWHERE.has(name))
-    .map(([name, value]: [string, unknown]) => ({ name, value: fieldText(message, name, value) }));
-}
-
-function fieldText(message: RaftMessage, name: string, value: unknown): string {
-  if (name === "entries" && "entries" in message) {
-    const { entries } = message;
-    return entries.length === 0
-      ? "none"
-      : entries.map((entry) => `${entry.index}: ${entryText(entry)}`).join(", ");
-  }
-  if (name === "snapshot" && "snapshot" in message) {
-    return `up to entry ${message.snapshot.index} of term ${message.snapshot.term}`;
-  }
-  if (typeof value === "string") return value === "" ? "none" : value;
-  if (typeof value === "boolean") return value ? "yes" : "no";
-  return typeof value === "number" ? `${value}` : JSON.stringify(value);
 }
 
 /** The true state of a node, as the page shows it. */
 function simulatedNode(
   host: Host,
-  hosts: readonly Host[],
+  world: World,
   expectedTerm: ExpectedTerm,
   maxEntries: number,
 ): SimulatedNode {
   const { id, name, status, raft, machine, clockSpeed, wiped } = host;
-  const isThere = hosts.some((other) => other.id === raft.vote);
+  const isThere = world.hosts.some((other) => other.id === raft.vote);
   return {
     id,
     uuid: uuidOf(id),
@@ -112,7 +86,7 @@ function simulatedNode(
     commitIndex: raft.commitIndex,
     applied: machine.applied,
     snapshotIndex: raft.log.snapshot.index,
-    log: logOf(host, expectedTerm, maxEntries),
+    log: logOf(host, world, expectedTerm, maxEntries),
     followers:
       raft.role === "leader" && status === "running"
         ? raft.progress
@@ -161,6 +135,7 @@ function votesOf({ status, raft }: Host): VoteCount | undefined {
 
 function logOf(
   { raft }: Host,
+  world: World,
   expectedTerm: ExpectedTerm,
   maxEntries: number,
 ): readonly SimulatedEntry[] {
@@ -170,7 +145,7 @@ function logOf(
     return {
       index: entry.index,
       term: entry.term,
-      text: entryText(entry),
+      text: entryText(entry.data, (id) => nameOf(world, id)),
       committed: entry.index <= raft.commitIndex,
       conflicting: good !== undefined && good !== entry.term,
     };
@@ -191,23 +166,4 @@ function expectedTerms(world: World): ExpectedTerm {
     const node = index <= (committed?.commitIndex ?? 0) ? committed : leader;
     return node && termAt(node.log, index);
   };
-}
-
-const CHANGE_WORDS: Readonly<Record<NodeChange["type"], string>> = {
-  "add-voter": "add",
-  "add-learner": "add learner",
-  remove: "remove",
-  update: "update",
-};
-
-/** "x=3", "no-op", or a description of the membership change. */
-function entryText({ data }: LogEntry): string {
-  if (data.type === "no-op") return "no-op";
-  if (data.type === "change-members") {
-    const { changes } = data.change;
-    if (changes.length === 0) return "leave joint";
-    return changes.map(({ type, node }) => `${CHANGE_WORDS[type]} node-${node}`).join(", ");
-  }
-  const command = parseCommand(data.value);
-  return command === undefined ? data.value : `${command.key}=${command.value}`;
 }

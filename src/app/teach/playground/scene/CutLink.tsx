@@ -1,0 +1,36 @@
+/** A link that is cut, in both directions or in one, and the link under the pointer. */
+import { distance } from "../../../../core/base/index.ts";
+import { crossPath } from "../../../../core/picture/theme/index.ts";
+import { type CutLine, arrowPath, between, pathOf } from "../../lessons/index.ts";
+import type { DrawnWay } from "./links.ts";
+
+/** Each direction keeps this far to its right. */
+const LANE = 7;
+
+function laneOf([start, end]: CutLine): CutLine {
+  const share = LANE / distance(start, end);
+  const [x, y] = [(start.y - end.y) * share, (end.x - start.x) * share];
+  return [
+    { x: start.x + x, y: start.y + y },
+    { x: end.x + x, y: end.y + y },
+  ];
+}
+
+/** One direction ends in a cross, beside an arrow for the other one, which still works. */
+export function CutLink({ way: { line, both } }: { way: DrawnWay }) {
+  const [start, end] = both ? line : laneOf(line);
+  const middle = between(start, end, 0.5);
+  return (
+    <g className="cut-link">
+      {!both && <path className="open-way" d={arrowPath(laneOf([line[1], line[0]]))} />}
+      <path d={pathOf([[start, both ? end : middle]])} strokeDasharray="4 4" />
+      <path d={crossPath(6)} transform={`translate(${middle.x} ${middle.y})`} strokeWidth={3} />
+    </g>
+  );
+}
+
+/** An arrow for each direction that a click would cut or heal. */
+export function AimedLink({ way: { line, both } }: { way: DrawnWay }) {
+  const back = both ? arrowPath([line[1], line[0]]) : "";
+  return <path className="aimed-link" d={arrowPath(line) + back} />;
+}
