@@ -82,6 +82,7 @@ export const stateText = {
   stored: "Stored values",
   nothing: "none",
   progress: (of: FollowerProgress) => `nextIndex ${of.nextIndex}, matchIndex ${of.matchIndex}`,
+  showProgress: "Show matchIndex and nextIndex",
   progressMarks: "● matchIndex ▲ nextIndex",
   of: (leader: string) => ` of ${leader}`,
   log: "Log",

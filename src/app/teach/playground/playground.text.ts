@@ -72,6 +72,7 @@ export const playgroundText = {
     "heartbeat-reply": "reply",
   },
   lost: "lost",
+  cutLink: "cut link",
   snapshot: "snapshot",
   timer: "election timer",
   number: "number: term",

@@ -21,6 +21,8 @@ const BASIC = [
   "reconnect",
   "partition",
   "cut",
+  "cut-link",
+  "heal-link",
   "heal",
   "drop-message",
   "delay-message",

@@ -4,8 +4,8 @@ import { crossPath } from "../../../../core/picture/theme/index.ts";
 import { type CutLine, arrowPath, between, pathOf } from "../../lessons/index.ts";
 import type { DrawnWay } from "./links.ts";
 
-/** Each direction keeps this far to its right. */
-const LANE = 7;
+/** A direction that is cut keeps this far to its right, clear of the oncoming messages. */
+const LANE = 13;
 
 function laneOf([start, end]: CutLine): CutLine {
   const share = LANE / distance(start, end);
@@ -22,12 +22,18 @@ export function CutLink({ way: { line, both } }: { way: DrawnWay }) {
   const middle = between(start, end, 0.5);
   return (
     <g className="cut-link">
-      {!both && <path className="open-way" d={arrowPath(laneOf([line[1], line[0]]))} />}
+      {!both && <path className="open-way" d={arrowPath([line[1], line[0]])} />}
       <path d={pathOf([[start, both ? end : middle]])} strokeDasharray="4 4" />
       <path d={crossPath(6)} transform={`translate(${middle.x} ${middle.y})`} strokeWidth={3} />
     </g>
   );
 }
+
+export const CUT_LINK = (
+  <svg viewBox="-10 -10 20 20" stroke="var(--alarm)" strokeWidth={2.5} aria-hidden="true">
+    <path d={crossPath(5)} />
+  </svg>
+);
 
 /** An arrow for each direction that a click would cut or heal. */
 export function AimedLink({ way: { line, both } }: { way: DrawnWay }) {

@@ -6,6 +6,7 @@ import * as picture from "../../lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { stateText } from "../../simulation.text.ts";
 import { LOST, MoveKey } from "../Dock.tsx";
+import { CUT_LINK } from "./CutLink.tsx";
 import { Ring, withoutHeartbeats } from "./Ring.tsx";
 import { hasCut } from "../moves.ts";
 import { toggleProgress, usePlayground, useStateBy } from "../playground-state.ts";
@@ -58,15 +59,15 @@ interface LogsProps {
 }
 
 /** Switches the marks in the logs on and off, and is their key. */
-export function ProgressButton(props: { className: string; leader?: string | undefined }) {
+export function ProgressButton(props: { className?: string; leader?: string | undefined }) {
   const isOn = usePlayground(({ marksProgress }) => marksProgress === true);
   return (
     <Button
-      className={`button progress-button ${props.className}`}
+      className={`button progress-button ${props.className ?? ""}`}
       aria-pressed={isOn}
       onClick={toggleProgress}
     >
-      {stateText.progressMarks}
+      {isOn ? stateText.progressMarks : stateText.showProgress}
       {props.leader !== undefined && stateText.of(props.leader)}
     </Button>
   );
@@ -117,7 +118,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
           onHead={({ uuid }) => actions.select(uuid)}
         />
       </section>
-      <ProgressButton className="quiet" leader={leader?.name} />
+      <ProgressButton leader={leader?.name} />
     </div>
   );
 }
@@ -135,7 +136,8 @@ function Key({ state, hasConflicts }: LogsProps) {
       <picture.MessageSign key={kind} kind={kind} />,
     ]);
   if (isVoting) ring.splice(1, 0, ...picture.VOTE_LEGEND);
-  if (hasCut(state)) ring.push([text.lost, LOST]);
+  if (state.groups.length + state.isolated.length > 0) ring.push([text.lost, LOST]);
+  if (state.cuts?.[0] !== undefined) ring.push([text.cutLink, CUT_LINK]);
   ring.push([text.timer, picture.TIMER]);
   const logs: picture.LegendItem[] = [[text.number], ...picture.ENTRY_LEGEND.slice(1)];
   if (nodes.some(({ snapshotIndex }) => snapshotIndex > 0)) {

@@ -25,7 +25,7 @@ export interface DrawnWay extends Way {
 }
 
 /** A pointer this far from a link still hits it. */
-const REACH = 14;
+const REACH = 18;
 /** This share of a link, at each end, stands for the direction towards that end. */
 const END = 0.2;
 

@@ -30,7 +30,7 @@ test.each<[string, string, RaftMessage]>([
   [
     "S3's AppendEntries to S4",
     "term 2; leaderId S3; prevLogIndex 5; prevLogTerm 1; " +
-      "entries[] 6, term 2: no-op; leaderCommit 4",
+      "entries[] index 6, term 2: no-op; leaderCommit 4",
     {
       ...SENT,
       type: "append-entries",

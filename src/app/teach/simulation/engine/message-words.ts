@@ -53,7 +53,7 @@ export function messageFields(message: RaftMessage, name: NameOf): readonly Fiel
   const fields = Object.entries(rest).flatMap(([key, value]: [string, unknown]): Field[] => {
     if (key === "entries" && "entries" in message) {
       const lines = message.entries.map(
-        (entry) => `${entry.index}, term ${entry.term}: ${entryText(entry.data, name)}`,
+        (entry) => `index ${entry.index}, term ${entry.term}: ${entryText(entry.data, name)}`,
       );
       return [["entries[]", ...lines]];
     }
