@@ -39,6 +39,8 @@ export const WEIGHTS: Readonly<Record<Button, number>> = {
   "clock-speed": 2,
   partition: 3,
   cut: 2,
+  "cut-link": 1,
+  "heal-link": 1,
   "slow-path": 1,
   latency: 1,
   loss: 1,
@@ -81,6 +83,13 @@ function press(type: Button, world: World, random: RandomGenerator): Action {
       const groups = [0, 1].map((side) => hosts.filter((_, at) => sides[at] === side));
       return { type, groups: groups.map((group) => group.map((host) => host.id)) };
     }
+    case "heal-link":
+      return {
+        type,
+        ...(random.oneOf(world.network.cuts) ?? { from: node, to: anyone() }),
+        both: random.happens(500),
+      };
+    case "cut-link":
     case "cut":
       return { type, from: node, to: anyone() };
     case "slow-path":

@@ -5,7 +5,7 @@
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
 import { type Instant, type Point, clamp, distance } from "../../../../core/base/index.ts";
-import { outlineOf } from "../../../../core/picture/arrows/index.ts";
+import { outlineOf } from "../../../../core/picture/scene/index.ts";
 import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
 import { VoteMark } from "../../../parts/controls/index.ts";
 import { usePage, useView } from "../../../parts/page/index.ts";

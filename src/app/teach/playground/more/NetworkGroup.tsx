@@ -85,13 +85,12 @@ function Links({ simulation: { state }, controls }: OpenSimulation) {
   const nodes = existingNodes(state);
   const one = nodes.find(({ uuid }) => uuid === chosen) ?? nodes[0];
   if (one === undefined || !(isOffered("cut") || isOffered("cut-link"))) return null;
-  const ways = nodes
-    .filter((other) => other !== one)
-    .flatMap((other) => [
-      { from: one, to: other, both: true },
-      { from: one, to: other, both: false },
-      { from: other, to: one, both: false },
-    ]);
+  const others = nodes.filter((other) => other !== one);
+  const ways = others.flatMap((other) => [
+    { from: one, to: other, both: true },
+    { from: one, to: other, both: false },
+    { from: other, to: one, both: false },
+  ]);
   return (
     <div className="link-choices">
       <label className="row">

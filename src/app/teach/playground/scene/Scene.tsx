@@ -94,6 +94,9 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
   const headOf = (node: SimulatedNode) => (
     <bdi className={`server-name${node === target ? " chosen" : ""}`}>{node.name}</bdi>
   );
+  const marksOf = (node: SimulatedNode) => (
+    <picture.ProgressMarks {...{ node, leader }} first={indexes[0] ?? 1} />
+  );
   const letters = Math.max(...rows.map(({ node }) => node.name.length));
   const entries = isExercise ? Math.min(newest, MOST_IN_VIEW) : 0;
   const sizes = { "--rows": Math.min(7, rows.length), "--letters": letters, "--entries": entries };
@@ -108,10 +111,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
         data-spare={last - Math.max(newest, 5)}
       >
         <picture.LogRows
-          {...{ state, rows, indexes, hasConflicts, headOf }}
-          marksOf={(node) => (
-            <picture.ProgressMarks {...{ node, leader }} first={indexes[0] ?? 1} />
-          )}
+          {...{ state, rows, indexes, hasConflicts, headOf, marksOf }}
           noteOf={(node) =>
             leader?.followers.filter(({ uuid }) => uuid === node.uuid).map(stateText.progress)[0]
           }
