@@ -49,6 +49,7 @@ test("a caption and its question are written by keyboard, kept in the link, and 
   await keyboard.press("m");
   await page.getByRole("button", { name: captionText.remove }).press("Enter");
   await expect(page).toHaveURL(/,5000000e$/);
+  await expect(page.getByRole("alert")).toHaveText(captionText.lost(1));
 
   // A caption in the past reaches the address, too.
   await page.getByRole("slider").press("5");
@@ -56,6 +57,34 @@ test("a caption and its question are written by keyboard, kept in the link, and 
   await keyboard.press("m");
   await keyboard.type("Earlier on\n");
   await expect(page).toHaveURL(/,5000000,!!\d+,'Earlier_on'\*\*e$/);
+});
+
+test("students get a titled lesson with its values and no editor, and Undo", async ({ plain }) => {
+  const { page } = plain;
+  const button = (name: string) => page.getByRole("button", { name });
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await plain.visit(`#run=${RUN.replace("!5200000,", "!4500000,'write',1,'x','C'*,!700000,")}`);
+  await button(captionText.edit).click();
+  await page.getByLabel(captionText.title).fill("Week 3");
+  await button(captionText.done).click();
+  await expect(page).toHaveURL(/'Week_3'e$/);
+  await button("Share").click();
+  await button("Copy link").click();
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await page.reload();
+  await expect(page.getByRole("heading", { name: "Week 3" })).toBeVisible();
+  await expect(said(page, lessonText.stepOf(1, 3))).toBeVisible();
+  await expect(button(captionText.edit)).toHaveCount(0);
+  await page.keyboard.press("m");
+  await page.keyboard.press("w");
+  await expect(page.getByRole("alert")).toHaveText(captionText.lost(2));
+  await button(captionText.undo).click();
+  await expect(said(page, "First")).toBeVisible();
+  await button(lessonText.onward.next).click();
+  await expect(said(page, lessonText.stepOf(2, 3))).toBeVisible();
+  await expect(button(captionText.choose)).toBeDisabled();
+  await expect(said(page, "C").first()).toBeInViewport();
+  await expect(page).toHaveURL(/'Third'\*\*,'Week_3','student'e$/);
 });
 
 for (const [on, back] of [

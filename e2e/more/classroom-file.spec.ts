@@ -83,9 +83,13 @@ test("the built folder, opened from the disk, leads to the built file", async ({
   const { page: run } = await replayed(context, await saveFile(page));
   await expect(restart(run)).toBeVisible();
 
-  await button(run, headerText.learn).click();
+  await button(run, "Close the playground").click();
   await run.getByRole("region", { name: "Exercises" }).getByRole("button").first().click();
   await expect(run.getByText("Not yet")).toBeVisible();
+  await button(run, "More").click();
+  await run.locator("summary", { hasText: "Cluster" }).click();
+  await expect(button(run, "Crash all")).toBeVisible();
+  await expect(run.getByText(/autopilot|add voter/i)).toHaveCount(0);
 });
 
 test("a caption from a link stays text in the file", async ({ plain, page, context }) => {

@@ -15,7 +15,7 @@ import { StartPage } from "./start/index.ts";
 import { lazyPart } from "./parts/lazy/lazy-part.tsx";
 
 const ClassroomShare = lazyPart(
-  async () => (await import("./share/classroom/index.ts")).ClassroomShare,
+  async () => (await import("./teach/classroom/index.ts")).ClassroomShare,
 );
 const LessonDriver = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonDriver);
 const LessonList = lazyPart(async () => (await import("./teach/lessons/index.ts")).LessonList);

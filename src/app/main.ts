@@ -60,7 +60,12 @@ const app = createApp({
     // The address of a lesson's step says which run it is.
     if (lesson === undefined) setHash({ run: text, exercise });
   },
-  goHome: (): boolean => screens.goHome(),
+  goHome(): boolean {
+    if (savedPlace === undefined) return screens.goHome();
+    // The classroom file's home is its list of lessons.
+    app.actions.setListingLessons(true);
+    return true;
+  },
 });
 const screens = new ScreenNavigator(app);
 

@@ -15,6 +15,7 @@ export {
   setHash,
   setLectureRun,
   updateAddress,
+  withEachRun,
   withRecording,
   withRun,
   withSavedPlace,

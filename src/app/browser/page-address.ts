@@ -182,20 +182,31 @@ export function addressOfLecture(href: string, items: readonly LectureItem[]): s
     typeof item === "string" ? item : `${LECTURE_RUN}/${runs.indexOf(item.run) + 1}`,
   );
   address.search = `?lecture=${steps.join(",")}`;
-  for (const run of runs) address.searchParams.append("run" satisfies Parameter, run);
-  // A comma and a slash may stand in a query, and are easier to read.
-  address.search = address.search.replaceAll("%2C", ",").replaceAll("%2F", "/");
   address.hash = "";
-  return address.href;
+  return withLectureRuns(address.href, runs);
 }
 
 /** Replaces a run in the address of the open lecture; `number` counts from 1. */
 export function setLectureRun(number: string, text: string): void {
-  const address = new URL(window.location.href);
   const runs = readAddress().lectureRuns.with(Number(number) - 1, text);
+  showAddress(withLectureRuns(window.location.href, runs));
+}
+
+function withLectureRuns(href: string, runs: readonly string[]): string {
+  const address = new URL(href);
   address.searchParams.delete("run" satisfies Parameter);
   for (const run of runs) address.searchParams.append("run" satisfies Parameter, run);
-  showAddress(address.href);
+  // A comma and a slash may stand in a query, and are easier to read.
+  address.search = address.search.replaceAll("%2C", ",").replaceAll("%2F", "/");
+  return address.href;
+}
+
+/** Rewrites the text of every run in a link: those of its lecture, and the one after `#`. */
+export function withEachRun(href: string, rewrite: (text: string) => string): string {
+  const { lectureRuns, exercise, run = exercise?.run } = readAddress(href);
+  const runs = lectureRuns.map(rewrite);
+  const link = runs.join() === lectureRuns.join() ? href : withLectureRuns(href, runs);
+  return run === undefined ? link : withRun(link, rewrite(run), exercise?.id);
 }
 
 /** The text of the run in a link, of an exercise or not. */

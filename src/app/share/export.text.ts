@@ -89,11 +89,13 @@ export const shareText = {
 export const classroomShareText = {
   link: {
     text: "Opens what you see now; a run with captions opens at the first.",
+    forStudents: "For students: your lesson without the editor, which shows the answers.",
     isLocal: (beginning: string) =>
       `Students cannot open this link: it points to your own computer (${beginning}). ` +
       "Give them the HTML file instead.",
     tooLong: "This run is too long for a link or an HTML file. Save it as a recording.",
   },
+  edit: { button: "Copy teacher’s link", text: "Keep this one to edit your lesson later." },
   embed: {
     button: "Embed this step",
     text: "Copies an <iframe> of 640x360 for slides or a course page.",

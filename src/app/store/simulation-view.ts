@@ -59,6 +59,8 @@ export interface PlaybackControls {
   fork(playsOn: boolean, done: () => void): void;
   /** Opens the end of a saved run, and saves the current one. */
   openSavedRun(id: number): void;
+  /** The text of a run as it is shared: captions open in the student's view. */
+  readonly runTextForStudents: (text: string) => string;
   setSpeed(speed: number): void;
   chooseMessage(id: number | undefined): void;
   /** Writes the run so far as a recording, with progress from 0 to 1; the result cancels it. */

@@ -171,6 +171,7 @@ export const lessonListText = {
       title: "Runs of simulations",
       run: (servers: number, length: Instant, actions: number) =>
         `${servers} servers, ${formatInstant(length)}, ${formatCount(actions, "action")}`,
+      lesson: (title: string, steps: number) => `${title} (${formatCount(steps, "step")})`,
       link: "Link of a run",
       add: "Add",
       noRun: "This is not a link to a run. In the playground, Share… copies one.",

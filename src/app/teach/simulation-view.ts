@@ -4,6 +4,7 @@ import type { Fault, FaultId, NodeId, RaftMessage, RaftRole } from "../../core/t
 import {
   type Action,
   type Caption,
+  type Cover,
   type FoundViolation,
   type Host,
   type Microseconds,
@@ -141,6 +142,7 @@ export interface RunHash {
 /** What it takes to play a run like a lesson, whichever instant is in view. */
 export interface RunScript {
   readonly captions: readonly Caption[];
+  readonly cover?: Cover | undefined;
   readonly until: Microseconds;
   readonly lastActionAt: Microseconds | undefined;
 }
@@ -180,6 +182,7 @@ export interface SimulationControls extends PlaybackControls {
   openRun(text: string, from?: Instant): string | undefined;
   playFor(duration: Duration): void;
   setCaptions(captions: readonly Caption[]): void;
+  setTitle(title: string): void;
   /** Computes the hash of a run. */
   trace(run: Run, listener: JobListener<never, RunHash>): Close;
   /** Searches for a run that violates the property of a rule that is switched off. */

@@ -6,7 +6,7 @@ import { copyText } from "../../parts/copy/copy-text.ts";
 import { usePage, useView } from "../../parts/page/index.ts";
 import { Button } from "../../parts/controls/index.ts";
 import { showNotice } from "../../parts/reading/reading-line.ts";
-import { withParameters, withRun } from "../../browser/index.ts";
+import { withEachRun, withParameters, withRun } from "../../browser/index.ts";
 import { type ExcerptLink, captureOf, createExcerptLink } from "../../capture/recorder/index.ts";
 import { type Shared, asChosen } from "./save-files.ts";
 import { electionParameters } from "../../slow-motion/index.ts";
@@ -139,9 +139,10 @@ export function useLink(
     };
   }, [isRun, goesOn, key]);
   if (window.location.protocol === "file:") return { type: "impossible" };
-  if (isRun) {
+  if (session.controls !== undefined) {
     if (runText === undefined) return { type: "too-long" };
-    return { type: "ready", href: withRun(window.location.href, runText) };
+    const own = withRun(window.location.href, runText);
+    return { type: "ready", href: withEachRun(own, session.controls.runTextForStudents) };
   }
   const link = built?.key === key ? built.link : PENDING;
   if (link.type !== "ready") return link;

@@ -6,7 +6,7 @@ import {
   type PlannedStep,
   planLesson,
 } from "../../../core/teach/lessons/index.ts";
-import { inMilliseconds } from "../../../core/teach/simulation/index.ts";
+import { decodeRun, inMilliseconds } from "../../../core/teach/simulation/index.ts";
 import { LECTURE_RUN, readAddress } from "../../browser/index.ts";
 import type { LessonPlace } from "../../store/index.ts";
 import { lessonText } from "../lessons.text.ts";
@@ -88,10 +88,20 @@ export function wayFrom({ place }: StepInLesson, lecture: Places = readAddress()
 }
 
 export function titleOf({ id, step }: LessonPlace): string {
-  if (id === LECTURE_RUN) return lessonText.lecture.run(step);
+  if (id === LECTURE_RUN) {
+    return titleOfRun(readAddress().lectureRuns[Number(step) - 1]) ?? lessonText.lecture.run(step);
+  }
   if (id === INTRODUCTION.id) return lessonText.introduction.title;
   const lesson = LESSONS.find((each) => each.id === id);
   return lesson?.steps.find((each) => each.id === step)?.title ?? step;
+}
+
+/** The title of a teacher's own lesson, or else its first words. Undefined for a plain run. */
+export function titleOfRun(runText = ""): string | undefined {
+  const run = decodeRun(runText);
+  if (!run.ok) return undefined;
+  const first = run.value.captions?.[0];
+  return run.value.cover?.title || first?.text || first?.question?.question;
 }
 
 /** 4 for the fourth lesson. */

@@ -11,8 +11,11 @@ import { lessonText } from "../lessons.text.ts";
 import { ClassroomBar, LectureRun, useProjector } from "../lessons/index.ts";
 import { Dock, SideButton, keepFocus } from "./Dock.tsx";
 import { TimeStrip } from "./TimeStrip.tsx";
-import { CaptionButton, CaptionQuestion, CaptionWords } from "./captions/Caption.tsx";
+import { CaptionButton, CaptionCount, CaptionQuestion, CaptionWords } from "./captions/Caption.tsx";
 import { CaptionEditor } from "./captions/CaptionEditor.tsx";
+import { LostCaptions } from "./captions/LostCaptions.tsx";
+import { isStudentsView, lessonTitleOf } from "./captions/caption-state.ts";
+import { captionText } from "./captions/captions.text.ts";
 import { useCaptions } from "./captions/use-captions.ts";
 import { ChosenMessage } from "./more/ChosenMessage.tsx";
 import { ModifiedMark } from "./more/ModifiedMark.tsx";
@@ -35,7 +38,7 @@ export function Playground() {
   const { isEmbedded } = readAddress();
   const opened = usePlayground((state) => state.side);
   const isExercise = useView((view) => view.exercise !== undefined);
-  const { hasCaption, hasQuestion, isQuestionOpen } = useCaptions(projector);
+  const { isCaptioned, hasCaption, hasQuestion, isQuestionOpen } = useCaptions(projector);
   const hasSide = isExercise || opened !== undefined;
   const isTaskOnTop = projector.isOn && isExercise && opened === undefined && !hasQuestion;
   const isBand = useMatches(UPRIGHT) || isTaskOnTop;
@@ -46,6 +49,7 @@ export function Playground() {
     isEmbedded ? "framed" : isStageOnly && "stage-only",
     isTaskOnTop ? "task-on-top" : (hasSide || hasQuestion) && "with-side",
     opened !== undefined && "side-open",
+    isCaptioned && "captioned",
   ];
   return (
     <div className={`playground ${shape.filter(Boolean).join(" ")}`} onMouseDownCapture={keepFocus}>
@@ -54,6 +58,7 @@ export function Playground() {
         {isEmbedded && <h1 className="hidden">{playgroundText.title}</h1>}
         <div className="playground-said line">
           {hasCaption ? <CaptionWords /> : <Sentence />}
+          <LostCaptions />
           {isEmbedded && <BackToLesson />}
           {isEmbedded && <OpenOutside />}
         </div>
@@ -113,6 +118,8 @@ function OpenOutside() {
 function PlaygroundBar({ onProject }: { onProject: () => void }) {
   const isLecture = useView((view) => view.lesson !== undefined);
   const isExercise = useView((view) => view.exercise !== undefined);
+  const title = useView(lessonTitleOf);
+  const untitled = useView(isStudentsView) ? captionText.untitled : text.title;
   return (
     <ClassroomBar
       listLabel={isExercise ? exerciseText.all : text.learn}
@@ -123,9 +130,10 @@ function PlaygroundBar({ onProject }: { onProject: () => void }) {
         {isExercise ? (
           <ExerciseTitle />
         ) : (
-          <b>{isLecture ? lessonText.lecture.label : text.title}</b>
+          <b>{title || (isLecture ? lessonText.lecture.label : untitled)}</b>
         )}
       </h1>
+      <CaptionCount isLecture={isLecture} />
       {isLecture && <LectureRun />}
       <ModifiedMark />
       <span className="lesson-space" />

@@ -2,7 +2,14 @@ export { act } from "./actions/perform.ts";
 export { type Action, type HostActionType, MAX_NODES, checkAction } from "./actions/action.ts";
 export { advance, nextEventAt, stepOne } from "./world/advance.ts";
 export type { Autopilot } from "./world/autopilot-state.ts";
-export { CAPTION_LIMITS, type Caption, type Question, captionLine } from "./run/captions.ts";
+export {
+  CAPTION_LIMITS,
+  type Caption,
+  type Cover,
+  NO_COVER,
+  type Question,
+  captionLine,
+} from "./run/captions.ts";
 export { type Client, type Operation, parseCommand } from "./clients/operation.ts";
 export { createWorld } from "./world/create.ts";
 export type { StatusCause, Fact, FactListener } from "./world/fact.ts";
@@ -30,6 +37,7 @@ export {
   RUN_TEXT_LIMIT,
   decodeRun,
   encodeRun,
+  runTextForStudents,
 } from "./run/run-text.ts";
 export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./world/time.ts";
 export { RandomGenerator, randomStateFor } from "./world/random-generator.ts";

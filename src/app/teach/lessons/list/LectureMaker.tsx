@@ -7,9 +7,9 @@ import { type LectureItem, addressOfLecture, runInLink } from "../../../browser/
 import { Button } from "../../../parts/controls/index.ts";
 import { CopyButton } from "../../../parts/copy/CopyButton.tsx";
 import { usePage } from "../../../parts/page/index.ts";
-import { LocalLinkWarning, SaveClassroom } from "../../../share/classroom/index.ts";
+import { LocalLinkWarning, SaveClassroom, studentsLink } from "../../classroom/index.ts";
 import { lessonListText } from "../../lessons.text.ts";
-import { lessonNumber } from "../lesson-plans.ts";
+import { lessonNumber, titleOfRun } from "../lesson-plans.ts";
 
 const { lecture: text } = lessonListText;
 
@@ -49,7 +49,7 @@ export function LectureMaker() {
         {address.length > LONG_LINK && <span role="alert">{text.isLong(address.length)}</span>}
         {chosen.length > 0 && (
           <>
-            <CopyButton label={text.copy} text={() => address} />
+            <CopyButton label={text.copy} text={() => studentsLink(address)} />
             <SaveClassroom link={() => address} />
             <a className="button primary" href={address}>
               {text.start}
@@ -70,8 +70,10 @@ interface OfferedRun {
 function offer(runText: string): OfferedRun | string {
   const run = decodeRun(runText);
   if (!run.ok) return run.error;
-  const { setup, until, actions } = run.value;
-  const title = text.runs.run(setup.voters, instant(inMilliseconds(until)), actions.length);
+  const { setup, until, actions, captions } = run.value;
+  const title = captions
+    ? text.runs.lesson(titleOfRun(runText) ?? "", captions.length)
+    : text.runs.run(setup.voters, instant(inMilliseconds(until)), actions.length);
   return { item: { run: runText }, title };
 }
 

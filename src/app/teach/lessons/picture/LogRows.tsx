@@ -155,7 +155,7 @@ function Cell({ cell, hasConflicts }: { cell: LogCell; hasConflicts: boolean }) 
       <b>{term}</b>
       <small>
         {value !== undefined && <span className="log-key">{key} = </span>}
-        {value ?? text}
+        <span>{value ?? text}</span>
       </small>
       {replaced !== undefined && <s className={termClass(replaced)}>{replaced}</s>}
       {hasConflicts && cell.conflicting && CONFLICT}

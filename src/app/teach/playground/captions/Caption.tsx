@@ -11,7 +11,13 @@ import { simulationOf } from "../../simulation-view.ts";
 import { timeOf } from "../../simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
 import { captionControls } from "./caption-controls.ts";
-import { useCaptionState, editableOf, stopOf, useCaptionStop } from "./caption-state.ts";
+import {
+  useCaptionState,
+  editableOf,
+  isStudentsView,
+  stopOf,
+  useCaptionStop,
+} from "./caption-state.ts";
 import { moveOn } from "./caption-stops.ts";
 import { captionText } from "./captions.text.ts";
 import css from "./captions.css?inline";
@@ -29,10 +35,26 @@ export function CaptionButton({ className }: { className: string }) {
     usePlayground(({ side }) => side === "caption"),
     passFocusOn,
   );
+  if (useView(isStudentsView)) return null;
   return (
     <Button className={className} onClick={edit}>
       {hasCaption ? captionText.edit : captionText.add} <kbd>{shortcutOf(TIME_KEYS, "mark")}</kbd>
     </Button>
+  );
+}
+
+/** The caption reached, among all. A lecture counts its own items, so there it is shorter. */
+export function CaptionCount({ isLecture }: { isLecture: boolean }) {
+  const count = useView((view) => simulationOf(view)?.script.captions.length ?? 0);
+  const number = useView((view) => {
+    const now = simulationOf(view);
+    return now?.script.captions.filter(({ at }) => at <= timeOf(now.state.at)).length || 1;
+  });
+  if (count === 0) return null;
+  return (
+    <span className={`caption-count${isLecture ? " wide-only" : ""}`}>
+      {isLecture ? `(${number}/${count})` : lessonText.stepOf(number, count)}
+    </span>
   );
 }
 
@@ -54,6 +76,7 @@ export function CaptionQuestion() {
   const caption = useCaptionStop((stop) => stop?.caption);
   const isAnswered = useCaptionStop((stop) => stop?.state === "answered");
   const chosen = useCaptionState((state) => caption && state.chosen[caption.at]);
+  const mustChoose = useView(isStudentsView) && chosen === undefined && !isAnswered;
   if (caption?.question === undefined) return null;
   const { onward } = lessonText;
   const asking = chosen === undefined ? onward.asking : onward.chosen;
@@ -73,7 +96,13 @@ export function CaptionQuestion() {
         >
           {lessonText.tryItShort}
         </Button>
-        <Onward label={isAnswered ? onward.next : asking} />
+        {mustChoose ? (
+          <Button className="button caption-onward" disabled>
+            {captionText.choose}
+          </Button>
+        ) : (
+          <Onward label={isAnswered ? onward.next : asking} />
+        )}
       </footer>
     </section>
   );

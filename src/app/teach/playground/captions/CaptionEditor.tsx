@@ -1,16 +1,20 @@
 /** The editor of a caption and its question. What is typed goes into the run at once. */
 import { type ChangeEvent, type KeyboardEvent, useState } from "react";
-import { CAPTION_LIMITS, type Microseconds } from "../../../../core/teach/simulation/index.ts";
+import {
+  CAPTION_LIMITS,
+  type Microseconds,
+  captionLine,
+} from "../../../../core/teach/simulation/index.ts";
 import { addressOfRun } from "../../../browser/index.ts";
 import { Button } from "../../../parts/controls/index.ts";
 import { usePage, useView } from "../../../parts/page/index.ts";
-import { EmbedButton } from "../../../share/classroom/index.ts";
+import { EmbedButton } from "../../classroom/index.ts";
 import type { ViewStore } from "../../../store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { closeSide } from "../playground-state.ts";
 import { type Draft, draftOf, questionOf, withDraft } from "./caption-draft.ts";
-import { useCaptionState } from "./caption-state.ts";
+import { lessonTitleOf, useCaptionState } from "./caption-state.ts";
 import { stepText } from "./caption-stops.ts";
 import { captionText as text } from "./captions.text.ts";
 
@@ -71,6 +75,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
         {text.reason}
         <textarea {...field("because", CAPTION_LIMITS.reason)} />
       </label>
+      <TitleField onKeyDown={onKeyDown} />
       {(refusal !== undefined || runText === undefined) && (
         <p role="alert">{refusal ?? text.tooLong}</p>
       )}
@@ -81,6 +86,23 @@ function CaptionForm({ at }: { at: Microseconds }) {
         </Button>
       </footer>
     </section>
+  );
+}
+
+function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }) {
+  const now = usePage().view.getState();
+  return (
+    <label className="caption-title line">
+      {text.title}
+      <input
+        type="text"
+        className="field"
+        maxLength={CAPTION_LIMITS.title}
+        defaultValue={lessonTitleOf(now)}
+        onChange={({ target }) => controlsOf(now.session)?.setTitle(captionLine(target.value))}
+        onKeyDown={onKeyDown}
+      />
+    </label>
   );
 }
 

@@ -8,7 +8,7 @@ import { finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf, timeOf } from "../../simulation/index.ts";
 import { playground } from "../playground-state.ts";
-import { useCaptionState, editableOf, stopOf } from "./caption-state.ts";
+import { useCaptionState, editableOf, isStudentsView, stopOf } from "./caption-state.ts";
 import { type Move, moveBack, moveOn } from "./caption-stops.ts";
 
 export function captionControls({ view, actions }: PageContextValue) {
@@ -50,6 +50,7 @@ export function captionControls({ view, actions }: PageContextValue) {
     },
     /** Opens the editor for the caption at this instant, or for a new marker. */
     edit: (): void => {
+      if (isStudentsView(view.getState())) return;
       const caption = editableOf(view.getState());
       controls()?.pause();
       const now = view.getState().session?.playheadTime();

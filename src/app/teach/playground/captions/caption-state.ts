@@ -31,6 +31,15 @@ export function stopOf(view: View, state = useCaptionState.getState()): CaptionS
   return stop && stop.caption.at === state.triedAt ? { ...stop, state: "reading" } : stop;
 }
 
+export function isStudentsView(view: View): boolean {
+  return simulationOf(view)?.script.cover?.isForStudents === true;
+}
+
+/** Empty if the teacher gave none. */
+export function lessonTitleOf(view: View): string {
+  return simulationOf(view)?.script.cover?.title ?? "";
+}
+
 /** The caption that the editor would open; undefined where it would add one. */
 export function editableOf(view: View, state = useCaptionState.getState()): Caption | undefined {
   const simulation = simulationOf(view);

@@ -73,10 +73,10 @@ export function moveBack({ captions }: RunScript, at: Microseconds, stop?: Capti
 export function stepText(runText: string, at: Microseconds): string {
   const run = decodeRun(runText);
   if (!run.ok) return runText;
-  const { setup, actions, captions = [] } = run.value;
+  const { actions, captions = [] } = run.value;
   const own = captions.filter((caption) => caption.at === at);
   const end = captions.find((caption) => caption.at > at)?.at ?? run.value.until + 1;
   const until = own.length === 0 ? at : end - 1;
   const done = actions.filter((action) => action.at <= until);
-  return encodeRun({ setup, actions: done, until, captions: own });
+  return encodeRun({ ...run.value, actions: done, until, captions: own });
 }

@@ -1,10 +1,17 @@
-/** The words of the caption editor. */
+/** The words of a teacher's own lesson and its editor. */
+import { countOf } from "../../../../core/base/index.ts";
 import { CAPTION_LIMITS, type Microseconds } from "../../../../core/teach/simulation/index.ts";
 
 export const captionText = {
   add: "Add a caption",
   edit: "Edit the caption",
   caption: (at: Microseconds) => `Caption at ${(Math.floor(at / 100_000) / 10).toFixed(1)} s`,
+  title: "Title of the lesson",
+  untitled: "Lesson",
+  choose: "Choose an answer",
+  lost: (count: number) => `${countOf(count, "caption")} removed`,
+  undo: "Undo",
+  dismiss: "Dismiss",
   question: "Question",
   optional: "(optional)",
   answers: "Answers",

@@ -18,7 +18,8 @@ export function useCaptions(projector: ProjectorView) {
   const controls = captionControls(page);
   const place = useView(({ lesson }) => lesson);
   const name = useView(({ session }) => session?.name);
-  const isLed = useView((now) => now.lesson !== undefined || captionsOf(now).length > 0);
+  const isCaptioned = useView((now) => captionsOf(now).length > 0);
+  const isLed = place !== undefined || isCaptioned;
   const isFinished = useView((now) => finishedStep(now) !== undefined);
   useStepKeys(LESSON_KEYS, {
     ...(isFinished && { goBack: controls.goBack }),
@@ -53,7 +54,7 @@ export function useCaptions(projector: ProjectorView) {
   const hasSide = usePlayground(({ side }) => side !== undefined);
   const isQuestionOpen = state === "asking";
   const hasQuestion = isQuestionOpen || (state === "answered" && !hasSide);
-  return { hasCaption: state !== undefined, hasQuestion, isQuestionOpen };
+  return { isCaptioned, hasCaption: state !== undefined, hasQuestion, isQuestionOpen };
 }
 
 function captionsOf(view: View) {

@@ -13,6 +13,7 @@ import { useIsOffered } from "../../exercises/index.ts";
 import { LectureRun, finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { moreText as text } from "../../simulation.text.ts";
+import { LostCaptions } from "../captions/LostCaptions.tsx";
 import { captionControls } from "../captions/caption-controls.ts";
 import { movesOf } from "../moves.ts";
 import { type SideColumn, playground } from "../playground-state.ts";
@@ -33,6 +34,7 @@ export function OperatorTools() {
   return (
     <>
       <ModifiedMark />
+      <LostCaptions />
       {isLecture && <LectureRun />}
       <Button className="button to-playground" ref={takeFocus} onClick={() => leave(actions)}>
         {text.back}

@@ -86,6 +86,7 @@ export class Engine {
     else if (request.type === "step") refusal = this.#history.step(this.#onFact);
     else if (request.type === "begin-run") isComplete = this.#beginRun(request);
     else if (request.type === "set-captions") this.#history.captions = request.captions;
+    else if (request.type === "set-cover") this.#history.cover = request.cover;
     else if (request.type === "fork") this.#fork(request.at);
     else if (request.type === "seek") isComplete = this.#seek(request.at);
     else if (request.type === "stop-at") this.#moveTo(request.at, this.#budgets.seek);
@@ -127,6 +128,7 @@ export class Engine {
   #beginRun({ run, at }: Extract<EngineRequest, { type: "begin-run" }>): boolean {
     this.#history = new RunHistory(run.setup, run.actions, run.until);
     this.#history.captions = run.captions ?? [];
+    this.#history.cover = run.cover;
     this.#reporter = new ClusterReporter(WITH_TIME);
     this.#longSeek = this.#monitor = this.#earlierViolation = undefined;
     this.#monitorRules();
@@ -242,14 +244,14 @@ export class Engine {
   #status(history: RunHistory): EngineStatus {
     const { world } = history;
     const violation = this.#earlierViolation ?? this.#monitor?.violation;
-    const { whole, captions } = this.#history;
+    const { whole, captions, cover } = this.#history;
     return {
       at: world.now,
       state: simulationState(world),
       end: this.#history.end,
       completeFrom: this.#completeFrom,
       runText: runTextOf(captions.length > 0 ? whole : history.run),
-      script: { captions, until: whole.until, lastActionAt: whole.actions.at(-1)?.at },
+      script: { captions, cover, until: whole.until, lastActionAt: whole.actions.at(-1)?.at },
       violation: (violation?.at ?? 0) <= world.now ? violation?.sentence : undefined,
     };
   }

@@ -6,6 +6,7 @@ import {
   ACTIONS_LIMIT,
   type Action,
   type Caption,
+  type Cover,
   type FactListener,
   MAX_RUN_TIME,
   type Microseconds,
@@ -40,6 +41,7 @@ export class RunHistory {
   /** How far the run has been simulated. */
   end: Microseconds;
   captions: readonly Caption[] = [];
+  cover: Cover | undefined;
   /** How far the viewer has been; `end` includes what was simulated ahead and never shown. */
   #seenUntil: Microseconds;
   #actions: TimedAction[];
@@ -65,7 +67,7 @@ export class RunHistory {
   /** The run with its known future and its captions. */
   get whole(): Run {
     const until = Math.max(this.#seenUntil, this.world.now);
-    return { ...this.runUntil(until), captions: this.captions };
+    return { ...this.runUntil(until), captions: this.captions, cover: this.cover };
   }
 
   markSeen(): void {

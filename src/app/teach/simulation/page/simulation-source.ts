@@ -1,6 +1,12 @@
 /** A simulated cluster as a source: its messages reach the page like those of a live cluster. */
 import { clamp, instant } from "../../../../core/base/index.ts";
-import { MAX_RUN_TIME, type Setup, decodeRun } from "../../../../core/teach/simulation/index.ts";
+import {
+  MAX_RUN_TIME,
+  NO_COVER,
+  type Setup,
+  decodeRun,
+  runTextForStudents,
+} from "../../../../core/teach/simulation/index.ts";
 import type { Close, Source } from "../../../sources/index.ts";
 import type { SimulationControls } from "../../simulation-view.ts";
 import type { OpenJob } from "../protocol/engine-protocol.ts";
@@ -49,6 +55,9 @@ function controlsFor(
   return {
     act: (action) => player()?.act(action),
     setCaptions: (captions) => player()?.pauseAndSend({ type: "set-captions", captions }),
+    setTitle: (title) =>
+      player()?.pauseAndSend({ type: "set-cover", cover: { ...NO_COVER, title } }),
+    runTextForStudents,
     play: () => player()?.play(),
     pause: () => player()?.pause(),
     step: () => player()?.pauseAndSend({ type: "step" }),

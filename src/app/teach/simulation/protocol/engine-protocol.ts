@@ -3,6 +3,7 @@ import type { Fault } from "../../../../core/teach/raft/index.ts";
 import type {
   Action,
   Caption,
+  Cover,
   Microseconds,
   Run,
 } from "../../../../core/teach/simulation/index.ts";
@@ -27,6 +28,7 @@ export type EngineRequest =
   | { readonly type: "act"; readonly at: Microseconds | undefined; readonly action: Action }
   | { readonly type: "step" }
   | { readonly type: "set-captions"; readonly captions: readonly Caption[] }
+  | { readonly type: "set-cover"; readonly cover: Cover }
   /** Drops everything after that time. */
   | ({ readonly type: "fork"; readonly at: Microseconds } & SavesRun)
   /** Asks for the true state at that time, without changing anything. */

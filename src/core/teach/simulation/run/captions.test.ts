@@ -7,6 +7,7 @@ import {
   captionLine,
   decodeRun,
   encodeRun,
+  runTextForStudents,
   setupOf,
 } from "../index.ts";
 
@@ -103,5 +104,30 @@ describe("captions in the text of a run", () => {
       }),
       { ...SEEDED, numRuns: 1_000 },
     );
+  });
+});
+
+describe("the cover of a lesson", () => {
+  const titled = (title: string, isForStudents = false): Run => ({
+    ...RUN,
+    captions: [{ at: 1, text: "one" }],
+    cover: { title, isForStudents },
+  });
+
+  it("keeps any title in the student's link", () => {
+    const property = fc.property(line(CAPTION_LIMITS.title), (title) => {
+      const text = runTextForStudents(encodeRun(titled(title)));
+      expect(decodeRun(text)).toEqual({ ok: true, value: titled(title, true) });
+    });
+    fc.assert(property, SEEDED);
+  });
+
+  it.each(["x".repeat(61), "a\u202eb"])("refuses the title %j", (title) => {
+    const run = decodeRun(encodeRun(titled(title)));
+    expect(run.ok || run.error).toMatch(/^The lesson’s title /);
+  });
+
+  it("is not added to a run without captions", () => {
+    expect(runTextForStudents(encodeRun(RUN))).toBe(encodeRun(RUN));
   });
 });

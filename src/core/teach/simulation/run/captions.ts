@@ -20,10 +20,22 @@ export interface Question {
   readonly because: string;
 }
 
+/** What belongs to all captions of a run. */
+export interface Cover {
+  /** May be empty. */
+  readonly title: string;
+  /** The page then has no editor, which would show the right answers. */
+  readonly isForStudents: boolean;
+}
+
+export const NO_COVER: Cover = { title: "", isForStudents: false };
+const FOR_STUDENTS = "student";
+
 /** The captions of a run, the answers of a question, and the characters of each text. */
 export const CAPTION_LIMITS = {
   captions: 50,
   answers: 4,
+  title: 60,
   text: 200,
   question: 200,
   answer: 80,
@@ -91,6 +103,19 @@ function readCaption(item: readonly unknown[], from: number, to: number): Result
       because: swapSpaces(reason as string),
     },
   });
+}
+
+/** The parts that follow the captions: the title, and a mark for the student's view. */
+export function writeCover({ title, isForStudents } = NO_COVER): readonly string[] {
+  if (isForStudents) return [swapSpaces(title), FOR_STUDENTS];
+  return title === "" ? [] : [swapSpaces(title)];
+}
+
+export function readCover([title, mark]: readonly unknown[]): Result<Cover | undefined, string> {
+  if (title === undefined) return ok(undefined);
+  const problem = problemIn({ title }, { title: text(CAPTION_LIMITS.title, FORBIDDEN) });
+  if (problem !== undefined) return fail(`The lesson’s ${problem}.`);
+  return ok({ title: swapSpaces(title as string), isForStudents: mark === FOR_STUDENTS });
 }
 
 /** In an address a space takes three characters and an underscore one, so they change places. */

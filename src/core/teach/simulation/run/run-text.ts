@@ -3,13 +3,13 @@
  *
  * The run becomes `[version, changes to the default setup, actions, until]`, with each action as
  * `[time since the previous one, type, its fields …]`. The version stands for the rules. Captions
- * are a fifth part, which older releases ignore. In that JSON, characters that are not allowed in
- * an address are swapped with characters that are, and the rest is percent-encoded.
+ * and their cover follow, which older releases ignore. In that JSON, characters that are not
+ * allowed in an address are swapped with characters that are, and the rest is percent-encoded.
  */
 import { type Result, fail, isObject, ok } from "../../../base/index.ts";
 import { RAFT_RULES, type RaftRules } from "../../raft/index.ts";
 import { type Microseconds, seconds } from "../world/time.ts";
-import { readCaptions, writeCaption } from "./captions.ts";
+import { NO_COVER, readCaptions, readCover, writeCaption, writeCover } from "./captions.ts";
 import { ACTION_FIELDS, checkAction, isActionType } from "../actions/action.ts";
 import type { Run, TimedAction } from "./run.ts";
 import { PACES, PACE_NAMES, type Setup, checkSetup, setupOf } from "./setup.ts";
@@ -42,6 +42,16 @@ export function decodeRun(text: string): Result<Run, string> {
   return readRun(json);
 }
 
+/** The text that opens a run with captions in the student's view. Any other text stays as it is. */
+export function runTextForStudents(text: string): string {
+  const run = decodeRun(text);
+  if (!run.ok || run.value.captions === undefined) return text;
+  const { cover = NO_COVER } = run.value;
+  return cover.isForStudents
+    ? text
+    : encodeRun({ ...run.value, cover: { ...cover, isForStudents: true } });
+}
+
 /** Swaps each character of JSON_SIGNS with the one at the same position in SAFE_SIGNS. */
 function swap(text: string): string {
   return text.replace(/["{}[\]'()!*]/g, (sign) => {
@@ -56,7 +66,7 @@ export const ACTIONS_LIMIT = 5_000;
 /** A replay lasts at most a day. */
 export const MAX_RUN_TIME: Microseconds = seconds(86_400);
 
-function writeRun({ setup, actions, until, captions = [] }: Run): unknown {
+function writeRun({ setup, actions, until, captions = [], cover }: Run): unknown {
   let before = 0;
   const short = actions.map(({ at, step, action }) => {
     const time = step === undefined ? at - before : [at - before, step];
@@ -66,7 +76,7 @@ function writeRun({ setup, actions, until, captions = [] }: Run): unknown {
   });
   const parts = [VERSIONS[setup.rules], shortSetup(setup), short, until];
   const written = captions.filter(({ at }) => at <= until).map(writeCaption);
-  return written.length === 0 ? parts : [...parts, written];
+  return written.length === 0 ? parts : [...parts, written, ...writeCover(cover)];
 }
 
 function readRun(json: unknown): Result<Run, string> {
@@ -86,7 +96,10 @@ function readRun(json: unknown): Result<Run, string> {
   const captions = readCaptions(written, until);
   if (!captions.ok) return captions;
   const run = { setup: setup.value, actions: read.value, until };
-  return ok(captions.value.length === 0 ? run : { ...run, captions: captions.value });
+  if (captions.value.length === 0) return ok(run);
+  const cover = readCover(json.slice(5));
+  if (!cover.ok) return cover;
+  return ok({ ...run, captions: captions.value, ...(cover.value && { cover: cover.value }) });
 }
 
 function readActions(short: readonly unknown[]): Result<readonly TimedAction[], string> {

@@ -4,7 +4,7 @@ import type { Action } from "../actions/action.ts";
 import { act } from "../actions/perform.ts";
 import { type AdvanceOptions, type AdvanceResult, advance, nextEventAt } from "../world/advance.ts";
 import { createWorld } from "../world/create.ts";
-import type { Caption } from "./captions.ts";
+import type { Caption, Cover } from "./captions.ts";
 import type { Setup } from "./setup.ts";
 import { type Microseconds, NEVER } from "../world/time.ts";
 import type { World } from "../world/world.ts";
@@ -16,6 +16,7 @@ export interface Run {
   readonly until: Microseconds;
   /** In the order of time, one for an instant. They change nothing of what happens. */
   readonly captions?: readonly Caption[];
+  readonly cover?: Cover | undefined;
 }
 
 export interface TimedAction {

@@ -1,18 +1,29 @@
 /** Shares a lesson's step, a lecture or a run: as a link, a frame, one HTML file or a recording. */
 import { type ReactNode, useState } from "react";
-import { addressOfFrame, localBeginningOf, placeInLink, withRun } from "../../browser/index.ts";
+import { runTextForStudents } from "../../../core/teach/simulation/index.ts";
+import {
+  addressOfFrame,
+  localBeginningOf,
+  placeInLink,
+  withEachRun,
+  withRun,
+} from "../../browser/index.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { Button, Icon } from "../../parts/controls/index.ts";
 import { CopyButton } from "../../parts/copy/CopyButton.tsx";
 import { addStyles } from "../../parts/lazy/lazy-styles.ts";
 import { usePage, useView } from "../../parts/page/index.ts";
 import type { PlaybackControls, View } from "../../store/index.ts";
-import { classroomShareText, classroomShareText as text, shareText } from "../export.text.ts";
-import { CLASSROOM_FILE, createClassroomPage, escapeHtml } from "../page-file.ts";
-import { Progress } from "../panel/Progress.tsx";
-import { type JobControl, useJobs } from "../panel/use-job.ts";
-import { pageFileLoader, recordedRun, saveFile } from "../saving.ts";
-import shareCss from "../panel/share.css?inline";
+import {
+  classroomShareText,
+  classroomShareText as text,
+  shareText,
+} from "../../share/export.text.ts";
+import { CLASSROOM_FILE, createClassroomPage, escapeHtml } from "../../share/page-file.ts";
+import { Progress } from "../../share/panel/Progress.tsx";
+import { type JobControl, useJobs } from "../../share/panel/use-job.ts";
+import { pageFileLoader, recordedRun, saveFile } from "../../share/saving.ts";
+import shareCss from "../../share/panel/share.css?inline";
 import css from "./classroom-share.css?inline";
 
 addStyles(shareCss);
@@ -21,9 +32,17 @@ addStyles(css);
 /** Returns the link when it is needed: a run that plays has another one at each moment. */
 type LinkNow = () => string | undefined;
 
-function useLinkNow(given: LinkNow | undefined): LinkNow {
+/** Whatever is shared opens its captions in the student's view. */
+export function studentsLink(link: string): string {
+  return withEachRun(link, runTextForStudents);
+}
+
+function useLinkNow(given?: LinkNow): LinkNow {
   const { view } = usePage();
-  return given ?? (() => classroomLink(view.getState()));
+  return () => {
+    const link = given === undefined ? classroomLink(view.getState()) : given();
+    return link && studentsLink(link);
+  };
 }
 
 /** Copies an `<iframe>` of `link`, or of what is in view, and then says if nobody can see it. */
@@ -124,6 +143,9 @@ export function ClassroomShare() {
   const { view, actions } = usePage();
   const controls = useView(({ session }) => session?.controls);
   const hasLink = useView((state) => classroomLink(state) !== undefined);
+  const link = useLinkNow();
+  const ownLink = (): string => classroomLink(view.getState()) ?? "";
+  const isAuthor = link() !== ownLink();
   const isLocal = localBeginningOf(window.location.href) !== undefined;
   return (
     <Dialog
@@ -133,13 +155,15 @@ export function ClassroomShare() {
     >
       {hasLink ? (
         <>
-          <Way hint={text.link.text}>
-            <CopyButton
-              label={shareText.link.copy}
-              text={() => classroomLink(view.getState()) ?? ""}
-            />
+          <Way hint={isAuthor ? text.link.forStudents : text.link.text}>
+            <CopyButton label={shareText.link.copy} text={() => link() ?? ""} />
             <LocalLinkWarning />
           </Way>
+          {isAuthor && (
+            <Way hint={text.edit.text}>
+              <CopyButton label={text.edit.button} text={ownLink} />
+            </Way>
+          )}
           <Way hint={text.file.text}>
             <SaveClassroom isPrimary={isLocal} />
           </Way>

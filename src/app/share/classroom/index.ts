@@ -1,1 +1,0 @@
-export { ClassroomShare, EmbedButton, LocalLinkWarning, SaveClassroom } from "./ClassroomShare.tsx";

@@ -1,0 +1,7 @@
+export {
+  ClassroomShare,
+  EmbedButton,
+  LocalLinkWarning,
+  SaveClassroom,
+  studentsLink,
+} from "./ClassroomShare.tsx";
