@@ -13,6 +13,7 @@ export const TABLE: Table = {
 
   "src/core/stream/protocol": { folders: rooms("core base") },
   "src/core/stream/printed": { folders: rooms("core base", "stream protocol") },
+  "src/core/stream/conventions": { folders: rooms("stream protocol printed") },
   // What a relay and a viewer say to each other: the server writes it, the page reads it.
   "src/core/stream/relay": { folders: rooms("core base", "stream protocol") },
   "src/core/stream/cluster": { folders: rooms("core base", "stream protocol") },
@@ -56,7 +57,7 @@ export const TABLE: Table = {
   // Apart from the rules, which the page loads only for a stream that says terms.
   "src/core/history/violations": { folders: rooms("core base", "stream protocol") },
   "src/core/history/rules": {
-    folders: rooms("core base", "stream protocol printed", "history violations"),
+    folders: rooms("core base", "stream protocol printed conventions", "history violations"),
   },
   "src/core/history/incidents": {
     folders: rooms("core base", "stream protocol cluster analysis", "history violations"),
@@ -107,7 +108,7 @@ export const TABLE: Table = {
   "src/core/own-raft": {
     folders: rooms(
       "core base check",
-      "stream protocol printed cluster observer",
+      "stream protocol printed conventions cluster observer",
       "history violations",
     ),
   },

@@ -26,8 +26,11 @@ export function linesOf(source: string, checked: CheckReport): readonly string[]
     }),
     ...(unlisted > 0 ? [`… and ${unlisted} more like these.`] : []),
     ...(hasSections ? [`The Raft paper: ${RAFT_PAPER}`] : []),
+    ...(hasSections && checked.isRenumbered
+      ? ["The findings count entries from 1. The quoted lines keep the program's own numbers."]
+      : []),
     ...coverageLines(checked),
-    ...tests.flatMap(failureLines),
+    ...tests.flatMap((test) => failureLines(test, checked.names)),
     wrong === 0 ? calmVerdict(checked) : `${countOf(wrong, "thing is", "things are")} wrong.`,
   ];
 }
@@ -70,7 +73,8 @@ function coverageLines({ rules, notUnderstood, isOwnRaft }: CheckReport): readon
   ];
 }
 
-function failureLines({ name, failure, cause }: CheckedTest): readonly string[] {
+function failureLines(test: CheckedTest, names: CheckReport["names"]): readonly string[] {
+  const { name, failure, cause, lastMessages: proof = [] } = test;
   if (failure === undefined && cause === undefined) return [];
   const seconds = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`;
   const why = failure?.text ? `: ${failure.text}` : ".";
@@ -78,10 +82,16 @@ function failureLines({ name, failure, cause }: CheckedTest): readonly string[] 
     failure === undefined
       ? "is not known to have passed."
       : `failed at ${seconds(failure.at)}${why}`;
+  const isExplained = cause !== undefined && cause.kind !== "stalled";
+  const isListed = proof.every((each) => cause?.proof?.includes(each));
+  const last = proofLines({ proof }, names).map(
+    ({ atMs, message }) => `    ${seconds(atMs)}  ${message}`,
+  );
   return [
     `${name || "The test"} ${end}`,
     ...(cause === undefined ? [] : [`  Look first at ${seconds(cause.at)}: ${cause.sentence}`]),
     ...(cause?.advice ? [`  ${cause.advice}`] : []),
+    ...(isExplained || isListed ? [] : ["  The last messages before the failure:", ...last]),
   ];
 }
 

@@ -21,11 +21,14 @@ export class RuleFinder {
     this.#faults = faults;
     this.rules =
       found &&
-      new RaftRules((violation) => {
-        if (violation.level === "noted" && originTraits(this.#origin).isEstablished) return;
-        // Other sources sample terms and roles at different instants.
-        if (this.rules?.isDirect) found.push(violation);
-      });
+      new RaftRules(
+        (violation) => {
+          if (violation.level === "noted" && originTraits(this.#origin).isEstablished) return;
+          // Other sources sample terms and roles at different instants.
+          if (this.rules?.isDirect) found.push(violation);
+        },
+        () => found.splice(0),
+      );
   }
 
   add(message: Message, at: Instant): void {

@@ -50,6 +50,7 @@ export class RuleWatch implements MessageListener {
   onCut(at: Instant): void {
     const kept = this.found.findLastIndex((violation) => violation.at <= at) + 1;
     this.found.length = kept;
+    this.#rules?.rules?.onCut();
     this.onGap();
   }
 

@@ -44,8 +44,8 @@ export function RunVerdict(props: {
       {finding?.proof !== undefined && (
         <Proof proof={finding.proof} at={at} nameOf={namesIn(run)} />
       )}
-      {finding?.proof !== undefined && run.fromZero.length > 0 && (
-        <p className="verdict-small muted">{text.fromZero}</p>
+      {finding?.proof !== undefined && run.conventions.isRenumbered && (
+        <p className="verdict-small muted">{text.renumbered}</p>
       )}
       {finding?.advice && <p className="verdict-small">{withCode(finding.advice)}</p>}
       {failure !== undefined && (

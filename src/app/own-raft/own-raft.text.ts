@@ -47,7 +47,7 @@ export const ownRaftText = {
   next: "Next",
   show: "Show",
   proof: "Proof",
-  fromZero: "These messages count entries from 0. The picture counts from 1.",
+  renumbered: "These lines keep the program's own indexes. The picture counts from 1.",
   reports: (name: string) => `${name} reports its state`,
   applies: (name: string) => `${name} applies`,
   testSays: "The test reports",

@@ -37,30 +37,39 @@ export interface Findings {
   readonly wrong: number;
   readonly noted: number;
   readonly add: (finding: Finding) => void;
+  /** Takes back the findings on rules of the paper. */
+  readonly withdrawRules: () => void;
 }
 
 /** At most this many findings of one kind are listed. */
 export const LISTED_LIMIT = 100;
 
 export function createFindings(): Findings {
-  const list: Finding[] = [];
+  let list: Finding[] = [];
   const listed = new Map<FindingKind, number>();
-  let wrong = 0;
-  let noted = 0;
+  let ofRules = { wrong: 0, noted: 0 };
+  const others = { wrong: 0, noted: 0 };
   return {
-    list,
+    get list() {
+      return list;
+    },
     get wrong() {
-      return wrong;
+      return ofRules.wrong + others.wrong;
     },
     get noted() {
-      return noted;
+      return ofRules.noted + others.noted;
     },
     add(finding) {
-      if (finding.level === "wrong") wrong += 1;
-      else noted += 1;
+      (finding.section === undefined ? others : ofRules)[finding.level] += 1;
       const before = listed.get(finding.kind) ?? 0;
       listed.set(finding.kind, before + 1);
       if (before < LISTED_LIMIT) list.push(finding);
+    },
+    withdrawRules() {
+      ofRules = { wrong: 0, noted: 0 };
+      list = list.filter(({ section }) => section === undefined);
+      listed.clear();
+      for (const { kind } of list) listed.set(kind, (listed.get(kind) ?? 0) + 1);
     },
   };
 }
@@ -82,7 +91,7 @@ export function findingLines(
 
 /** Without `names`, nodes are called by their uuids. */
 export function proofLines(
-  { proof = [] }: Finding,
+  { proof = [] }: Pick<Finding, "proof">,
   names?: ReadonlyMap<string, string>,
 ): readonly { atMs: number; message: string }[] {
   const nameOf = (uuid: string): string => names?.get(uuid) ?? uuid;

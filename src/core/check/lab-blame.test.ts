@@ -111,7 +111,11 @@ it.each<[string, Step, RegExp]>([
     [{ node: "A", role: "leader", term: 1 }, 2_000],
     /no message is reported\.$/,
   ],
-  ["replies are not printed", sends("AppendEntries", { term: 1 }), /^At the end A led term 1\./],
+  [
+    "replies are not printed",
+    sends("AppendEntries", { term: 1 }),
+    /^No checked rule explains .* A led term 1\./,
+  ],
 ])("takes no silence for a stall if %s", (_what, steps, sentence) => {
   expect(checked(TEST, steps, FAILED).tests[0]?.cause?.sentence).toMatch(sentence);
 });

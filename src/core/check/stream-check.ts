@@ -3,7 +3,7 @@ import { type Instant, START, countOf, instant, since } from "../base/index.ts";
 import { HeartbeatPace, freshnessOf, formatDuration } from "../stream/analysis/index.ts";
 import { MessageHistory } from "../history/fold/index.ts";
 import type { Incident } from "../history/incidents/index.ts";
-import { type CheckedRule, RaftRules, type TestResult } from "../history/rules/index.ts";
+import { RaftRules, type TestResult } from "../history/rules/index.ts";
 import type { Violation } from "../history/violations/violation.ts";
 import { LEADER_KINDS, ORIGIN_FRAME, isInferred } from "../stream/printed/index.ts";
 import {
@@ -14,38 +14,12 @@ import {
   decode,
   originTraits,
 } from "../stream/protocol/index.ts";
+import type { CheckReport } from "./check-report.ts";
 import { type Finding, type Findings, createFindings } from "./findings.ts";
 import { createRoleCheck } from "./role-check.ts";
 import { type CheckedTest, withTests } from "./tests.ts";
 
-export type { CheckedTest };
-
-export interface CheckReport {
-  readonly frames: number;
-  readonly messages: number;
-  readonly refusals: number;
-  /** Members that are known at the end. */
-  readonly nodes: number;
-  /** By uuid, also of members that have left. */
-  readonly names: ReadonlyMap<string, string>;
-  /** How often a node became leader. */
-  readonly leaders: number;
-  /** From the first frame to the end. */
-  readonly lastAt: Instant;
-  readonly wrong: number;
-  readonly noted: number;
-  /** Sorted by time. Only the first of each kind are listed. */
-  readonly findings: readonly Finding[];
-  /** The rules of Raft, and whether the messages allowed each to be checked. */
-  readonly rules: readonly CheckedRule[];
-  /** The kinds of message that were not understood. */
-  readonly notUnderstood: readonly string[];
-  /** The stream is of a program's own Raft, and not of a system that is watched. */
-  readonly isOwnRaft: boolean;
-  readonly tests: readonly CheckedTest[];
-  /** What was skipped or converted when the file was read. */
-  readonly notes?: readonly string[];
-}
+export type { CheckReport, CheckedTest };
 
 /** When leadership moves, the new leader may be reported before the old one steps down. */
 const HAND_OVER_MS = 100;
@@ -57,6 +31,11 @@ export class StreamCheck {
   readonly #tests: TestResult[] = [];
   readonly #rules = new RaftRules(
     (violation) => this.#addViolation(violation),
+    () => {
+      this.#findings.withdrawRules();
+      this.#doubleVoters.clear();
+      this.#tests.length = 0;
+    },
     (test, notes) => {
       this.#tests.push(test);
       for (const note of notes) this.#addViolation(note);
@@ -184,6 +163,7 @@ export class StreamCheck {
       rules,
       notUnderstood,
       isOwnRaft,
+      ...(this.#rules.conventions.isRenumbered && { isRenumbered: true }),
     };
   }
 

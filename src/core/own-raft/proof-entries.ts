@@ -1,7 +1,5 @@
 /** The log entries that a finding's proof names. */
 import type { Evidence } from "../history/violations/violation.ts";
-import { testMarkOf } from "../stream/printed/index.ts";
-import { FieldsFromOne } from "./index-counting.ts";
 import type { TestRun } from "./test-run.ts";
 
 export interface NamedEntry {
@@ -15,11 +13,12 @@ export function proofEntries(run: TestRun, proof: readonly Evidence[]): readonly
     .filter(({ index }) => Number.isSafeInteger(index) && index > 0);
 }
 
-function entryIn(run: TestRun, { message }: Evidence): NamedEntry {
-  if (!("type" in message)) return { node: message.uuid, index: message.raft?.lastLogIndex ?? 0 };
-  const mark = testMarkOf(message);
+function entryIn({ conventions }: TestRun, { message }: Evidence): NamedEntry {
+  if (!("type" in message))
+    return { node: message.uuid, index: conventions.stateOf(message).raft?.lastLogIndex ?? 0 };
+  const mark = conventions.markOf(message);
   if (mark?.type === "applied") return { node: mark.node, index: mark.index };
-  const { lastLog, entries } = new FieldsFromOne(message, run.fromZero);
+  const { lastLog, entries } = conventions.fieldsOf(message);
   // Of several new entries, it is not known which one matters.
   const entry = lastLog ?? (entries.length > 2 ? undefined : entries.at(-1));
   return { node: message.source, index: entry?.index ?? 0 };

@@ -3,7 +3,7 @@ import type { Instant } from "../base/index.ts";
 import { type ClusterNode, nameOf, statusOf } from "../stream/cluster/index.ts";
 import { LEADER_KINDS, type RaftFields, type TestMark } from "../stream/printed/index.ts";
 import { type EventMessage, type NodeReport, requestKindOf } from "../stream/protocol/index.ts";
-import { IndexCounting } from "./index-counting.ts";
+import type { Conventions } from "../stream/conventions/index.ts";
 import { type LogOwner, UNKNOWN_LOG, afterRestart, withEnd, withEntries } from "./known-log.ts";
 import { OpenRequests } from "./open-requests.ts";
 import type { NodeFacts, NodeNews, TestRun } from "./test-run.ts";
@@ -17,19 +17,18 @@ export class RunBuilder {
   readonly run: TestRun;
   readonly #steps: TestSteps;
   readonly #requests = new OpenRequests();
-  readonly #counting = new IndexCounting();
   readonly #reportsEnd = new Set<string>();
   readonly #reportsCommit = new Set<string>();
   /** By candidate: the votes of its newest term. */
   readonly #votes = new Map<string, Extract<NodeNews, { type: "votes" }>>();
 
-  constructor(from: Instant) {
+  constructor(from: Instant, conventions: Conventions) {
     const lists = { networks: [], news: [], leads: [], messages: [], findings: [] };
     this.run = {
       name: undefined,
       from,
       until: from,
-      fromZero: [],
+      conventions,
       nodes: new Map(),
       steps: [{ type: "start", at: from }],
       ...lists,
@@ -39,7 +38,6 @@ export class RunBuilder {
 
   finish(): TestRun {
     this.#steps.endBurst();
-    this.run.fromZero = this.#counting.fromZero;
     return this.run;
   }
 
@@ -105,7 +103,7 @@ export class RunBuilder {
     this.run.messages.push({ at, source, target, kind, isLost: outcome !== "delivered" });
     const facts = this.#facts(source);
     if (facts === undefined || facts.status === "inactive") return;
-    const fields = this.#counting.read(event);
+    const fields = this.run.conventions.fieldsOf(event);
     const { term } = fields;
     // What was sent in an earlier term says nothing of the log as it is now.
     const isCurrent = (sentIn: number | undefined): boolean =>
@@ -134,7 +132,10 @@ export class RunBuilder {
     }
   }
 
-  #onVote({ source, target }: EventMessage, { isGranted, term }: RaftFields, at: Instant): void {
+  #onVote({ source, target }: EventMessage, fields: RaftFields, at: Instant): void {
+    const { isGranted } = fields;
+    // A reply that lags does not say in which term the vote was given.
+    const term = this.run.conventions.hasLaggingTerms ? undefined : fields.term;
     if (isGranted === false)
       this.run.news.push({ type: "refused", at, node: source, asker: target, isVote: true });
     if (isGranted !== true || !this.run.nodes.has(target)) return;

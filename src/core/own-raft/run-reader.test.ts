@@ -134,15 +134,17 @@ describe("a program that numbers its first entry 0", () => {
     expect(proofEntries(run, proof)).toEqual([{ node: "a", index: 2 }]);
   });
 
-  it("keeps a field as it is that began at 0", () => {
-    const run = runOf(ask("a", "b", 1), { ...first, leaderCommit: 0 }, ask("c", "a", 3, 1, 1));
+  it("keeps a field as it is that began at 0, once a winner shows that it is a length", () => {
+    const lines = [ask("a", "b", 1), { ...first, leaderCommit: 0 }, ask("c", "a", 3, 1, 1)];
+    expect(logOf(runOf(...lines), "c")).toBe("?");
+    const run = runOf(...lines, ask("a", "b", 2, 1, 1), second);
     expect([logOf(run, "c"), factsOf(run, "a")?.commitIndex]).toEqual(["1", undefined]);
   });
 
   it("is not one that sends -1 for “none”, or a dummy entry", () => {
     const others = [append(1, 1, [-1, -1], []), append(2, 1, [-1, -1], [0, 1])];
     const run = runOf(...others, append(3, 1, [0, 0], [1]));
-    expect([logOf(run, "a"), run.fromZero]).toEqual(["1?", []]);
+    expect([logOf(run, "a"), run.conventions.isRenumbered]).toEqual(["1?", false]);
   });
 });
 

@@ -1,6 +1,7 @@
 /** Reads the frames of a file of printed lines into its tests, each with its findings. */
 import { type Instant, START, instant } from "../base/index.ts";
 import { type CheckReport, type Finding, StreamCheck } from "../check/index.ts";
+import { Settling } from "../stream/conventions/index.ts";
 import { Observer } from "../stream/observer/index.ts";
 import { testMarkOf } from "../stream/printed/index.ts";
 import { type Frame, type Message, decode } from "../stream/protocol/index.ts";
@@ -17,9 +18,14 @@ const TICK_MS = 0.001;
 
 export class RunReader {
   readonly #check = new StreamCheck();
-  readonly #observer = new Observer();
-  readonly #runs: TestRun[] = [];
-  #builder = new RunBuilder(START);
+  readonly #settling: Settling = new Settling(() => {
+    this.#observer = new Observer();
+    this.#runs = [];
+    this.#builder = new RunBuilder(START, this.#settling.conventions);
+  });
+  #observer = new Observer();
+  #runs: TestRun[] = [];
+  #builder = new RunBuilder(START, this.#settling.conventions);
   #at = START;
 
   addFrame(frame: Frame): void {
@@ -29,7 +35,7 @@ export class RunReader {
     // The role that follows from a message comes after it, but held when it was sent.
     if (messages[0]?.type === "event" && messages.length === 2 && !testMarkOf(messages[0]))
       messages.sort((a, b) => Number(b.type === "nodechange") - Number(a.type === "nodechange"));
-    for (const message of messages) this.#add(message, frame.at);
+    for (const message of messages) this.#settling.run(() => this.#add(message, frame.at), message);
   }
 
   finish(): CheckedRuns {
@@ -48,7 +54,8 @@ export class RunReader {
   }
 
   #add(message: Message, at: Instant): void {
-    const mark = testMarkOf(message);
+    const { conventions } = this.#settling;
+    const mark = conventions.markOf(message);
     const { run } = this.#builder;
     const isMembers =
       message.type === "state" &&
@@ -57,7 +64,7 @@ export class RunReader {
     if (isMembers && run.nodes.size > 0) {
       run.until = instant(Math.max(run.from, Math.min(run.until, at - TICK_MS)));
       this.#runs.push(this.#builder.finish());
-      this.#builder = new RunBuilder(at);
+      this.#builder = new RunBuilder(at, conventions);
     }
     const builder = this.#builder;
     builder.run.until = at;
@@ -70,6 +77,6 @@ export class RunReader {
       for (const node of this.#observer.cluster.nodes.values()) builder.onNode(node, at);
     if (mark !== undefined) return;
     if (message.type === "event") builder.onEvent(message, at);
-    else if (message.type === "nodechange") builder.onReport(message.node, at);
+    else if (message.type === "nodechange") builder.onReport(conventions.stateOf(message.node), at);
   }
 }

@@ -2,6 +2,7 @@
 import { type Instant, firstIndexWhere } from "../base/index.ts";
 import type { Finding } from "../check/index.ts";
 import type { NodeStatus } from "../stream/cluster/index.ts";
+import type { Conventions } from "../stream/conventions/index.ts";
 import type { KnownLog } from "./known-log.ts";
 
 /** What is known of a node from `at` on. */
@@ -74,8 +75,8 @@ export interface TestRun {
   name: string | undefined;
   readonly from: Instant;
   until: Instant;
-  /** The fields of its messages that number the first entry 0. The logs here count from 1. */
-  fromZero: readonly string[];
+  /** How the program's lines are read. The logs here count from 1. */
+  readonly conventions: Conventions;
   readonly nodes: Map<string, TestedNode>;
   readonly networks: { readonly at: Instant; readonly groups: NodeGroups }[];
   readonly steps: TestStep[];

@@ -1,4 +1,5 @@
 /** Finds the request that a reply answers. */
+import type { Conventions } from "../../stream/conventions/index.ts";
 import { since } from "../../base/index.ts";
 import type { RaftFields } from "../../stream/printed/index.ts";
 import { type EventMessage, requestKindOf } from "../../stream/protocol/index.ts";
@@ -40,13 +41,16 @@ export function hasArrived(proof: Evidence): boolean {
 export class Calls {
   /** By caller, callee and kind: the requests without a reply, the oldest first. */
   readonly #waiting = new Map<string, Sent[]>();
-  /** Some program fills in a reply before it takes over the request's term. */
-  hasLaggingTerms = false;
+  readonly #conventions: Conventions;
 
   /** By caller and number: the calls whose replies are on their way. */
   readonly #onTheirWay = new Map<string, Call>();
   /** The recording says whether a reply reaches its caller. */
   #hasReceipts = false;
+
+  constructor(conventions: Conventions) {
+    this.#conventions = conventions;
+  }
 
   onRequest(request: Sent): void {
     const { source, target, details } = request.message;
@@ -70,10 +74,8 @@ export class Calls {
     const fits = ({ fields }: Sent): boolean =>
       call === undefined ? fields.term === term : fields.call === call;
     let index = waiting.findLastIndex(fits);
-    if (call === undefined) {
-      if (isGranted === true && term === 0 && reply.fields.has("term")) this.hasLaggingTerms = true;
-      if (index === -1 || this.hasLaggingTerms) index = waiting.length - 1;
-    }
+    if (call === undefined && (index === -1 || this.#conventions.hasLaggingTerms))
+      index = waiting.length - 1;
     // Nobody accepts a request of an older term than its own.
     const possible = waiting.filter(({ fields }) => !isGranted || (fields.term ?? 0) >= term);
     const isCertain =
@@ -107,7 +109,7 @@ export class Calls {
     const { term = 0, isGranted } = reply.fields;
     if (reply.fields.call !== undefined && (isGranted === true || term <= (asked ?? 0)))
       return asked;
-    if (!this.hasLaggingTerms) return reply.fields.term;
+    if (!this.#conventions.hasLaggingTerms) return reply.fields.term;
     return call?.isCertain === true && term <= (asked ?? 0) ? asked : undefined;
   }
 
@@ -117,7 +119,7 @@ export class Calls {
     const { term = 0, isGranted = false } = reply.fields;
     const isVote = details === "request-vote";
     const fits = ({ fields: { term: asked = 0 } }: Sent): boolean =>
-      this.hasLaggingTerms
+      this.#conventions.hasLaggingTerms
         ? !isGranted || asked >= term
         : isGranted
           ? asked === term

@@ -1,4 +1,5 @@
 /** Hands the messages of one cluster to the rules, each with as much trust as it has earned. */
+import type { Conventions } from "../../stream/conventions/index.ts";
 import type { Instant } from "../../base/index.ts";
 import { LEADER_KINDS, type TestMark } from "../../stream/printed/index.ts";
 import { type NodeReport, isReply, parseNodeState } from "../../stream/protocol/index.ts";
@@ -39,7 +40,7 @@ export class ClusterRules {
   readonly #seen: SafetyRules;
   /** The requests that `#proved` gets once they are answered, and whether they were late. */
   readonly #doubtful = new WeakMap<Sent, boolean>();
-  readonly #calls = new Calls();
+  readonly #calls: Calls;
   readonly #messages: MessageRules;
   readonly #promises: PromiseRules;
   readonly #replication: ReplicationRules;
@@ -49,21 +50,27 @@ export class ClusterRules {
   readonly #timers: TimerRules;
   readonly #contacts: ContactRules;
 
-  constructor({ sure, unsure, doubtful }: Reports, lives: Lives | undefined, from: Instant) {
+  constructor(
+    { sure, unsure, doubtful }: Reports,
+    lives: Lives | undefined,
+    from: Instant,
+    conventions: Conventions,
+  ) {
+    this.#calls = new Calls(conventions);
     this.test = new TestRun(from, this.nodes);
     this.#lives = lives;
-    this.#proved = new SafetyRules(sure);
+    this.#proved = new SafetyRules(sure, conventions);
     const inDoubt: Report = (kind, nodes, proof, sentence) => {
-      const mayLag = kind === "two-votes" && this.#calls.hasLaggingTerms;
+      const mayLag = kind === "two-votes" && conventions.hasLaggingTerms;
       doubtful(kind, nodes, proof, (name) =>
         unproved(sentence(name), mayLag ? LAG_DOUBT : undefined),
       );
     };
-    this.#seen = lives === undefined ? this.#proved : new SafetyRules(inDoubt);
+    this.#seen = lives === undefined ? this.#proved : new SafetyRules(inDoubt, conventions);
     const { terms } = this.#seen;
-    this.#messages = new MessageRules(sure);
-    this.#promises = new PromiseRules(sure, this.#proved.terms);
-    this.#replication = new ReplicationRules(unsure, terms, this.nodes);
+    this.#messages = new MessageRules(sure, conventions);
+    this.#promises = new PromiseRules(sure, this.#proved.terms, conventions);
+    this.#replication = new ReplicationRules(unsure, terms, this.nodes, conventions);
     this.#applies = new ApplyRules(sure);
     this.#elections = new ElectionRules(sure, this.#proved.terms, this.nodes);
     this.#progress = new ProgressRules(unsure, terms, this.nodes);
@@ -92,14 +99,13 @@ export class ClusterRules {
   }
 
   /** `isDirect`: the node itself reports, and not an observer. */
-  onNode(node: NodeReport, at: Instant, isDirect: boolean): void {
+  onNode(node: NodeReport, proof: Evidence, isDirect: boolean): void {
     const { uuid, state, raft: { term = 0 } = {} } = node;
     const { role, isInactive, isUnknown } = parseNodeState(state ?? "unknown");
     if (isInactive) {
-      this.#lives?.onDown(uuid, at);
+      this.#lives?.onDown(uuid, proof.at);
       this.#applies.onRestart(uuid);
     }
-    const proof = { at, message: node };
     const isLeader = role === "leader" && !isInactive && !isUnknown;
     if (isDirect && (term > 0 || isInactive)) {
       this.#timers.onReport(node, proof);
@@ -143,7 +149,8 @@ export class ClusterRules {
     for (const rules of this.#rulesFor(isDoubtful)) rules.onRequest(sent, isLate);
     if (!isDoubtful) this.#messages.onRequest(sent);
     this.#promises.onRequest(sent, isLate || isDoubtful);
-    if (!isLeaders) return;
+    // A leader that sends to itself is not its own follower.
+    if (!isLeaders || message.source === message.target) return;
     this.#contacts.onLeaderMessage(message, term, sent);
     if (!this.test.isOver) this.#replication.onLeaderMessage(sent, term, isLate);
   }

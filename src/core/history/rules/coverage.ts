@@ -1,8 +1,10 @@
 /** Which rules the messages allow to be checked, and what a program must add for the others. */
+import type { Conventions } from "../../stream/conventions/index.ts";
 import { LEADER_KINDS, type TestMark, isKnownKind } from "../../stream/printed/index.ts";
 import { type NodeReport, isReply, requestKindOf } from "../../stream/protocol/index.ts";
 import type { RuleKind } from "../violations/violation.ts";
 import type { Sent } from "./calls.ts";
+import { whyUnsettled } from "./unsettled.ts";
 
 export interface CheckedRule {
   readonly name: string;
@@ -70,15 +72,26 @@ export class Coverage {
   /** The kinds of message that are not understood. */
   readonly unknownKinds = new Set<string>();
   readonly #shown = new Set<Need>();
-  /** A message had entries whose terms can't be read. */
-  #hasUnreadEntries = false;
+  readonly #conventions: Conventions;
 
+  constructor(conventions: Conventions) {
+    this.#conventions = conventions;
+  }
+
+  /** Where conventions hold back only some kinds of a group, those are listed apart. */
   get rules(): readonly CheckedRule[] {
-    const lacks = (need: Need): boolean =>
-      !this.#shown.has(need) || (need === "leaderLogs" && this.#hasUnreadEntries);
-    return GROUPS.map(([name, needs, kinds]) => {
-      const need = needs.find(lacks);
-      return { name, kinds, isChecked: need === undefined, ...(need && { missing: NEEDS[need] }) };
+    return GROUPS.flatMap(([name, needs, kinds]): CheckedRule[] => {
+      const [why] = kinds.flatMap((kind) => whyUnsettled(kind, this.#conventions) ?? []);
+      const settled = kinds.filter((kind) => whyUnsettled(kind, this.#conventions) === undefined);
+      const need = needs.find((each) => !this.#shown.has(each));
+      const missing = settled.length === 0 ? why : need && NEEDS[need];
+      if (missing !== undefined) return [{ name, kinds, isChecked: false, missing }];
+      if (why === undefined) return [{ name, kinds, isChecked: true }];
+      const others = kinds.filter((kind) => !settled.includes(kind));
+      return [
+        { name: `${name} (in part)`, kinds: settled, isChecked: true },
+        { name: `${name} (${others.join(", ")})`, kinds: others, isChecked: false, missing: why },
+      ];
     });
   }
 
@@ -112,7 +125,6 @@ export class Coverage {
       show("commits", fields.has("leaderCommit"));
       show("leaderLogs", fields.prevLog !== undefined && fields.has("entries"));
       show("followerLogs", fields.prevLog !== undefined && fields.has("entries"));
-      this.#hasUnreadEntries ||= fields.prevLog !== undefined && fields.entries.length === 0;
     }
   }
 }

@@ -20,7 +20,10 @@ type Line = Readonly<Record<string, unknown>>;
 /** Checks lines that come every 10 ms, or at their `at`. */
 function violationsIn(...lines: readonly Line[]): readonly Violation[] {
   const violations: Violation[] = [];
-  const rules = new RaftRules((violation) => violations.push(violation));
+  const rules = new RaftRules(
+    (violation) => violations.push(violation),
+    () => violations.splice(0),
+  );
   let now = 0;
   for (const { at, ...line } of [{ members: ["S1", "S2", "S3"] }, ...lines]) {
     now = typeof at === "number" ? at : now + 10;
@@ -32,7 +35,14 @@ function violationsIn(...lines: readonly Line[]): readonly Violation[] {
 }
 
 const asks = (from: string, term: number, lastLogIndex = 0, lastLogTerm = 0): Line => {
-  return { from, to: "S2", kind: "request-vote", term, lastLogIndex, lastLogTerm };
+  return {
+    from,
+    to: from === "S2" ? "S1" : "S2",
+    kind: "request-vote",
+    term,
+    lastLogIndex,
+    lastLogTerm,
+  };
 };
 const asksWithoutLog = (from: string): Line => {
   return { from, to: "S2", kind: "request-vote", term: 2, candidateId: from };
@@ -241,7 +251,10 @@ describe("no rule is broken", () => {
     { tags: "long" },
     (seed) => {
       const violations: Violation[] = [];
-      const rules = new RaftRules((violation) => violations.push(violation));
+      const rules = new RaftRules(
+        (violation) => violations.push(violation),
+        () => violations.splice(0),
+      );
       const reporter = new ClusterReporter({});
       const world = createWorld(setupOf({ seed, autopilot: autopilotFor(PACES.paper) }));
       rules.add(reporter.state(world), instant(0));

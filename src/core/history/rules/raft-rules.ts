@@ -1,6 +1,7 @@
 /** Finds the broken rules of Raft that a stream shows, cluster by cluster. */
 import { type Instant, START, displayText } from "../../base/index.ts";
-import { RaftFields, isInferred, testMarkOf } from "../../stream/printed/index.ts";
+import { Settling } from "../../stream/conventions/index.ts";
+import { isInferred } from "../../stream/printed/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -15,6 +16,7 @@ import { Lives } from "./lives.ts";
 import { RULES } from "./rule-list.ts";
 import { findStall } from "./progress/stall.ts";
 import type { TestResult } from "./progress/test-run.ts";
+import { whyUnsettled } from "./unsettled.ts";
 
 /** Each kind is reported once for the same nodes. */
 const REPORTED_LIMIT = 10_000;
@@ -23,7 +25,9 @@ const REPORTED_LIMIT = 10_000;
 type OnEnd = (test: TestResult, notes: readonly Violation[]) => void;
 
 export class RaftRules {
-  readonly coverage = new Coverage();
+  readonly #settling = new Settling(() => this.#startOver());
+  readonly conventions = this.#settling.conventions;
+  coverage = new Coverage(this.conventions);
   /** By uuid. */
   readonly names = new Map<string, string>();
   /** The messages come from the program that runs Raft, and not from an observer. */
@@ -31,6 +35,7 @@ export class RaftRules {
   /** Only for a program that prints its lines. */
   lives: Lives | undefined;
   readonly #onViolation: (violation: Violation) => void;
+  readonly #onWithdraw: () => void;
   readonly #onEnd: OnEnd | undefined;
   /** By kind and nodes: the level at which it was reported. */
   readonly #reported = new Map<string, Violation["level"]>();
@@ -41,17 +46,15 @@ export class RaftRules {
   #now = START;
   #cluster = this.#newCluster();
 
-  constructor(onViolation: (violation: Violation) => void, onEnd?: OnEnd) {
+  /** `onWithdraw`: a convention was settled. What still holds under it is reported again. */
+  constructor(onViolation: (violation: Violation) => void, onWithdraw: () => void, onEnd?: OnEnd) {
+    this.#onWithdraw = onWithdraw;
     this.#onViolation = onViolation;
     this.#onEnd = onEnd;
   }
 
   add(message: Message, at: Instant): void {
-    this.#now = at;
-    if (message.type === "state") this.#onState(message);
-    else if (message.type === "nodechange") this.#onNode(message.node);
-    else this.#onEvent(message);
-    this.#cluster.test.result.until = at;
+    this.#settling.run(() => this.#read(message, at), message);
   }
 
   /**
@@ -59,11 +62,36 @@ export class RaftRules {
    * ends here.
    */
   reset(isLast = false): void {
+    this.#settling.run(() => this.#endCluster(isLast));
+  }
+
+  /** Part of the stream was discarded: its findings must not be reported again. */
+  onCut(): void {
+    this.#settling.dropOpening();
+  }
+
+  #startOver(): void {
+    this.#onWithdraw();
+    this.coverage = new Coverage(this.conventions);
+    this.isDirect = true;
+    this.#isSimulated = false;
+    this.lives = undefined;
+    this.#now = START;
+    this.#cluster = this.#newCluster();
+  }
+
+  #read(message: Message, at: Instant): void {
+    this.#now = at;
+    if (message.type === "state") this.#onState(message);
+    else if (message.type === "nodechange") this.#onNode(message.node);
+    else this.#onEvent(message);
+    this.#cluster.test.result.until = at;
+  }
+
+  #endCluster(isLast: boolean): void {
     const { nodes, test } = this.#cluster;
     if (nodes.size > 0) this.#onEnd?.(test.result, this.#lastNotes(isLast));
     this.lives?.onCluster(nodes, this.#now);
-    this.#reported.clear();
-    this.#doubtful.clear();
     this.#cluster = this.#newCluster();
   }
 
@@ -83,7 +111,7 @@ export class RaftRules {
       return;
     }
     // Another cluster may begin here, with the same names.
-    if (partial !== true) this.reset();
+    if (partial !== true) this.#endCluster(false);
     for (const node of nodes) this.#onNode(node);
   }
 
@@ -92,28 +120,32 @@ export class RaftRules {
     if (commonName !== undefined && commonName.trim() !== "") this.names.set(uuid, commonName);
     this.#cluster.nodes.add(uuid);
     if (isInferred(node)) return;
-    this.coverage.onReport(node, this.isDirect);
-    this.#cluster.onNode(node, this.#now, this.isDirect);
+    const state = this.conventions.stateOf(node);
+    this.coverage.onReport(state, this.isDirect);
+    this.#cluster.onNode(state, { at: this.#now, message: node }, this.isDirect);
   }
 
   #onEvent(message: EventMessage): void {
-    const [at, mark] = [this.#now, testMarkOf(message)];
+    const [at, mark] = [this.#now, this.conventions.markOf(message)];
     if (mark !== undefined) {
       this.lives?.onMark(mark, at);
       this.coverage.onMark(mark);
       this.#cluster.onMark(mark, { at, message });
     } else if (this.isDirect && message.source !== "" && message.target !== "") {
-      const sent = { at, message, fields: new RaftFields(message) };
+      const sent = { at, message, fields: this.conventions.fieldsOf(message) };
       this.coverage.onSent(sent);
       this.#cluster.onSent(sent);
     }
   }
 
   #newCluster(): ClusterRules {
+    this.#reported.clear();
+    this.#doubtful.clear();
     const sure: Report = (...found) => {
       const [key, level] = [keyOf(found), levelOf(found[0], found[4])];
       const before = this.#reported.get(key);
       if (before === "wrong" || before === level || this.#reported.size >= REPORTED_LIMIT) return;
+      if (whyUnsettled(found[0], this.conventions) !== undefined) return;
       this.#reported.set(key, level);
       this.#onViolation(this.#violationOf(...found));
     };
@@ -123,9 +155,10 @@ export class RaftRules {
     const doubtful: Report = (kind, nodes, proof, sentence) => {
       const key = keyOf([kind, nodes]);
       if (this.#doubtful.has(key) || this.#doubtful.size >= REPORTED_LIMIT) return;
+      if (whyUnsettled(kind, this.conventions) !== undefined) return;
       this.#doubtful.set(key, this.#violationOf(kind, nodes, proof, sentence, "noted"));
     };
-    return new ClusterRules({ sure, unsure, doubtful }, this.lives, this.#now);
+    return new ClusterRules({ sure, unsure, doubtful }, this.lives, this.#now, this.conventions);
   }
 
   #lastNotes(isLast: boolean): readonly Violation[] {
@@ -139,10 +172,10 @@ export class RaftRules {
     const isExplained = found?.kind === "stalled" && isWrong;
     if (found === undefined || isExplained) return notes;
     if (found.isBlocked === true) end.test.result.isBlocked = true;
-    const { nodes, proof, sentence, advice } = found.stall;
+    const { nodes, proof, sentence, ...words } = found.stall;
     const sorted = proof.toSorted((a, b) => a.at - b.at);
     const violation = this.#violationOf(found.kind, nodes, sorted, sentence);
-    return [...notes, { ...violation, advice, at: failure?.at ?? until }];
+    return [...notes, { ...violation, ...words, at: failure?.at ?? until }];
   }
 
   #violationOf(...[kind, nodes, proof, sentence, given]: Parameters<Report>): Violation {

@@ -5,7 +5,9 @@ export { PrintedLineReader } from "./printed-line-reader.ts";
 export {
   type FieldName,
   type LogPosition,
+  type MessageShifts,
   RaftFields,
+  type Shift,
   isBehind,
   positionOf,
 } from "./raft-fields.ts";

@@ -98,12 +98,19 @@ function fieldsOf(payload: JsonObject): Fields {
   return { ...others, ...exact };
 }
 
+/** What to add to an index so that the first entry is 1; undefined if that is not known. */
+export type Shift = number | undefined;
+type IndexName = "prevLogIndex" | "lastLogIndex" | "leaderCommit" | "lastIncludedIndex";
+export type MessageShifts = Readonly<Record<IndexName, Shift>>;
+
 export class RaftFields {
+  readonly #shifts: MessageShifts | undefined;
   readonly #fields: Fields;
   #entries: readonly LogPosition[] | undefined;
   #corners: readonly LogPosition[] | undefined;
 
-  constructor({ payload = {} }: Pick<EventMessage, "payload">) {
+  constructor({ payload = {} }: Pick<EventMessage, "payload">, shifts?: MessageShifts) {
+    this.#shifts = shifts;
     this.#fields = fieldsOf(payload);
   }
 
@@ -111,6 +118,7 @@ export class RaftFields {
     return this.#fields[name] !== undefined;
   }
 
+  /** As it was printed. */
   number(name: FieldName): number | undefined {
     const value = numberOf(this.#fields[name]);
     return Number.isSafeInteger(value) ? value : undefined;
@@ -140,23 +148,31 @@ export class RaftFields {
   }
 
   get lastLog(): LogPosition | undefined {
-    return positionOf(this.number("lastLogIndex"), this.number("lastLogTerm"));
+    return positionOf(this.#index("lastLogIndex"), this.number("lastLogTerm"));
   }
 
   get prevLog(): LogPosition | undefined {
-    return positionOf(this.number("prevLogIndex"), this.number("prevLogTerm"));
+    return positionOf(this.#index("prevLogIndex"), this.number("prevLogTerm"));
   }
 
   /** Where a snapshot ends. */
   get snapshot(): LogPosition | undefined {
-    return positionOf(this.number("lastIncludedIndex"), this.number("lastIncludedTerm"));
+    return positionOf(this.#index("lastIncludedIndex"), this.number("lastIncludedTerm"));
   }
 
   get leaderCommit(): number {
-    return this.number("leaderCommit") ?? 0;
+    return this.#index("leaderCommit") ?? 0;
   }
 
-  /** The entry before the new ones, and these. Empty if one of them can't be read. */
+  /** The terms of the new entries; undefined if they can't be read. */
+  get entryTerms(): readonly number[] | undefined {
+    const { entries } = this.#fields;
+    if (!Array.isArray(entries)) return entries ? undefined : [];
+    const terms = entries.map(termOfEntry);
+    return terms.every((term) => term !== undefined) ? terms : undefined;
+  }
+
+  /** The entry before the new ones, and those that can be read. Empty if one has no real term. */
   get entries(): readonly LogPosition[] {
     this.#entries ??= this.#readEntries();
     return this.#entries;
@@ -174,13 +190,17 @@ export class RaftFields {
     const before = this.prevLog;
     if (before === undefined) return [];
     const positions = [before];
-    const { entries } = this.#fields;
-    for (const entry of Array.isArray(entries) ? entries : []) {
-      const position = positionOf(before.index + positions.length, termOfEntry(entry));
+    for (const term of this.entryTerms ?? []) {
+      const position = positionOf(before.index + positions.length, term);
       if (position === undefined) return [];
       positions.push(position);
     }
     return positions;
+  }
+
+  #index(name: IndexName): number | undefined {
+    const [index, shift] = [this.number(name), this.#shifts ? this.#shifts[name] : 0];
+    return index === undefined || shift === undefined ? undefined : index + shift;
   }
 
   #flag(name: FieldName): boolean | undefined {

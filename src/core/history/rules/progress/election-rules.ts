@@ -47,6 +47,6 @@ export class ElectionRules {
       });
       return (count - against.length) * 2 > count;
     };
-    return candidates.size > 0 && ![...candidates].some(canWin);
+    return candidates.size > 0 && ![...candidates.keys()].some(canWin);
   }
 }

@@ -1,5 +1,6 @@
 /** Where a program hung or crashed, by what its nodes did last. */
-import { listOf } from "../../../base/index.ts";
+import { displayText, listOf } from "../../../base/index.ts";
+import { isReply } from "../../../stream/protocol/index.ts";
 import type { Sent } from "../calls.ts";
 import type { ApplyRules } from "../safety/apply-rules.ts";
 import type { Reign } from "./replication-rules.ts";
@@ -34,6 +35,29 @@ export function blockedNode(test: TestRun): Stall | undefined {
     advice:
       "Look for a lock that is not released, or is held while a call or a channel waits, " +
       "beginning with what the node did last.",
+  };
+}
+
+/** Nothing had stalled. `state`: how the cluster stood. */
+export function beforeFailure(test: TestRun, state: Stall["sentence"]): Stall {
+  const { lastMessages: proof = [] } = test.result;
+  const requests = proof.map(({ message }) => message).filter(({ details }) => !isReply(details));
+  const last = requests.filter(
+    (each) => each === requests.findLast(({ details }) => details === each.details),
+  );
+  return {
+    title: "The last messages before the failure",
+    nodes: last.flatMap(({ source, target }) => [source, target]),
+    proof,
+    sentence(name) {
+      const sent = last.map(
+        ({ source, target, details }) =>
+          `${displayText(details, 48)} from ${name(source)} to ${name(target)}`,
+      );
+      const after = sent.length === 0 ? "" : `, which came after ${listOf(sent)}`;
+      return `No checked rule explains the failure${after}. ${state(name)}`;
+    },
+    advice: "Begin with the test's own message, and the code that handles these requests.",
   };
 }
 

@@ -1,4 +1,5 @@
 /** A leader commits an entry of its term when a majority has it: not before, and not much later. */
+import type { Conventions } from "../../../stream/conventions/index.ts";
 import { type Instant, since } from "../../../base/index.ts";
 import type { Evidence, Report } from "../../violations/violation.ts";
 import { type Call, type Sent } from "../calls.ts";
@@ -33,6 +34,8 @@ export interface Reign {
   /** The highest index that it has sent, or sent what follows. */
   lastIndex: number;
   grownAt: Instant;
+  /** It is not known how far some of its messages reach. */
+  hasUnread?: true;
   commit: number;
   /** The message that first had this commit index. */
   commitProof: Sent;
@@ -50,10 +53,17 @@ export class ReplicationRules {
   /** By term, in the order of their first messages. */
   readonly reigns = new Map<number, Reign>();
   readonly #report: Report;
+  readonly #conventions: Conventions;
   readonly #terms: TermRecords;
   readonly #nodes: ReadonlySet<string>;
 
-  constructor(report: Report, terms: TermRecords, nodes: ReadonlySet<string>) {
+  constructor(
+    report: Report,
+    terms: TermRecords,
+    nodes: ReadonlySet<string>,
+    conventions: Conventions,
+  ) {
+    this.#conventions = conventions;
     this.#report = report;
     this.#terms = terms;
     this.#nodes = nodes;
@@ -76,13 +86,15 @@ export class ReplicationRules {
     follower.lastSent = sent;
     if (isLate) return;
     const { entries, leaderCommit } = sent.fields;
+    if (!this.#isRead(sent)) reign.hasUnread = true;
     const end = endOf(sent);
     if (end > reign.lastIndex) [reign.lastIndex, reign.grownAt] = [end, sent.at];
     if (entries.length > 1 && end <= follower.heard) follower.repeats += 1;
     if (leaderCommit > reign.commit) {
       const before = reign.commitProof;
       [reign.commit, reign.commitProof] = [leaderCommit, sent];
-      if (sent.fields.call !== undefined) this.#checkCommit(reign, before, sent);
+      if (sent.fields.call !== undefined && !reign.hasUnread)
+        this.#checkCommit(reign, before, sent);
     }
     this.#checkStuck(reign, sent);
   }
@@ -123,6 +135,15 @@ export class ReplicationRules {
     if (follower.confirmed?.index !== reign.due.index)
       follower.confirmed = { index: reign.due.index, count: 0 };
     follower.confirmed.count += 1;
+  }
+
+  #isRead({ fields }: Sent): boolean {
+    const { showsEntries, hasUnreadEntries } = this.#conventions;
+    return (
+      showsEntries &&
+      !hasUnreadEntries &&
+      (fields.entries.length > 0 || fields.entryTerms?.length === 0)
+    );
   }
 
   #begin(first: Sent, term: number): Reign {

@@ -1,7 +1,7 @@
 /** Says where progress stopped in a test that did not pass. */
 import { type Instant, countOf, listOf, since } from "../../../base/index.ts";
 import type { ApplyRules } from "../safety/apply-rules.ts";
-import { LONG_MS, MANY, blockedNode, lastWords, seconds } from "./last-signs.ts";
+import { LONG_MS, MANY, beforeFailure, blockedNode, lastWords, seconds } from "./last-signs.ts";
 import { type Follower, type Reign, endOf } from "./replication-rules.ts";
 import { type Stall, lastElections, whyElectionsFail } from "./stalled-elections.ts";
 import type { TermRecords } from "../safety/term-record.ts";
@@ -32,7 +32,8 @@ export function findStall(
   const blocked = hasFailed || result.name !== "" ? blockedNode(test) : undefined;
   // Where the test does not say who is cut off, only replies show that a majority was there.
   const answered = failed.filter(
-    ({ refusals, votes, candidates }) => refusals.size > 0 || votes.size > candidates.size,
+    ({ refusals, votes }) =>
+      refusals.size > 0 || [...votes].some(([voter, { candidate }]) => voter !== candidate),
   );
   const isLed = newest !== undefined && test.ago(newest.last.at) < LONG_MS;
   const isLong = hasFailed && !isLed ? failed.length > 0 : answered.length >= 2 * MANY;
@@ -181,14 +182,13 @@ function underLeader(reign: Reign, all: readonly Reign[], end: EndOfTest): Stall
   const pause = since(reign.first.at, reign.last.at) / (reign.sent / followers.size);
   const isHasty = reign.sent > HASTY.messages * followers.size && pause < HASTY.pauseMs;
   const often = isHasty ? ` It sent each follower a message every ${Math.round(pause)} ms.` : "";
-  return {
-    nodes: [leader],
-    proof: [...new Set([reign.commitProof, reign.last])],
-    sentence: (name) =>
-      `At the end ${name(leader)} led term ${term}. It had sent ${sent}, and its commit ` +
-      `index had been ${commit} for ${seconds(test.ago(reign.commitProof.at))}.${often}${again}`,
-    advice: "",
-  };
+  const still = test.ago(reign.commitProof.at);
+  const isStill =
+    !reign.hasUnread && still >= LONG_MS && commit === reign.last.fields.number("leaderCommit");
+  const log = isStill
+    ? ` It had sent ${sent}, and its commit index had been ${commit} for ${seconds(still)}.`
+    : "";
+  return beforeFailure(test, (name) => `${name(leader)} led term ${term}.${log}${often}${again}`);
 }
 
 function followerBehind(reign: Reign, node: string, test: TestRun): Stall | undefined {
@@ -211,7 +211,9 @@ function followerBehind(reign: Reign, node: string, test: TestRun): Stall | unde
       (name) => `${name(node)} refused the last ${refused.count} messages of ${name(leader)}`,
     );
   }
-  if (accepted === undefined || endOf(accepted) >= lastIndex) return undefined;
+  if (reign.hasUnread || accepted === undefined) return undefined;
+  const { prevLog, snapshot } = accepted.fields;
+  if ((prevLog ?? snapshot) === undefined || endOf(accepted) >= lastIndex) return undefined;
   if (test.ago(Math.max(first.at, test.changedAt, reign.grownAt) as Instant) < LONG_MS)
     return undefined;
   return {

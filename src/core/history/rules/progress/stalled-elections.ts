@@ -12,6 +12,8 @@ export interface Stall {
   readonly proof: readonly Evidence[];
   readonly sentence: (name: (uuid: string) => string) => string;
   readonly advice: string;
+  /** If not that of its kind. */
+  readonly title?: string;
 }
 
 /** The elections of the majority after the last one that it won, the oldest first. */
@@ -22,11 +24,9 @@ export function lastElections(
 ): readonly TermRecord[] {
   const failed: TermRecord[] = [];
   for (const record of terms.before(Infinity)) {
-    const stood = majority.flatMap((node) =>
-      record.candidates.has(node) ? (record.votes.get(node) ?? []) : [],
-    );
+    const stood = majority.flatMap((node) => record.candidates.get(node) ?? []);
     if (stood.length === 0) continue;
-    if (record.leader !== undefined || stood.every(({ proof }) => proof.at < from)) break;
+    if (record.leader !== undefined || stood.every(({ at }) => at < from)) break;
     failed.unshift(record);
   }
   return failed;
@@ -56,7 +56,7 @@ export function whyElectionsFail(
 function unusedVotes(failed: readonly TermRecord[], nodeCount: number): Stall | undefined {
   // The last election may not be over.
   for (const { term, candidates, votes } of failed.length > 1 ? failed.slice(0, -1) : failed) {
-    for (const node of candidates) {
+    for (const node of candidates.keys()) {
       const own = [...votes.values()].filter(
         ({ candidate, proof }) => candidate === node && hasArrived(proof),
       );
@@ -79,7 +79,7 @@ function needlessRefusal(failed: readonly TermRecord[]): Stall | undefined {
   for (const { term, refusals, votes, requests } of failed) {
     for (const [voter, refused] of refusals) {
       const own = failed.flatMap((each) => each.requests.get(voter) ?? [])[0];
-      for (const [candidate, proof] of votes.has(voter) ? [] : refused) {
+      for (const [candidate, proof] of votes.has(voter) || requests.has(voter) ? [] : refused) {
         const request = requests.get(candidate);
         const isEmpty = request?.index === 0 && term === 1;
         if (request === undefined || (own === undefined ? !isEmpty : isBehind(request, own)))
@@ -153,14 +153,15 @@ function onlyOutdated(
 
 function splitVotes(failed: readonly TermRecord[]): Stall {
   const last = failed.findLast(({ candidates }) => candidates.size > 1) ?? failed.at(-1);
-  const nodes = [...(last?.candidates ?? [])];
+  const nodes = [...(last?.candidates.keys() ?? [])];
   const isSplit = nodes.length > 1;
+  const isOwn = nodes.every((node) => last?.votes.get(node)?.candidate === node);
   return {
     nodes,
-    proof: nodes.flatMap((node) => last?.votes.get(node)?.proof ?? []),
+    proof: nodes.flatMap((node) => last?.candidates.get(node) ?? []),
     sentence: (name) =>
       isSplit
-        ? `${listOf(nodes.map(name))} each voted for itself in term ${last?.term}.`
+        ? `${listOf(nodes.map(name))} each ${isOwn ? "voted for itself" : "stood"} in term ${last?.term}.`
         : `${listOf(nodes.map(name))} got too few votes.`,
     advice: isSplit
       ? "Draw a new random timeout for each election, and take over a newer term even to refuse."

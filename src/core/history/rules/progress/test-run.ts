@@ -14,6 +14,8 @@ export interface TestResult {
   /** At its end a node answered nothing any more. */
   isBlocked?: true;
   failure?: { readonly at: Instant; readonly text: string };
+  /** Of a test that failed: the messages just before that. */
+  lastMessages?: readonly Sent[];
 }
 
 /** A node's last signs of life. */
@@ -23,6 +25,10 @@ export interface Activity {
   /** The requests to it since it last answered one: the first, the last, and how many. */
   unanswered?: { readonly first: Sent; last: Sent; count: number };
 }
+
+const LAST_MESSAGES = 6;
+const RECENT_MS = 500;
+const ROUTINE = /^(?:append-entries|heartbeat)/;
 
 export class TestRun {
   result: TestResult;
@@ -35,6 +41,9 @@ export class TestRun {
   readonly #answeredKinds = new Set<string>();
   readonly #stopped = new Set<string>();
   readonly #activity = new Map<string, Activity>();
+  readonly #last: Sent[] = [];
+  /** Routine traffic would soon push it out of the last messages. */
+  #lastUnusual: Sent | undefined;
   #groups: readonly (readonly string[])[] | undefined;
 
   constructor(from: Instant, nodes: ReadonlySet<string>) {
@@ -70,6 +79,9 @@ export class TestRun {
       // The first line may have no text yet.
       const { failure = { at, text: "" } } = this.result;
       this.result.failure = { at: failure.at, text: failure.text || mark.text };
+      const unusual = this.#lastUnusual;
+      const recent = unusual && this.ago(unusual.at) < RECENT_MS && !this.#last.includes(unusual);
+      this.result.lastMessages = recent ? [unusual, ...this.#last] : this.#last;
     } else if (this.isOver) return;
     else if (mark.type === "network") this.#groups = mark.groups;
     else if (mark.type === "stop") this.#stopped.add(mark.node);
@@ -82,7 +94,8 @@ export class TestRun {
   onRequest(sent: Sent): void {
     const { source, target, details } = sent.message;
     const [sender, receiver] = [this.activityOf(source), this.activityOf(target)];
-    sender.lastSent = sent;
+    this.#onSent(sent);
+    if (!ROUTINE.test(details)) this.#lastUnusual = sent;
     if (details === "request-vote" || details === "pre-vote") sender.lastCandidacy = sent;
     if (!isKnownKind(details) || !sent.fields.has("term")) this.lastUnread = sent;
     if (!isKnownKind(details)) {
@@ -102,8 +115,13 @@ export class TestRun {
     const { source, details } = sent.message;
     if (isKnownKind(details)) this.#answeredKinds.add(requestKindOf(details));
     const sender = this.activityOf(source);
-    sender.lastSent = sent;
+    this.#onSent(sent);
     delete sender.unanswered;
+  }
+
+  #onSent(sent: Sent): void {
+    this.activityOf(sent.message.source).lastSent = sent;
+    if (this.#last.push(sent) > LAST_MESSAGES) this.#last.shift();
   }
 
   /** How long before the verdict, or the last message, it was. */

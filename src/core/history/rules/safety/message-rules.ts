@@ -1,4 +1,5 @@
 /** What one message, or a request with its reply, says about terms that can't be so. */
+import type { Conventions } from "../../../stream/conventions/index.ts";
 import { LEADER_KINDS } from "../../../stream/printed/index.ts";
 import type { Report } from "../../violations/violation.ts";
 import type { Call, Sent } from "../calls.ts";
@@ -21,12 +22,16 @@ const OLD_REPLIES = 3;
 
 export class MessageRules {
   readonly #report: Report;
+  readonly #conventions: Conventions;
   /** By node: the first of its messages with its newest term. */
   readonly #newest = new Map<string, Sent>();
   /** By node: its replies in a row with an older term than their likely requests. */
   readonly #oldReplies = new Map<string, readonly Call[]>();
+  /** By node: the last call that it answered. */
+  readonly #answered = new Map<string, Call>();
 
-  constructor(report: Report) {
+  constructor(report: Report, conventions: Conventions) {
+    this.#conventions = conventions;
     this.#report = report;
   }
 
@@ -69,7 +74,18 @@ export class MessageRules {
     const newest = this.#newest.get(node);
     this.#onTerm(reply);
     if (asked === undefined) return;
-    if (term !== undefined) this.#checkReplyTerm(call, term < asked);
+    // Where replies lag, only the next one shows whether the node took over a term.
+    const due = this.#conventions.hasLaggingTerms ? this.#answered.get(node) : call;
+    this.#answered.set(node, call);
+    if (
+      term !== undefined &&
+      due?.reply.fields.term !== undefined &&
+      (due === call || due.reply.at < request.at)
+    )
+      this.#checkReplyTerm(
+        due,
+        Math.max(term, due.reply.fields.term) < (due.request.fields.term ?? 0),
+      );
     if (!isPaired || reply.fields.isGranted !== true) return;
     const knewNewer = newest !== undefined && newest.at < request.at;
     const own = (term ?? 0) > asked ? reply : knewNewer ? newest : undefined;

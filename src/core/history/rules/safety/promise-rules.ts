@@ -2,6 +2,7 @@
  * A node keeps the entries that it has shown or acknowledged, until a leader that lacks them
  * overwrites them. That needs every message, so it is checked only where calls have numbers.
  */
+import type { Conventions } from "../../../stream/conventions/index.ts";
 import { LEADER_KINDS, type LogPosition, isBehind } from "../../../stream/printed/index.ts";
 import type { Report } from "../../violations/violation.ts";
 import { type Call, type Sent, isLost } from "../calls.ts";
@@ -22,18 +23,18 @@ interface Held extends LogPosition {
 
 export class PromiseRules {
   readonly #report: Report;
+  readonly #conventions: Conventions;
   readonly #terms: TermRecords;
   readonly #held = new Map<string, Held>();
   /** By node: the newest term in which a leader has sent it something. */
   readonly #ledIn = new Map<string, number>();
-  /** Requests for votes are known to count entries as the leaders' messages do. */
-  #countsAlike = false;
   /** Some programs answer every message without entries with “no success”. */
   #acceptsHeartbeats = false;
   /** By node: where the snapshots sent to it end. Many refuse what begins before that. */
   readonly #snapshots = new Map<string, number>();
 
-  constructor(report: Report, terms: TermRecords) {
+  constructor(report: Report, terms: TermRecords, conventions: Conventions) {
+    this.#conventions = conventions;
     this.#report = report;
     this.#terms = terms;
   }
@@ -109,7 +110,9 @@ export class PromiseRules {
     const start = requests.get(sent.message.source);
     const isInLeader =
       leaderLog.termAt(held.index) === held.term ||
-      (this.#countsAlike && start?.term === held.term && start.index >= held.index);
+      (this.#conventions.areVotesMeasured &&
+        start?.term === held.term &&
+        start.index >= held.index);
     if (isInLeader) held.inTerm = term;
     else this.#held.delete(node);
   }
@@ -125,7 +128,7 @@ export class PromiseRules {
     if (entry === undefined || entry.index === 0 || shown === undefined) return;
     if (inTerm < (this.#ledIn.get(node) ?? 0) || entry.term > inTerm) return;
     if (known !== undefined && !isBehind(known, entry)) return;
-    if (shown.message.details === "request-vote" && !this.#countsAlike) return;
+    if (shown.message.details === "request-vote" && !this.#conventions.areVotesMeasured) return;
     this.#held.set(node, { ...entry, inTerm, proof, shown, isCertain });
   }
 
@@ -134,8 +137,8 @@ export class PromiseRules {
     const held = this.#held.get(node);
     if (held === undefined || held.inTerm >= term) return undefined;
     const isSameTerm = held.term === log.term;
-    this.#countsAlike ||= isSameTerm && held.index === log.index;
-    const mayCountOtherwise = isSameTerm && held.index - log.index === 1 && !this.#countsAlike;
+    const mayCountOtherwise =
+      isSameTerm && held.index - log.index === 1 && !this.#conventions.areVotesMeasured;
     return isBehind(log, held) && !mayCountOtherwise ? held : undefined;
   }
 

@@ -3,6 +3,7 @@
  * be missing, late, or out of order, and nodes may restart. What one message says of a node was
  * true at one instant, so it is never mixed with what another said.
  */
+import type { Conventions } from "../../../stream/conventions/index.ts";
 import { LEADER_KINDS, type LogPosition, positionOf } from "../../../stream/printed/index.ts";
 import type { NodeReport } from "../../../stream/protocol/index.ts";
 import type { Evidence, Report } from "../../violations/violation.ts";
@@ -20,9 +21,9 @@ export class SafetyRules {
   readonly #logs: LogRules;
   readonly #commits: CommitRules;
 
-  constructor(report: Report) {
+  constructor(report: Report, conventions: Conventions) {
     this.#report = report;
-    this.#votes = new VoteRules(report);
+    this.#votes = new VoteRules(report, conventions);
     this.#logs = new LogRules(report, this.terms);
     this.#commits = new CommitRules(report, this.terms);
   }

@@ -20,10 +20,11 @@ export class TermRecord {
   leader: { readonly node: string; readonly proof: Evidence } | undefined;
   /** Then `leaderLog` would mix their logs, so nothing more is added to it. */
   hasTwoLeaders = false;
-  readonly candidates = new Set<string>();
+  /** With what first showed that each stood. */
+  readonly candidates = new Map<string, Evidence>();
   /** By candidate: where its log ended when it asked for votes. */
   readonly requests = new Map<string, KnownPosition>();
-  /** By voter. A candidate votes for itself. */
+  /** By voter. A candidate votes for itself, unless it asks itself. */
   readonly votes = new Map<string, KnownVote>();
   /** By voter: the candidates that it refused, with its reply. */
   readonly refusals = new Map<string, Map<string, Sent>>();

@@ -2,6 +2,7 @@
  * A node votes for one candidate in a term, and for none whose log is behind its own. Terms tell
  * what came first, so messages may be missing, late or out of order.
  */
+import type { Conventions } from "../../../stream/conventions/index.ts";
 import { type LogPosition, isBehind } from "../../../stream/printed/index.ts";
 import type { Sent } from "../calls.ts";
 import type { KnownPosition, TermRecord } from "./term-record.ts";
@@ -16,9 +17,11 @@ interface LogReport {
 
 export class VoteRules {
   readonly #report: Report;
+  readonly #conventions: Conventions;
   readonly #last = new Map<string, LogReport>();
 
-  constructor(report: Report) {
+  constructor(report: Report, conventions: Conventions) {
+    this.#conventions = conventions;
     this.#report = report;
   }
 
@@ -30,8 +33,8 @@ export class VoteRules {
     proof: Evidence,
   ): void {
     if (!record.candidates.has(candidate)) {
-      record.candidates.add(candidate);
-      this.#onVote(record, candidate, candidate, proof);
+      record.candidates.set(candidate, proof);
+      if (!this.#conventions.asksItself) this.#onVote(record, candidate, candidate, proof);
     }
     if (log === undefined || record.requests.has(candidate)) return;
     record.requests.set(candidate, { ...log, node: candidate, proof });
@@ -46,9 +49,10 @@ export class VoteRules {
     isGranted: boolean,
     proof: Sent,
   ): void {
-    if (!record.candidates.has(candidate) || voter === candidate) return;
+    if (!record.candidates.has(candidate)) return;
     if (isGranted) this.#onVote(record, voter, candidate, proof);
-    else {
+    // It may refuse itself because it has already counted its own vote.
+    else if (voter !== candidate) {
       const refused = record.refusals.get(voter) ?? new Map<string, Sent>();
       record.refusals.set(voter, refused.set(candidate, proof));
     }

@@ -1,0 +1,76 @@
+import { expect, it } from "vitest";
+import { FAILED, TEST, appends, asks, checked, times } from "../../../testing/core/lab-script.ts";
+import { shortOrLong } from "../../../testing/core/long.ts";
+import { type Dialect, SoundRun } from "../../../testing/core/sound-run.ts";
+import { randomFrom } from "../base/index.ts";
+
+const PASSED = { passed: true };
+const WAYS = ["fromOne", "fromZero", "minusOneForNone"] as const;
+
+function dialectOf(seed: number): Dialect {
+  const random = randomFrom(-seed);
+  const oneOf = <const T>(all: readonly T[]): T => all[Math.floor(random() * all.length)] as T;
+  const usual = oneOf(WAYS);
+  return {
+    appends: usual,
+    commits: oneOf([usual, usual, ...WAYS]),
+    votes: oneOf([usual, usual, ...WAYS, "lengthWithDummy"]),
+    states: oneOf([usual, undefined, ...WAYS, "lengthWithDummy"]),
+    entries: oneOf(["list", "list", "list", "list", "bytes", "count", "commands", "absent"]),
+    asksItself: random() < 0.3,
+    repliesLag: random() < 0.3,
+  };
+}
+
+it("finds nothing in a sound run, whatever its conventions", { tags: "long" }, () => {
+  const accused = Array.from({ length: shortOrLong(2000, 2_000) }, (_, seed) => {
+    const dialect = dialectOf(seed);
+    const { findings } = checked(new SoundRun(seed, dialect).lines);
+    const [first] = findings.filter(({ kind }) => kind !== "no-leader");
+    return first ? [`${seed} ${Object.values(dialect).join()}: ${first.sentence}`] : [];
+  });
+  expect(accused.flat()).toEqual([]);
+});
+
+it.each([0, 1])("finds the same bug in a log that counts from %i", (first) => {
+  const { findings } = checked(
+    TEST,
+    asks("AB", 1, [first - 1, 0], true),
+    appends("AB", 1, [first - 1, 0], [1, 1], true, first - 1),
+    appends("AB", 1, [first + 1, 1], [], true, first + 1),
+    asks("CB", 2, [first, 1], true),
+    appends("CB", 2, [first, 1], [], undefined, first),
+    PASSED,
+  );
+  expect(findings.map(({ kind }) => kind)).toEqual(["stale-vote", "missing-entry"]);
+  expect(findings[0]?.sentence).toContain("entry 1 of term 1: its own had entry 2 of term 1");
+});
+
+it("counts the vote that a candidate grants itself", () => {
+  const { findings } = checked(
+    TEST,
+    asks("AA", 1, [0, 0], true),
+    asks("BA", 1, [0, 0], true),
+    PASSED,
+  );
+  expect(findings).toMatchObject([{ level: "wrong", kind: "two-votes" }]);
+});
+
+it("does not check commits if `leaderCommit` may be an index or a count", () => {
+  const { findings, rules } = checked(
+    TEST,
+    appends("AB", 1, [-1, -1], [1], true, 0),
+    times(15, () => [100, appends("AB", 1, [0, 1], [], true, 0)]),
+    PASSED,
+  );
+  expect(findings).toEqual([]);
+  expect(rules.find(({ name }) => name === "commits")?.missing).toContain("`leaderCommit` counts");
+});
+
+it("keeps a snapshot among the last messages before a failure, despite heartbeats", () => {
+  const snapshot = { from: "A", to: "C", kind: "InstallSnapshot", term: 1 };
+  const beats = times(8, () => appends("AB", 1, [0, 0], [], true));
+  const cause = checked(TEST, beats, snapshot, beats, FAILED).tests[0]?.cause;
+  expect(cause?.sentence).toContain("came after install-snapshot from A to C and append-entries");
+  expect(cause?.proof).toHaveLength(7);
+});

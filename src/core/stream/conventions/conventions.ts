@@ -1,0 +1,173 @@
+/**
+ * The choices that the Raft paper leaves to a program, as its lines show them. Rules and picture
+ * read every index through this: it counts from 1, or is absent if that can't be settled.
+ */
+import {
+  type MessageShifts,
+  RaftFields,
+  type Shift,
+  type TestMark,
+  testMarkOf,
+} from "../printed/index.ts";
+import { type EventMessage, type Message, type NodeReport, isReply } from "../protocol/index.ts";
+import { AppendCounting, EndCounting, commitShift } from "./counting.ts";
+
+const STATE_INDEXES = ["lastLogIndex", "commitIndex", "lastApplied"] as const;
+
+export class Conventions {
+  /** A candidate sends its request to itself too, so standing is not yet a vote. */
+  asksItself = false;
+  /** Replies are filled in before the node takes over the request's term. */
+  hasLaggingTerms = false;
+  /** Entries travel as bytes, as a count or without their terms. */
+  hasUnreadEntries = false;
+  /** Without that, a missing list does not mean that there are no entries. */
+  showsEntries = false;
+  inMessages: MessageShifts = {
+    prevLogIndex: 0,
+    lastLogIndex: 0,
+    leaderCommit: 0,
+    lastIncludedIndex: 0,
+  };
+  inStates: Readonly<Record<(typeof STATE_INDEXES)[number], Shift>> = {
+    lastLogIndex: 0,
+    commitIndex: 0,
+    lastApplied: 0,
+  };
+  #appliedShift = 0;
+  readonly #appends = new AppendCounting();
+  readonly #votes = new EndCounting();
+  readonly #states = new EndCounting();
+  /** The first value of each field. */
+  readonly #first: Partial<
+    Record<"leaderCommit" | "commitIndex" | "lastApplied" | "applied", number | undefined>
+  > = {};
+  #settled = this.#settle();
+
+  /** Requests for votes were seen to number an entry as append-entries do, after their shift. */
+  get areVotesMeasured(): boolean {
+    return this.#votes.isMeasured;
+  }
+
+  /** States say where logs end, in a way that is understood. */
+  get hasStateLogs(): boolean {
+    return this.#states.isShown && this.inStates.lastLogIndex !== undefined;
+  }
+
+  get hasStateCommits(): boolean {
+    const isShown = this.#first.commitIndex !== undefined;
+    return this.hasStateLogs && isShown && this.inStates.commitIndex !== undefined;
+  }
+
+  /** Some of the program's indexes differ from those that are shown. */
+  get isRenumbered(): boolean {
+    return [this.inMessages, this.inStates].some((shifts) => Object.values(shifts).some(Boolean));
+  }
+
+  /** True if the message changes how the stream is read. That happens only a few times. */
+  learn(message: Message): boolean {
+    if (message.type === "event") this.#learnEvent(message);
+    else if (message.type === "nodechange") this.#learnState(message.node);
+    else for (const node of message.nodes) this.#learnState(node);
+    const before = this.#settled;
+    this.#settled = this.#settle();
+    return this.#settled.some((each, n) => each !== before[n]);
+  }
+
+  fieldsOf(event: EventMessage): RaftFields {
+    return new RaftFields(event, this.inMessages);
+  }
+
+  stateOf(node: NodeReport): NodeReport {
+    if (node.raft === undefined || STATE_INDEXES.every((name) => this.inStates[name] === 0))
+      return node;
+    const { lastLogIndex: _last, commitIndex: _commit, lastApplied: _applied, ...raft } = node.raft;
+    for (const name of STATE_INDEXES) {
+      const [index, shift] = [node.raft[name], this.inStates[name]];
+      if (index !== undefined && shift !== undefined)
+        Object.assign(raft, { [name]: index + shift });
+    }
+    return { ...node, raft };
+  }
+
+  markOf(message: Message): TestMark | undefined {
+    const mark = testMarkOf(message);
+    return mark?.type === "applied" ? { ...mark, index: mark.index + this.#appliedShift } : mark;
+  }
+
+  #learnState({ uuid, state, raft = {} }: NodeReport): void {
+    const inTerm = state === "candidate" || state === "leader" ? (raft.term ?? 0) : 0;
+    this.#states.learn(uuid, inTerm, raft.lastLogIndex, raft.lastLogTerm);
+    this.#first.commitIndex ??= raft.commitIndex;
+    this.#first.lastApplied ??= raft.lastApplied;
+  }
+
+  #learnEvent(event: EventMessage): void {
+    const { source, target, details } = event;
+    const mark = testMarkOf(event);
+    if (mark?.type === "applied" && !mark.isSnapshot) this.#first.applied ??= mark.index;
+    if (source === "" || event.payload === undefined) return;
+    const fields = new RaftFields(event);
+    if (isReply(details)) {
+      // A pre-vote changes nobody's term.
+      if (details !== "pre-vote-reply")
+        this.hasLaggingTerms ||= fields.number("term") === 0 && fields.isGranted === true;
+    } else if (details === "request-vote") {
+      this.asksItself ||= source === target;
+      const [index, term] = [fields.number("lastLogIndex"), fields.number("lastLogTerm")];
+      this.#votes.learn(source, fields.term ?? 0, index, term);
+    } else if (details === "append-entries" || details === "heartbeat") {
+      this.showsEntries ||= fields.has("entries");
+      this.hasUnreadEntries ||= fields.entryTerms === undefined;
+      this.#first.leaderCommit ??= fields.number("leaderCommit");
+      this.#appends.learn(fields);
+      this.#votes.measure(source, fields);
+      this.#states.measure(source, fields);
+    }
+  }
+
+  /** Draws the conclusions, and lists all that a reader may depend on. */
+  #settle(): readonly unknown[] {
+    const [first, appends] = [this.#first, this.#appends.shift];
+    const votes = this.#votes.shiftAmong([this.#votes.byEmptyLog ?? appends, appends], appends);
+    const states = this.#states.shiftAmong(this.#likelyInStates(appends), appends);
+    const leaderCommit = commitShift(first.leaderCommit, appends);
+    const commitIndex = commitShift(first.commitIndex, states);
+    const lastApplied = commitShift(first.lastApplied, states);
+    // A service numbers its snapshots, and may count otherwise than its log.
+    const lastIncludedIndex = appends === 0 ? 0 : undefined;
+    this.inMessages = {
+      prevLogIndex: appends,
+      lastLogIndex: votes,
+      leaderCommit,
+      lastIncludedIndex,
+    };
+    this.inStates = { lastLogIndex: states, commitIndex, lastApplied };
+    this.#appliedShift = first.applied === 0 && (appends === 1 || states === 1) ? 1 : 0;
+    return [
+      appends,
+      votes,
+      states,
+      leaderCommit,
+      commitIndex,
+      lastApplied,
+      this.#appliedShift,
+      this.asksItself,
+      this.hasLaggingTerms,
+      this.hasUnreadEntries,
+      this.showsEntries,
+      this.areVotesMeasured,
+      this.hasStateLogs,
+      this.hasStateCommits,
+    ];
+  }
+
+  /** States are written for Raftglass, which asks for an empty log to end at 0. */
+  #likelyInStates(appends: Shift): readonly Shift[] {
+    const { byEmptyLog, hasEntryZero, isShown } = this.#states;
+    if (hasEntryZero && (appends === 1 || byEmptyLog === 1))
+      return byEmptyLog === 0 ? [undefined] : [1];
+    if (byEmptyLog === undefined && !isShown) return [this.#first.commitIndex === -1 ? appends : 0];
+    return byEmptyLog === 0 ? [0] : [byEmptyLog ?? 0, appends];
+  }
+}

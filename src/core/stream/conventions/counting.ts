@@ -1,0 +1,104 @@
+/** Works out where a program's indexes count from. Each field may count in its own way. */
+import type { LogPosition, RaftFields, Shift } from "../printed/index.ts";
+
+const KEPT_LIMIT = 100;
+
+/** `prevLogIndex`, by which the other fields are measured. */
+export class AppendCounting {
+  #hasMinusOne = false;
+  /** Index 0 was named with a real term. */
+  #hasEntryZero = false;
+  /** By the first request that carried the log's first entry. */
+  #first: Shift;
+  /** How many entries such requests had, until one goes on from there. */
+  #lengths: Set<number> | undefined = new Set();
+  #isContradicted = false;
+
+  /** -1 alone proves nothing: it may mean “none”, or precede a dummy entry of term 0. */
+  get shift(): Shift {
+    if (this.#isContradicted) return undefined;
+    if (this.#first !== undefined) return this.#first;
+    if (!this.#hasMinusOne) return 0;
+    return this.#hasEntryZero ? 1 : undefined;
+  }
+
+  learn(fields: RaftFields): void {
+    const [index, term] = [fields.number("prevLogIndex"), fields.number("prevLogTerm")];
+    if (index === undefined || term === undefined || this.#lengths === undefined) return;
+    const terms = fields.entryTerms ?? [];
+    this.#hasMinusOne ||= index === -1;
+    this.#hasEntryZero ||= index === 0 && term > 0;
+    if (this.#first !== undefined && index >= 0 && term > 0) {
+      if (this.#first === 0 && index === 0 && terms.length === 0) return;
+      // Either -1 or 0 only stood for “none”, and the entries count the other way.
+      this.#isContradicted =
+        this.#first === 1 ? this.#lengths.has(index) && !this.#lengths.has(index + 1) : index === 0;
+      this.#lengths = undefined;
+    } else if (terms.length > 0 && (index === -1 || (index === 0 && term <= 0))) {
+      this.#first ??= index === -1 && (terms[0] ?? 0) > 0 ? 1 : 0;
+      if (this.#lengths.size < KEPT_LIMIT) this.#lengths.add(terms.length);
+    }
+  }
+}
+
+/** `lastLogIndex`, in requests for votes or in states. */
+export class EndCounting {
+  isShown = false;
+  /** What the index of an empty log suggests. */
+  byEmptyLog: Shift;
+  /** Index 0 was named with a real term. */
+  hasEntryZero = false;
+  /** By node: the end of the log with which it stood last. */
+  readonly #claims = new Map<string, LogPosition & { readonly inTerm: number }>();
+  /** How much higher a winner's append-entries number that same entry. */
+  #distance: number | undefined;
+  #isFinal = false;
+
+  get isMeasured(): boolean {
+    return this.#distance !== undefined;
+  }
+
+  /** `likely`: the shifts for which there is a reason. A measurement chooses among them. */
+  shiftAmong(likely: readonly Shift[], ofAppends: Shift): Shift {
+    if (this.#distance === undefined || ofAppends === undefined)
+      return likely.every((each) => each === likely[0]) ? likely[0] : undefined;
+    const measured = ofAppends + this.#distance;
+    return likely.includes(measured) ? measured : undefined;
+  }
+
+  /** `inTerm`: the term in which the node stands or leads, or else 0. */
+  learn(node: string, inTerm: number, index?: number, term?: number): void {
+    if (index === undefined) return;
+    const isEmpty = index === -1 || ((term ?? 1) <= 0 && Math.abs(index) <= 1);
+    if (isEmpty) this.byEmptyLog ??= 0 - index;
+    if (term === undefined) return;
+    this.isShown = true;
+    if (isEmpty || term <= 0) return;
+    this.hasEntryZero ||= index === 0;
+    if (this.#isFinal || term >= inTerm) return;
+    if (this.#claims.size >= KEPT_LIMIT) this.#claims.clear();
+    this.#claims.set(node, { index, term, inTerm });
+  }
+
+  /** A leader's own entries begin where its log ended when it stood. */
+  measure(leader: string, fields: RaftFields): void {
+    const claim = this.#claims.get(leader);
+    if (this.#isFinal || claim === undefined || claim.inTerm !== fields.term) return;
+    const terms = [fields.number("prevLogTerm"), ...(fields.entryTerms ?? [])];
+    const [before, place] = [fields.number("prevLogIndex"), terms.lastIndexOf(claim.term)];
+    if (before === undefined || place === -1) return;
+    const distance = before + place - claim.index;
+    // No way of counting explains more.
+    if (Math.abs(distance) > (this.byEmptyLog === -1 ? 2 : 1)) return;
+    this.#isFinal = terms[place + 1] === claim.inTerm;
+    // A request for a follower that is behind may end earlier.
+    this.#distance = Math.max(distance, this.#distance ?? distance);
+  }
+}
+
+/** In a log that counts from 0, a commit index that starts at 0 may be an index or a count. */
+export function commitShift(first: number | undefined, ofLog: Shift): Shift {
+  if (first === undefined) return 0;
+  if (ofLog === undefined || (ofLog === 1) !== (first === -1)) return undefined;
+  return Math.max(0, ofLog);
+}

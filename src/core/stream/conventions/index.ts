@@ -1,0 +1,2 @@
+export { Conventions } from "./conventions.ts";
+export { Settling } from "./settling.ts";
