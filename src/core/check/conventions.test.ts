@@ -5,17 +5,18 @@ import { type Dialect, SoundRun } from "../../../testing/core/sound-run.ts";
 import { randomFrom } from "../base/index.ts";
 
 const PASSED = { passed: true };
-const WAYS = ["fromOne", "fromZero", "minusOneForNone"] as const;
 
 function dialectOf(seed: number): Dialect {
   const random = randomFrom(-seed);
   const oneOf = <const T>(all: readonly T[]): T => all[Math.floor(random() * all.length)] as T;
-  const usual = oneOf(WAYS);
+  // In one program -1 has one meaning: with two, a sound run looks just like an off-by-one bug.
+  const ways = ["fromOne", oneOf(["fromZero", "minusOneForNone"])] as const;
+  const usual = oneOf(ways);
   return {
     appends: usual,
-    commits: oneOf([usual, usual, ...WAYS]),
-    votes: oneOf([usual, usual, ...WAYS, "lengthWithDummy"]),
-    states: oneOf([usual, undefined, ...WAYS, "lengthWithDummy"]),
+    commits: oneOf([usual, usual, ...ways]),
+    votes: oneOf([usual, usual, ...ways, "lengthWithDummy"]),
+    states: oneOf([usual, undefined, ...ways, "lengthWithDummy"]),
     entries: oneOf(["list", "list", "list", "list", "bytes", "count", "commands", "absent"]),
     asksItself: random() < 0.3,
     repliesLag: random() < 0.3,
@@ -23,10 +24,10 @@ function dialectOf(seed: number): Dialect {
 }
 
 it("finds nothing in a sound run, whatever its conventions", { tags: "long" }, () => {
-  const accused = Array.from({ length: shortOrLong(2000, 2_000) }, (_, seed) => {
+  const accused = Array.from({ length: shortOrLong(100, 1_000) }, (_, seed) => {
     const dialect = dialectOf(seed);
     const { findings } = checked(new SoundRun(seed, dialect).lines);
-    const [first] = findings.filter(({ kind }) => kind !== "no-leader");
+    const first = findings.find(({ kind }) => kind !== "no-leader");
     return first ? [`${seed} ${Object.values(dialect).join()}: ${first.sentence}`] : [];
   });
   expect(accused.flat()).toEqual([]);

@@ -134,7 +134,7 @@ function checkFacts({ at, before, after }: DescribedChange, findings: Pick<Findi
   }
   // Only a `start` line gives a node that reports its facts an inferred role.
   const hasRestarted = before.otherWords.includes("inferred");
-  if (is.commitIndex !== undefined && is.commitIndex < (was.commitIndex ?? 0) && !hasRestarted) {
+  if (is.commitIndex !== undefined && is.commitIndex < (was.commitIndex ?? -1) && !hasRestarted) {
     // The commit index is volatile: a restarted node counts from 0.
     rule(`went back from commit index ${was.commitIndex} to ${is.commitIndex}`, "noted");
   }

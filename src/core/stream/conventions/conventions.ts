@@ -120,7 +120,7 @@ export class Conventions {
       this.showsEntries ||= fields.has("entries");
       this.hasUnreadEntries ||= fields.entryTerms === undefined;
       this.#first.leaderCommit ??= fields.number("leaderCommit");
-      this.#appends.learn(fields);
+      this.#appends.learn(target, fields);
       this.#votes.measure(source, fields);
       this.#states.measure(source, fields);
     }

@@ -5,39 +5,51 @@ const KEPT_LIMIT = 100;
 
 /** `prevLogIndex`, by which the other fields are measured. */
 export class AppendCounting {
-  #hasMinusOne = false;
-  /** Index 0 was named with a real term. */
-  #hasEntryZero = false;
-  /** By the first request that carried the log's first entry. */
-  #first: Shift;
-  /** How many entries such requests had, until one goes on from there. */
-  #lengths: Set<number> | undefined = new Set();
-  #isContradicted = false;
+  shift: Shift = 0;
+  #isFinal = false;
+  /** An entry was named whose number fits both ways. */
+  #isInDoubt = false;
+  /** The index after which the log's first entry was sent. */
+  #start: number | undefined;
+  /** By term and follower: how many entries the requests after index -1 had. */
+  readonly #lengths = new Map<string, Set<number>>();
 
   /** -1 alone proves nothing: it may mean “none”, or precede a dummy entry of term 0. */
-  get shift(): Shift {
-    if (this.#isContradicted) return undefined;
-    if (this.#first !== undefined) return this.#first;
-    if (!this.#hasMinusOne) return 0;
-    return this.#hasEntryZero ? 1 : undefined;
+  learn(follower: string, fields: RaftFields): void {
+    const [index, term] = [fields.number("prevLogIndex"), fields.number("prevLogTerm")];
+    if (this.#isFinal || index === undefined || term === undefined) return;
+    const [terms, link] = [fields.entryTerms ?? [], `${fields.term} ${follower}`];
+    if (index >= 0 && term > 0) this.#onEntry(index, fields.entryTerms?.length !== 0, link);
+    else if (index > 0 || index < -1) return;
+    else if (terms.length > 0) this.#onStart((terms[0] ?? 0) > 0 ? index : 0, terms.length, link);
+    else if (index === -1 && this.#start === undefined) this.shift = undefined;
   }
 
-  learn(fields: RaftFields): void {
-    const [index, term] = [fields.number("prevLogIndex"), fields.number("prevLogTerm")];
-    if (index === undefined || term === undefined || this.#lengths === undefined) return;
-    const terms = fields.entryTerms ?? [];
-    this.#hasMinusOne ||= index === -1;
-    this.#hasEntryZero ||= index === 0 && term > 0;
-    if (this.#first !== undefined && index >= 0 && term > 0) {
-      if (this.#first === 0 && index === 0 && terms.length === 0) return;
-      // Either -1 or 0 only stood for “none”, and the entries count the other way.
-      this.#isContradicted =
-        this.#first === 1 ? this.#lengths.has(index) && !this.#lengths.has(index + 1) : index === 0;
-      this.#lengths = undefined;
-    } else if (terms.length > 0 && (index === -1 || (index === 0 && term <= 0))) {
-      this.#first ??= index === -1 && (terms[0] ?? 0) > 0 ? 1 : 0;
-      if (this.#lengths.size < KEPT_LIMIT) this.#lengths.add(terms.length);
+  #onStart(start: number, length: number, link: string): void {
+    if (this.#start === undefined && (start === 0 || !this.#isInDoubt)) this.shift = 0 - start;
+    this.#start ??= start;
+    const lengths = this.#lengths.get(link) ?? new Set();
+    if (this.#lengths.size + lengths.size < KEPT_LIMIT)
+      this.#lengths.set(link, lengths.add(length));
+  }
+
+  /** A request goes on after a real entry, and so shows that entry's number. */
+  #onEntry(index: number, hasEntries: boolean, link: string): void {
+    if (this.#start === 0) {
+      // Many programs fill in a heartbeat carelessly. Otherwise 0 has two meanings.
+      if (index > 0 || hasEntries) this.#decide(index > 0 ? 0 : undefined);
+    } else if (this.shift !== 0) {
+      const lengths = this.#lengths.get(link) ?? new Set();
+      this.#lengths.delete(link);
+      const isEntryZero = index === 0 && (this.#start === -1 || hasEntries);
+      if (isEntryZero || (lengths.has(index + 1) && !lengths.has(index))) this.#decide(1);
+      else [this.shift, this.#isInDoubt] = [undefined, true];
     }
+  }
+
+  #decide(shift: Shift): void {
+    this.shift = shift;
+    this.#isFinal = true;
   }
 }
 

@@ -45,7 +45,7 @@ const NAMES = {
   prevLogTerm: `${WHOSE}pre(?:v|vious)?${LOG}term`,
   lastIncludedIndex: `${SNAPSHOT}${INDEX}`,
   lastIncludedTerm: `${SNAPSHOT}term`,
-  entries: "(?:new|append|log)?(?:entries|entrys|entry|logs?|ents)",
+  entries: `${WHOSE}(?:new|append|log)?(?:entries|entrys|entry|logs?|ents)`,
   leaderCommit: `${WHOSE}commit(?:t?ed)?${INDEX}?`,
   voteGranted: "(?:is)?(?:voted?|(?:vote)?grant(?:ed)?|grant(?:ed)?vote)",
   success: "(?:is|append)?(?:succ|success|successful|succeed|succeeded|ok|accept|accepted)",

@@ -98,7 +98,8 @@ function toldToApply({ followers }: Reign, applies: ApplyRules): Stall | undefin
     proof: [applied.proof, accepted],
     sentence: (name) =>
       `The recording ends before the test does. ${name(node)} had accepted leaderCommit ` +
-      `${accepted.fields.leaderCommit}, but applied nothing after entry ${applied.index}.`,
+      `${accepted.fields.number("leaderCommit")}, ` +
+      `but applied nothing after entry ${applied.index}.`,
     advice:
       `${CRASHED} If it crashed, check that a follower has all that it accepts, and commits no ` +
       "further than its log goes.",

@@ -161,7 +161,8 @@ function splitVotes(failed: readonly TermRecord[]): Stall {
     proof: nodes.flatMap((node) => last?.candidates.get(node) ?? []),
     sentence: (name) =>
       isSplit
-        ? `${listOf(nodes.map(name))} each ${isOwn ? "voted for itself" : "stood"} in term ${last?.term}.`
+        ? `${listOf(nodes.map(name))} each ${isOwn ? "voted for itself" : "stood"} ` +
+          `in term ${last?.term}.`
         : `${listOf(nodes.map(name))} got too few votes.`,
     advice: isSplit
       ? "Draw a new random timeout for each election, and take over a newer term even to refuse."
