@@ -3,7 +3,12 @@
 import type { RaftRules } from "../../src/core/teach/raft/index.ts";
 import { ALL_MILESTONES } from "../state-search/coverage.ts";
 import { LEAST_FIRST } from "../state-search/visit-order.ts";
-import { SMALL_SEARCHES, type SearchSize, type SmallSearch } from "../state-search/bounds.ts";
+import {
+  SMALL_SEARCHES,
+  type SearchSize,
+  type SmallSearch,
+  impossibleIn,
+} from "../state-search/bounds.ts";
 import { explore } from "../state-search/explore.ts";
 
 const RULES: readonly RaftRules[] = ["paper", "etcd"];
@@ -20,7 +25,8 @@ export function searchSmall(names: readonly string[]): boolean {
 }
 
 function isAsExpected(search: SmallSearch, rules: RaftRules): boolean {
-  const { bounds, sizes, never } = search;
+  const { bounds, sizes } = search;
+  const never = impossibleIn(search, rules);
   const name = `${search.name}, ${rules}`;
   const size = sizes[rules];
   const started = performance.now();

@@ -14,8 +14,15 @@ export interface SmallSearch {
   readonly sizes: Readonly<Partial<Record<RaftRules, SearchSize>>>;
   /** Milestones that are impossible in this world. All others must be reached. */
   readonly never: readonly Milestone[];
+  /** Those that only the paper's rules make impossible. */
+  readonly neverByPaper?: readonly Milestone[];
   /** Takes minutes instead of seconds. */
   readonly isLong: boolean;
+}
+
+export function impossibleIn(search: SmallSearch, rules: RaftRules): readonly Milestone[] {
+  const { never, neverByPaper = [] } = search;
+  return rules === "paper" ? [...never, ...neverByPaper] : never;
 }
 
 export interface SearchSize {
@@ -65,7 +72,7 @@ export const SMALL_SEARCHES: readonly SmallSearch[] = [
     bounds: TWO_LEADERS,
     sizes: {
       etcd: { worlds: 3_323, states: 4_147, moves: 15_132 },
-      paper: { worlds: 3_604, states: 4_611, moves: 16_425 },
+      paper: { worlds: 3_820, states: 4_486, moves: 18_610 },
     },
     never: [SPLIT],
     isLong: false,
@@ -76,7 +83,7 @@ export const SMALL_SEARCHES: readonly SmallSearch[] = [
     bounds: { ...SMALLEST, campaigns: 6 },
     sizes: {
       etcd: { worlds: 5_425, states: 6_930, moves: 19_877 },
-      paper: { worlds: 5_968, states: 7_509, moves: 21_194 },
+      paper: { worlds: 6_847, states: 7_991, moves: 27_683 },
     },
     never: WITHOUT_CRASH,
     isLong: false,
@@ -87,9 +94,11 @@ export const SMALL_SEARCHES: readonly SmallSearch[] = [
     bounds: { ...SMALLEST, campaigns: 1, writes: 1, crashes: 1 },
     sizes: {
       etcd: { worlds: 426, states: 475, moves: 1_781 },
-      paper: { worlds: 460, states: 524, moves: 1_982 },
+      paper: { worlds: 386, states: 451, moves: 1_449 },
     },
     never: WITHOUT_RIVAL,
+    // The first leader's nextIndex is never ahead of a follower's log.
+    neverByPaper: ["entries are refused, because the one before is missing"],
     isLong: false,
   },
   {
@@ -97,7 +106,7 @@ export const SMALL_SEARCHES: readonly SmallSearch[] = [
     bounds: { ...SMALLEST, heartbeats: 1 },
     sizes: {
       etcd: { worlds: 2_044, states: 4_386, moves: 14_793 },
-      paper: { worlds: 2_078, states: 4_428, moves: 14_889 },
+      paper: { worlds: 3_704, states: 6_534, moves: 29_764 },
     },
     never: [SPLIT, ...WITHOUT_CRASH],
     isLong: false,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { FaultId } from "../../src/core/teach/raft/index.ts";
 import { explore } from "./explore.ts";
 import { ALL_MILESTONES } from "./coverage.ts";
-import { SMALL_SEARCHES, TWO_LEADERS } from "./bounds.ts";
+import { SMALL_SEARCHES, TWO_LEADERS, impossibleIn } from "./bounds.ts";
 import type { Bounds } from "./small-world.ts";
 import { countWorlds } from "./plain-search.ts";
 import { LEAST_FIRST, NEAREST_FIRST } from "./visit-order.ts";
@@ -18,16 +18,15 @@ test.each(RULES)(
   "by the rules of %s, every small world passes, their number is right, no check is vacuous",
   (rules) => {
     const missing = new Set(ALL_MILESTONES);
-    for (const { name, bounds: limits, sizes, never } of SMALL_SEARCHES.filter(
-      ({ isLong }) => !isLong,
-    )) {
+    for (const search of SMALL_SEARCHES.filter(({ isLong }) => !isLong)) {
+      const { name, bounds: limits, sizes } = search;
       const bounds = { ...limits, rules };
       const { violation, complete, milestones, ...found } = explore(bounds, ENOUGH, LEAST_FIRST);
       expect(violation, name).toBeUndefined();
       expect(complete, name).toBe(true);
       expect(found, name).toMatchObject(sizes[rules] ?? { worlds: "not measured" });
       const unreached = ALL_MILESTONES.filter((milestone) => !milestones.includes(milestone));
-      expect(unreached.toSorted(), name).toEqual(never.toSorted());
+      expect(unreached.toSorted(), name).toEqual(impossibleIn(search, rules).toSorted());
       for (const milestone of milestones) missing.delete(milestone);
     }
     expect([...missing]).toEqual([]);

@@ -1,10 +1,12 @@
 /**
  * A simple version of `explore` for tests. Its only optimisation is to forget messages with an
- * older term than the receiver's disk. Both must find the same worlds.
+ * older term than the receiver's disk, once their refusal can't matter. Both must find the same
+ * worlds.
  */
 
 import { type Bounds, firstWorld, applyMove, movesOf } from "./small-world.ts";
 import type { SmallWorld } from "./small-shape.ts";
+import { mayBringTerm } from "./stale-messages.ts";
 import { Transitions } from "./transitions.ts";
 
 interface State {
@@ -44,7 +46,9 @@ export function countWorlds(bounds: Bounds): number {
       const added = after.sent.filter((number) => ((bits >> BigInt(number)) & 1n) === 0n);
       if (added.length === 0 && after.world === world) continue;
       const left = [...sent, ...added].filter((number) => {
-        const { to, term } = parts.message(number);
+        const message = parts.message(number);
+        if (mayBringTerm(after.world, message, bounds)) return true;
+        const { to, term } = message;
         return (after.world.nodes[to - 1]?.disk.term ?? 0) <= term;
       });
       const nodes = left.reduce((some, number) => some | (1n << BigInt(number)), 0n);

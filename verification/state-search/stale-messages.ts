@@ -12,13 +12,23 @@ import {
   termAt,
 } from "../../src/core/teach/raft/index.ts";
 import type { SmallWorld } from "./small-shape.ts";
+import type { Bounds } from "./small-world.ts";
 import { nodeOf } from "./timeless.ts";
+
+/** By the paper an old request is refused, which can tell its sender of a later term. */
+export function mayBringTerm(world: SmallWorld, message: RaftMessage, bounds: Bounds): boolean {
+  if (bounds.rules !== "paper" || message.type.endsWith("-reply")) return false;
+  return (world.nodes[message.from - 1]?.disk.term ?? 0) < bounds.terms;
+}
 
 /**
  * Such a message can be forgotten, like a lost one. This depends on the receiver's disk, which
- * survives crashes. `mayCrash`: another crash is still possible.
+ * survives crashes.
  */
-export function isStale({ nodes }: SmallWorld, message: RaftMessage, mayCrash: boolean): boolean {
+export function isStale(world: SmallWorld, message: RaftMessage, bounds: Bounds): boolean {
+  if (mayBringTerm(world, message, bounds)) return false;
+  const { nodes } = world;
+  const mayCrash = world.crashes < bounds.crashes;
   const receiver = requireValue(nodes[message.to - 1], `node ${message.to}`);
   const { disk } = receiver;
   const node = nodeOf(receiver);
@@ -59,9 +69,9 @@ function isObeyed(node: RaftNode, message: AppendEntries | Heartbeat, mayCrash: 
   // A node that follows a leader and has not voted will not vote until it restarts.
   if (node.vote === NOBODY && (node.leader !== message.from || mayCrash)) return false;
   // By the paper's rules a node that restarts has to learn the commit index again.
-  const mayForget = mayCrash && node.options.rules === "paper";
+  const mayForget = mayCrash && node.options.rules !== "etcd";
   const commitIndex = mayForget ? 0 : node.commitIndex;
-  if (message.type === "heartbeat") return commitIndex >= message.leaderCommit;
+  if (!("entries" in message)) return commitIndex >= message.leaderCommit;
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
   const last = prevLogIndex + entries.length;
   if (commitIndex < Math.min(leaderCommit, last)) return false;

@@ -50,7 +50,7 @@ export class StateGraph {
   #deliver(vertex: GraphVertex, number: number): GraphEdge | "spent" | undefined {
     const message = this.#transitions.parts.message(number);
     const { world } = vertex;
-    if (isStale(world, message, world.crashes < this.#bounds.crashes)) return "spent";
+    if (isStale(world, message, this.#bounds)) return "spent";
     if (this.missing.size === 0 && this.#isNothing(world, message.to, number)) return undefined;
     const edge = this.#edge(vertex, { type: "deliver", message, number });
     const isNothing = edge.to === vertex && edge.sent.length === 0 && edge.violation === undefined;

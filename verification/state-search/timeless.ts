@@ -21,9 +21,13 @@ export function withoutTimers(node: RaftNode): RaftNode {
     electionTimeout: NEVER_TICKS,
     random: 0,
     leader: hasVoted ? NOBODY : node.leader,
-    // Members never change, quorums are never checked, and nothing waits for messages in flight.
+    // Members never change, quorums are never checked, and only the last message in flight counts.
     pendingChangeIndex: 0,
-    progress: node.progress.map((known) => ({ ...known, recentActive: false, inflight: [] })),
+    progress: node.progress.map((known) => ({
+      ...known,
+      recentActive: false,
+      inflight: node.options.rules === "paper" ? known.inflight.slice(-1) : [],
+    })),
   };
 }
 

@@ -4,12 +4,14 @@ import {
   briskCluster,
   runTextUntil,
   startOf,
+  underRules,
 } from "../../../core/teach/exercises/index.ts";
 import type { NodeId } from "../../../core/teach/raft/index.ts";
 import {
   type Microseconds,
   type Run,
   type TimedAction,
+  decodeRun,
   encodeRun,
   milliseconds,
 } from "../../../core/teach/simulation/index.ts";
@@ -41,7 +43,14 @@ export function setUpUntil(
   exercise: string | undefined,
 ): Microseconds {
   const task = EXERCISES.find(({ id }) => id === exercise);
-  const starts = task ? [startOf(task)] : [1, 2, 3, 4, 5].map((leader) => firstRun(leader, false));
+  const open = decodeRun(runText ?? "");
+  if (!open.ok) return 0;
+  // An older link begins the same way, under its own rules.
+  const { rules } = open.value.setup;
+  const setup = { ...briskCluster(1), rules };
+  const starts = task
+    ? [startOf(underRules(task, rules))]
+    : [1, 2, 3, 4, 5].map((leader) => ({ ...firstRun(leader, false), setup }));
   const own = starts.find((run) => isSameRun({ ...run, until: run.until - 1 }, runText));
   return own?.until ?? 0;
 }

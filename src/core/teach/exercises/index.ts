@@ -2,4 +2,4 @@ export { allows } from "./allowed-actions.ts";
 export { EXERCISES } from "./catalogue.ts";
 export { briskCluster } from "./clusters.ts";
 export type { Condition, Exercise, Level } from "./exercise.ts";
-export { Judge, type Judgement, runTextUntil, startOf } from "./judge.ts";
+export { Judge, type Judgement, runTextUntil, startOf, underRules } from "./judge.ts";

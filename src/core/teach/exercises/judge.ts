@@ -169,7 +169,7 @@ export class Judge {
 }
 
 /** A run that was handed in under earlier rules keeps them, and the actions offered then. */
-function underRules(exercise: Exercise, rules: RaftRules): Exercise {
+export function underRules(exercise: Exercise, rules: RaftRules): Exercise {
   if (rules === exercise.setup.rules) return exercise;
   return { ...exercise, setup: { ...exercise.setup, rules }, alsoAllows: OFFERED_IN_VERSION_2 };
 }

@@ -52,7 +52,7 @@ export const SEND_SNAPSHOT: Exercise = {
   goal: reached(installed),
   hints: [
     "A leader sends entries as long as it has them. It deletes them when it compacts its log.",
-    "Crash S5 and write a value at S1. Then compact the log of S1, and restart S5.",
+    "Crash S5 and write a value at S1. Once it is committed, compact S1’s log and restart S5.",
   ],
 };
 

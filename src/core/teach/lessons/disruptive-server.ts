@@ -97,8 +97,8 @@ export const DISRUPTIVE_SERVER: Lesson = {
         "S5 has stayed in term 1. It only asked if it could win.",
         once(
           role(5, "follower", 1),
-          "The network is repaired. The others hear their leader and refuse. A heartbeat " +
-            "made S5 a follower again.",
+          "The network is repaired. A heartbeat made S5 a follower again. Servers that hear " +
+            "their leader grant no pre-vote.",
         ),
       ],
       speed: 2,

@@ -66,7 +66,7 @@ export const ELECTION: Lesson = {
         once(
           inFlight("heartbeat"),
           "It first sent an empty entry that opens its term. Now it sends **heartbeats** at " +
-            "regular intervals: in the paper, these are AppendEntries messages without entries.",
+            "regular intervals: these are AppendEntries messages without entries.",
         ),
         once(
           after(5),
@@ -139,7 +139,7 @@ export const ELECTION: Lesson = {
         choices: ["The leader again", "A second leader", "A follower of S3"],
         answer: 2,
         because:
-          "A server that sees a higher term moves to it as a follower. It rejects any message " +
+          "A server that sees a higher term moves to it as a follower. It rejects any request " +
           "of an older term. There are only three states: **follower**, " +
           "**candidate** and **leader**.",
       },

@@ -94,14 +94,14 @@ export const PARTITION: Lesson = {
       ],
       isAboutLogs: true,
       actions: [act({ type: "heal" })],
-      until: all(role(1, "follower"), committed(4, ...ALL)),
+      until: all(role(1, "follower"), committed(4, ...ALL), logEnd(4, ...ALL)),
       prediction: {
         question: "What will x be in the end, on all five servers?",
         choices: ["blue", "green", "Each side keeps its own"],
         answer: 1,
         because:
-          "S1 hears of term 2 and steps down. Its entry x = blue is replaced: it was never " +
-          "committed, and no client received an answer.",
+          "S1’s heartbeats are refused. It hears of term 2 and steps down. Its x = blue is " +
+          "replaced: it was never committed, and no client received an answer.",
       },
     },
   ],

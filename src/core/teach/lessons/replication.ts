@@ -134,7 +134,7 @@ export const REPLICATION: Lesson = {
       title: "S3 is back",
       text: [
         "Blue had to wait for a third server.",
-        once(after(2), "S3 has restarted. S1 finds where its log ends, and sends the rest."),
+        once(after(2), "S3 has restarted. When it answers, S1 sends the entry again."),
         once(committed(4, 1), "Now the entry is committed, and the client has its answer."),
         "A client that gets no answer **retries**. Each command has a **serial number**, so the " +
           "state machine skips a **duplicate**.",

@@ -229,16 +229,23 @@ describe("a disk", () => {
 });
 
 describe("flow control", () => {
-  it("limits the messages in flight, and continues with the replies", () => {
-    const network = new TestNetwork([1, 2, 3], { maxInflight: 2, maxEntriesPerMessage: 1 });
-    network.campaign(1);
-    for (const value of ["a", "b", "c", "d", "e", "f"]) network.give(1, { type: "propose", value });
-    const toTwo = network.queue.filter(({ to, type }) => to === 2 && type === "append-entries");
-    expect(toTwo).toHaveLength(2);
-    network.settle();
-    network.tick(1);
-    expect(network.applied.get(3)).toEqual(["a", "b", "c", "d", "e", "f"]);
-  });
+  it.each([
+    { rules: "etcd", maxEntriesPerMessage: 1 },
+    { rules: "paper", maxEntriesPerMessage: 3 },
+  ] as const)(
+    "limits the messages in flight, and continues with the replies: $rules",
+    (options) => {
+      const network = new TestNetwork([1, 2, 3], { ...options, maxInflight: 2 });
+      network.campaign(1);
+      for (const value of ["a", "b", "c", "d", "e", "f"])
+        network.give(1, { type: "propose", value });
+      const toTwo = network.queue.filter(({ to, type }) => to === 2 && type === "append-entries");
+      expect(toTwo).toHaveLength(2);
+      network.settle();
+      network.tick(1);
+      expect(network.applied.get(3)).toEqual(["a", "b", "c", "d", "e", "f"]);
+    },
+  );
 
   it("probes a node again after it was reported unreachable", () => {
     const network = new TestNetwork([1, 2, 3]);

@@ -31,8 +31,8 @@ test("a random run is simplified, and still violates the same property", { tags:
 });
 
 test("a run is simplified even if another property is violated earlier", { tags: "long" }, () => {
-  const long = searched("forgets-tail", { ...HUNT_LIMITS, replays: 0 }).found;
-  const { found } = searched("forgets-tail", { ...HUNT_LIMITS, replays: 40 });
+  const long = searched("counts-sent", { ...HUNT_LIMITS, replays: 0 }).found;
+  const { found } = searched("counts-sent", { ...HUNT_LIMITS, replays: 40 });
   expect(found?.run.actions.length).toBeLessThan(long?.run.actions.length ?? 0);
   expect(found && violationIn(found.run)).toEqual(found?.earlierViolation);
   expect(found?.earlierViolation?.invariant).toBe("QuorumLog");
