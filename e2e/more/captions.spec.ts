@@ -80,7 +80,7 @@ test("students get a titled lesson with its values and no editor, and Undo", asy
   await expect(page.getByRole("alert")).toHaveText(captionText.lost(2));
   await button(captionText.undo).click();
   await expect(said(page, "First")).toBeVisible();
-  await button(lessonText.onward.next).click();
+  await page.keyboard.press("PageDown");
   await expect(said(page, lessonText.stepOf(2, 3))).toBeVisible();
   await expect(button(captionText.choose)).toBeDisabled();
   await expect(said(page, "C").first()).toBeInViewport();

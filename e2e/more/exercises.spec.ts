@@ -30,7 +30,8 @@ test("five servers run without a leader once the network is cut into three group
 
   await test.step("what would make it trivial is left out", async () => {
     await openGroup(page, "server");
-    await expect(more(page)).toContainText(serverText.compact.label);
+    await expect(more(page)).toContainText(serverText.pause.label);
+    await expect(more(page)).not.toContainText(serverText.compact.label);
     await expect(more(page)).not.toContainText(serverText.wipe.label);
     await expect(more(page)).not.toContainText(serverText.transfer.label);
     await openGroup(page, "cluster");
