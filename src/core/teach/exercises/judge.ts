@@ -63,10 +63,9 @@ export class Judge {
 
   /** Undefined if `maxSteps` events were not enough. Call it again to go on. */
   follow(run: Run, maxSteps = NEVER): Judgement | undefined {
-    if (run.setup.rules !== this.#exercise.setup.rules) {
-      // No exercise has ever followed etcd's rules.
-      if (run.setup.rules === "etcd") return { type: "refused", reason: OTHER_START };
-      this.#exercise = underRules(this.#current, run.setup.rules);
+    const exercise = underRules(this.#current, run.setup.rules);
+    if (exercise !== this.#exercise) {
+      this.#exercise = exercise;
       this.#start = startOf(this.#exercise);
       this.#restart();
     }
@@ -168,10 +167,20 @@ export class Judge {
   }
 }
 
-/** A run that was handed in under earlier rules keeps them, and the actions offered then. */
+/** Kept, so that the beginning of each is played only once. */
+const inVersion2 = new WeakMap<Exercise, Exercise>();
+
+/** A link of version 2 keeps its rules, and the actions that were offered then. */
 export function underRules(exercise: Exercise, rules: RaftRules): Exercise {
-  if (rules === exercise.setup.rules) return exercise;
-  return { ...exercise, setup: { ...exercise.setup, rules }, alsoAllows: OFFERED_IN_VERSION_2 };
+  if (rules !== "hybrid") return exercise;
+  const setup = { ...exercise.setup, rules };
+  const earlier = inVersion2.get(exercise) ?? {
+    ...exercise,
+    setup,
+    alsoAllows: OFFERED_IN_VERSION_2,
+  };
+  inVersion2.set(exercise, earlier);
+  return earlier;
 }
 
 /** Playing the beginning takes some milliseconds. */
