@@ -1,5 +1,13 @@
 import { expect, it } from "vitest";
-import { FAILED, TEST, appends, asks, checked, times } from "../../../testing/core/lab-script.ts";
+import {
+  FAILED,
+  TEST,
+  appends,
+  applies,
+  asks,
+  checked,
+  times,
+} from "../../../testing/core/lab-script.ts";
 import { shortOrLong } from "../../../testing/core/long.ts";
 import { type Dialect, SoundRun } from "../../../testing/core/sound-run.ts";
 import { randomFrom } from "../base/index.ts";
@@ -74,4 +82,13 @@ it("keeps a snapshot among the last messages before a failure, despite heartbeat
   const cause = checked(TEST, beats, snapshot, beats, FAILED).tests[0]?.cause;
   expect(cause?.sentence).toContain("came after install-snapshot from A to C and append-entries");
   expect(cause?.proof).toHaveLength(7);
+});
+
+it("lets nodes skip the first entry of a term, unless one of them applies it", () => {
+  const led = [TEST, asks("AB", 2, [1, 1], true), appends("AB", 2, [1, 1], [2, 2, 2], true)];
+  const levels = (other: number, next: number): string[] =>
+    checked(led, applies("B", other), applies("A", 1), applies("A", next), PASSED).findings.map(
+      ({ level }) => level,
+    );
+  expect([levels(1, 3), levels(2, 3), levels(1, 4)]).toEqual([[], ["wrong"], ["noted"]]);
 });

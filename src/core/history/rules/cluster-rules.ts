@@ -71,7 +71,7 @@ export class ClusterRules {
     this.#messages = new MessageRules(sure, conventions);
     this.#promises = new PromiseRules(sure, this.#proved.terms, conventions);
     this.#replication = new ReplicationRules(unsure, terms, this.nodes, conventions);
-    this.#applies = new ApplyRules(sure);
+    this.#applies = new ApplyRules(sure, terms);
     this.#elections = new ElectionRules(sure, this.#proved.terms, this.nodes);
     this.#progress = new ProgressRules(unsure, terms, this.nodes);
     this.#timers = new TimerRules(sure);

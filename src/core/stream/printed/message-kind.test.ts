@@ -26,6 +26,9 @@ test.each<[string, object, string]>([
   ["request_vote_res", { term: 1, vote_granted: true }, "request-vote-reply"],
   ["Ballot", { term: 1, candidate: "A" }, "request-vote"],
   ["BallotCast", { term: 1, Voted: false }, "request-vote-reply"],
+  ["response_vote", { term: 1 }, "request-vote-reply"],
+  ["voted", { term: 1, last: { term: 1 }, data: { granted: false } }, "request-vote-reply"],
+  ["Vote", { term: 1, lastLogTerm: 1, granted: false }, "request-vote"],
   ["RequestPreVote", { Term: 1, CandidateId: 0 }, "pre-vote"],
   ["RequestVote", { Term: 1, IsPreVote: true }, "pre-vote"],
   ["Catchup", { Term: 1, LastIncludeIndex: 9 }, "install-snapshot"],
@@ -91,4 +94,8 @@ test("any lines give frames that can be read", () => {
     }),
     { seed: 1 },
   );
+});
+
+test("a message's own term wins over one in its data", () => {
+  expect(new RaftFields({ payload: { term: 3, data: { term: 1 } } }).term).toBe(3);
 });

@@ -10,6 +10,9 @@ export const LEADER_KINDS: ReadonlySet<string> = new Set([
 ]);
 
 const REPLY = /-(?:response|resp|res|rsp|answer|result|ack|ok)$/;
+const REPLY_FIRST = /^(?:reply|response|resp|answer|ack)-(?:to-)?(.+)$/;
+/** Such as `voted` or `vote-denied`. */
+const PAST_TENSE = /(?<!request)ed$/;
 const KNOWN: ReadonlySet<string> = new Set([...KNOWN_KINDS, "pre-vote"]);
 /** A pre-vote has the fields of a vote, so only its name tells. */
 const PRE_VOTE = /(?:^|-)pre(?:-|vote|elect)|poll|canvass|straw|probe/;
@@ -31,23 +34,26 @@ export function kindName(text: string): string {
     .replace(/^\w+\.(?=\w)/, "")
     .replaceAll(/([a-z])(?=[A-Z])|([A-Z])(?=[A-Z][a-z])/g, "$1$2-")
     .toLowerCase();
-  return words.replaceAll(/[\s_]+/g, "-").replace(REPLY, "-reply");
+  return words
+    .replaceAll(/[\s_]+/g, "-")
+    .replace(REPLY_FIRST, "$1-reply")
+    .replace(REPLY, "-reply");
 }
 
 /** The kind of the Export API; `name` itself if nothing tells. */
 export function kindOf(name: string, fields: RaftFields): string {
   const request = requestKindOf(name);
-  const isAnswer = isReply(name) || (!KNOWN.has(name) && hasVerdict(fields));
+  const isAnswer = isReply(name) || (!KNOWN.has(name) && hasVerdict(name, fields));
   const found = KNOWN.has(request) ? request : requestKindBy(request, fields, isAnswer);
   if (found === undefined) return name;
   const isPreVote = found === "request-vote" && (fields.isPreVote || PRE_VOTE.test(request));
   return `${isPreVote ? "pre-vote" : found}${isAnswer ? "-reply" : ""}`;
 }
 
-function hasVerdict(fields: RaftFields): boolean {
-  return (
-    fields.isGranted !== undefined && !fields.has("prevLogIndex") && !fields.has("lastLogTerm")
-  );
+function hasVerdict(name: string, fields: RaftFields): boolean {
+  if (fields.isGranted === undefined || fields.has("prevLogIndex")) return false;
+  // Some put their log's end into every message; others send `false` in a request's unused fields.
+  return fields.isGranted || !fields.has("lastLogTerm") || PAST_TENSE.test(name);
 }
 
 function requestKindBy(name: string, fields: RaftFields, isAnswer: boolean): string | undefined {

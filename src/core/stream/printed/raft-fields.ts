@@ -92,7 +92,10 @@ function fieldsOf(payload: JsonObject): Fields {
     if (!isObject(value) || meaningOf(key) === "entries") take(key, value);
     else {
       const prefix = WRAPPER.test(key) ? "" : key;
-      for (const [inner, each] of Object.entries(value)) take(prefix + inner, each);
+      for (const [inner, each] of Object.entries(value)) {
+        // The message's own field wins over one in what it carries.
+        if (!Object.hasOwn(payload, prefix + inner)) take(prefix + inner, each);
+      }
     }
   }
   return { ...others, ...exact };

@@ -3,6 +3,7 @@ import { displayText } from "../../../base/index.ts";
 import type { TestMark } from "../../../stream/printed/index.ts";
 import type { Writer } from "../lives.ts";
 import type { Evidence, Report } from "../../violations/violation.ts";
+import type { TermRecords } from "./term-record.ts";
 
 type AppliedMark = Extract<TestMark, { type: "applied" }>;
 
@@ -15,12 +16,14 @@ const COMMANDS_LIMIT = 100_000;
 
 export class ApplyRules {
   readonly #report: Report;
+  readonly #terms: TermRecords;
   /** By index: who applied a command there first. */
   readonly #commands = new Map<number, Applied>();
   /** By node: its last command or snapshot in this life. */
   readonly #last = new Map<string, Applied>();
 
-  constructor(report: Report) {
+  constructor(report: Report, terms: TermRecords) {
+    this.#terms = terms;
     this.#report = report;
   }
 
@@ -40,11 +43,22 @@ export class ApplyRules {
     else {
       this.#last.set(node, applied);
       const isBack = last !== undefined && index < last.index + (isSnapshot ? 0 : 1);
-      const isGap = last !== undefined && !isSnapshot && index > last.index + 1;
+      const isGap = last !== undefined && !isSnapshot && !this.#areNoOps(last.index + 1, index);
       if (last !== undefined && (isGap || (isBack && hasLives)))
         this.#reportOrder(last, applied, isBack);
     }
     if (!isSnapshot && !mayBeOfEarlierTest) this.#checkCommand(applied);
+  }
+
+  /** A leader may begin its term with an empty entry, which nobody applies (§8). */
+  #areNoOps(from: number, until: number): boolean {
+    for (let index = from; index < until; index += 1) {
+      const isFirst = [...this.#terms.before(Infinity)].some(
+        ({ start }) => start?.index === index - 1,
+      );
+      if (!isFirst || this.#commands.has(index)) return false;
+    }
+    return true;
   }
 
   #reportOrder(last: Applied, next: Applied, isBack: boolean): void {
