@@ -64,6 +64,11 @@ export const WEIGHTS: Readonly<Record<Button, number>> = {
   "break-rules": 1,
 };
 
+function randomGroups({ hosts }: World, random: RandomGenerator): number[][] {
+  const sides = hosts.map(() => random.below(3));
+  return [0, 1].map((side) => hosts.filter((_, at) => sides[at] === side).map(({ id }) => id));
+}
+
 function press(type: Button, world: World, random: RandomGenerator): Action {
   const { hosts, network, setup } = world;
   const anyone = (): number => random.oneOf(hosts)?.id ?? 1;
@@ -78,17 +83,10 @@ function press(type: Button, world: World, random: RandomGenerator): Action {
       return { type, node, key };
     case "clock-speed":
       return { type, node, speed: random.oneOf([100, 500, 1_000, 3_000]) ?? 1_000 };
-    case "partition": {
-      const sides = hosts.map(() => random.below(3));
-      const groups = [0, 1].map((side) => hosts.filter((_, at) => sides[at] === side));
-      return { type, groups: groups.map((group) => group.map((host) => host.id)) };
-    }
+    case "partition":
+      return { type, groups: randomGroups(world, random) };
     case "heal-link":
-      return {
-        type,
-        ...(random.oneOf(world.network.cuts) ?? { from: node, to: anyone() }),
-        both: random.happens(500),
-      };
+      return { type, from: node, to: anyone(), both: random.happens(500) };
     case "cut-link":
     case "cut":
       return { type, from: node, to: anyone() };
