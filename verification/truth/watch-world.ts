@@ -65,7 +65,9 @@ function watchWorldWith(
     }),
   ];
   const preVote = between(0, 1) === 1;
-  const setup = setupOf({ seed, voters, pace: PACE, preVote, checkQuorum: !isStubborn });
+  // Tests know worlds by their seeds, which other rules would turn into other worlds.
+  const rules = "hybrid";
+  const setup = setupOf({ seed, rules, voters, pace: PACE, preVote, checkQuorum: !isStubborn });
   let world: World = createWorld(setup);
   const watched = kinds.map((kind) => {
     const page = new Page();
