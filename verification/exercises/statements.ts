@@ -179,8 +179,8 @@ const lostMajority: Statement = (played) => {
       const copies = servers.flatMap(logOf);
       for (const entry of copies.filter(({ index, term }) => termAt.get(index) !== term)) {
         const isSame = ({ index, term }: LogEntry) => index === entry.index && term === entry.term;
-        const holders = servers.filter((server) => logOf(server).some(isSame)).map(({ id }) => id);
-        if (leader && isQuorum(leader.membership, (id) => holders.includes(id))) onMost.push(entry);
+        const has = (id: number) => servers.some((one) => one.id === id && logOf(one).some(isSame));
+        if (leader && isQuorum(leader.membership, has)) onMost.push(entry);
       }
     } else if (committed.length === 0) return false;
     return onMost.some(({ index, term }) => (termAt.get(index) ?? term) !== term);
