@@ -5,7 +5,7 @@ import { shortOrLong } from "../../testing/core/long.ts";
 import { type PlayedRun, WEIGHTS, studentsOf } from "./random-presses.ts";
 import { STATEMENTS } from "./statements.ts";
 
-const RUNS = shortOrLong(30, 2_000);
+const RUNS = shortOrLong(60, 2_000);
 
 /** A goal must be right with any action under which Raft keeps its promises. */
 const SAFE = (Object.keys(WEIGHTS) as Action["type"][]).filter(
