@@ -101,6 +101,23 @@ test("identical runs are pointed out, whatever follows Done; untouched ones are 
   ]);
 });
 
+test("a disguised copy is pointed out, as is an action that needs an old link", async () => {
+  const setup =
+    "('pace':('tick':10000,'heartbeat':1000000,'election':3000000,'latency':200000," +
+    "'jitter':200000,'diskLatency':20000),'seed':3,'names':!'S1','S2','S3','S4','S5'*)";
+  const link = (version: number, action: string): string =>
+    `${PAGE}two-leaders/!${version},${setup},!!10000,'time-out-now',1*,` +
+    `!2554561,${action}*,!500006,'isolate',1**,40000000*`;
+  const copies = await judged(
+    `Ann: ${link(3, "'write',1,'x','A'")}\nBob: ${link(3, "'write',1,'x','B'")}`,
+  );
+  expect(copies.err).toBe("Similar runs of two-leaders: Ann and Bob.\n2 of 2 done.");
+  expect((await judged(`Cem: ${link(2, "'loss',10")}`)).err).toBe(
+    "The two-leaders run of Cem counts only because its link has version 2. " +
+      "This exercise does not allow random message loss.\n1 of 1 done.",
+  );
+});
+
 test("--json prints an object for each student", async () => {
   const lines = `Ann: ${linkTo(SOLVED)}\nBob: ${linkTo(SOLVED)}\nFay: ${PAGE}no-leader\n`;
   const input = Readable.from([lines]);

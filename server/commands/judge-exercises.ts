@@ -3,7 +3,13 @@ import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import { type Result, fail, groupBy, listOf, ok } from "../../src/core/base/index.ts";
-import { EXERCISES, Judge, type Judgement } from "../../src/core/teach/exercises/index.ts";
+import {
+  EXERCISES,
+  Judge,
+  type Judgement,
+  allows,
+  refusalOf,
+} from "../../src/core/teach/exercises/index.ts";
 import { type Run, decodeRun, inMilliseconds } from "../../src/core/teach/simulation/index.ts";
 import { type HandIn, readHandIns } from "../marking/hand-ins.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
@@ -53,10 +59,12 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
   for (const { exercise, members, actions } of copies) {
     // At the paused start, equal times are no surprise.
     const isInstant = actions.every(({ at }) => at === 0);
-    const names = listOf(members.map(({ name, line }) => name || `line ${line}`));
+    const names = listStudents(members);
     const chance = isInstant ? " All was pressed before time ran, so this may be chance." : "";
     io.err(`Identical runs of ${exercise}: ${names}.${chance}`);
   }
+  for (const note of [...describeSimilarRuns(marked), ...marked.flatMap(describeOldAction)])
+    io.err(note);
   const done = verdicts.filter((type) => type === "done").length;
   io.err(`${done} of ${handIns.length} done.`);
   return done === handIns.length ? EXIT.done : EXIT.wrong;
@@ -83,6 +91,40 @@ function identicalRuns(marked: readonly Marked[]) {
   return [...groups.values()]
     .map((same) => ({ ...same[0], members: same.map(({ handIn }) => handIn) }))
     .filter(({ members }) => new Set(members.map(({ name, line }) => name || line)).size > 1);
+}
+
+/** Runs that differ, but are done in the same millisecond and have an action in the same one. */
+function describeSimilarRuns(marked: readonly Marked[]): ReadonlySet<string> {
+  const timed = marked.flatMap(({ handIn, verdict, actions }) => {
+    if (typeof handIn.link === "string" || verdict.type !== "done") return [];
+    const [{ exercise }, run] = [handIn.link, JSON.stringify(actions)];
+    return actions
+      .filter(({ at }) => at > 0)
+      .map(({ at, action }) => {
+        const times = [at, verdict.at].map((time) => Math.round(inMilliseconds(time)));
+        return { handIn, exercise, run, key: [exercise, action.type, ...times].join() };
+      });
+  });
+  const notes = [...groupBy(timed, ({ key }) => key).values()].flatMap((same) => {
+    const students = new Map(same.map(({ handIn }) => [handIn.name || handIn.line, handIn]));
+    if (students.size < 2 || same.every(({ run }) => run === same[0].run)) return [];
+    return `Similar runs of ${same[0].exercise}: ${listStudents([...students.values()])}.`;
+  });
+  return new Set(notes);
+}
+
+/** A link of version 2 keeps its verdict, but anybody can write that version into a link. */
+function describeOldAction({ handIn, verdict, actions }: Marked): string[] {
+  const { link } = handIn;
+  const exercise = EXERCISES.find(({ id }) => typeof link !== "string" && id === link.exercise);
+  const old = exercise && actions.find(({ action }) => !allows(exercise, action.type));
+  if (exercise === undefined || old === undefined || verdict.type !== "done") return [];
+  const run = `The ${exercise.id} run of ${listStudents([handIn])}`;
+  return [`${run} counts only because its link has version 2. ${refusalOf(old.action.type)}`];
+}
+
+function listStudents(handIns: readonly HandIn[]): string {
+  return listOf(handIns.map(({ name, line }) => name || `line ${line}`));
 }
 
 /** Undefined if it was stopped. */

@@ -1,4 +1,4 @@
-export { allows } from "./allowed-actions.ts";
+export { allows, refusalOf } from "./allowed-actions.ts";
 export { EXERCISES } from "./catalogue.ts";
 export { briskCluster } from "./clusters.ts";
 export type { Condition, Exercise, Level } from "./exercise.ts";
