@@ -92,3 +92,35 @@ it("lets nodes skip the first entry of a term, unless one of them applies it", (
     );
   expect([levels(1, 3), levels(2, 3), levels(1, 4)]).toEqual([[], ["wrong"], ["noted"]]);
 });
+
+/** A commits alone, in a log that counts from 0. `none` is printed for -1 in the `fields`. */
+function commitsAlone(none: string, fields: string): ReturnType<typeof checked> {
+  const run = JSON.stringify([
+    asks("AB", 1, [-1, -1], true),
+    appends("AB", 1, [-1, -1], [1, 1], false, -1),
+    appends("AB", 1, [1, 1], [], false, 1),
+  ]).replaceAll(new RegExp(`(?<=(?:${fields})":)-1`, "g"), none);
+  return checked(TEST, JSON.parse(run) as object[], PASSED);
+}
+
+it.each(["-1", "null", "4294967295", "18446744073709551615", '"18446744073709551615"'])(
+  "reads %s as no entry",
+  (none) => {
+    for (const fields of ["Index|Commit", "Index|Commit|Term"]) {
+      expect(commitsAlone(none, fields).findings.map(({ sentence }) => sentence)).toEqual([
+        "A committed entry 2 in term 1, when only 1 of 3 nodes were known to have it.",
+      ]);
+    }
+  },
+);
+
+it.each([
+  ["prevLogIndex", "early-commit"],
+  ["leaderCommit", "early-commit"],
+  ["lastLogIndex", "stale-vote"],
+] as const)("with an unreadable %s, lists %s as not checked", (field, kind) => {
+  for (const none of ['"none"', "false", "0.5", "9223372036854775807"]) {
+    const rule = commitsAlone(none, field).rules.find(({ kinds }) => kinds.includes(kind));
+    expect(rule?.missing).toContain(`not clear where \`${field}\``);
+  }
+});

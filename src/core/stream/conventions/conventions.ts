@@ -35,6 +35,8 @@ export class Conventions {
     lastApplied: 0,
   };
   #appliedShift = 0;
+  #hasUnreadVotes = false;
+  #hasUnreadCommits = false;
   readonly #appends = new AppendCounting();
   readonly #votes = new EndCounting();
   readonly #states = new EndCounting();
@@ -115,11 +117,13 @@ export class Conventions {
     } else if (details === "request-vote") {
       this.asksItself ||= source === target;
       const [index, term] = [fields.number("lastLogIndex"), fields.number("lastLogTerm")];
+      this.#hasUnreadVotes ||= fields.isUnreadable("lastLogIndex");
       this.#votes.learn(source, fields.term ?? 0, index, term);
     } else if (details === "append-entries" || details === "heartbeat") {
       this.showsEntries ||= fields.has("entries");
       this.hasUnreadEntries ||= fields.entryTerms === undefined;
       this.#first.leaderCommit ??= fields.number("leaderCommit");
+      this.#hasUnreadCommits ||= fields.isUnreadable("leaderCommit");
       this.#appends.learn(target, fields);
       this.#votes.measure(source, fields);
       this.#states.measure(source, fields);
@@ -129,9 +133,13 @@ export class Conventions {
   /** Draws the conclusions, and lists all that a reader may depend on. */
   #settle(): readonly unknown[] {
     const [first, appends] = [this.#first, this.#appends.shift];
-    const votes = this.#votes.shiftAmong([this.#votes.byEmptyLog ?? appends, appends], appends);
+    const votes = this.#hasUnreadVotes
+      ? undefined
+      : this.#votes.shiftAmong([this.#votes.byEmptyLog ?? appends, appends], appends);
     const states = this.#states.shiftAmong(this.#likelyInStates(appends), appends);
-    const leaderCommit = commitShift(first.leaderCommit, appends);
+    const leaderCommit = this.#hasUnreadCommits
+      ? undefined
+      : commitShift(first.leaderCommit, appends);
     const commitIndex = commitShift(first.commitIndex, states);
     const lastApplied = commitShift(first.lastApplied, states);
     // A service numbers its snapshots, and may count otherwise than its log.

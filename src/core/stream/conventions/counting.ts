@@ -17,6 +17,10 @@ export class AppendCounting {
   /** -1 alone proves nothing: it may mean “none”, or precede a dummy entry of term 0. */
   learn(follower: string, fields: RaftFields): void {
     const [index, term] = [fields.number("prevLogIndex"), fields.number("prevLogTerm")];
+    const isUnreadable = fields.isUnreadable("prevLogIndex") || fields.isUnreadable("prevLogTerm");
+    // Once the log's start is known, a careless heartbeat hides nothing.
+    if (isUnreadable && (this.#start === undefined || fields.entryTerms?.length !== 0))
+      this.#decide(undefined);
     if (this.#isFinal || index === undefined || term === undefined) return;
     const [terms, link] = [fields.entryTerms ?? [], `${fields.term} ${follower}`];
     if (index >= 0 && term > 0) this.#onEntry(index, fields.entryTerms?.length !== 0, link);

@@ -106,6 +106,17 @@ export type Shift = number | undefined;
 type IndexName = "prevLogIndex" | "lastLogIndex" | "leaderCommit" | "lastIncludedIndex";
 export type MessageShifts = Readonly<Record<IndexName, Shift>>;
 
+/** How a type without negative numbers says “no entry”. 2^64 - 1 is parsed as 2^64. */
+const NONE: ReadonlySet<unknown> = new Set([null, 2 ** 32 - 1, 2 ** 64]);
+/** What that stands for, in the fields that can name no entry. */
+const IF_NONE: Partial<Record<FieldName, number>> = {
+  prevLogIndex: -1,
+  prevLogTerm: 0,
+  lastLogIndex: -1,
+  lastLogTerm: 0,
+  leaderCommit: -1,
+};
+
 export class RaftFields {
   readonly #shifts: MessageShifts | undefined;
   readonly #fields: Fields;
@@ -121,9 +132,15 @@ export class RaftFields {
     return this.#fields[name] !== undefined;
   }
 
-  /** As it was printed. */
+  /** It is there, but is no whole number. */
+  isUnreadable(name: FieldName): boolean {
+    return this.has(name) && this.number(name) === undefined;
+  }
+
+  /** In the program's own numbering. */
   number(name: FieldName): number | undefined {
     const value = numberOf(this.#fields[name]);
+    if (NONE.has(value ?? this.#fields[name]) && name in IF_NONE) return IF_NONE[name];
     return Number.isSafeInteger(value) ? value : undefined;
   }
 
