@@ -124,3 +124,20 @@ it.each([
     expect(rule?.missing).toContain(`not clear where \`${field}\``);
   }
 });
+
+it.each([0, 1])("counts from 1 where progress stopped, in a log that counts from %i", (first) => {
+  const [none, last] = [first - 1, first + 3];
+  const written = ["AB", "AC"].map((link) => appends(link, 1, [none, 0], [1, 1, 1, 1], true, none));
+  const beat = (link: string, isTaken = true) => appends(link, 1, [last, 1], [], isTaken, last);
+  const cause = (...steps: object[]) => checked(TEST, written, steps).tests[0]?.cause?.sentence;
+  expect(cause([beat("AB"), applies("B", 1)])).toContain(
+    "told that entry 4 is committed, but applied nothing after entry 1.",
+  );
+  expect(cause([times(5, () => [beat("AB"), beat("AC", false)])], FAILED)).toContain(
+    `prevLogIndex stayed at 4${first === 0 ? " (counting from 1)" : ""}.`,
+  );
+  const applied = TEST.members.map((node) => times(4, (n) => applies(node, n)));
+  expect(cause([applied, times(12, () => [100, beat("AB"), beat("AC")])], FAILED)).toContain(
+    "entries up to 4, and its commit index had been 4 for",
+  );
+});

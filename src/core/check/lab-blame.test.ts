@@ -163,7 +163,7 @@ it.each<[string, Step, string]>([
       applies("B", 1),
       appends("AB", 1, [4, 1], [], true, 4),
     ],
-    "B had accepted leaderCommit 4, but applied nothing after entry 1.",
+    "B had been told that entry 4 is committed, but applied nothing after entry 1.",
   ],
 ])("names what to look at first if %s", (_what, steps, sentence) => {
   expect(checked(TEST, steps).tests[0]?.cause?.sentence).toContain(sentence);

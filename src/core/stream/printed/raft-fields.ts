@@ -144,6 +144,12 @@ export class RaftFields {
     return Number.isSafeInteger(value) ? value : undefined;
   }
 
+  /** Counted from 1, as in findings; undefined if the numbering is not settled. */
+  index(name: IndexName): number | undefined {
+    const [index, shift] = [this.number(name), this.#shifts ? this.#shifts[name] : 0];
+    return index === undefined || shift === undefined ? undefined : index + shift;
+  }
+
   /** Programs count terms from 1: 0 is a field that was not set. */
   get term(): number | undefined {
     const term = this.number("term") ?? 0;
@@ -168,20 +174,20 @@ export class RaftFields {
   }
 
   get lastLog(): LogPosition | undefined {
-    return positionOf(this.#index("lastLogIndex"), this.number("lastLogTerm"));
+    return positionOf(this.index("lastLogIndex"), this.number("lastLogTerm"));
   }
 
   get prevLog(): LogPosition | undefined {
-    return positionOf(this.#index("prevLogIndex"), this.number("prevLogTerm"));
+    return positionOf(this.index("prevLogIndex"), this.number("prevLogTerm"));
   }
 
   /** Where a snapshot ends. */
   get snapshot(): LogPosition | undefined {
-    return positionOf(this.#index("lastIncludedIndex"), this.number("lastIncludedTerm"));
+    return positionOf(this.index("lastIncludedIndex"), this.number("lastIncludedTerm"));
   }
 
   get leaderCommit(): number {
-    return this.#index("leaderCommit") ?? 0;
+    return this.index("leaderCommit") ?? 0;
   }
 
   /** The terms of the new entries; undefined if they can't be read. */
@@ -216,11 +222,6 @@ export class RaftFields {
       positions.push(position);
     }
     return positions;
-  }
-
-  #index(name: IndexName): number | undefined {
-    const [index, shift] = [this.number(name), this.#shifts ? this.#shifts[name] : 0];
-    return index === undefined || shift === undefined ? undefined : index + shift;
   }
 
   #flag(name: FieldName): boolean | undefined {

@@ -97,8 +97,8 @@ function toldToApply({ followers }: Reign, applies: ApplyRules): Stall | undefin
     nodes: [node],
     proof: [applied.proof, accepted],
     sentence: (name) =>
-      `The recording ends before the test does. ${name(node)} had accepted leaderCommit ` +
-      `${accepted.fields.number("leaderCommit")}, ` +
+      `The recording ends before the test does. ${name(node)} had been told that entry ` +
+      `${accepted.fields.leaderCommit} is committed, ` +
       `but applied nothing after entry ${applied.index}.`,
     advice:
       `${CRASHED} If it crashed, check that a follower has all that it accepts, and commits no ` +

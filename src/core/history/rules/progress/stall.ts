@@ -112,12 +112,15 @@ function refusals(
   { first, last }: NonNullable<Follower["refused"]>,
   begin: Stall["sentence"],
 ): Stall {
-  const [from, to] = [first, last].map(({ request }) => request.fields.number("prevLogIndex"));
+  const [from, to] = [first, last].map(({ request }) => request.fields.index("prevLogIndex"));
   const moved = from === to ? `stayed at ${from}` : `went from ${from} to ${to}`;
+  const counted = to === last.request.fields.number("prevLogIndex") ? "" : " (counting from 1)";
+  const during =
+    from === undefined || to === undefined ? "" : `, while prevLogIndex ${moved}${counted}`;
   return {
     nodes: [last.reply.message.source, last.request.message.source],
     proof: [first.request, last.request, last.reply],
-    sentence: (name) => begin(name) + (from === undefined ? "." : `, while prevLogIndex ${moved}.`),
+    sentence: (name) => `${begin(name)}${during}.`,
     advice:
       "After a refusal nextIndex must go back, if need be by a whole term at once. Check that " +
       "the follower compares the right entry.",
@@ -184,7 +187,7 @@ function underLeader(reign: Reign, all: readonly Reign[], end: EndOfTest): Stall
   const often = isHasty ? ` It sent each follower a message every ${Math.round(pause)} ms.` : "";
   const still = test.ago(reign.commitProof.at);
   const isStill =
-    !reign.hasUnread && still >= LONG_MS && commit === reign.last.fields.number("leaderCommit");
+    !reign.hasUnread && still >= LONG_MS && commit === reign.last.fields.index("leaderCommit");
   const log = isStill
     ? ` It had sent ${sent}, and its commit index had been ${commit} for ${seconds(still)}.`
     : "";
