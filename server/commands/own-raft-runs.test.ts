@@ -8,8 +8,16 @@ const RUNS = join(import.meta.dirname, "../../testing/lab-runs");
 it.each<[string, number, RegExp]>([
   ["earlier-test-two-leaders", 0, /No checked rule was broken/],
   ["stopped-node-reports", 0, /No checked rule was broken/],
-  ["stopped-node-two-votes", 0, /Not proved: S0 voted for S2 and for S0 in term 2\. A stopped/],
-  ["lagging-reply-terms", 0, /Not proved: S2 voted for S2 and for S0 in term 4\. This program/],
+  [
+    "stopped-node-two-votes",
+    0,
+    /Not proved: S0 voted for S2 and for S0 in term 2\. Its own .* A stopped/,
+  ],
+  [
+    "lagging-reply-terms",
+    0,
+    /Not proved: S2 voted for S2 and for S0 in term 4\. Its own .* This program/,
+  ],
   ["asks-itself-for-a-vote", 0, /one vote in a term[^]*No checked rule was broken\./],
   ["counts-from-zero-a", 0, /Checked: .* commits,[^]*No checked rule was broken\./],
   ["counts-from-zero-c", 0, /^(?![^]*only 1 of 5)[^]*Checked: .* commits,/],

@@ -141,3 +141,15 @@ it.each([0, 1])("counts from 1 where progress stopped, in a log that counts from
     "entries up to 4, and its commit index had been 4 for",
   );
 });
+
+it.each([
+  ["AC", "BA", true],
+  ["BA", "AC", true],
+  ["AA", "BA", false],
+  ["CA", "BA", false],
+])("after the requests %s and %s, calls a vote of A inferred: %s", (one, other, isInferred) => {
+  const votes = [one, other].map((link) => asks(link, 1, [0, 0], true));
+  const sentence = checked(TEST, votes, PASSED).findings[0]?.sentence ?? "";
+  expect(sentence).toMatch(/^A voted for/);
+  expect(/inferred .* if A asks itself .* print that call/.test(sentence)).toBe(isInferred);
+});

@@ -13,18 +13,21 @@ import {
 /** A leads term 1, and B has its three entries. */
 const ELECTED = [asks("AB", 1, [0, 0], true), appends("AB", 1, [0, 0], [], true)];
 const WRITTEN = [ELECTED, appends("AB", 1, [0, 0], [1, 1, 1], true), appends("AB", 1, [3, 1], [])];
+const INFERRED =
+  "Its own vote is inferred from its request: if C asks itself for that vote, " +
+  "print that call and its reply too.";
 const SNAPSHOT = { from: "A", to: "B", kind: "InstallSnapshot", term: 1, call: 0, instance: 1 };
 
 it.each<[string, Step, string[]]>([
   [
     "a loser grants the winner's late request",
     [asks("CB", 1, [0, 0]), ELECTED, asks("AC", 1, [0, 0], true)],
-    ["noted: C voted for C and for A in term 1, but only after A had won."],
+    [`noted: C voted for C and for A in term 1, but only after A had won. ${INFERRED}`],
   ],
   [
     "it does so before anybody has won",
     [asks("CB", 1, [0, 0]), asks("AC", 1, [0, 0], true), appends("AB", 1, [0, 0], [])],
-    ["wrong: C voted for C and for A in term 1."],
+    [`wrong: C voted for C and for A in term 1. ${INFERRED}`],
   ],
   [
     "a deposed leader sends in a term that nobody won",

@@ -94,10 +94,13 @@ export class VoteRules {
       const hadWon =
         !hasTwoLeaders && leader?.node === later.candidate && leader.proof.at < later.proof.at;
       const isHarmless = hadWon && later.candidate !== voter;
+      const own = candidate === voter ? proof : vote.proof;
+      const isInferred = own === record.candidates.get(voter) && "details" in own.message;
       const sentence = (name: (uuid: string) => string): string => {
         const both = `${name(vote.candidate)} and for ${name(candidate)}`;
         const when = isHarmless ? `, but only after ${name(later.candidate)} had won` : "";
-        return `${name(voter)} voted for ${both} in term ${record.term}${when}.`;
+        const how = isInferred ? ` ${inferredVote(name(voter))}` : "";
+        return `${name(voter)} voted for ${both} in term ${record.term}${when}.${how}`;
       };
       const level = isHarmless ? "noted" : undefined;
       this.#report("two-votes", nodes, [vote.proof, proof], sentence, level);
@@ -121,6 +124,13 @@ export class VoteRules {
       return `${voted}, whose log ended with ${entryText(request)}: its own had ${entryText(log)}.`;
     });
   }
+}
+
+function inferredVote(voter: string): string {
+  return (
+    `Its own vote is inferred from its request: if ${voter} asks itself for that vote, ` +
+    "print that call and its reply too."
+  );
 }
 
 export function entryText({ index, term }: LogPosition): string {
