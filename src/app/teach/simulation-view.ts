@@ -175,8 +175,11 @@ export interface HuntResult extends FoundViolation {
   readonly earlierViolation: Violation | undefined;
 }
 
+/** A write without a value takes the next letter, which only the engine knows in time. */
+export type ViewerAction = Action | Omit<Extract<Action, { type: "write" }>, "value">;
+
 export interface SimulationControls extends PlaybackControls {
-  act(action: Action): void;
+  act(action: ViewerAction): void;
   restart(setup: Setup): void;
   /** Plays a run from its beginning or from `from`; returns a sentence if the text is invalid. */
   openRun(text: string, from?: Instant): string | undefined;

@@ -1,10 +1,10 @@
 /** What each button and key of the playground does now, and to which server. */
-import type { Action, HostActionType } from "../../../core/teach/simulation/index.ts";
+import type { HostActionType } from "../../../core/teach/simulation/index.ts";
 import type { View } from "../../store/index.ts";
 import {
   type SimulatedNode,
   type SimulationState,
-  type SimulationView,
+  type ViewerAction,
   controlsOf,
   simulationOf,
 } from "../simulation-view.ts";
@@ -18,7 +18,7 @@ export interface Move {
   /** The button's two words: "Write", "to S1". */
   readonly label: readonly [verb: string, target: string];
   /** Undefined while it is impossible. */
-  readonly action: Action | undefined;
+  readonly action: ViewerAction | undefined;
 }
 
 export function movesOf(view: View): Readonly<Record<MoveName, Move>> | undefined {
@@ -42,7 +42,7 @@ export function movesOf(view: View): Readonly<Record<MoveName, Move>> | undefine
   return {
     crash: on(target?.status === "stopped" ? "restart" : "crash", target),
     restart: on("restart", latest),
-    write: writeTo(target?.uuid === selected ? target : newestLeader(state), simulation),
+    write: writeTo(target?.uuid === selected ? target : newestLeader(state)),
     cut: on(target && state.isolated.includes(target.id) ? "reconnect" : "isolate", target),
     heal: { label: [text.verbs.heal, ""], action: hasCut(state) ? { type: "heal" } : undefined },
     drop: { label: text.drop, action: next && { type: "drop-message", id: next.id } },
@@ -50,13 +50,10 @@ export function movesOf(view: View): Readonly<Record<MoveName, Move>> | undefine
   };
 }
 
-/** The values are A, B, C and so on. */
-function writeTo(node: SimulatedNode | undefined, { explanations }: SimulationView): Move {
-  const count = explanations.filter(({ kind }) => kind === "added").length;
-  const value = String.fromCodePoint(65 + (count % 26));
+function writeTo(node: SimulatedNode | undefined): Move {
   return {
     label: [text.verbs.write, node === undefined ? "" : text.to(node.name)],
-    action: node && { type: "write", node: node.id, key: "x", value },
+    action: node && { type: "write", node: node.id, key: "x" },
   };
 }
 

@@ -139,7 +139,15 @@ export class Engine {
 
   #act({ at, action }: Extract<EngineRequest, { type: "act" }>): string | undefined {
     if (at !== undefined) this.#moveTo(at, Infinity);
-    const refusal = this.#history.act(action, this.#onFact);
+    const history = this.#history;
+    const isWrite = action.type === "write";
+    const refusal = history.act(
+      isWrite ? { value: history.nextLetter, ...action } : action,
+      this.#onFact,
+    );
+    // While it is paused, a write that waits for the server's disk would not show.
+    if (isWrite && at === undefined && refusal === undefined)
+      history.drainInbox(action.node, this.#onFact);
     this.#monitorRules();
     return refusal;
   }

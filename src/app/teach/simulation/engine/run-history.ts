@@ -22,6 +22,7 @@ import {
   stepOne,
   timedAction,
 } from "../../../../core/teach/simulation/index.ts";
+import type { NodeId } from "../../../../core/teach/raft/index.ts";
 import { requireValue } from "../../../../core/base/index.ts";
 
 interface Checkpoint {
@@ -161,6 +162,25 @@ export class RunHistory {
     this.#done++;
     this.world = world;
     return undefined;
+  }
+
+  /** The value of the next write: A, B, C and so on. */
+  get nextLetter(): string {
+    const writes = this.run.actions.filter(({ action }) => action.type === "write");
+    return String.fromCodePoint(65 + (writes.length % 26));
+  }
+
+  /** Advances until that server, if it runs, has taken the inputs that now wait for its disk. */
+  drainInbox(node: NodeId, onFact?: FactListener): void {
+    const find = () =>
+      this.world.hosts.find(({ id, status }) => id === node && status === "running");
+    let host = find();
+    const last = host?.inbox.at(-1);
+    while (host && host.dueAt < MAX_RUN_TIME) {
+      if (last === undefined || !host.inbox.includes(last)) return;
+      this.forward(host.dueAt, Infinity, onFact);
+      host = find();
+    }
   }
 
   /** Drops the known future. */

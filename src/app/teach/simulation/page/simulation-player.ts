@@ -11,7 +11,6 @@ import {
   since,
 } from "../../../../core/base/index.ts";
 import {
-  type Action,
   MAX_RUN_TIME,
   type Microseconds,
   type Run,
@@ -19,6 +18,7 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import type { Close, Sink } from "../../../sources/index.ts";
 import type { PastView } from "../../../store/index.ts";
+import type { ViewerAction } from "../../simulation-view.ts";
 import { SimulationClock } from "./simulation-clock.ts";
 import type { EngineResponse, EngineRequest } from "../protocol/engine-protocol.ts";
 import { PastState } from "./past-state.ts";
@@ -83,7 +83,7 @@ export class SimulationPlayer {
     return this.#clock.isPlaying;
   }
 
-  act(action: Action): void {
+  act(action: ViewerAction): void {
     this.#jump({ type: "act", at: this.isPlaying ? this.#time : undefined, action });
   }
 

@@ -1,12 +1,6 @@
 /** What the page and the simulation's worker exchange: requests, responses and jobs, as data. */
 import type { Fault } from "../../../../core/teach/raft/index.ts";
-import type {
-  Action,
-  Caption,
-  Cover,
-  Microseconds,
-  Run,
-} from "../../../../core/teach/simulation/index.ts";
+import type { Caption, Cover, Microseconds, Run } from "../../../../core/teach/simulation/index.ts";
 import type { Close } from "../../../sources/index.ts";
 import type { JobEvent, RunRecording } from "../../../store/index.ts";
 import type {
@@ -15,6 +9,7 @@ import type {
   RunHash,
   SimulationView,
   TimedExplanation,
+  ViewerAction,
 } from "../../simulation-view.ts";
 
 export type EngineRequest =
@@ -25,7 +20,7 @@ export type EngineRequest =
   /** The page was paused at this time; drop anything simulated after it. */
   | { readonly type: "stop-at"; readonly at: Microseconds }
   /** Without a time, the action happens where the engine is. */
-  | { readonly type: "act"; readonly at: Microseconds | undefined; readonly action: Action }
+  | { readonly type: "act"; readonly at: Microseconds | undefined; readonly action: ViewerAction }
   | { readonly type: "step" }
   | { readonly type: "set-captions"; readonly captions: readonly Caption[] }
   | { readonly type: "set-cover"; readonly cover: Cover }
