@@ -6,6 +6,7 @@ import type { View } from "../../store/index.ts";
 import { termClass, useSize } from "../lessons/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { instantOf } from "../simulation/index.ts";
+import { leadsOf } from "./leads.ts";
 import { setUpUntil } from "./open-playground.ts";
 import { playgroundText as text } from "./playground.text.ts";
 
@@ -68,19 +69,13 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
 function partsOf(view: View, end: number, letter: number) {
   const simulation = simulationOf(view);
   const all = (simulation?.allExplanations ?? []).filter(({ at }) => at <= end);
-  const leads: { from: number; to: number; lane: number; label: string; term: number }[] = [];
-  for (const [index, { at: from, term, uuid }] of all.entries()) {
-    if (term === undefined) continue;
-    const ended = all.find(
-      (next, later) =>
-        later > index && next.uuid === uuid && ["stopped", "stepped-down"].includes(next.kind),
-    );
-    const to = ended?.at ?? end;
+  const played = Math.max(simulation?.state.at ?? 0, view.session?.liveTime() ?? 0);
+  const leads = leadsOf(all, Math.min(end, played)).map((lead) => {
+    const { from, to, term, uuid } = lead;
     const name = simulation?.state.nodes.find((node) => node.uuid === uuid)?.name ?? "";
     const label = [text.led(name, term), name].find((each) => fits(each, to - from, letter)) ?? "";
-    const lane = leads.some((other) => other.lane === 0 && other.to > from) ? 1 : 0;
-    leads.push({ from, to, lane, label, term });
-  }
+    return { ...lead, label };
+  });
   const start = instantOf(setUpUntil(simulation?.runText, view.exercise));
   const done = all.filter(
     ({ at, mark }, n) => mark && at >= start && !(all[n + 1]?.mark && all[n + 1]?.at === at),
