@@ -16,7 +16,7 @@ export {
 } from "./picture/MovingParts.tsx";
 export { MOST_WIRED, RingDrawing, ServerLabel, cutOf, pathOf, useSize } from "./picture/Ring.tsx";
 export { ServerIcon } from "./picture/ServerShape.tsx";
-export { logRows } from "./picture/log-cells.ts";
+export { logRows, marksBefore } from "./picture/log-cells.ts";
 export {
   type CutLine,
   type RingLayout,

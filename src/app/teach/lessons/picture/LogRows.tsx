@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../../lessons.text.ts";
-import type { LogCell, LogRow } from "./log-cells.ts";
+import { type LogCell, type LogRow, progressMarks } from "./log-cells.ts";
 import { ServerIcon } from "./ServerShape.tsx";
 import {
   type DrawnCluster,
@@ -98,9 +98,7 @@ export function ProgressMarks(props: {
   first: number;
 }) {
   const { node, leader, first } = props;
-  const { matchIndex = 0, nextIndex = 0 } =
-    leader?.followers.find(({ uuid }) => uuid === node.uuid) ?? {};
-  return Object.entries({ "●": matchIndex, "▲": nextIndex })
+  return progressMarks(node, leader)
     .filter(([, index]) => index >= first)
     .map(([sign, index]) => (
       <div
@@ -123,7 +121,9 @@ export function keepInView(scroller: HTMLElement | null, index: number | undefin
       ? cell.offsetLeft + cell.offsetWidth + gap - scroller.clientWidth
       : 0;
   });
-  if (scroller !== null) observer.observe(scroller);
+  for (const box of [scroller, scroller?.querySelector(".log-head")]) {
+    if (box) observer.observe(box);
+  }
   return () => observer.disconnect();
 }
 

@@ -4,7 +4,7 @@ import { replay, setupOf } from "../../../../core/teach/simulation/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
 import { findStep } from "../lesson-plans.ts";
-import { askedFrames, columnCount, focusedOn, logRows } from "./log-cells.ts";
+import { askedFrames, columnCount, focusedOn, logRows, marksBefore } from "./log-cells.ts";
 import { roleText, voterCount, withNewLearners } from "./server-status.ts";
 
 const { plan, planned } = requireValue(findStep({ id: "old-terms", step: "c" }), "a step");
@@ -123,4 +123,12 @@ test("a question about an entry shows only the messages that carry it", () => {
   expect(inFlight.map(({ kind }) => kind)).toEqual(
     Array.from({ length: 4 }, () => "append-entries"),
   );
+});
+
+test("a mark before the cells in view is given as a number", () => {
+  const follower = server(2, []);
+  const leader = { ...server(1, []), followers: [{ uuid: "node-2", matchIndex: 0, nextIndex: 3 }] };
+  expect(marksBefore(3, follower, leader)).toEqual(["●0"]);
+  expect(marksBefore(4, follower, leader)).toEqual(["●0", "▲3"]);
+  expect(marksBefore(4, leader, leader)).toEqual([]);
 });

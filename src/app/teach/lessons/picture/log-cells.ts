@@ -116,3 +116,16 @@ export function columnCount(steps: readonly PlannedStep[]): number {
   );
   return Math.max(1, ...ends);
 }
+
+/** The sign and the index of a server's matchIndex and nextIndex; none unless it is a follower. */
+export function progressMarks(node: SimulatedNode, leader: SimulatedNode | undefined) {
+  const known = leader?.followers.find(({ uuid }) => uuid === node.uuid);
+  return known ? Object.entries({ "●": known.matchIndex, "▲": known.nextIndex }) : [];
+}
+
+/** The marks that lie before the first index in view, each with its number. */
+export function marksBefore(first: number, node: SimulatedNode, leader: SimulatedNode | undefined) {
+  return progressMarks(node, leader)
+    .filter(([, index]) => index < first)
+    .map((mark) => mark.join(""));
+}

@@ -1,5 +1,5 @@
 /** The ring and the logs, with their key. */
-import { type CSSProperties, useLayoutEffect, useRef } from "react";
+import { type CSSProperties, useLayoutEffect, useRef, useState } from "react";
 import { Button } from "../../../parts/controls/index.ts";
 import { useActions, useView } from "../../../parts/page/index.ts";
 import * as picture from "../../lessons/index.ts";
@@ -91,11 +91,20 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
     (_, back) => last - back,
   ).toReversed();
   useLayoutEffect(() => picture.keepInView(scroller.current, newest), [newest]);
+  const [hidden, setHidden] = useState(0);
+  const first = indexes[0] ?? 1;
   const headOf = (node: SimulatedNode) => (
-    <bdi className={`server-name${node === target ? " chosen" : ""}`}>{node.name}</bdi>
+    <>
+      <bdi className={`server-name${node === target ? " chosen" : ""}`}>{node.name}</bdi>
+      {leader && (
+        <span className="marks-before">
+          {picture.marksBefore(first + hidden, node, leader).join("\n")}
+        </span>
+      )}
+    </>
   );
   const marksOf = (node: SimulatedNode) => (
-    <picture.ProgressMarks {...{ node, leader }} first={indexes[0] ?? 1} />
+    <picture.ProgressMarks {...{ node, leader }} first={first} />
   );
   const letters = Math.max(...rows.map(({ node }) => node.name.length));
   const entries = isExercise ? Math.min(newest, MOST_IN_VIEW) : 0;
@@ -107,6 +116,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
         tabIndex={0}
         aria-label={text.logs}
+        onScroll={({ currentTarget }) => setHidden(hiddenColumns(currentTarget))}
         data-crowded={rows.length > 6}
         data-spare={last - Math.max(newest, 5)}
       >
@@ -120,6 +130,16 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
       </section>
       <ProgressButton leader={leader?.name} />
     </div>
+  );
+}
+
+/** How many columns have their left edge, where the marks are, under the heads of the rows. */
+function hiddenColumns(scroller: HTMLElement): number {
+  const edge = scroller.querySelector(".log-head")?.getBoundingClientRect().right ?? 0;
+  const columns = [...scroller.querySelectorAll("[data-index]")];
+  return Math.max(
+    0,
+    columns.findIndex((column) => column.getBoundingClientRect().left >= edge),
   );
 }
 
