@@ -28,7 +28,7 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
   await keyboard.press("Shift+Tab");
   await expect(message.getByRole("button", { name: messageText.drop })).toBeFocused();
   await keyboard.press("Enter");
-  await expect(message).toContainText(messageText.gone);
+  await expect(message).toContainText(messageText.dropped);
   await expect(list.getByRole("listitem")).toHaveCount(3);
   await message.getByRole("button", { name: messageText.close }).click();
   await expect(message).toHaveCount(0);

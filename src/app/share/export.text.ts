@@ -89,7 +89,7 @@ export const shareText = {
 export const classroomShareText = {
   link: {
     text: "Opens what you see now; a run with captions opens at the first.",
-    forStudents: "For students: your lesson without the editor, which shows the answers.",
+    forStudents: "For students: your lesson without the editor, so it gives no answer away.",
     isLocal: (beginning: string) =>
       `Students cannot open this link: it points to your own computer (${beginning}). ` +
       "Give them the HTML file instead.",

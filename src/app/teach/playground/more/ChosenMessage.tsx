@@ -20,7 +20,12 @@ export function ChosenMessage() {
   const isAlone = usePlayground(({ side }) => side === "message");
   const [chosen, controls] = [open?.simulation.chosenMessage, open?.controls];
   const section = useRef<HTMLElement>(null);
-  const focus = (): void => section.current?.focus();
+  const [dropped, setDropped] = useState<number>();
+  if (dropped !== undefined && dropped !== chosen) setDropped(undefined);
+  const onDrop = (): void => {
+    setDropped(chosen);
+    section.current?.focus();
+  };
   useEffect(() => {
     if (chosen !== undefined) section.current?.focus();
   }, [chosen]);
@@ -35,6 +40,7 @@ export function ChosenMessage() {
   const { state } = open.simulation;
   const message = state.inFlight.find(({ id }) => id === chosen);
   const name = (id: number): string => nameOf(state, uuidOf(id));
+  const gone = dropped === undefined || open.simulation.refusal ? text.gone : text.dropped;
   const close = isAlone ? closeSide : () => controls?.chooseMessage(undefined);
   return (
     <section
@@ -53,10 +59,10 @@ export function ChosenMessage() {
         <IconButton icon="close" label={text.close} onClick={close} />
       </div>
       {message === undefined ? (
-        <p>{chosen === undefined ? text.inFlight(state.inFlight.length, Infinity) : text.gone}</p>
+        <p>{chosen === undefined ? text.inFlight(state.inFlight.length, Infinity) : gone}</p>
       ) : (
         <>
-          <Buttons {...open} message={message} onDrop={focus} />
+          <Buttons {...open} message={message} onDrop={onDrop} />
           <Facts facts={messageFields(message.body, name)} />
           <Facts
             facts={[
