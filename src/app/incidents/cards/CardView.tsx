@@ -1,5 +1,5 @@
 /** A card: what happened, when and why; open, it has the steps, and ways to look closer. */
-import { type ComponentProps, useId, useRef } from "react";
+import { type ComponentProps, useId, useMemo, useRef } from "react";
 import {
   type IncidentStep,
   type NameOfUuid,
@@ -150,6 +150,12 @@ function Elections(props: { session: Session; elections: readonly ElectionSpan[]
   const { session, elections } = props;
   const { view } = usePage();
   const format = useView(instantFormat);
+  const span = elections.length === 1 ? elections[0] : undefined;
+  // A replay reads the timeline back from its end: too much for every render.
+  const told = useMemo(
+    () => (span?.to === undefined ? undefined : replayOf(session, span)),
+    [session, span],
+  );
   if (elections.length > 1) {
     return (
       <div className="buttons">
@@ -161,8 +167,7 @@ function Elections(props: { session: Session; elections: readonly ElectionSpan[]
       </div>
     );
   }
-  const [span] = elections;
-  const { sections = [], votes = "" } = (span?.to !== undefined && replayOf(session, span)) || {};
+  const { sections = [], votes = "" } = told ?? {};
   const reasons = sections.map(({ reason }) => reason).filter(Boolean);
   return (
     votes !== "" && (

@@ -1,5 +1,5 @@
 /** Finds the elections of a history, and the time range that each one is replayed from. */
-import { type Instant, instant } from "../../base/index.ts";
+import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
 import { type TimelineHistory, electionsOf } from "../fold/index.ts";
 import type { Incident, IncidentGroup } from "../incidents/index.ts";
 
@@ -15,10 +15,17 @@ export interface ElectionSpan {
   readonly incident: Incident | undefined;
 }
 
+/** A history keeps the same list of incidents until something changes. */
+const known = new WeakMap<readonly Incident[], readonly ElectionSpan[]>();
+
 /** Oldest first. */
-export function findElections(
-  history: Pick<TimelineHistory, "tenures" | "incidents">,
-): readonly ElectionSpan[] {
+export function findElections(history: TimelineHistory): readonly ElectionSpan[] {
+  const spans = known.get(history.incidents) ?? listElections(history);
+  known.set(history.incidents, spans);
+  return spans;
+}
+
+function listElections(history: TimelineHistory): readonly ElectionSpan[] {
   const { incidents } = history;
   const tenures = history.tenures.toSorted((a, b) => a.begin - b.begin);
   const predecessors = new Map(tenures.map((tenure, index) => [tenure, tenures[index - 1]]));
@@ -52,6 +59,8 @@ export function electionsIn(
 ): readonly ElectionSpan[] {
   const types = new Set(["leaderless", "leader-change", "two-leaders", "election", "churn"]);
   if (!incidents.some(({ type }) => types.has(type))) return [];
+  const firstAfter = (at: number): number =>
+    firstIndexWhere(0, spans.length, (index) => (spans[index]?.to ?? Infinity) > at);
   // Groups that begin together are moved apart by a fraction of a millisecond.
-  return spans.filter(({ to = Infinity }) => to > begin - 1 && to <= (end ?? Infinity));
+  return spans.slice(firstAfter(begin - 1), firstAfter(end ?? Infinity));
 }
