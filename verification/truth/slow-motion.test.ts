@@ -147,7 +147,7 @@ test("the replays of many simulated worlds are true", { tags: "long" }, () => {
   for (let seed = 5; seed < shortOrLong(30, 500); seed++) checkWorld(seed);
 });
 
-test("the replays of real recordings are true, also with late and missing events", () => {
+test("the replays of real recordings are true, also when disturbed", { tags: "long" }, () => {
   const names = readdirSync(new URL("../../testing/exporter-runs", import.meta.url))
     .filter((name) => name.endsWith(".ndjson.gz"))
     .map((name) => name.replace(".ndjson.gz", ""));
