@@ -56,6 +56,8 @@ test("the page shows how much it has read", async ({ page, plain }, info) => {
     globalThis.Worker = class extends globalThis.Worker {
       constructor(url: string | URL, options?: WorkerOptions) {
         super(url, options);
+        // The worker that keeps time for the alarms sends messages without data.
+        if (!String(url).includes("reading-worker")) return;
         let isHeld = false;
         this.addEventListener("message", (event: MessageEvent<{ type?: string }>) => {
           const { data, isTrusted } = event;
