@@ -1,7 +1,7 @@
 /** Explains the elections of a member that was cut off: while it is away, and when it returns. */
-import type { Reign, TimedFact } from "../log-history.ts";
-import type { LogMember } from "../members/members.ts";
-import { BEFORE_MS, type Cause, removalsIn, troubles } from "./causes.ts";
+import type { Reign, TimedFact } from "./log-history.ts";
+import type { LogMember } from "../place/members/members.ts";
+import { BEFORE_MS, type Cause, removalsIn, troubles } from "../diagnose/elections/causes.ts";
 import type { PlainElection } from "./elections.ts";
 import type { FactIndex } from "./fact-index.ts";
 

@@ -1,6 +1,6 @@
 /** Tracks which members have lost a leader. Such a member may just be cut off itself. */
-import type { LogSystem } from "../log-fact.ts";
-import type { LogMember } from "../members/members.ts";
+import type { LogSystem } from "../read/log-fact.ts";
+import type { LogMember } from "../place/members/members.ts";
 import { NOTICED_MS } from "./lives.ts";
 
 interface Doubt {

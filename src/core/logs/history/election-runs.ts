@@ -1,8 +1,8 @@
 /** Runs of elections, failed or in churn, which the answer tells and the timeline marks once. */
 import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import type { ExplainedPlace, Problem } from "../../stream/protocol/index.ts";
-import { placesOf } from "../explanations.ts";
-import type { LogHistory, MemberEvent } from "../log-history.ts";
+import { placesOf } from "../recording/explanations.ts";
+import type { LogHistory, MemberEvent } from "./log-history.ts";
 import { isCandidate } from "./cut-off.ts";
 
 /** An election, with members by their names. */

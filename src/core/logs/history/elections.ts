@@ -1,9 +1,9 @@
 /** Finds the elections in logs: by term, or by the leader that each one produced. */
 import { groupBy, only } from "../../base/index.ts";
-import type { LogElection, LogVote, Reason, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import type { LogElection, LogVote, Reason, Reign, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
 import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
-import { besideElections, isBallot } from "../records/fact-kinds.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 

@@ -1,10 +1,10 @@
 /** Finds which members were restarted, cut off, added or removed. */
 import { type CutSources, cutsIn } from "./lost-contact.ts";
 import type { FactIndex } from "./fact-index.ts";
-import type { MemberEvent, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import type { MemberEvent, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
 import { STARTING_MS } from "./lives.ts";
-import { besideElections } from "../records/fact-kinds.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
 
 export function eventsOf(
   facts: readonly TimedFact[],

@@ -1,10 +1,10 @@
 /** Finds facts by member and time, however many there are. */
 import { entryOf, firstIndexWhere, groupBy } from "../../base/index.ts";
-import type { TimedFact } from "../log-history.ts";
-import type { LogMember } from "../members/members.ts";
-import { besideElections } from "../records/fact-kinds.ts";
-import { PerMember } from "../members/per-member.ts";
-import type { KeptFact, Trouble } from "../log-fact.ts";
+import type { TimedFact } from "./log-history.ts";
+import type { LogMember } from "../place/members/members.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
+import { PerMember } from "../place/members/per-member.ts";
+import type { KeptFact, Trouble } from "../read/log-fact.ts";
 
 /** More facts than this add nothing to the explanation of one election. */
 const LIMIT = 200;

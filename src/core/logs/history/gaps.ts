@@ -1,15 +1,15 @@
 /** Finds the periods that a member's own log doesn't cover, and whose logs fill in. */
 import { groupBy } from "../../base/index.ts";
-import type { Clocks } from "../clocks/clocks.ts";
+import type { Clocks } from "../place/clocks/clocks.ts";
 import {
   type LogHistory,
   type MemberGap,
   type TimeSpan,
   historyEnd,
   isEarlier,
-} from "../log-history.ts";
-import type { ReadLogs } from "../log-reader.ts";
-import type { LogMember } from "../members/members.ts";
+} from "./log-history.ts";
+import type { ReadLogs } from "../read/log-reader.ts";
+import type { LogMember } from "../place/members/members.ts";
 import type { Lives } from "./lives.ts";
 
 /** Followers may take this long to notice anything. */

@@ -3,13 +3,13 @@
  * runs; after they end, only what others log about it counts.
  */
 import { groupBy } from "../../base/index.ts";
-import { startsUp } from "../log-fact.ts";
-import type { HowDown, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
-import { systemNamed } from "../systems/index.ts";
+import { startsUp } from "../read/log-fact.ts";
+import type { HowDown, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
+import { systemNamed } from "../read/systems/index.ts";
 import { type FactIndex, firstFrom, justAfter } from "./fact-index.ts";
-import { besideElections, isBallot } from "../records/fact-kinds.ts";
-import { PerMember } from "../members/per-member.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** A process may log for this long before the line that announces its start. */
 export const STARTING_MS = 2_000;

@@ -1,9 +1,9 @@
 /** Finds when members had no contact with the others, because they were cut off or frozen. */
-import { troubles } from "./causes.ts";
+import { troubles } from "../diagnose/elections/causes.ts";
 import { type FactIndex, firstFrom, firstReignFrom } from "./fact-index.ts";
-import type { MemberEvent, Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
-import { besideElections } from "../records/fact-kinds.ts";
+import type { MemberEvent, Reign, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
 
 /** Connections that were lost within that time belong together. */
 const TOGETHER_MS = 15_000;

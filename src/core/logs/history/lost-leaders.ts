@@ -1,7 +1,7 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
-import type { Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
-import { systemNamed } from "../systems/index.ts";
+import type { Reign, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
+import { systemNamed } from "../read/systems/index.ts";
 import { AGAIN_MS, type PlainElection } from "./elections.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
 import { STARTING_MS } from "./lives.ts";

@@ -1,9 +1,9 @@
 /**
  * A leadership in progress, and the ways it can end. It lasts only while a live member confirms it.
  */
-import type { LogSystem } from "../log-fact.ts";
-import type { Reign, TimeSpan } from "../log-history.ts";
-import type { LogMember } from "../members/members.ts";
+import type { LogSystem } from "../read/log-fact.ts";
+import type { Reign, TimeSpan } from "./log-history.ts";
+import type { LogMember } from "../place/members/members.ts";
 import { Doubts } from "./doubts.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";

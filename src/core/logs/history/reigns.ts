@@ -2,14 +2,14 @@
  * Works out who led from when to when, from the leaders' own logs and those of the others. It does
  * not rely on Raft's guarantees: terms can be reset, and a forced cluster has its own leader.
  */
-import { startsUp } from "../log-fact.ts";
-import type { Reign, TimedFact } from "../log-history.ts";
-import { type LogMember, type Members, othersIn } from "../members/members.ts";
+import { startsUp } from "../read/log-fact.ts";
+import type { Reign, TimedFact } from "./log-history.ts";
+import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
 import { NOTICED_MS, STARTING_MS } from "./lives.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenReign, type ReignSources } from "./open-reign.ts";
-import { isBallot } from "../records/fact-kinds.ts";
-import { PerMember } from "../members/per-member.ts";
+import { isBallot } from "../read/records/fact-kinds.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** With times in whole seconds, a candidacy may seem to follow the win that ended it. */
 const SAME_ELECTION_MS = 1_000;

@@ -1,8 +1,8 @@
 /** Tracks who is a member of the cluster, and who has a vote. */
-import type { TimedFact } from "../log-history.ts";
-import { type LogMember, type Members, othersIn } from "../members/members.ts";
-import { besideElections, isBallot } from "../records/fact-kinds.ts";
-import { PerMember } from "../members/per-member.ts";
+import type { TimedFact } from "./log-history.ts";
+import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** A member that starts logs all its old configurations within this time. */
 const REPLAY_MS = 1_000;

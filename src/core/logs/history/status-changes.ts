@@ -1,8 +1,8 @@
 /** The changes of members' statuses. An election has seven or more, so they are kept in columns. */
 import { firstIndexWhere } from "../../base/index.ts";
-import type { MemberStatus, StatusChange, StatusChanges } from "../log-history.ts";
-import type { LogMember } from "../members/members.ts";
-import { PerMember } from "../members/per-member.ts";
+import type { MemberStatus, StatusChange, StatusChanges } from "./log-history.ts";
+import type { LogMember } from "../place/members/members.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** A member's state at an instant. */
 export interface MemberState {

@@ -1,10 +1,10 @@
 /** Finds the times at which a member's status may change. */
-import type { KeptFact } from "../log-fact.ts";
-import type { Reign, TimedFact } from "../log-history.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import type { KeptFact } from "../read/log-fact.ts";
+import type { Reign, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
 import { NOTICED_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
-import { PerMember } from "../members/per-member.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** A live member counts as reconnected if nobody logs losing it again for this long. */
 export const LOSS_MS = 60_000;

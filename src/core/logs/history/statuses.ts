@@ -2,15 +2,15 @@
  * Works out each member's status over time. A member is up only if it recently logged something or
  * another member heard from it. Activity in the other logs alone says nothing about it.
  */
-import { startsUp } from "../log-fact.ts";
-import type { MemberStatus, Reign, StatusChanges, TimedFact } from "../log-history.ts";
-import { type LogMember, type Members, othersIn } from "../members/members.ts";
+import { startsUp } from "../read/log-fact.ts";
+import type { MemberStatus, Reign, StatusChanges, TimedFact } from "./log-history.ts";
+import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
 import { justAfter } from "./fact-index.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
 import { type MemberState, StatusLog, stateOf } from "./status-changes.ts";
 import { LOSS_MS, instantsOf, isSignOfLife } from "./status-instants.ts";
-import { PerMember } from "../members/per-member.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** A member that was not cut off hears of a new leader within this time. */
 const ELECTION_MS = 5_000;

@@ -1,11 +1,11 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
-import { factRecord } from "../records/fact-record.ts";
-import { startsUp } from "../log-fact.ts";
-import type { TimedFact } from "../log-history.ts";
-import { addressBook } from "../members/addresses.ts";
-import type { LogMember, Members } from "../members/members.ts";
+import { factRecord } from "../read/records/fact-record.ts";
+import { startsUp } from "../read/log-fact.ts";
+import type { TimedFact } from "./log-history.ts";
+import { addressBook } from "../place/members/addresses.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
 import { STARTING_MS } from "./lives.ts";
-import { besideElections } from "../records/fact-kinds.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
 import { mapSome } from "../../base/index.ts";
 
 /** RabbitMQ logs its start within this time after its Raft has started. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { FactRecord } from "../records/fact-record.ts";
-import { store } from "../records/line-record.ts";
-import { LogReader, type ReadLogs } from "../log-reader.ts";
+import { FactRecord } from "../read/records/fact-record.ts";
+import { store } from "../read/records/line-record.ts";
+import { LogReader, type ReadLogs } from "../read/log-reader.ts";
 import { LiveHistory } from "./live-history.ts";
 
 const PEERS = ["10.0.0.1:22081", "10.0.0.2:22081", "10.0.0.3:22081"];

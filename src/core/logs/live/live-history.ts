@@ -4,13 +4,13 @@
  */
 import { firstIndexWhere } from "../../base/index.ts";
 import type { Explanation, Message, Origin, Problem } from "../../stream/protocol/index.ts";
-import { explanationsOf } from "../explanations.ts";
-import { type LogHistory, historyEnd } from "../log-history.ts";
-import { historyIn, settingOf } from "../history.ts";
+import { explanationsOf } from "../recording/explanations.ts";
+import { type LogHistory, historyEnd } from "../history/log-history.ts";
+import { historyIn, settingOf } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
-import type { ReadLogs } from "../log-reader.ts";
-import { diagnosisOf } from "../problems/diagnose.ts";
-import { type TimedMessage, messagesOf } from "../to-recording.ts";
+import type { ReadLogs } from "../read/log-reader.ts";
+import { diagnosisOf } from "../diagnose/diagnose.ts";
+import { type TimedMessage, messagesOf } from "../recording/to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";
 
 /** Up to twice this many facts are processed again for each new one. */

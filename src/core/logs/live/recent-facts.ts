@@ -2,17 +2,17 @@
  * Keeps only what the newest lines of growing logs need: the recent facts, and the last older fact
  * of each kind. A new line then costs the same however long the logs are.
  */
-import { JUMP_MS } from "../clocks/clock-watch.ts";
-import { clockOffsetAt } from "../clocks/clocks.ts";
-import { factRecord } from "../records/fact-record.ts";
-import { timed } from "../clocks/one-clock.ts";
-import { type Setting, isOfGroup } from "../history.ts";
+import { JUMP_MS } from "../place/clocks/clock-watch.ts";
+import { clockOffsetAt } from "../place/clocks/clocks.ts";
+import { factRecord } from "../read/records/fact-record.ts";
+import { timed } from "../place/clocks/one-clock.ts";
+import { type Setting, isOfGroup } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
-import type { Reign, TimedFact } from "../log-history.ts";
-import { writerOf } from "../fact-log.ts";
-import type { LoggedFact, ReadLogs } from "../log-reader.ts";
-import { anonymousSources } from "../members/anonymous-sources.ts";
-import { findMembers } from "../members/members.ts";
+import type { Reign, TimedFact } from "../history/log-history.ts";
+import { writerOf } from "../read/fact-log.ts";
+import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
+import { anonymousSources } from "../place/members/anonymous-sources.ts";
+import { findMembers } from "../place/members/members.ts";
 
 /** Whatever ended a leadership happened at most this long before. */
 const CAUSE_MS = 15_000;

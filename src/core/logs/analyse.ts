@@ -1,0 +1,117 @@
+/**
+ * The history of a cluster with many Raft groups, for all of them at once: one history of its
+ * servers and their metadata group, and beside it the leaders of the other groups.
+ */
+import { mapSome } from "../base/index.ts";
+import type { Finding, GroupNoun } from "../diagnosis/index.ts";
+import type { Evidence } from "../stream/protocol/index.ts";
+import { factRecord } from "./read/records/fact-record.ts";
+import { type Setting, historyIn, isOfGroup, settingOf } from "./history/history.ts";
+import { untriedWinIn } from "./history/groups/untried-win.ts";
+import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
+import type { LogHistory, StatusChanges, TimedFact } from "./history/log-history.ts";
+import type { ReadLogs } from "./read/log-reader.ts";
+import { Course } from "./diagnose/course.ts";
+import { diagnosisFrom, findingsIn, findingsOrHints } from "./diagnose/diagnose.ts";
+import { quotationOf } from "./diagnose/evidence.ts";
+import { systemNamed } from "./read/systems/index.ts";
+import type { GroupChange, GroupComplaint } from "./history/groups/all-groups.ts";
+import { groupChangesOf } from "./history/groups/group-changes.ts";
+import { withGroupFindings } from "./diagnose/group-findings.ts";
+import { silentServers } from "./history/groups/lost-leads.ts";
+
+/** It has `allGroups` if the cluster has several groups; otherwise it is that of `historyOf`. */
+export function wholeHistoryOf(
+  logs: ReadLogs,
+  clocksByHand?: ReadonlyMap<string, number>,
+): LogHistory {
+  const setting = settingOf(logs, undefined, clocksByHand);
+  const naming = systemNamed(setting.facts[0]?.system)?.groups;
+  const keys = new Set<string>();
+  if (naming !== undefined)
+    for (const { group } of setting.facts) if (group !== undefined) keys.add(group);
+  if (naming === undefined || keys.size < 2) return historyIn(setting, logs);
+  const key = naming.metadata.find((name) => keys.has(name));
+  const kinds = kindsOf(
+    [...keys].filter((name) => name !== key),
+    naming,
+  );
+  const servers = serversHistory({ ...setting, key }, logs);
+  const hasMetadata = servers.facts.some(({ fact }) => ["role", "follows"].includes(fact.type));
+  const { group: _, ...history }: LogHistory = {
+    ...servers,
+    statuses: hasMetadata ? servers.statuses : withoutRoles(servers.statuses),
+    otherGroups: setting.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
+  };
+  const course = new Course(history, 0);
+  const facts = setting.facts.filter(({ group }) => group !== undefined && kinds.has(group));
+  const changesWith = (findings: readonly Finding[]): readonly GroupChange[] =>
+    groupChangesOf(facts, setting.members.named, course, findings);
+  const stated = course.isBrief ? findingsOrHints(course) : findingsIn(course);
+  const changes = changesWith(stated);
+  const silent = silentServers(changes, course, stated, naming.logsStepDown);
+  const found = [...stated, ...silent];
+  const groups = {
+    noun: nounOf([...new Set(kinds.values())]),
+    count: kinds.size,
+    hasMetadata,
+    changes: silent.length === 0 ? changes : changesWith(found),
+    untriedFrom: untriedWinIn(setting.facts, course.end),
+  };
+  const findings = withGroupFindings(found, groups, quoter(logs));
+  return { ...history, allGroups: { ...groups, ...diagnosisFrom(findings, course) } };
+}
+
+/** What each group is. A second name of a group counts only where the logs have no other. */
+function kindsOf(names: readonly string[], { kindOf }: GroupNaming): ReadonlyMap<string, string> {
+  const known = names.flatMap((name) => {
+    const kind = kindOf(name);
+    return kind === undefined ? [] : [[name, kind] as const];
+  });
+  return new Map(known.length > 0 ? known : names.map((name) => [name, "Raft group"]));
+}
+
+function nounOf(kinds: readonly string[]): GroupNoun {
+  const sorted = kinds.toSorted().toReversed();
+  return { one: sorted.join(" or "), many: sorted.map((kind) => `${kind}s`).join(" and ") };
+}
+
+/** A line about another group shows only that its server runs. */
+function serversHistory(setting: Setting, logs: ReadLogs): LogHistory {
+  const latest = new Map<TimedFact["owner"], TimedFact>();
+  const facts = mapSome(setting.facts, (timed): TimedFact | undefined => {
+    const before = latest.get(timed.owner);
+    latest.set(timed.owner, timed);
+    if (isOfGroup(timed, setting)) return timed;
+    // Another fact of its line has shown that.
+    if (areOfOneLine(timed, before)) return undefined;
+    return factRecord(timed, timed.owner, { type: "named", name: timed.owner.name });
+  });
+  return historyIn({ ...setting, facts, written: setting.facts }, logs);
+}
+
+/** A server has no role of its own. */
+function withoutRoles({ times, kinds, terms }: StatusChanges): StatusChanges {
+  return {
+    times,
+    kinds: kinds.map(({ member, status: { life, why } }) => ({
+      member,
+      status: { life, ...(why && { why }) },
+    })),
+    terms: terms.map(() => Number.NaN),
+  };
+}
+
+function quoter({ signs, objectFiles }: ReadLogs): (said: GroupComplaint) => readonly Evidence[] {
+  const kept = new Map(
+    signs.flatMap((each) =>
+      each.sign.group ? [[`${each.line} ${each.file}`, each] as const] : [],
+    ),
+  );
+  return ({ file, line, at }) => {
+    const sign = kept.get(`${line} ${file}`);
+    if (sign === undefined) return [];
+    const isObject = objectFiles.has(file) && { isObject: true as const };
+    return [{ file, line, ...isObject, ...quotationOf(sign), at }];
+  };
+}

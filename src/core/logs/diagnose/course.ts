@@ -1,0 +1,294 @@
+/** Answers what the search for problems asks of a history: who led then, who was down or back. */
+import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
+import { PASTE_LINES } from "../place/clocks/clock-runs.ts";
+import { type ElectionTry, triesIn } from "../history/election-runs.ts";
+import { firstFrom, firstReignFrom, justAfter } from "../history/fact-index.ts";
+import { placeIn } from "../read/forms/turned-log.ts";
+import type { Downtime } from "../history/lives.ts";
+import { changesWhere } from "../history/status-changes.ts";
+import type { LogSystem } from "../read/log-fact.ts";
+import {
+  type HowDown,
+  type LogHistory,
+  type MemberStatus,
+  type Reign,
+  type TimedFact,
+  type TimedSign,
+  historyEnd,
+} from "../history/log-history.ts";
+import { hostOf } from "../place/members/addresses.ts";
+import type { LogMember } from "../place/members/members.ts";
+import { possibleWriters } from "../place/members/possible-writers.ts";
+import type { Sign } from "../read/signs/sign.ts";
+import { plainSign } from "../read/records/sign-record.ts";
+import { systemNamed } from "../read/systems/index.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
+import { type CourseEvent, contactIn, eventOf } from "./course-events.ts";
+
+/** Connections fail for so long around a start or a shutdown, and nothing is wrong. */
+export const SETTLING_MS = 10_000;
+/** What has not happened for so long is over. */
+export const QUIET_MS = 300_000;
+
+interface Moment {
+  readonly at: number;
+}
+
+/** Members go by their names. Times that never come are infinite. */
+export class Course {
+  readonly history: LogHistory;
+  readonly system: LogSystem | undefined;
+  /** Which of them count. */
+  readonly hints: Sign["hint"];
+  readonly begin: number;
+  readonly end: number;
+  /** Up to this time nothing more was logged: the end, unless the logs are followed. */
+  readonly now: number;
+  /** Without those of a member that led only itself before it joined. */
+  readonly reigns: readonly Reign[];
+  readonly tries: readonly ElectionTry[];
+  /** The lines show no leader and no start: somebody has pasted them for what they say. */
+  readonly isPaste: boolean;
+  /** They are also few, and end soon after a complaint. A pause may be lines that were left out. */
+  readonly isExcerpt: boolean;
+  /** The lines are few and show no start, whether or not they show a leader. */
+  readonly isBrief: boolean;
+  /** The indexes of each member's changes in the history's statuses. */
+  readonly #statuses: ReadonlyMap<string, readonly number[]>;
+  readonly #absences: ReadonlyMap<string, readonly Moment[]>;
+  readonly #signs: ReadonlyMap<string, readonly TimedSign[]>;
+  readonly #ends: ReadonlyMap<string, number>;
+  /** The times of each kind of event that was asked for, by its kind, then by its members. */
+  readonly #moments = new Map<string, ReadonlyMap<string, readonly Moment[]>>();
+  readonly #asked = new Map<string, readonly Moment[]>();
+  #about?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
+  #complaints?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
+
+  constructor(history: LogHistory, present: number, hints?: Sign["hint"]) {
+    const { facts, leaders, statuses, signs, ends } = history;
+    this.history = history;
+    this.hints = hints;
+    this.system = systemNamed(facts[0]?.system);
+    this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
+    this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
+    this.now = Math.max(this.end, present);
+    this.reigns = only(leaders, ({ isAlone }) => !isAlone);
+    this.tries = triesIn(history);
+    this.#statuses = groupBy(
+      statuses.kinds.map((_, index) => index),
+      (index) => statuses.kinds[index]?.member.name ?? "",
+    );
+    const absences = changesWhere(statuses, ({ status }) => status.life === "absent");
+    this.#absences = groupBy(absences, ({ member }) => member.name);
+    const telling = mapSome(signs, (timed): TimedSign | undefined => {
+      const { sign } = timed;
+      if (sign.isLastResort && leaders.length > 0) return undefined;
+      if (sign.hint === undefined) return timed;
+      if (sign.hint !== hints) return sign.isSupporting ? timed : undefined;
+      const { isSupporting, ...rest } = sign;
+      return isSupporting ? { ...plainSign(timed), sign: { ...rest, isProbable: true } } : timed;
+    });
+    this.#signs = groupBy(telling, ({ sign }) => sign.kind);
+    this.#ends = new Map(Array.from(ends, ([{ name }, at]) => [name, at]));
+    const hasStart = this.next("start", -Infinity) < Infinity;
+    const isEarly = ({ line }: { readonly line: number }): boolean => line <= PASTE_LINES;
+    this.isPaste = this.reigns.length === 0 && !hasStart;
+    this.isBrief = !hasStart && facts.every(isEarly) && signs.every(isEarly);
+    this.isExcerpt =
+      this.isPaste &&
+      signs.every(isEarly) &&
+      signs.some(({ lastAt }) => this.end - lastAt < QUIET_MS);
+  }
+
+  signs(kind: TimedSign["sign"]["kind"]): readonly TimedSign[] {
+    return this.#signs.get(kind) ?? [];
+  }
+
+  /** The signs of any kind that others logged about it, hints too. */
+  signsAbout(name: string): readonly TimedSign[] {
+    this.#about ??= groupBy(this.history.signs, ({ peer }) => peer);
+    return this.#about.get(name) ?? [];
+  }
+
+  /** The signs that it could not be reached. */
+  complaintsOf(name: string): readonly TimedSign[] {
+    this.#complaints ??= groupBy(this.signs("unreachable"), ({ peer }) => peer);
+    return this.#complaints.get(name) ?? [];
+  }
+
+  /** The members that have ever heard from it, by name. */
+  witnessesOf(name: string): readonly string[] {
+    const facts = this.#momentsOf(`heard ${name}`) as readonly TimedFact[];
+    return [...new Set(facts.map(({ owner }) => owner.name))].toSorted();
+  }
+
+  /** Of what lasts until then. */
+  lastMoment(until: number): number {
+    return Math.min(until - 1, this.end);
+  }
+
+  isMember(name: string): boolean {
+    return this.#statuses.has(name);
+  }
+
+  /** When its own log first says something. */
+  beginOf(name: string): number {
+    return Math.min(
+      this.next(`writes ${name}`, -Infinity),
+      this.next(`complains ${name}`, -Infinity),
+    );
+  }
+
+  /** Its log begins just before that time, and not with its start. */
+  beginsAmid(name: string, at: number): boolean {
+    const [, begin = -Infinity] =
+      [...this.history.begins].find(([each]) => each.name === name) ?? [];
+    return at - begin < SETTLING_MS && this.last(`start ${name}`, at) === -Infinity;
+  }
+
+  /** When its own log ends; minus infinity without one. */
+  endOf(name: string): number {
+    return this.#ends.get(name) ?? -Infinity;
+  }
+
+  statusAt(name: string, at: number): MemberStatus | undefined {
+    const { times, kinds } = this.history.statuses;
+    const own = this.#statuses.get(name) ?? [];
+    const isLater = (place: number): boolean => (times[own[place] ?? 0] ?? 0) >= justAfter(at);
+    const index = own[Math.max(0, firstIndexWhere(0, own.length, isLater) - 1)];
+    return index === undefined ? undefined : kinds[index]?.status;
+  }
+
+  /** Each lasts until its status next changes. */
+  downtimesOf(name: string): readonly Downtime[] {
+    const { times, kinds } = this.history.statuses;
+    const own = this.#statuses.get(name) ?? [];
+    const downtimes: Downtime[] = [];
+    own.forEach((index, place) => {
+      const status = kinds[index]?.status;
+      if (status?.life !== "down") return;
+      const until = times[own[place + 1] ?? times.length] ?? Infinity;
+      downtimes.push({ at: times[index] ?? 0, until, how: status.why as HowDown });
+    });
+    return downtimes;
+  }
+
+  /** Two in a split brain, the newer last. */
+  reignsAt(at: number): readonly Reign[] {
+    return this.reignsBefore(at).filter(({ until = Infinity }) => at < until);
+  }
+
+  /** The last two that had begun: after a split, the older may be the one that lasts. */
+  reignsBefore(at: number): readonly Reign[] {
+    const next = firstReignFrom(this.reigns, justAfter(at));
+    return this.reigns.slice(Math.max(0, next - 2), next);
+  }
+
+  /** When the first reign at or after that time begins. */
+  nextWin(at: number): number {
+    return this.reigns[firstReignFrom(this.reigns, at)]?.from ?? Infinity;
+  }
+
+  reignAt(at: number): Reign | undefined {
+    return this.reignsAt(at).at(-1);
+  }
+
+  leads(name: string, at: number): boolean {
+    return this.reignsAt(at).some(({ leader }) => leader.name === name);
+  }
+
+  /** It leads or follows a leader, as its own log says. */
+  isWithLeader(name: string, at: number): boolean {
+    if (this.leads(name, at)) return true;
+    const since = Math.max(this.last(`start ${name}`, at), this.last(`alone ${name}`, at));
+    return this.reignAt(at) !== undefined && this.last(`joins ${name}`, at) > since;
+  }
+
+  /** Its last word is that it has no leader. */
+  isAlone(name: string, at: number): boolean {
+    return this.last(`alone ${name}`, at) > this.last(`joins ${name}`, at);
+  }
+
+  /** The first such event after that time. */
+  next(event: CourseEvent, after: number): number {
+    const all = this.#momentsOf(event);
+    return all[firstFrom(all, justAfter(after))]?.at ?? Infinity;
+  }
+
+  /** Like `next`, for an event in the sign's own log. Of lines with one time, the order counts. */
+  nextAfterLine(event: CourseEvent, sign: TimedSign, after = sign.lastAt): number {
+    const [all, { turned }] = [this.#momentsOf(event) as readonly TimedFact[], this.history];
+    const same = all[firstFrom(all, justAfter(after)) - 1];
+    const isLater =
+      same?.at === after &&
+      same.file === sign.file &&
+      placeIn(turned, same) > placeIn(turned, sign);
+    return isLater ? after : this.next(event, after);
+  }
+
+  last(event: CourseEvent, upTo: number): number {
+    const all = this.#momentsOf(event);
+    return all[firstFrom(all, justAfter(upTo)) - 1]?.at ?? -Infinity;
+  }
+
+  /** When it is next dropped from the member list. */
+  nextAbsence(name: string, after: number): number {
+    const all = this.#absences.get(name) ?? [];
+    return all[firstFrom(all, justAfter(after))]?.at ?? Infinity;
+  }
+
+  #momentsOf(event: string): readonly Moment[] {
+    return entryOf(this.#asked, event, () => {
+      const [kind = "", ...who] = event.split(" ");
+      return entryOf(this.#moments, kind, () => this.#find(kind)).get(who.join(" ")) ?? [];
+    });
+  }
+
+  #find(kind: string): ReadonlyMap<string, readonly Moment[]> {
+    const { facts, signs } = this.history;
+    if (kind === "complains") return groupBy(signs, ({ by }) => by);
+    if (kind === "heard" || kind === "hears") return this.#contacts(kind);
+    const among = kind === "start" || kind === "connects" ? besideElections(facts) : facts;
+    const own = kind === "writes" ? facts : among.filter(({ fact }) => eventOf(fact) === kind);
+    const byWho = groupBy(own, ({ owner }) => owner.name);
+    return kind === "start" ? new Map([...byWho, ["", own]]) : byWho;
+  }
+
+  #contacts(kind: "heard" | "hears"): ReadonlyMap<string, readonly Moment[]> {
+    const { facts, members } = this.history;
+    const names = new Map(members.flatMap(({ name, names }) => names.map((each) => [each, name])));
+    const byWho = new Map<string, Moment[]>();
+    const momentsOf = (who: string): Moment[] => entryOf(byWho, who, () => []);
+    /** For each writer and each name that it has used, the lists that such a line belongs to. */
+    const known = new Map<LogMember, Map<string, readonly Moment[][]>>();
+    facts.forEach((timed) => {
+      const { fact, owner } = timed;
+      const said = contactIn(fact);
+      if (said === undefined) return;
+      let lists = known.get(owner)?.get(said);
+      if (lists === undefined) {
+        const [{ name }, other] = [owner, names.get(said) ?? said];
+        const keys = other === name ? [] : [kind === "heard" ? other : `${name} ${other}`];
+        if (kind === "hears" && !this.isMember(other)) keys.push(`${name} ${hostOf(other)}`);
+        lists = keys.map(momentsOf);
+        known.set(owner, (known.get(owner) ?? new Map<string, Moment[][]>()).set(said, lists));
+      }
+      for (const list of lists) list.push(timed);
+    });
+    return byWho;
+  }
+}
+
+/** The members without a log could have a leader of their own. */
+export function mayOutvote({ history }: Course): boolean {
+  // A writer that may be one of them would count twice.
+  const unplaced = new Set([...possibleWriters(history).values()].flat());
+  const members = history.members.filter(({ name }) => !unplaced.has(name));
+  const withLogs = members.filter(({ files }) => files.length > 0).length;
+  return 2 * withLogs < Math.max(3, members.length);
+}
+
+/** For a finding, whose `until` is absent while it lasts. */
+export function unlessLasting(until: number): number | undefined {
+  return until === Infinity ? undefined : until;
+}

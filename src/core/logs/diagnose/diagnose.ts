@@ -1,0 +1,291 @@
+/**
+ * Says what is wrong with a cluster, or was, from the history and the telling lines of its logs.
+ */
+import { displayText, during, entryOf, extended, groupBy } from "../../base/index.ts";
+import {
+  type Finding,
+  KINDS,
+  type Program,
+  type Setup,
+  inAnswerOrder,
+  problemOf,
+} from "../../diagnosis/index.ts";
+import type { LastSign, Problem } from "../../stream/protocol/index.ts";
+import type { LogHistory } from "../history/log-history.ts";
+import { isUndated, writeLogTime } from "../read/log-time.ts";
+import { possibleWriters } from "../place/members/possible-writers.ts";
+import { textOf } from "../read/records/wording.ts";
+import { Course, SETTLING_MS } from "./course.ts";
+import { lastSignOf } from "./last-sign.ts";
+import { findInReigns } from "./leadership.ts";
+import { findNoMajority } from "./no-majority.ts";
+import { findStated } from "./stated.ts";
+import { findUnreachable } from "./unreachable.ts";
+
+export interface LogDiagnosis {
+  /** In the order of an answer. Members go by their names. */
+  readonly problems: readonly Problem[];
+  /** Of every member that has given one. */
+  readonly lastSigns: readonly LastSign[];
+}
+
+const DAY_MS = 86_400_000;
+/** A member that crashes again within this time is in a loop. */
+const LOOP_MS = 900_000;
+/** An address with a port, other than "any address". */
+const DIALLABLE = /^(?!0\.|\[::\])(?:[\w.-]+|\[[\da-f:]+\]):\d{2,}$/;
+const ORDER: readonly string[] = Object.keys(KINDS);
+const PROGRAMS: Readonly<Record<string, Program>> = {
+  etcd: "etcd",
+  NATS: "nats",
+  Kafka: "kafka",
+  OVSDB: "ovsdb",
+  RabbitMQ: "rabbitmq",
+  Redpanda: "redpanda",
+  TiKV: "tikv",
+};
+/** They use etcd's library, but etcdctl can't ask them. */
+const BORROWERS = new RegExp(
+  String.raw`dockerd|swarm|manager stopped|module=raft|dgraph|raft\.go:\d+: INFO| log\.go:\d+\] |` +
+    String.raw`level=info msg="\w+ became|INFO\[\d`,
+);
+/** So do those that count their members from 1: etcd's own ids are hashes. */
+const COUNTED_ID = /\s\d{1,3} (?:state\.commit|became \S+ at term|\[(?:log)?term:)/;
+/** TiDB's PD has etcd inside, and its own form of lines. */
+const OF_PD = /\] \[\w+\.go:\d+\] \["/;
+/** Consul, Nomad and Vault store their logs with bbolt too. */
+const OF_BBOLT = /panic: (?:freepages|invalid database)/;
+/** Programs with hashicorp/raft, by the names of their loggers. */
+const LOGGERS: readonly (readonly [Program | undefined, RegExp])[] = [
+  ["nomad", /\bnomad(?:\.raft|:)|:4647\b/],
+  ["vault", /\b(?:storage\.raft|ha\.raft|core:)|:8201\b/],
+  ["consul", /\bagent(?:\.server|:)/],
+  // Weaviate has Consul's port, and any program may have a host in Consul's domain.
+  [undefined, /weaviate|build_git_commit|\baction"?[:=]"?(?:raft|bootstrap)/],
+  ["consul", /(?<!\.)\bconsul\b|:8300\b/],
+];
+
+/** `present`: where logs are followed, the time up to which they are known to be quiet. */
+export function diagnosisOf(history: LogHistory, present = 0): LogDiagnosis {
+  if (history.allGroups !== undefined) return history.allGroups;
+  const course = new Course(history, present);
+  return diagnosisFrom(withCrashLoops(findingsOrHints(course)), course);
+}
+
+/** Where the sure signs show nothing, the hints count too. */
+export function findingsOrHints(course: Course): readonly Finding[] {
+  const { history, now } = course;
+  let found = findingsIn(course);
+  // A rejected certificate may be why a peer is out of reach.
+  const hasRejection = history.signs.some(({ sign }) => sign.hint && sign.kind === "certificate");
+  for (const hint of ["cause", "symptom"] as const) {
+    // That a member has stopped says less than how it exited.
+    const isAnswered = found.some(
+      ({ kind, detail }) =>
+        hint === "symptom" ||
+        (kind !== "no-majority" && !isStop(detail) && !(kind === "unreachable" && hasRejection)),
+    );
+    if (isAnswered || (history.leaders.length > 0 && !course.isBrief)) break;
+    if (history.signs.some(({ sign }) => sign.hint === hint))
+      found = findingsIn(new Course(history, now, hint));
+  }
+  return found;
+}
+
+function isStop(detail: string | undefined): boolean {
+  return detail === "stopped" || detail === "shutdown";
+}
+
+/** The same crash again and again is one problem, though the member works in between. */
+function withCrashLoops(findings: readonly Finding[]): readonly Finding[] {
+  const isPastCrash = ({ isFatal, until }: Finding): boolean =>
+    isFatal === true && until !== undefined;
+  const same = groupBy(
+    findings.filter(isPastCrash),
+    ({ kind, members, detail }) => `${kind} ${members[0]} ${detail?.replaceAll(/\d\w*/g, "")}`,
+  );
+  const loops = [...same.values()].flatMap((own) => {
+    const runs: Finding[] = [];
+    for (const crash of own.toSorted((a, b) => a.from - b.from)) {
+      const run = runs.at(-1);
+      const { until, count, from } = crash;
+      if (run === undefined || from > (run.until ?? 0) + LOOP_MS) runs.push(crash);
+      else runs[runs.length - 1] = { ...run, until, count: run.count + count, effect: "risk" };
+    }
+    return runs;
+  });
+  return [...findings.filter((each) => !isPastCrash(each)), ...loops];
+}
+
+type Troubles = Readonly<Record<"causes" | "outages", readonly Finding[]>>;
+
+/** They are asked for to explain elections, for the answer, and for a recording. */
+const troubles = new WeakMap<LogHistory, Troubles>();
+
+export function findingsIn(course: Course): readonly Finding[] {
+  const isUsual = course.now === course.end && course.hints === undefined;
+  const find = (): Troubles => troublesIn(course);
+  const { causes, outages } = isUsual ? entryOf(troubles, course.history, find) : find();
+  return [...causes, ...outages, ...findInReigns(course, causes)];
+}
+
+function troublesIn(course: Course): Troubles {
+  const found = [...withoutNameless(findStated(course)), ...findUnreachable(course)];
+  const causes = mostSpecific(
+    found.map((each) => extended(each, { effect: each.effect ?? KINDS[each.kind].effect })),
+  );
+  return { causes, outages: findNoMajority(course, causes) };
+}
+
+/** Lines that don't say whom it happened to are probably about the member that others name. */
+function withoutNameless(findings: readonly Finding[]): readonly Finding[] {
+  const named = groupBy(
+    findings.filter(({ members }) => members.length > 0),
+    ({ kind }) => kind,
+  );
+  const isTold = ({ kind, from, until = Infinity }: Finding): boolean =>
+    during(named.get(kind) ?? [], from - SETTLING_MS, until + SETTLING_MS).length > 0;
+  return findings.filter((each) => each.members.length > 0 || !isTold(each));
+}
+
+export function diagnosisFrom(all: readonly Finding[], course: Course): LogDiagnosis {
+  const setup = setupOf(course);
+  const problems = all.map((finding) => {
+    // A member that is added again is a learner at first.
+    const isOut = finding.kind === "removed" || finding.kind === "not-a-member";
+    const at = isOut ? finding.from : Math.min(finding.until ?? Infinity, course.end);
+    const silent =
+      finding.effect === "no-vote" && finding.until === undefined ? finding.members : [];
+    const lastSigns = silent.flatMap((name) => lastSignOf(name, course));
+    return problemOf(
+      extended(finding, { lastSigns }),
+      extended(setup, {
+        isUndated: isUndated(finding.from),
+        voters: votersAt(course, finding.from),
+        isLearner: (name: string) => course.statusAt(name, at)?.isLearner === true,
+      }),
+    );
+  });
+  const lastSigns = course.history.members.flatMap(({ name }) => lastSignOf(name, course));
+  return { problems: inAnswerOrder(problems), lastSigns };
+}
+
+/**
+ * A crash from a full disk is that, and not also a crash, a member out of reach and a slow link.
+ */
+function mostSpecific(findings: readonly Finding[]): readonly Finding[] {
+  const keepsOut = ({ kind }: Finding): boolean => KINDS[kind].effect === "no-vote";
+  const rank = (finding: Finding): number =>
+    ORDER.indexOf(finding.kind) + (keepsOut(finding) ? 0 : ORDER.length);
+  return [...groupBy(findings, ({ members }) => members[0]).values()].flatMap((own) => {
+    const kept: Finding[] = [];
+    const causes: Finding[] = [];
+    for (const ofKind of groupBy(
+      own.toSorted((a, b) => rank(a) - rank(b)),
+      rank,
+    ).values()) {
+      const earlier = causes.map(({ from, until }, index) => ({ from, until, index }));
+      for (const finding of ofKind) {
+        const { kind, from, until = Infinity } = finding;
+        const above = keepsOut(finding) || kind === "slow-network" ? earlier : [];
+        let parts: readonly Finding[] = [finding];
+        for (const { index } of during(above, from - SETTLING_MS, until + SETTLING_MS))
+          parts = parts.flatMap((part) => {
+            const cause = causes[index] as Finding;
+            if (!overlap(part, cause)) return part;
+            causes[index] = withLinksOf(part, cause);
+            return outside(part, cause);
+          });
+        (keepsOut(finding) ? causes : kept).push(...parts);
+      }
+    }
+    return [...causes, ...kept];
+  });
+}
+
+function overlap(a: Finding, b: Finding): boolean {
+  return (
+    a.from <= (b.until ?? Infinity) + SETTLING_MS && b.from <= (a.until ?? Infinity) + SETTLING_MS
+  );
+}
+
+/** What is left of a symptom well before its cause, or after. */
+function outside(symptom: Finding, cause: Finding): readonly Finding[] {
+  // A member that has just come back catches up.
+  if (!["unreachable", "behind", "sealed"].includes(symptom.kind)) return [];
+  const { from, until = Infinity } = symptom;
+  const end = cause.until ?? Infinity;
+  return [
+    ...(from < cause.from - 3 * SETTLING_MS
+      ? [{ ...symptom, until: Math.min(until, cause.from) }]
+      : []),
+    ...(until > end + SETTLING_MS
+      ? [{ ...symptom, from: Math.max(from, end), beganUnseen: false }]
+      : []),
+  ];
+}
+
+/** The links to a member that has crashed fail too. Those of a rejected one are named already. */
+function withLinksOf({ links = [] }: Finding, cause: Finding): Finding {
+  return cause.links?.length ? cause : { ...cause, links };
+}
+
+function votersAt(course: Course, at: number): number | undefined {
+  const { members, areAllMembersKnown } = course.history;
+  const voters = members.filter(({ name }) => {
+    const { life, isLearner } = course.statusAt(name, at) ?? {};
+    return life !== "absent" && !isLearner;
+  });
+  // A follower logs the member list only when it starts, so one without a log may have joined.
+  const mayBeOld = members.some(
+    ({ name, files }) => files.length === 0 && course.statusAt(name, at)?.life === "absent",
+  );
+  const isWhole = areAllMembersKnown || wereAllAsked(voters, course);
+  return isWhole && !mayBeOld ? voters.length : undefined;
+}
+
+/** A candidate asks every voter. A paste may cut one round short, but hardly all of them. */
+function wereAllAsked(voters: LogHistory["members"], course: Course): boolean {
+  if (!course.isPaste || voters.length < 3) return false;
+  const requests = course.signs("no-majority").filter(({ sign }) => sign.isOwn && sign.isMember);
+  const asked = groupBy(requests, ({ peer }) => peer);
+  return voters.every(({ name }) => name === requests[0]?.by || (asked.get(name)?.length ?? 0) > 2);
+}
+
+/** A server of NATS dials its own route too, and can't tell unless the name resolves. */
+function mayBeOwnRoute(name: string, course: Course): boolean {
+  if (course.system?.name !== "NATS" || course.isMember(name)) return false;
+  return course.complaintsOf(name).some(({ sign }) => sign.fault === "unknown host");
+}
+
+function setupOf(course: Course): Omit<Setup, "voters" | "isLearner"> {
+  const { members, settings, signs, facts } = course.history;
+  const isOneDay = Math.floor(course.begin / DAY_MS) === Math.floor(course.end / DAY_MS);
+  const lines = signs.slice(0, 20).map(textOf).join("\n");
+  const isHashicorp = course.system?.name === "hashicorp/raft";
+  const isBorrower =
+    BORROWERS.test(`${lines} ${facts[0]?.program}`) ||
+    (course.system?.name === "etcd" && COUNTED_ID.test(lines)) ||
+    (OF_BBOLT.test(lines) && facts.every(({ fact }) => /^(?:mentions|trouble)$/.test(fact.type)));
+  return {
+    program: isHashicorp
+      ? LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0]
+      : isBorrower
+        ? undefined
+        : PROGRAMS[course.system?.name ?? ""],
+    ...(facts[0]?.program === "k3s" && { process: "k3s" }),
+    ...(OF_PD.test(lines) && { process: "pd-server" }),
+    members: members.map(({ name }) => name),
+    nameOf: (name) => displayText(name, 100),
+    lacksLog: (name) =>
+      course.endOf(name) === -Infinity &&
+      !possibleWriters(course.history).has(name) &&
+      !mayBeOwnRoute(name, course),
+    settingsOf(name) {
+      const { names = [] } = members.find((each) => each.name === name) ?? {};
+      const peerAddress = names.findLast((each) => DIALLABLE.test(each));
+      return { ...(peerAddress && { peerAddress }), ...settings.get(name) };
+    },
+    time: (at) => writeLogTime(at).slice(isOneDay ? "2026-12-26 ".length : 0),
+  };
+}

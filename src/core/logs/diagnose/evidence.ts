@@ -1,0 +1,82 @@
+/** Picks the lines to show for a problem. */
+import { groupBy } from "../../base/index.ts";
+import { type Evidence, ownLine } from "../../stream/protocol/index.ts";
+import type { TimedSign } from "../history/log-history.ts";
+import { isUndated } from "../read/log-time.ts";
+import { shortened } from "../read/signs/sign-log.ts";
+import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wording.ts";
+import type { Course } from "./course.ts";
+
+const QUOTE_LIMIT = 300;
+
+export function countIn(signs: readonly TimedSign[]): number {
+  return signs.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** One line for each of the two most telling kinds of line among these signs. */
+export function evidenceOf(signs: readonly TimedSign[], course: Course): readonly Evidence[] {
+  const shapes = groupBy(signs, (sign) =>
+    saidOf(sign)
+      .replaceAll(/(?<![\w.:-])[\w.:-]*\d[\w.:-]*/g, "")
+      .slice(0, 200),
+  );
+  // A crash is logged by the program, and then once more by its runtime.
+  const isEcho = (sign: TimedSign): boolean =>
+    shapes.size > 1 && saidOf(sign).startsWith("panic: ");
+  return [...shapes.values()]
+    .filter(([first]) => !isEcho(first))
+    .toSorted((a, b) => weightOf(b[0]) - weightOf(a[0]) || countIn(b) - countIn(a))
+    .slice(0, 2)
+    .map((same) => {
+      const longest = same.reduce((a, b) => ((b.sign.forMs ?? 0) > (a.sign.forMs ?? 0) ? b : a));
+      const { file, line, at } = longest;
+      // A run of another shape may hold more of these.
+      const isAll = !signs.some((other) => other.isMixed && other.by === longest.by);
+      const isLongest = signs.every(({ sign }) => (sign.forMs ?? 0) <= (longest.sign.forMs ?? 0));
+      const note = noteOf(longest, same, { isAll, isLongest }, course);
+      return {
+        file,
+        line,
+        ...(course.history.objectFiles.has(file) && { isObject: true as const }),
+        ...quotationOf(longest),
+        ...(!isUndated(at) && { at }),
+        ...(note !== undefined && { note }),
+      };
+    });
+}
+
+export function quotationOf(sign: Wording): Pick<Evidence, "text" | "quote"> {
+  const said = saidOf(sign);
+  return { text: ownLine(textOf(sign), said), quote: shortened(said, QUOTE_LIMIT) };
+}
+
+function weightOf({
+  sign: { isFatal, isProbable, isSupporting, fault, detail, address },
+}: TimedSign): number {
+  if (isFatal) return 9;
+  if (isSupporting || isProbable) return isSupporting ? 0 : 1;
+  return 2 + (fault === undefined || fault === "closed" ? 0 : 2) + ((detail ?? address) ? 1 : 0);
+}
+
+function noteOf(
+  shown: TimedSign,
+  same: readonly TimedSign[],
+  { isAll, isLongest }: Readonly<Record<"isAll" | "isLongest", boolean>>,
+  course: Course,
+): string | undefined {
+  const all = countIn(same);
+  const logs = new Set(same.map(({ source }) => source)).size;
+  const said = withoutNumbers(saidOf(shown));
+  const isOther = (each: TimedSign): boolean =>
+    each.isMixed || withoutNumbers(saidOf(each)) !== said;
+  if (same.some(isOther) && shown.sign.forMs === undefined)
+    return `one of ${all.toLocaleString("en")} related lines${logs > 1 ? ` in ${logs} logs` : ""}`;
+  if (all === 1 && shown.sign.isUndated && !isUndated(shown.at)) return "or later";
+  // Without fractions of a second, later lines may have the same time.
+  const isLast = shown.at >= course.endOf(shown.by) && shown.at % 1_000 > 0 && !isUndated(shown.at);
+  if (all === 1) return shown.sign.isFatal && isLast ? "its last line" : undefined;
+  const times = all.toLocaleString("en");
+  if (shown.sign.forMs !== undefined)
+    return `the longest of ${times}${isLongest ? "" : " like it"}`;
+  return `${isAll ? "" : "at least "}${times} times${logs > 1 ? ` in ${logs} logs` : ""}`;
+}

@@ -1,0 +1,129 @@
+/** Finds the problems that show in who led: two at once, many in a row, terms that start again. */
+import { mapSome } from "../../base/index.ts";
+import { type Finding, churnRuns } from "../../diagnosis/index.ts";
+import { firstFrom } from "../history/fact-index.ts";
+import { NOTICED_MS } from "../history/lives.ts";
+import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
+import { lacksLines } from "../read/unread-lines.ts";
+import { type Course, QUIET_MS, unlessLasting } from "./course.ts";
+import { evidenceOf } from "./evidence.ts";
+
+/** Somebody wanted these changes. */
+const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
+  "transfer",
+  "shutdown",
+  "cluster-started",
+  "removed",
+]);
+/** A leader logs its win within this time of the others. */
+const WIN_MS = 2_000;
+
+/** `causes`: the problems of single members. */
+export function findInReigns(course: Course, causes: readonly Finding[]): readonly Finding[] {
+  return [...splits(course, causes), ...restores(course, causes), ...churns(course, causes)];
+}
+
+function winsOf(reigns: readonly Reign[], course: Course): readonly TimedSign[] {
+  const wins = course.signs("leads");
+  return mapSome(reigns, ({ leader, from }) => {
+    const near = wins.slice(firstFrom(wins, from - WIN_MS), firstFrom(wins, from + WIN_MS));
+    return near.find(({ by }) => by === leader.name);
+  });
+}
+
+/** A deposed leader that hasn't noticed yet has an older term, and soon steps down. */
+function splits(course: Course, causes: readonly Finding[]): readonly Finding[] {
+  return course.reigns.flatMap((reign, index): readonly Finding[] => {
+    const { leader, term, from } = reign;
+    const rival = course.reigns
+      .slice(Math.max(0, index - 2), index)
+      .findLast((other) => other.leader !== leader && (other.until ?? Infinity) > from);
+    if (rival === undefined) return [];
+    const until = Math.min(reign.until ?? Infinity, rival.until ?? Infinity);
+    const isSameTerm = term !== undefined && term === rival.term;
+    if (!isSameTerm && until < Infinity && until - from <= NOTICED_MS) return [];
+    const sides = [rival.leader.name, leader.name].toSorted();
+    const forced = causes.findLast(
+      (cause) =>
+        cause.kind === "forced-cluster" &&
+        cause.from <= from &&
+        sides.includes(cause.members[0] ?? ""),
+    );
+    return [
+      {
+        kind: "split-brain",
+        others: forced?.members ?? [],
+        members: sides,
+        from,
+        until: unlessLasting(until),
+        count: 2,
+        confidence: isSameTerm ? "proven" : "probable",
+        evidence: winsOf([rival, reign], course).flatMap((win) => evidenceOf([win], course)),
+      },
+    ];
+  });
+}
+
+/** Members that start with data, and yet in an earlier term. */
+function restores(course: Course, causes: readonly Finding[]): readonly Finding[] {
+  const starts = course.signs("restored");
+  return course.reigns.flatMap((reign, index): readonly Finding[] => {
+    const before = course.reigns[index - 1];
+    if (before?.until === undefined || before.until > reign.from || reign.isResumed) return [];
+    if ((reign.term ?? Infinity) > (before.term ?? -1)) return [];
+    const own = starts.slice(firstFrom(starts, before.until), firstFrom(starts, reign.from));
+    const from = own.at(-1)?.at;
+    const isForced = causes.some(
+      ({ kind, from }) => kind === "forced-cluster" && from > before.from && from < reign.from,
+    );
+    if (from === undefined || isForced) return [];
+    const evidence = [own, winsOf([reign], course)].flatMap((signs) =>
+      evidenceOf(signs, course).slice(0, 1),
+    );
+    return [
+      {
+        kind: "restored",
+        members: [],
+        from,
+        until: from,
+        count: own.length,
+        confidence: "probable",
+        detail: "terms",
+        evidence,
+      },
+    ];
+  });
+}
+
+function churns(course: Course, causes: readonly Finding[]): readonly Finding[] {
+  const { elections } = course.history;
+  const changes = course.reigns.filter((reign, index) => {
+    const before = course.reigns[index - 1];
+    if (before === undefined || reign.isResumed || (reign.term ?? Infinity) <= (before.term ?? -1))
+      return false;
+    const own = elections.slice(
+      firstFrom(elections, before.from + 1),
+      firstFrom(elections, reign.from + 1),
+    );
+    return !own.some(({ cause }) => HANDOVERS.has(cause));
+  });
+  return churnRuns(changes, ({ from }) => from).map((run) => {
+    const [from, lastAt] = [run[0]?.from ?? 0, run.at(-1)?.from ?? 0];
+    const disks = causes.filter(
+      (cause) =>
+        cause.kind === "slow-disk" && cause.from <= lastAt && (cause.until ?? Infinity) >= from,
+    );
+    return {
+      kind: "churn",
+      members: [],
+      others: [...new Set(disks.flatMap(({ members }) => members))],
+      from,
+      until: course.now >= lastAt + QUIET_MS ? lastAt : undefined,
+      count: run.length,
+      forMs: lastAt - from,
+      // A missing line may tell of a handover.
+      confidence: lacksLines(course.history, from, lastAt) ? "probable" : "proven",
+      evidence: evidenceOf(winsOf(run, course), course),
+    };
+  });
+}

@@ -1,0 +1,34 @@
+/** Finds whether a member list really lacks a server. */
+import { firstFrom } from "../history/fact-index.ts";
+import type { TimedSign } from "../history/log-history.ts";
+import { type Course, SETTLING_MS } from "./course.ts";
+
+/** A host's name, or "any address", may stand for one of the list. */
+const NUMERIC = /^[1-9][\d.]+:\d+$/;
+
+/** A writer knows the others only once it has read its log, and until its Raft stops. */
+export function knowsNobody({ by, at, lastAt }: TimedSign, course: Course): boolean {
+  if (lastAt - course.last(`start ${by}`, at) < SETTLING_MS / 2) return true;
+  const all = course.signs("unreachable");
+  return all
+    .slice(firstFrom(all, at - 1_000), firstFrom(all, at + 1_000))
+    .some((each) => each.by === by && each.sign.detail === "closes" && each.peer === undefined);
+}
+
+/** It has started at an address that its own list lacks. */
+export function isUnlisted({ sign, by, at }: TimedSign, course: Course): boolean {
+  const listed = sign.unlessAt?.split(" ") ?? [];
+  const later = course.history.facts.filter((each) => each.owner.name === by && each.at >= at);
+  const named = later.find(({ fact }) => fact.type === "named" && fact.isSole);
+  if (named?.fact.type !== "named" || named.at > at + SETTLING_MS) return false;
+  const { name } = named.fact;
+  const isComparable = [name, ...listed].every((each) => NUMERIC.test(each));
+  // A leader may have sent it a newer list, and behind address translation it works as it is.
+  const takesPart = later.some(
+    ({ fact }) =>
+      (fact.type === "members" && fact.also?.includes(name)) ||
+      (fact.type === "follows" && (fact.leader ?? fact.lost) !== undefined) ||
+      (fact.type === "role" && fact.role === "leader"),
+  );
+  return isComparable && !listed.includes(name) && !takesPart;
+}

@@ -1,0 +1,79 @@
+/**
+ * Finds vote requests and votes that both ends logged. They bound the offset between two clocks.
+ */
+import type { LogMember, MemberFact, Members } from "../members/members.ts";
+import { isBallot } from "../../read/records/fact-kinds.ts";
+import { PerMember } from "../members/per-member.ts";
+
+/** Messages, which can't be received before they are sent. The lists have an item for each. */
+export interface Exchanges {
+  /** The indexes of both facts in the list of all facts. */
+  readonly sent: Int32Array;
+  readonly received: Int32Array;
+  /** The receiver's clock was ahead of the sender's by at most this much. */
+  readonly mostMs: Float64Array;
+}
+
+/** By round, the index of the first request and vote from one member to another. */
+type Sent = Readonly<Record<"requested" | "voted", (number | undefined)[]>>;
+
+/** Returns a function that numbers the terms of all groups. Most follow their like. */
+function rounds(): (term: number, group: string | undefined) => number {
+  const all = new Map<number | string, number>();
+  let [lastKey, round]: [number | string, number] = ["", 0];
+  return (term, group) => {
+    const key = group === undefined ? term : `${term} ${group}`;
+    if (key === lastKey) return round;
+    lastKey = key;
+    round = all.get(key) ?? all.set(key, all.size).size - 1;
+    return round;
+  };
+}
+
+export function exchangesOf({ facts, named }: Members): Exchanges {
+  const links = new PerMember(() => new PerMember((): Sent => ({ requested: [], voted: [] })));
+  const sentBy = (from: LogMember, to: LogMember): Sent => links.of(from).of(to);
+  const roundOf = rounds();
+  let length = 0;
+  facts.forEach(({ fact, term, owner, group }, index) => {
+    if (isBallot(fact) && fact.type !== "requested") length += 1;
+    if ((fact.type !== "requested" && fact.type !== "voted") || term === undefined) return;
+    const { requested, voted } = sentBy(owner, named(fact.other));
+    (fact.type === "voted" ? voted : requested)[roundOf(term, group)] ??= index;
+  });
+  const all = {
+    sent: new Int32Array(length),
+    received: new Int32Array(length),
+    mostMs: new Float64Array(length),
+  };
+  let count = 0;
+  facts.forEach((logged, received) => {
+    const { fact, term, owner, group } = logged;
+    if (!isBallot(fact) || fact.type === "requested" || term === undefined) return;
+    const { requested, voted } = sentBy(named(fact.other), owner);
+    // A member that votes has received the request.
+    const sent = (fact.type === "received-vote" ? voted : requested)[roundOf(term, group)];
+    const before = sent === undefined ? undefined : facts[sent];
+    if (sent === undefined || before === undefined || before.owner === owner) return;
+    all.sent[count] = sent;
+    all.received[count] = received;
+    all.mostMs[count++] = logged.time.at + vaguenessOf(logged) - before.time.at;
+  });
+  return {
+    sent: all.sent.subarray(0, count),
+    received: all.received.subarray(0, count),
+    mostMs: all.mostMs.subarray(0, count),
+  };
+}
+
+export function eachExchange(
+  { sent, received, mostMs }: Exchanges,
+  take: (sent: number, received: number, mostMs: number) => void,
+): void {
+  sent.forEach((first, index) => take(first, received[index] ?? 0, mostMs[index] ?? 0));
+}
+
+/** A time in whole seconds may be later by nearly one. */
+function vaguenessOf({ time }: MemberFact): number {
+  return time.precisionMs >= 1_000 ? time.precisionMs : 0;
+}

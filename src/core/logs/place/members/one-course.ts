@@ -1,0 +1,130 @@
+/**
+ * Checks whether one pfsd member could have written these lines in this order. Where time goes back
+ * its clock may have jumped, but the member would have continued in the same state.
+ */
+import { JUMP_MS } from "../clocks/clock-watch.ts";
+import type { LoggedFact } from "../../read/log-reader.ts";
+
+/** Within this time every peer sends a ping. */
+export const PING_ROUND_MS = 90_000;
+/** A shorter log need not have a ping from every peer. */
+const PING_MS = 60_000;
+/** A member that was told to stop is gone after this time. */
+const EXIT_MS = 10_000;
+
+type Run = readonly LoggedFact[];
+
+/** Without restarting, it campaigns while leading, its term goes back, or it logs after exiting. */
+export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
+  return coursesOf(facts).some((runs) => {
+    let [leads, term, stopped, stood] = [false, 0, Infinity, Infinity];
+    return runs.some((run) => {
+      if (stopped < Infinity) stopped = beginOf(run);
+      return run.some(({ fact, term: own, time: { at } }) => {
+        if (fact.type === "started") [leads, term, stopped] = [false, 0, Infinity];
+        if (fact.type === "trouble" && fact.trouble === "shutdown") stopped = at;
+        if (fact.type === "role" && fact.role === "follower") leads = false;
+        // A deposed leader may campaign once before it logs that it has stopped leading.
+        if (fact.type === "role" && fact.role === "candidate" && leads) {
+          if (at > stood + JUMP_MS) return true;
+          stood = at;
+        }
+        if (fact.type !== "role" || own === undefined) return at > stopped + EXIT_MS;
+        const isBroken = own < term || (leads && own > term);
+        [leads, term, stood] = [true, own, Infinity];
+        return isBroken;
+      });
+    });
+  });
+}
+
+/** Where time goes back, one peer disappears for good and a new one takes its place. */
+export function changesPeers(facts: readonly LoggedFact[]): boolean {
+  return coursesOf(facts).some((runs) =>
+    runs.slice(1).some((later, index) => {
+      const earlier = runs[index] ?? [];
+      if ([earlier, later].some((run) => endOf(run) - beginOf(run) < PING_MS)) return false;
+      // A member that starts again may have another port.
+      const hosts = new Set([...earlier, ...later].flatMap(addressIn).map(hostOf));
+      const peersIn = (run: Run): readonly string[] =>
+        run.flatMap(addressIn).map((address) => (hosts.size > 1 ? hostOf(address) : address));
+      const hasStranger = (run: Run, seam: number, other: Run): boolean => {
+        const known = new Set(peersIn(other));
+        const near = run.filter(
+          ({ fact, time }) => fact.type === "pinged" && Math.abs(time.at - seam) <= PING_ROUND_MS,
+        );
+        return peersIn(near).some((peer) => !known.has(peer));
+      };
+      return (
+        hasStranger(earlier, endOf(earlier), later) && hasStranger(later, beginOf(later), earlier)
+      );
+    }),
+  );
+}
+
+/** A clock does not jump back twice over the same period, with a peer's pings coinciding. */
+export function hasThreeLogs(facts: readonly LoggedFact[]): boolean {
+  const pingsIn = (run: Run): ReadonlySet<string> =>
+    new Set(run.flatMap(({ fact, time }) => (fact.type === "pinged" ? fact.other + time.at : [])));
+  return coursesOf(facts).some((runs) =>
+    runs.slice(2).some((third, index) => {
+      const [first = [], second = []] = runs.slice(index, index + 2);
+      const pings = [first, second, third].flatMap((run) => [...pingsIn(run)]);
+      return differ(first, third) && new Set(pings).size < pings.length;
+    }),
+  );
+}
+
+/** Splits the facts where time goes back, or forward by more than `gapMs`. */
+export function runsOf(facts: readonly LoggedFact[], gapMs: number): readonly Run[] {
+  const runs: LoggedFact[][] = [];
+  for (const logged of facts) {
+    const run = runs.at(-1);
+    const step = logged.time.at - endOf(run ?? []);
+    if (run !== undefined && step >= -JUMP_MS && step <= gapMs) run.push(logged);
+    else runs.push([logged]);
+  }
+  return runs;
+}
+
+/** The parts in which no line seems to be missing or repeated, each cut where times go back. */
+function coursesOf(facts: readonly LoggedFact[]): readonly (readonly Run[])[] {
+  // Without pings, the log may have been filtered.
+  if (!facts.some(({ fact }) => fact.type === "pinged")) return [];
+  const runs = runsOf(facts, PING_ROUND_MS);
+  const courses: Run[][] = [];
+  runs.forEach((run, index) => {
+    if (differ(runs[index - 1] ?? [], run)) courses.at(-1)?.push(run);
+    else courses.push([run]);
+  });
+  return courses;
+}
+
+/** Whether two runs cover the same period with different lines. */
+function differ(one: Run, other: Run): boolean {
+  const from = Math.max(beginOf(one), beginOf(other));
+  const until = Math.min(endOf(one), endOf(other));
+  const told = (run: Run): string =>
+    JSON.stringify(
+      run.flatMap(({ fact, term, time: { at } }) =>
+        at > from && at < until ? [at, fact, term] : [],
+      ),
+    );
+  return told(one) !== told(other);
+}
+
+function beginOf(run: Run): number {
+  return run[0]?.time.at ?? Infinity;
+}
+
+function endOf(run: Run): number {
+  return run.at(-1)?.time.at ?? -Infinity;
+}
+
+function addressIn({ fact }: LoggedFact): readonly string[] {
+  return fact.isAddress === true && fact.other !== undefined ? [fact.other] : [];
+}
+
+function hostOf(address: string): string {
+  return address.replace(/:\d+$/, "");
+}

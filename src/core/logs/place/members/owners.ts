@@ -1,0 +1,149 @@
+/** Finds out who wrote each line. Most lines don't say, and a file may mix several members. */
+import { JUMP_MS } from "../clocks/clock-watch.ts";
+import { anonymousSources } from "./anonymous-sources.ts";
+import { areOfOneLine, startsUp } from "../../read/log-fact.ts";
+import type { LoggedFact } from "../../read/log-reader.ts";
+import { besideElections } from "../../read/records/fact-kinds.ts";
+
+/** Lines about one event follow each other within this time. */
+const TOGETHER_MS = 10;
+
+/**
+ * For each fact a name of its writer, or its source. A line without a name belongs to the member
+ * that wrote the lines around it; undefined if members take turns there, as in the `mixed` sources.
+ */
+export function ownersOf(
+  facts: readonly LoggedFact[],
+  anonymous = anonymousSources(facts),
+): {
+  readonly ownerAt: (index: number) => string | undefined;
+  readonly mixed: ReadonlySet<string>;
+} {
+  const merged = sourcesOfSeveral(besideElections(facts));
+  const sole = merged.size + anonymous.size === 0 ? soleWritersOf(facts) : undefined;
+  const sourceAt = (index: number): string => facts[index]?.source ?? "";
+  if (sole !== undefined)
+    return { ownerAt: (index) => sole.get(sourceAt(index)) ?? sourceAt(index), mixed: new Set() };
+  const said = facts.map((logged, index) => {
+    if (logged.member !== undefined || !merged.has(logged.source)) return logged.member;
+    let at = index;
+    while (soleNameIn(facts[at]) === undefined && areOfOneLine(logged, facts[at - 1])) at -= 1;
+    const next = facts[index + 1];
+    return soleNameIn(facts[at]) ?? (areOfOneLine(logged, next) ? soleNameIn(next) : undefined);
+  });
+  const mixed = new Set([...mixedSources(facts, said), ...sortedSources(facts, said, merged)]);
+  const last = new Map<string, string | undefined>();
+  const owners = facts.map(({ source }, index) => {
+    if (said[index] !== undefined) last.set(source, said[index]);
+    return last.get(source);
+  });
+  /** The index of each source's next fact that names its writer. */
+  const nextNamed = new Map<string, number>();
+  for (let index = facts.length - 1; index >= 0; index -= 1) {
+    const logged = facts[index];
+    const name = said[index];
+    if (logged === undefined) continue;
+    if (name !== undefined) {
+      nextNamed.set(logged.source, index);
+      continue;
+    }
+    const { source, fact, time } = logged;
+    const after = nextNamed.get(source);
+    const next =
+      after === undefined ? after : { name: said[after], at: facts[after]?.time.at ?? 0 };
+    const isFar = merged.has(source) && Math.abs((next?.at ?? 0) - time.at) > JUMP_MS;
+    const isStart = (startsUp(fact) || fact.type === "named") && !isFar;
+    if (mixed.has(source) && (fact.type === "named" || isStop(logged))) owners[index] = undefined;
+    else if (mixed.has(source) && isAboutWriter(logged))
+      owners[index] =
+        next !== undefined && next.at - time.at <= TOGETHER_MS ? next.name : undefined;
+    // A program says its name before Raft begins.
+    else if (isStart || owners[index] === undefined)
+      owners[index] = next?.name ?? owners[index] ?? source;
+  }
+  return {
+    ownerAt: (index) => (anonymous.has(sourceAt(index)) ? undefined : owners[index]),
+    mixed,
+  };
+}
+
+/** The name that each source gives its writer; undefined if one gives several. */
+function soleWritersOf(facts: readonly LoggedFact[]): ReadonlyMap<string, string> | undefined {
+  const names = new Map<string, string>();
+  const areSole = facts.every(({ source, member }) => {
+    const known = member === undefined ? member : names.get(source);
+    if (known === undefined && member !== undefined) names.set(source, member);
+    return known === undefined || known === member;
+  });
+  return areSole ? names : undefined;
+}
+
+/** The others notice it at once, so the next line may be anybody's. */
+function isStop({ fact }: LoggedFact): boolean {
+  return fact.type === "trouble" && (fact.trouble === "crashed" || fact.trouble === "shutdown");
+}
+
+/** Attributing such a fact to the wrong member would blame that member. */
+function isAboutWriter({ fact }: LoggedFact): boolean {
+  if (fact.type === "trouble") return fact.other === undefined;
+  if (fact.type === "follows") return fact.leader === undefined;
+  return startsUp(fact) || ["role", "transfer", "voted", "received-vote"].includes(fact.type);
+}
+
+function soleNameIn(logged: LoggedFact | undefined): string | undefined {
+  return logged?.fact.type === "named" && logged.fact.isSole ? logged.fact.name : undefined;
+}
+
+/** One member gets another name or address only when it starts. */
+function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
+  const latest = new Map<string, LoggedFact>();
+  const [starting, several] = [new Set<string>(), new Set<string>()];
+  for (const logged of facts) {
+    const { source, fact, time } = logged;
+    if (startsUp(fact)) starting.add(source);
+    if (soleNameIn(logged) === undefined) continue;
+    const before = latest.get(source) ?? logged;
+    const mayChange = starting.delete(source) && time.at > before.time.at + JUMP_MS;
+    if (!mayChange && soleNameIn(before) !== soleNameIn(logged)) several.add(source);
+    latest.set(source, logged);
+  }
+  return several;
+}
+
+/** The sources in which members' lines are interleaved rather than concatenated. */
+function mixedSources(
+  facts: readonly LoggedFact[],
+  said: readonly (string | undefined)[],
+): ReadonlySet<string> {
+  const last = new Map<string, string>();
+  const [seen, mixed] = [new Set<string>(), new Set<string>()];
+  // A member gets a former id again when it is started with its former data.
+  const starting = new Set<string>();
+  facts.forEach(({ source, fact }, index) => {
+    const name = said[index];
+    if (name === undefined && fact.type === "started") starting.add(source);
+    if (name === undefined) return;
+    const hasStarted = starting.delete(source);
+    if (last.get(source) === name) return;
+    if (seen.has(`${source}\n${name}`) && !hasStarted) mixed.add(source);
+    seen.add(`${source}\n${name}`);
+    last.set(source, name);
+  });
+  return mixed;
+}
+
+/** Those of several members in which time never goes back: logs that follow each other overlap. */
+function sortedSources(
+  facts: readonly LoggedFact[],
+  said: readonly (string | undefined)[],
+  merged: ReadonlySet<string>,
+): readonly string[] {
+  return [...merged].filter((source) => {
+    const times = facts.flatMap((each) => (each.source === source ? each.time.at : []));
+    const names = new Set(said.filter((name, index) => name && facts[index]?.source === source));
+    // Two excerpts may well be pasted in the order of their times.
+    return (
+      names.size > 2 && times.every((at, index) => at >= (times[index - 1] ?? at) - TOGETHER_MS)
+    );
+  });
+}

@@ -1,0 +1,31 @@
+/** Finds the hosts that are named like the members beside them, but logged only routine lines. */
+import type { ReadLogs } from "../../read/log-reader.ts";
+import { areAlike } from "../../read/wrappers/writer-labels.ts";
+
+/** So many hosts with events are compared with each of the others. */
+const COMPARED = 20;
+
+/** `files`: those that are used. */
+export function quietHostsIn(logs: ReadLogs, files: ReadonlySet<string>): readonly string[] {
+  const hosts = new Set(
+    [...logs.ends.keys()].flatMap((writer) => {
+      const [file = "", host] = writer.split("\n");
+      return (files.has(file) && host) || [];
+    }),
+  );
+  if (hosts.size < 2) return [];
+  const sources = new Set<string>();
+  for (const all of [logs.facts, logs.signs]) for (const { source } of all) sources.add(source);
+  const heard = new Set(Array.from(sources, (source) => source.split("\n")[1] ?? ""));
+  const some = [...heard].slice(0, COMPARED);
+  return [...hosts].filter(
+    (host) =>
+      !heard.has(host) &&
+      some.some((each) => areAlike([host, each]) || stemOf(host) === stemOf(each)),
+  );
+}
+
+/** Kubernetes and clouds end a name with letters and digits of chance. */
+function stemOf(name: string): string {
+  return name.replace(/-(?=[a-z]*\d)[a-z\d]{5,}$/, "-");
+}

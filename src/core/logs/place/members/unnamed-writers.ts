@@ -1,0 +1,157 @@
+/** Uses the other logs to identify the writer of a log that never names itself. */
+import { groupBy } from "../../../base/index.ts";
+import type { KeptFact } from "../../read/log-fact.ts";
+import type { SameNames } from "./same-names.ts";
+
+export interface WrittenFact {
+  readonly fact: KeptFact;
+  readonly term: number | undefined;
+  readonly owner: string;
+  readonly source: string;
+  readonly member?: string | undefined;
+  readonly group?: string | undefined;
+  readonly time: { readonly at: number; readonly precisionMs: number };
+}
+
+/** A member that starts logs all its old configurations within this time. */
+const REPLAY_MS = 1_000;
+/** Logs this close in time come from the same set of members. */
+const NEAR_MS = 60_000;
+
+/** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
+export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames): void {
+  const nodes = groupBy(names.all().flat(), (name) => /^[\w-]+@([\w-]+)[\w.-]*$/.exec(name)?.[1]);
+  for (const [owner, host] of hosts) {
+    const [only, second] = nodes.get(host) ?? [];
+    if (only !== undefined && second === undefined) names.join(owner, only);
+  }
+}
+
+const AT_ONCE_MS = 100;
+
+/** A term has one leader: the writer that won it is the member that the others follow in it. */
+export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
+  const followed = new Map<
+    string,
+    Pick<WrittenFact, "owner" | "time"> & { readonly leader: string }
+  >();
+  const writers = new Set(facts.map(({ owner }) => owner));
+  // Without terms, the same second stands for the same election.
+  const keyOf = ({ term, group, time }: WrittenFact): string =>
+    `${term ?? Math.round(time.at / 1_000)} ${group}`;
+  // At first, followers may still name the leader of the term before.
+  for (const written of facts) {
+    const { fact, owner, time } = written;
+    if (fact.type === "follows" && fact.leader !== undefined)
+      followed.set(keyOf(written), { owner, time, leader: fact.leader });
+  }
+  const leaders = new Set(Array.from(followed.values(), ({ leader }) => leader));
+  const isAmong = (name: string, among: ReadonlySet<string>): boolean =>
+    [...names.of(name)].some((each) => among.has(each));
+  for (const written of facts) {
+    const { fact, owner, source } = written;
+    if (fact.type !== "role" || fact.role !== "leader" || owner !== source) continue;
+    const said = followed.get(keyOf(written));
+    if (said === undefined || isAmong(said.leader, writers) || isAmong(owner, leaders)) continue;
+    // It has won that term alone, and then joined another cluster. A winner names itself at once.
+    const apartMs = said.time.at - written.time.at - written.time.precisionMs;
+    if (said.owner !== owner || apartMs < AT_ONCE_MS) names.join(owner, said.leader);
+  }
+}
+
+/** A log of hashicorp/raft in JSON names every member but its own. */
+export function joinByElimination(facts: readonly WrittenFact[], names: SameNames): void {
+  const listed = new Set<ReadonlySet<string>>();
+  const peers = new Map<ReadonlySet<string>, Set<ReadonlySet<string>>>();
+  const winner = facts.find(({ fact }) => fact.type === "role" && fact.role === "leader")?.owner;
+  let hasWholeList = false;
+  for (const { fact, owner } of facts) {
+    const own = peers.get(names.of(owner)) ?? new Set();
+    peers.set(names.of(owner), own);
+    const peer = peerIn(fact);
+    if (peer !== undefined) own.add(names.of(peer));
+    if (fact.type !== "members") continue;
+    for (const name of fact.names) listed.add(names.of(name));
+    // The only voter is the one that leads.
+    hasWholeList ||= fact.names.length > 1 || (fact.learners?.length === 0 && owner === winner);
+  }
+  // These writers have already identified themselves.
+  for (const writer of peers.keys()) if (listed.delete(writer)) peers.delete(writer);
+  if (peers.size > listed.size) return;
+  if (!hasWholeList && (peers.size < 2 || listed.size < 3)) return;
+  for (let before = Infinity; peers.size < before;) {
+    before = peers.size;
+    for (const [writer, named] of peers) {
+      const [only, second] = [...listed].filter((member) => !named.has(member));
+      if (only === undefined || second !== undefined) continue;
+      peers.delete(writer);
+      listed.delete(only);
+      names.join([...writer][0] ?? "", [...only][0] ?? "");
+    }
+  }
+}
+
+/**
+ * A log of etcd that begins late may only name its peers. If a line of that time names all members,
+ * the writer is the one that it does not name, and that did not write another log meanwhile.
+ */
+export function joinLateLogs(
+  facts: readonly WrittenFact[],
+  distinct: readonly WrittenFact[],
+  names: SameNames,
+  idsIn: (fact: KeptFact) => readonly string[],
+): void {
+  const ids = new Set<string>();
+  for (const { fact, member } of distinct)
+    for (const id of [...idsIn(fact), peerIn(fact), member]) if (id !== undefined) ids.add(id);
+  if (distinct.every(({ owner }) => ids.has(owner))) return;
+  const logs = [...groupBy(facts, ({ owner }) => names.of(owner)).values()].map((own) => ({
+    own,
+    owner: own[0].owner,
+    from: own.reduce((least, { time }) => Math.min(least, time.at), Infinity),
+    until: own.reduce((most, { time }) => Math.max(most, time.at), -Infinity),
+  }));
+  type Log = (typeof logs)[number];
+  const meet = (a: Log, b: Log, ms = 0): boolean => a.from < b.until + ms && b.from < a.until + ms;
+  const isOf = ({ owner }: Log, id: string): boolean => names.of(owner).has(id);
+  const unnamed = new Set(logs.filter((log) => ![...ids].some((id) => isOf(log, id))));
+  const free = [...ids].filter((id) => !logs.some((log) => isOf(log, id)));
+  if (unnamed.size === 0 || unnamed.size > free.length) return;
+  const end = Math.max(...logs.map(({ until }) => until));
+  const whole = logs.filter(({ own }) => namesAll(own, end));
+  for (let before = Infinity; unnamed.size < before;) {
+    before = unnamed.size;
+    for (const log of unnamed) {
+      if (!whole.some((other) => meet(log, other, NEAR_MS))) continue;
+      const peers = new Set(log.own.map(({ fact }) => peerIn(fact)));
+      const [only, second] = [...ids].filter(
+        (id) => !peers.has(id) && !logs.some((other) => isOf(other, id) && meet(log, other)),
+      );
+      if (only === undefined || second !== undefined) continue;
+      unnamed.delete(log);
+      names.join(log.owner, only);
+    }
+  }
+}
+
+/** Whether the log has a complete configuration or a candidate's complete set of requests. */
+function namesAll(own: readonly WrittenFact[], end: number): boolean {
+  let [stands, hasAsked] = [false, false];
+  const list = own.findLast(({ fact }) => fact.type === "members");
+  const isWhole =
+    list?.fact.type === "members" && list.fact.learners !== undefined && list.fact.names.length > 0;
+  if (isWhole && list.time.at + REPLAY_MS < end) return true;
+  return own.some(({ fact }) => {
+    if (fact.type === "role") stands = fact.role === "candidate";
+    hasAsked ||= stands && fact.type === "requested";
+    return hasAsked && fact.type !== "requested";
+  });
+}
+
+/** A member that is certainly not the writer. */
+export function peerIn(fact: KeptFact): string | undefined {
+  if (fact.type === "follows") return fact.lost;
+  if (fact.type === "mentions") return fact.other;
+  const isPeer = ["pre-voted", "trouble", "reconnected", "outdated", "voted"].includes(fact.type);
+  return isPeer ? fact.other : undefined;
+}

@@ -1,0 +1,157 @@
+/** What a telling line says about a problem. Members are named as the line names them. */
+import type { MemberSettings, Particulars, ProblemKind } from "../../../diagnosis/index.ts";
+import type { LinkFault } from "../../../stream/protocol/index.ts";
+
+export interface Sign extends Particulars {
+  /** `settings` only tells paths and addresses; `leads` and `added` are kept as evidence. */
+  readonly kind: ProblemKind | "settings" | "leads" | "added";
+  /**
+   * The other member that the line is about: its id, name or address. Absent: the writer. Empty:
+   * the line doesn't say who.
+   */
+  readonly peer?: string | undefined;
+  /** It happened to the writer, and `peer` is only the other end. */
+  readonly isOwn?: true;
+  /** `peer` is certainly a member, even if no other line names it. */
+  readonly isMember?: true;
+  /** The line says that the problem is over. */
+  readonly isOver?: true;
+  /** The line fits the problem, but doesn't state it. */
+  readonly isProbable?: true;
+  /** Only a leader writes such a line. */
+  readonly isOfLeader?: true;
+  /** The line has harmless causes too: it counts only beside another sign. */
+  readonly isSupporting?: true;
+  /** It counts only in lines that show no leader, as a paste: whole logs have better signs. */
+  readonly isLastResort?: true;
+  /**
+   * It counts only if no line shows a leader, and no other sign gives a cause; a `symptom` only if
+   * there is no problem at all. A supporting sign then counts by itself, as a probable one.
+   */
+  readonly hint?: "cause" | "symptom";
+  /** It is only a hint unless `peer` is a known member: clients cause such lines too. */
+  readonly needsMember?: true;
+  /** It counts only if its writer was down: a second process that fails harms nobody. */
+  readonly needsDowntime?: true;
+  /** It counts only if its writer has none of these addresses, which spaces separate. */
+  readonly unlessAt?: string;
+  /** It tells of the last probe, which may be older than a reconnection. */
+  readonly lags?: true;
+  /** The line has no time of its own, and got that of the line before. */
+  readonly isUndated?: boolean;
+  /** It lasts until the member is restarted, however long the log is silent. */
+  readonly isLasting?: true;
+  /** It is over once it has not been logged for a while, whatever its kind says. */
+  readonly fades?: true;
+  readonly fault?: LinkFault | undefined;
+  readonly settings?: MemberSettings;
+  /** The Raft group, in logs that have many. */
+  readonly group?: string | undefined;
+  /** No other line may name that group. */
+  readonly namesGroup?: true;
+  /** Its `detail` only repeats in short what another line says. */
+  readonly isSummary?: true;
+  /** Whom the line names as its writer's leader. */
+  readonly leader?: string | undefined;
+  /** Who wrote the line, if it says so. */
+  readonly writer?: string | undefined;
+}
+
+/** The value of the first of these fields, or of these `key=value` pairs, that has one. */
+export type ValueOf = (...keys: readonly string[]) => string | undefined;
+
+export interface TellingLine {
+  /** The kind that the sample shows, and a line as the system writes it. A test reads them all. */
+  readonly sample: readonly [kind: Sign["kind"], line: string];
+  /** Every such line has one of these, and only those are parsed. `#` stands for any number. */
+  readonly words: readonly string[];
+  /** For the message. If there is a field `error`, `err` or `alarm`, it follows after a colon. */
+  readonly pattern: RegExp;
+  /** `found`: that whole text, then the pattern's groups. */
+  readonly read: (found: readonly string[], valueOf: ValueOf) => Sign | readonly Sign[];
+}
+
+const FAULTS: readonly (readonly [LinkFault, RegExp])[] = [
+  [
+    "unknown host",
+    /no such host|UnknownHost|misbehaving|name resolution|lookup (?:\S+ (?:on |i\/o)|for host )/i,
+  ],
+  ["refused", /refused/i],
+  ["no route", /no route to host|(?:network|host) is (?:unreachable|down)/i],
+  ["timed out", /timed? ?out|deadline exceeded|inactivity probe|Stale Connection/i],
+  ["closed", /\bEOF\b|reset by peer|broken pipe|closed by peer|Client Closed/i],
+];
+
+const CERTIFICATE_FAULTS: readonly (readonly [string, RegExp])[] = [
+  ["issuer", /parent certificate cannot sign|not authorized to sign other/],
+  ["authority", /unknown (?:certificate )?authority|unknown ca/i],
+  ["expired", /expired|not yet valid/i],
+  ["name", /is valid for|not valid for|IP SANs|does not match any|Common Name/i],
+  ["usage", /key usage/i],
+  [
+    "plain",
+    /does not look like a TLS handshake|HTTP response to HTTPS|no certificates configured/i,
+  ],
+];
+
+/** The address that an error was dialling. */
+const DIALLED = /dial tcp (?:\S+->)?(\S+:\d+):|dial tcp: lookup ([^\s:]+)/;
+
+/** What the error of a connection to `peer` means. */
+export function failedConnection(peer: string | undefined, error: string): Sign {
+  const [, hostAndPort, host] = DIALLED.exec(error) ?? [];
+  const about = { peer: peer ?? hostAndPort ?? host, address: hostAndPort ?? host };
+  if (/cluster ID mismatch/i.test(error)) return { kind: "other-cluster", ...about };
+  // The writer has closed its own end.
+  if (/nats: connection closed|transport shutdown/.test(error))
+    return { kind: "unreachable", ...about, fault: "closed", isSupporting: true };
+  // It has answered.
+  if (error.includes("failed to find local node"))
+    return { kind: "not-a-member", ...about, isOwn: true, isSupporting: true, hint: "cause" };
+  const detail = CERTIFICATE_FAULTS.find(([, pattern]) => pattern.test(error))?.[0];
+  // The other side has rejected the writer's certificate.
+  if (/remote error: (?:tls: )?[\w ]*(?:cert|unknown ca)/.test(error))
+    return { kind: "certificate", ...about, detail, isOwn: true };
+  if (error.includes("x509:") || detail === "plain" || detail === "name")
+    return { kind: "certificate", ...about, detail };
+  if (error.includes("remote error: tls: internal error"))
+    return { kind: "unreachable", ...about, fault: undefined, detail: "turned away" };
+  const fault = FAULTS.find(([, pattern]) => pattern.test(error))?.[0];
+  return { kind: "unreachable", ...about, fault };
+}
+
+/** `10.0.0.1:2380` of `https://10.0.0.1:2380`, or of the first URL in a list. */
+export function addressIn(urls: string | undefined): string | undefined {
+  return (
+    /\w+:\/\/(?:[^\s,/"@]*@)?((?:\[[^\s\]]+\])?[^\s,/"\]]*)/.exec(urls ?? "")?.[1] || undefined
+  );
+}
+
+/** A setting of the writer, or of `peer`. */
+export function setting(
+  key: keyof MemberSettings,
+  value: string | undefined,
+  peer?: string,
+): readonly Sign[] {
+  const about = peer !== undefined && { peer };
+  return value === undefined ? [] : [{ kind: "settings", settings: { [key]: value }, ...about }];
+}
+
+/** A crash, if the line is fatal. */
+export function lastWords(detail: string): Sign {
+  const isPortTaken = detail.includes("address already in use");
+  return { kind: "crash", detail, ...(isPortTaken && { needsDowntime: true }) };
+}
+
+/** systemd's word that a server has died. `units`: a pattern; `unit`: one of them, as a sample. */
+export function exitOf(units: string, unit: string): TellingLine {
+  const how = String.raw`code=(?:exited, status=[1-9]|dumped|killed, status=9)\S*`;
+  return {
+    sample: ["crash", `${unit}.service: Main process exited, code=exited, status=1/FAILURE`],
+    words: ["ain process exited"],
+    pattern: new RegExp(
+      String.raw`(?:^|\]: )(?:${units})\.service: [Mm]ain process exited, (${how})`,
+    ),
+    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true, hint: "cause" }),
+  };
+}

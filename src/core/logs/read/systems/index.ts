@@ -1,0 +1,69 @@
+/** Every system whose logs are read. A new one is a file of patterns, and an entry here. */
+import type { JsonObject } from "../../../base/index.ts";
+import { type AlikeMessages, firstMatch } from "../first-match.ts";
+import type { LogSystem, OwnedFact } from "../log-fact.ts";
+import type { LogTime } from "../log-time.ts";
+import { ETCD } from "./etcd/etcd.ts";
+import { HASHICORP } from "./hashicorp/hashicorp.ts";
+import { KAFKA } from "./kafka.ts";
+import { NATS } from "./nats.ts";
+import { PFSD } from "./pfsd.ts";
+import { OVSDB } from "./ovsdb.ts";
+import { RABBITMQ } from "./rabbitmq.ts";
+import { REDPANDA } from "./redpanda.ts";
+import { TIKV } from "./tikv.ts";
+
+export { ANY_SYSTEM } from "./any-system.ts";
+export { natsPeerId } from "./nats.ts";
+
+export function systemNamed(name: string | undefined): LogSystem | undefined {
+  return SYSTEMS.find((system) => system.name === name);
+}
+
+export const SYSTEMS: readonly LogSystem[] = [
+  ETCD,
+  HASHICORP,
+  NATS,
+  OVSDB,
+  KAFKA,
+  TIKV,
+  REDPANDA,
+  PFSD,
+  RABBITMQ,
+];
+
+const ORDERS = new Map(
+  SYSTEMS.map((first) => [first, [first, ...SYSTEMS.filter((other) => other !== first)]]),
+);
+
+/** All of them, with this one first. */
+export function systemsFrom(first: LogSystem): readonly LogSystem[] {
+  return ORDERS.get(first) ?? SYSTEMS;
+}
+
+export interface LineFacts {
+  readonly system: LogSystem;
+  /** Absent if the line looks like a Raft line but matches no pattern. */
+  readonly facts?: readonly OwnedFact[];
+}
+
+interface Statement {
+  readonly message: string;
+  readonly fields: JsonObject;
+  readonly time?: LogTime | undefined;
+  readonly alike?: AlikeMessages | undefined;
+}
+
+/** Undefined if the line is not about Raft. */
+export function factsIn(
+  { message, fields, alike, time }: Statement,
+  systems: readonly LogSystem[],
+): LineFacts | undefined {
+  for (const system of systems) {
+    const match = firstMatch(system.lines, message, alike);
+    if (match?.line.needsTime && time === undefined) continue;
+    if (match !== undefined) return { system, facts: match.line.read(match.found, fields) };
+  }
+  const system = systems.find(({ looksLikeRaft }) => looksLikeRaft.test(message));
+  return system && { system };
+}

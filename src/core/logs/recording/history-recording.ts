@@ -1,0 +1,140 @@
+/** The history of a cluster as a recording, which the page opens. */
+import { countOf, instant, parseJson, shortNames } from "../../base/index.ts";
+import { type Problem, encode } from "../../stream/protocol/index.ts";
+import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
+import { stepsBackNotes } from "../place/clocks/steps-back.ts";
+import { explained, explanationsOf } from "./explanations.ts";
+import { justAfter } from "../history/fact-index.ts";
+import { failedCount, failedRuns, isEpisode, isInChurn, triesIn } from "../history/election-runs.ts";
+import { type LogHistory, historyEnd } from "../history/log-history.ts";
+import type { ReadLogs } from "../read/log-reader.ts";
+import { diagnosisOf } from "../diagnose/diagnose.ts";
+import { type TimedMessage, eachMessageOf, mapChanges } from "./to-recording.ts";
+import { notesFor } from "../read/unread-lines.ts";
+
+const PART_LINES = 250;
+
+export function recordingText(history: LogHistory, logs: ReadLogs): string {
+  return [...recordingParts(history, logs)].join("");
+}
+
+/** For a recording that is opened without its logs. It names files without their folders. */
+interface Sharing {
+  /** For the header. */
+  readonly status: object;
+  /** The sentence about all Raft groups, of which the recording has one. */
+  readonly ofAllGroups?: string | undefined;
+}
+
+/** Whole lines, made when they are asked for. */
+export function* recordingParts(
+  history: LogHistory,
+  logs: ReadLogs,
+  sharing?: Sharing,
+): Generator<string> {
+  const names = sharing && shortNames([...logs.begins.keys()]);
+  const kind = `${logs.systems.join(" and ")} logs`;
+  const name = sharing && history.otherGroups.length > 0 ? history.group : undefined;
+  const notes = [
+    ...(name === undefined ? [] : [`Of the logs' Raft groups, this recording has only ${name}.`]),
+    ...(sharing?.ofAllGroups ? [`All groups, by the logs: ${sharing.ofAllGroups}`] : []),
+    ...notesFor(logs),
+    ...stepsBackNotes(history.stepsBack, false),
+  ];
+  const messages = eachMessageOf(history, {
+    kind,
+    ...(name && { name }),
+    ...(notes.length > 0 && { notes }),
+  });
+  const all = withLastWord(messages, historyEnd(history));
+  const { problems } = diagnosisOf(history);
+  const frames = withProblems(explained(all, explanationsOf(history)), problems);
+  const start = history.facts[0]?.at ?? 0;
+  const lineOf = createLineWriter();
+  const markers = markersOf(history, problems)
+    .toSorted((a, b) => a.at - b.at)
+    .toReversed();
+  const lines: string[] = [];
+  const markBefore = (time: number): void => {
+    for (let next; (next = markers.at(-1)) && next.at < time; markers.pop())
+      lines.push(lineOf(instant(next.at - start), LINE.marker, next.text));
+  };
+  yield headerLine({ source: kind, start, status: sharing?.status });
+  for (const { at, message } of frames) {
+    if (lines.length >= PART_LINES) yield lines.splice(0).join("");
+    markBefore(at);
+    const frame = encode(message);
+    lines.push(lineOf(instant(at - start), LINE.frame, names ? renamed(frame, names) : frame));
+  }
+  markBefore(Infinity);
+  yield lines.join("");
+}
+
+function renamed(frame: string, names: ReadonlyMap<string, string>): string {
+  if (!frame.includes('"file":')) return frame;
+  return JSON.stringify(parseJson(frame), (key, value: unknown) =>
+    key === "file" && typeof value === "string"
+      ? (names.get(value) ?? shortNames([value]).get(value))
+      : value,
+  );
+}
+
+/** Why each election began stands at its time. Those of an episode share one marker. */
+function markersOf(
+  history: LogHistory,
+  problems: readonly Problem[],
+): readonly { at: number; text: string }[] {
+  const elections = history.elections.map(
+    ({ at, candidates, winner, confidence, reason, brief }) => ({
+      at,
+      confidence,
+      text: brief ?? reason,
+      candidates: candidates.map(({ name }) => name),
+      winner: winner?.name,
+    }),
+  );
+  const runs = failedRuns({ elections, tries: triesIn(history), events: history.events });
+  const episodes = runs.filter(isEpisode);
+  const joined = new Set(episodes.flatMap((run) => run.elections));
+  const single = [
+    ...elections
+      .filter((election) => election.confidence !== "unknown" && !joined.has(election))
+      .map(({ at, text }) => ({ at, text })),
+    ...episodes.map((run) => ({ at: run.at, text: countOf(failedCount(run), "failed election") })),
+  ];
+  const churns = problems.filter(({ kind }) => kind === "churn");
+  return [
+    ...single.filter(({ at }) => !churns.some((churn) => isInChurn(at, churn))),
+    ...churns.map(({ from, count }) => ({ at: from, text: countOf(count, "leader change") })),
+  ];
+}
+
+/** Each goes with the last change of a node at its beginning or before: it has its own times. */
+function withProblems(
+  messages: Iterable<TimedMessage>,
+  problems: readonly Problem[],
+): Generator<TimedMessage> {
+  const byTime = [...problems.entries()].toSorted(([, a], [, b]) => a.from - b.from);
+  let [next, count] = [0, 0];
+  return mapChanges(messages, (change, nextAt) => {
+    const first = next;
+    while (next < byTime.length && justAfter(byTime[next]?.[1].from ?? 0) <= nextAt) next += 1;
+    // An empty list in the first says that problems were looked for.
+    if (count++ > 0 && next === first) return change;
+    const own = byTime.slice(first, next).toSorted(([a], [b]) => a - b);
+    return { ...change, message: { ...change.message, problems: own.map(([, each]) => each) } };
+  });
+}
+
+/** Repeats the last change where the logs end: until then, they said nothing else. */
+function* withLastWord(messages: Iterable<TimedMessage>, end: number): Generator<TimedMessage> {
+  let change: TimedMessage | undefined;
+  let lastAt = end;
+  for (const timed of messages) {
+    yield timed;
+    lastAt = timed.at;
+    if (timed.message.type !== "event") change = timed;
+  }
+  if (change !== undefined && lastAt < end)
+    yield { at: end, message: { ...change.message, ts: end } };
+}
