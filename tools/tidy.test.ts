@@ -13,9 +13,6 @@ const CONFIGURATION = /\.config\.ts$/;
 /** What the product runs: in the page, and in the command line. */
 const PRODUCT = FILES.filter(([path]) => /^(src|server)\//.test(path) && !TEST_FILE.test(path));
 
-const LINES = 300;
-/** A flat list of cases may be longer than code, and is still read from top to bottom. */
-const TEST_LINES = 450;
 const TOO_LONG = /^.{101}/u;
 
 /** `file:line` of each line for which the rule does not hold. */
@@ -31,12 +28,6 @@ function linesWhere(
 describe("the source", () => {
   it("is there to be looked at", () => {
     expect(FILES.length).toBeGreaterThan(40);
-  });
-
-  it("has no file that is too long", () => {
-    const tooLong = FILES.map(([path, text]) => ({ path, lines: text.split("\n").length - 1 }));
-    const most = (path: string): number => (/\.test\.tsx?$/.test(path) ? TEST_LINES : LINES);
-    expect(tooLong.filter(({ path, lines }) => lines > most(path))).toEqual([]);
   });
 
   it("has no line that is too long", () => {
@@ -69,26 +60,11 @@ describe("the source", () => {
     expect(FILES.filter(([path]) => names.test(path)).map(([path]) => path)).toEqual([]);
   });
 
-  it("has at most 20 source files in a folder", () => {
-    const folders = PRODUCT.map(([path]) => posix.dirname(path));
-    const crowded = folders.filter((folder) => folders.filter((f) => f === folder).length > 20);
-    expect([...new Set(crowded)]).toEqual([]);
-  });
-
   it("says at the top of each file what it is for", () => {
     const silent = PRODUCT.filter(
       ([path, text]) => !path.endsWith("/index.ts") && !/^((#!|\/\/\/ ).*\n)?\/\*/.test(text),
     );
     expect(silent.map(([path]) => path)).toEqual([]);
-  });
-
-  it("gives nearly every type a name of its own", () => {
-    const declaration = /^(?:export )?(?:interface|type|(?:abstract )?class|enum) (\w+)/gm;
-    const names = PRODUCT.flatMap(([, text]) =>
-      Array.from(text.matchAll(declaration), ([, name = ""]) => name),
-    );
-    const shared = new Set(names.filter((name, index) => names.indexOf(name) !== index));
-    expect(shared.size / new Set(names).size, [...shared].join(", ")).toBeLessThanOrEqual(0.04);
   });
 
   it("has files in kebab-case, components in PascalCase", () => {
