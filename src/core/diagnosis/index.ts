@@ -4,3 +4,4 @@ export { churnRuns } from "./kinds/cluster/churn.ts";
 export { KINDS, type ProblemKind } from "./kinds.ts";
 export { type Finding, THIS_MEMBER, inAnswerOrder, problemOf } from "./problems.ts";
 export { safeStep } from "./safe-step.ts";
+export type { Basis, When } from "./when.ts";

@@ -1,7 +1,8 @@
 /** Members that reject each other both log it. This decides which of them it has happened to. */
 import { extended, groupBy } from "../../base/index.ts";
 import type { TimedSign } from "../history/log-history.ts";
-import { type Course, SETTLING_MS } from "./course.ts";
+import type { Course } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 
 /** A sign, with whom it happened to and who else is involved. */
 export interface Claim extends TimedSign {
@@ -30,7 +31,7 @@ export function withBlame(claims: readonly Claim[], course: Course): readonly Cl
     if (member === undefined || other === undefined) return claim;
     // It is the one that is at odds with more members, or else the one without a leader.
     const more = (opponents.get(other)?.size ?? NaN) - (opponents.get(member)?.size ?? NaN);
-    const late = Math.min(at + SETTLING_MS, course.end);
+    const late = Math.min(at + NOTICE_MS, course.end);
     const isTurned = more
       ? more > 0
       : course.isWithLeader(member, late) && !course.isWithLeader(other, late);

@@ -24,11 +24,7 @@ import { plainSign } from "../read/records/sign-record.ts";
 import { systemNamed } from "../read/systems/index.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { type CourseEvent, contactIn, eventOf } from "./course-events.ts";
-
-/** Connections fail for so long around a start or a shutdown, and nothing is wrong. */
-export const SETTLING_MS = 10_000;
-/** What has not happened for so long is over. */
-export const QUIET_MS = 300_000;
+import { NOTICE_MS, QUIET_MS } from "../read/times.ts";
 
 interface Moment {
   readonly at: number;
@@ -143,7 +139,7 @@ export class Course {
   beginsAmid(name: string, at: number): boolean {
     const [, begin = -Infinity] =
       [...this.history.begins].find(([each]) => each.name === name) ?? [];
-    return at - begin < SETTLING_MS && this.last(`start ${name}`, at) === -Infinity;
+    return at - begin < NOTICE_MS && this.last(`start ${name}`, at) === -Infinity;
   }
 
   /** When its own log ends; minus infinity without one. */

@@ -15,7 +15,8 @@ import type { LogHistory } from "../history/log-history.ts";
 import { isUndated, writeLogTime } from "../read/log-time.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { textOf } from "../read/records/wording.ts";
-import { Course, SETTLING_MS } from "./course.ts";
+import { Course } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import { lastSignOf } from "./last-sign.ts";
 import { findInReigns } from "./leadership.ts";
 import { findNoMajority } from "./no-majority.ts";
@@ -144,7 +145,7 @@ function withoutNameless(findings: readonly Finding[]): readonly Finding[] {
     ({ kind }) => kind,
   );
   const isTold = ({ kind, from, until = Infinity }: Finding): boolean =>
-    during(named.get(kind) ?? [], from - SETTLING_MS, until + SETTLING_MS).length > 0;
+    during(named.get(kind) ?? [], from - NOTICE_MS, until + NOTICE_MS).length > 0;
   return findings.filter((each) => each.members.length > 0 || !isTold(each));
 }
 
@@ -189,7 +190,7 @@ function mostSpecific(findings: readonly Finding[]): readonly Finding[] {
         const { kind, from, until = Infinity } = finding;
         const above = keepsOut(finding) || kind === "slow-network" ? earlier : [];
         let parts: readonly Finding[] = [finding];
-        for (const { index } of during(above, from - SETTLING_MS, until + SETTLING_MS))
+        for (const { index } of during(above, from - NOTICE_MS, until + NOTICE_MS))
           parts = parts.flatMap((part) => {
             const cause = causes[index] as Finding;
             if (!overlap(part, cause)) return part;
@@ -204,9 +205,7 @@ function mostSpecific(findings: readonly Finding[]): readonly Finding[] {
 }
 
 function overlap(a: Finding, b: Finding): boolean {
-  return (
-    a.from <= (b.until ?? Infinity) + SETTLING_MS && b.from <= (a.until ?? Infinity) + SETTLING_MS
-  );
+  return a.from <= (b.until ?? Infinity) + NOTICE_MS && b.from <= (a.until ?? Infinity) + NOTICE_MS;
 }
 
 /** What is left of a symptom well before its cause, or after. */
@@ -216,10 +215,10 @@ function outside(symptom: Finding, cause: Finding): readonly Finding[] {
   const { from, until = Infinity } = symptom;
   const end = cause.until ?? Infinity;
   return [
-    ...(from < cause.from - 3 * SETTLING_MS
+    ...(from < cause.from - 3 * NOTICE_MS
       ? [{ ...symptom, until: Math.min(until, cause.from) }]
       : []),
-    ...(until > end + SETTLING_MS
+    ...(until > end + NOTICE_MS
       ? [{ ...symptom, from: Math.max(from, end), beganUnseen: false }]
       : []),
   ];

@@ -7,7 +7,8 @@ import { firstFrom, justAfter } from "../history/fact-index.ts";
 import { NOTICED_MS } from "../history/lives.ts";
 import type { HowDown, MemberEvent, TimedSign } from "../history/log-history.ts";
 import { hostOf } from "../place/members/addresses.ts";
-import { type Course, SETTLING_MS } from "./course.ts";
+import type { Course } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import type { CourseEvent } from "./course-events.ts";
 
 /** Members that go down together may still complain of each other. */
@@ -99,7 +100,7 @@ function linkSpells(course: Course): readonly Spell[] {
     .filter(({ sign, by, at }) => sign.detail !== "disrupts" || !course.isAlone(by, at))
     .filter(
       ({ sign, peer, by, lastAt }) =>
-        !sign.lags || lastAt - course.last(`hears ${by} ${peer}`, lastAt) > SETTLING_MS,
+        !sign.lags || lastAt - course.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
     );
   const links = groupBy(complaints, (each) => `${each.by}\n${each.peer}\n${isAnswer(each)}`);
   return [...links.values()].flatMap((all) => {
@@ -155,7 +156,7 @@ function linkMended(complaint: TimedSign, peer: string, course: Course): number 
   const next = (event: CourseEvent): number => course.next(event, lastAt);
   // The requests of a member that disrupts are the trouble, not its end.
   const isAsking = sign.detail === "disrupts" && course.endOf(peer) === -Infinity;
-  const quiet = course.endOf(by) > lastAt + PROBED_MS ? lastAt + SETTLING_MS : Infinity;
+  const quiet = course.endOf(by) > lastAt + PROBED_MS ? lastAt + NOTICE_MS : Infinity;
   if (isAsking) return Math.min(next(`joins ${by}`), quiet);
   const ends = [
     course.nextAfterLine(`hears ${by} ${peer}`, complaint),
@@ -176,15 +177,15 @@ function linkMended(complaint: TimedSign, peer: string, course: Course): number 
   if (course.next(`writes ${peer}`, back) < course.next(`start ${peer}`, lastAt)) ends.push(back);
   // No warning says that a peer is back, but it has logged since, and nobody misses it any more.
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
-  if (course.history.isInconclusive && wasGone && course.endOf(peer) > lastAt + SETTLING_MS)
-    ends.push(lastAt + SETTLING_MS);
+  if (course.history.isInconclusive && wasGone && course.endOf(peer) > lastAt + NOTICE_MS)
+    ends.push(lastAt + NOTICE_MS);
   const { complainsEveryMs } = course.system ?? {};
   if (complainsEveryMs !== undefined) {
     // Only a leader or a candidate connects to the others, and its last calls may fail late.
     const isActive =
       course.last(`follower ${by}`, lastAt) <=
       Math.max(course.last(`alone ${by}`, lastAt), course.last(`joins ${by}`, lastAt));
-    ends.push((isActive ? next(`follower ${by}`) : lastAt) + SETTLING_MS);
+    ends.push((isActive ? next(`follower ${by}`) : lastAt) + NOTICE_MS);
     if (!course.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
     // The leader may take long to say that it replicates again, but the port is open.
     if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
@@ -211,7 +212,7 @@ function blamed(spell: Spell, { countAt, towards }: LinkIndex, course: Course): 
     // A follower may be quiet. Any other member would complain too, unless it is frozen.
     (course.reignAt(late) !== undefined &&
       !course.leads(peer, late) &&
-      course.endOf(peer) > late - SETTLING_MS);
+      course.endOf(peer) > late - NOTICE_MS);
   const isDown = [spell.from + TOGETHER_MS, late].some(
     (at) => course.statusAt(peer, at)?.life === "down",
   );
@@ -226,8 +227,8 @@ function blamed(spell: Spell, { countAt, towards }: LinkIndex, course: Course): 
     !during(towards.get(by) ?? [], spell.from, late).some(({ until }) => until > spell.from);
   if (follows) return spell;
   const isOwn = course.leads(peer, late)
-    ? late - spell.from > SETTLING_MS / 2 ||
-      (course.leads(peer, late + SETTLING_MS / 2) && course.end > late + SETTLING_MS / 2)
+    ? late - spell.from > NOTICE_MS / 2 ||
+      (course.leads(peer, late + NOTICE_MS / 2) && course.end > late + NOTICE_MS / 2)
     : countAt(by, late) > countAt(peer, late);
   return isOwn ? { ...spell, member: by, until } : spell;
 }

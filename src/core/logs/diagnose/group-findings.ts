@@ -1,7 +1,8 @@
 /** What happened to many groups is one problem: of the server that failed, or of their majority. */
 import type { Finding } from "../../diagnosis/index.ts";
 import type { Evidence } from "../../stream/protocol/index.ts";
-import { SETTLING_MS, unlessLasting } from "./course.ts";
+import { unlessLasting } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import type { AllGroups, GroupChange, GroupComplaint } from "../history/groups/all-groups.ts";
 import { failover, lossesIn } from "../history/groups/lost-leads.ts";
 
@@ -80,7 +81,7 @@ function stallsIn(changes: readonly GroupChange[]): readonly Stall[] {
     } else if (open.delete(change.group) && open.size === 0) {
       const from = all[0]?.at ?? change.at;
       // A leader that is cut off steps down, and the others elect the next one.
-      if (change.at - from > SETTLING_MS) stalls.push({ from, until: change.at, changes: all });
+      if (change.at - from > NOTICE_MS) stalls.push({ from, until: change.at, changes: all });
       all = [];
     }
   }

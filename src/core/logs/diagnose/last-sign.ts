@@ -1,7 +1,8 @@
 /** Finds a member's last sign of life. */
 import { groupBy } from "../../base/index.ts";
 import type { LastSign } from "../../stream/protocol/index.ts";
-import { type Course, SETTLING_MS } from "./course.ts";
+import type { Course } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 
 /** Its own last line, or the last time that another member was in touch with it. */
 export function lastSignOf(member: string, course: Course): readonly LastSign[] {
@@ -16,7 +17,7 @@ export function lastSignOf(member: string, course: Course): readonly LastSign[] 
   const own = course.endOf(member);
   const asked = own === -Infinity ? lastRequestOf(member, course) : [];
   const seen = [...signs, ...asked].toSorted((a, b) => b.at - a.at)[0];
-  if (seen !== undefined && seen.at > own + SETTLING_MS / 10) return [seen];
+  if (seen !== undefined && seen.at > own + NOTICE_MS / 10) return [seen];
   return own === -Infinity ? [] : [{ member, at: own }];
 }
 

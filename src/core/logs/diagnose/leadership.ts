@@ -5,7 +5,8 @@ import { firstFrom } from "../history/fact-index.ts";
 import { NOTICED_MS } from "../history/lives.ts";
 import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
-import { type Course, QUIET_MS, unlessLasting } from "./course.ts";
+import { type Course, unlessLasting } from "./course.ts";
+import { QUIET_MS } from "../read/times.ts";
 import { evidenceOf } from "./evidence.ts";
 
 /** Somebody wanted these changes. */

@@ -5,7 +5,8 @@ import { isStepDown } from "../history/lost-leaders.ts";
 import type { TimedFact, TimedSign } from "../history/log-history.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { lacksLines } from "../read/unread-lines.ts";
-import { type Course, SETTLING_MS, unlessLasting } from "./course.ts";
+import { type Course, unlessLasting } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import { evidenceOf } from "./evidence.ts";
 import { type Span, TOGETHER_MS, roundsIn, roundsOf, signsIn, staleTerms } from "./rounds.ts";
 import { REPEATED_MS, WIN_MS, beginningOf } from "./leader-loss.ts";
@@ -74,7 +75,7 @@ function tooFewVoters(course: Course, all: readonly Finding[]): readonly Span[] 
     // A leader that stays one has members that these logs don't name.
     const mustStepDown =
       course.system?.stepsDown === true && open.every(({ kind }) => kind !== "behind");
-    const limitMs = mustStepDown ? SETTLING_MS : areAllMembersKnown ? Infinity : REPEATED_MS;
+    const limitMs = mustStepDown ? NOTICE_MS : areAllMembersKnown ? Infinity : REPEATED_MS;
     const leader = course.reignAt(late - 1)?.leader.name;
     const ledOn =
       late - from > limitMs &&
@@ -98,7 +99,7 @@ function unansweredSpans(course: Course, causes: readonly Finding[]): readonly S
       // A member that is leaving hears from no leader.
       course.statusAt(by, at)?.why !== "shutdown" &&
       course.reignAt(at) === undefined &&
-      !outAt(own, at + SETTLING_MS).some(({ members }) => members.includes(by)),
+      !outAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
   );
   // Some lines tell of a winner without naming it as Raft does.
   const news = course.signs("leads").filter(({ sign }) => sign.isLastResort);
@@ -130,7 +131,7 @@ function unansweredSpans(course: Course, causes: readonly Finding[]): readonly S
     const from = run[0]?.at ?? 0;
     const since = Math.max(from, course.last("start", lastAt));
     const isStated = run.some(({ sign }) => sign.detail === undefined && !sign.isProbable);
-    const isLong = lastAt - since >= SETTLING_MS && run.length >= 2;
+    const isLong = lastAt - since >= NOTICE_MS && run.length >= 2;
     const isBlocked = outAt(causes, course.end).some(({ kind }) => kind === "unreachable");
     const isVain = roundsIn(run) >= (isBlocked && course.reigns.length === 0 ? 2 : ROUNDS);
     const isStale = staleTerms(course, from, until) !== undefined;
@@ -224,7 +225,7 @@ function mayHaveBegunUnseen(from: number, [first]: readonly TimedSign[], course:
     (first !== undefined &&
       course.reignsBefore(from).length === 0 &&
       course.beginsAmid(first.by, from)) ||
-    ((course.isPaste || from - course.begin < SETTLING_MS) &&
+    ((course.isPaste || from - course.begin < NOTICE_MS) &&
       course.last("start", from) === -Infinity &&
       course.reignAt(course.begin) === undefined)
   );

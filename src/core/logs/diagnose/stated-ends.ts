@@ -4,7 +4,8 @@ import type { LinkFault } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import type { Claim } from "./blame.ts";
-import { type Course, QUIET_MS, SETTLING_MS } from "./course.ts";
+import type { Course } from "./course.ts";
+import { QUIET_MS, NOTICE_MS } from "../read/times.ts";
 import { countIn } from "./evidence.ts";
 
 /** Both ends of a link log these. */
@@ -32,7 +33,7 @@ export function overAt(kind: ProblemKind, claim: Claim, lasts: boolean, course: 
   const restart = course.next(`start ${member}`, lastAt);
   // After any restart or election, a follower may lack entries until the leader has sent them.
   if (kind === "behind" && sign.hint === "symptom")
-    return Math.min(gone, after(SETTLING_MS), course.next(`hears ${other} ${member}`, lastAt - 1));
+    return Math.min(gone, after(NOTICE_MS), course.next(`hears ${other} ${member}`, lastAt - 1));
   // A server that has restarted may have a higher limit. If not, it says so again.
   if (ends === "quiet") return Math.min(gone, after(QUIET_MS), kind === "quota" ? restart : gone);
   if (ends === "said") return kind === "behind" ? Math.min(gone, restart) : gone;
@@ -63,7 +64,7 @@ export function overAt(kind: ProblemKind, claim: Claim, lasts: boolean, course: 
   // A follower of hashicorp/raft says nothing when it has joined, but others have a leader then.
   const led =
     isSilent && sign.isProbable !== true && kind === "not-joined"
-      ? (course.reigns.find(({ from }) => from > at - SETTLING_MS)?.from ?? Infinity)
+      ? (course.reigns.find(({ from }) => from > at - NOTICE_MS)?.from ?? Infinity)
       : Infinity;
   const isRepeated =
     kind in LINK_FAULTS &&
@@ -82,7 +83,7 @@ export function overAt(kind: ProblemKind, claim: Claim, lasts: boolean, course: 
 
 /** A new leader finds out by a rejected append where a follower's log ends. Both may log that. */
 export function isCatchingUp(claims: readonly Claim[], forMs: number, course: Course): boolean {
-  if (forMs < SETTLING_MS) return claims.every(({ sign }) => sign.hint);
+  if (forMs < NOTICE_MS) return claims.every(({ sign }) => sign.hint);
   const isAskedAbout =
     course.isPaste && course.history.facts.every(({ fact }) => fact.type !== "role");
   const isOnce = countIn(claims) <= 2 && claims.every(({ sign }) => sign.hint === "symptom");

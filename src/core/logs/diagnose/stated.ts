@@ -5,7 +5,8 @@ import type { FailingLink } from "../../stream/protocol/index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { plainSign } from "../read/records/sign-record.ts";
 import { type Claim, withBlame, withLockout } from "./blame.ts";
-import { type Course, QUIET_MS, SETTLING_MS, mayOutvote, unlessLasting } from "./course.ts";
+import { type Course, mayOutvote, unlessLasting } from "./course.ts";
+import { QUIET_MS, NOTICE_MS } from "../read/times.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { LINK_FAULTS, isCatchingUp, overAt } from "./stated-ends.ts";
 import { isUnlisted, knowsNobody } from "./unlisted.ts";
@@ -102,7 +103,7 @@ function claimOf(kind: ProblemKind, timed: TimedSign, course: Course): readonly 
   if (sign.isFatal && course.next(`writes ${by}`, lastAt + CRASH_MS) < restart()) return [];
   // A recovery that fails has changed nothing.
   const hasFailed = (each: TimedSign): boolean =>
-    each.sign.isOver === true && each.by === by && each.at >= at && each.at <= at + SETTLING_MS;
+    each.sign.isOver === true && each.by === by && each.at >= at && each.at <= at + NOTICE_MS;
   if (kind === "forced-cluster" && course.signs(kind).some(hasFailed)) return [];
   if (sign.peer === undefined || sign.isOwn)
     return [extended(plainSign(timed), { member: by, other: peer })];
@@ -143,7 +144,7 @@ function episodesOf(kind: ProblemKind, all: readonly Claim[], course: Course): r
       KINDS[kind].ends === "rejoined"
         ? RELAPSE_MS
         : KINDS[kind].ends === "moment"
-          ? SETTLING_MS
+          ? NOTICE_MS
           : QUIET_MS;
     if (nextAt === Infinity || until + pauseMs < nextAt) close(until);
   }
@@ -157,8 +158,8 @@ function isWorthTelling(kind: ProblemKind, { claims, until }: Episode, course: C
   if (claims.some(({ sign }) => sign.isFatal || sign.isLasting)) return true;
   const lastAt = claims.at(-1)?.lastAt ?? from;
   const isAtStart =
-    from - course.last("start", lastAt) < SETTLING_MS &&
-    lastAt - course.last("start", lastAt) < SETTLING_MS;
+    from - course.last("start", lastAt) < NOTICE_MS &&
+    lastAt - course.last("start", lastAt) < NOTICE_MS;
   if (kind === "behind" && isCatchingUp(telling, until - from, course)) return false;
   if (KINDS[kind].ends === "quiet" && telling.every(({ sign }) => sign.isProbable))
     return (
@@ -168,17 +169,17 @@ function isWorthTelling(kind: ProblemKind, { claims, until }: Episode, course: C
     // Members that start, stop or catch up don't know each other for a moment.
     if (claims.every(({ isTurned }) => isTurned) || course.statusAt(member, from)?.isLearner)
       return false;
-    if (lastAt - from < SETTLING_MS / 2 && course.isWithLeader(member, Math.min(until, course.end)))
+    if (lastAt - from < NOTICE_MS / 2 && course.isWithLeader(member, Math.min(until, course.end)))
       return false;
   }
   if (kind === "not-joined") {
     const isLate = (time: number): boolean =>
-      time > Math.max(from, course.last("start", time)) + SETTLING_MS;
+      time > Math.max(from, course.last("start", time)) + NOTICE_MS;
     return isLate(until) || claims.some((claim) => isLate(claim.lastAt));
   }
   if (kind === "not-a-member" && course.isExcerpt && course.isAlone(member, from)) return true;
   if (kind === "certificate" && course.beginsAmid(claims[0].by, from)) return true;
-  return !(kind in LINK_FAULTS || kind === "wrong-address") || until > from + SETTLING_MS;
+  return !(kind in LINK_FAULTS || kind === "wrong-address") || until > from + NOTICE_MS;
 }
 
 function findingOf(kind: ProblemKind, { claims, until }: Episode, course: Course): Finding {
@@ -263,7 +264,7 @@ function mayBeOlder(
   if (kind === "not-joined" && (sign.isLastResort || sign.detail === "alone")) return true;
   const isRepeated = REPEATED.has(kind) || (kind === "quota" && stated.length === 0);
   // Its author picks the lines of a paste, so earlier ones don't show that all was well.
-  const isFirst = course.isBrief && began < course.beginOf(by) + SETTLING_MS;
+  const isFirst = course.isBrief && began < course.beginOf(by) + NOTICE_MS;
   return isRepeated && (course.isPaste || isFirst || course.beginsAmid(by, began));
 }
 
@@ -273,7 +274,7 @@ function droppedBy({ by, at }: Claim, course: Course): readonly string[] {
   const list = facts.findLast(
     (each) =>
       each.owner.name === by &&
-      Math.abs(each.at - at) < SETTLING_MS &&
+      Math.abs(each.at - at) < NOTICE_MS &&
       each.fact.type === "members" &&
       each.fact.learners !== undefined,
   )?.fact;

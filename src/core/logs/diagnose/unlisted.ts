@@ -1,14 +1,15 @@
 /** Finds whether a member list really lacks a server. */
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
-import { type Course, SETTLING_MS } from "./course.ts";
+import type { Course } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 
 /** A host's name, or "any address", may stand for one of the list. */
 const NUMERIC = /^[1-9][\d.]+:\d+$/;
 
 /** A writer knows the others only once it has read its log, and until its Raft stops. */
 export function knowsNobody({ by, at, lastAt }: TimedSign, course: Course): boolean {
-  if (lastAt - course.last(`start ${by}`, at) < SETTLING_MS / 2) return true;
+  if (lastAt - course.last(`start ${by}`, at) < NOTICE_MS / 2) return true;
   const all = course.signs("unreachable");
   return all
     .slice(firstFrom(all, at - 1_000), firstFrom(all, at + 1_000))
@@ -20,7 +21,7 @@ export function isUnlisted({ sign, by, at }: TimedSign, course: Course): boolean
   const listed = sign.unlessAt?.split(" ") ?? [];
   const later = course.history.facts.filter((each) => each.owner.name === by && each.at >= at);
   const named = later.find(({ fact }) => fact.type === "named" && fact.isSole);
-  if (named?.fact.type !== "named" || named.at > at + SETTLING_MS) return false;
+  if (named?.fact.type !== "named" || named.at > at + NOTICE_MS) return false;
   const { name } = named.fact;
   const isComparable = [name, ...listed].every((each) => NUMERIC.test(each));
   // A leader may have sent it a newer list, and behind address translation it works as it is.

@@ -5,7 +5,8 @@ import type { FailingLink } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { saidOf } from "../read/records/wording.ts";
-import { type Course, SETTLING_MS, mayOutvote, unlessLasting } from "./course.ts";
+import { type Course, mayOutvote, unlessLasting } from "./course.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { type Spell, TOGETHER_MS, failingLinks, isAnswer, overlapping } from "./failing-links.ts";
 
@@ -32,7 +33,7 @@ function downtimes(course: Course): readonly Spell[] {
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
       // A server that is leaving may still win an election.
       const isLeaving =
-        how === "shutdown" && course.end < from + SETTLING_MS && course.leads(member, until);
+        how === "shutdown" && course.end < from + NOTICE_MS && course.leads(member, until);
       return {
         member,
         from,
@@ -47,7 +48,7 @@ function downtimes(course: Course): readonly Spell[] {
 /** A member that was out of reach long before it went down had two problems. */
 function splitAtDowntime(spells: readonly Spell[]): readonly (readonly Spell[])[] {
   const at = spells.find(({ how }) => how !== undefined)?.from ?? -Infinity;
-  if (at - (spells[0]?.from ?? 0) <= SETTLING_MS) return [spells];
+  if (at - (spells[0]?.from ?? 0) <= NOTICE_MS) return [spells];
   const part = (from: number, until: number): readonly Spell[] =>
     spells
       .filter((spell) => spell.from < until && spell.until > from)
@@ -74,7 +75,7 @@ function findingOf(spells: readonly Spell[], course: Course): readonly Finding[]
     (how === "sealed" &&
       course.last(`heard ${member}`, from) <= course.last(`start ${member}`, from));
   const since = addedAt ?? Math.max(from, isFirstStart ? course.last("start", until) : from);
-  const settled = since + (course.isPaste ? SETTLING_MS / 2 : SETTLING_MS);
+  const settled = since + (course.isPaste ? NOTICE_MS / 2 : NOTICE_MS);
   if (until <= (how === "stopped" ? from + TOGETHER_MS : settled)) return [];
   const signs = spells.flatMap((spell) => spell.signs).toSorted((a, b) => a.at - b.at);
   const ends = current.flatMap(({ link }) => (link ? [link.by, link.peer] : []));
@@ -164,7 +165,7 @@ function losesVote(
   const mayPass =
     (leader === undefined && others.length === 1) ||
     signs.every(({ sign }) => (sign.fault ?? "closed") === "closed");
-  if (mayPass && late - from < SETTLING_MS / 2) return false;
+  if (mayPass && late - from < NOTICE_MS / 2) return false;
   if (leader !== undefined) return others.includes(leader);
   return course.endOf(member) > -Infinity || !mayOutvote(course);
 }

@@ -5,7 +5,13 @@ import { LINE, createLineWriter, headerLine } from "../../stream/recording/index
 import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
 import { justAfter } from "../history/fact-index.ts";
-import { failedCount, failedRuns, isEpisode, isInChurn, triesIn } from "../history/election-runs.ts";
+import {
+  failedCount,
+  failedRuns,
+  isEpisode,
+  isInChurn,
+  triesIn,
+} from "../history/election-runs.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { diagnosisOf } from "../diagnose/diagnose.ts";

@@ -1,5 +1,10 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
-import type { EventMessage, Message, NodeChangeMessage, Origin } from "../../stream/protocol/index.ts";
+import type {
+  EventMessage,
+  Message,
+  NodeChangeMessage,
+  Origin,
+} from "../../stream/protocol/index.ts";
 import {
   type LogHistory,
   type MemberStatus,

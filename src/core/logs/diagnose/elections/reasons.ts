@@ -24,7 +24,13 @@ import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
 import { isCandidate, leadsOn, lonely, returnedOf } from "../../history/cut-off.ts";
 import { AGAIN_MS, type PlainElection } from "../../history/elections.ts";
 import { type FactIndex, firstFrom } from "../../history/fact-index.ts";
-import type { LogElection, LogHistory, Reason, Reign, TimedFact } from "../../history/log-history.ts";
+import type {
+  LogElection,
+  LogHistory,
+  Reason,
+  Reign,
+  TimedFact,
+} from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { type LeaderSources, leadersBefore } from "../../history/lost-leaders.ts";
 import { STARTING_MS } from "../../history/lives.ts";

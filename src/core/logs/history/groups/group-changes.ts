@@ -5,7 +5,8 @@ import { justAfter } from "../fact-index.ts";
 import { NOTICED_MS, STARTING_MS } from "../lives.ts";
 import type { TimedFact } from "../log-history.ts";
 import type { Members } from "../../place/members/members.ts";
-import { type Course, QUIET_MS, SETTLING_MS, mayOutvote } from "../../diagnose/course.ts";
+import { type Course, mayOutvote } from "../../diagnose/course.ts";
+import { QUIET_MS, NOTICE_MS } from "../../read/times.ts";
 import type { GroupChange, GroupComplaint } from "./all-groups.ts";
 
 /** A server complains within this time of losing a group's leader. */
@@ -203,7 +204,7 @@ class GroupReader {
     const before = group.tries?.get(key);
     const { since = at, count = 0 } = before && at - before.at <= COMPLAINED_MS ? before : {};
     group.tries = (group.tries ?? new Map()).set(key, { since, at, count: count + 1 });
-    if (count + 1 >= ROUNDS && at - since >= SETTLING_MS) this.#complain(group, timed);
+    if (count + 1 >= ROUNDS && at - since >= NOTICE_MS) this.#complain(group, timed);
   }
 
   #complain(group: GroupState, { owner, at, file, line }: TimedFact): void {

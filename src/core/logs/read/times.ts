@@ -1,0 +1,12 @@
+/** The durations that the rules for logs rely on. A system's habits may override them. */
+
+/** The clocks of two hosts may differ by this much, and many logs give whole seconds only. */
+export const CLOCK_ERROR_MS = 1_000;
+/** A member notices within this time that a peer has gone or has come back. */
+export const NOTICE_MS = 10_000;
+/** A member that has failed to connect or to be elected tries again within this time. */
+export const RETRY_MS = 30_000;
+/** A member repeats a complaint within this time, for as long as its cause lasts. */
+export const REPEAT_MS = 60_000;
+/** A complaint that a log has not repeated for this long is over. */
+export const QUIET_MS = 300_000;
