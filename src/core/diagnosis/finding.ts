@@ -5,6 +5,7 @@ import type {
   FailingLink,
   LastSign,
   NextStep,
+  Sides,
 } from "../stream/protocol/index.ts";
 
 /** What a kind may say about one occurrence. Each kind's file explains those that it reads. */
@@ -75,6 +76,8 @@ export interface Occurrence extends Particulars {
   readonly remark?: string | undefined;
   readonly evidence: readonly Evidence[];
   readonly links?: readonly FailingLink[];
+  /** Of a partition. `members` are then those of all sides but the last. */
+  readonly sides?: Sides | undefined;
   readonly lastSigns?: readonly LastSign[];
 }
 

@@ -3,5 +3,6 @@ export type { GroupNoun, MemberSettings, Particulars, Program, Setup } from "./f
 export { churnRuns } from "./kinds/cluster/churn.ts";
 export { KINDS, type ProblemKind } from "./kinds.ts";
 export { type Finding, THIS_MEMBER, inAnswerOrder, problemOf } from "./problems.ts";
+export { sidesOf } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export type { Basis, When } from "./when.ts";

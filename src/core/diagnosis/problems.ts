@@ -39,6 +39,7 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
     next: { ...next, check: withoutGaps(`${addLog}${next.check}`) },
     evidence: evidence.slice(0, 2),
     links: finding.links ?? [],
+    ...(finding.sides !== undefined && { sides: finding.sides }),
     lastSigns: finding.lastSigns ?? [],
   };
 }

@@ -13,6 +13,7 @@ export function answerJson({ status, problems, clock, groups, members }: Answer)
     problems: problems.map((problem) => ({
       kind: problem.kind,
       members: problem.members,
+      sides: problem.sides,
       ...time("from", problem.from),
       beganUnseen: problem.beganUnseen,
       ...time("until", problem.until),

@@ -9,6 +9,7 @@ export {
   type NextStep,
   type Problem,
   type ReportedProblem,
+  type Sides,
   lastsAt,
   readProblem,
   shiftProblem,

@@ -33,6 +33,9 @@ export interface FailingLink {
   readonly fault?: LinkFault;
 }
 
+/** The members on each side of a partition, by uuid. The side that the problem spares is last. */
+export type Sides = readonly (readonly string[])[];
+
 /** A line of a log. A bridge quotes a field of the API instead, and has no file or line. */
 export interface Evidence extends Partial<ExplainedPlace> {
   /** The program's own line, without its wrapper and with secrets masked. */
@@ -86,6 +89,7 @@ export interface Problem {
   /** At most two lines. */
   readonly evidence: readonly Evidence[];
   readonly links: readonly FailingLink[];
+  readonly sides?: Sides;
   /** Of its members that have fallen silent. */
   readonly lastSigns: readonly LastSign[];
 }
@@ -106,6 +110,9 @@ export function readProblem(json: JsonObject): Problem | undefined {
     return undefined;
   const next = own(json, "next");
   const objects = (key: string): JsonObject[] => listIn(own(json, key)).filter(isObject);
+  const sides = listIn(own(json, "sides"))
+    .map((side) => textsIn(side))
+    .filter((side) => side.length > 0);
   return {
     id,
     kind,
@@ -131,6 +138,7 @@ export function readProblem(json: JsonObject): Problem | undefined {
       const fault = LINK_FAULTS.find((known) => known === own(each, "fault"));
       return from === undefined || to === undefined ? [] : { from, to, ...(fault && { fault }) };
     }),
+    ...(sides.length > 1 && { sides }),
     lastSigns: objects("lastSigns").flatMap((each) => {
       const { member, ...seen } = textsOf(each, ["member", "seenBy"]);
       const at = finite(own(each, "at"));

@@ -4,8 +4,9 @@
  * only shows by its elections, `higher term` if by its term. From a bridge: `unanswered` if only
  * the bridge is known to miss it, `all` if no member answers the bridge. From members that
  * report themselves: `no reports` if theirs have stopped, `no messages` if they fell silent.
+ * With `sides`, it is a partition.
  */
-import { displayText } from "../../../base/index.ts";
+import { displayText, listOf, plural } from "../../../base/index.ts";
 import type { NextStep } from "../../../stream/protocol/index.ts";
 import {
   etcdPage,
@@ -54,6 +55,46 @@ function absenceWords({ who, them, detail, wasLeader, tense, when }: Case): Prob
   const unsure = tense(" It may be frozen, down or cut off.", "");
   const sentence = `${member} ${tense("has been", "was")} ${label}${from} ${when}.${unsure}`;
   return { brief: `${who} is ${label}`, label, sentence };
+}
+
+/** A side of a large cluster is named by its first members. */
+function sideText(side: readonly string[], { setup }: Case): string {
+  const names = side.map(setup.nameOf);
+  return listOf(names.length > 5 ? [...names.slice(0, 3), `${names.length - 3} more`] : names);
+}
+
+function partitionWords(found: Case): ProblemWords | undefined {
+  const { sides, members, when, tense, probably, detail } = found;
+  if (sides === undefined) return undefined;
+  const names = sides.slice(0, 5).map((side) => sideText(side, found));
+  const fault = FAULTS.get(detail);
+  const how = fault === undefined ? "" : `: connections between them ${tense(...fault)}`;
+  const count = sides.length > 2 ? 1 : members.length;
+  const listed = `${names.join("; ")}${sides.length > names.length ? "; …" : ""}`;
+  const [who, what] =
+    sides.length > 2
+      ? ["the cluster", `split into ${sides.length} sides (${listed})`]
+      : [names[0], `cut off from ${names[1]}`];
+  const was = tense(
+    `${plural(count, "has", "have")} ${probably}been `,
+    `${plural(count, "was", "were")} ${probably}`,
+  );
+  return {
+    brief: `${who} ${plural(count, "is", "are")} ${probably}${what}`,
+    label: `${probably}cut off`,
+    sentence: `${who} ${was}${what} ${when}${how}.`,
+  };
+}
+
+function partitionStep({ sides, setup }: Case, page: string | undefined): NextStep | undefined {
+  const [near, far] = [sides?.[0]?.[0], sides?.at(-1)?.[0]];
+  if (near === undefined || far === undefined) return undefined;
+  return step(
+    `From ${setup.nameOf(near)}, try the peer port of ${setup.nameOf(far)}. Look for a firewall ` +
+      `or a broken route between the sides.`,
+    tryPort(setup.settingsOf(far).peerAddress),
+    page,
+  );
 }
 
 /** Where no connection is known to fail. */
@@ -115,7 +156,7 @@ export const UNREACHABLE: KindOfProblem = {
 
   words(found) {
     const { who, them, detail, address, when, at, tense, wasLeader, effect, until, setup } = found;
-    const indirect = indirectWords(found);
+    const indirect = partitionWords(found) ?? indirectWords(found);
     if (indirect !== undefined) return indirect;
     const leader = wasLeader === true ? `${who}, the leader,` : who;
     const then = found.hasLeft === true ? "It was dropped from the member list" : "It was back";
@@ -177,7 +218,7 @@ export const UNREACHABLE: KindOfProblem = {
   next(found) {
     const { who, detail, address, settings, others: [witness] = [], setup } = found;
     const page = etcdPage(found, "op-guide/failures/");
-    const indirect = indirectStep(found, page);
+    const indirect = partitionStep(found, page) ?? indirectStep(found, page);
     if (indirect !== undefined) return indirect;
     const own = witness === undefined ? undefined : setup.settingsOf(witness).peerAddress;
     if (LOOPBACK.test(address ?? "") && ROUTABLE.test(own ?? ""))
