@@ -5,7 +5,6 @@ import { displayText, during, entryOf, extended, groupBy } from "../../base/inde
 import {
   type Finding,
   KINDS,
-  type Program,
   type Setup,
   inAnswerOrder,
   problemOf,
@@ -14,7 +13,7 @@ import type { LastSign, Problem } from "../../stream/protocol/index.ts";
 import type { LogHistory } from "../history/log-history.ts";
 import { isUndated, writeLogTime } from "../read/log-time.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
-import { textOf } from "../read/records/wording.ts";
+import { productBehind } from "../read/products.ts";
 import { Course } from "./course.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import { lastSignOf } from "./last-sign.ts";
@@ -36,35 +35,6 @@ const LOOP_MS = 900_000;
 /** An address with a port, other than "any address". */
 const DIALLABLE = /^(?!0\.|\[::\])(?:[\w.-]+|\[[\da-f:]+\]):\d{2,}$/;
 const ORDER: readonly string[] = Object.keys(KINDS);
-const PROGRAMS: Readonly<Record<string, Program>> = {
-  etcd: "etcd",
-  NATS: "nats",
-  Kafka: "kafka",
-  OVSDB: "ovsdb",
-  RabbitMQ: "rabbitmq",
-  Redpanda: "redpanda",
-  TiKV: "tikv",
-};
-/** They use etcd's library, but etcdctl can't ask them. */
-const BORROWERS = new RegExp(
-  String.raw`dockerd|swarm|manager stopped|module=raft|dgraph|raft\.go:\d+: INFO| log\.go:\d+\] |` +
-    String.raw`level=info msg="\w+ became|INFO\[\d`,
-);
-/** So do those that count their members from 1: etcd's own ids are hashes. */
-const COUNTED_ID = /\s\d{1,3} (?:state\.commit|became \S+ at term|\[(?:log)?term:)/;
-/** TiDB's PD has etcd inside, and its own form of lines. */
-const OF_PD = /\] \[\w+\.go:\d+\] \["/;
-/** Consul, Nomad and Vault store their logs with bbolt too. */
-const OF_BBOLT = /panic: (?:freepages|invalid database)/;
-/** Programs with hashicorp/raft, by the names of their loggers. */
-const LOGGERS: readonly (readonly [Program | undefined, RegExp])[] = [
-  ["nomad", /\bnomad(?:\.raft|:)|:4647\b/],
-  ["vault", /\b(?:storage\.raft|ha\.raft|core:)|:8201\b/],
-  ["consul", /\bagent(?:\.server|:)/],
-  // Weaviate has Consul's port, and any program may have a host in Consul's domain.
-  [undefined, /weaviate|build_git_commit|\baction"?[:=]"?(?:raft|bootstrap)/],
-  ["consul", /(?<!\.)\bconsul\b|:8300\b/],
-];
 
 /** `present`: where logs are followed, the time up to which they are known to be quiet. */
 export function diagnosisOf(history: LogHistory, present = 0): LogDiagnosis {
@@ -251,29 +221,17 @@ function wereAllAsked(voters: LogHistory["members"], course: Course): boolean {
   return voters.every(({ name }) => name === requests[0]?.by || (asked.get(name)?.length ?? 0) > 2);
 }
 
-/** A server of NATS dials its own route too, and can't tell unless the name resolves. */
+/** A server that dials its own route too can't tell, unless the name resolves. */
 function mayBeOwnRoute(name: string, course: Course): boolean {
-  if (course.system?.name !== "NATS" || course.isMember(name)) return false;
+  if (!course.system?.dialsItself || course.isMember(name)) return false;
   return course.complaintsOf(name).some(({ sign }) => sign.fault === "unknown host");
 }
 
 function setupOf(course: Course): Omit<Setup, "voters" | "isLearner"> {
   const { members, settings, signs, facts } = course.history;
   const isOneDay = Math.floor(course.begin / DAY_MS) === Math.floor(course.end / DAY_MS);
-  const lines = signs.slice(0, 20).map(textOf).join("\n");
-  const isHashicorp = course.system?.name === "hashicorp/raft";
-  const isBorrower =
-    BORROWERS.test(`${lines} ${facts[0]?.program}`) ||
-    (course.system?.name === "etcd" && COUNTED_ID.test(lines)) ||
-    (OF_BBOLT.test(lines) && facts.every(({ fact }) => /^(?:mentions|trouble)$/.test(fact.type)));
   return {
-    program: isHashicorp
-      ? LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0]
-      : isBorrower
-        ? undefined
-        : PROGRAMS[course.system?.name ?? ""],
-    ...(facts[0]?.program === "k3s" && { process: "k3s" }),
-    ...(OF_PD.test(lines) && { process: "pd-server" }),
+    ...productBehind(course.system, signs, facts),
     members: members.map(({ name }) => name),
     nameOf: (name) => displayText(name, 100),
     lacksLog: (name) =>

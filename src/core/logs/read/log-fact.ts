@@ -1,4 +1,5 @@
 /** The facts about Raft in one line of a log. Members are named as the line names them. */
+import type { Program, Setup } from "../../diagnosis/index.ts";
 import type { LogTime } from "./log-time.ts";
 import type { Sign, TellingLine } from "./signs/sign.ts";
 
@@ -219,8 +220,14 @@ export interface GroupNaming {
   readonly logsStepDown?: true;
 }
 
+export type Product = Pick<Setup, "program" | "process">;
+
 export interface LogSystem {
   readonly name: string;
+  /** Whose commands apply. A library tells that from some of its lines. */
+  readonly product?: Program | ((lines: string, facts: readonly LoggedFact[]) => Product);
+  /** Its own address is among those of the peers that it dials. */
+  readonly dialsItself?: true;
   /** Only lines that have one of these are parsed. `#` stands for any number. */
   readonly words: readonly string[];
   readonly lines: readonly LinePattern[];

@@ -1,4 +1,18 @@
-/** Consul, Nomad and Vault share a library, and often their machines, but never a cluster. */
+/**
+ * Which product wrote a log. Consul, Nomad and Vault share a library, and often their machines, but
+ * never a cluster.
+ */
+import type { LogSystem, LoggedFact, Product } from "./log-fact.ts";
+import { textOf } from "./records/wording.ts";
+
+export function productBehind(
+  { product }: Pick<LogSystem, "product"> = {},
+  signs: readonly Parameters<typeof textOf>[0][],
+  facts: readonly LoggedFact[],
+): Product {
+  if (typeof product !== "function") return { program: product };
+  return product(signs.slice(0, 20).map(textOf).join("\n"), facts);
+}
 
 /** Their banners and the names of their loggers. Old versions log only `raft:`, but have a port. */
 const SIGNATURE = new RegExp(

@@ -141,6 +141,7 @@ function withWriter(telling: TellingLine): TellingLine {
 
 export const KAFKA: LogSystem = {
   name: "Kafka",
+  product: "kafka",
   words: ["RaftManager", "controller at epoch", "Renouncing", "KafkaServer id"],
   lines: LINES,
   signs: [...KAFKA_SIGNS, ...KAFKA_PASTE_SIGNS].map(withWriter),

@@ -160,6 +160,8 @@ const LINES: readonly LinePattern[] = [
 
 export const NATS: LogSystem = {
   name: "NATS",
+  product: "nats",
+  dialsItself: true,
   retry: /\(attempt (?!1\))/,
   words: [
     "leader",

@@ -128,6 +128,7 @@ const LINES: readonly LinePattern[] = [
 
 export const OVSDB: LogSystem = {
   name: "OVSDB",
+  product: "ovsdb",
   words: [
     "leader",
     "term ",

@@ -117,6 +117,7 @@ const LINES: readonly LinePattern[] = [
 
 export const REDPANDA: LogSystem = {
   name: "Redpanda",
+  product: "redpanda",
   words: [
     ..."leader vote Vote Starting Stopping... Shutdown".split(" "),
     "Redpanda v#",

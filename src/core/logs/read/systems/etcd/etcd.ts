@@ -3,6 +3,7 @@ import { readDuration } from "../../log-time.ts";
 import { type LinePattern, type LogSystem, type OwnedFact, lossIn } from "../../log-fact.ts";
 import { addressIn } from "../../signs/sign.ts";
 import { RAFT, by, line } from "./etcd-library.ts";
+import { productWithEtcd } from "./etcd-products.ts";
 import { ETCD_SIGNS } from "./etcd-signs.ts";
 
 const text = (value: unknown): string => (typeof value === "string" ? value : "");
@@ -166,6 +167,7 @@ function withLocalMember({ pattern, read }: LinePattern): LinePattern {
 
 export const ETCD: LogSystem = {
   name: "etcd",
+  product: productWithEtcd,
   words: [
     "leader",
     "term ",

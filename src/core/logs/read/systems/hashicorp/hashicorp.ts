@@ -239,8 +239,19 @@ function afterName<Line extends { readonly pattern: RegExp }>(line: Line): Line 
   return { ...line, pattern: new RegExp(source.replace(/^\^/, "^(?:raft )?"), flags) };
 }
 
+/** Programs with this library, by the names of their loggers. */
+const LOGGERS = [
+  ["nomad", /\bnomad(?:\.raft|:)|:4647\b/],
+  ["vault", /\b(?:storage\.raft|ha\.raft|core:)|:8201\b/],
+  ["consul", /\bagent(?:\.server|:)/],
+  // Weaviate has Consul's port, and any program may have a host in Consul's domain.
+  [undefined, /weaviate|build_git_commit|\baction"?[:=]"?(?:raft|bootstrap)/],
+  ["consul", /(?<!\.)\bconsul\b|:8300\b/],
+] as const;
+
 export const HASHICORP: LogSystem = {
   name: "hashicorp/raft",
+  product: (lines) => ({ program: LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0] }),
   words: [
     "entering",
     "configuration",
