@@ -109,7 +109,8 @@ function problemOf(
     return { rule, instead: "Move what the product needs out of the test's file." };
   }
   const other = folderOf(target, table);
-  if (other === folder || other === undefined || (isText && other === "src/app")) return undefined;
+  if (other === folder) return stageProblem(file, target, folder, table[folder]);
+  if (other === undefined || (isText && other === "src/app")) return undefined;
   if (rows.some((row) => row.folders.includes(other))) return undefined;
   if ((isLater || typeOnly) && rows.some((row) => row.later?.includes(other))) return undefined;
   const typed = rows.some((row) => row.types?.includes(other));
@@ -117,6 +118,23 @@ function problemOf(
   return {
     rule: `${folder} may not import ${typed ? "more than types from " : ""}${other}`,
     instead: "Move what both need to a folder below both, or pass it in as an argument.",
+  };
+}
+
+function stageProblem(
+  file: string,
+  target: string,
+  folder: string,
+  { stages = [], exceptions = [] }: Partial<Row> = {},
+): Problem | undefined {
+  if (TEST_FILE.test(file) || exceptions.includes(posix.relative(folder, file))) return undefined;
+  const [own = -1, other = -1] = [file, target].map((path) =>
+    stages.findIndex((stage) => path.startsWith(`${folder}/${stage}/`)),
+  );
+  if (own === -1 || (other !== -1 && other <= own)) return undefined;
+  return {
+    rule: `the stage ${stages[own]} may import only earlier stages`,
+    instead: "Work it out in the earlier stage, and pass it on in that stage's result.",
   };
 }
 

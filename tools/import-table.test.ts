@@ -27,6 +27,7 @@ const SMALL: Table = {
   "src/high": { folders: ["src/low"], packages: ["react", "@scope/name"] },
   "src/typed": { folders: [], types: ["src/low"], packages: [] },
   "src/lazy": { folders: [], later: ["src/low"] },
+  "src/staged": { folders: [], stages: ["first", "second"] },
   testing: { folders: [] },
   src: { folders: ["src/high"], packages: ["node:"], filesOnly: true },
 };
@@ -223,4 +224,17 @@ it("the checker lets no product stand on a fake or a fixture", () => {
 it("the checker lets a folder load later what it may not import at once", () => {
   const text = 'void import("../low/index.ts");\nimport "../low/index.ts";';
   expect(check({ "src/lazy/a.ts": text }).map(({ line }) => line)).toEqual([2]);
+});
+
+it("the checker lets a stage import only earlier ones", () => {
+  const refused = check({
+    "src/staged/first/a.ts": "",
+    "src/staged/first/b.ts": 'import "./a.ts";\nimport "../second/a.ts";\nimport "../all.ts";',
+    "src/staged/second/a.ts": 'import "../first/a.ts";',
+    "src/staged/all.ts": 'import "./second/a.ts";',
+  });
+  expect(refused.map(({ file, line }) => `${file}:${line}`)).toEqual([
+    "src/staged/first/b.ts:2",
+    "src/staged/first/b.ts:3",
+  ]);
 });

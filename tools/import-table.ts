@@ -33,6 +33,15 @@ export const TABLE: Table = {
   "src/core/logs": {
     folders: rooms("core base diagnosis", "stream protocol analysis recording"),
     packages: ["@noble/hashes"],
+    stages: ["read", "place", "history", "diagnose"],
+    exceptions: [
+      "history/cut-off.ts",
+      "history/election-runs.ts",
+      "history/groups/group-changes.ts",
+      "history/groups/lost-leads.ts",
+      "history/history.ts",
+      "history/lost-contact.ts",
+    ],
   },
   // What files hold, however they are packed, encoded and written.
   "src/core/inputs": {

@@ -6,7 +6,8 @@ import { mapSome } from "../base/index.ts";
 import type { Finding, GroupNoun } from "../diagnosis/index.ts";
 import type { Evidence } from "../stream/protocol/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
-import { type Setting, historyIn, isOfGroup, settingOf } from "./history/history.ts";
+import { type LogEvidence, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
+import { historyIn } from "./history/history.ts";
 import { untriedWinIn } from "./history/groups/untried-win.ts";
 import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
 import type { LogHistory, StatusChanges, TimedFact } from "./history/log-history.ts";
@@ -25,28 +26,28 @@ export function wholeHistoryOf(
   logs: ReadLogs,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
-  const setting = settingOf(logs, undefined, clocksByHand);
-  const naming = systemNamed(setting.facts[0]?.system)?.groups;
+  const evidence = logEvidenceOf(logs, undefined, clocksByHand);
+  const naming = systemNamed(evidence.facts[0]?.system)?.groups;
   const keys = new Set<string>();
   if (naming !== undefined)
-    for (const { group } of setting.facts) if (group !== undefined) keys.add(group);
-  if (naming === undefined || keys.size < 2) return historyIn(setting, logs);
+    for (const { group } of evidence.facts) if (group !== undefined) keys.add(group);
+  if (naming === undefined || keys.size < 2) return historyIn(evidence, logs);
   const key = naming.metadata.find((name) => keys.has(name));
   const kinds = kindsOf(
     [...keys].filter((name) => name !== key),
     naming,
   );
-  const servers = serversHistory({ ...setting, key }, logs);
+  const servers = serversHistory({ ...evidence, key }, logs);
   const hasMetadata = servers.facts.some(({ fact }) => ["role", "follows"].includes(fact.type));
   const { group: _, ...history }: LogHistory = {
     ...servers,
     statuses: hasMetadata ? servers.statuses : withoutRoles(servers.statuses),
-    otherGroups: setting.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
+    otherGroups: evidence.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
   };
   const course = new Course(history, 0);
-  const facts = setting.facts.filter(({ group }) => group !== undefined && kinds.has(group));
+  const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
   const changesWith = (findings: readonly Finding[]): readonly GroupChange[] =>
-    groupChangesOf(facts, setting.members.named, course, findings);
+    groupChangesOf(facts, evidence.members.named, course, findings);
   const stated = course.isBrief ? findingsOrHints(course) : findingsIn(course);
   const changes = changesWith(stated);
   const silent = silentServers(changes, course, stated, naming.logsStepDown);
@@ -56,7 +57,7 @@ export function wholeHistoryOf(
     count: kinds.size,
     hasMetadata,
     changes: silent.length === 0 ? changes : changesWith(found),
-    untriedFrom: untriedWinIn(setting.facts, course.end),
+    untriedFrom: untriedWinIn(evidence.facts, course.end),
   };
   const findings = withGroupFindings(found, groups, quoter(logs));
   return { ...history, allGroups: { ...groups, ...diagnosisFrom(findings, course) } };
@@ -77,17 +78,17 @@ function nounOf(kinds: readonly string[]): GroupNoun {
 }
 
 /** A line about another group shows only that its server runs. */
-function serversHistory(setting: Setting, logs: ReadLogs): LogHistory {
+function serversHistory(evidence: LogEvidence, logs: ReadLogs): LogHistory {
   const latest = new Map<TimedFact["owner"], TimedFact>();
-  const facts = mapSome(setting.facts, (timed): TimedFact | undefined => {
+  const facts = mapSome(evidence.facts, (timed): TimedFact | undefined => {
     const before = latest.get(timed.owner);
     latest.set(timed.owner, timed);
-    if (isOfGroup(timed, setting)) return timed;
+    if (isOfGroup(timed, evidence)) return timed;
     // Another fact of its line has shown that.
     if (areOfOneLine(timed, before)) return undefined;
     return factRecord(timed, timed.owner, { type: "named", name: timed.owner.name });
   });
-  return historyIn({ ...setting, facts, written: setting.facts }, logs);
+  return historyIn({ ...evidence, facts, written: evidence.facts }, logs);
 }
 
 /** A server has no role of its own. */

@@ -1,17 +1,9 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
 import { only } from "../../base/index.ts";
-import { clockRunsOf, withoutRepeatedLines } from "../place/clocks/clock-runs.ts";
-import { timed } from "../place/clocks/one-clock.ts";
-import { splitAtLeaps } from "../place/clocks/clock-leaps.ts";
-import { type Clocks, type RunClocks, alignClocks } from "../place/clocks/clocks.ts";
-import { type StepBack, outerStepsOf } from "../place/clocks/steps-back.ts";
 import { doubtOfFailedStart } from "./failed-start.ts";
-import { quietHostsIn } from "../place/members/quiet-hosts.ts";
-import { type Members, findMembers } from "../place/members/members.ts";
 import { endsOf } from "../place/members/member-ends.ts";
 import { plainFact } from "../read/records/fact-record.ts";
-import type { LinePlace, LoggedFact, ReadLogs } from "../read/log-reader.ts";
-import { exchangesOf } from "../place/clocks/exchanges.ts";
+import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { findElections } from "./elections.ts";
 import { eventsOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
@@ -19,7 +11,6 @@ import { doubtOfComplaints, doubtOfSearch, hasOnlyComplaints } from "../read/fil
 import { coverageOf, gapsOf } from "./gaps.ts";
 import { type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
 import { withProblemsAsCauses } from "../diagnose/election-causes.ts";
-import { raftGroupsOf } from "../place/raft-groups.ts";
 import { withReasons } from "../diagnose/elections/reasons.ts";
 import { Lives } from "./lives.ts";
 import { reignsOf } from "./reigns.ts";
@@ -28,8 +19,8 @@ import { statusesOf } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
 import { doubtOfEnd } from "./groups/untried-win.ts";
 import { plainSign } from "../read/records/sign-record.ts";
-import { signsOf } from "../place/timed-signs.ts";
-import { systemNamed } from "../read/systems/index.ts";
+import { type LogEvidence, isOfGroup, logEvidenceOf } from "../place/log-evidence.ts";
+import { signsBeside } from "../place/timed-signs.ts";
 import { lackIn } from "../read/unread-lines.ts";
 
 /**
@@ -41,7 +32,7 @@ export function historyOf(
   wanted?: string,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
-  return historyIn(settingOf(read, wanted, clocksByHand), read);
+  return historyIn(logEvidenceOf(read, wanted, clocksByHand), read);
 }
 
 /** Records lose their getters on the way to another thread. */
@@ -58,93 +49,27 @@ export function plainHistory(history: LogHistory): LogHistory {
   };
 }
 
-/** What must be known before the history can be built: who wrote each line, and when. */
-export interface Setting extends Pick<
-  LogHistory,
-  "clocks" | "clockJumps" | "stepsBack" | "group" | "groups" | "unusedHosts"
-> {
-  readonly members: Members;
-  /** Of the members of any cluster in the logs. */
-  readonly usedFiles: ReadonlySet<string>;
-  /** The group's name as it appears in the facts. */
-  readonly key: string | undefined;
-  /** The facts of all groups of these members, sorted by time. */
-  readonly facts: readonly TimedFact[];
-  /** The same as they were read, if some of `facts` stand in for them. */
-  readonly written?: readonly TimedFact[];
-  /** The order of events is not certain. */
-  readonly isTimeGuessed: boolean;
-}
-
-export function settingOf(
-  read: ReadLogs,
-  wanted?: string,
-  clocksByHand?: ReadonlyMap<string, number>,
-): Setting {
-  const logs = withoutRepeatedLines(read);
-  const groups = raftGroupsOf(logs);
-  const chosen = groups.find(({ name }) => name === wanted) ?? groups[0];
-  const members = chosen?.members ?? findMembers(logs.facts);
-  const exchanges = exchangesOf(members);
-  const stepsBack: StepBack[] = [];
-  const written = clockRunsOf(members.facts, logs, (step) => stepsBack.push(step));
-  stepsBack.push(...outerStepsOf(members.facts, logs));
-  const runs = splitAtLeaps(members, exchanges, written);
-  const runClocks = alignClocks(members, exchanges, runs, clocksByHand);
-  const clocks = firstClocks(runClocks);
-  const isAnyOff = [...runClocks.values()].some(({ offsetMs }) => offsetMs !== 0);
-  const facts = timed(members, (_, index) => {
-    const run = isAnyOff ? runs[index] : undefined;
-    return (run && runClocks.get(run)?.offsetMs) ?? 0;
-  });
-  const clusters = new Set([members.all, ...groups.map(({ cluster }) => cluster)]);
-  const usedFiles = new Set([...clusters].flat().flatMap(({ files }) => files));
-  return {
-    // One list of them is enough.
-    members: { ...members, facts },
-    key: chosen?.key,
-    facts,
-    clocks,
-    clockJumps: jumpsIn(runClocks, facts),
-    stepsBack,
-    usedFiles,
-    unusedHosts: quietHostsIn(logs, usedFiles),
-    isTimeGuessed: [...clocks].some(
-      ([{ name }, { offsetMs, errorMs }]) =>
-        offsetMs !== 0 && errorMs === undefined && clocksByHand?.has(name) !== true,
-    ),
-    ...(chosen?.name !== undefined && { group: chosen.name }),
-    groups: groups.flatMap(({ name, elections }) =>
-      name === undefined ? [] : { name, elections },
-    ),
-  };
-}
-
-/**
- * `unfetchedFiles`: the files that can't be read at present. `signsSince`: older signs of problems
- * are left out.
- */
+/** `unfetchedFiles`: the files that can't be read at present. */
 export function historyIn(
-  setting: Setting,
+  evidence: LogEvidence,
   logs: ReadLogs,
   unfetchedFiles: ReadonlySet<string> = new Set(),
-  signsSince?: number,
 ): LogHistory {
-  const { members, clocks, clockJumps, isTimeGuessed } = setting;
+  const { members, clocks, clockJumps, isTimeGuessed, unowned } = evidence;
   const facts = tidyFacts(
-    only(setting.facts, (fact) => isOfGroup(fact, setting)),
+    only(evidence.facts, (fact) => isOfGroup(fact, evidence)),
     members,
   );
   const index = new FactIndex(facts, members.named);
   const writers = members.all.filter(({ files }) => files.length > 0);
-  const ends = endsOf(setting.facts, clocks, logs);
+  const ends = endsOf(evidence.facts, clocks, logs);
   const unfetched = new Set(
     writers.filter(({ files }) => files.some((file) => unfetchedFiles.has(file))),
   );
-  const isFiltered = hasOnlyComplaints(setting.written ?? setting.facts, writers.length);
+  const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
   const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
-  const coverage = coverageOf(writers, setting, logs, lives);
-  const sources = { index, lives, ...coverage, system: systemNamed(facts[0]?.system) ?? {} };
+  const coverage = coverageOf(writers, evidence, logs, lives);
+  const sources = { index, lives, ...coverage, system: evidence.habits };
   const last = new Roster(facts, members);
   const leaders = reignsOf(facts, members, { ...sources, roster: last });
   const voters = [...last.present].filter((member) => !last.learners.has(member)).length;
@@ -152,19 +77,19 @@ export function historyIn(
   const areAllMembersKnown = roster.isWhole;
   const events = eventsOf(facts, members, { index, leaders, voters, areAllMembersKnown });
   const elections = findElections(facts, leaders, members.named);
-  const { unowned, ...signs } = signsOf(logs, setting, facts, signsSince);
+  const signs = signsBeside(facts, evidence);
   const end = historyEnd({ facts, ends });
   const filter = isFiltered
     ? doubtOfComplaints(logs.signs)
-    : leaders[0] && (doubtOfSearch(logs.subjects, facts) ?? doubtOfFailedStart(signs.signs, end));
+    : leaders[0] && (doubtOfSearch(logs.subjects, facts) ?? doubtOfFailedStart(signs, end));
   const doubt = doubtOfEnd(facts, leaders, roster.isWhole, end) ?? filter;
   const { missing, caveat = doubt } = lackIn(logs, unowned, leaders.at(-1)?.from);
   return withProblemsAsCauses({
     members: members.all,
     areAllMembersKnown,
-    ...leftOutOf(logs, setting, signs.signs, unowned),
+    ...leftOutOf(logs, evidence, signs, unowned),
     facts,
-    ...signs,
+    signs,
     leaders,
     statuses: statusesOf(facts, leaders, members, { ...sources, roster }),
     elections: withReasons(elections, {
@@ -184,8 +109,8 @@ export function historyIn(
     ends,
     gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),
     events,
-    ...asSet(setting),
-    ...earlyStepDownIn(setting.facts, leaders[0]?.from),
+    ...asSet(evidence),
+    ...earlyStepDownIn(evidence.facts, leaders[0]?.from),
     ...asRead(logs),
     isInconclusive: isFiltered || logs.isOrderAssumed,
     missing,
@@ -193,10 +118,10 @@ export function historyIn(
   });
 }
 
-type AsSet = Exclude<keyof Setting & keyof LogHistory, "members" | "facts">;
+type AsSet = Exclude<keyof LogEvidence & keyof LogHistory, "members" | "facts" | "signs">;
 
-function asSet(setting: Setting): Pick<LogHistory, AsSet | "otherGroups"> {
-  const { clocks, clockJumps, stepsBack, group, groups, unusedHosts } = setting;
+function asSet(evidence: LogEvidence): Pick<LogHistory, AsSet | "otherGroups"> {
+  const { clocks, clockJumps, stepsBack, group, groups, unusedHosts, habits, settings } = evidence;
   const otherGroups = groups.map(({ name }) => name).filter((name) => name !== group);
   return {
     clocks,
@@ -205,6 +130,8 @@ function asSet(setting: Setting): Pick<LogHistory, AsSet | "otherGroups"> {
     groups,
     otherGroups,
     unusedHosts,
+    habits,
+    settings,
     ...(group !== undefined && { group }),
   };
 }
@@ -228,7 +155,7 @@ function asRead(logs: ReadLogs): Pick<LogHistory, AsRead> {
 /** `unowned`: the signs whose writers are not known. */
 function leftOutOf(
   logs: ReadLogs,
-  { members, usedFiles }: Setting,
+  { members, usedFiles }: LogEvidence,
   signs: readonly LinePlace[],
   unowned: readonly LinePlace[],
 ): Pick<LogHistory, "mixedFiles" | "unusedFiles"> {
@@ -239,27 +166,4 @@ function leftOutOf(
   const used = new Set([...usedFiles, ...signs.map(({ file }) => file), ...mixedFiles]);
   const unusedFiles = logs.files.filter((file) => !used.has(file));
   return { mixedFiles, unusedFiles };
-}
-
-/** Each member's clock before its first jump. */
-function firstClocks(clocks: RunClocks): Clocks {
-  const first = [...clocks].filter(([{ jump }]) => jump === undefined);
-  return new Map(first.map(([{ member }, clock]) => [member, clock]));
-}
-
-function jumpsIn(clocks: RunClocks, facts: readonly TimedFact[]): LogHistory["clockJumps"] {
-  return [...clocks].flatMap(([{ member, jump }, { offsetMs }]) => {
-    if (jump === undefined) return [];
-    const { file, line } = jump.first;
-    const at = facts.find((fact) => fact.file === file && fact.line === line)?.at ?? 0;
-    const byMs = (clocks.get(jump.before)?.offsetMs ?? 0) - offsetMs;
-    return [{ member, at, byMs, place: jump.place }];
-  });
-}
-
-/** A start, a name, a signal or a connection concerns every group of the process. */
-export function isOfGroup({ fact, group }: LoggedFact, { key }: Pick<Setting, "key">): boolean {
-  if (group === undefined || group === key) return true;
-  const isShutdown = fact.type === "trouble" && fact.trouble === "shutdown";
-  return fact.type === "started" || fact.type === "named" || isShutdown || fact.isAddress === true;
 }

@@ -6,9 +6,10 @@ import type { AllGroups } from "./groups/all-groups.ts";
 import type { LogRole } from "../read/log-fact.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
-import type { LogMember, MemberFact } from "../place/members/members.ts";
+import type { LogMember, TimedFact } from "../place/members/members.ts";
+import type { LogEvidence } from "../place/log-evidence.ts";
 
-export type { TimedSign };
+export type { TimedFact, TimedSign };
 
 /** `proven`: the lines say it. `probable`: they fit it, and nothing else that is known does. */
 export type Confidence = "proven" | "probable" | "unknown";
@@ -81,11 +82,6 @@ export interface MemberGap {
   readonly others: readonly LogMember[];
 }
 
-/** A fact with its time converted to the first member's clock. */
-export interface TimedFact extends MemberFact {
-  readonly at: number;
-}
-
 export interface Reign {
   readonly leader: LogMember;
   readonly term?: number;
@@ -148,22 +144,11 @@ export interface LogElection extends Reason {
   readonly winner?: LogMember;
 }
 
-/** A Raft group in the logs: a cluster, a stream, a queue, a region. */
-export interface LogGroup {
-  readonly name: string;
-  readonly elections: number;
-}
-
 export interface LogHistory {
+  readonly habits: LogEvidence["habits"];
   readonly members: readonly LogMember[];
   readonly clocks: Clocks;
-  /** Where a member's clock jumped: back by `byMs`, or forward if that is negative. */
-  readonly clockJumps: readonly {
-    readonly member: LogMember;
-    readonly at: number;
-    readonly byMs: number;
-    readonly place: LinePlace;
-  }[];
+  readonly clockJumps: LogEvidence["clockJumps"];
   /** Where a log's time goes back, and was not corrected. */
   readonly stepsBack: readonly StepBack[];
   /** In the order of time. */
@@ -193,7 +178,7 @@ export interface LogHistory {
   readonly group?: string;
   readonly otherGroups: readonly string[];
   /** All groups, those with most elections first. */
-  readonly groups: readonly LogGroup[];
+  readonly groups: LogEvidence["groups"];
   /** Present if this is about all groups of a cluster. `otherGroups` are of other clusters then. */
   readonly allGroups?: AllGroups;
   /** Files in which JSON objects follow each other without line ends, and count as lines. */

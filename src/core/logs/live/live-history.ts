@@ -6,7 +6,8 @@ import { firstIndexWhere } from "../../base/index.ts";
 import type { Explanation, Message, Origin, Problem } from "../../stream/protocol/index.ts";
 import { explanationsOf } from "../recording/explanations.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
-import { historyIn, settingOf } from "../history/history.ts";
+import { logEvidenceOf } from "../place/log-evidence.ts";
+import { historyIn } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { diagnosisOf } from "../diagnose/diagnose.ts";
@@ -79,17 +80,19 @@ export class LiveHistory {
 
   /** `present`: by the clock of the logs. `unfetched`: files that can't be read at present. */
   update(logs: ReadLogs, present: number, unfetched?: ReadonlySet<string>): HistoryChange {
-    let setting = this.#facts?.settingWith(logs);
-    const from = setting === undefined ? -Infinity : (this.#facts?.from ?? -Infinity);
-    if (setting === undefined) {
-      setting = settingOf(logs);
+    const { from: recent = -Infinity, begin: kept = recent } = this.#facts ?? {};
+    const open = this.problems.filter(({ until = Infinity }) => until >= recent);
+    const since = Math.min(recent, kept, ...open.map((each) => each.from));
+    let evidence = this.#facts?.evidenceWith(logs, since);
+    const from = evidence === undefined ? -Infinity : recent;
+    if (evidence === undefined) {
+      evidence = logEvidenceOf(logs);
       const isLong = logs.facts.length > 2 * this.#kept;
-      this.#facts = isLong ? new RecentFacts(setting, logs, this.#kept) : undefined;
+      this.#facts = isLong ? new RecentFacts(evidence, logs, this.#kept) : undefined;
     }
     const begin = Math.min(from, this.#facts?.begin ?? from);
     const isOpen = ({ until = Infinity }: Problem): boolean => until >= from;
-    const since = Math.min(begin, ...this.problems.filter(isOpen).map((each) => each.from));
-    const history = (this.#recent = historyIn(setting, logs, unfetched, since));
+    const history = (this.#recent = historyIn(evidence, logs, unfetched));
     // What can't be fetched is not known to be quiet.
     const found =
       history.facts.length === 0

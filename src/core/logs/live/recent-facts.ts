@@ -2,11 +2,12 @@
  * Keeps only what the newest lines of growing logs need: the recent facts, and the last older fact
  * of each kind. A new line then costs the same however long the logs are.
  */
-import { JUMP_MS } from "../place/clocks/clock-watch.ts";
+import { JUMP_MS } from "../read/clock-watch.ts";
 import { clockOffsetAt } from "../place/clocks/clocks.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { timed } from "../place/clocks/one-clock.ts";
-import { type Setting, isOfGroup } from "../history/history.ts";
+import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
+import { signsOf } from "../place/timed-signs.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { Reign, TimedFact } from "../history/log-history.ts";
 import { writerOf } from "../read/fact-log.ts";
@@ -24,7 +25,7 @@ export class RecentFacts {
   from = -Infinity;
   /** From here on no fact is left out. */
   begin = -Infinity;
-  #setting: Setting;
+  #evidence: LogEvidence;
   #facts: readonly TimedFact[];
   /** How many facts have been read in total. */
   #count: number;
@@ -34,19 +35,19 @@ export class RecentFacts {
   /** The kinds of line that were used to decide who belongs to the cluster. */
   readonly #kinds: ReadonlySet<string>;
 
-  /** `setting`: computed from all of `logs`. `kept`: how many facts are always kept. */
-  constructor(setting: Setting, logs: ReadLogs, kept: number) {
-    this.#setting = setting;
-    this.#facts = setting.facts.filter((fact) => isOfGroup(fact, setting));
+  /** `evidence`: computed from all of `logs`. `kept`: how many facts are always kept. */
+  constructor(evidence: LogEvidence, logs: ReadLogs, kept: number) {
+    this.#evidence = evidence;
+    this.#facts = evidence.facts.filter((fact) => isOfGroup(fact, evidence));
     this.#count = logs.facts.length;
     this.#kept = kept;
     this.#kinds = new Set(logs.facts.map(kindOf));
-    for (const fact of setting.facts) this.#writers.set(clusterWriterOf(fact), fact);
+    for (const fact of evidence.facts) this.#writers.set(clusterWriterOf(fact), fact);
   }
 
   /** Undefined if the new facts change what the old ones mean: then all must be read again. */
-  settingWith(logs: ReadLogs): Setting | undefined {
-    const { members: before, clocks } = this.#setting;
+  evidenceWith(logs: ReadLogs, signsSince: number): LogEvidence | undefined {
+    const { members: before, clocks } = this.#evidence;
     const added = logs.facts.slice(this.#count);
     this.#count = logs.facts.length;
     const isSettled = (fact: LoggedFact): boolean =>
@@ -58,7 +59,7 @@ export class RecentFacts {
       return last === undefined ? 0 : clockOffsetAt(last, clocks);
     };
     const own = added.filter(
-      (fact) => this.#writers.has(clusterWriterOf(fact)) && isOfGroup(fact, this.#setting),
+      (fact) => this.#writers.has(clusterWriterOf(fact)) && isOfGroup(fact, this.#evidence),
     );
     const isOld = (fact: LoggedFact): boolean =>
       fact.time.at - offsetOf(fact) < this.from ||
@@ -82,7 +83,8 @@ export class RecentFacts {
     );
     this.#facts = facts;
     for (const fact of facts) this.#writers.set(clusterWriterOf(fact), fact);
-    return (this.#setting = { ...this.#setting, members, facts, clocks: new Map(sameClocks) });
+    const placed = { members, facts, ...signsOf(logs, members, facts, signsSince) };
+    return (this.#evidence = { ...this.#evidence, ...placed, clocks: new Map(sameClocks) });
   }
 
   /**

@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/index.ts";
 import { oldestFirst } from "../read/forms/oldest-first.ts";
 import { groupStretches, stretchesOf } from "../read/records/stretches.ts";
-import { NOTICED_MS } from "../history/lives.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { type MemberFact, type Members, findMembers, othersIn } from "./members/members.ts";
 import { SameNames } from "./members/same-names.ts";
@@ -125,7 +125,7 @@ function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[
     }
     const key = `${writer}\n${logged.term}`;
     const [leader, before] = latest.get(key) ?? [];
-    const isSoon = before !== undefined && logged.time.at - before.time.at <= NOTICED_MS;
+    const isSoon = before !== undefined && logged.time.at - before.time.at <= NOTICE_MS;
     if (isSoon && leader !== fact.leader) stale.add(before);
     if (leader === fact.leader) repeats.set(writer, logged);
     latest.set(key, [fact.leader, logged]);

@@ -1,49 +1,45 @@
 /** Finds who wrote each sign and whom it is about, and puts it on the clock of the history. */
 import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
 import { KINDS, type MemberSettings } from "../../diagnosis/index.ts";
-import type { LogHistory, TimedFact, TimedSign } from "../history/log-history.ts";
 import { writerOf } from "../read/fact-log.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { addressBook, hostOf, isLoopback } from "./members/addresses.ts";
-import type { Members } from "./members/members.ts";
+import type { Members, TimedFact } from "./members/members.ts";
 import type { Sign } from "../read/signs/sign.ts";
-import { type LoggedSign, plainSign, writtenBy } from "../read/records/sign-record.ts";
+import {
+  type LoggedSign,
+  type TimedSign,
+  plainSign,
+  writtenBy,
+} from "../read/records/sign-record.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 
 /** Ports from here on are mostly those of outgoing connections. */
 const FIRST_CLIENT_PORT = 32_768;
 
-interface SignSetting {
-  readonly members: Members;
-  /** The facts of all groups. */
-  readonly facts: readonly TimedFact[];
-  readonly key: string | undefined;
+export interface PlacedSigns {
+  /** Of all groups, in the order of time. */
+  readonly signs: readonly TimedSign[];
+  /** The signs whose writers are not known. */
+  readonly unowned: readonly LoggedSign[];
+  /** Paths and addresses, by the names of the members. */
+  readonly settings: ReadonlyMap<string, MemberSettings>;
 }
 
-/**
- * `kept`: the facts of this group, without the failures that say nothing about a member. `since`:
- * older signs are not needed.
- */
+/** `since`: older signs are not needed. */
 export function signsOf(
   { signs: logged, turned }: Pick<ReadLogs, "signs" | "turned">,
-  { members, facts, key }: SignSetting,
-  kept: readonly TimedFact[],
+  members: Members,
+  facts: readonly TimedFact[],
   since = -Infinity,
-): Pick<LogHistory, "signs" | "settings"> & { readonly unowned: readonly LoggedSign[] } {
+): PlacedSigns {
   const named = members.mixed.size === 0 ? [] : facts.filter(({ fact }) => fact.type === "named");
   const namedLines = new Set(named.map(keyOf));
   // Where members take turns, the lines around a sign don't say who wrote it.
   const isUnowned = (each: LoggedSign): boolean =>
     members.mixed.has(each.source) && !each.sign.writer && !namedLines.has(keyOf(each));
   const factNear = neighboursAmong(facts, (place) => placeIn(turned, place));
-  const dropped = new Set(
-    besideElections(facts)
-      .filter(({ fact }) => fact.isAddress)
-      .map(keyOf),
-  );
-  for (const timed of besideElections(kept))
-    if (timed.fact.isAddress === true) dropped.delete(keyOf(timed));
   const known = new Map(
     members.all.flatMap(({ name, names }) => names.map((each) => [each, name])),
   );
@@ -57,12 +53,7 @@ export function signsOf(
     const { sign, time } = each;
     if (isUnowned(each)) return undefined;
     const near = factNear(each);
-    if (
-      near === undefined ||
-      (sign.group ?? key) !== key ||
-      (dropped.size > 0 && dropped.has(keyOf(each)))
-    )
-      return undefined;
+    if (near === undefined) return undefined;
     const at = time.at - (near.time.at - near.at);
     const by = known.get(sign.writer ?? "") ?? near.owner.name;
     return writtenBy(each, by, at);
@@ -97,6 +88,24 @@ export function signsOf(
     (each) => isUnowned(each) && each.sign.kind in KINDS && !each.sign.isSupporting,
   );
   return { signs: signs.toSorted((a, b) => a.at - b.at), settings, unowned };
+}
+
+/** The signs of the group `key`. A failure whose fact is not `kept` says nothing about a member. */
+export function signsBeside(
+  kept: readonly TimedFact[],
+  { signs, facts, key }: PlacedSigns & { facts: readonly TimedFact[]; key: string | undefined },
+): readonly TimedSign[] {
+  const dropped = new Set(
+    besideElections(facts)
+      .filter(({ fact }) => fact.isAddress)
+      .map(keyOf),
+  );
+  for (const timed of besideElections(kept))
+    if (timed.fact.isAddress === true) dropped.delete(keyOf(timed));
+  return only(
+    signs,
+    (each) => (each.sign.group ?? key) === key && !(dropped.size > 0 && dropped.has(keyOf(each))),
+  );
 }
 
 /** Returns a function that gives the last fact of a sign's writer up to its line, or the first. */

@@ -1,6 +1,6 @@
 /** Finds when a log begins and when each of its writers last wrote, counting every line. */
 import { joinBytes } from "../../base/index.ts";
-import { JUMP_MS, type TimeJump, isNewestFirst } from "../place/clocks/clock-watch.ts";
+import { JUMP_MS, type TimeJump, isNewestFirst } from "./clock-watch.ts";
 import type { FileContext, LinesAround } from "./file-context.ts";
 import { type LastLine, LatestLines, keyOf } from "./forms/latest-lines.ts";
 import type { TimeSteps } from "./forms/time-steps.ts";

@@ -254,6 +254,12 @@ export interface LogSystem {
   readonly candidacyMs?: number;
 }
 
+/** What the stages after `read` know of a system. It is plain data, which threads can pass on. */
+export type Habits = Omit<
+  LogSystem,
+  "name" | "words" | "lines" | "signs" | "logger" | "looksLikeRaft" | "groups"
+> & { readonly groups?: Omit<GroupNaming, "kindOf"> };
+
 const CLOSED = /EOF|refused|reset by peer|broken pipe|closed by peer/i;
 const SILENT = /timed? ?out|no route to host|unreachable|deadline exceeded|inactivity probe/i;
 

@@ -1,9 +1,9 @@
 /** Reads what log files say about Raft, line by line, and remembers where each fact was found. */
-import { ClockWatch } from "../place/clocks/clock-watch.ts";
+import { ClockWatch } from "./clock-watch.ts";
 import { FactLog } from "./fact-log.ts";
 import { FileContext } from "./file-context.ts";
 import { SUBJECTS, type Subject, subjectsOfAll } from "./filtered-lines.ts";
-import { type FileTimes, type TimedSection, fileTimesOf } from "../place/clocks/file-times.ts";
+import { type FileTimes, type TimedSection, fileTimesOf } from "./file-times.ts";
 import { FileBlocks } from "./forms/file-blocks.ts";
 import { JOINED_LIMIT, aroundJoined, joinedLinesIn } from "./forms/joined-lines.ts";
 import { LineOrder } from "./forms/line-order.ts";

@@ -8,7 +8,7 @@ import { firstReignFrom } from "../history/fact-index.ts";
 import type { LogElection, LogHistory, MemberEvent, Reign } from "../history/log-history.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { type TimedMessage, mapChanges } from "./to-recording.ts";
-import { withWarnings } from "../read/warnings/election-warnings.ts";
+import { withWarnings } from "./election-warnings.ts";
 
 /** In the order of time. What is the reason of an election is not explained again. */
 export function explanationsOf(history: LogHistory): readonly Explanation[] {

@@ -3,7 +3,7 @@
  * can't arrive before it was sent, nor its answer.
  */
 import type { ClockRun } from "./clock-runs.ts";
-import { JUMP_MS } from "./clock-watch.ts";
+import { JUMP_MS } from "../../read/clock-watch.ts";
 import { clockSignsOf } from "./clock-signs.ts";
 import type { MemberClock } from "./estimate-clock.ts";
 import { type ClockSet, joinClocks } from "./join-clocks.ts";

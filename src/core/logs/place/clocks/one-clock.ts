@@ -1,9 +1,8 @@
 /** Puts the facts of all members on one clock, and in its order. */
-import type { TimedFact } from "../../history/log-history.ts";
-import type { MemberFact, Members } from "../members/members.ts";
+import type { MemberFact, Members, TimedFact } from "../members/members.ts";
 import { PerMember } from "../members/per-member.ts";
 import { perClock } from "./clock-runs.ts";
-import { JUMP_MS as OUT_OF_ORDER_MS } from "./clock-watch.ts";
+import { JUMP_MS as OUT_OF_ORDER_MS } from "../../read/clock-watch.ts";
 
 /** So many sorted runs are merged, which is several times as fast as the engine's sort. */
 const RUNS_LIMIT = 12;

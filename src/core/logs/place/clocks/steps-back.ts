@@ -6,7 +6,7 @@ import { displayText } from "../../../base/index.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
 import { groupStretches } from "../../read/records/stretches.ts";
 import { fileName } from "../../read/unread-lines.ts";
-import { isAfterJump } from "./clock-watch.ts";
+import { isAfterJump } from "../../read/clock-watch.ts";
 
 /** The place is that of the first line after it. */
 export interface StepBack extends LinePlace {

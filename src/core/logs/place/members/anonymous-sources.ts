@@ -1,5 +1,5 @@
 /** Finds files that mix the lines of several members without saying who wrote them. */
-import { JUMP_MS } from "../clocks/clock-watch.ts";
+import { JUMP_MS } from "../../read/clock-watch.ts";
 import { groupStretches } from "../../read/records/stretches.ts";
 import { type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import {

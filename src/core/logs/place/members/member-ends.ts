@@ -1,11 +1,10 @@
 /** Finds when each member last wrote a line, also one that is not about Raft. */
 import { groupBy } from "../../../base/index.ts";
-import { isAfterJump } from "../clocks/clock-watch.ts";
+import { isAfterJump } from "../../read/clock-watch.ts";
 import { type Clocks, clockOffsetAt } from "../clocks/clocks.ts";
 import { writerOf } from "../../read/fact-log.ts";
-import type { TimedFact } from "../../history/log-history.ts";
 import type { ReadLogs } from "../../read/log-reader.ts";
-import type { LogMember } from "./members.ts";
+import type { LogMember, TimedFact } from "./members.ts";
 
 /** Such a line counts for a member only if no other member writes to that part of the source. */
 export function endsOf(

@@ -28,6 +28,11 @@ export interface MemberFact extends LoggedFact {
   readonly owner: LogMember;
 }
 
+/** A fact with its time converted to the first member's clock. */
+export interface TimedFact extends MemberFact {
+  readonly at: number;
+}
+
 export interface Members {
   /** In the order of their names. */
   readonly all: readonly LogMember[];

@@ -2,7 +2,7 @@
  * Checks whether one pfsd member could have written these lines in this order. Where time goes back
  * its clock may have jumped, but the member would have continued in the same state.
  */
-import { JUMP_MS } from "../clocks/clock-watch.ts";
+import { JUMP_MS } from "../../read/clock-watch.ts";
 import type { LoggedFact } from "../../read/log-reader.ts";
 
 /** Within this time every peer sends a ping. */

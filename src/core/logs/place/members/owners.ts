@@ -1,5 +1,5 @@
 /** Finds out who wrote each line. Most lines don't say, and a file may mix several members. */
-import { JUMP_MS } from "../clocks/clock-watch.ts";
+import { JUMP_MS } from "../../read/clock-watch.ts";
 import { anonymousSources } from "./anonymous-sources.ts";
 import { areOfOneLine, startsUp } from "../../read/log-fact.ts";
 import type { LoggedFact } from "../../read/log-reader.ts";

@@ -1,25 +1,31 @@
 /** Finds the members that seem to lack a log, but may have written one that never says whose. */
-import type { LogHistory } from "../../history/log-history.ts";
+import type { TimedSign } from "../../read/records/sign-record.ts";
 import { hostOf, isAddress } from "./addresses.ts";
-import type { LogMember } from "./members.ts";
+import type { LogMember, TimedFact } from "./members.ts";
 import { peerIn } from "./unnamed-writers.ts";
 
 const ETCD_ID = /^[0-9a-f]{12,16}$/;
 
 type PossibleWriters = ReadonlyMap<string, readonly string[]>;
 
-const found = new WeakMap<LogHistory, PossibleWriters>();
+interface Lines {
+  readonly members: readonly LogMember[];
+  readonly facts: readonly TimedFact[];
+  readonly signs: readonly TimedSign[];
+}
+
+const found = new WeakMap<Lines, PossibleWriters>();
 
 /** For each such member, the writers that it may be. All go by their names. */
-export function possibleWriters(history: LogHistory): PossibleWriters {
-  let all = found.get(history);
-  if (all === undefined) found.set(history, (all = find(history)));
+export function possibleWriters(lines: Lines): PossibleWriters {
+  let all = found.get(lines);
+  if (all === undefined) found.set(lines, (all = find(lines)));
   return all;
 }
 
-function find(history: LogHistory): PossibleWriters {
-  const { members, facts, signs } = history;
-  const unplaced = unplacedWriters(history);
+function find(lines: Lines): PossibleWriters {
+  const { members, facts, signs } = lines;
+  const unplaced = unplacedWriters(lines);
   if (unplaced.length === 0) return new Map();
   const strangers = new Set(signs.map(({ peer }) => peer));
   for (const { name } of members) strangers.delete(name);
@@ -52,7 +58,7 @@ function isElsewhere(host: string, address: string): boolean {
 }
 
 /** They never say who they are, though they list all members, or others use ids or addresses. */
-function unplacedWriters({ facts, members, signs }: LogHistory): readonly LogMember[] {
+function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[] {
   const writers = members.filter(({ files }) => files.length > 0);
   const system = facts[0]?.system;
   const isNamed = (name: string): boolean =>

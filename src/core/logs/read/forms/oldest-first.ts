@@ -1,5 +1,5 @@
 /** Puts the facts of each file in the order in which they were written. */
-import { isNewestFirst } from "../../place/clocks/clock-watch.ts";
+import { isNewestFirst } from "../clock-watch.ts";
 import type { LoggedFact, ReadLogs } from "../log-reader.ts";
 import { groupStretches } from "../records/stretches.ts";
 import { stepOf } from "./ties.ts";

@@ -1,5 +1,5 @@
 /** Counts the steps in time from each line of a host to its next, and finds what they amount to. */
-import { JUMP_MS } from "../../place/clocks/clock-watch.ts";
+import { JUMP_MS } from "../clock-watch.ts";
 import type { LogTime } from "../log-time.ts";
 import type { LineBlock } from "../search/line-block.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";

@@ -1,7 +1,7 @@
 /** Every system whose logs are read. A new one is a file of patterns, and an entry here. */
 import type { JsonObject } from "../../../base/index.ts";
 import { type AlikeMessages, firstMatch } from "../first-match.ts";
-import type { LogSystem, OwnedFact } from "../log-fact.ts";
+import type { Habits, LogSystem, OwnedFact } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
 import { ETCD } from "./etcd/etcd.ts";
 import { HASHICORP } from "./hashicorp/hashicorp.ts";
@@ -18,6 +18,15 @@ export { natsPeerId } from "./nats.ts";
 
 export function systemNamed(name: string | undefined): LogSystem | undefined {
   return SYSTEMS.find((system) => system.name === name);
+}
+
+export function habitsOf(systemName: string | undefined): Habits {
+  const system = systemNamed(systemName);
+  if (system === undefined) return {};
+  const { name: _n, words: _w, lines: _l, signs: _s, groups, ...habits } = system;
+  if (groups === undefined) return habits;
+  const { kindOf: _, ...ofGroups } = groups;
+  return { ...habits, groups: ofGroups };
 }
 
 export const SYSTEMS: readonly LogSystem[] = [

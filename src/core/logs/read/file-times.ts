@@ -1,7 +1,7 @@
 /** What the times of all lines say of each file: where it begins and ends, and in which order. */
-import { type FactLog, writerOf } from "../../read/fact-log.ts";
-import type { LineOrder } from "../../read/forms/line-order.ts";
-import type { LogEdges } from "../../read/log-edges.ts";
+import { type FactLog, writerOf } from "./fact-log.ts";
+import type { LineOrder } from "./forms/line-order.ts";
+import type { LogEdges } from "./log-edges.ts";
 import type { ClockWatch, TimeJump } from "./clock-watch.ts";
 
 export interface FileTimes {

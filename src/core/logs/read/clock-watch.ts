@@ -1,9 +1,9 @@
 /** Notices where a log's timestamps go back. It samples lines, since most are not about Raft. */
-import type { FileContext } from "../../read/file-context.ts";
-import type { LineBlock } from "../../read/search/line-block.ts";
-import { SAMPLE_BYTES, lineBefore, nextSample } from "../../read/search/samples.ts";
-import { LINE_END } from "../../read/search/word-search.ts";
-import type { UnwrappedLine } from "../../read/wrappers/unwrap.ts";
+import type { FileContext } from "./file-context.ts";
+import type { LineBlock } from "./search/line-block.ts";
+import { SAMPLE_BYTES, lineBefore, nextSample } from "./search/samples.ts";
+import { LINE_END } from "./search/word-search.ts";
+import type { UnwrappedLine } from "./wrappers/unwrap.ts";
 
 /** Lines that are written at the same time may be out of order, and some lack fractions. */
 export const JUMP_MS = 2_000;

@@ -1,7 +1,7 @@
 /** Adds the first two shapes of warnings to the elections whose cause is not recognised. */
-import type { Explanation } from "../../../stream/protocol/index.ts";
-import type { LogHistory } from "../../history/log-history.ts";
-import { aroundTrouble, frequentWarnings } from "../../diagnose/frequent-warnings.ts";
+import type { Explanation } from "../../stream/protocol/index.ts";
+import type { LogHistory } from "../history/log-history.ts";
+import { aroundTrouble, frequentWarnings } from "../diagnose/frequent-warnings.ts";
 
 const ON_A_CARD = 2;
 /** Each search goes through all warnings, so only the latest elections get one. */
