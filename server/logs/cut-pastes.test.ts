@@ -2,7 +2,9 @@
 import { expect, test } from "vitest";
 import { answerTo } from "../../testing/server/paste-answer.ts";
 import { readLines, terminalTextOf } from "../../testing/server/log-samples.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
 
+const paste = pastesOf("cut-pastes");
 const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
@@ -71,17 +73,7 @@ test.each([
 });
 
 test("a member that keeps asking for votes disrupts, also once it is listened to", () => {
-  const { kinds } = answerTo(
-    at(
-      0,
-      `I | raft: ${A} [logterm: 4, index: 9, vote: 0] ignored MsgVote from ${B} [logterm: 4, ` +
-        "index: 7] at term 4: lease is not expired (remaining ticks: 5)",
-    ),
-    at(
-      2,
-      `I | raft: ${A} [term: 4] received a MsgVote message with higher term from ${B} [term: 6]`,
-    ),
-  );
+  const { kinds } = answerTo(...paste("member-keeps-asking-votes-disrupts"));
   expect(kinds).toEqual([`unreachable ${B}`]);
 });
 
@@ -97,14 +89,7 @@ test("one peer out of reach is not known to cost the majority", () => {
 });
 
 test("a member that rejects a pre-vote has a log", () => {
-  const { states } = answerTo(
-    at(0, `I | raft: ${A} became pre-candidate at term 4`),
-    at(
-      0,
-      `I | raft: ${B} [logterm: 4, index: 9, vote: 0] rejected MsgPreVote from ${A} ` +
-        "[logterm: 4, index: 7] at term 4",
-    ),
-  );
+  const { states } = answerTo(...paste("member-rejects-pre-vote-log"));
   expect(states[B]).not.toContain("no log");
 });
 
@@ -136,11 +121,7 @@ test("a leader that an observer has only just heard of is not known to be health
 });
 
 test("a leader that is missed before the first election is named", () => {
-  const { unexplained } = answerTo(
-    at(0, '[WARN] raft: Heartbeat timeout from "10.0.0.2:8300" reached, starting election'),
-    at(0, `${CANDIDATE} in term 7`),
-    at(0, `[INFO] raft: ${CANDIDATE.slice(13).replaceAll("Candidate", "Leader")}`),
-  );
+  const { unexplained } = answerTo(...paste("leader-missed-before-first-election"));
   expect(unexplained?.sentence).toMatch(/^10.0.0.2:8300 lost the lead at 09:00:00 or earlier/);
   expect(unexplained?.check).toContain("the disk of 10.0.0.2:8300");
 });
@@ -180,10 +161,7 @@ test("a refusal in a voter's own line is an answer", () => {
 });
 
 test("an etcd that closes its ports again has failed to start", () => {
-  const { problems } = answerTo(
-    "2026/03/10 09:00:00 etcd: listening for peers on http://localhost:2380",
-    "2026/03/10 09:00:00 etcd: stopping listening for peers on http://localhost:2380",
-  );
+  const { problems } = answerTo(...paste("etcd-closes-ports-again-failed"));
   expect(problems).toMatchObject([{ sentence: "This member failed to start at 09:00:00." }]);
 });
 
@@ -195,31 +173,17 @@ test("a snapshot that is begun has not failed yet", () => {
 });
 
 test("a member whose pre-vote was answered is a candidate too", () => {
-  const text = textOf(
-    at(
-      0,
-      `I | raft: ${A} [logterm: 4, index: 9, vote: 0] cast MsgPreVote for ${B} ` +
-        "[logterm: 4, index: 9] at term 4",
-    ),
-    at(2, `I | raft: ${A} became pre-candidate at term 4`),
-  );
+  const text = textOf(...paste("member-whose-pre-vote-answered"));
   expect(text).toContain(`Candidates: a, ${B}.`);
 });
 
 test("lines that end with the tally show the winner", () => {
-  const { status } = answerTo(
-    at(0, `${CANDIDATE} in term 7`),
-    at(0, "[INFO] raft: Election won. Tally: 2"),
-  );
+  const { status } = answerTo(...paste("lines-end-tally-show-winner"));
   expect(status.leaders).toEqual(["10.0.0.1:8300"]);
 });
 
 test("one refused request does not last for hours", () => {
-  const refusal = "Rejecting vote request from 10.0.0.3:8300 since we have a leader: 10.0.0.2:8300";
-  const { problems } = answerTo(
-    at(0, `[WARN] raft: ${refusal}`),
-    at(9_000, "[INFO] agent: synced"),
-  );
+  const { problems } = answerTo(...paste("one-refused-request-does-not"));
   expect(problems.filter(({ until }) => until === undefined)).toEqual([]);
 });
 

@@ -2,6 +2,9 @@
 import { expect, test } from "vitest";
 import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
+
+const paste = pastesOf("excerpts");
 
 function answerTo(...lines: readonly string[]) {
   const reader = new LogReader(2026);
@@ -24,13 +27,7 @@ const failed = (second: number, host: string): string =>
   );
 
 test("an IPv6 address stays whole", () => {
-  const { problems } = answerTo(
-    at(
-      0,
-      "this server is not a member of the etcd cluster. " +
-        "Found [a=https://[fd00::1]:2380], expect: a=https://[fd00::2]:2380",
-    ),
-  );
+  const { problems } = answerTo(...paste("ipv6-address-stays-whole"));
   expect(problems[0]?.sentence).toContain("at [fd00::1]:2380, but it uses [fd00::2]:2380.");
   expect(answerTo(failed(0, "[fd00::3]")).problems[0]?.next.command).toContain("fd00::3 8300");
 });
@@ -50,11 +47,7 @@ test("a heartbeat that fails after a step down shows no leader", () => {
 });
 
 test("excerpts in any order show no clock jump, and no end of a problem", () => {
-  const { read, problems } = answerTo(
-    failed(9_000, "10.0.0.2"),
-    failed(0, "10.0.0.3"),
-    failed(9_001, "10.0.0.2"),
-  );
+  const { read, problems } = answerTo(...paste("excerpts-any-order-show-no"));
   expect(read.clockJumps).toEqual([]);
   expect(problems.map(({ until }) => until)).toEqual([undefined, undefined]);
 });
@@ -65,15 +58,7 @@ test("an overdue reply is not called a slow link", () => {
 });
 
 test("a client counts once, whatever its ports, and has no log to add", () => {
-  const { problems } = answerTo(
-    ...[3_001, 7_002].map((port, second) =>
-      at(
-        second,
-        `I | embed: rejected connection from "10.0.0.9:${port}" ` +
-          `(error "tls: x509: certificate has expired")`,
-      ),
-    ),
-  );
+  const { problems } = answerTo(...paste("client-counts-once-whatever-ports"));
   expect(problems.map(({ members }) => members)).toEqual([["10.0.0.9"]]);
   expect(problems[0]?.next.check).not.toMatch(/Add the log|restart/);
 });
@@ -84,12 +69,7 @@ test("a leader that is only heard of was not elected at that time", () => {
 });
 
 test("a reply with a higher term is told", () => {
-  const { problems } = answerTo(
-    at(
-      0,
-      `INFO: ${A} [term: 4] received a MsgAppResp message with higher term from ${B} [term: 5]`,
-    ),
-  );
+  const { problems } = answerTo(...paste("reply-higher-term-told"));
   expect(problems[0]?.sentence).toContain(`${B} answered ${A} with a higher term`);
 });
 
@@ -109,9 +89,7 @@ test("lines that end among a candidate's requests don't count the voters", () =>
 });
 
 test("a year that has lost its first digit is read", () => {
-  const { problems } = answerTo(
-    "026/03/10 09:00:00 [WARN] raft: Failed to contact b:8300 in 501ms",
-  );
+  const { problems } = answerTo(...paste("year-lost-first-digit-read"));
   expect(problems[0]?.from).toBe(Date.UTC(2026, 2, 10, 9));
 });
 
@@ -128,11 +106,7 @@ test.each([
 });
 
 test("a manager of Docker Swarm is not told to run etcdctl", () => {
-  const { problems, said } = answerTo(
-    ...[0, 5].map(
-      (second) => `time="${at(second, "").trim()}" level=info ${candidate} module=raft`,
-    ),
-  );
+  const { problems, said } = answerTo(...paste("manager-docker-swarm-not-told"));
   expect(problems).toMatchObject([{ kind: "no-majority" }]);
   expect(said).not.toContain("etcdctl");
 });
@@ -152,11 +126,7 @@ test("the error of `vault operator raft join` has its cause", () => {
 });
 
 test("a lone election points at the leader that was lost", () => {
-  const [problem] = answerTo(
-    at(0, `${A} became candidate at term 4`),
-    at(0, `raft.node: ${A} lost leader ${B} at term 4`),
-    at(0, `${A} [logterm: 3, index: 9] sent MsgVote request to ${B} at term 4`),
-  ).problems;
+  const [problem] = answerTo(...paste("lone-election-points-leader-lost")).problems;
   expect(problem?.sentence).toContain(`heartbeats of the leader, ${B}, stopped arriving`);
   expect(problem?.next.check).toMatch(new RegExp(`^See if ${B} still runs`));
 });
@@ -173,23 +143,13 @@ test.each([
 });
 
 test("a lone member that rejects both others can't speak for them", () => {
-  const rejected = (peer: string): string =>
-    at(0, `health check for peer ${peer} could not connect: x509: certificate has expired`);
-  const { status, problems } = answerTo(
-    rejected(B),
-    rejected("c3000000000000c3"),
-    at(1, `${A} became candidate at term 4`),
-    at(9, `${A} became candidate at term 5`),
-  );
+  const { status, problems } = answerTo(...paste("lone-member-rejects-both-others"));
   expect(problems[0]?.kind).toBe("certificate");
   expect(status.state).toBe("unknown");
 });
 
 test("a server that exits has crashed, and no others are known to miss it", () => {
-  const { problems } = answerTo(
-    "Mar 10 09:00:00 a etcd[8]: etcd Version: 3.3.1",
-    "Mar 10 09:00:00 a systemd[1]: etcd.service: Main process exited, code=exited, status=1",
-  );
+  const { problems } = answerTo(...paste("server-exits-crashed-no-others"));
   expect(problems).toMatchObject([{ kind: "crash" }]);
 });
 

@@ -1,8 +1,10 @@
 /** What a few lines of one member seem to say, and don't. */
 import { describe, expect, test } from "vitest";
 import { answerTo } from "../../testing/server/paste-answer.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
 
-const [A, B, C] = ["a1000000000000a1", "b2000000000000b2", "c3000000000000c3"];
+const paste = pastesOf("false-statements");
+const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, 0, second * 1_000)).toISOString()} ${line}`;
 const raft = (second: number, line: string): string => at(second, `[INFO]  raft: ${line}`);
@@ -15,20 +17,13 @@ const zap = (second: number, msg: string, fields: object): string =>
 
 describe("one member is not shown as two", () => {
   test("if the lines begin in the middle of its id", () => {
-    const { states, status } = answerTo(
-      `${A.slice(5)} became candidate at term 4`,
-      at(0, `${A} became candidate at term 5`),
-    );
+    const { states, status } = answerTo(...paste("lines-begin-middle-id"));
     expect(Object.keys(states)).toEqual([A]);
     expect(status.state).toBe("unknown");
   });
 
   test("if its id is the beginning of its host's name", () => {
-    const { states } = answerTo(
-      raft(0, "failed to contact: server-id=db-2 time=3s"),
-      raft(1, "rejecting vote request since our last term is greater: candidate=db-2.db:7000"),
-      raft(2, "vote granted: from=db-2 term=4 tally=2"),
-    );
+    const { states } = answerTo(...paste("id-beginning-hosts-name"));
     expect(Object.keys(states)).toEqual(["db-2", "this member"]);
   });
 
@@ -39,20 +34,13 @@ describe("one member is not shown as two", () => {
   });
 
   test("without saying so, if it lists itself", () => {
-    const servers = ["a", "b"].map((id) => `{Suffrage:Voter ID:${id} Address:${id}:7000}`);
-    const { status, notes } = answerTo(
-      raft(0, `initial configuration: index=1 servers="[${servers.join(" ")}]"`),
-    );
+    const { status, notes } = answerTo(...paste("without-saying-so-lists-itself"));
     expect(status.sentence).toBe("Leader not known. Add the logs of any other members.");
     expect(notes.join()).toContain("One member may be shown under two names.");
   });
 
   test("if it is of another cluster, and has two ids", () => {
-    const { kinds } = answerTo(
-      zap(0, "request sent was ignored due to cluster ID mismatch", { "remote-peer-id": B }),
-      zap(0, "request cluster ID mismatch", { "remote-peer-server-name": C }),
-      zap(1, "request cluster ID mismatch", {}),
-    );
+    const { kinds } = answerTo(...paste("another-cluster-two-ids"));
     expect(kinds).toEqual([`other-cluster ${B}`]);
   });
 });
@@ -75,18 +63,12 @@ test("a leader that steps down doesn't speak for members that no line names", ()
 });
 
 test("a member with a higher term than the leader's is no follower", () => {
-  const { states } = answerTo(
-    at(0, `${A} became leader at term 4`),
-    at(5, `${A} [term: 4] received a MsgAppResp message with higher term from ${B} [term: 9]`),
-  );
+  const { states } = answerTo(...paste("member-higher-term-than-leaders"));
   expect(states[B]).toBe("last seen running, higher term");
 });
 
 test("a member that has no leader is no follower", () => {
-  const { states } = answerTo(
-    at(0, "[INF] JetStream cluster new metadata leader: n1/east"),
-    at(9, "[INF] JetStream cluster no metadata leader"),
-  );
+  const { states } = answerTo(...paste("member-no-leader-no-follower"));
   expect(states["this member"]).toBe("running, no leader");
 });
 
@@ -94,10 +76,7 @@ test("a peer is not unreachable because the writer ends the connection, or was r
   expect(answerTo(at(0, `failed to dial ${B} on stream Message (context canceled)`)).kinds).toEqual(
     [],
   );
-  const { kinds } = answerTo(
-    zap(0, "lost TCP streaming connection with remote peer", { "remote-peer-id": B, error: "EOF" }),
-    zap(0, "server error", { error: "the member has been permanently removed from the cluster" }),
-  );
+  const { kinds } = answerTo(...paste("peer-not-unreachable-because-writer-2"));
   expect(kinds).toEqual(["removed this member"]);
 });
 
@@ -137,11 +116,7 @@ test.each([
 });
 
 test("a term that is cut off is no election", () => {
-  const { history } = answerTo(
-    at(0, `${A} became candidate at term 216`),
-    at(1, `${A} became candidate at term 217`),
-    at(2, `${A} became candidate at term 21`),
-  );
+  const { history } = answerTo(...paste("term-cut-off-no-election"));
   expect(history.episodes[0]?.sentences.join()).toContain("2 times, in terms 216 to 217");
 });
 
@@ -209,25 +184,17 @@ describe("a problem may be older", () => {
 });
 
 test("members that no line lists may have a leader", () => {
-  const { status } = answerTo(
-    `a | ${enters(0, "candidate")}`,
-    `b | ${enters(0, "candidate", "10.0.0.2:7000")}`,
-  );
+  const { status } = answerTo(...paste("members-no-line-lists-may"));
   expect(status.sentence).toContain("unless there are more members than these lines show");
 });
 
 test("one lost peer is not why requests time out", () => {
-  const { problems } = answerTo(
-    at(0, `W | rafthttp: health check for peer ${B} could not connect: refused`),
-    at(7, "E | etcdserver: publish error: etcdserver: request timed out"),
-  );
+  const { problems } = answerTo(...paste("one-lost-peer-not-why"));
   expect(problems[1]?.sentence).toContain("requests of this member time out");
 });
 
 test("a full buffer without fields blames no peer and no link", () => {
-  const { kinds, problems } = answerTo(
-    at(0, "dropped internal Raft message since sending buffer is full (overloaded network)"),
-  );
+  const { kinds, problems } = answerTo(...paste("full-buffer-without-fields-blames"));
   expect(kinds).toEqual(["slow-network"]);
   expect(problems[0]?.sentence).toContain("a stopped one look the same");
 });
@@ -242,12 +209,7 @@ describe("Consul's word on its lead", () => {
   });
 
   test("doesn't end the next reign by coming late", () => {
-    const { status } = answerTo(
-      enters(0, "follower"),
-      enters(1, "candidate"),
-      enters(1, "leader"),
-      says(2, "cluster leadership lost"),
-    );
+    const { status } = answerTo(...paste("doesnt-end-next-reign-coming"));
     expect(status.leaders).toEqual(["10.0.0.1:7000"]);
   });
 

@@ -9,6 +9,9 @@ import {
 import { readLogs } from "../../src/core/inputs/index.ts";
 import { historyOf, recordingText } from "../../src/core/logs/index.ts";
 import { readRecording } from "../../src/core/stream/recording/index.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
+
+const paste = pastesOf("pastes");
 
 function fileOf(name: string, lines: readonly string[]) {
   const parts = (async function* () {
@@ -110,31 +113,17 @@ describe("a paste", () => {
     );
 
   it("of the first election after a loss misses no majority", async () => {
-    const { problems } = await answerTo(
-      ...[
-        "[WARN]  raft: heartbeat timeout reached, starting election: last-leader-id=a",
-        '[INFO]  raft: entering candidate state: node="Node at b:4647 [Candidate]" term=4',
-        '[ERROR] raft: failed to make requestVote RPC: target="{Voter a a:4647}" error="refused"',
-      ].map((line) => at(0, line)),
-    );
+    const { problems } = await answerTo(...paste("first-election-after-loss-misses"));
     expect(problems.map(({ kind }) => kind)).toEqual(["unreachable"]);
   });
 
   it("behind the local time of a web console keeps its own time", async () => {
-    const { problems } = await answerTo(
-      "3/10/2026 1:00:00 AM2026-03-10 09:00:00.000000 W | wal: " +
-        "sync duration of 3s, expected less than 1s",
-    );
+    const { problems } = await answerTo(...paste("behind-local-time-web-console"));
     expect(problems.map(({ from }) => from)).toEqual([Date.UTC(2026, 2, 10, 9)]);
   });
 
   it("takes the year and the writer that its first line lacks from the next", async () => {
-    const mismatch = "request cluster ID mismatch (got 1 want 2)";
-    const { members, problems } = await answerTo(
-      mismatch,
-      `Mar 10 09:00:00 a etcd[9]: ${mismatch}`,
-      "Mar 10 09:00:01 a etcd[9]: raft2021/03/10 09:00:01 INFO: a1a1 became candidate at term 7",
-    );
+    const { members, problems } = await answerTo(...paste("takes-year-writer-first-line"));
     expect(members.map(({ name }) => name)).toEqual(["a"]);
     expect(problems[0]?.from).toBe(Date.UTC(2021, 2, 10, 9));
   });
@@ -145,11 +134,7 @@ describe("a paste", () => {
   });
 
   it("keeps a crash that comes before its first time", async () => {
-    const { problems } = await answerTo(
-      "$ vault server",
-      "Error initializing storage of type raft: failed to open bolt file: timeout",
-      at(0, '[INFO]  proxy environment: http_proxy=""'),
-    );
+    const { problems } = await answerTo(...paste("keeps-crash-comes-before-first"));
     expect(problems[0]?.kind).toBe("crash");
   });
 
@@ -196,13 +181,7 @@ describe("a paste", () => {
   });
 
   it("doesn't give a server's win to a client whose output follows", async () => {
-    const { status } = await answerTo(
-      at(0, '[INFO]  raft: entering leader state: leader="Node at a:8300 [Leader]"'),
-      "==> Starting Consul agent...",
-      "     Node name: 'web'",
-      "        Server: false (Bootstrap: false)",
-      at(1, "[INFO]  agent.client.serf.lan: serf: EventMemberJoin: web 10.0.0.9"),
-    );
+    const { status } = await answerTo(...paste("doesnt-give-servers-win-client"));
     expect(status.leaders).toEqual(["a:8300"]);
   });
 
@@ -239,10 +218,7 @@ describe("a paste", () => {
   });
 
   it("without times is given none", async () => {
-    const { problems, ending, notes } = await answerTo(
-      '[ERROR] agent.server.raft: failed to heartbeat to: peer=10.0.0.3:8300 error="dial ' +
-        'tcp 10.0.0.3:8300: i/o timeout"',
-    );
+    const { problems, ending, notes } = await answerTo(...paste("without-times-given-none"));
     expect(problems[0]?.sentence).toBe(
       "10.0.0.3:8300 has been unreachable from this member: connections to it time out.",
     );
@@ -250,39 +226,22 @@ describe("a paste", () => {
   });
 
   it("of a name that doesn't resolve asks for a lookup", async () => {
-    const { problems } = await answerTo(
-      "[2026-03-10 09:00:00,000] WARN [RaftManager id=1] Error connecting to node " +
-        "b.kafka:9093 (id: 2)",
-      "java.net.UnknownHostException: b.kafka",
-    );
+    const { problems } = await answerTo(...paste("name-doesnt-resolve-asks-lookup"));
     expect(problems.map(({ next }) => next.command)).toEqual(["getent hosts b.kafka"]);
   });
 
   it("of one follower that names its leader is no healthy cluster", async () => {
-    const { status } = await answerTo(
-      "[7] 2026/03/10 09:00:00.000000 [INF] JetStream cluster new metadata leader: n1/east",
-    );
+    const { status } = await answerTo(...paste("one-follower-names-leader-no"));
     expect(status).toMatchObject({ state: "unknown", leaders: ["n1"] });
   });
 
   it("of a follower that has stepped back doesn't say that it has no leader", async () => {
-    const { status } = await answerTo(
-      "2026-03-10T09:00:00.000Z [WARN]  raft: heartbeat timeout reached, starting election: " +
-        "last-leader=10.0.0.1:8300",
-      '2026-03-10T09:00:00.001Z [INFO]  raft: entering candidate state: node="Node at ' +
-        '10.0.0.2:8300 [Candidate]" term=3',
-      '2026-03-10T09:00:02.000Z [INFO]  raft: entering follower state: follower="Node at ' +
-        '10.0.0.2:8300 [Follower]" leader=',
-    );
+    const { status } = await answerTo(...paste("follower-stepped-back-doesnt-say"));
     expect(status.sentence).toMatch(/^Leader not known/);
   });
 
   it("speaks for its writer under one name, and so does its recording", async () => {
-    const { status, members, logs } = await answerTo(
-      '2026-03-10T09:00:02.000Z [ERROR] agent: Coordinate update error: error="No cluster leader"',
-      "2026-03-10T09:00:02.400Z [WARN]  agent.server.raft: Election timeout reached, restarting " +
-        "election",
-    );
+    const { status, members, logs } = await answerTo(...paste("speaks-writer-under-one-name"));
     const recording = new RecordingHistory();
     for (const entry of readRecording(recordingText(historyOf(logs), logs))) recording.add(entry);
     expect(members.map(({ name }) => name)).toEqual(["this member"]);
@@ -303,88 +262,49 @@ describe("a paste", () => {
   });
 
   it("does not count the election that has just begun as failed", async () => {
-    const { problems } = await answerTo(
-      "2026-03-10 09:00:00.0 W | rafthttp: health check for peer fd422379fda50e48 could not " +
-        "connect: dial tcp 10.0.0.3:2380: i/o timeout",
-      ...[5, 6, 7].flatMap((term) => stands(`09:00:0${term}.0`, term)),
-    );
+    const { problems } = await answerTo(...paste("does-not-count-election-just"));
     expect(problems.at(-1)?.sentence).toContain("2 elections failed");
   });
 
   it("of a member of another cluster does not speak for that cluster", async () => {
-    const { status } = await answerTo(
-      ...stands("09:00:00.1", 5),
-      "2026-03-10 09:00:00.2 E | rafthttp: request sent was ignored (cluster ID mismatch: " +
-        "remote[fd422379fda50e48]=11aa, local=22bb)",
-      "2026-03-10 09:00:00.3 E | rafthttp: request cluster ID mismatch (got 11aa want 22bb)",
-    );
+    const { status } = await answerTo(...paste("member-another-cluster-does-not"));
     expect(status.sentence).not.toContain("Nothing can be written.");
   });
 
   it("says that its writer had stepped down as leader", async () => {
-    const { problems } = await answerTo(
-      "2026-03-10T09:00:00.000Z [WARN]  raft: failed to contact quorum of nodes, stepping down",
-      "2026-03-10T09:00:06.000Z [WARN]  raft: heartbeat timeout reached, starting election: " +
-        "last-leader=",
-      '2026-03-10T09:00:06.000Z [INFO]  raft: entering candidate state: node="Node at ' +
-        '10.0.0.2:8300 [Candidate]" term=3',
-    );
+    const { problems } = await answerTo(...paste("says-writer-had-stepped-down"));
     expect(problems[0]?.sentence).toContain("10.0.0.2:8300 stepped down as leader");
   });
 
   it("with a long pause between the same complaints tells of one problem", async () => {
-    const { problems } = await answerTo(
-      "2026/03/10 09:00:00 discovery: found 2 peer(s), waiting for 1 more",
-      "2026/03/10 11:00:00 discovery: found 2 peer(s), waiting for 1 more",
-    );
+    const { problems } = await answerTo(...paste("long-pause-between-same-complaints"));
     expect(problems.map(({ sentence }) => sentence)).toEqual([
       expect.stringContaining("since 09:00:00"),
     ]);
   });
 
   it("of complaints alone is read behind an unknown prefix", async () => {
-    const { problems } = await answerTo(
-      "2026/03/10 09:00:00.100 pd.go:8: [warning] rafthttp: [health check for peer " +
-        "fd422379fda50e48 could not connect: dial tcp 10.0.0.3:2380: connect: connection refused]",
-    );
+    const { problems } = await answerTo(...paste("complaints-alone-read-behind-unknown"));
     expect(problems[0]).toMatchObject({ kind: "unreachable", members: ["fd422379fda50e48"] });
   });
 
   it("does not blame the others for a connection that its writer has closed", async () => {
-    const { problems } = await answerTo(
-      "2026/03/10 09:00:00 [WARN] raft: Election timeout reached, restarting election",
-      "2026/03/10 09:00:01 [ERR] raft: Failed to make RequestVote RPC to {Voter b b:1}: " +
-        "transport shutdown",
-    );
+    const { problems } = await answerTo(...paste("does-not-blame-others-connection"));
     expect(problems.map(({ kind }) => kind)).toEqual(["no-majority"]);
   });
 
   it("does not name its writer after a logger", async () => {
-    const { members } = await answerTo(
-      "[store] 2026/03/10 09:00:00 [INFO] raft: Node at 10.0.0.2:8088 [Leader] " +
-        "entering Leader state",
-    );
+    const { members } = await answerTo(...paste("does-not-name-writer-after"));
     expect(members.map(({ name }) => name)).toEqual(["10.0.0.2:8088"]);
   });
 
   it("does not call another candidate cut off while its writer has no leader either", async () => {
-    const { problems } = await answerTo(
-      ...stands("09:00:00.1", 5),
-      "2026-03-10 09:00:02.0 I | raft: 8211f1d0f64f3269 [logterm: 4, index: 9, vote: 0] ignored " +
-        "MsgVote from 91bc3c398fb3c146 [logterm: 4, index: 9] at term 5: lease is not expired",
-    );
+    const { problems } = await answerTo(...paste("does-not-call-another-candidate"));
     expect(problems.map(({ kind }) => kind)).toEqual(["no-majority"]);
   });
 
   it("of several members lets only those lack a majority who say so", async () => {
-    const { problems, members } = await answerTo(
-      "a_1  | 2026/03/10 09:00:00 [WARN] raft: Election timeout reached, restarting election",
-      "a_1  | 2026/03/10 09:00:00 [ERR] raft: Failed to make RequestVote RPC to c:8300: EOF",
-      "a_1  | 2026/03/10 09:00:01 [ERR] agent: coordinate update error: No cluster leader",
-      "a_1  | 2026/03/10 09:00:01 [WARN] raft: Election timeout reached, restarting election",
-      "b_1  | 2026/03/10 09:00:01 [WARN] raft: Rejecting vote request from a:8300 since we " +
-        "have a leader: d:8300",
-    );
+    const { problems, members } = await answerTo(...paste("several-members-lets-only-those"));
     expect(problems.find(({ kind }) => kind === "no-majority")?.sentence).toMatch(
       /and a_1 (?!and)/,
     );
@@ -392,19 +312,13 @@ describe("a paste", () => {
   });
 
   it("of two leaders that stepped down an hour apart has no outage in between", async () => {
-    const { status, problems } = await answerTo(
-      "Mar 10 09:00:00 a consul[1]: raft: Failed to contact quorum of nodes, stepping down",
-      "Mar 10 10:00:00 b consul[2]: raft: Failed to contact quorum of nodes, stepping down",
-    );
+    const { status, problems } = await answerTo(...paste("two-leaders-stepped-down-hour"));
     expect(status.state).toBe("unknown");
     expect(problems.filter(({ until }) => until === undefined)).toHaveLength(1);
   });
 
   it("gives no time for a crash that stands before the first line with one", async () => {
-    const { problems } = await answerTo(
-      "etcd[7]: panic: assignment to entry in nil map",
-      "2026-03-10 09:00:00.1 I | etcdmain: etcd Version: 3.3.12",
-    );
+    const { problems } = await answerTo(...paste("gives-no-time-crash-stands"));
     expect(problems[0]?.sentence).toMatch(/^This member crashed: /);
   });
 
@@ -418,28 +332,18 @@ describe("a paste", () => {
   });
 
   it("of a request that times out does not say that there is no leader", async () => {
-    const { status, problems } = await answerTo(
-      "2026-03-10 09:00:00.1 E | etcdserver: publish error: etcdserver: request timed out",
-    );
+    const { status, problems } = await answerTo(...paste("request-times-out-does-not"));
     expect(status.sentence).toMatch(/^Leader not known/);
     expect(problems[0]?.sentence).toContain("time out before they are committed");
   });
 
   it("does not take a local client's certificate for a member's", async () => {
-    const { problems } = await answerTo(
-      '2026-03-10 09:00:00.0 I | embed: rejected connection from "127.0.0.1:4001" (error "tls: ' +
-        'x509: certificate specifies an incompatible key usage", ServerName "")',
-      ...stands("09:00:00.1", 5),
-    );
+    const { problems } = await answerTo(...paste("does-not-take-local-clients"));
     expect(problems.map(({ kind }) => kind)).toEqual(["no-majority"]);
   });
 
   it("takes its year from a line that has one", async () => {
-    const { problems } = await answerTo(
-      "Jun 07 19:44:24 a etcd[9]: raft2020/06/07 19:44:24 INFO: 8211f1d0f64f3269 became " +
-        "candidate at term 9",
-      "Jun 07 19:44:25 a etcd[9]: health check for peer fd422379fda50e48 could not connect: EOF",
-    );
+    const { problems } = await answerTo(...paste("takes-year-from-line-one"));
     expect(new Date(problems[0]?.from ?? 0).getUTCFullYear()).toBe(2020);
   });
 });

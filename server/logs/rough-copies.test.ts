@@ -1,7 +1,9 @@
 /** What copying does to a paste, and lines that come late, make no false detail. */
 import { expect, test } from "vitest";
 import { readLines, terminalTextOf } from "../../testing/server/log-samples.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
 
+const paste = pastesOf("rough-copies");
 const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
@@ -36,24 +38,12 @@ test("etcd's own “no leader” gets an answer", () => {
 });
 
 test("a leader that has stepped down no longer takes itself for one", () => {
-  const text = textOf(
-    raft(0, "rejecting vote request since we have a leader: from=b:1 leader=a:1"),
-    raft(0, 'entering follower state: follower="Node at a:1 [Follower]"'),
-  );
+  const text = textOf(...paste("leader-stepped-down-no-longer"));
   expect(text).toMatch(/^Leader not known/);
 });
 
 test("late calls to a server that was removed are no problem", () => {
-  const servers = (...ids: number[]): string =>
-    `servers="[${ids.map((id) => `{Suffrage:Voter ID:s${id} Address:s${id}:1}`).join(" ")}]"`;
-  const fails = 'failed to heartbeat to: peer=s3:1 error="dial tcp s3:1: connection refused"';
-  const text = textOf(
-    raft(0, `initial configuration: index=1 ${servers(1, 2, 3)}`),
-    raft(2, 'entering leader state: leader="Node at s1:1 [Leader]"'),
-    raft(60, `updating configuration: command=RemoveServer server-id=s3 ${servers(1, 2)}`),
-    raft(61, fails),
-    raft(68, fails),
-  );
+  const text = textOf(...paste("late-calls-server-removed-no"));
   expect(text).toMatch(/^Healthy: s1/);
 });
 
@@ -77,11 +67,7 @@ test("a vote that is asked for twice gets a check of the member list", () => {
 });
 
 test("a loser's late request doesn't depose the winner", () => {
-  const log = "[logterm: 6, index: 9";
-  const text = textOf(
-    at(0, `I | raft: raft.node: ${A} changed leader from ${A} to ${B} at term 7`),
-    at(4, `I | raft: ${A} ${log}, vote: 0] rejected MsgVote from c3c3c3 ${log}] at term 7`),
-  );
+  const text = textOf(...paste("losers-late-request-doesnt-depose"));
   expect(text).toContain("History: 09:00:00.000");
   expect(text).not.toContain(`${B} lost the lead`);
 });

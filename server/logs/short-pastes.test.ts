@@ -4,7 +4,9 @@ import { accountOfLogs } from "../../src/core/answer/index.ts";
 import { noRaftText } from "../../src/core/inputs/index.ts";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 import { answerTo } from "../../testing/server/paste-answer.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
 
+const paste = pastesOf("short-pastes");
 const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
@@ -93,21 +95,13 @@ test.each([0, 30])("a peer that answers %i s after a timeout is no longer unreac
 });
 
 test("a panic in the journal is put on the clock of the program's own times", () => {
-  const journal = "Sep 25 09:27:05 node2 etcd[7]: ";
-  const { status, clock, problems } = answerTo(
-    `${journal}2019-09-25 07:27:05.691620 I | raft: ${A} became follower at term 30`,
-    `${journal}panic: tocommit(9) is out of range [lastIndex(3)]. Was the raft log corrupted?`,
-  );
+  const { status, clock, problems } = answerTo(...paste("panic-journal-put-clock-programs"));
   expect(clock.dated(status.at!)).toBe("07:27:05 on 2019-09-25 (time zone unknown)");
   expect(clock.time(problems[0]!.from)).toBe("07:27:05");
 });
 
 test("a server whose JetStream is disabled leads no more", () => {
-  const nats = (second: number, line: string) => `[1] 2026/03/10 09:00:0${second}.000000 ${line}`;
-  const { states, kinds, problems } = answerTo(
-    nats(0, "[INF] Self is new JetStream cluster metadata leader"),
-    nats(2, "[ERR] JetStream out of File resources, will be DISABLED"),
-  );
+  const { states, kinds, problems } = answerTo(...paste("server-whose-jetstream-disabled-leads"));
   expect(Object.values(states).join()).not.toContain("leader");
   expect(kinds).toEqual(["crash this member"]);
   expect(problems[0]?.next.check).not.toContain("crash");
@@ -130,14 +124,7 @@ test("the half of the day in a log viewer's time is no host", () => {
 });
 
 test("a candidacy counts although the lines begin among its requests", () => {
-  const asks = (term: number) =>
-    `${A} [logterm: 1, index: 2] sent vote request to ${B} at term ${term}`;
-  const { problems } = answerTo(
-    at(0, asks(20)),
-    ...[21, 22].flatMap((term) =>
-      [`${A} became candidate at term ${term}`, asks(term)].map((line) => at(term - 20, line)),
-    ),
-  );
+  const { problems } = answerTo(...paste("candidacy-counts-although-lines-begin"));
   expect(problems[0]?.sentence).toContain("asked for votes at least 3 times");
 });
 
@@ -149,14 +136,7 @@ test("a store of TiKV is not named after its id in one region", () => {
 });
 
 test("a server's id and its fallback address are one member", () => {
-  const { kinds } = answerTo(
-    at(
-      0,
-      "[WARN]  raft: unable to get address for sever, using fallback address: " +
-        "id=b fallback=10.0.0.2:8300",
-    ),
-    at(2, '[ERROR] raft: failed to heartbeat to: peer=10.0.0.2:8300 error="no route to host"'),
-  );
+  const { kinds } = answerTo(...paste("servers-id-fallback-address-one"));
   expect(kinds).toEqual(["unreachable b"]);
 });
 
@@ -172,13 +152,7 @@ test("terms that are left out between two candidacies may have had a leader", ()
 });
 
 test("a winner that is only heard of may have won the term that another member lost", () => {
-  const raft = (second: number, line: string) => at(second, `[INFO]  raft: ${line}`);
-  const { history } = answerTo(
-    raft(0, "heartbeat timeout reached, starting election: last-leader=c:8201"),
-    raft(0, 'entering candidate state: node="Node at a:8201 [Candidate]" term=49'),
-    raft(0, 'failed to make requestVote RPC: target="{Voter c c:8201}" error="connection refused"'),
-    raft(3, 'entering follower state: follower="Node at a:8201 [Follower]" leader=b:8201'),
-  );
+  const { history } = answerTo(...paste("winner-only-heard-may-won"));
   const told = history.episodes.flatMap(({ sentences }) => sentences).join(" ");
   expect(told).toContain("so b:8201 started an election. b:8201 won.");
 });
@@ -205,20 +179,12 @@ test("the next line's year is no part of a term", () => {
 });
 
 test("rqlite's own lines, in local time beside Raft's, make no restart", () => {
-  const raft = (line: string) => `2026-03-10T09:00:01.100-0500 [INFO]  raft: ${line}`;
-  const { history } = answerTo(
-    "[store] 2026/03/10 09:00:00 opening store with node ID a",
-    raft('initial configuration: index=6 servers="[{Suffrage:Voter ID:a Address:a:4002}]"'),
-    raft('entering leader state: leader="Node at a:4002 [Leader]"'),
-  );
+  const { history } = answerTo(...paste("rqlites-own-lines-local-time"));
   expect(history.episodes.map(({ restarted }) => restarted)).toEqual([undefined]);
 });
 
 test("a member of PD is looked for by PD's name", () => {
-  const { problems } = answerTo(
-    '[2026/03/10 09:00:00.046 +08:00] [WARN] [probing_status.go:70] ["prober detected unhealthy ' +
-      `status"] [remote-peer-id=${B}] [error="dial tcp 10.0.0.2:2380: connection refused"]`,
-  );
+  const { problems } = answerTo(...paste("member-pd-looked-pds-name"));
   expect(problems[0]?.next.command).toBe("pgrep -a pd-server");
 });
 
@@ -229,21 +195,12 @@ test("a name that keeps a member from joining is looked up", () => {
 });
 
 test("a Kafka controller is one member by its id and by its host", () => {
-  const manager = "[2026-03-10 09:00:00,039] WARN [RaftManager id=0]";
-  const { states } = answerTo(
-    `${manager} Completed transition to CandidateState(epoch=1, voteStates={0=A, 1=B}) from a`,
-    `${manager} Error connecting to node kafka-1:9093 (id: 1 rack: null)`,
-  );
+  const { states } = answerTo(...paste("kafka-controller-one-member-id"));
   expect(states).toEqual({ "node 0": "asking for votes", "node 1": "unreachable" });
 });
 
 test("a wait that gets shorter shows that the peer has answered", () => {
-  const peer = "10.0.0.2:8300";
-  const { problems, clock } = answerTo(
-    at(1, `[WARN] raft: Failed to contact ${peer} in 5.08s`),
-    at(5, `[WARN] raft: Failed to contact ${peer} in 2.5s`),
-    at(6, `[ERR] raft: Failed to AppendEntries to {Voter b ${peer}}: i/o timeout`),
-  );
+  const { problems, clock } = answerTo(...paste("wait-gets-shorter-shows-peer"));
   expect(clock.time(problems.find(({ kind }) => kind === "unreachable")!.from)).toBe("09:00:05");
 });
 

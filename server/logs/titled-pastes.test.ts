@@ -2,7 +2,9 @@
 import { expect, test } from "vitest";
 import { answerTo } from "../../testing/server/paste-answer.ts";
 import { readLines, sampleLogs, terminalTextOf } from "../../testing/server/log-samples.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
 
+const paste = pastesOf("titled-pastes");
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
 const textOf = (...lines: string[]) =>
@@ -75,12 +77,7 @@ test("a line without a time is quoted without one, and not as the last", () => {
 });
 
 test("a member whose last sign is a higher term is not called a follower", () => {
-  const { members } = answerTo(
-    at(0, "[ERR] raft: peer 10.0.0.2:8300 has newer term, stopping replication"),
-    at(0, role("Follower")),
-    at(1, role("Candidate")),
-    at(2, role("Leader")),
-  );
+  const { members } = answerTo(...paste("member-whose-last-sign-higher"));
   expect(members.find(({ name }) => name === "10.0.0.2:8300")?.state).not.toContain("follower");
 });
 
@@ -102,11 +99,7 @@ test("a member that logs long after its shutdown is not said to be down", () => 
 });
 
 test("a shutdown alone doesn't hide the errors before it", () => {
-  const text = textOf(
-    at(0, "I | raft: a1000000000000a1 became leader at term 9"),
-    at(1, "I | grpc: can't serve: x509: certificate has expired"),
-    at(60, "N | pkg/osutil: received terminated signal, shutting down..."),
-  );
+  const text = textOf(...paste("shutdown-alone-doesnt-hide-errors"));
   expect(text).toContain("Line 2 tells of a failed TLS handshake");
 });
 
@@ -132,10 +125,7 @@ test("a broker of Kafka that sees epochs pass has no leader, and no vote", () =>
 });
 
 test("a crash has its own time, not that of the first complaint", () => {
-  const { problems } = answerTo(
-    at(0, "E | wal: failed to allocate space when creating new wal file (no space left on device)"),
-    at(9, "C | etcdserver: read wal error (no space left on device) and cannot be repaired"),
-  );
+  const { problems } = answerTo(...paste("crash-own-time-not-first"));
   expect(problems.map(({ sentence }) => sentence)).toEqual([
     "This member crashed at 09:00:09 because its disk is full.",
   ]);
@@ -163,20 +153,12 @@ test("lines that systemctl has shortened to one width are not joined", () => {
 });
 
 test("a leader that is missed minutes later has not lost the lead", () => {
-  const text = textOf(
-    at(0, role("Candidate")),
-    at(1, `${role("Follower")} (Leader: "10.0.0.2:8300")`),
-    at(120, '[WARN] raft: Heartbeat timeout from "10.0.0.2:8300" reached, starting election'),
-    at(121, `${role("Follower")} (Leader: "10.0.0.2:8300")`),
-  );
+  const text = textOf(...paste("leader-missed-minutes-later-not"));
   expect(text).not.toContain("lost the lead");
 });
 
 test("requests that time out beside a slow disk say nothing of the majority", () => {
-  const { kinds } = answerTo(
-    at(0, "W | wal: sync duration of 9.5s, expected less than 1s"),
-    at(1, "E | etcdserver: publish error: etcdserver: request timed out"),
-  );
+  const { kinds } = answerTo(...paste("requests-time-out-beside-slow"));
   expect(kinds).toEqual(["slow-disk this member"]);
 });
 
@@ -212,11 +194,7 @@ test("a leader that panics has no time of death, nor an election that the lines 
 });
 
 test("a line without a time is not dated 1970", () => {
-  const { problems } = answerTo(
-    "2026-03-10 09:00:00 =SUPERVISOR REPORT====",
-    "     Context:    start_error",
-    "     Reason:     {{case_clause,{ok,<<>>}},[{ra_log_wal,open_existing,1,[]}]}",
-  );
+  const { problems } = answerTo(...paste("line-without-time-not-dated"));
   expect(problems.map(({ sentence }) => sentence)).toEqual([
     "This member's data is probably damaged.",
   ]);

@@ -2,7 +2,9 @@
 import { describe, expect, test } from "vitest";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 import { answerTo } from "../../testing/server/paste-answer.ts";
+import { pastesOf } from "../../testing/server/pastes.ts";
 
+const paste = pastesOf("unsupported-claims");
 const at = (second: number, line: string): string =>
   `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
 const raft = (second: number, line: string): string => at(second, `[INFO]  raft: ${line}`);
@@ -17,24 +19,13 @@ test("a disk is slow from when its slow write began", () => {
 });
 
 test("a server that knows nobody may never have tried to join", () => {
-  const { problems } = answerTo(
-    enters(0, "follower"),
-    at(7, "[WARN]  agent.server.raft: no known peers, aborting election"),
-  );
+  const { problems } = answerTo(...paste("server-knows-nobody-may-never"));
   expect(problems[0]?.sentence).toContain("has been in no Raft cluster since 09:00:07 or earlier");
   expect(problems[0]?.next.check).toContain("bootstrap_expect");
 });
 
 describe("a member whose requests for votes are turned down", () => {
-  const servers = [1, 2, 3].map((id) => `{Suffrage:Voter ID:s${id} Address:10.0.0.${id}:8300}`);
-  const rejection = "rejecting vote request since we have a leader: from=10.0.0.1:8300";
-  const { problems, states } = answerTo(
-    ...[0, 8, 16].map((second) => `x | ${raft(second, `${rejection} leader=10.0.0.3:8300`)}`),
-    ...[
-      raft(600, `initial configuration: index=1 servers="[${servers.join(" ")}]"`),
-      ...[607, 614, 621].map((second) => enters(second, "candidate", second)),
-    ].map((line) => `a | ${line}`),
-  );
+  const { problems, states } = answerTo(...paste("member-whose-requests-votes-turned"));
 
   test("is not back because the witness's log ends", () => {
     expect(problems.find(({ kind }) => kind === "unreachable")).toMatchObject({ members: ["s1"] });
@@ -67,28 +58,14 @@ test("the rest of a month's name is no member", () => {
 });
 
 describe("a log that never says whose it is", () => {
-  const [B, C] = ["b2000000000000b2", "c3000000000000c3"];
-  const lost = (second: number, peer: string): string =>
-    at(second, `W | rafthttp: health check for peer ${peer} could not connect: i/o timeout`);
-
   test("doesn't make one member's lost links those of the cluster", () => {
-    const { status, problems } = answerTo(
-      ...[
-        at(0, "I | raft: a1000000000000a1 became candidate at term 9"),
-        ...[1, 30].flatMap((second) => [lost(second, B), lost(second, C)]),
-      ].map((line) => `a | ${line}`),
-      `x | ${lost(20, "a1000000000000a1")}`,
-    );
+    const { status, problems } = answerTo(...paste("doesnt-make-one-members-lost"));
     expect(status.state).toBe("unknown");
     expect(problems.map(({ sentence }) => sentence).join()).not.toContain("x probably can't reach");
   });
 
   test("is not asked for under the name that the leader has for it", () => {
-    const { problems, states } = answerTo(
-      `a | ${raft(0, "failed to contact: server-id=10.0.0.2:8201 time=3s")}`,
-      `a | ${raft(0, "failed to contact: server-id=db-3 time=3s")}`,
-      `b | ${raft(2, "heartbeat timeout reached, starting election: last-leader=10.0.0.1:8201")}`,
-    );
+    const { problems, states } = answerTo(...paste("not-asked-under-name-leader"));
     expect(states["10.0.0.1:8201"]).toBe("not known, may be a");
     expect(problems.map(({ members }) => members[0])).toContain("db-3");
     expect(problems.map(({ next }) => next.check).join()).not.toContain("Add the log");
@@ -96,10 +73,7 @@ describe("a log that never says whose it is", () => {
 });
 
 test("an answer with a higher term doesn't show that members are out of reach", () => {
-  const { problems } = answerTo(
-    raft(0, 'peer has newer term, stopping replication: peer="{Voter b 10.0.0.2:8300}"'),
-    at(30, '[ERROR] agent: Coordinate update error: error="No cluster leader"'),
-  );
+  const { problems } = answerTo(...paste("answer-higher-term-doesnt-show"));
   expect(problems.at(-1)?.sentence).toContain("this member has had no leader");
 });
 
@@ -111,24 +85,14 @@ test("a long silence says nothing about connections", () => {
 });
 
 test("a Kafka node whose shutdown times out is not running, and the others may be", () => {
-  const { states, problems } = answerTo(
-    at(
-      0,
-      "INFO [MetadataLoader id=1] initializeNewPublishers: the loader is still catching up " +
-        "because we still don't know the high water mark yet.",
-    ),
-    at(1, "WARN [RaftManager id=1] Graceful shutdown timed out after 5000ms"),
-  );
+  const { states, problems } = answerTo(...paste("kafka-node-whose-shutdown-times"));
   expect(states).toEqual({ "node 1": "shut down" });
   expect(problems.at(-1)?.sentence).toContain("node 1 has had no leader");
 });
 
 describe("what a few picked lines leave open", () => {
   test("earlier lines don't date a problem's beginning", () => {
-    const { problems } = answerTo(
-      at(0, "I | rafthttp: peer b2000000000000b2 became active"),
-      synced(60, "2s"),
-    );
+    const { problems } = answerTo(...paste("earlier-lines-dont-date-problems"));
     expect(problems[0]?.sentence).toContain("since 09:00:58 or earlier");
   });
 
@@ -175,18 +139,12 @@ describe("whom a lone member's lines blame", () => {
   });
 
   test("one peer can't have a leader by itself", () => {
-    const { status } = answerTo(
-      at(0, `I | raft: ${A} became candidate at term 5`),
-      at(0, `I | raft: ${A} [logterm: 1, index: 2] sent MsgVote request to ${B} at term 5`),
-    );
+    const { status } = answerTo(...paste("one-peer-cant-leader-itself"));
     expect(status.sentence).toContain(`${B} may have one if there are more members`);
   });
 
   test("a route whose name doesn't resolve may be the writer's own", () => {
-    const { problems } = answerTo(
-      "[1] 2026/03/10 09:00:00.000000 [ERR] Error trying to connect to route (attempt 1): " +
-        'lookup for host "n0.bus": lookup n0.bus on 10.0.0.10:53: no such host',
-    );
+    const { problems } = answerTo(...paste("route-whose-name-doesnt-resolve"));
     expect(problems[0]?.next.check).toMatch(/^On this member, see if the name resolves/);
   });
 });
@@ -234,32 +192,17 @@ test("a name that a pager has cut off is nobody's", () => {
 });
 
 test("a banner in merged output has the time of its own member's next line", () => {
-  const { history } = answerTo(
-    `a | ${enters(0, "follower")}`,
-    "a | ==> Starting Consul agent...",
-    `b | ${enters(20, "follower").replace("10.0.0.1", "10.0.0.2")}`,
-    `a | ${enters(50, "follower")}`,
-  );
+  const { history } = answerTo(...paste("banner-merged-output-time-own"));
   expect(history.episodes).toMatchObject([{ at: Date.UTC(2026, 2, 10, 9, 0, 50), restarted: "a" }]);
 });
 
 test("a win that is logged again as its writer dies is one win", () => {
-  const line = (level: string, ms: number, text: string) =>
-    `${level} 2026-03-10 09:00:00,${ms} [shard 0] ${text}`;
-  const vote = "raft - [group_id:0, {redpanda/controller/0}] vote_stm.cc:2 -";
-  const { history } = answerTo(
-    line("INFO ", 100, `${vote} becoming the leader term:2`),
-    line("INFO ", 200, `${vote} became the leader term: 2`),
-    line("ERROR", 200, "assert - Assert failure: (vote_stm.cc:3) 'a == b' terms differ"),
-  );
+  const { history } = answerTo(...paste("win-logged-again-writer-dies"));
   expect(history.summary).toBe("1 leader");
 });
 
 test("a member whose lines end in its banner has no role", () => {
-  const { states } = answerTo(
-    "Mar 10 09:00:00 h1 nomad[7]: ==> Starting Nomad agent...",
-    "Mar 10 09:00:00 h1 nomad[7]:  nomad: setting up raft bolt store",
-  );
+  const { states } = answerTo(...paste("member-whose-lines-end-banner"));
   expect(states).toEqual({ h1: "last seen running" });
 });
 
