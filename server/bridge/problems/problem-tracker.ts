@@ -1,6 +1,6 @@
 /** Turns the symptoms of each poll into problems that begin, change and end. */
 import { displayText } from "../../../src/core/base/index.ts";
-import { KINDS, type Setup, problemOf } from "../../../src/core/diagnosis/index.ts";
+import { KINDS, type Setup, problemOf, changeBy } from "../../../src/core/diagnosis/index.ts";
 import { EFFECTS, type Problem } from "../../../src/core/stream/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
 import { createChurnWatch } from "./churn.ts";
@@ -62,12 +62,12 @@ export function createProblemTracker(startedAt: number): ProblemTracker {
       const isDue = at - sent.at >= RESEND_MS || isOtherStory(symptom, sent.symptom);
       if (until !== undefined || !isDue) return [];
     }
-    const beganUnseen = symptom.from === undefined && from - startedAt < HOLD_MS;
+    const began = changeBy(from, symptom.from !== undefined || from - startedAt >= HOLD_MS);
     const lastSigns = symptom.members.flatMap((member) => {
       const last = lastAnswers.get(member) ?? at;
       return last < at ? { member, at: last } : [];
     });
-    const finding = { count: 1, lastSigns, ...symptom, from, until, beganUnseen };
+    const finding = { count: 1, lastSigns, ...symptom, from, until, began };
     const worded = problemOf(finding, setupOf(facts, known));
     // Problems that differ only in their topic may begin with the same poll.
     const problem = { ...worded, id: [worded.id, symptom.topic].filter(Boolean).join(" ") };

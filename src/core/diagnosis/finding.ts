@@ -7,6 +7,7 @@ import type {
   NextStep,
   Sides,
 } from "../stream/protocol/index.ts";
+import type { When } from "./when.ts";
 
 /** What a kind may say about one occurrence. Each kind's file explains those that it reads. */
 export interface Particulars {
@@ -48,16 +49,11 @@ export interface Occurrence extends Particulars {
   readonly from: number;
   /** Absent while it lasts. */
   readonly until?: number | undefined;
-  /** Its last line, where no line shows its end: `until` is when the next one was overdue. */
-  readonly lastSeenAt?: number | undefined;
+  /** The limits of `from` and `until`, where no line is the event itself. */
+  readonly began?: When | undefined;
+  readonly ended?: When | undefined;
   /** The first crash, which may come well after the problem began. */
   readonly crashedAt?: number | undefined;
-  /** It was there when the logs or the watching began. */
-  readonly beganUnseen?: boolean;
-  /** No line gives its time: `from` is that of the last line before. */
-  readonly mayBeLater?: boolean;
-  /** No time was logged before its line, so it may have been at any time. */
-  readonly lacksTime?: boolean;
   /** It ended because the member was dropped from the member list. */
   readonly hasLeft?: boolean;
   readonly count: number;

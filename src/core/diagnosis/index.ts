@@ -5,4 +5,4 @@ export { KINDS, type ProblemKind } from "./kinds.ts";
 export { type Finding, THIS_MEMBER, inAnswerOrder, problemOf } from "./problems.ts";
 export { sidesOf } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
-export type { Basis, When } from "./when.ts";
+export { type Basis, type When, changeBetween, changeBy, whenText } from "./when.ts";

@@ -4,6 +4,7 @@ import { causesFirst, kindRank } from "../stream/analysis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
 import type { Case, Occurrence, Setup } from "./finding.ts";
 import { KINDS, type ProblemKind } from "./kinds.ts";
+import { changeBetween, changeBy, whenText } from "./when.ts";
 
 export interface Finding extends Occurrence {
   readonly kind: ProblemKind;
@@ -13,7 +14,7 @@ export interface Finding extends Occurrence {
 export const THIS_MEMBER = "this member";
 
 export function problemOf(finding: Finding, setup: Setup): Problem {
-  const { kind, members, from, until, count, confidence, evidence } = finding;
+  const { kind, members, from, count, confidence, evidence } = finding;
   const found = caseOf(finding, setup);
   const { brief, title = brief, label, sentence } = KINDS[kind].words(found);
   const next = KINDS[kind].next(found);
@@ -27,9 +28,7 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
     kind,
     effect: finding.effect ?? KINDS[kind].effect,
     members,
-    from,
-    ...(finding.beganUnseen === true && { beganUnseen: true }),
-    ...(until !== undefined && { until }),
+    ...releasedTimes(finding),
     count,
     confidence,
     title: begun(title),
@@ -42,6 +41,16 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
     ...(finding.sides !== undefined && { sides: finding.sides }),
     lastSigns: finding.lastSigns ?? [],
   };
+}
+
+/** The wire format and the JSON give one time for each end, and a flag. */
+function releasedTimes({
+  from,
+  until,
+  began,
+}: Finding): Pick<Problem, "from" | "until" | "beganUnseen"> {
+  const mayBeOlder = began !== undefined && began.earliest < from && began.latest < Infinity;
+  return { from, ...(mayBeOlder && { beganUnseen: true }), ...(until !== undefined && { until }) };
 }
 
 /** A time that is left out leaves a space. */
@@ -59,31 +68,29 @@ function startsWithName(text: string, { members, others = [], setup }: Case): bo
 }
 
 function caseOf(finding: Finding, setup: Setup): Case {
-  const { members, others = [], from, until, beganUnseen, confidence, crashedAt = from } = finding;
-  const { lastSeenAt } = finding;
+  const { members, others = [], from, until, confidence, crashedAt = from } = finding;
+  const { began = changeBy(from, true), ended } = finding;
   const { nameOf, time } = setup;
-  const isUndated = setup.isUndated === true || finding.lacksTime === true;
+  const isUndated = setup.isUndated === true || whenText("at", began, time) === "";
   const named = (uuid: string): string =>
     finding.isLearner === true || setup.isLearner(uuid)
       ? `the learner ${nameOf(uuid)}`
       : nameOf(uuid);
-  const later = finding.mayBeLater === true ? " or later" : "";
-  const begin = `${time(from)}${beganUnseen === true ? " or earlier" : later}`;
-  const isMoment = until !== undefined && time(until) === time(from);
-  const end = (at: number): string =>
-    lastSeenAt === undefined || lastSeenAt > at ? time(at) : `${time(lastSeenAt)} or later`;
-  const isOnce = lastSeenAt !== undefined && time(lastSeenAt) === time(from);
-  const past = (at: number): string =>
-    isOnce ? `at ${time(from)}, and maybe for longer` : `from ${begin} to ${end(at)}`;
-  const span = until === undefined ? `since ${begin}` : past(until);
+  const past = (end: number): string => {
+    if (time(end) === time(from)) return whenText("at", began, time);
+    const seen = Math.min(ended?.earliest ?? end, end);
+    if (time(seen) === time(from)) return `at ${time(from)}, and maybe for longer`;
+    const last = changeBetween(seen, seen < end ? Infinity : end);
+    return `${whenText("from", began, time)} ${whenText("to", last, time)}`;
+  };
   return {
     ...finding,
     setup,
     who: listOf(members.map(named)) || "a member",
     them: listOf(others.map(nameOf)),
     settings: members[0] === undefined ? {} : setup.settingsOf(members[0]),
-    at: isUndated ? "" : `at ${crashedAt > from ? time(crashedAt) : begin}`,
-    when: isUndated ? "" : isMoment ? `at ${begin}` : span,
+    at: isUndated ? "" : whenText("at", crashedAt > from ? changeBy(crashedAt, true) : began, time),
+    when: isUndated ? "" : until === undefined ? whenText("since", began, time) : past(until),
     probably: confidence === "probable" ? "probably " : "",
     tense: (lasts, ended) => (until === undefined ? lasts : ended),
   };

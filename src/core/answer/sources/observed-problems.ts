@@ -1,6 +1,6 @@
 /** The problems that roles alone show, for a source that reports none: pfsd, an old recording. */
 import { groupBy } from "../../base/index.ts";
-import { type Finding, type Setup, churnRuns, problemOf } from "../../diagnosis/index.ts";
+import { type Finding, type Setup, churnRuns, problemOf, changeBy } from "../../diagnosis/index.ts";
 import {
   CUT_OFF,
   type NodeTrack,
@@ -76,7 +76,7 @@ function absencesOf(
   for (let index = 0; index < track.length; index += 1) {
     const [detail, from] = [detailOf(index), track.beginOf(index)];
     if (detail === undefined) continue;
-    const beganUnseen = index === 0 || track.codeOf(index - 1) === UNKNOWN;
+    const began = changeBy(from, index > 0 && track.codeOf(index - 1) !== UNKNOWN);
     while (detailOf(index + 1) === detail) index += 1;
     found.push({
       ...SEEN,
@@ -85,7 +85,7 @@ function absencesOf(
       ...(viewer === undefined || viewer === uuid ? { detail } : { others: [viewer] }),
       from,
       until: index + 1 < track.length ? track.beginOf(index + 1) : undefined,
-      beganUnseen,
+      began,
       wasLeader: downfalls.has(`${from} ${uuid}`),
       count: 1,
     });
@@ -95,7 +95,7 @@ function absencesOf(
 
 function ofIncident(incident: Incident, triesIn: (of: Incident) => number): readonly Finding[] {
   const { begin: from, end: until, beganUnseen = false } = incident;
-  const span = { ...SEEN, from, until, beganUnseen };
+  const span = { ...SEEN, from, until, began: changeBy(from, !beganUnseen) };
   if (incident.type === "quorum-lost") {
     const { exporter, lost } = incident;
     const cutOff = lost.flatMap(({ uuid, how }) => (how === "was cut off" ? uuid : []));

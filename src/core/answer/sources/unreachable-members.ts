@@ -1,5 +1,5 @@
 /** Collects the times in which a member was frozen or cut off, as far as the source can tell. */
-import type { Finding } from "../../diagnosis/index.ts";
+import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import { type ClusterChange, type ClusterNode, isUnreachable } from "../../stream/cluster/index.ts";
 
 /** The most ended findings; the oldest is dropped first. */
@@ -41,7 +41,7 @@ function findingFor(node: ClusterNode, from: number, before: ClusterNode | undef
     detail: isSilent ? "no messages" : "no reports",
     members: [node.uuid],
     from,
-    beganUnseen: before === undefined || before.isStale,
+    began: changeBy(from, before !== undefined && !before.isStale),
     wasLeader: node.absence?.isLastLeader === true,
     ...(isSilent && { lastSigns: [{ member: node.uuid, at: from }] }),
     count: 1,

@@ -189,7 +189,7 @@ function outside(symptom: Finding, cause: Finding): readonly Finding[] {
       ? [{ ...symptom, until: Math.min(until, cause.from) }]
       : []),
     ...(until > end + NOTICE_MS
-      ? [{ ...symptom, from: Math.max(from, end), beganUnseen: false }]
+      ? [{ ...symptom, from: Math.max(from, end), began: undefined }]
       : []),
   ];
 }

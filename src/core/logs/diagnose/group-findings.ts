@@ -1,5 +1,5 @@
 /** What happened to many groups is one problem: of the server that failed, or of their majority. */
-import type { Finding } from "../../diagnosis/index.ts";
+import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import type { Evidence } from "../../stream/protocol/index.ts";
 import { unlessLasting } from "./course.ts";
 import { NOTICE_MS } from "../read/times.ts";
@@ -31,6 +31,7 @@ export function withGroupFindings(
     const complaints = changes.flatMap(({ complaint }) => complaint ?? []);
     const isCertain = changes.some(({ state }) => state === "none");
     const names = [...new Set(changes.map(({ group }) => group))];
+    const first = Math.min(from, ...same.map((each) => each.from));
     return {
       kind: "no-majority",
       members: [],
@@ -39,9 +40,9 @@ export function withGroupFindings(
           isCertain ? out.flatMap(({ members }) => members) : complaints.map(({ by }) => by),
         ),
       ].toSorted(),
-      from: Math.min(from, ...same.map((each) => each.from)),
+      from: first,
       until: unlessLasting(Math.max(until, ...same.map((each) => each.until ?? Infinity))),
-      beganUnseen: changes[0]?.former?.until !== from,
+      began: changeBy(first, changes[0]?.former?.until === from),
       count: names.length,
       confidence: isCertain ? "proven" : "probable",
       effect: isCertain ? undefined : same[0] === undefined ? "risk" : same[0].effect,

@@ -1,5 +1,5 @@
 /** Finds when too few voters were left, or when members went on asking for votes in vain. */
-import type { Finding } from "../../diagnosis/index.ts";
+import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
 import { isStepDown } from "../history/lost-leaders.ts";
 import type { TimedFact, TimedSign } from "../history/log-history.ts";
@@ -279,7 +279,7 @@ function findingOf(
       others: isBlocked ? others : witnessesOf(signs, others, rounds),
       from,
       until: unlessLasting(until),
-      beganUnseen: !isSteppingDown && mayHaveBegunUnseen(from, signs, course),
+      began: changeBy(from, isSteppingDown || !mayHaveBegunUnseen(from, signs, course)),
       count: isCounted || isCutOff ? rounds : roundsOf({ from, until }, false, course),
       confidence: isCounted && isAllKnown(course, { from, until }) ? "proven" : "probable",
       detail: isCounted && lags ? "behind" : isCounted || isCutOff ? undefined : shown,

@@ -1,6 +1,12 @@
 /** Finds the problems that lines state: whom each happened to, and when it was over. */
 import { groupBy, extended } from "../../base/index.ts";
-import { type Finding, KINDS, type ProblemKind } from "../../diagnosis/index.ts";
+import {
+  type Finding,
+  KINDS,
+  type ProblemKind,
+  changeBetween,
+  changeBy,
+} from "../../diagnosis/index.ts";
 import type { FailingLink } from "../../stream/protocol/index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { plainSign } from "../read/records/sign-record.ts";
@@ -228,7 +234,12 @@ function findingOf(kind: ProblemKind, { claims, until }: Episode, course: Course
     others: [...new Set([...claims.flatMap(({ other }) => other ?? []), ...dropped])].toSorted(),
     from: Math.max(began, course.begin),
     until: KINDS[kind].ends === "moment" ? from : unlessLasting(until),
-    beganUnseen: crashes.length === 0 && mayBeOlder(kind, claims[0], began, stated, course),
+    began: claims[0].sign.isUndated
+      ? changeBetween(from > course.begin ? from : -Infinity, Infinity)
+      : changeBy(
+          Math.max(began, course.begin),
+          crashes.length > 0 || !mayBeOlder(kind, claims[0], began, stated, course),
+        ),
     count:
       crashes.length ||
       countIn(best.filter(({ sign }) => detail !== "failing" || sign.detail === detail)),
@@ -241,8 +252,6 @@ function findingOf(kind: ProblemKind, { claims, until }: Episode, course: Course
     forMs: forMs || undefined,
     isFatal: crashes.length > 0,
     crashedAt: crashes[0]?.at,
-    mayBeLater: claims[0].sign.isUndated === true,
-    lacksTime: claims[0].sign.isUndated === true && from <= course.begin,
     wasLeader: member !== undefined && course.leads(member, from - 1),
     effect: isAlarm ? "no-writes" : isHint || mayWork ? "risk" : undefined,
     evidence: evidenceOf(claims, course),

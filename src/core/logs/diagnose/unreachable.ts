@@ -1,6 +1,6 @@
 /** Finds the members that were down or out of reach. */
 import { groupBy } from "../../base/index.ts";
-import type { Finding } from "../../diagnosis/index.ts";
+import { type Finding, changeBetween, changeBy } from "../../diagnosis/index.ts";
 import type { FailingLink } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
@@ -91,22 +91,17 @@ function findingOf(spells: readonly Spell[], course: Course): readonly Finding[]
     Math.max(course.last(`heard ${member}`, from), course.last("start", from)) > -Infinity;
   const mayBeOlder =
     !isAnswer(told) && signs[0] !== undefined && isLateNews(signs[0], from, course);
+  const unsure = course.history.isInconclusive ? from : undefined;
+  const lastSeen = how === undefined ? lastSeenBefore(until, signs, course) : unsure;
+  const isSeen = !mayBeOlder && (how === undefined ? wasSeen : isSeenToClose);
   const finding: Finding = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
     others,
     from,
     until: unlessLasting(until),
-    lastSeenAt:
-      how === undefined
-        ? lastSeenBefore(until, signs, course)
-        : course.history.isInconclusive
-          ? from
-          : undefined,
-    beganUnseen:
-      how === undefined
-        ? !wasSeen || mayBeOlder
-        : how === "stopped" && (!isSeenToClose || mayBeOlder),
+    began: changeBy(from, isSeen || (how !== undefined && how !== "stopped")),
+    ended: lastSeen === undefined ? undefined : changeBetween(lastSeen, until),
     count: countIn(signs),
     confidence:
       how === "stopped" || (signs.length > 0 && signs.every(({ sign }) => sign.isProbable))
@@ -184,7 +179,7 @@ function notJoined(finding: Finding, from: number, course: Course): Finding {
     .signs("added")
     .filter(({ peer, at }) => peer === finding.members[0] && at >= from - TOGETHER_MS);
   const evidence = [...evidenceOf(lines.slice(0, 1), course), ...finding.evidence];
-  return { ...finding, kind: "not-joined", detail: "added", from, beganUnseen: false, evidence };
+  return { ...finding, kind: "not-joined", detail: "added", from, began: undefined, evidence };
 }
 
 /** Only what a running member reports. */

@@ -1,5 +1,4 @@
 /** Finds the periods that a member's own log doesn't cover, and whose logs fill in. */
-import { groupBy } from "../../base/index.ts";
 import type { Clocks } from "../place/clocks/clocks.ts";
 import {
   type LogHistory,
@@ -66,25 +65,15 @@ function beginOfFiles(member: LogMember, clocks: Clocks, { begins }: ReadLogs): 
  * Finds the times that no log covers. In the last lines of each log, those of a dead member are
  * old and those of a survivor are new, and the trouble began in between.
  */
-export function coverageOf(
+export function uncoveredIn(
   writers: readonly LogMember[],
-  { facts, clocks }: Pick<LogHistory, "facts" | "clocks">,
-  logs: ReadLogs,
+  coverage: LogHistory["coverage"],
   lives: Lives,
-): Pick<LogHistory, "begins" | "uncovered"> {
-  const uses = groupBy(
-    writers.flatMap(({ files }) => files),
-    (file) => file,
-  );
+): Pick<LogHistory, "coverage" | "begins" | "uncovered"> {
   const begins = new Map(
-    writers.map((member) => {
-      const first = facts.find(({ owner }) => owner === member)?.at ?? Infinity;
-      // The first line of a file that members share says nothing of each.
-      const isSole = member.files.every((file) => uses.get(file)?.length === 1);
-      return [member, Math.min(first, isSole ? beginOfFiles(member, clocks, logs) : Infinity)];
-    }),
+    writers.map((member) => [member, coverage.get(member.name)?.stretches[0]?.from ?? Infinity]),
   );
-  return { begins, uncovered: uncoveredSpans(begins, lives) };
+  return { coverage, begins, uncovered: uncoveredSpans(begins, lives) };
 }
 
 /** In the order of time. Each ends where a log begins. */

@@ -8,7 +8,7 @@ import { findElections } from "./elections.ts";
 import { eventsOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
 import { doubtOfComplaints, doubtOfSearch, hasOnlyComplaints } from "../read/filtered-lines.ts";
-import { coverageOf, gapsOf } from "./gaps.ts";
+import { gapsOf, uncoveredIn } from "./gaps.ts";
 import { type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
 import { withProblemsAsCauses } from "../diagnose/election-causes.ts";
 import { withReasons } from "../diagnose/elections/reasons.ts";
@@ -22,6 +22,7 @@ import { plainSign } from "../read/records/sign-record.ts";
 import { type LogEvidence, isOfGroup, logEvidenceOf } from "../place/log-evidence.ts";
 import { signsBeside } from "../place/timed-signs.ts";
 import { lackIn } from "../read/unread-lines.ts";
+import { coverageOf } from "../place/coverage.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
@@ -67,8 +68,10 @@ export function historyIn(
     writers.filter(({ files }) => files.some((file) => unfetchedFiles.has(file))),
   );
   const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
+  const lack = isFiltered ? "filtered" : logs.isOrderAssumed ? "order" : undefined;
+  const covered = coverageOf(evidence, ends, logs, (of) => (unfetched.has(of) ? "unfetched" : lack));
   const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
-  const coverage = coverageOf(writers, evidence, logs, lives);
+  const coverage = uncoveredIn(writers, covered, lives);
   const sources = { index, lives, ...coverage, system: evidence.habits };
   const last = new Roster(facts, members);
   const leaders = reignsOf(facts, members, { ...sources, roster: last });
@@ -112,7 +115,7 @@ export function historyIn(
     ...asSet(evidence),
     ...earlyStepDownIn(evidence.facts, leaders[0]?.from),
     ...asRead(logs),
-    isInconclusive: isFiltered || logs.isOrderAssumed,
+    isInconclusive: lack !== undefined,
     missing,
     ...(caveat !== undefined && { caveat }),
   });

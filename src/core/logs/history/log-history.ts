@@ -8,6 +8,7 @@ import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
+import type { Coverage } from "../place/coverage.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -165,6 +166,8 @@ export interface LogHistory {
   readonly areAllMembersKnown: boolean;
   /** Files that mix lines of several members without saying who wrote them. */
   readonly mixedFiles: readonly string[];
+  /** By the names of the members that have a log. */
+  readonly coverage: ReadonlyMap<string, Coverage>;
   /** When each member's own logs begin, at the latest. */
   readonly begins: ReadonlyMap<LogMember, number>;
   /** Times in which some logs are silent, and the others have not begun. */

@@ -30,7 +30,7 @@ export const NO_MAJORITY: KindOfProblem = {
         ? "a majority of the voters"
         : `${Math.floor(voters / 2) + 1} of the ${countOf(voters, "voter")}`;
     // Lines that begin in the middle of it show only some of the tries.
-    const least = found.beganUnseen === true ? " at least" : "";
+    const least = found.began?.earliest === -Infinity ? " at least" : "";
     const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";
     const has = tense(others.length === 1 ? "has" : "have", "");
     const lack = new Map([

@@ -160,7 +160,7 @@ export const UNREACHABLE: KindOfProblem = {
     if (indirect !== undefined) return indirect;
     const leader = wasLeader === true ? `${who}, the leader,` : who;
     const then = found.hasLeft === true ? "It was dropped from the member list" : "It was back";
-    const by = found.lastSeenAt === undefined ? "at" : "by";
+    const by = found.ended === undefined ? "at" : "by";
     const back = until === undefined ? "" : ` ${then} ${by} ${setup.time(until)}.`;
     const ranOn = found.lastSigns?.some((sign) => sign.at > found.from + EXITED_MS) === true;
     const late = found.lastSigns?.find((sign) => sign.at > found.from + HUNG_MS);

@@ -1,6 +1,6 @@
 /** The groups that a server stopped leading: what became of them, and what that says of it. */
 import { duration, during, groupBy } from "../../../base/index.ts";
-import type { Finding, GroupNoun } from "../../../diagnosis/index.ts";
+import { type Finding, type GroupNoun, changeBy } from "../../../diagnosis/index.ts";
 import { formatWholeSeconds } from "../../../stream/analysis/index.ts";
 import { firstFrom } from "../fact-index.ts";
 import { NOTICED_MS, STARTING_MS } from "../lives.ts";
@@ -71,7 +71,7 @@ export function silentServers(
     if (!logsStepDown && stalledAt > Math.min(until, from + 2 * NOTICED_MS)) return [];
     const isGap = course.history.uncovered.some((gap) => gap.from <= from && from < gap.to);
     if (!isSilent || isKnown || isGap || lost < TELLING_GROUPS || 2 * lost <= led) return [];
-    const about = { members: [server], from, until: unlessLasting(until), beganUnseen: true };
+    const about = { members: [server], from, until: unlessLasting(until), began: changeBy(from) };
     const how = { confidence: "probable", detail: "stopped", effect: "no-vote" } as const;
     return [{ kind: "unreachable", ...about, ...how, count: lost, evidence: [] }];
   });

@@ -1,0 +1,89 @@
+/** What time each member's log covers, and so what its silence is worth. */
+import { firstIndexWhere, groupBy } from "../../base/index.ts";
+import type { KeptFact } from "../read/log-fact.ts";
+import type { ReadLogs } from "../read/log-reader.ts";
+import { NOTICE_MS } from "../read/times.ts";
+import type { Clocks } from "./clocks/clocks.ts";
+import type { LogMember } from "./members/members.ts";
+
+/** The lines of one process. */
+export interface Stretch {
+  readonly from: number;
+  readonly to: number;
+  readonly beginsWithStart: boolean;
+}
+
+/** Of one member's log. */
+export interface Coverage {
+  /** In the order of time. */
+  readonly stretches: readonly Stretch[];
+  /** Only warnings were kept, the order of its lines is a guess, or newer ones can't be fetched. */
+  readonly lacks?: "filtered" | "order" | "unfetched" | undefined;
+}
+
+/**
+ * Rule 1: whether it means something that a member did not log a line between two times. It does
+ * only if one unfiltered stretch of its own log covers them, and the line was due. `everyMs`: how
+ * often the system repeats that line; 0 for one that it logs when the thing happens.
+ */
+export function silenceTells(
+  coverage: Coverage | undefined,
+  from: number,
+  to: number,
+  everyMs = 0,
+): boolean {
+  if (coverage?.lacks === "filtered" || coverage?.lacks === "order") return false;
+  return to - from >= everyMs && to <= (stretchAt(coverage, from)?.to ?? -Infinity);
+}
+
+/** The last one that had begun by then. */
+export function stretchAt(coverage: Coverage | undefined, at: number): Stretch | undefined {
+  const all = coverage?.stretches ?? [];
+  return all[firstIndexWhere(0, all.length, (index) => (all[index]?.from ?? 0) > at) - 1];
+}
+
+interface Written {
+  readonly fact: KeptFact;
+  readonly owner: LogMember;
+  readonly at: number;
+}
+
+/** By the names of the members that have a log. `ends`: the last line of each, of any kind. */
+export function coverageOf(
+  { facts, clocks }: { readonly facts: readonly Written[]; readonly clocks: Clocks },
+  ends: ReadonlyMap<LogMember, number>,
+  { begins }: Pick<ReadLogs, "begins">,
+  lackOf: (member: LogMember) => Coverage["lacks"],
+): ReadonlyMap<string, Coverage> {
+  const uses = groupBy(
+    [...ends.keys()].flatMap(({ files }) => files),
+    (file) => file,
+  );
+  const beginOf = (member: LogMember): number =>
+    // The first line of a file that members share says nothing of each.
+    member.files.every((file) => uses.get(file)?.length === 1)
+      ? Math.min(...member.files.map((file) => begins.get(file) ?? Infinity)) -
+        (clocks.get(member)?.offsetMs ?? 0)
+      : Infinity;
+  return new Map(
+    Array.from(
+      groupBy(facts, ({ owner }) => owner),
+      ([member, own]) => {
+        const stretches: Stretch[] = [];
+        let from = Math.min(own[0].at, beginOf(member));
+        let [to, beginsWithStart] = [from, false];
+        for (const { fact, at } of own) {
+          // A process logs a few lines before the one that announces its start.
+          if (fact.type === "started" && (beginsWithStart || at - from > NOTICE_MS / 2)) {
+            stretches.push({ from, to, beginsWithStart });
+            from = at;
+          }
+          beginsWithStart ||= fact.type === "started";
+          to = at;
+        }
+        stretches.push({ from, to: ends.get(member) ?? to, beginsWithStart });
+        return [member.name, { stretches, lacks: lackOf(member) }];
+      },
+    ),
+  );
+}
