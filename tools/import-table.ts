@@ -31,7 +31,7 @@ export const TABLE: Table = {
   "src/core/diagnosis": { folders: rooms("core base", "stream protocol cluster analysis") },
   // Log files of other systems, and the history that they tell.
   "src/core/logs": {
-    folders: rooms("core base diagnosis", "stream protocol analysis recording"),
+    folders: rooms("core base diagnosis", "stream protocol cluster analysis recording"),
     packages: ["@noble/hashes"],
     stages: ["read", "place", "history", "diagnose"],
     exceptions: [

@@ -49,7 +49,7 @@ it.each([
 
 it("a rival's higher term doesn't interrupt the time without a leader", () => {
   const logs = readLines(until("10:23:20", "consul-other-datacenter"));
-  const { leaderlessSince = 0 } = accountOfLogs(historyOf(logs), logs);
+  const { leaderlessSince = 0 } = accountOfLogs(historyOf(logs), logs).cluster;
   expect(new Date(leaderlessSince).toISOString()).toContain("10:22:52");
 });
 

@@ -333,7 +333,7 @@ describe("a paste", () => {
 
   it("of a request that times out does not say that there is no leader", async () => {
     const { status, problems } = await answerTo(...paste("request-times-out-does-not"));
-    expect(status.sentence).toMatch(/^Leader not known/);
+    expect(status.sentence).toMatch(/^This member probably lacks a majority\. Leader not known/);
     expect(problems[0]?.sentence).toContain("time out before they are committed");
   });
 

@@ -39,7 +39,7 @@ test("etcd's own “no leader” gets an answer", () => {
 
 test("a leader that has stepped down no longer takes itself for one", () => {
   const text = textOf(...paste("leader-stepped-down-no-longer"));
-  expect(text).toMatch(/^Leader not known/);
+  expect(text).toMatch(/^b:1 has probably lost the leader\. Leader not known/);
 });
 
 test("late calls to a server that was removed are no problem", () => {

@@ -27,7 +27,9 @@ describe("a writer that never gives its id", () => {
       [B]: "unreachable",
       db1: "last seen running",
     });
-    expect(status.sentence).toBe(`Leader not known. Add the log of ${B}.`);
+    expect(status.sentence).toBe(
+      `${B} is unreachable from db1. Leader not known. Add the log of ${B}.`,
+    );
     expect(notes.join()).toContain("One member may be shown under two names.");
   });
 

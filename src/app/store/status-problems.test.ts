@@ -81,12 +81,12 @@ it.each([
     [problem("forced-cluster", "c", 0, 0), problem("split-brain", "ac", 0)],
   ],
   [
-    "Leader not known | *c is unreachable* | 1 of 3 voters known to work",
+    "c is unreachable | *c is unreachable* | leader not known · 1 of 3 voters known to work",
     "follower unknown unknown",
     [problem("unreachable", "c", 0)],
   ],
   [
-    "Leader not known | *No member answers* | 0 of 3 reachable, 3 not known",
+    "No member answers | *No member answers* | leader not known · 0 of 3 reachable, 3 not known",
     "unknown unknown unknown",
     [problem("no-majority", "", 0), problem("unreachable", "c", 0), BLIND],
   ],

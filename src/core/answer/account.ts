@@ -1,5 +1,6 @@
 /** What logs or a recording tell of a cluster, before it is put in words. */
-import type { ElectionTry, LogHistory, MemberEvent } from "../logs/index.ts";
+import type { ElectionTry, GroupsStanding, LogHistory, MemberEvent } from "../logs/index.ts";
+import type { Standing } from "../stream/analysis/index.ts";
 import type { Cluster } from "../stream/cluster/index.ts";
 import type { Explanation, LastSign, Problem } from "../stream/protocol/index.ts";
 import type { AnswerClock } from "./answer-clock.ts";
@@ -61,8 +62,8 @@ export interface Account {
   /** The last time that the source speaks of, and the cluster then. */
   readonly end: number;
   readonly cluster: Cluster;
-  /** Since when it is known that nobody leads. */
-  readonly leaderlessSince: number | undefined;
+  readonly standing: Standing;
+  readonly groups?: GroupsStanding | undefined;
   readonly nameOf: (uuid: string) => string;
   /** Members go by their uuids in these two. */
   readonly problems: readonly Problem[];

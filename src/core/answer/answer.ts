@@ -1,7 +1,6 @@
 /** The answer to “what is wrong?”, in the order in which the terminal and the report give it. */
 import { countOf } from "../base/index.ts";
 import { inAnswerOrder } from "../diagnosis/index.ts";
-import { standingOf } from "../stream/analysis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
 import type { Account } from "./account.ts";
 import type { AnswerClock } from "./answer-clock.ts";
@@ -37,15 +36,15 @@ export interface Answer {
 }
 
 export function answerOf(account: Account): Answer {
-  const { cluster, nameOf, clock, notes, system, logs } = account;
+  const { cluster, nameOf, clock, notes, system, logs, groups } = account;
   const problems = inAnswerOrder(account.problems);
   const lasting = problems.filter(({ until }) => until === undefined);
-  const status = statusIn(account, standingOf(cluster, lasting), lasting);
+  const status = statusIn(account);
   const { listed, voters } = cluster.counts;
   const about = [system, listed > 0 && countOf(voters, "voter")].filter(Boolean).join(", ");
   const files = logs?.members.flatMap((member) => member.files) ?? [];
   // In any other state, the table of members says it.
-  const missing = status.state === "healthy" ? missingLogs(account).join(", ") : "";
+  const missing = account.standing.state === "healthy" ? missingLogs(account).join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
   const answer = {
     status,
@@ -60,8 +59,5 @@ export function answerOf(account: Account): Answer {
     clock,
     files: [...new Set([...files, ...(logs?.mixedFiles ?? [])])],
   };
-  return {
-    ...answer,
-    ...(logs?.allGroups && allGroupsParts(answer, account, logs, logs.allGroups)),
-  };
+  return { ...answer, ...(logs && groups && allGroupsParts(answer, account, logs, groups)) };
 }

@@ -58,3 +58,9 @@ export { ENDS_TOO_SOON } from "./history/groups/untried-win.ts";
 export { firstFrom, firstReignFrom } from "./history/fact-index.ts";
 export { buffersOf } from "./read/records/packed-records.ts";
 export { exceededLimit } from "./place/members/cluster-limits.ts";
+export {
+  type GroupsStanding,
+  type LogStatus,
+  groupsStandingOf,
+  statusAt,
+} from "./diagnose/status.ts";

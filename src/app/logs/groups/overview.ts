@@ -6,6 +6,7 @@ import {
   type GroupTally,
   type LogHistory,
   changesUpTo,
+  groupsStandingOf,
   tallyAfter,
 } from "../../../core/logs/index.ts";
 import { causesFirst, isOutageState } from "../../../core/stream/analysis/index.ts";
@@ -19,13 +20,11 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
     tape: tapeGroupsOf(history, groups),
     statusLine(line, view, now) {
       const lasting = causesFirst(lastingProblems(view, now));
-      const { state, headline, trouble } = groupsStatusOf({
-        groups,
-        tally: rememberedTally(groups, changesUpTo(groups, timeIn(history, now))),
-        cluster: view.cluster,
-        lasting,
-        time: (at) => instantFormat(view)(instantIn(history, at)),
-      });
+      const tally = rememberedTally(groups, changesUpTo(groups, timeIn(history, now)));
+      const standing = groupsStandingOf(groups, tally, view.cluster, lasting);
+      const time = (at: number): string => instantFormat(view)(instantIn(history, at));
+      const { headline, trouble } = groupsStatusOf(standing, view.cluster, lasting, time);
+      const { state } = standing;
       const isBad = isOutageState(state);
       const why = displayText(trouble, 300);
       return {

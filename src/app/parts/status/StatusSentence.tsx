@@ -2,7 +2,8 @@
 import type { StatusLine } from "../../store/index.ts";
 
 export function StatusSentence({ line }: { line: StatusLine }) {
-  const { age, since, cause, problem, sentence, warning, advice } = line;
+  const { age, since, cause, sentence, warning, advice } = line;
+  const problem = line.problem === line.headline ? "" : line.problem;
   const parts = [since, problem, `${cause} ${sentence}`.trim(), warning].filter(
     (part) => part !== "",
   );

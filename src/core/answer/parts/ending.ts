@@ -5,14 +5,15 @@ import { formatWholeSeconds } from "../../stream/analysis/index.ts";
 import type { Account } from "../account.ts";
 import type { AnswerStatus } from "./status.ts";
 
-export function endingOf(account: Account, { state, since, leaders, at }: AnswerStatus): string {
+export function endingOf(account: Account, status: AnswerStatus): string {
+  const { state, since, leaders, at, headline } = status;
   if (at === undefined) return "";
   const { end, clock, isOfLogs, logs } = account;
   if (isOfLogs && logs !== undefined && isUndated(end))
     return "No line has a date and time that Raftglass can read.";
   // “Later” refers to the time that the first line names.
   const named =
-    state === "healthy"
+    state === "healthy" && headline === undefined
       ? account.leaders.findLast(({ name }) => name === leaders[0])?.from
       : state === "no-leader"
         ? since

@@ -1,8 +1,11 @@
 /** The first line of an answer: whether the cluster works. */
-import { capital, countOf, displayText, listOf, plural } from "../../base/index.ts";
+import { capital, compareNames, countOf, displayText, listOf, plural } from "../../base/index.ts";
 import {
   type ClusterState,
   type Standing,
+  briefsOf,
+  causesFirst,
+  causesOf,
   clausesOf,
   leadersText,
 } from "../../stream/analysis/index.ts";
@@ -16,10 +19,11 @@ import { THIS_MEMBER } from "../../diagnosis/index.ts";
 import { isUndated, possibleWriters, systemNamed } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
+import { type GroupsStatus, groupsStatusOf } from "../groups/groups-status.ts";
 import { followedAfter, leaderHint } from "./hearsay.ts";
 import { type Witnesses, missingLogs, witnessesIn } from "./witnesses.ts";
 
-export interface AnswerStatus {
+export interface AnswerStatus extends Partial<GroupsStatus> {
   readonly state: ClusterState;
   readonly leaders: readonly string[];
   /** When the state began, as far as the source shows; absent if it doesn't. */
@@ -41,19 +45,21 @@ interface StatusCase extends Omit<Standing, "leaders"> {
   readonly lasting: readonly Problem[];
 }
 
-export function statusIn(
-  account: Account,
-  standing: Standing,
-  lasting: readonly Problem[],
-): AnswerStatus {
+export function statusIn(account: Account): AnswerStatus {
+  const { standing, groups, cluster, keptStatus, clock } = account;
+  const lasting = causesFirst(account.problems.filter(({ until }) => until === undefined));
+  const at = account.logs?.facts.length === 0 ? undefined : account.end;
+  if (groups !== undefined) {
+    const { state, since, tally } = groups;
+    const leaders = [...tally.led.keys()].toSorted(compareNames);
+    return { state, leaders, since, at, ...groupsStatusOf(groups, cluster, lasting, clock.time) };
+  }
   const { state } = standing;
   const leaders = standing.leaders.map(({ uuid }) => account.nameOf(uuid));
-  const { keptStatus } = account;
   const { sentence, since } =
     keptStatus?.state === state
       ? keptStatus
       : WORDS[state]({ ...standing, account, leaders, lasting });
-  const at = account.logs?.facts.length === 0 ? undefined : account.end;
   return { state, leaders, since, at, sentence: begun(sentence) };
 }
 
@@ -163,7 +169,7 @@ function healthy(found: StatusCase): StatusWords {
   return { sentence: `Healthy: ${listOf(leaders)} ${leads}${count}.${but}${unseen}`, since };
 }
 
-function unknown({ account, leaders }: StatusCase): StatusWords {
+function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
   const { cluster, nameOf, leaders: reigns } = account;
   const warning = cluster.origin?.warning;
   if (cluster.origin?.inconclusive)
@@ -217,9 +223,10 @@ function unknown({ account, leaders }: StatusCase): StatusWords {
             ? " Add logs that go back to the last election."
             : " Add logs that go on for longer, and those of any other members.";
   const hint = last === undefined ? leaderHint(account) : undefined;
-  if (hint !== undefined) return { sentence: `${hint}${lack}` };
+  // What is known comes before what is not.
+  const cause = briefsOf(causesOf("unknown", cluster, lasting), cluster);
   return {
-    sentence: `Leader not known.${led}${lack}`,
+    sentence: `${cause && `${cause}. `}${begun(hint ?? "Leader not known.")}${led}${lack}`,
     since: last?.mayHaveLedOn === true ? undefined : last?.until,
   };
 }
@@ -274,14 +281,14 @@ function reignOf({ account, leaders }: StatusCase): Account["leaders"][number] |
 }
 
 /** `isSeen`: the source shows the beginning, so that it was not earlier. */
-function leaderlessIn({ leaders, leaderlessSince, elections }: Account): {
+function leaderlessIn({ leaders, cluster, elections }: Account): {
   readonly since: number | undefined;
   readonly isSeen: boolean;
 } {
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
   if (last?.until !== undefined && last.mayHaveLedOn !== true)
     return { since: last.until, isSeen: last.endedUnseen !== true };
-  const since = leaderlessSince ?? (last === undefined ? elections[0]?.at : undefined);
+  const since = cluster.leaderlessSince ?? (last === undefined ? elections[0]?.at : undefined);
   return { since, isSeen: last !== undefined && last.until === undefined };
 }
 

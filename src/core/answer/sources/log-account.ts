@@ -1,38 +1,36 @@
-/** The account that logs give. Its state is that of the messages which the page gets of them. */
-import { firstIndexWhere, instant } from "../../base/index.ts";
-import { MessageHistory } from "../../history/fold/index.ts";
-import type { Incident } from "../../history/incidents/index.ts";
+/** The account that logs give. */
+import { firstIndexWhere } from "../../base/index.ts";
 import {
   type LogElection,
   type LogHistory,
+  type LogStatus,
   type MemberEvent,
   diagnosisOf,
   firstChangeAfter,
   historyEnd,
-  eachMessageOf,
+  statusAt,
   placesOf,
   triesIn,
 } from "../../logs/index.ts";
 import type { Account, AccountElection, AccountEvent, AccountLeader } from "../account.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { type UnreadLines, notesOn } from "./log-notes.ts";
-import { outlineOf } from "./log-outline.ts";
 
 type Reign = LogHistory["leaders"][number];
+type Minority = LogStatus["minorities"][number];
 
-/** While it lasts, the page says "No majority", and shows no leader whoever claims to be. */
-type Minority = Pick<Incident, "begin" | "end">;
-
-/** The account needs none of the fold's tracks, so they are emptied after this many messages. */
-const FORGET_EVERY = 4_096;
-
-export function accountOfLogs(history: LogHistory, unread: UnreadLines): Account {
+/** Followed logs bring their own diagnosis, and `now`: the time up to which they are quiet. */
+export function accountOfLogs(
+  history: LogHistory,
+  unread: UnreadLines,
+  { problems, lastSigns } = diagnosisOf(history),
+  now = 0,
+): Account {
   const { facts } = history;
   const end = historyEnd(history);
   const hasZone = facts.every(({ time }) => time.hasZone);
   const clock = clockOf(0, facts[0]?.at ?? end, end, hasZone);
-  const { cluster, minorities } = replayed(history);
-  const { problems, lastSigns } = diagnosisOf(history);
+  const { minorities, ...status } = statusAt(history, problems, Math.max(end, now));
   const { fact: last, owner } = facts.at(-1) ?? {};
   const diedLater = last?.type === "trouble" && last.mayBeLater ? owner : undefined;
   const spanOf = (reign: Reign): string =>
@@ -43,8 +41,7 @@ export function accountOfLogs(history: LogHistory, unread: UnreadLines): Account
     isOfLogs: true,
     clock,
     end,
-    cluster,
-    leaderlessSince: cluster.leaderlessSince,
+    ...status,
     nameOf: (name) => name,
     problems,
     lastSigns,
@@ -55,25 +52,6 @@ export function accountOfLogs(history: LogHistory, unread: UnreadLines): Account
     notes: notesOn(history, unread, clock),
     logs: history,
   };
-}
-
-function replayed(
-  history: LogHistory,
-): Pick<Account, "cluster"> & { readonly minorities: readonly Minority[] } {
-  // The fold itself keeps only the newest incidents.
-  const minorities: Minority[] = [];
-  const keep = ({ type, begin, end }: Incident): void => {
-    if (type === "quorum-lost") minorities.push({ begin, ...(end !== undefined && { end }) });
-  };
-  // One detector finds both kinds of incident about the quorum.
-  const page = new MessageHistory(keep, ["quorum-at-risk"]);
-  let count = 0;
-  for (const { at, message } of eachMessageOf(outlineOf(history), { kind: "Raft logs" })) {
-    page.add(message, instant(at));
-    if (++count % FORGET_EVERY === 0) page.fold.tracks.forgetBefore(instant(at));
-  }
-  for (const incident of page.read().incidents) if (incident.end === undefined) keep(incident);
-  return { cluster: page.observer.cluster, minorities };
 }
 
 function electionsOf(history: LogHistory): readonly AccountElection[] {
@@ -169,10 +147,10 @@ function minorityText(
   minorities: readonly Minority[],
   time: AnswerClock["exact"],
 ): string {
-  const isLater = (index: number): boolean => (minorities[index]?.begin ?? 0) > from;
+  const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
   const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
-  if (lost === undefined || lost.begin >= until) return "";
-  const { begin, end = Infinity } = lost;
+  if (lost === undefined || lost.from >= until) return "";
+  const { from: begin, to: end } = lost;
   return `; no majority from ${time(begin)}${end < until ? ` to ${time(end)}` : ""}`;
 }
 

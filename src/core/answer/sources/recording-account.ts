@@ -1,6 +1,7 @@
 /** The account that a recording or an exporter gives. Its times are instants. */
 import { displayText } from "../../base/index.ts";
 import { safeStep } from "../../diagnosis/index.ts";
+import { standingOf } from "../../stream/analysis/index.ts";
 import { isTakingPart } from "../../stream/cluster/index.ts";
 import type { Account } from "../account.ts";
 import { clockOf } from "../answer-clock.ts";
@@ -21,19 +22,21 @@ export function accountOfRecording(recording: RecordingHistory): Account {
   const clock = clockOf(start, 0, end, hasZone);
   const last = isOfLogs ? "the end of the logs" : "the last message";
   const running = [...cluster.nodes.values()].filter((node) => isTakingPart(node) === "yes");
-  const problems = recording.reportsProblems
+  const found = recording.reportsProblems
     ? recording.problems.list.map((problem) => ({ ...problem, next: safeStep(problem.next) }))
     : observedProblems(recording, clock);
+  // Logs don't show exactly when a member has caught up.
+  const problems = isOfLogs ? found : withStalls(found, { cluster, clock, nameOf });
+  const lasting = problems.filter(({ until }) => until === undefined);
   return {
     system: cluster.origin?.kind,
     isOfLogs,
     clock,
     end,
     cluster,
-    leaderlessSince: cluster.leaderlessSince,
+    standing: standingOf(cluster, lasting),
     nameOf,
-    // Logs don't show exactly when a member has caught up.
-    problems: isOfLogs ? problems : withStalls(problems, { cluster, clock, nameOf }),
+    problems,
     // A member may be up in logs, and have been quiet for long.
     lastSigns: isOfLogs ? [] : running.map(({ uuid }) => ({ member: uuid, at: end })),
     ...(isOfLogs && keptStatusOf(recording.status, start ?? 0, end)),

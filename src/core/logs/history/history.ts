@@ -69,7 +69,9 @@ export function historyIn(
   );
   const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
   const lack = isFiltered ? "filtered" : logs.isOrderAssumed ? "order" : undefined;
-  const covered = coverageOf(evidence, ends, logs, (of) => (unfetched.has(of) ? "unfetched" : lack));
+  const covered = coverageOf(evidence, ends, logs, (of) =>
+    unfetched.has(of) ? "unfetched" : lack,
+  );
   const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
   const coverage = uncoveredIn(writers, covered, lives);
   const sources = { index, lives, ...coverage, system: evidence.habits };

@@ -1,17 +1,7 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
-import type {
-  EventMessage,
-  Message,
-  NodeChangeMessage,
-  Origin,
-} from "../../stream/protocol/index.ts";
-import {
-  type LogHistory,
-  type MemberStatus,
-  type StatusChanges,
-  type TimedFact,
-  historyEnd,
-} from "../history/log-history.ts";
+import type { EventMessage, Message, Origin } from "../../stream/protocol/index.ts";
+import { type LogHistory, type TimedFact, historyEnd } from "../history/log-history.ts";
+import { changeOf, doubtsOf } from "../history/census.ts";
 import { firstChangeAfter } from "../history/status-changes.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 
@@ -20,18 +10,6 @@ export interface TimedMessage {
   readonly at: number;
   readonly message: Message;
 }
-
-/** Shown in a node's details. */
-const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
-  shutdown: "it was shut down",
-  sealed: "it is sealed",
-  stopped: "it does not respond, and its log is silent",
-  silent: "no recent sign of life",
-  "no log": "no log of its own",
-  unfetched: "its log can't be fetched",
-  lost: "it has lost contact with another member",
-  abandoned: "the others no longer follow it",
-};
 
 /**
  * Names identify members here: a history has no two with the same. `until`: the present, where that
@@ -51,13 +29,8 @@ export function* eachMessageOf(
   source: Origin,
   until = 0,
 ): Generator<TimedMessage> {
-  const { facts, statuses, areAllMembersKnown, caveat } = history;
-  const origin: Origin = {
-    ...source,
-    ...(caveat !== undefined && { warning: `${caveat}.` }),
-    ...(history.isInconclusive && { inconclusive: true }),
-    ...(facts.some(({ time }) => !time.hasZone) && { zoneAssumed: true }),
-  };
+  const { facts, statuses, areAllMembersKnown } = history;
+  const origin = { ...source, ...doubtsOf(history) };
   const start = facts[0]?.at ?? 0;
   const end = Math.max(until, historyEnd(history));
   const count = firstChangeAfter(statuses, end);
@@ -96,35 +69,6 @@ export function* mapChanges(
   }
   if (change !== undefined) yield replace(change, Infinity);
   yield* events;
-}
-
-const states = new WeakMap<StatusChanges["kinds"][number], string>();
-
-function changeOf({ times, kinds, terms }: StatusChanges, index: number): NodeChangeMessage {
-  const [ts, term] = [times[index] as number, terms[index] as number];
-  const kind = kinds[index] as StatusChanges["kinds"][number];
-  const { member, status } = kind;
-  const { name, files } = member;
-  if (status.life === "absent")
-    return { type: "nodechange", action: "delete", node: { uuid: name }, ts };
-  let state = states.get(kind);
-  if (state === undefined)
-    states.set(kind, (state = stateOf(files.length === 0 ? { why: "no log", ...status } : status)));
-  const node = Number.isNaN(term)
-    ? { uuid: name, commonName: name, state }
-    : { uuid: name, commonName: name, state, raft: { term } };
-  return { type: "nodechange", action: "update", node, ts };
-}
-
-function stateOf({ life, role, why, isLearner, isLeaderless }: MemberStatus): string {
-  const words = [
-    life === "down" ? "inactive" : (role ?? (life === "up" && "running")),
-    life === "unknown" && "unreachable",
-    isLearner && "learner",
-    isLeaderless && "leaderless",
-    why && REMARKS[why],
-  ];
-  return words.filter(Boolean).join("|");
 }
 
 function ballotsIn(

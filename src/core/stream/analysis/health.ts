@@ -111,7 +111,9 @@ export function healthOf(
   if (leader !== undefined) return { ...told, ...leadsText(leader), level: "warning", tolerance };
   // Logs that don't name all members are too few to count by.
   const lack = isFromLogs(cluster) && cluster.counts.listed === 0 ? "add more logs" : voters;
-  return { ...told, ...unknownLeaderText(cluster), voters: lack, quorum: joined(briefs, lack) };
+  // What is known comes before what is not.
+  const rest = joined("leader not known", lack);
+  return { ...told, headline: briefs, lastKnown: "", voters: rest, quorum: rest };
 }
 
 /** What the roles of the nodes say by themselves, with the voters that work. */

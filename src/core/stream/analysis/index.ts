@@ -8,7 +8,14 @@ export {
   worstFirst,
 } from "./problem-order.ts";
 export { farBehindIn, isFarBehind } from "./far-behind.ts";
-export { type Trouble, causesOf, clausesOf, isBlindness, leadersText } from "./reasons.ts";
+export {
+  type Trouble,
+  briefsOf,
+  causesOf,
+  clausesOf,
+  isBlindness,
+  leadersText,
+} from "./reasons.ts";
 export { type Narrator, type Sentence, createNarrator } from "./narrate.ts";
 export {
   type Freshness,

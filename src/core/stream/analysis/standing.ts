@@ -43,7 +43,7 @@ export interface Standing {
   readonly spare: number | undefined;
 }
 
-/** `lasting`: the problems that the source reports for this instant. */
+/** It needs only the members and their counts. `lasting`: the problems at that instant. */
 export function standingOf(cluster: Cluster, lasting: readonly Problem[]): Standing {
   const { counts } = cluster;
   const { leadership, claimants, majority, spare: tolerated } = assess(cluster);
