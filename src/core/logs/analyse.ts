@@ -13,7 +13,7 @@ import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
 import type { LogHistory, StatusChanges, TimedFact } from "./history/log-history.ts";
 import type { ReadLogs } from "./read/log-reader.ts";
 import { Course } from "./diagnose/course.ts";
-import { diagnosisFrom, findingsIn, findingsOrHints } from "./diagnose/diagnose.ts";
+import { diagnosisFrom, findingsIn } from "./diagnose/diagnose.ts";
 import { quotationOf } from "./diagnose/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
 import type { GroupChange, GroupComplaint } from "./history/groups/all-groups.ts";
@@ -48,7 +48,7 @@ export function wholeHistoryOf(
   const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
   const changesWith = (findings: readonly Finding[]): readonly GroupChange[] =>
     groupChangesOf(facts, evidence.members.named, course, findings);
-  const stated = course.isBrief ? findingsOrHints(course) : findingsIn(course);
+  const stated = findingsIn(course);
   const changes = changesWith(stated);
   const silent = silentServers(changes, course, stated, naming.logsStepDown);
   const found = [...stated, ...silent];

@@ -83,7 +83,7 @@ export function witnessesIn(account: Account): Witnesses | undefined {
     for (const member of logs.members)
       if (logs.signs.some((each) => each.by === member.name && saysSo(each, stuck.from)))
         leaderless.set(member, stuck.from);
-  const news = logs.signs.findLast(({ sign }) => sign.kind === "leads" && sign.isLastResort);
+  const news = logs.signs.findLast(({ sign }) => sign.kind === "leads" && sign.needsNoLeader);
   const hasHeard = news !== undefined && logs.leaders.length === 0 && stuck === undefined;
   const running = [...leaderless].filter(([{ name }, since]) => {
     if (hasHeard && news.at >= since) return false;
@@ -96,7 +96,7 @@ export function witnessesIn(account: Account): Witnesses | undefined {
     names: running.map(([{ name }]) => name),
     since,
     isProbable:
-      isBySigns && logs.signs.every((each) => each.sign.isLastResort || !saysSo(each, since)),
+      isBySigns && logs.signs.every((each) => each.sign.needsNoLeader || !saysSo(each, since)),
     isMoment: stuck === undefined && logs.facts.every(({ fact }) => fact.type !== "role"),
     isSeen: running.some(
       ([member, at]) => at === since && hadLeader.has(member) && !unseen.has(member),

@@ -1,5 +1,5 @@
 /** Answers what the search for problems asks of a history: who led then, who was down or back. */
-import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, only } from "../../base/index.ts";
 import { PASTE_LINES } from "../place/clocks/clock-runs.ts";
 import { type ElectionTry, triesIn } from "../history/election-runs.ts";
 import { firstFrom, firstReignFrom, justAfter } from "../history/fact-index.ts";
@@ -19,12 +19,11 @@ import {
 import { hostOf } from "../place/members/addresses.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
-import type { Sign } from "../read/signs/sign.ts";
-import { plainSign } from "../read/records/sign-record.ts";
 import { systemNamed } from "../read/systems/index.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { type CourseEvent, contactIn, eventOf } from "./course-events.ts";
 import { NOTICE_MS, QUIET_MS } from "../read/times.ts";
+import { tellingSigns } from "../history/hints.ts";
 
 interface Moment {
   readonly at: number;
@@ -34,8 +33,6 @@ interface Moment {
 export class Course {
   readonly history: LogHistory;
   readonly system: LogSystem | undefined;
-  /** Which of them count. */
-  readonly hints: Sign["hint"];
   readonly begin: number;
   readonly end: number;
   /** Up to this time nothing more was logged: the end, unless the logs are followed. */
@@ -60,10 +57,9 @@ export class Course {
   #about?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
   #complaints?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
 
-  constructor(history: LogHistory, present: number, hints?: Sign["hint"]) {
+  constructor(history: LogHistory, present: number) {
     const { facts, leaders, statuses, signs, ends } = history;
     this.history = history;
-    this.hints = hints;
     this.system = systemNamed(facts[0]?.system);
     this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
@@ -76,14 +72,7 @@ export class Course {
     );
     const absences = changesWhere(statuses, ({ status }) => status.life === "absent");
     this.#absences = groupBy(absences, ({ member }) => member.name);
-    const telling = mapSome(signs, (timed): TimedSign | undefined => {
-      const { sign } = timed;
-      if (sign.isLastResort && leaders.length > 0) return undefined;
-      if (sign.hint === undefined) return timed;
-      if (sign.hint !== hints) return sign.isSupporting ? timed : undefined;
-      const { isSupporting, ...rest } = sign;
-      return isSupporting ? { ...plainSign(timed), sign: { ...rest, isProbable: true } } : timed;
-    });
+    const telling = tellingSigns(signs, leaders.length > 0, history.coverage);
     this.#signs = groupBy(telling, ({ sign }) => sign.kind);
     this.#ends = new Map(Array.from(ends, ([{ name }, at]) => [name, at]));
     const hasStart = this.next("start", -Infinity) < Infinity;

@@ -40,31 +40,7 @@ const ORDER: readonly string[] = Object.keys(KINDS);
 export function diagnosisOf(history: LogHistory, present = 0): LogDiagnosis {
   if (history.allGroups !== undefined) return history.allGroups;
   const course = new Course(history, present);
-  return diagnosisFrom(withCrashLoops(findingsOrHints(course)), course);
-}
-
-/** Where the sure signs show nothing, the hints count too. */
-export function findingsOrHints(course: Course): readonly Finding[] {
-  const { history, now } = course;
-  let found = findingsIn(course);
-  // A rejected certificate may be why a peer is out of reach.
-  const hasRejection = history.signs.some(({ sign }) => sign.hint && sign.kind === "certificate");
-  for (const hint of ["cause", "symptom"] as const) {
-    // That a member has stopped says less than how it exited.
-    const isAnswered = found.some(
-      ({ kind, detail }) =>
-        hint === "symptom" ||
-        (kind !== "no-majority" && !isStop(detail) && !(kind === "unreachable" && hasRejection)),
-    );
-    if (isAnswered || (history.leaders.length > 0 && !course.isBrief)) break;
-    if (history.signs.some(({ sign }) => sign.hint === hint))
-      found = findingsIn(new Course(history, now, hint));
-  }
-  return found;
-}
-
-function isStop(detail: string | undefined): boolean {
-  return detail === "stopped" || detail === "shutdown";
+  return diagnosisFrom(withCrashLoops(findingsIn(course)), course);
 }
 
 /** The same crash again and again is one problem, though the member works in between. */
@@ -94,7 +70,7 @@ type Troubles = Readonly<Record<"causes" | "outages", readonly Finding[]>>;
 const troubles = new WeakMap<LogHistory, Troubles>();
 
 export function findingsIn(course: Course): readonly Finding[] {
-  const isUsual = course.now === course.end && course.hints === undefined;
+  const isUsual = course.now === course.end;
   const find = (): Troubles => troublesIn(course);
   const { causes, outages } = isUsual ? entryOf(troubles, course.history, find) : find();
   return [...causes, ...outages, ...findInReigns(course, causes)];

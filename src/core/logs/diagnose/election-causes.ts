@@ -9,6 +9,7 @@ import { Course } from "./course.ts";
 import { diagnosisFrom, findingsIn } from "./diagnose.ts";
 import { during } from "../../base/index.ts";
 import { firstReignFrom } from "../history/fact-index.ts";
+import { isHint } from "../read/signs/sign.ts";
 
 /** These are only effects, or the history has a cause of its own for them. */
 const NO_CAUSES: ReadonlySet<string> = new Set(["unreachable", "no-majority", "leads", "added"]);
@@ -20,7 +21,7 @@ export function withProblemsAsCauses(history: LogHistory): LogHistory {
   const isOpen = ({ confidence, cause }: LogElection, index: number): boolean =>
     cause === "stopped" ? hasCrash : confidence === "unknown" && index > 0;
   const mayExplain = signs.some(
-    ({ sign }) => !NO_CAUSES.has(sign.kind) && !sign.isSupporting && !sign.hint,
+    ({ sign }) => !NO_CAUSES.has(sign.kind) && sign.basis !== "supporting" && !isHint(sign),
   );
   if (!mayExplain || !elections.some(isOpen)) return history;
   const course = new Course(history, 0);

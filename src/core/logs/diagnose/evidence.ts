@@ -50,11 +50,9 @@ export function quotationOf(sign: Wording): Pick<Evidence, "text" | "quote"> {
   return { text: ownLine(textOf(sign), said), quote: shortened(said, QUOTE_LIMIT) };
 }
 
-function weightOf({
-  sign: { isFatal, isProbable, isSupporting, fault, detail, address },
-}: TimedSign): number {
+function weightOf({ sign: { isFatal, basis, fault, detail, address } }: TimedSign): number {
   if (isFatal) return 9;
-  if (isSupporting || isProbable) return isSupporting ? 0 : 1;
+  if (basis !== undefined) return basis === "supporting" ? 0 : 1;
   return 2 + (fault === undefined || fault === "closed" ? 0 : 2) + ((detail ?? address) ? 1 : 0);
 }
 

@@ -10,6 +10,7 @@ import { hostOf } from "../place/members/addresses.ts";
 import type { Course } from "./course.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import type { CourseEvent } from "./course-events.ts";
+import { isProbable } from "../read/signs/sign.ts";
 
 /** Members that go down together may still complain of each other. */
 export const TOGETHER_MS = 1_000;
@@ -94,7 +95,7 @@ function linkSpells(course: Course): readonly Spell[] {
     .signs("unreachable")
     .filter(({ peer, by, at }) => peer !== undefined && course.statusAt(by, at)?.life !== "down")
     .filter(({ by, at }) => Math.abs(at - (removedAt.get(by) ?? Infinity)) > TOGETHER_MS)
-    .filter(({ sign, by, at }) => !sign.isProbable || course.statusAt(by, at)?.life !== "absent")
+    .filter(({ sign, by, at }) => !isProbable(sign) || course.statusAt(by, at)?.life !== "absent")
     .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, course))
     // A writer that has lost its leader too says nothing of who is cut off.
     .filter(({ sign, by, at }) => sign.detail !== "disrupts" || !course.isAlone(by, at))
@@ -106,7 +107,7 @@ function linkSpells(course: Course): readonly Spell[] {
   return [...links.values()].flatMap((all) => {
     const [{ by, peer = "" }] = all;
     const answers = isAnswer(all[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
-    if (all.every(({ sign }) => sign.isSupporting)) return [];
+    if (all.every(({ sign }) => sign.basis === "supporting")) return [];
     const spells: Spell[] = [];
     let first = 0;
     for (const [index, sign] of all.entries()) {

@@ -11,6 +11,7 @@ import { evidenceOf } from "./evidence.ts";
 import { type Span, TOGETHER_MS, roundsIn, roundsOf, signsIn, staleTerms } from "./rounds.ts";
 import { REPEATED_MS, WIN_MS, beginningOf } from "./leader-loss.ts";
 import { during } from "../../base/index.ts";
+import { isProbable } from "../read/signs/sign.ts";
 
 /** Assume at least this many voters when no line lists all members. */
 const LEAST_VOTERS = 3;
@@ -94,7 +95,7 @@ function unansweredSpans(course: Course, causes: readonly Finding[]): readonly S
   const isSlow = outAt(causes, course.end).some(({ kind }) => STALLING.has(kind));
   const signs = course.signs("no-majority").filter(
     ({ at, by, sign }) =>
-      !sign.isSupporting &&
+      sign.basis !== "supporting" &&
       !(isSlow && sign.detail === "stalls") &&
       // A member that is leaving hears from no leader.
       course.statusAt(by, at)?.why !== "shutdown" &&
@@ -102,7 +103,7 @@ function unansweredSpans(course: Course, causes: readonly Finding[]): readonly S
       !outAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
   );
   // Some lines tell of a winner without naming it as Raft does.
-  const news = course.signs("leads").filter(({ sign }) => sign.isLastResort);
+  const news = course.signs("leads").filter(({ sign }) => sign.needsNoLeader);
   // Only a leader's entries make a member log that it lacks earlier ones.
   const reached = course.isBrief
     ? course.history.signs.filter(({ sign }) => sign.kind === "behind" && !("peer" in sign))
@@ -130,7 +131,7 @@ function unansweredSpans(course: Course, causes: readonly Finding[]): readonly S
     );
     const from = run[0]?.at ?? 0;
     const since = Math.max(from, course.last("start", lastAt));
-    const isStated = run.some(({ sign }) => sign.detail === undefined && !sign.isProbable);
+    const isStated = run.some(({ sign }) => sign.detail === undefined && !isProbable(sign));
     const isLong = lastAt - since >= NOTICE_MS && run.length >= 2;
     const isBlocked = outAt(causes, course.end).some(({ kind }) => kind === "unreachable");
     const isVain = roundsIn(run) >= (isBlocked && course.reigns.length === 0 ? 2 : ROUNDS);
@@ -261,7 +262,7 @@ function findingOf(
   ]);
   // Those who say nothing may be enough for a leader of their own.
   const mayLeadElsewhere = 2 * out.size < Math.max(members.length, LEAST_VOTERS);
-  const isSteppingDown = signs[0]?.sign.detail === undefined && !signs[0]?.sign.isProbable;
+  const isSteppingDown = signs[0]?.sign.detail === undefined && !isProbable(signs[0]?.sign);
   // Candidates try again at once. Where they seem not to, lines were left out.
   const hasGaps = !isBlocked && rounds > 0 && (late - from) / rounds > ROUND_MS;
   const alone = aloneIn(signs, isSteppingDown && course.system?.groups?.logsStepDown === true);

@@ -7,6 +7,7 @@ import type { Claim } from "./blame.ts";
 import type { Course } from "./course.ts";
 import { QUIET_MS, NOTICE_MS } from "../read/times.ts";
 import { countIn } from "./evidence.ts";
+import { isProbable, isHint } from "../read/signs/sign.ts";
 
 /** Both ends of a link log these. */
 export const LINK_FAULTS: Partial<Record<ProblemKind, LinkFault>> = {
@@ -32,7 +33,7 @@ export function overAt(kind: ProblemKind, claim: Claim, lasts: boolean, course: 
   const gone = kind === "removed" ? after(QUIET_MS) : course.nextAbsence(member, lastAt);
   const restart = course.next(`start ${member}`, lastAt);
   // After any restart or election, a follower may lack entries until the leader has sent them.
-  if (kind === "behind" && sign.hint === "symptom")
+  if (kind === "behind" && sign.basis === "symptom")
     return Math.min(gone, after(NOTICE_MS), course.next(`hears ${other} ${member}`, lastAt - 1));
   // A server that has restarted may have a higher limit. If not, it says so again.
   if (ends === "quiet") return Math.min(gone, after(QUIET_MS), kind === "quota" ? restart : gone);
@@ -63,7 +64,7 @@ export function overAt(kind: ProblemKind, claim: Claim, lasts: boolean, course: 
   const isSilent = course.system?.namesLeader !== true && kind !== "disk-full";
   // A follower of hashicorp/raft says nothing when it has joined, but others have a leader then.
   const led =
-    isSilent && sign.isProbable !== true && kind === "not-joined"
+    isSilent && !isProbable(sign) && kind === "not-joined"
       ? (course.reigns.find(({ from }) => from > at - NOTICE_MS)?.from ?? Infinity)
       : Infinity;
   const isRepeated =
@@ -83,10 +84,10 @@ export function overAt(kind: ProblemKind, claim: Claim, lasts: boolean, course: 
 
 /** A new leader finds out by a rejected append where a follower's log ends. Both may log that. */
 export function isCatchingUp(claims: readonly Claim[], forMs: number, course: Course): boolean {
-  if (forMs < NOTICE_MS) return claims.every(({ sign }) => sign.hint);
+  if (forMs < NOTICE_MS) return claims.every(({ sign }) => isHint(sign));
   const isAskedAbout =
     course.isPaste && course.history.facts.every(({ fact }) => fact.type !== "role");
-  const isOnce = countIn(claims) <= 2 && claims.every(({ sign }) => sign.hint === "symptom");
+  const isOnce = countIn(claims) <= 2 && claims.every(({ sign }) => sign.basis === "symptom");
   return isOnce && !isAskedAbout;
 }
 

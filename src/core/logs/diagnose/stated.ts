@@ -16,6 +16,7 @@ import { QUIET_MS, NOTICE_MS } from "../read/times.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { LINK_FAULTS, isCatchingUp, overAt } from "./stated-ends.ts";
 import { isUnlisted, knowsNobody } from "./unlisted.ts";
+import { isProbable, isHint } from "../read/signs/sign.ts";
 
 /** These follow from the history, and their lines are only evidence. */
 const INFERRED: ReadonlySet<string> = new Set<ProblemKind>([
@@ -66,7 +67,8 @@ function signsOf(kind: ProblemKind, course: Course): readonly TimedSign[] {
   const shutdowns = course.signs("unreachable").filter(({ sign }) => sign.detail === "shutdown");
   const leaderless = course.signs("no-majority").filter(({ by, at, sign }) => {
     const removal = removals.get(by)?.findLast((each) => each.at < at);
-    if (removal === undefined || sign.detail !== undefined || sign.isSupporting) return false;
+    if (removal === undefined || sign.detail !== undefined || sign.basis === "supporting")
+      return false;
     const started = course.last(`start ${by}`, at);
     const isLeaving = shutdowns.some(
       (each) => each.by === by && each.at > started && each.at <= at,
@@ -98,13 +100,12 @@ function claimOf(kind: ProblemKind, timed: TimedSign, course: Course): readonly 
     course.statusAt(by, restart() === at ? at - 1 : at)?.life === "down";
   // In a paste that ends with it, the failed start is what its author asks about.
   const isAskedAbout =
-    course.reigns.length === 0 &&
-    (sign.hint !== undefined || course.endOf(by) <= lastAt + CRASH_MS);
+    course.reigns.length === 0 && (isHint(sign) || course.endOf(by) <= lastAt + CRASH_MS);
   if (sign.needsDowntime && !isDown() && !isAskedAbout) return [];
   if (sign.unlessAt !== undefined && !isUnlisted(timed, course)) return [];
   if (sign.detail === "sole voter" && course.next(`alone ${by}`, at) === Infinity) return [];
   // Without a leader every request is late.
-  if (kind === "slow-disk" && sign.isProbable && course.isAlone(by, at)) return [];
+  if (kind === "slow-disk" && isProbable(sign) && course.isAlone(by, at)) return [];
   // A process that goes on has not crashed.
   if (sign.isFatal && course.next(`writes ${by}`, lastAt + CRASH_MS) < restart()) return [];
   // A recovery that fails has changed nothing.
@@ -159,7 +160,7 @@ function episodesOf(kind: ProblemKind, all: readonly Claim[], course: Course): r
 
 function isWorthTelling(kind: ProblemKind, { claims, until }: Episode, course: Course): boolean {
   const [{ at: from, member = "" }] = claims;
-  const telling = claims.filter(({ sign }) => !sign.isSupporting);
+  const telling = claims.filter(({ sign }) => sign.basis !== "supporting");
   if (telling.length === 0) return false;
   if (claims.some(({ sign }) => sign.isFatal || sign.isLasting)) return true;
   const lastAt = claims.at(-1)?.lastAt ?? from;
@@ -167,7 +168,7 @@ function isWorthTelling(kind: ProblemKind, { claims, until }: Episode, course: C
     from - course.last("start", lastAt) < NOTICE_MS &&
     lastAt - course.last("start", lastAt) < NOTICE_MS;
   if (kind === "behind" && isCatchingUp(telling, until - from, course)) return false;
-  if (KINDS[kind].ends === "quiet" && telling.every(({ sign }) => sign.isProbable))
+  if (KINDS[kind].ends === "quiet" && telling.every(({ sign }) => isProbable(sign)))
     return (
       !isAtStart && (telling.length >= SUGGESTIONS || course.reigns.length === 0 || course.isBrief)
     );
@@ -190,8 +191,8 @@ function isWorthTelling(kind: ProblemKind, { claims, until }: Episode, course: C
 
 function findingOf(kind: ProblemKind, { claims, until }: Episode, course: Course): Finding {
   const [{ at: from, member }] = claims;
-  const telling = claims.filter(({ sign }) => !sign.isSupporting);
-  const stated = telling.filter(({ sign }) => !sign.isProbable);
+  const telling = claims.filter(({ sign }) => sign.basis !== "supporting");
+  const stated = telling.filter(({ sign }) => !isProbable(sign) || (isHint(sign) && sign.isFatal));
   const best = stated.length > 0 ? stated : telling;
   const { detail, address, otherAddress, sender, isLearner } =
     // A summary of the error often follows the error.
@@ -216,7 +217,7 @@ function findingOf(kind: ProblemKind, { claims, until }: Episode, course: Course
   const dropped = kind === "forced-cluster" ? droppedBy(claims[0], course) : [];
   const isAlarm = kind === "corrupt" && detail === "alarm";
   // A hint is too little to count a voter out, unless it says that the process has exited.
-  const isHint = telling.every(({ sign }) => sign.hint && !sign.isFatal);
+  const isHinted = telling.every(({ sign }) => isHint(sign) && !sign.isFatal);
   // A slow write is logged when it ends.
   const began = (kind === "slow-disk" ? stated : []).reduce(
     (first, { at, sign }) => Math.min(first, at - (sign.forMs ?? 0)),
@@ -253,7 +254,7 @@ function findingOf(kind: ProblemKind, { claims, until }: Episode, course: Course
     isFatal: crashes.length > 0,
     crashedAt: crashes[0]?.at,
     wasLeader: member !== undefined && course.leads(member, from - 1),
-    effect: isAlarm ? "no-writes" : isHint || mayWork ? "risk" : undefined,
+    effect: isAlarm ? "no-writes" : isHinted || mayWork ? "risk" : undefined,
     evidence: evidenceOf(claims, course),
     links: linksOf(kind, claims),
   };
@@ -270,7 +271,7 @@ function mayBeOlder(
   if (began < course.begin) return true;
   // The start that was pasted may not be the first that has failed, and a server says only at its
   // first election timeout that it knows nobody.
-  if (kind === "not-joined" && (sign.isLastResort || sign.detail === "alone")) return true;
+  if (kind === "not-joined" && (sign.needsNoLeader || sign.detail === "alone")) return true;
   const isRepeated = REPEATED.has(kind) || (kind === "quota" && stated.length === 0);
   // Its author picks the lines of a paste, so earlier ones don't show that all was well.
   const isFirst = course.isBrief && began < course.beginOf(by) + NOTICE_MS;

@@ -9,6 +9,7 @@ import { type Course, mayOutvote, unlessLasting } from "./course.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { type Spell, TOGETHER_MS, failingLinks, isAnswer, overlapping } from "./failing-links.ts";
+import { isProbable } from "../read/signs/sign.ts";
 
 /** The others complain of a member that they have added within this time. */
 const ADDED_MS = 60_000;
@@ -104,7 +105,7 @@ function findingOf(spells: readonly Spell[], course: Course): readonly Finding[]
     ended: lastSeen === undefined ? undefined : changeBetween(lastSeen, until),
     count: countIn(signs),
     confidence:
-      how === "stopped" || (signs.length > 0 && signs.every(({ sign }) => sign.isProbable))
+      how === "stopped" || (signs.length > 0 && signs.every(({ sign }) => isProbable(sign)))
         ? "probable"
         : "proven",
     detail: how ?? (told === undefined ? "cut off" : (told.sign.fault ?? told.sign.detail)),
@@ -184,7 +185,7 @@ function notJoined(finding: Finding, from: number, course: Course): Finding {
 
 /** Only what a running member reports. */
 function linkOf({ link, signs, until }: Spell, course: Course): readonly FailingLink[] {
-  if (link === undefined || signs.every(({ sign }) => sign.isProbable)) return [];
+  if (link === undefined || signs.every(({ sign }) => isProbable(sign))) return [];
   const late = course.lastMoment(until);
   if (course.statusAt(link.by, late)?.life === "down") return [];
   const faults = signs.flatMap(({ sign }) => sign.fault ?? []);

@@ -82,10 +82,10 @@ export function signsOf(
     const isHint = isStranger && needsMember;
     each.peer = peer === each.by ? undefined : peer;
     if (!isHint) return each;
-    return { ...plainSign(each), sign: { ...each.sign, hint: "cause", isProbable: true } };
+    return { ...plainSign(each), sign: { ...each.sign, basis: "hinted" } };
   });
   const unowned = (members.mixed.size === 0 ? [] : logged).filter(
-    (each) => isUnowned(each) && each.sign.kind in KINDS && !each.sign.isSupporting,
+    (each) => isUnowned(each) && each.sign.kind in KINDS && each.sign.basis !== "supporting",
   );
   return { signs: signs.toSorted((a, b) => a.at - b.at), settings, unowned };
 }

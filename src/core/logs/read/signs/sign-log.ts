@@ -119,7 +119,7 @@ function keyOf(sign: Sign, source: string): string {
   const other = peer?.replace(/:\d{5}$/, "");
   const whom = `${source}\n${writer}\n${other}\n${group}`;
   const what = settings === undefined ? `${isFatal ?? detail} ${fault}` : JSON.stringify(settings);
-  return `${kind} ${isOver} ${isOwn} ${sign.hint} ${whom}\n${what}`;
+  return `${kind} ${isOver} ${isOwn} ${sign.basis} ${whom}\n${what}`;
 }
 
 /** Without a stack trace. The end of an error says most, so the middle is cut. */

@@ -1,5 +1,5 @@
 /** What a telling line says about a problem. Members are named as the line names them. */
-import type { MemberSettings, Particulars, ProblemKind } from "../../../diagnosis/index.ts";
+import type { Basis, MemberSettings, Particulars, ProblemKind } from "../../../diagnosis/index.ts";
 import type { LinkFault } from "../../../stream/protocol/index.ts";
 
 export interface Sign extends Particulars {
@@ -16,19 +16,16 @@ export interface Sign extends Particulars {
   readonly isMember?: true;
   /** The line says that the problem is over. */
   readonly isOver?: true;
-  /** The line fits the problem, but doesn't state it. */
-  readonly isProbable?: true;
+  /**
+   * Absent if the line states the problem. From strong to weak: `inferred`, it follows from the
+   * line; `hinted`, the line has harmless causes too; `symptom`, any problem may cause the line;
+   * `supporting`, the line is only quoted beside another.
+   */
+  readonly basis?: Exclude<Basis, "stated"> | "symptom" | "supporting";
   /** Only a leader writes such a line. */
   readonly isOfLeader?: true;
-  /** The line has harmless causes too: it counts only beside another sign. */
-  readonly isSupporting?: true;
   /** It counts only in lines that show no leader, as a paste: whole logs have better signs. */
-  readonly isLastResort?: true;
-  /**
-   * It counts only if no line shows a leader, and no other sign gives a cause; a `symptom` only if
-   * there is no problem at all. A supporting sign then counts by itself, as a probable one.
-   */
-  readonly hint?: "cause" | "symptom";
+  readonly needsNoLeader?: true;
   /** It is only a hint unless `peer` is a known member: clients cause such lines too. */
   readonly needsMember?: true;
   /** It counts only if its writer was down: a second process that fails harms nobody. */
@@ -55,6 +52,15 @@ export interface Sign extends Particulars {
   readonly leader?: string | undefined;
   /** Who wrote the line, if it says so. */
   readonly writer?: string | undefined;
+}
+
+export function isHint({ basis }: Sign): boolean {
+  return basis === "hinted" || basis === "symptom";
+}
+
+/** It may stand alone, but doesn't state the problem. */
+export function isProbable(sign: Sign | undefined): boolean {
+  return sign?.basis !== undefined && sign.basis !== "supporting";
 }
 
 /** The value of the first of these fields, or of these `key=value` pairs, that has one. */
@@ -104,10 +110,10 @@ export function failedConnection(peer: string | undefined, error: string): Sign 
   if (/cluster ID mismatch/i.test(error)) return { kind: "other-cluster", ...about };
   // The writer has closed its own end.
   if (/nats: connection closed|transport shutdown/.test(error))
-    return { kind: "unreachable", ...about, fault: "closed", isSupporting: true };
+    return { kind: "unreachable", ...about, fault: "closed", basis: "supporting" };
   // It has answered.
   if (error.includes("failed to find local node"))
-    return { kind: "not-a-member", ...about, isOwn: true, isSupporting: true, hint: "cause" };
+    return { kind: "not-a-member", ...about, isOwn: true, basis: "hinted" };
   const detail = CERTIFICATE_FAULTS.find(([, pattern]) => pattern.test(error))?.[0];
   // The other side has rejected the writer's certificate.
   if (/remote error: (?:tls: )?[\w ]*(?:cert|unknown ca)/.test(error))
@@ -152,6 +158,6 @@ export function exitOf(units: string, unit: string): TellingLine {
     pattern: new RegExp(
       String.raw`(?:^|\]: )(?:${units})\.service: [Mm]ain process exited, (${how})`,
     ),
-    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true, basis: "hinted" }),
   };
 }

@@ -90,8 +90,8 @@ export function tellsOfProblem(
   return system !== undefined && signs.some((sign) => tells(sign));
 }
 
-function mayStandAlone({ isSupporting, hint }: Sign): boolean {
-  return !isSupporting || hint !== undefined;
+function mayStandAlone({ basis }: Sign): boolean {
+  return basis !== "supporting";
 }
 
 /** A writer's first lines, such as one about a signal, may have passed for another system's. */
@@ -187,14 +187,19 @@ function signOf(fact: LogFact, said: string): Sign | undefined {
     // The system's table knows when a closed connection means nothing.
     const isIdle = sign.fault === "closed" ? fact.loss === undefined : CANCELED.test(said);
     const role = REPLICATING.test(said) && { isOfLeader: true };
-    return Object.assign(sign, isId && { isMember: true }, isIdle && { isSupporting: true }, role);
+    return Object.assign(
+      sign,
+      isId && { isMember: true },
+      isIdle && ({ basis: "supporting" } as const),
+      role,
+    );
   }
   if (trouble === "lost-majority") return { kind: "no-majority" };
   if (trouble === "slow-disk") return { kind: "slow-disk", forMs };
   if (trouble === "late-heartbeat")
-    return { kind: "slow-disk", detail: "heartbeat", isProbable: true, isOfLeader: true };
+    return { kind: "slow-disk", detail: "heartbeat", basis: "inferred", isOfLeader: true };
   if (trouble === "slow-apply")
-    return { kind: "slow-disk", detail: "request", isProbable: true, isLastResort: true };
+    return { kind: "slow-disk", detail: "request", basis: "inferred", needsNoLeader: true };
   if (trouble === "clock-drift") return { kind: "clock-drift", peer, forMs };
   if (trouble === "sealed") return { kind: "sealed" };
   return trouble === "shutdown" ? { kind: "unreachable", detail: "shutdown" } : undefined;

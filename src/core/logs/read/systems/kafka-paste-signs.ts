@@ -14,14 +14,14 @@ export const KAFKA_PASTE_SIGNS: readonly TellingLine[] = [
       String.raw`\[Broker\w+ id=(\d+)\] (Unable to register .*?|` +
         String.raw`.* while waiting for the controller.*?)(?:\.? \(kafka|$)`,
     ),
-    read: ([, id, detail]) => ({ kind: "not-joined", writer: node(id), detail, hint: "cause" }),
+    read: ([, id, detail]) => ({ kind: "not-joined", writer: node(id), detail, basis: "hinted" }),
   },
   {
     // Until it has the metadata, for which it needs a leader, it lets only super users in.
     sample: ["not-joined", "org.apache.kafka.common.errors.AuthorizerNotReadyException"],
     words: ["AuthorizerNotR"],
     pattern: /^org\.apache\.kafka\S+(AuthorizerNotReadyException)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
   },
   {
     sample: [
@@ -32,8 +32,8 @@ export const KAFKA_PASTE_SIGNS: readonly TellingLine[] = [
     pattern: new RegExp(String.raw`${MANAGER}(Unexpected error ([A-Z_]+) in \w+ response)`),
     read: ([, id, detail, error]) =>
       error === "INCONSISTENT_VOTER_SET"
-        ? { kind: "not-a-member", writer: node(id), detail: "voters", hint: "cause" }
-        : { kind: "not-joined", writer: node(id), detail, hint: "cause" },
+        ? { kind: "not-a-member", writer: node(id), detail: "voters", basis: "hinted" }
+        : { kind: "not-joined", writer: node(id), detail, basis: "hinted" },
   },
   {
     sample: [
@@ -43,7 +43,7 @@ export const KAFKA_PASTE_SIGNS: readonly TellingLine[] = [
     ],
     words: ["set of voters"],
     pattern: /node id \d+ must be included in the set of voters/,
-    read: () => ({ kind: "not-a-member", isLasting: true, isLastResort: true }),
+    read: () => ({ kind: "not-a-member", isLasting: true, needsNoLeader: true }),
   },
   {
     sample: [
@@ -57,8 +57,7 @@ export const KAFKA_PASTE_SIGNS: readonly TellingLine[] = [
       kind: "slow-disk",
       writer: node(id),
       detail: "any",
-      isProbable: true,
-      hint: "symptom",
+      basis: "symptom",
     }),
   },
   {
@@ -76,8 +75,7 @@ export const KAFKA_PASTE_SIGNS: readonly TellingLine[] = [
     read: ([, id, observer]) => ({
       kind: "no-majority",
       writer: node(id ?? observer),
-      isProbable: true,
-      hint: "symptom",
+      basis: "symptom",
     }),
   },
 ];

@@ -80,7 +80,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
       peer,
       address: peer,
       fault: "unknown host",
-      isSupporting: true,
+      basis: "supporting",
     }),
   },
   {
@@ -141,8 +141,8 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
       kind: "certificate",
       peer: "",
       detail: name ? "name" : authority && "authority",
-      isProbable: true,
-      isLastResort: true,
+      basis: "inferred",
+      needsNoLeader: true,
     }),
   },
   {
@@ -153,7 +153,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     ],
     words: ["with the controller quorum"],
     pattern: /unable to register with the controller quorum/,
-    read: () => ({ kind: "no-majority", isProbable: true, isLastResort: true }),
+    read: () => ({ kind: "no-majority", basis: "inferred", needsNoLeader: true }),
   },
   {
     // Every node logs this while it starts, until a leader has answered.
@@ -163,8 +163,8 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
     read: ([, id]) => ({
       kind: "no-majority",
       writer: node(id),
-      isProbable: true,
-      isLastResort: true,
+      basis: "inferred",
+      needsNoLeader: true,
     }),
   },
   {
@@ -177,7 +177,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
       writer: node(id),
       peer: node(peer),
       fault: "closed",
-      isSupporting: true,
+      basis: "supporting",
     }),
   },
   {
@@ -193,7 +193,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
       peer: node(peer),
       fault: "timed out",
       isMember: true,
-      isProbable: true,
+      basis: "inferred",
     }),
   },
   {
@@ -220,7 +220,7 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
       address,
       // A bootstrap server has a number below zero until its id is known.
       ...(peer.startsWith("-")
-        ? { peer: address, isLastResort: true }
+        ? { peer: address, needsNoLeader: true }
         : { peer: node(peer), isMember: true }),
     }),
   },

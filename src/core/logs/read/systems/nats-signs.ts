@@ -23,7 +23,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     pattern: CLOSED_ROUTE,
     read: ([whole = "", address, , name]) => [
       failedConnection(address, whole),
-      ...(name ? [{ ...failedConnection(name, whole), isSupporting: true } as const] : []),
+      ...(name ? [{ ...failedConnection(name, whole), basis: "supporting" } as const] : []),
     ],
   },
   {
@@ -37,14 +37,14 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     words: ["a duplicate name"],
     pattern: /(Remote server has a duplicate name.*)/,
     // Either server may be the one that has the name twice.
-    read: ([, detail]) => ({ kind: "not-joined", detail, peer: "", isLastResort: true }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, peer: "", needsNoLeader: true }),
   },
   {
     // Each is routine for a while after a start.
     sample: ["behind", `[WRN] Healthcheck failed: "JetStream stream 'a > S' is not current"`],
     words: ["is not current", "Falling behind in", "' stalled"],
     pattern: /JetStream .*is not current|Falling behind in health|^Catchup for stream .* stalled/,
-    read: () => ({ kind: "behind", isProbable: true, isLastResort: true, fades: true }),
+    read: () => ({ kind: "behind", basis: "inferred", needsNoLeader: true, fades: true }),
   },
   {
     sample: [
@@ -57,7 +57,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
       kind: "behind",
       peer: `peer:${id}`,
       detail: "failing",
-      isProbable: true,
+      basis: "inferred",
       fades: true,
     }),
   },
@@ -68,9 +68,9 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     read: ([whole = "", time]) => ({
       kind: "overloaded",
       forMs: readDuration(time),
-      isProbable: true,
+      basis: "inferred",
       // A client is also held up by the slow consumers of what it publishes.
-      ...(/ - (?!rid)\w+id:\d/.test(whole) && { hint: "symptom", isSupporting: true }),
+      ...(/ - (?!rid)\w+id:\d/.test(whole) && { basis: "symptom" }),
     }),
   },
   {
@@ -83,7 +83,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     sample: ["overloaded", "[WRN] RAFT [yrzKKRBu - _meta_] 20000 append entries pending"],
     words: ["entries pending", "falling behind"],
     pattern: /^RAFT \[.*\] (?:\d+ append entries pending|(?:Leader|Quorum paused,) falling behind)/,
-    read: () => ({ kind: "overloaded", isProbable: true }),
+    read: () => ({ kind: "overloaded", basis: "inferred" }),
   },
   {
     sample: [
@@ -125,13 +125,13 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     ],
     words: ["Slow Consumer"],
     pattern: new RegExp(`${ROUTE}Slow Consumer (?:Detected|State)`),
-    read: ([, peer]) => ({ kind: "slow-network", peer, isProbable: true }),
+    read: ([, peer]) => ({ kind: "slow-network", peer, basis: "inferred" }),
   },
   {
     sample: ["no-majority", "[INF] JetStream cluster no metadata leader"],
     words: ["meta leader", "metadata leader", "for routing to"],
     pattern: /cluster no metadata leader|not established contact with a meta|^Waiting for routing/,
-    read: () => ({ kind: "no-majority", group: META, isProbable: true }),
+    read: () => ({ kind: "no-majority", group: META, basis: "inferred" }),
   },
   {
     sample: ["removed", "[ERR] JetStream being DISABLED, our server was removed from the cluster"],
@@ -146,7 +146,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     pattern: /^JetStream out of .*DISABLED|^File system permission denied.*/,
     read: ([detail]) => [
       { kind: "crash", detail, isLasting: true },
-      { kind: "disk-full", isLasting: true, isSupporting: true },
+      { kind: "disk-full", isLasting: true, basis: "supporting" },
     ],
   },
   {
@@ -168,7 +168,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
       kind: "crash",
       detail,
       isLasting: true,
-      ...(group !== META && { isLastResort: true }),
+      ...(group !== META && { needsNoLeader: true }),
     }),
   },
   {
@@ -179,7 +179,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     ],
     words: ["Resource not found", "Error writing"],
     pattern: /^RAFT \[.*(?:Resource not found:|Error writing .* file for) .*no such file or dir/,
-    read: () => ({ kind: "lost-data", detail: "running", isProbable: true }),
+    read: () => ({ kind: "lost-data", detail: "running", basis: "inferred" }),
   },
   {
     sample: ["quota", '[WRN] JetStream resource limits exceeded for account: "$G"'],
@@ -204,13 +204,13 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     words: ["first catchup", "Catchup for"],
     pattern:
       /^RAFT \[.*\] Expected first catchup entry|^Catchup for stream .* errored(?!.*o space)/,
-    read: () => ({ kind: "behind", isProbable: true, isLastResort: true, fades: true }),
+    read: () => ({ kind: "behind", basis: "inferred", needsNoLeader: true, fades: true }),
   },
   {
     sample: ["corrupt", '[WRN]   Stream metafile "/data/meta.inf": checksums do not match'],
     words: ["checksums do not"],
     pattern: /Stream metafile .* checksums do not match/,
-    read: () => ({ kind: "corrupt", hint: "cause" }),
+    read: () => ({ kind: "corrupt", basis: "hinted" }),
   },
   {
     sample: ["crash", "nats-server: jetstream cluster requires `server_name` to be set"],

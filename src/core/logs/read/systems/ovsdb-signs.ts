@@ -42,7 +42,7 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
     pattern: new RegExp(
       `^${ANY_ADDRESS}: clustered database (server is disconnected from cluster)`,
     ),
-    read: ([, peer, detail]) => ({ kind: "not-joined", peer, detail, isLastResort: true }),
+    read: ([, peer, detail]) => ({ kind: "not-joined", peer, detail, needsNoLeader: true }),
   },
   {
     sample: ["certificate", "SSL_connect: error:0A000086:SSL routines::certificate verify failed"],
@@ -54,7 +54,7 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
       kind: "certificate",
       detail: failedConnection("", `x509: ${whole}`).detail,
       ...(alert === undefined && { peer: "" }),
-      ...(side === "accept" && { isProbable: true, isLastResort: true }),
+      ...(side === "accept" && { basis: "inferred", needsNoLeader: true }),
     }),
   },
   {
@@ -64,7 +64,7 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
     ],
     words: ["listen failed (C"],
     pattern: /: listen failed \(Cannot assign/,
-    read: () => ({ kind: "wrong-address", detail: "foreign", isProbable: true }),
+    read: () => ({ kind: "wrong-address", detail: "foreign", basis: "inferred" }),
   },
   {
     sample: [
@@ -123,12 +123,12 @@ export const OVSDB_SIGNS: readonly TellingLine[] = [
     sample: ["behind", "rejecting append_request because previous entry 5,99 not in local log"],
     words: ["not in local log"],
     pattern: /^rejecting append_request because previous entry \S+ not in local log/,
-    read: () => ({ kind: "behind", isProbable: true, fades: true, hint: "symptom" }),
+    read: () => ({ kind: "behind", fades: true, basis: "symptom" }),
   },
   {
     sample: ["corrupt", "ovsdb-server: ovsdb error: /etc/ovn/nb.db: cannot identify file type"],
     words: ["identify file type", "not valid JSON", "unexpected file f"],
     pattern: /ovsdb.*(?:cannot identify file type|offset \d+ are not valid JSON|ted file format)/,
-    read: () => ({ kind: "corrupt", isLasting: true, isLastResort: true }),
+    read: () => ({ kind: "corrupt", isLasting: true, needsNoLeader: true }),
   },
 ];

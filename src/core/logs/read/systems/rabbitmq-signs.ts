@@ -58,7 +58,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample: ["corrupt", "[error] <0.9.0> {{case_clause,{ok,<<0>>}},[{ra_log_wal,open_existing,1"],
     words: ["ra_log_wal,open_ex"],
     pattern: /(?:case_clause|badmatch),(?!\{error,e).*ra_log_wal,open_existing/,
-    read: () => ({ kind: "corrupt", isProbable: true, isLasting: true }),
+    read: () => ({ kind: "corrupt", basis: "inferred", isLasting: true }),
   },
   {
     sample: ["quota", "[warning] <0.9.0> disk resource limit alarm set on node 'rabbit@b'."],
@@ -76,7 +76,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample: ["quota", "[info] <0.9.0>  Starting RabbitMQ 4.2.5 on Erlang 27.3.4"],
     words: ["Starting RabbitMQ"],
     pattern: /Starting RabbitMQ \d/,
-    read: () => ({ kind: "quota", isOver: true, isSupporting: true }),
+    read: () => ({ kind: "quota", isOver: true, basis: "supporting" }),
   },
   {
     // Once is routine. A follower that is stuck asks again every 30 s.
@@ -88,7 +88,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
         kind: "behind",
         leader,
         detail: "resend",
-        isProbable: true,
+        basis: "inferred",
         fades: true,
       }),
     ),
@@ -102,7 +102,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     ...inGroup(`leader saw \\w+ for unknown peer ${MEMBER}`, (peer) => ({
       kind: "not-a-member",
       peer,
-      isProbable: true,
+      basis: "inferred",
       fades: true,
     })),
   },
@@ -125,7 +125,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     words: ["Invalid challenge"],
     // Command-line tools connect as nodes too.
     pattern: new RegExp(`from node (?!'?rabbitmqcli)${NODE} rejected. Invalid challenge`),
-    read: ([, peer]) => ({ kind: "not-joined", peer, detail: "cookie", isProbable: true }),
+    read: ([, peer]) => ({ kind: "not-joined", peer, detail: "cookie", basis: "inferred" }),
   },
   {
     // So does a node that was down when the queue was declared.
@@ -136,7 +136,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     ],
     words: ["member as a new one"],
     pattern: /Starting member as a new one/,
-    read: () => ({ kind: "lost-data", isProbable: true, isLastResort: true }),
+    read: () => ({ kind: "lost-data", basis: "inferred", needsNoLeader: true }),
   },
   {
     sample: ["forced-cluster", "[warning] <0.9.0> q: Forcing cluster change. New cluster #{}"],
@@ -147,7 +147,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     sample: ["no-majority", "[error] <0.9.0>     exit:timeout_waiting_for_leader"],
     words: ["timeout_waiting_for_l", "timeout_waiting_for_k"],
     pattern: /timeout_waiting_for_(?:leader|khepri)/,
-    read: () => ({ kind: "no-majority", isProbable: true }),
+    read: () => ({ kind: "no-majority", basis: "inferred" }),
   },
   {
     // Only one queue's member, which is then restarted.
@@ -158,7 +158,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
       kind: "crash",
       detail: whole.slice(whole.indexOf("State")),
       isLasting: true,
-      isLastResort: true,
+      needsNoLeader: true,
     }),
   },
   {
@@ -180,7 +180,7 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
       peer,
       address: peer?.split("@")[1],
       fault: "timed out",
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -191,6 +191,6 @@ export const RABBITMQ_SIGNS: readonly TellingLine[] = [
     ],
     words: ["discovery: could", "while waiting for Mn"],
     pattern: /(Peer discovery: could not (?:discover|auto-cl).*|Error while waiting for Mnesia.*)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
   },
 ];

@@ -20,7 +20,7 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     sample: ["other-cluster", `${MAIN}Cluster UUID mismatch. Controller log value: {a}`],
     words: ["UUID mismatch"],
     pattern: after("Cluster UUID mismatch"),
-    read: () => ({ kind: "other-cluster", isLasting: true, isProbable: true }),
+    read: () => ({ kind: "other-cluster", isLasting: true, basis: "inferred" }),
   },
   {
     sample: ["not-a-member", `${MAIN}Configured node ID 2 doesn't match stored node ID 1`],
@@ -32,7 +32,7 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     sample: ["lost-data", `${GROUP}Inconsistency detected between KVStore last_applied offset(9)`],
     words: ["between KVStore"],
     pattern: after("Inconsistency detected between KVStore"),
-    read: () => ({ kind: "lost-data", isProbable: true }),
+    read: () => ({ kind: "lost-data", basis: "inferred" }),
   },
   {
     sample: ["removed", `${CLUSTER}Preventing decommissioned node 3 with UUID a from joining`],
@@ -66,13 +66,13 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     ],
     words: ["dispatching join"],
     pattern: after(" - (Error while dispatching join request to leader node.*)"),
-    read: ([, detail]) => ({ kind: "not-joined", peer: "", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", peer: "", detail, basis: "hinted" }),
   },
   {
     sample: ["not-joined", `${CLUSTER}Next cluster join attempt in 5367 milliseconds`],
     words: ["cluster join attempt"],
     pattern: after(" - (Next cluster join attempt in .*)"),
-    read: ([, detail]) => ({ kind: "not-joined", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
   },
   {
     // It logs this once an hour at most, and never that the alert is over.
@@ -83,13 +83,13 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     ],
     words: ["allow writing again"],
     pattern: after("storage space alert.* allow writing again"),
-    read: () => ({ kind: "quota", detail: "disk", isProbable: true }),
+    read: () => ({ kind: "quota", detail: "disk", basis: "inferred" }),
   },
   {
     sample: ["quota", `${MAIN}Redpanda v24.3.2 - 4c0a1f`],
     words: ["Redpanda v#"],
     pattern: after(String.raw` - Redpanda v\d`),
-    read: () => ({ kind: "quota", isOver: true, isSupporting: true }),
+    read: () => ({ kind: "quota", isOver: true, basis: "supporting" }),
   },
   {
     sample: ["behind", `${GROUP}Node {id: 2, revision: 0} recovery failed - timeout`],
@@ -99,7 +99,7 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
       kind: "behind",
       group,
       peer: node(id),
-      isProbable: true,
+      basis: "inferred",
       fades: true,
     }),
   },
@@ -107,7 +107,7 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     sample: ["no-majority", `${CLUSTER}unable to refresh health metadata, no leader controller`],
     words: ["no leader controller"],
     pattern: after("no leader controller"),
-    read: () => ({ kind: "no-majority", isProbable: true, isLastResort: true }),
+    read: () => ({ kind: "no-majority", basis: "inferred", needsNoLeader: true }),
   },
   {
     // What follows the first sentence may advise deleting a file.
@@ -123,6 +123,6 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     sample: ["no-majority", `${GROUP}Vote failed`],
     words: ["Vote failed"],
     pattern: new RegExp(`${RAFT}(?:\\[pre-vote: \\w+\\] )?Vote failed`),
-    read: ([, group]) => ({ kind: "no-majority", group, detail: "timeouts", hint: "symptom" }),
+    read: ([, group]) => ({ kind: "no-majority", group, detail: "timeouts", basis: "symptom" }),
   },
 ];

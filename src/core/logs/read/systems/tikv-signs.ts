@@ -27,7 +27,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     sample: ["lost-data", sample("failed to start node: duplicated store address: id:9")],
     words: ["duplicated store a"],
     pattern: /duplicated store address/,
-    read: () => ({ kind: "lost-data", isProbable: true, isLasting: true }),
+    read: () => ({ kind: "lost-data", basis: "inferred", isLasting: true }),
   },
   {
     sample: ["lost-data", sample("to_commit 9 is out of range [last_index 5]")],
@@ -69,7 +69,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     sample: ["quota", sample("Welcome to TiKV")],
     words: ["Welcome to TiKV"],
     pattern: /^Welcome to TiKV/,
-    read: () => ({ kind: "quota", isOver: true, isSupporting: true }),
+    read: () => ({ kind: "quota", isOver: true, basis: "supporting" }),
   },
   {
     sample: ["slow-disk", sample("[store 1] async write too slow, write_kv: 0s, write_raft: 2.5s")],
@@ -92,7 +92,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
       kind: "no-majority",
       group: `region ${region ?? valueOf("region_id") ?? "?"}`,
       namesGroup: true,
-      isProbable: true,
+      basis: "inferred",
     }),
   },
   {
@@ -107,7 +107,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
       kind: "not-a-member",
       peer: `store ${id}`,
       detail: "unlisted",
-      isLastResort: true,
+      needsNoLeader: true,
     }),
   },
   {
@@ -119,7 +119,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     pattern: /^PD failed to respond.*(?:unavailable|deadline)/i,
     read(_, valueOf) {
       const address = valueOf("endpoints")?.replace(/^\w+:\/\//, "");
-      return { kind: "unreachable", peer: address, address, hint: "cause" };
+      return { kind: "unreachable", peer: address, address, basis: "hinted" };
     },
   },
 ];

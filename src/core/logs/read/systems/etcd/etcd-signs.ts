@@ -22,7 +22,7 @@ const CONNECTIONS: readonly TellingLine[] = [
     pattern: /^(?:failed to|could not) get cluster response(?: from (\S+): )?/,
     read([whole = "", url], valueOf) {
       const address = addressIn(url ?? valueOf("address"));
-      return { ...failedConnection(address, whole), address, isLastResort: true };
+      return { ...failedConnection(address, whole), address, needsNoLeader: true };
     },
   },
   {
@@ -94,7 +94,7 @@ const CONNECTIONS: readonly TellingLine[] = [
       if (isOfPeer) return sign;
       // From loopback it is mostly etcd's own gateway, or a health check.
       const isLocal = sign.peer?.startsWith("127.") === true;
-      return { ...sign, isSupporting: true, ...(!isLocal && { hint: "cause" }) };
+      return { ...sign, basis: isLocal ? "supporting" : "hinted" };
     },
   },
   {
@@ -131,8 +131,8 @@ const CONNECTIONS: readonly TellingLine[] = [
       if (valueOf("remote-peer-active") === "false") return [];
       const peer = to ?? valueOf("remote-peer-id");
       // Without its fields it doesn't say whether the peer is connected.
-      const bare = peer === undefined && ({ detail: "dropped", hint: "cause" } as const);
-      return { kind: "slow-network", peer, isProbable: true, ...bare };
+      const bare = peer === undefined && ({ detail: "dropped", basis: "hinted" } as const);
+      return { kind: "slow-network", peer, basis: "inferred", ...bare };
     },
   },
 ];
@@ -150,8 +150,7 @@ const ELECTIONS: readonly TellingLine[] = [
       writer,
       peer,
       detail: "higher term",
-      isProbable: true,
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -167,7 +166,7 @@ const ELECTIONS: readonly TellingLine[] = [
       peer,
       isOwn: true,
       isMember: true,
-      isSupporting: true,
+      basis: "supporting",
       amount: Number(term) - Number(last),
     }),
   },
@@ -175,19 +174,19 @@ const ELECTIONS: readonly TellingLine[] = [
     sample: ["no-majority", "E | etcdserver: publish error: etcdserver: request timed out"],
     words: ["to publish", "publish error"],
     pattern: /^(?:failed to publish local member|publish error).*(?:timed out|deadline exceeded)/,
-    read: () => ({ kind: "no-majority", detail: "stalls", isProbable: true }),
+    read: () => ({ kind: "no-majority", detail: "stalls", basis: "inferred" }),
   },
   {
     sample: ["no-majority", zap("serving /health false; no leader")],
     words: ["; no leader", "no leader at"],
     pattern: /health (?:false|error); no leader|^(\w+) no leader at term/,
-    read: ([, writer]) => ({ kind: "no-majority", writer, isProbable: true, hint: "cause" }),
+    read: ([, writer]) => ({ kind: "no-majority", writer, basis: "hinted" }),
   },
   {
     sample: ["slow-disk", "W | etcdserver: apply entries took too long [12.2s for 1 entries]"],
     words: ["too long [#s"],
     pattern: /^apply entries took too long \[[\d.]+s /,
-    read: () => ({ kind: "slow-disk", detail: "any", isProbable: true, hint: "symptom" }),
+    read: () => ({ kind: "slow-disk", detail: "any", basis: "symptom" }),
   },
   {
     sample: ["slow-disk", zap("waiting for ReadIndex response took too long, retrying")],
@@ -196,7 +195,7 @@ const ELECTIONS: readonly TellingLine[] = [
     read: ([, isAny], valueOf) =>
       isAny && !valueOf("prefix")?.startsWith("read-only")
         ? []
-        : { kind: "slow-disk", detail: "read", isProbable: true, hint: "symptom" },
+        : { kind: "slow-disk", detail: "read", basis: "symptom" },
   },
   {
     sample: ["forced-cluster", zap("forcing restart member", {}, "info")],
@@ -209,7 +208,7 @@ const ELECTIONS: readonly TellingLine[] = [
     sample: ["restored", zap("restarting local member", { "commit-index": 3 }, "info")],
     words: ["restarting"],
     pattern: /^restarting (?:local )?member/,
-    read: () => ({ kind: "restored", isSupporting: true }),
+    read: () => ({ kind: "restored", basis: "supporting" }),
   },
 ];
 

@@ -7,7 +7,7 @@ export const STARTING: readonly TellingLine[] = [
     sample: ["not-joined", "failed to join the cluster: failed to start etcd: listen tcp :2380"],
     words: ["to start etcd"],
     pattern: /^failed to join .*failed to start etcd: (?!.*o space left)(.+)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, isLastResort: true }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, needsNoLeader: true }),
   },
   {
     sample: ["crash", zap("failed to verify flags", { error: "expected IP in URL for binding" })],
@@ -28,7 +28,7 @@ export const STARTING: readonly TellingLine[] = [
       detail: "at start",
       isFatal: true,
       needsDowntime: true,
-      hint: "symptom",
+      basis: "symptom",
     }),
   },
   {
@@ -48,14 +48,14 @@ export const STARTING: readonly TellingLine[] = [
       "((?:etcd cluster|ETCD) join failed: .*|critical configuration value mismatch|" +
         "could not connect to prospective new cluster member.*|not allowed to join the cluster.*)",
     ),
-    read: ([, detail]) => ({ kind: "not-joined", detail, isLastResort: true }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, needsNoLeader: true }),
   },
   {
     // It looks up peer URLs only to compare them, before it is a member.
     sample: ["not-joined", zap("failed to resolve URL Host", { error: "lookup b: no such host" })],
     words: ["resolve URL Host", "resolving host", "not resolve host"],
     pattern: /^(?:failed to resolve URL Host|failed resolving host|could not resolve host \S+:\d)/,
-    read: ([detail]) => ({ kind: "not-joined", detail, isLastResort: true }),
+    read: ([detail]) => ({ kind: "not-joined", detail, needsNoLeader: true }),
   },
   {
     sample: [
@@ -65,7 +65,7 @@ export const STARTING: readonly TellingLine[] = [
     words: ["with discovery s", "token was already"],
     pattern:
       /(member .*has .*registered with discovery service(?: token)?|discovery token was al.*)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, isLastResort: true }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, needsNoLeader: true }),
   },
   {
     // These pass in a sound start too.
@@ -73,7 +73,7 @@ export const STARTING: readonly TellingLine[] = [
     words: ["peer(s), wait", "discovery: error", "the file lock", "is flocked"],
     pattern:
       /(found \d+ peer\(s\), wait.*|discovery: error #.*|another etcd proc.*|db file is fl.*)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
   },
   {
     // Either of the two may be the new one.
@@ -83,13 +83,13 @@ export const STARTING: readonly TellingLine[] = [
     ],
     words: ["version incompat"],
     pattern: /^request .*?((?:server )?version incompatib\w+(?: \(.*)?)/,
-    read: ([, detail]) => ({ kind: "not-joined", peer: "", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", peer: "", detail, basis: "hinted" }),
   },
   {
     sample: ["not-joined", zap("rejecting member add request; not enough healthy members")],
     words: ["ting member add"],
     pattern: /^rejecting member add(?: request)?; ([^:]+)|^(not [\w ]+), rejecting member add/,
-    read: ([, why, old]) => ({ kind: "not-joined", peer: "", detail: why ?? old, hint: "cause" }),
+    read: ([, why, old]) => ({ kind: "not-joined", peer: "", detail: why ?? old, basis: "hinted" }),
   },
   {
     sample: ["other-cluster", "run server failed: Etcd cluster ID mismatch, expect 1, got 2"],
@@ -101,6 +101,6 @@ export const STARTING: readonly TellingLine[] = [
     sample: ["forced-cluster", "Managed etcd cluster membership has been reset"],
     words: ["has been reset"],
     pattern: /^Managed etcd cluster membership has been reset/,
-    read: () => ({ kind: "forced-cluster", isLastResort: true }),
+    read: () => ({ kind: "forced-cluster", needsNoLeader: true }),
   },
 ];

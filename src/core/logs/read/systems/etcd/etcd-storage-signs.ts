@@ -73,7 +73,7 @@ export const STORAGE: readonly TellingLine[] = [
     ],
     words: [".wal.broken"],
     pattern: /^ignored file .*\.wal\.broken/,
-    read: () => ({ kind: "corrupt", isProbable: true, hint: "cause" }),
+    read: () => ({ kind: "corrupt", basis: "hinted" }),
   },
   {
     // k3s and RKE2 look for their name and address in the member list.
@@ -124,7 +124,7 @@ export const STORAGE: readonly TellingLine[] = [
     sample: ["not-joined", "Error: bad member ID arg (strconv.ParseUint), expecting ID in Hex"],
     words: NOT_ADDED,
     pattern: anyOf(NOT_ADDED),
-    read: ([, detail]) => ({ kind: "not-joined", detail, isLastResort: true }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, needsNoLeader: true }),
   },
   {
     sample: ["corrupt", `C | raft: ${A} state.commit 900 is out of range [100, 812]`],
@@ -145,7 +145,7 @@ export const STORAGE: readonly TellingLine[] = [
     pattern: /\/health (?:error|false) due to|Alarms? on etcd [sm]e|^Errors present on etcd/,
     read([whole = ""], valueOf) {
       const alarm = /NOSPACE|CORRUPT/.exec(`${whole} ${valueOf("alarm")}`)?.[0];
-      if (alarm === "NOSPACE") return { kind: "quota", isProbable: true };
+      if (alarm === "NOSPACE") return { kind: "quota", basis: "inferred" };
       return alarm ? { kind: "corrupt", detail: "alarm", peer: "" } : [];
     },
   },
@@ -163,7 +163,7 @@ export const STORAGE: readonly TellingLine[] = [
     words: ["tocommit", "been bootstrapped"],
     pattern: /tocommit\(\d+\) is out of range|member (\w+) has already been bootstrapped/,
     // A new member that was started with the wrong settings logs these too.
-    read: ([, writer]) => ({ kind: "lost-data", isProbable: true, writer }),
+    read: ([, writer]) => ({ kind: "lost-data", basis: "inferred", writer }),
   },
   {
     sample: [
@@ -172,7 +172,7 @@ export const STORAGE: readonly TellingLine[] = [
     ],
     words: ["peerURLs"],
     pattern: /error validating peerURLs.*member count is unequal/,
-    read: () => ({ kind: "not-a-member", detail: "count", isProbable: true }),
+    read: () => ({ kind: "not-a-member", detail: "count", basis: "inferred" }),
   },
   {
     sample: [
@@ -221,7 +221,7 @@ export const STORAGE: readonly TellingLine[] = [
     words: ["different hash", "hash mismatch", "failed compaction hash"],
     pattern:
       /^(?:found different hash|(?:found|Detected compaction) hash mis|failed compaction hash)/,
-    read: () => ({ kind: "corrupt", detail: "differs", peer: "", hint: "cause" }),
+    read: () => ({ kind: "corrupt", detail: "differs", peer: "", basis: "hinted" }),
   },
   {
     sample: ["quota", `W | etcdserver: alarm NOSPACE raised by peer ${A}`],
@@ -243,7 +243,7 @@ export const STORAGE: readonly TellingLine[] = [
     sample: ["quota", zap("message exceeded backend quota; raising alarm")],
     words: ["backend quota", "er: no space", "space exceeded"],
     pattern: /exceeded backend quota|etcdserver: no space$|database space exceeded/,
-    read: () => ({ kind: "quota", isProbable: true }),
+    read: () => ({ kind: "quota", basis: "inferred" }),
   },
   {
     sample: ["behind", zap("receiving database snapshot", {}, "info")],

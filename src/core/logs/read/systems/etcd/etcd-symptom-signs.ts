@@ -13,7 +13,7 @@ export const SYMPTOMS: readonly TellingLine[] = [
     sample: ["no-majority", zap("failed to revoke lease", { error: "etcdserver: no leader" })],
     words: ["er: no leader"],
     pattern: new RegExp(`${OWN_REQUEST}.*etcdserver: no leader`),
-    read: () => ({ kind: "no-majority", isProbable: true, hint: "cause" }),
+    read: () => ({ kind: "no-majority", basis: "hinted" }),
   },
   {
     sample: [
@@ -30,8 +30,7 @@ export const SYMPTOMS: readonly TellingLine[] = [
       // Applying is local work, and waits for nobody.
       detail: whole.includes("apply entries") ? "request" : "any",
       forMs: readDuration(/too long \[(\S+)/.exec(whole)?.[1]),
-      isProbable: true,
-      hint: "symptom",
+      basis: "symptom",
     }),
   },
   {
@@ -45,7 +44,7 @@ export const SYMPTOMS: readonly TellingLine[] = [
     read: (_, valueOf) =>
       /pb\.(?:KV\/(?!Compact)|Lease)/.test(valueOf("response type") ?? "") &&
       /\ds$/.test(valueOf("time spent") ?? "")
-        ? { kind: "slow-disk", detail: "any", isProbable: true, hint: "symptom" }
+        ? { kind: "slow-disk", detail: "any", basis: "symptom" }
         : [],
   },
   {
@@ -62,8 +61,7 @@ export const SYMPTOMS: readonly TellingLine[] = [
       peer,
       isMember: true,
       detail: "disrupts",
-      isProbable: true,
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -76,7 +74,7 @@ export const SYMPTOMS: readonly TellingLine[] = [
     pattern: new RegExp(String.raw`^(\w+) ${LOG}.*\] rejected \w*[vV]ote from (\w+) ${LOG}`),
     read([, writer, term, index, peer, itsTerm, itsIndex]) {
       const lead = Number(term) - Number(itsTerm) || Number(index) - Number(itsIndex);
-      return lead > 0 ? { kind: "behind", writer, peer, detail: "refused", hint: "symptom" } : [];
+      return lead > 0 ? { kind: "behind", writer, peer, detail: "refused", basis: "symptom" } : [];
     },
   },
   {
@@ -87,16 +85,15 @@ export const SYMPTOMS: readonly TellingLine[] = [
       kind: "behind",
       writer,
       peer,
-      isProbable: true,
       fades: true,
-      hint: "symptom",
+      basis: "symptom",
     }),
   },
   {
     sample: ["behind", zap("failed to save incoming database snapshot", { error: "i/o timeout" })],
     words: ["database snapshot"],
     pattern: /^failed to save incoming database snapshot(?!.*o space left)/,
-    read: () => ({ kind: "behind", detail: "failing", fades: true, isLastResort: true }),
+    read: () => ({ kind: "behind", detail: "failing", fades: true, needsNoLeader: true }),
   },
   {
     sample: ["behind", `raft: ${A} snapshot failed, resumed sending replication messages to ${B}`],
@@ -110,20 +107,20 @@ export const SYMPTOMS: readonly TellingLine[] = [
       isOfLeader: true,
       detail: "failing",
       fades: true,
-      isLastResort: true,
+      needsNoLeader: true,
     }),
   },
   {
     sample: ["overloaded", zap("dropped Raft message since receiving buffer is full")],
     words: ["buffer is full"],
     pattern: /^dropped .* since receiving buffer is full/,
-    read: () => ({ kind: "overloaded", detail: "drops", isProbable: true, hint: "cause" }),
+    read: () => ({ kind: "overloaded", detail: "drops", basis: "hinted" }),
   },
   {
     sample: ["corrupt", zap("failed to apply request", { error: "etcdserver: corrupt cluster" })],
     words: ["corrupt cluster"],
     pattern: /^failed to apply request.*etcdserver: corrupt cluster/,
-    read: () => ({ kind: "corrupt", detail: "alarm", peer: "", isLastResort: true }),
+    read: () => ({ kind: "corrupt", detail: "alarm", peer: "", needsNoLeader: true }),
   },
   {
     // It drops all its connections when it takes a member list from a snapshot.
@@ -134,8 +131,8 @@ export const SYMPTOMS: readonly TellingLine[] = [
       kind: "unreachable",
       peer: peer ?? valueOf("remote-peer-id"),
       detail: "closes",
-      isSupporting: true,
-      isLastResort: true,
+      basis: "supporting",
+      needsNoLeader: true,
     }),
   },
   {
@@ -143,20 +140,25 @@ export const SYMPTOMS: readonly TellingLine[] = [
     sample: ["unreachable", "W | rafthttp: failed to process raft message (raft: stopped)"],
     words: ["raft: stopped"],
     pattern: /^failed to process [Rr]aft message.*raft: stopped/,
-    read: () => ({ kind: "unreachable", detail: "closes", isSupporting: true, isLastResort: true }),
+    read: () => ({
+      kind: "unreachable",
+      detail: "closes",
+      basis: "supporting",
+      needsNoLeader: true,
+    }),
   },
   {
     // Docker Swarm.
     sample: ["unreachable", "error sending message to peer: dial tcp 10.0.0.3:2377: i/o timeout"],
     words: ["message to peer"],
     pattern: /^error (?:sending|streaming) message to peer.*dial tcp/,
-    read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), isLastResort: true }),
+    read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
   },
   {
     sample: ["no-majority", "Error response from daemon: The swarm does not have a leader."],
     words: ["swarm does not"],
     // A worker's agent passes on what a manager has answered.
     pattern: /^(?!.*agent).*The swarm does not have a leader/,
-    read: () => ({ kind: "no-majority", isProbable: true, hint: "cause" }),
+    read: () => ({ kind: "no-majority", basis: "hinted" }),
   },
 ];

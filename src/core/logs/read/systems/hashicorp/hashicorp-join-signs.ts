@@ -13,8 +13,8 @@ export const JOINING: readonly TellingLine[] = [
         kind: "wrong-address",
         peer: hasSuffix ? name.replace(/\.[^.]+$/, "") : name,
         ...(otherAddress && otherAddress !== address && { detail: "two", address, otherAddress }),
-        isProbable: true,
-        isLastResort: true,
+        basis: "inferred",
+        needsNoLeader: true,
       };
     },
   },
@@ -25,7 +25,7 @@ export const JOINING: readonly TellingLine[] = [
     pattern: /^(?:calculated )?votes(?: needed)?(?::|$)/,
     read: (_, valueOf) =>
       valueOf("needed") === "1"
-        ? { kind: "wrong-address", detail: "sole voter", isProbable: true, isLastResort: true }
+        ? { kind: "wrong-address", detail: "sole voter", basis: "inferred", needsNoLeader: true }
         : [],
   },
   {
@@ -43,8 +43,7 @@ export const JOINING: readonly TellingLine[] = [
       return {
         kind: servers.every(([, id, address]) => id === address) ? "not-a-member" : "wrong-address",
         unlessAt: servers.map(([, , address]) => address).join(" "),
-        isProbable: true,
-        hint: "symptom",
+        basis: "symptom",
       };
     },
   },
@@ -119,7 +118,7 @@ export const JOINING: readonly TellingLine[] = [
     read: ([, detail, isEarly]) => ({
       kind: "not-joined",
       detail,
-      ...(isEarly && { hint: "cause" }),
+      ...(isEarly && { basis: "hinted" }),
     }),
   },
   {
@@ -137,7 +136,7 @@ export const JOINING: readonly TellingLine[] = [
     words: ["conflicting expect", "installed keys", "Expect disabled"],
     pattern:
       /(has a conflicting expect value|No installed keys could decrypt the message|has boot.*led)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, isSupporting: true, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
   },
   {
     // Both ends log these, and only the one that joins says so.
@@ -151,7 +150,7 @@ export const JOINING: readonly TellingLine[] = [
       kind: "not-joined",
       detail,
       ...(!/failed to join|join .*failed/i.test(whole) && { peer: "" }),
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -179,7 +178,7 @@ export const JOINING: readonly TellingLine[] = [
     sample: ["not-joined", "[WARN] Member 'b' has conflicting node ID 'fa9c' with member 'a'"],
     words: ["conflicting node ID"],
     pattern: /Member '(\S+)' has (conflicting node ID)/,
-    read: ([, peer, detail]) => ({ kind: "not-joined", peer, detail, hint: "cause" }),
+    read: ([, peer, detail]) => ({ kind: "not-joined", peer, detail, basis: "hinted" }),
   },
   {
     // All of these pass in a sound start too.
@@ -193,7 +192,7 @@ export const JOINING: readonly TellingLine[] = [
     read: ([whole = ""], valueOf) => ({
       kind: "not-joined",
       detail: valueOf("error") ?? whole.replace(/^(?:[\w.]+: )+/, ""),
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -201,13 +200,13 @@ export const JOINING: readonly TellingLine[] = [
     sample: ["not-joined", '[WARN]  no TLS config found for ALPN: ALPN=["raft_storage_v1"]'],
     words: ["raft_storage_v", "none were found"],
     pattern: /(no TLS config found for ALPN|stored unseal keys are supported, but none were found)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, hint: "cause" }),
+    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
   },
   {
     sample: ["not-joined", "[INFO]  agent.joiner: retry join completed: initial_servers=3"],
     words: ["join completed", "completed. Synced"],
     pattern: /retry join completed|Join (?:\w+ )?completed\. Synced/,
-    read: () => ({ kind: "not-joined", isOver: true, hint: "cause" }),
+    read: () => ({ kind: "not-joined", isOver: true, basis: "hinted" }),
   },
   {
     sample: ["not-joined", '[WARN]  failed to unseal core: error="fetching stored keys failed"'],
@@ -218,7 +217,7 @@ export const JOINING: readonly TellingLine[] = [
       detail,
       // The leader logs that of the server that it wants to add.
       ...(detail.startsWith("found") && { peer: "" }),
-      hint: "cause",
+      basis: "hinted",
     }),
   },
 ];

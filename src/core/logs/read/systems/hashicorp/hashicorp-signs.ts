@@ -18,7 +18,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     ],
     words: ["to dequeue eval", "server health", "confirm peer", "forwarded RPC"],
     pattern: /(?:dequeue evaluation|server health|confirm peer status|forwarded RPC).*dial tcp/,
-    read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), isLastResort: true }),
+    read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
   },
   {
     sample: [
@@ -31,7 +31,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
       kind: "slow-network",
       peer: name ?? valueOf("server") ?? "",
       detail: "unanswered",
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -46,7 +46,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
       peer: from ?? valueOf("candidate"),
       detail: "refused",
       isMember: true,
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
@@ -62,7 +62,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     ],
     words: ["have local node"],
     pattern: /^Remote peer (\S+) does not have local node/,
-    read: ([, peer]) => ({ kind: "not-a-member", peer, isOwn: true, isLastResort: true }),
+    read: ([, peer]) => ({ kind: "not-a-member", peer, isOwn: true, needsNoLeader: true }),
   },
   {
     // At a start it names the snapshot, and tries an older one.
@@ -80,10 +80,9 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read: ([, isOwn, server], valueOf) => ({
       kind: "behind",
       ...(!isOwn && { peer: idOf(server ?? valueOf("peer")) }),
-      isProbable: true,
       fades: true,
       // In a new cluster, every follower lacks the first entry.
-      ...(valueOf("previous-index") === "1" ? { isSupporting: true } : { hint: "symptom" }),
+      ...(valueOf("previous-index") === "1" ? { basis: "supporting" } : { basis: "symptom" }),
     }),
   },
   {
@@ -93,7 +92,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     ],
     words: ["cluster node not found"],
     pattern: /active cluster node not found/,
-    read: () => ({ kind: "no-majority", isProbable: true, hint: "cause" }),
+    read: () => ({ kind: "no-majority", basis: "hinted" }),
   },
   {
     sample: [
@@ -108,12 +107,12 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
       kind: "unreachable",
       peer: idOf(from ?? server ?? valueOf("from", "peer")),
       isMember: true,
-      isProbable: true,
+      basis: "inferred",
       ...(whole.includes("newer term")
-        ? { detail: "higher term", isLastResort: true }
+        ? { detail: "higher term", needsNoLeader: true }
         : {
             detail: "disrupts",
-            hint: "cause",
+            basis: "hinted",
             leader: /leader: ([^\s=]+)$/.exec(whole)?.[1] ?? valueOf("leader"),
           }),
     }),
@@ -126,7 +125,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     ],
     words: ["duplicate ID"],
     pattern: /error removing server with duplicate ID.*need at least one voter/,
-    read: () => ({ kind: "wrong-address", isProbable: true }),
+    read: () => ({ kind: "wrong-address", basis: "inferred" }),
   },
   {
     // It is in Raft's member list, but has left the gossip, or never joined that.
@@ -143,7 +142,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
       // The address that it falls back to may work.
       lags: true,
       isMember: true,
-      isProbable: true,
+      basis: "inferred",
     }),
   },
   {
@@ -201,7 +200,7 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     sample: ["not-a-member", "[WARN] raft: not part of stable configuration, aborting election"],
     words: ["stable conf"],
     pattern: /not part of (?:a )?stable configuration/,
-    read: () => ({ kind: "not-a-member", isProbable: true }),
+    read: () => ({ kind: "not-a-member", basis: "inferred" }),
   },
   {
     sample: ["removed", "[INFO]  agent.server.raft: removed ourself, transitioning to follower"],
@@ -226,11 +225,11 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     words: ["to contact"],
     pattern: /^failed to contact(?::|$| (\S+) in (\S+))/i,
     read([, server, time], valueOf) {
-      const about = { peer: server ?? valueOf("server-id"), isProbable: true } as const;
+      const about = { peer: server ?? valueOf("server-id"), basis: "inferred" } as const;
       const amount = readDuration(time ?? valueOf("time")) ?? 0;
       // No link is that slow.
       return amount > SILENT_MS
-        ? { kind: "unreachable", isMember: true, hint: "cause", amount, ...about }
+        ? { kind: "unreachable", isMember: true, amount, ...about, basis: "hinted" }
         : { kind: "slow-network", detail: "unanswered", amount, isOfLeader: true, ...about };
     },
   },
@@ -239,13 +238,13 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     words: ["cluster leader"],
     // An agent passes on what another server has answered.
     pattern: /^(?!.*rpc error).*No cluster leader/,
-    read: () => ({ kind: "no-majority", isProbable: true }),
+    read: () => ({ kind: "no-majority", basis: "inferred" }),
   },
   {
     sample: ["no-majority", "[WARN]  storage.raft: Election timeout reached, restarting election"],
     words: ["restarting election"],
     pattern: /^election timeout reached, restarting/i,
-    read: () => ({ kind: "no-majority", detail: "timeouts", hint: "symptom" }),
+    read: () => ({ kind: "no-majority", detail: "timeouts", basis: "symptom" }),
   },
   {
     sample: [
@@ -257,20 +256,20 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read: ([whole = ""], valueOf) => ({
       ...failedConnection(idOf(valueOf("peer")), whole),
       isMember: true,
-      hint: "cause",
+      basis: "hinted",
     }),
   },
   {
     sample: ["overloaded", '[ERROR] nomad: failed to apply: error="timed out enqueuing operation"'],
     words: ["out enqueuing"],
     pattern: /^(?!.*rpc error).*timed out enqueuing operation/,
-    read: () => ({ kind: "overloaded", isProbable: true, hint: "symptom" }),
+    read: () => ({ kind: "overloaded", basis: "symptom" }),
   },
   {
     sample: ["leads", "[INFO]  agent.server: New leader elected: payload=b"],
     words: ["ew leader elected:", "lection won"],
     pattern: /New leader elected(?:: (?:payload=)?"?([^\s"]+)|:)|^election won/i,
-    read: ([, detail]) => ({ kind: "leads", detail, isSupporting: true, isLastResort: true }),
+    read: ([, detail]) => ({ kind: "leads", detail, basis: "supporting", needsNoLeader: true }),
   },
   ...SNAPSHOTS,
   ...STORAGE,

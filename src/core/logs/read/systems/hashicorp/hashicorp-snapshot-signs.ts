@@ -42,7 +42,7 @@ export const SNAPSHOTS: readonly TellingLine[] = [
       detail: "failing",
       peer: idOf(server ?? valueOf("peer")),
       fades: true,
-      isLastResort: true,
+      needsNoLeader: true,
     }),
   },
   {
@@ -55,7 +55,7 @@ export const SNAPSHOTS: readonly TellingLine[] = [
       detail: "failing",
       ...(isSender && { peer: "" }),
       fades: true,
-      hint: "cause",
+      basis: "hinted",
     }),
   },
 ];

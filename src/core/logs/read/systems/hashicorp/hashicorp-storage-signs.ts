@@ -21,7 +21,7 @@ export const STORAGE: readonly TellingLine[] = [
     sample: ["corrupt", '[ERROR] raft: failed to restore snapshot: id=2-9-1 error="EOF"'],
     words: ["to restore snapshot"],
     pattern: /^failed to restore snapshot/i,
-    read: () => ({ kind: "corrupt", detail: "snapshot", isProbable: true, hint: "cause" }),
+    read: () => ({ kind: "corrupt", detail: "snapshot", basis: "hinted" }),
   },
   {
     sample: [
@@ -30,7 +30,7 @@ export const STORAGE: readonly TellingLine[] = [
     ],
     words: ["get snapshots"],
     pattern: /failed to get snapshots.*no such file/i,
-    read: () => ({ kind: "lost-data", detail: "running", isProbable: true }),
+    read: () => ({ kind: "lost-data", detail: "running", basis: "inferred" }),
   },
   {
     sample: [
@@ -95,7 +95,7 @@ export const STORAGE: readonly TellingLine[] = [
       "^(?!.*(?:leadership lost|not the leader|shutdown|transfer in progress))" +
         String.raw`(?:[\w.]+: )?failed to establish leadership: (?:error=)?"?(.*?)"?$`,
     ),
-    read: ([, detail]) => ({ kind: "cannot-lead", detail, isProbable: true }),
+    read: ([, detail]) => ({ kind: "cannot-lead", detail, basis: "inferred" }),
   },
   {
     sample: ["crash", "Cluster address must be set when using raft storage"],

@@ -1,0 +1,47 @@
+/** Decides which signs are strong enough to draw conclusions from. */
+import { mapSome, only } from "../../base/index.ts";
+import { KINDS } from "../../diagnosis/index.ts";
+import type { Coverage } from "../place/coverage.ts";
+import { type Sign, isHint } from "../read/signs/sign.ts";
+import { QUIET_MS } from "../read/times.ts";
+import { type TimedSign, plainSign } from "../read/records/sign-record.ts";
+
+/**
+ * Rule 8: a hint counts only where nothing stronger explains the trouble, and a symptom only where
+ * nothing else tells of any. Logs that show a leader, and a start or some minutes, would have a
+ * stronger line if there were trouble.
+ */
+export function tellingSigns(
+  signs: readonly TimedSign[],
+  showsLeader: boolean,
+  coverage: ReadonlyMap<string, Coverage>,
+): readonly TimedSign[] {
+  const all = only(signs, ({ sign }) => !(sign.needsNoLeader && showsLeader));
+  if (!all.some(({ sign }) => isHint(sign))) return all;
+  const wouldTell =
+    showsLeader &&
+    [...coverage.values()].some(({ stretches }) =>
+      stretches.some(({ from, to, beginsWithStart }) => beginsWithStart || to - from > QUIET_MS),
+    );
+  const troubles = all.map(({ sign }) => sign).filter(isTrouble);
+  const hasMore = troubles.some(({ basis }) => basis !== "symptom");
+  // That a member has stopped, or has no leader, is what needs explaining.
+  const causes = troubles.filter(
+    (sign) => !isHint(sign) && sign.kind !== "no-majority" && sign.detail !== "shutdown",
+  );
+  const stated = new Set(causes.map(({ kind }) => kind));
+  // A rejected certificate may be why a peer is out of reach.
+  const isOutOfReach = stated.delete("unreachable");
+  const isNeeded = ({ basis, kind }: Sign): boolean =>
+    basis === "symptom" ? !hasMore : stated.size === 0 && (!isOutOfReach || kind === "certificate");
+  return mapSome(all, (timed): TimedSign | undefined => {
+    const { sign } = timed;
+    if (!isHint(sign) || (!wouldTell && isNeeded(sign))) return timed;
+    if (!stated.has(sign.kind) || sign.fades || sign.isFatal) return undefined;
+    return { ...plainSign(timed), sign: { ...sign, basis: "supporting" } };
+  });
+}
+
+function isTrouble({ kind, basis, isOver }: Sign): boolean {
+  return kind in KINDS && basis !== "supporting" && !isOver;
+}
