@@ -34,7 +34,11 @@ export function memberFactsOf(
   const role = isReplaced ? undefined : status?.role;
   const own = definedFields({ role, term, votedFor, commitIndex, lastApplied, progress });
   const counted = definedFields({ matchIndex, slowness: metrics?.slowness, traffic });
-  const settings = definedFields({ clientUrl: report.url, peerAddress: peerUrls[0] });
+  const settings = definedFields({
+    clientUrl: report.url,
+    peerAddress: peerUrls[0],
+    peerUrl: peerUrls[0],
+  });
   const facts = Object.assign({ id, name, addr, learner, settings }, own, counted);
   if (silent !== undefined) {
     // A member gives the others its client URLs when it first takes part.

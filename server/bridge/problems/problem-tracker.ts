@@ -152,8 +152,12 @@ function isOtherStory(a: Symptom, b: Symptom): boolean {
 
 function setupOf(facts: ClusterFacts, known: ReadonlyMap<string, MemberFacts>): Setup {
   const { program, members, otherNames } = facts;
+  const up = members.filter(answers);
+  const leaders = up.filter((each) => each.role === "leader" && each.leaderless === undefined);
   return {
     program,
+    leaders: leaders.map(({ id }) => id),
+    isOut: (id) => !up.some((each) => each.id === id),
     members: members.map(({ id }) => id),
     voters: members.filter(({ learner }) => !learner).length,
     nameOf: (id) => displayText(known.get(id)?.name || otherNames?.get(id) || id),

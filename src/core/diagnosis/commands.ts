@@ -1,7 +1,8 @@
 /**
  * The read-only commands and official pages that next steps name. People paste these commands into
  * a root shell, and their paths and addresses come from logs: what is not plain stays a
- * placeholder.
+ * placeholder. Each must work during the outage: it asks a member that is up, and needs a leader
+ * only if one is known.
  */
 import type { NextStep } from "../stream/protocol/index.ts";
 import type { Case, Program, Setup } from "./finding.ts";
@@ -11,6 +12,11 @@ const PLAIN_PATH = /^[\w./][\w@+=:,./ -]{0,300}$/;
 const HOST = String.raw`(?:\w[\w.-]{0,252}|\[[\da-f:]{2,45}\])`;
 const ADDRESS = new RegExp(String.raw`^(?:[a-z]+:\/\/)?(${HOST}):(\d{1,5})\/?$`, "i");
 const ORIGIN = new RegExp(String.raw`^https?:\/\/${HOST}:\d{1,5}$`, "i");
+const ETCD_DOCS = "https://etcd.io/docs/v3.6/";
+/** k3s and RKE2 serve etcd's metrics there, without TLS. */
+const LOCAL_METRICS = "http://127.0.0.1:2381";
+/** `--bootstrap-controller` came only with 3.7. */
+const KAFKA_QUORUM = "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe";
 
 function word(text: string): string {
   return /^[\w@+=:,./-]+$/.test(text) ? text : `'${text}'`;
@@ -30,131 +36,194 @@ export function lookUp(address: string | undefined): string {
   return `getent hosts ${host}`;
 }
 
-function urlsOf(setup: Setup, members: readonly string[]): readonly string[] {
-  const urls = members.flatMap((uuid) => setup.settingsOf(uuid).clientUrl ?? []);
+/** The members that can answer, these first. If all are out, any may be back by now. */
+function askable({ members, isOut }: Setup, first: readonly string[] = []): readonly string[] {
+  const up = [...new Set([...first, ...members])].filter((uuid) => isOut?.(uuid) !== true);
+  return up.length > 0 ? up : members;
+}
+
+function urlsOf(setup: Setup, asked: readonly string[], key: "clientUrl" | "peerUrl"): string[] {
+  const urls = asked.flatMap((uuid) => setup.settingsOf(uuid)[key] ?? []);
   return [...new Set(urls.filter((url) => ORIGIN.test(url)))];
 }
 
-/** `page`: a path of ours, such as `/metrics`. */
-export function curl({ setup, members }: Case, page: string, placeholder: string): string {
-  const [url = placeholder] = urlsOf(setup, members.length > 0 ? members : setup.members);
-  return `curl -s ${url.includes("[") ? "-g " : ""}${word(`${url}${page}`)}`;
+function get(urls: readonly string[], page: string): string {
+  const words = urls.map((url) => word(`${url}${page}`)).join(" ");
+  return `curl -sS ${words.includes("[") ? "-g " : ""}${words}`;
 }
 
-export function etcdctl({ setup }: Case, rest: string): string {
-  const urls = urlsOf(setup, setup.members).join(",");
-  return `etcdctl ${word(`--endpoints=${urls || "URLS"}`)} ${rest}`;
+/** `page`: a path of ours, such as `/metrics`. By default it asks the leader, which knows most. */
+export function curl({ setup }: Case, page: string, asked: readonly string[] = []): string {
+  if (setup.embedder === "k3s" || setup.embedder === "rke2") return get([LOCAL_METRICS], page);
+  const [url] = urlsOf(setup, asked[0] ? asked : askable(setup, setup.leaders), "clientUrl");
+  return get([url ?? (setup.program === "nats" ? "HOST:8222" : "URL")], page);
 }
 
-type Commands = Partial<Record<Program, (found: Case) => string>>;
+/** Where the product comes with it. `--endpoints` is fatal in a shell that has the variable. */
+export function etcdctl({ setup }: Case, rest: string, asked = askable(setup)): string | undefined {
+  if (setup.program !== "etcd" || (setup.embedder ?? "openshift") !== "openshift") return undefined;
+  const urls = urlsOf(setup, asked, "clientUrl").join(",");
+  return `ETCDCTL_ENDPOINTS=${word(urls || "URLS")} etcdctl ${rest}`;
+}
 
-/** Each works without a majority. */
+/** One for each side. etcd's peer port answers even if the member has never found a leader. */
+function ownLists(setup: Setup, ...sides: readonly (readonly string[])[]): string {
+  const urls = sides.map((side) => urlsOf(setup, side, "peerUrl")[0] ?? "PEER_URL");
+  return get([...new Set(urls)], "/members");
+}
+
+/** Kafka's `meta.properties` has the ids of the cluster, the node and the directory. */
+export function storedIds({ setup }: Case): string | undefined {
+  return setup.program === "kafka" ? "cat DATA/meta.properties" : undefined;
+}
+
+type Commands = Partial<Record<Program, (found: Case) => string | undefined>>;
+
+/** Only a leader answers those of `withLeader`. */
+function commandOf(always: Commands, withLeader: Commands = {}) {
+  return (found: Case): string | undefined => {
+    const { program, leaders = [], process } = found.setup;
+    if (program === undefined) return undefined;
+    const command = (leaders[0] && withLeader[program]?.(found)) || always[program]?.(found);
+    return process === "bao" ? command?.replace(/^vault/, process) : command;
+  };
+}
+
 const STATUS: Commands = {
-  etcd: (found) => etcdctl(found, "endpoint status -w table"),
+  etcd: (found) => etcdctl(found, "endpoint status -w table") ?? metric(found, "has_leader"),
   consul: () => "consul info",
   nomad: () => "nomad agent-info",
   vault: () => "vault status",
-  nats: (found) => curl(found, "/jsz", "HOST:8222"),
+  nats: (found) => curl(found, "/jsz"),
   rabbitmq: () => "rabbitmqctl cluster_status",
-  kafka: () => "kafka-metadata-quorum.sh --bootstrap-controller HOST:PORT describe --status",
+  kafka: () => "cat DATA/__cluster_metadata-0/quorum-state",
   redpanda: () => "rpk cluster health",
   tikv: () => "pd-ctl -u PD_URL store",
   ovsdb: () => "ovs-appctl -t SOCKET cluster/status DATABASE",
 };
 
-const MEMBERS: Commands = {
-  ...STATUS,
-  etcd: (found) => etcdctl(found, "member list -w table"),
-  consul: () => "consul operator raft list-peers -stale",
-  nomad: () => "nomad operator raft list-peers -stale",
-  vault: () => "vault operator raft list-peers",
-  nats: (found) => curl(found, "/routez", "HOST:8222"),
-  redpanda: () => "rpk redpanda admin brokers list",
-};
-
 const REPLICAS: Commands = {
-  nats: (found) => curl(found, "/jsz?streams=true&config=true", "HOST:8222"),
+  // A server lists only the streams that it holds.
+  nats: (found) => curl(found, "/jsz?streams=true&config=true", holdersOf(found)),
   rabbitmq: () => "rabbitmq-queues quorum_status QUEUE",
   redpanda: () => "rpk topic describe TOPIC -p",
   tikv: () => "pd-ctl -u PD_URL region REGION",
 };
 
-const PROGRESS: Commands = {
-  ...STATUS,
-  ...REPLICAS,
-  kafka: () => "kafka-metadata-quorum.sh --bootstrap-controller HOST:PORT describe --replication",
-  nats: (found) => curl(found, "/jsz", "HOST:8222"),
-  redpanda: () => "rpk cluster health",
-};
+const holdersOf = ({ setup, groups, others }: Case): readonly string[] =>
+  askable(setup, groups?.holders ?? others);
 
-const PROCESSES: Readonly<Record<Program, string>> = {
-  etcd: "etcd",
-  consul: "consul",
-  nomad: "nomad",
-  vault: "vault",
+export const status = commandOf(STATUS);
+
+/** Which servers hold each of many Raft groups. */
+export const replicaList = commandOf(REPLICAS);
+
+export const memberList = commandOf(
+  {
+    ...STATUS,
+    etcd: ({ setup }) => ownLists(setup, askable(setup, setup.leaders)),
+    consul: () => "consul operator raft list-peers -stale",
+    nomad: () => "nomad operator raft list-peers -stale",
+    vault: () => "grep 'initial configuration' LOG",
+    kafka: () => "grep controller.quorum CONFIG",
+    nats: (found) => curl(found, "/routez"),
+    redpanda: () => "rpk cluster info",
+  },
+  {
+    etcd: (found) => etcdctl(found, "member list -w table", found.setup.leaders),
+    vault: () => "vault operator raft list-peers",
+    kafka: () => `${KAFKA_QUORUM} --status`,
+    redpanda: () => "rpk redpanda admin brokers list",
+  },
+);
+
+/** How far each member has got. */
+export const progress = commandOf(
+  {
+    ...STATUS,
+    etcd: (found) =>
+      etcdctl(found, "endpoint status -w table") ?? metric(found, "proposals_applied"),
+    rabbitmq: replicaList,
+    tikv: replicaList,
+    kafka: () => "ls -l DATA/__cluster_metadata-0",
+  },
+  { kafka: () => `${KAFKA_QUORUM} --replication` },
+);
+
+export const clusterIds = commandOf({
+  ...STATUS,
+  etcd: ({ setup, members, others }) =>
+    `${ownLists(setup, members, askable(setup, others))} -i | grep -i cluster-id`,
+  nats: (found) => curl(found, "/jsz", found.members),
+  kafka: storedIds,
+  tikv: () => "pd-ctl -u PD_URL cluster",
+});
+
+/** Where it is not named after the product. */
+const PROCESSES: Partial<Record<Program, string>> = {
   nats: "nats-server",
   rabbitmq: "beam",
   kafka: "java",
-  redpanda: "redpanda",
   tikv: "tikv-server",
   ovsdb: "ovsdb-server",
 };
 
-export function status(found: Case): string | undefined {
-  const { program } = found.setup;
-  return program && STATUS[program]?.(found);
-}
-
-export function memberList(found: Case): string | undefined {
-  const { program } = found.setup;
-  return program && MEMBERS[program]?.(found);
-}
-
-/** Which servers hold each of many Raft groups. */
-export function replicaList(found: Case): string | undefined {
-  const { program } = found.setup;
-  return program && REPLICAS[program]?.(found);
-}
-
-/** How far each member has got. */
-export function progress(found: Case): string | undefined {
-  const { program } = found.setup;
-  return program && PROGRESS[program]?.(found);
+function processOf({ process, program }: Setup): string {
+  return process ?? (program && PROCESSES[program]) ?? program ?? "PROGRAM";
 }
 
 export function processList({ setup }: Case): string {
-  const own = setup.program === undefined ? "PROGRAM" : PROCESSES[setup.program];
-  return `pgrep -a ${setup.process ?? own}`;
+  return `pgrep -a ${processOf(setup)}`;
+}
+
+/** It works while the server is down. */
+export function version({ setup }: Case): string | undefined {
+  const name = setup.embedder === "rke2" ? "rke2" : processOf(setup);
+  return ["beam", "java", "PROGRAM"].includes(name) ? undefined : `${name} --version`;
 }
 
 /** One of etcd's metrics; the status of other programs. */
-export function metric(found: Case, name: string): string | undefined {
+export function metric(found: Case, name: string, asked?: readonly string[]): string | undefined {
   if (found.setup.program !== "etcd") return status(found);
-  return `${curl(found, "/metrics", "URL")} | grep ${name}`;
+  return `${curl(found, "/metrics", asked)} | grep ${name}`;
 }
 
-const ETCD_DOCS = "https://etcd.io/docs/v3.6/";
-
-const RECOVERY: Partial<Record<Program, string>> = {
+const RECOVERY: Partial<Record<string, string>> = {
+  etcd: `${ETCD_DOCS}op-guide/recovery/`,
+  k3s: "https://docs.k3s.io/cli/etcd-snapshot",
+  rke2: "https://docs.rke2.io/datastore/backup_restore",
+  pd: "https://docs.pingcap.com/tidb/stable/pd-recover",
   consul: "https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage",
   nomad: "https://developer.hashicorp.com/nomad/docs/manage/outage-recovery",
   vault: "https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum",
   nats: "https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery",
 };
 
+/** A product that embeds etcd manages its members and certificates in its own way. */
 export function etcdPage({ setup }: Case, page: string): string | undefined {
-  return setup.program === "etcd" ? `${ETCD_DOCS}${page}` : undefined;
+  const applies = setup.embedder === undefined || page.startsWith("tuning/");
+  return setup.program === "etcd" && applies ? `${ETCD_DOCS}${page}` : undefined;
 }
 
-export function recoveryPage(found: Case, page = "op-guide/recovery/"): string | undefined {
-  const { program } = found.setup;
-  return etcdPage(found, page) ?? (program && RECOVERY[program]);
+/** These procedures can lose data, so a majority must be known to be gone, not just leaderless. */
+export function recoveryPage({ setup, confidence, groups, them }: Case): string | undefined {
+  const out = setup.members.filter((uuid) => setup.isOut?.(uuid) && !setup.isLearner(uuid));
+  const isGone = groups ? them !== "" : 2 * out.length >= (setup.voters ?? Infinity);
+  if (!isGone || confidence !== "proven") return undefined;
+  return RECOVERY[setup.embedder ?? setup.process ?? setup.program ?? ""];
 }
+
+/** What a command needs; the first that fits. */
+const NEEDS: readonly (readonly [RegExp, string])[] = [
+  [/(?:https:\S+|PEER_URL)\/members/, " With TLS, give curl a peer certificate."],
+  [/https:\/\//, " Use your usual certificate options."],
+  [/URLS?\b|HOST:8222/, " With TLS, add your certificate options."],
+  [/^kafka-metadata/, " The tool comes with Kafka 3.3 and later."],
+];
 
 export function step(check: string, command?: string, url?: string): NextStep {
-  const hasTls = command?.includes("https://") === true;
   return {
-    check: hasTls ? `${check} Use your usual certificate options.` : check,
+    check: check + (NEEDS.find(([words]) => words.test(command ?? ""))?.[1] ?? ""),
     ...(command !== undefined && { command }),
     ...(url !== undefined && { url }),
   };

@@ -36,6 +36,8 @@ export interface AffectedGroups {
   /** Of all groups, where the source lists them. */
   readonly total?: number;
   readonly noun: GroupNoun;
+  /** Servers that have a replica of one of them. */
+  readonly holders?: readonly string[];
   /** The cluster's metadata group is affected too. */
   readonly hasMetadata: boolean;
 }
@@ -98,6 +100,7 @@ export interface MemberSettings {
   readonly clientUrl?: string;
   /** `10.0.0.1:2380`. */
   readonly peerAddress?: string;
+  readonly peerUrl?: string;
   /** Where it listens for its peers, which they may know by another address. */
   readonly listenAddress?: string;
 }
@@ -105,7 +108,13 @@ export interface MemberSettings {
 /** What is known of the cluster, for sentences and commands. */
 export interface Setup {
   /** The name of the process, where `program` does not tell it. */
-  readonly process?: "k3s" | "pd-server" | "pfsd";
+  readonly process?: "k3s" | "pd-server" | "pfsd" | "bao";
+  /** The product that runs etcd, and has its own tools and procedures. */
+  readonly embedder?: "k3s" | "rke2" | "pd" | "openshift";
+  /** Those known to lead a majority when the source ends. */
+  readonly leaders?: readonly string[];
+  /** It is down or shut out when the source ends, so a command shouldn't ask it. */
+  readonly isOut?: (uuid: string) => boolean;
   readonly program: Program | undefined;
   readonly members: readonly string[];
   /** Absent if the source doesn't name all members. */

@@ -5,32 +5,38 @@
 import type { NextStep } from "../stream/protocol/index.ts";
 
 const HOST = String.raw`(?:\w[\w.-]*|\[[\da-fA-F:]+\])`;
-const ORIGIN = String.raw`(?:https?:\/\/${HOST}:\d+|URLS?|HOST:8222)`;
+const ORIGIN = String.raw`(?:https?:\/\/${HOST}:\d+|URLS?|PEER_URL|HOST:8222)`;
 
 /** A word with brackets is a pattern to the shell, unless it is quoted. */
 const word = (form: string): string => String.raw`(?:(?!\S*\[)${form}|'${form}')`;
 
 const PATH = String.raw`(?:[\w./][\w@+=:,./-]*|'[\w./][\w@+=:,./ -]*')`;
-const CURL = `curl -s (?:-g )?${word(String.raw`${ORIGIN}\/(?:metrics|jsz|routez)`)}`;
-const ETCDCTL = `etcdctl ${word(`--endpoints=${ORIGIN}(?:,${ORIGIN})*`)}`;
+const PAGE = word(String.raw`${ORIGIN}\/(?:metrics|jsz|routez|varz|members)`);
+const ORIGINS = `${ORIGIN}(?:,${ORIGIN})*`;
+const FLAG = word(`--endpoints=${ORIGINS}`);
+const ETCDCTL = `(?:etcdctl ${FLAG}|ETCDCTL_ENDPOINTS=${word(ORIGINS)} etcdctl)`;
 
+/** Also those that earlier releases wrote into recordings. */
 const FORMS = [
-  String.raw`${CURL}(?: \| grep \w+)?`,
+  String.raw`curl -sS?(?: -g)?(?: ${PAGE}){1,2}(?: \| grep \w+| -i \| grep -i cluster-id)?`,
   `${ETCDCTL} (?:endpoint status|endpoint hashkv|member list|alarm list)(?: -w (?:table|json))?`,
   `(?:df -h|ls -ld|findmnt -T) ${PATH}`,
-  "openssl x509 -noout " +
-    `(?:-issuer -dates|-ext (?:subjectAltName|basicConstraints,keyUsage)) -in ${PATH}`,
+  `openssl x509 -noout(?: -issuer -dates)?(?: -ext [a-zA-Z,]+)? -in ${PATH}`,
+  "openssl verify -CAfile CA_FILE FILE",
+  "(?:etcd|k3s|rke2|consul|nomad|vault|bao|redpanda|(?:nats|pd|tikv|ovsdb)-server) --version",
+  String.raw`(?:cat|ls -l) DATA/(?:meta\.properties|__cluster_metadata-0(?:/quorum-state)?)`,
+  String.raw`grep (?:'initial configuration' LOG|controller\.quorum CONFIG)`,
   String.raw`nc -vz -w 3 [\w:][\w.:-]* (?:\d+|PORT)`,
   String.raw`(?:pgrep -a|getent hosts) \w[\w.-]*`,
   "(?:consul|nomad) operator raft list-peers -stale",
-  "consul info|nomad agent-info|vault status|vault operator raft list-peers",
-  String.raw`curl -s (?:-g )?'${ORIGIN}\/jsz\?streams=true&config=true'`,
+  "consul info|nomad agent-info|(?:vault|bao) (?:status|operator raft list-peers)",
+  String.raw`curl -sS? (?:-g )?'${ORIGIN}\/jsz\?(?:streams=true&config|accounts)=true'`,
   "rabbitmqctl cluster_status|rabbitmq-queues quorum_status QUEUE",
-  String.raw`kafka-metadata-quorum\.sh --bootstrap-controller HOST:PORT ` +
+  String.raw`kafka-metadata-quorum\.sh --bootstrap-(?:controller|server) HOST:PORT ` +
     "describe --(?:status|replication)",
   "rabbitmq-diagnostics memory_breakdown",
-  "rpk (?:cluster health|redpanda admin brokers list|topic describe TOPIC -p)",
-  "pd-ctl -u PD_URL (?:store|region REGION)",
+  "rpk (?:cluster (?:health|info)|redpanda admin brokers list|topic describe TOPIC -p)",
+  "pd-ctl -u PD_URL (?:store|cluster|region REGION)",
   "ovs-appctl -t SOCKET cluster/status DATABASE",
   "ss -ltnp|ip -brief address|free -m|dmesg -T",
   "journalctl -u UNIT -n 100|timedatectl|iostat -x 1 5|top -b -n 1",

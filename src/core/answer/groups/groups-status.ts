@@ -17,7 +17,7 @@ export interface GroupsStatus {
 const METADATA_TROUBLES: Partial<Record<ClusterState, string>> = {
   split: "the metadata group has two leaders",
   "no-leader": "the metadata group has no leader",
-  "no-writes": "the metadata group can't commit",
+  "no-writes": "writes fail",
   unknown: "the metadata group's leader is not known",
 };
 

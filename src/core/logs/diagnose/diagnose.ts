@@ -8,6 +8,7 @@ import {
   type Setup,
   inAnswerOrder,
   problemOf,
+  withReach,
 } from "../../diagnosis/index.ts";
 import type { LastSign, Problem } from "../../stream/protocol/index.ts";
 import type { LogHistory } from "../history/log-history.ts";
@@ -96,8 +97,8 @@ function withoutNameless(findings: readonly Finding[]): readonly Finding[] {
 }
 
 export function diagnosisFrom(all: readonly Finding[], course: Course): LogDiagnosis {
-  const setup = setupOf(course);
-  const problems = all.map((finding) => {
+  const setup = { ...setupOf(course), ...whomToAsk(all, course) };
+  const problems = withReach(all, setup.members.length).map((finding) => {
     // A member that is added again is a learner at first.
     const isOut = finding.kind === "removed" || finding.kind === "not-a-member";
     const at = isOut ? finding.from : Math.min(finding.until ?? Infinity, course.end);
@@ -203,11 +204,24 @@ function mayBeOwnRoute(name: string, course: Course): boolean {
   return course.complaintsOf(name).some(({ sign }) => sign.fault === "unknown host");
 }
 
+function whomToAsk(all: readonly Finding[], course: Course): Pick<Setup, "leaders" | "isOut"> {
+  const lasting = all.filter(({ until, kind }) => until === undefined && kind !== "behind");
+  const out = lasting.flatMap(({ effect, members, sides }) =>
+    effect === "no-vote" && !sides ? members : [],
+  );
+  const isOut = (name: string): boolean =>
+    out.includes(name) ||
+    ["down", "absent"].includes(course.statusAt(name, course.end)?.life ?? "");
+  const isLed = lasting.every(({ kind }) => kind !== "no-majority");
+  const leaders = course.reignsAt(course.end).map(({ leader }) => leader.name);
+  return { isOut, leaders: leaders.filter((name) => isLed && !isOut(name)) };
+}
+
 function setupOf(course: Course): Omit<Setup, "voters" | "isLearner"> {
   const { members, settings, signs, facts } = course.history;
   const isOneDay = Math.floor(course.begin / DAY_MS) === Math.floor(course.end / DAY_MS);
   return {
-    ...productBehind(course.system, signs, facts),
+    ...productBehind(course.system, signs, facts, settings.values()),
     members: members.map(({ name }) => name),
     nameOf: (name) => displayText(name, 100),
     lacksLog: (name) =>

@@ -46,7 +46,12 @@ export function withGroupFindings(
       count: names.length,
       confidence: isCertain ? "proven" : "probable",
       effect: isCertain ? undefined : same[0] === undefined ? "risk" : same[0].effect,
-      groups: { names, noun: groups.noun, hasMetadata: groups.hasMetadata && same.length > 0 },
+      groups: {
+        names,
+        holders: [...new Set(complaints.map(({ by }) => by))],
+        noun: groups.noun,
+        hasMetadata: groups.hasMetadata && same.length > 0,
+      },
       evidence: complaints
         .toSorted((a, b) => a.at - b.at)
         .slice(0, 2)

@@ -220,7 +220,7 @@ export interface GroupNaming {
   readonly logsStepDown?: true;
 }
 
-export type Product = Pick<Setup, "program" | "process">;
+export type Product = Pick<Setup, "program" | "process" | "embedder">;
 
 export interface LogSystem {
   readonly name: string;

@@ -2,6 +2,7 @@
  * Which product wrote a log. Consul, Nomad and Vault share a library, and often their machines, but
  * never a cluster.
  */
+import type { MemberSettings } from "../../diagnosis/index.ts";
 import type { LogSystem, LoggedFact, Product } from "./log-fact.ts";
 import { textOf } from "./records/wording.ts";
 
@@ -9,9 +10,11 @@ export function productBehind(
   { product }: Pick<LogSystem, "product"> = {},
   signs: readonly Parameters<typeof textOf>[0][],
   facts: readonly LoggedFact[],
+  settings: Iterable<MemberSettings>,
 ): Product {
   if (typeof product !== "function") return { program: product };
-  return product(signs.slice(0, 20).map(textOf).join("\n"), facts);
+  const paths = Array.from(settings, (own) => `${own.dataDir} ${own.peerCertificate}`);
+  return product([...signs.slice(0, 20).map(textOf), ...paths].join("\n"), facts);
 }
 
 /** Their banners and the names of their loggers. Old versions log only `raft:`, but have a port. */

@@ -1,5 +1,5 @@
 /** Somebody replaced the member list by hand. `others`: those who were left out. */
-import { memberList, recoveryPage, riskyStep } from "../../commands.ts";
+import { memberList, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 export const FORCED_CLUSTER: KindOfProblem = {
@@ -14,11 +14,9 @@ export const FORCED_CLUSTER: KindOfProblem = {
       `${at}${them === "" ? "" : `, without ${them}`}.`,
   }),
   next: (found) =>
-    riskyStep(
+    step(
       "Compare the member list on each server. Those that were left out must not come back " +
         "with their old data.",
-      "To add them again",
       memberList(found),
-      recoveryPage(found),
     ),
 };

@@ -1,51 +1,77 @@
 /**
  * The data has outgrown its configured limit, so writes are refused. `detail`: `disk` or `memory`
- * if the limit is on what a member has left.
+ * if the limit is on what a member has left, `replica` if that disk stops only the groups that
+ * depend on it, `account` if it is the limit of the account `sender`.
  */
-import { etcdPage, etcdctl, path, riskyStep, status, step } from "../../commands.ts";
-import type { KindOfProblem } from "../../finding.ts";
+import { displayText } from "../../../base/index.ts";
+import { curl, etcdctl, metric, path, step } from "../../commands.ts";
+import type { KindOfProblem, Occurrence } from "../../finding.ts";
+
+/** One account's limit, or that of a minority of the members, doesn't stop the cluster. */
+export function withReach<Found extends Occurrence>(all: readonly Found[], size: number): Found[] {
+  const alike = ({ detail, sender, until = Infinity }: Found): readonly Found[] =>
+    all
+      .filter((each) => each.detail === detail && each.sender === sender)
+      .filter((each) => each.from <= until && (each.until ?? Infinity) >= until);
+  return all.flatMap((found) => {
+    if (found.detail === "account")
+      return alike(found)[0] === found ? { ...found, members: [], effect: "risk" } : [];
+    const isMinority = found.detail === "replica" && 2 * alike(found).length < Math.max(3, size);
+    return isMinority ? { ...found, effect: "risk" } : found;
+  });
+}
 
 export const QUOTA: KindOfProblem = {
   effect: "no-writes",
   ends: "said",
 
-  words({ who, members, when, tense, probably, setup, detail }) {
+  words({ who, members, when, tense, probably, setup, detail, effect, sender = "" }) {
     const refused = tense(`are ${probably === "" ? "" : "probably still "}`, "were ");
-    const lacks = detail === "disk" ? "disk space" : detail === "memory" ? detail : undefined;
-    if (lacks !== undefined)
+    const so = `, so ${detail === "account" ? "its " : ""}writes ${refused}refused.`;
+    const lacks = detail === "disk" || detail === "replica" ? "disk space" : detail;
+    if (lacks === "disk space" || lacks === "memory")
       return {
         brief: `${who} is ${probably}low on ${lacks}`,
         label: `${probably}low on ${lacks}`,
         sentence:
-          `${who} ${tense("has been", "was")} low on ${lacks} ${when}, so writes ` +
-          `${refused}refused.`,
+          `${who} ${tense("has been", "was")} low on ${lacks} ${when}` +
+          (detail === "replica" && effect === "risk"
+            ? ". A region refuses writes if its leader or most of its replicas are."
+            : so),
       };
-    const isEtcd = setup.program === "etcd";
-    const what = isEtcd || members.length === 0 ? "the database" : `the storage of ${who}`;
+    const isOfAll = setup.program === "etcd" || members.length === 0;
+    const storage = isOfAll ? "the database" : `the storage of ${who}`;
+    const what = detail === "account" ? `the account "${displayText(sender, 100)}"` : storage;
     return {
       brief: `${what} is ${probably}over its quota`,
       label: `${probably}over quota`,
-      sentence:
-        `${what} ${tense("has been", "was")} over its quota ${when}, so writes ` +
-        `${refused}refused.`,
+      sentence: `${what} ${tense("has been", "was")} over its quota ${when}${so}`,
     };
   },
   next(found) {
     const { who, detail, settings } = found;
-    if (detail === "disk")
+    if (detail === "disk" || detail === "replica")
       return step(
         `On ${who}, see how much space is left.`,
         `df -h ${path(settings.dataDir, "DATA")}`,
       );
     if (detail === "memory")
       return step(`On ${who}, see what uses the memory.`, "rabbitmq-diagnostics memory_breakdown");
-    if (found.setup.program !== "etcd")
-      return step("Compare the storage in use with its limits.", status(found));
-    return riskyStep(
-      "See if the alarm is still raised.",
-      "To free space and clear it",
-      etcdctl(found, "alarm list"),
-      etcdPage(found, "op-guide/maintenance/#space-quota"),
+    if (detail === "account")
+      return step(
+        "Compare the account's storage with its limits.",
+        curl(found, "/jsz?accounts=true"),
+      );
+    if (found.setup.program === "nats")
+      return step(
+        "Compare the storage in use with its limits.",
+        curl(found, "/jsz", found.members),
+      );
+    // Unlike `alarm list`, the status needs no majority.
+    return step(
+      "Look at the database's size. Writes resume once it is compacted and defragmented, or the " +
+        "quota is raised, and the NOSPACE alarm is disarmed.",
+      etcdctl(found, "endpoint status -w table") ?? metric(found, "db_total_size"),
     );
   },
 };

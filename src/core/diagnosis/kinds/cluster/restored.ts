@@ -2,7 +2,7 @@
  * The cluster was restored from a snapshot. `detail: "terms"`: its terms start again; `"id"`: only
  * its id shows it.
  */
-import { recoveryPage, riskyStep, status } from "../../commands.ts";
+import { status, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 const SIGNS = new Map<string | undefined, string>([
@@ -21,10 +21,5 @@ export const RESTORED: KindOfProblem = {
       `the cluster was ${probably}restored from a snapshot ${at}.` + (SIGNS.get(detail) ?? ""),
   }),
   next: (found) =>
-    riskyStep(
-      "See that all members agree on the leader and the last index.",
-      "If one doesn't",
-      status(found),
-      recoveryPage(found),
-    ),
+    step("See that all members agree on the leader and the last index.", status(found)),
 };

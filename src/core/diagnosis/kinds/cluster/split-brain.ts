@@ -1,5 +1,5 @@
 /** Two sides each have a working leader. `others`: the one that was forced to form a cluster. */
-import { recoveryPage, riskyStep, status } from "../../commands.ts";
+import { status, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 export const SPLIT_BRAIN: KindOfProblem = {
@@ -16,10 +16,8 @@ export const SPLIT_BRAIN: KindOfProblem = {
       (them === "" ? "" : ` Before that, ${them} was forced to form a new cluster.`),
   }),
   next: (found) =>
-    riskyStep(
+    step(
       "Ask each member for its leader, and find out which side the clients write to.",
-      "To make them one cluster again",
-      status(found),
-      recoveryPage(found),
+      status({ ...found, setup: { ...found.setup, isOut: () => false } }),
     ),
 };

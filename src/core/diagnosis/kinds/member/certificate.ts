@@ -2,7 +2,7 @@
  * The others reject a member's peer certificate. `detail`: a key of `WHY`, or `distrusts` if it is
  * the member that rejects theirs.
  */
-import { etcdPage, memberList, path, step } from "../../commands.ts";
+import { curl, etcdPage, memberList, path, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 const WHY = new Map<string | undefined, string>([
@@ -11,6 +11,14 @@ const WHY = new Map<string | undefined, string>([
   ["expired", " It has expired, or is not valid yet."],
   ["name", " It doesn't cover the name or address that is used."],
   ["usage", " It isn't issued for both server and client use."],
+]);
+
+/** The part of a certificate that shows the fault, and openssl's options for it. */
+const SHOWN = new Map<string | undefined, readonly [string, string]>([
+  ["authority", ["issuer and dates", "-issuer -dates"]],
+  ["expired", ["issuer and dates", "-issuer -dates"]],
+  ["name", ["names", "-ext subjectAltName"]],
+  ["usage", ["key usage", "-ext extendedKeyUsage"]],
 ]);
 
 export const CERTIFICATE: KindOfProblem = {
@@ -47,12 +55,16 @@ export const CERTIFICATE: KindOfProblem = {
     };
   },
   next(found) {
-    const { who, detail, settings } = found;
+    const { who, detail, settings, setup } = found;
     const page = etcdPage(found, "op-guide/security/");
     if (detail === "plain")
       return step(
         "See that all addresses and all members' settings agree on TLS.",
-        memberList(found),
+        setup.program === "nats"
+          ? curl(found, "/varz")
+          : setup.program === "etcd"
+            ? memberList(found)
+            : undefined,
         page,
       );
     if (detail === "issuer")
@@ -61,8 +73,16 @@ export const CERTIFICATE: KindOfProblem = {
         "openssl x509 -noout -ext basicConstraints,keyUsage -in CA_FILE",
         page,
       );
-    const [what, shown] =
-      detail === "name" ? ["names", "-ext subjectAltName"] : ["issuer and dates", "-issuer -dates"];
+    if (detail === "distrusts")
+      return step(
+        `Check another member's certificate against the authority that ${who} trusts.`,
+        "openssl verify -CAfile CA_FILE FILE",
+        page,
+      );
+    const [what, shown] = SHOWN.get(detail) ?? [
+      "issuer, dates, names and key usage",
+      "-issuer -dates -ext subjectAltName,extendedKeyUsage",
+    ];
     const wait = found.probably ? "" : " Don't restart the others until this is fixed.";
     return step(
       `On ${who}, check the certificate's ${what}.${wait}`,

@@ -2,7 +2,7 @@
  * A member's data is damaged. `detail: "differs"`: it can be read, but differs from that of the
  * others; `entries`: its log lacks entries that it needs; `snapshot`: one can't be restored.
  */
-import { etcdctl, recoveryPage, riskyStep, status } from "../../commands.ts";
+import { etcdctl, status, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 export const CORRUPT: KindOfProblem = {
@@ -35,18 +35,15 @@ export const CORRUPT: KindOfProblem = {
     };
   },
   next(found) {
-    const isCompared = found.setup.program === "etcd" && found.detail === "differs";
+    const { detail, isFatal, setup } = found;
+    const hashes = etcdctl(found, "endpoint hashkv -w table", setup.members);
+    if (detail === "differs" && isFatal !== true && hashes !== undefined)
+      return step("Compare the members' hashes at equal revisions.", hashes);
     const upgrade =
-      found.detail === "snapshot" || found.detail === "entries"
+      detail === "snapshot" || detail === "entries"
         ? "If its version has just changed, read the upgrade notes first. "
         : "";
-    return riskyStep(
-      isCompared
-        ? "Compare the members' hashes at equal revisions."
-        : `${upgrade}See that the other members work, and keep a copy of the files.`,
-      `To replace the data of ${found.who}`,
-      isCompared ? etcdctl(found, "endpoint hashkv -w table") : status(found),
-      recoveryPage(found, "op-guide/data_corruption/"),
-    );
+    const check = "See that the other members work, and keep a copy of the files.";
+    return step(upgrade + check, status(found));
   },
 };

@@ -3,11 +3,11 @@
  * `isFatal` is false if only its Raft has stopped.
  */
 import { displayText } from "../../../base/index.ts";
-import { etcdPage, path, processList, status, step } from "../../commands.ts";
+import { etcdPage, path, processList, step, version } from "../../commands.ts";
 import type { Case, KindOfProblem } from "../../finding.ts";
 
 /** What to check, by a member's last words. */
-const CHECKS: readonly (readonly [RegExp, string, (found: Case) => string | undefined])[] = [
+const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | undefined)?])[] = [
   [/already in use/, "see which process has the port", () => "ss -ltnp"],
   [
     /cannot assign requested/,
@@ -19,7 +19,7 @@ const CHECKS: readonly (readonly [RegExp, string, (found: Case) => string | unde
     "see if the server's user may use that file, and the data folder",
     ({ settings }) => `ls -ld ${path(settings.dataDir, "DATA")}`,
   ],
-  [/o space left|not enough space/, "see how much space is left", () => undefined],
+  [/o space left|not enough space/, "see how much space is left"],
   [
     /(?:bolt file|create fsm|\.db): invalid argument/,
     "see if the data lies on a shared folder: the database needs a file system with mmap",
@@ -40,42 +40,27 @@ const CHECKS: readonly (readonly [RegExp, string, (found: Case) => string | unde
   [
     /downgrade|incompatible|nrecognized msg type|failed to apply request/,
     "see if the server's version is older than that of its data or of the others",
-    status,
+    version,
   ],
   [
     /failed to resolve \S+ to match/,
     "compare its peer URL with its entry in --initial-cluster, and see what both resolve to",
-    () => undefined,
   ],
-  [/no such host/, "see if that name resolves, and is spelled right", () => undefined],
-  [
-    /discovery: (?:cl|size|token)/,
-    "see if the discovery token is right and unused",
-    () => undefined,
-  ],
-  [
-    /available snapshots/,
-    "read why each snapshot failed to load, and keep a copy",
-    () => undefined,
-  ],
+  [/no such host/, "see if that name resolves, and is spelled right"],
+  [/discovery: (?:cl|size|token)/, "see if the discovery token is right and unused"],
+  [/available snapshots/, "read why each snapshot failed to load, and keep a copy"],
   [
     /parse peers\.json/,
     "check the form of peers.json: from Raft protocol 3 on, each server has an id and an address",
-    () => undefined,
   ],
-  [/too many open files/, "see how many files the server may open", () => undefined],
+  [/too many open files/, "see how many files the server may open"],
   [
     /verify(?:ing)? flags|shadowed by|must be set|to be set|private IPv4|initial.cluster/,
     "check the setting that the error names",
-    () => undefined,
   ],
   [/file already locked/, "see if a second server uses the same data", processList],
-  [/no such file or directory/, "see if that path exists and is mounted", () => undefined],
-  [
-    /failed to get CA certs/,
-    "see if it can reach the server that it is told to join",
-    () => undefined,
-  ],
+  [/no such file or directory/, "see if that path exists and is mounted"],
+  [/failed to get CA certs/, "see if it can reach the server that it is told to join"],
   [
     /leaderelection lost/,
     "see why etcd didn't answer in time: a slow disk, or no majority",

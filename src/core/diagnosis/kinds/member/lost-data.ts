@@ -1,13 +1,18 @@
 /**
  * A member lacks entries that the others know it to have. `detail`: `running` if it lost its
- * files while it ran, `unformatted` if it may never have had any.
+ * files while it ran, `unformatted` if it may never have had any, `reformatted` if its storage
+ * has a new id, `mixed` if two parts of it have different ones.
  */
-import { path, recoveryPage, riskyStep } from "../../commands.ts";
+import { path, step, storedIds } from "../../commands.ts";
 import type { Case, KindOfProblem } from "../../finding.ts";
 
 function sentenceOf({ who, at, probably, isFatal, count, detail }: Case): string {
   if (detail === "unformatted")
     return `${who} found no data ${at}: its storage was emptied, or never formatted.`;
+  if (detail === "reformatted")
+    return `${who}'s directory id differs from the listed one: it was probably formatted anew.`;
+  if (detail === "mixed")
+    return `${who}'s own files disagree on the cluster's id: some were probably wiped or replaced.`;
   // The line that shows it may come long after the loss.
   const shows = at && `; that shows ${at}`;
   if (detail === "running") return `files of ${who} ${probably}vanished while it ran${shows}.`;
@@ -29,10 +34,11 @@ export const LOST_DATA: KindOfProblem = {
     return { brief: `${who} has ${probably}lost its data`, label, sentence };
   },
   next: (found) =>
-    riskyStep(
-      `On ${found.who}, see if the data volume is mounted.`,
-      "If the data is gone",
-      `findmnt -T ${path(found.settings.dataDir, "DATA")}`,
-      recoveryPage(found, "op-guide/runtime-configuration/#replace-a-failed-machine"),
-    ),
+    found.detail === "reformatted"
+      ? step(`On ${found.who}, compare directory.id with the id in that line.`, storedIds(found))
+      : step(
+          `On ${found.who}, see if the data volume is mounted. If the data is gone, the ` +
+            "member has to be replaced.",
+          `findmnt -T ${path(found.settings.dataDir, "DATA")}`,
+        ),
 };

@@ -2,7 +2,7 @@
  * A server acts as a member, but the member list doesn't have it. `detail: "count"`: the lists
  * differ in length; `unlisted`: it says so itself; or a key of `OWN`.
  */
-import { etcdPage, memberList, step } from "../../commands.ts";
+import { etcdPage, memberList, step, storedIds } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 /** What is wrong with its own settings, and what to compare. */
@@ -45,7 +45,7 @@ export const NOT_A_MEMBER: KindOfProblem = {
       OWN.has(found.detail)
         ? `Compare the configuration of ${found.who} with ${OWN.get(found.detail)?.[1]}.`
         : "Compare the member list on each server.",
-      memberList(found),
+      found.detail === "id" ? storedIds(found) : memberList(found),
       etcdPage(found, "op-guide/runtime-configuration/"),
     ),
 };

@@ -5,7 +5,15 @@
  * attempts.
  */
 import { displayText } from "../../../base/index.ts";
-import { etcdPage, lookUp, memberList, step } from "../../commands.ts";
+import {
+  etcdPage,
+  lookUp,
+  memberList,
+  processList,
+  status,
+  step,
+  version,
+} from "../../commands.ts";
 import type { Case, KindOfProblem } from "../../finding.ts";
 
 /** What to check, by the error. */
@@ -108,10 +116,20 @@ export const NOT_JOINED: KindOfProblem = {
   },
   next(found) {
     const [, host] = /lookup ([^\s:]+).*no such host/.exec(found.detail ?? "") ?? [];
-    const command = host === undefined ? memberList(found) : lookUp(host);
+    const command = host === undefined ? commandOf(found) : lookUp(host);
     return step(checkOf(found), command, etcdPage(found, "op-guide/runtime-configuration/"));
   },
 };
+
+function commandOf(found: Case): string | undefined {
+  const { detail = "" } = found;
+  if (detail.includes("version incompatib")) return version(found);
+  if (/file lock|flocked/.test(detail)) return processList(found);
+  if (/ALPN|sealed|raft challenge|bootstrap init/.test(detail)) return status(found);
+  // No member list shows a wrong secret or setting.
+  const isSetting = /cookie|keys|encrypt|expect |tls config|token|value mism|datacenter|auth|seal/i;
+  return isSetting.test(detail) ? undefined : memberList(found);
+}
 
 function checkOf({ who, detail = "", setup: { program } }: Case): string {
   if (detail === "cookie") return "See that all nodes have the same .erlang.cookie.";

@@ -1,5 +1,5 @@
 /** A member has another cluster's id or name, so the others refuse it. */
-import { etcdPage, etcdctl, riskyStep, status, step } from "../../commands.ts";
+import { clusterIds, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 export const OTHER_CLUSTER: KindOfProblem = {
@@ -18,16 +18,5 @@ export const OTHER_CLUSTER: KindOfProblem = {
       `from ${them || "the others"}: ` +
       `messages between them ${tense("have been", "were")} refused ${when}.`,
   }),
-  next(found) {
-    if (found.setup.program === "kafka")
-      return step("Compare cluster.id in meta.properties on each node's volumes.", status(found));
-    if (found.setup.program !== "etcd")
-      return step("Compare the cluster's name or id on each member.", status(found));
-    return riskyStep(
-      "Compare cluster_id on each member.",
-      "To make the odd one join again",
-      etcdctl(found, "endpoint status -w json"),
-      etcdPage(found, "op-guide/clustering/#error-cases"),
-    );
-  },
+  next: (found) => step("Compare the cluster's name or id on each member.", clusterIds(found)),
 };

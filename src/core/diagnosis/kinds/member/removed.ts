@@ -1,5 +1,5 @@
 /** A member was removed from the cluster, and still tries to take part. */
-import { etcdPage, memberList, riskyStep } from "../../commands.ts";
+import { memberList, status, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
 
 export const REMOVED: KindOfProblem = {
@@ -13,11 +13,10 @@ export const REMOVED: KindOfProblem = {
       `${who} was ${probably}removed from the cluster, and can't take part as it ` +
       `is${at && `; that shows ${at}`}.`,
   }),
+  // NATS keeps its routes to a server that was removed.
   next: (found) =>
-    riskyStep(
+    step(
       "See who the members are now.",
-      `To add ${found.who} again`,
-      memberList(found),
-      etcdPage(found, "op-guide/runtime-configuration/"),
+      found.setup.program === "nats" ? status(found) : memberList(found),
     ),
 };

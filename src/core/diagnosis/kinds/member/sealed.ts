@@ -13,10 +13,10 @@ export const SEALED: KindOfProblem = {
       `${who} ${tense("has been", "was")} sealed ${when}, so it ` +
       `${tense("can't", "couldn't")} vote.`,
   }),
-  next: ({ who }) =>
+  next: ({ who, setup }) =>
     step(
       `On ${who}, see if it is still sealed, and how far unsealing has got.`,
-      "vault status",
+      `${setup.process ?? "vault"} status`,
       "https://developer.hashicorp.com/vault/docs/concepts/seal",
     ),
 };

@@ -49,7 +49,9 @@ export const SLOW_DISK: KindOfProblem = {
         ? "See that a majority of the members runs, and how long their disk writes take."
         : `On ${found.who}, look at how long disk writes take, and at what else was using the ` +
             `disk ${found.at}.`,
-      found.setup.program === "etcd" ? metric(found, "wal_fsync_duration") : "iostat -x 1 5",
+      found.setup.program === "etcd" && !found.members.some((uuid) => found.setup.isOut?.(uuid))
+        ? metric(found, "wal_fsync_duration", found.members)
+        : "iostat -x 1 5",
       etcdPage(found, "tuning/#disk"),
     ),
 };

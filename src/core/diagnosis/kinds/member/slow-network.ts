@@ -44,7 +44,11 @@ export const SLOW_NETWORK: KindOfProblem = {
           ? "See that all members are running. Look at the round trips to them, and at their load."
           : `See that ${found.who} is running. Look at the round trips to it, and at its load.`
         : `Look at the round trips to ${found.who}, and at its load.`,
-      metric(found, "peer_round_trip"),
+      metric(
+        found,
+        "peer_round_trip",
+        found.others?.filter((uuid) => !found.setup.isOut?.(uuid)),
+      ),
       etcdPage(found, "tuning/#network"),
     ),
 };

@@ -129,7 +129,11 @@ function indirectWords(found: Case): ProblemWords | undefined {
 function indirectStep(found: Case, page: string | undefined): NextStep | undefined {
   const { who, detail } = found;
   if (detail === "all" || detail === "unanswered")
-    return step("Ask the members for their state from another machine.", status(found), page);
+    return step(
+      "Ask the members for their state from another machine.",
+      status({ ...found, setup: { ...found.setup, leaders: found.members, isOut: () => false } }),
+      page,
+    );
   if (detail !== "no reports" && detail !== "no messages") return undefined;
   return step(
     `On ${who}, see if the server responds, and can reach the others.`,

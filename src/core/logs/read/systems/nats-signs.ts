@@ -183,9 +183,15 @@ export const NATS_SIGNS: readonly TellingLine[] = [
   },
   {
     sample: ["quota", '[WRN] JetStream resource limits exceeded for account: "$G"'],
+    words: ["limits exceeded"],
+    pattern: /^JetStream (?:\w+ )*limits exceeded for (?:account: "|')([^"']*)/,
+    read: ([, sender]) => ({ kind: "quota", detail: "account", sender, fades: true }),
+  },
+  {
+    sample: ["quota", "[WRN] JetStream resource limits exceeded for server"],
     words: ["limits exceeded", ", no resources", "server resources"],
     pattern: /^JetStream (?:\w+ )?resource limits exceeded|^RAFT \[.*, no resources$|', server res/,
-    read: () => ({ kind: "quota", fades: true }),
+    read: () => ({ kind: "quota", detail: "server", fades: true }),
   },
   {
     sample: ["settings", "[INF] Starting http monitor on 10.0.0.1:8222"],

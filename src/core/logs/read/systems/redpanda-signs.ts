@@ -17,10 +17,10 @@ const GROUP = "[shard 0] raft - [group_id:0, {redpanda/controller/0}] consensus.
 
 export const REDPANDA_SIGNS: readonly TellingLine[] = [
   {
-    sample: ["other-cluster", `${MAIN}Cluster UUID mismatch. Controller log value: {a}`],
+    sample: ["lost-data", `${MAIN}Cluster UUID mismatch. Controller log value: {a}`],
     words: ["UUID mismatch"],
     pattern: after("Cluster UUID mismatch"),
-    read: () => ({ kind: "other-cluster", isLasting: true, basis: "inferred" }),
+    read: () => ({ kind: "lost-data", detail: "mixed", isLasting: true, basis: "inferred" }),
   },
   {
     sample: ["not-a-member", `${MAIN}Configured node ID 2 doesn't match stored node ID 1`],
@@ -121,8 +121,8 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
   },
   {
     sample: ["no-majority", `${GROUP}Vote failed`],
-    words: ["Vote failed"],
-    pattern: new RegExp(`${RAFT}(?:\\[pre-vote: \\w+\\] )?Vote failed`),
-    read: ([, group]) => ({ kind: "no-majority", group, detail: "timeouts", basis: "symptom" }),
+    words: ["ote failed"],
+    pattern: new RegExp(`${RAFT}(?:\\[pre-vote: \\w+\\] )?[Vv]ote failed`),
+    read: ([, group]) => ({ kind: "no-majority", group, detail: "timeouts", namesGroup: true, basis: "symptom" }),
   },
 ];

@@ -61,7 +61,7 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
     pattern: /^disk usage \w+->(\w+)/,
     read: ([, usage]) => ({
       kind: "quota",
-      detail: "disk",
+      detail: "replica",
       ...(usage === "Normal" && { isOver: true }),
     }),
   },

@@ -8,8 +8,13 @@ const BORROWERS = new RegExp(
 );
 /** So do those that count their members from 1: etcd's own ids are hashes. */
 const COUNTED_ID = /\s\d{1,3} (?:state\.commit|became \S+ at term|\[(?:log)?term:)/;
-/** TiDB's PD has etcd inside, and its own form of lines. */
-const OF_PD = /\] \[\w+\.go:\d+\] \["/;
+/** Products that run etcd themselves: by their name, their paths, or PD's form of lines. */
+const EMBEDDERS: readonly (readonly [RegExp, Partial<Product>])[] = [
+  [/^rke2|\/rancher\/rke2\//, { embedder: "rke2" }],
+  [/^k3s|\/rancher\/k3s\//, { embedder: "k3s", process: "k3s" }],
+  [/\] \[\w+\.go:\d+\] \["/, { embedder: "pd", process: "pd-server" }],
+  [/openshift-etcd|\/static-pod-certs\//, { embedder: "openshift" }],
+];
 /** Consul, Nomad and Vault store their logs with bbolt too. */
 const OF_BBOLT = /panic: (?:freepages|invalid database)/;
 
@@ -18,9 +23,7 @@ export function productWithEtcd(lines: string, facts: readonly LoggedFact[]): Pr
     BORROWERS.test(`${lines} ${facts[0]?.program}`) ||
     COUNTED_ID.test(lines) ||
     (OF_BBOLT.test(lines) && facts.every(({ fact }) => /^(?:mentions|trouble)$/.test(fact.type)));
-  return {
-    program: isBorrower ? undefined : "etcd",
-    ...(facts[0]?.program === "k3s" && { process: "k3s" }),
-    ...(OF_PD.test(lines) && { process: "pd-server" }),
-  };
+  if (isBorrower) return { program: undefined };
+  const clues = `${facts[0]?.program} ${facts[0]?.file} ${lines}`;
+  return { program: "etcd", ...EMBEDDERS.find(([words]) => words.test(clues))?.[1] };
 }

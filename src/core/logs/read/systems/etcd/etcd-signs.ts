@@ -91,7 +91,8 @@ const CONNECTIONS: readonly TellingLine[] = [
       // Older versions write the same of any client, but check only the names of peers.
       if (sign.kind !== "certificate") return [];
       const isOfPeer = isPeer !== undefined || sign.detail === "name";
-      if (isOfPeer) return sign;
+      // Anybody can connect to the peer port, such as a health probe.
+      if (isOfPeer) return sign.detail === "name" ? sign : { ...sign, needsMember: true };
       // From loopback it is mostly etcd's own gateway, or a health check.
       const isLocal = sign.peer?.startsWith("127.") === true;
       return { ...sign, basis: isLocal ? "supporting" : "hinted" };
@@ -223,6 +224,7 @@ const SETTINGS: readonly TellingLine[] = [
       ...setting("dataDir", folder ?? valueOf("data-dir")),
       ...setting("clientUrl", firstUrl(urls ?? valueOf("advertise-client-urls"))),
       ...setting("peerAddress", addressIn(valueOf("initial-advertise-peer-urls"))),
+      ...setting("peerUrl", firstUrl(valueOf("initial-advertise-peer-urls"))),
       ...setting("listenAddress", addressIn(valueOf("listen-peer-urls"))),
     ],
   },
@@ -242,13 +244,12 @@ const SETTINGS: readonly TellingLine[] = [
     pattern: /^(recovered\/)?added member(?: (\w+) \[(\S+)\])?/,
     read([whole = "", recovered, id, urls], valueOf) {
       const peer = id ?? valueOf("added-peer-id", "recovered-remote-peer-id");
-      const address = addressIn(
-        urls ?? valueOf("added-peer-peer-urls", "recovered-remote-peer-urls"),
-      );
+      const listed = urls ?? valueOf("added-peer-peer-urls", "recovered-remote-peer-urls");
       if (peer === undefined) return [];
       const isNew = recovered === undefined && !whole.endsWith("from store");
       return [
-        ...setting("peerAddress", address, peer),
+        ...setting("peerAddress", addressIn(listed), peer),
+        ...setting("peerUrl", firstUrl(listed), peer),
         ...(isNew ? [{ kind: "added", peer } as const] : []),
       ];
     },

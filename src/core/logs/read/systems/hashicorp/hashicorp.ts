@@ -251,7 +251,10 @@ const LOGGERS = [
 
 export const HASHICORP: LogSystem = {
   name: "hashicorp/raft",
-  product: (lines) => ({ program: LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0] }),
+  product: (lines, [first]) => ({
+    program: LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0],
+    ...(/^(?:open)?bao\b/.test(first?.program ?? "") && { process: "bao" }),
+  }),
   words: [
     "entering",
     "configuration",
