@@ -10,7 +10,7 @@ import { expect, it } from "vitest";
 import { type JudgedOutage, judgeOutage } from "./testing/judge.ts";
 import { recordAll } from "./testing/record.ts";
 import { OUTAGE_RUNS } from "./testing/systems.ts";
-import { outageTable, scoreOf } from "./testing/table.ts";
+import { outageTable, scoreOf, stepsOf } from "./testing/table.ts";
 
 const { env } = process;
 /** Outages whose course doesn't depend on luck, as it does for an emptied "existing" member. */
@@ -40,5 +40,6 @@ it("logs and bridges give the state and the first cause", LIMIT, async () => {
   const accused = rows.filter(({ moment, mistakes }) => !moment.cause && mistakes.length > 0);
   expect.soft(judged.flatMap(({ falselyHealthy }) => falselyHealthy)).toEqual([]);
   expect.soft(accused.map(({ outage, source }) => `${outage}, ${source}`)).toEqual([]);
+  expect.soft(stepsOf(rows, "failed")).toEqual([]);
   expect(right / of).toBeGreaterThanOrEqual(isAll ? 0.95 : 1);
 });

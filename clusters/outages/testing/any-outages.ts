@@ -3,7 +3,7 @@ import { requireValue } from "../../../src/core/base/index.ts";
 import { SlowDisks, fillDisk } from "../../history/testing/slow-disk.ts";
 import { certificates } from "../../testing/certificates.ts";
 import { sleep } from "../../testing/servers.ts";
-import type { Member } from "./cluster.ts";
+import type { Member, OutageCluster } from "./cluster.ts";
 import { type Outage, namesOf } from "./scene.ts";
 
 /** An API can't say why a process is gone. */
@@ -40,7 +40,8 @@ function killed(name: string, whom: string, roles: readonly number[], holdMs?: n
     async act(cluster, scene) {
       const victims = (await cluster.roles()).filter((_, role) => roles.includes(role));
       await Promise.all(victims.map((member) => cluster.stop(member, "SIGKILL")));
-      const effect = victims.length > 1 && ({ effect: "no-majority" } as const);
+      const effect =
+        2 * victims.length > cluster.members.length && ({ effect: "no-majority" } as const);
       await scene.during(
         { kinds: ["unreachable"], members: namesOf(...victims), ...effect },
         holdMs,
@@ -59,6 +60,72 @@ export function majorityLost(holdMs?: number): readonly Outage[] {
     killed("no-majority", "the leader and a follower", [0, 1], holdMs),
     killed("no-majority-followers", "both followers", [1, 2], holdMs),
   ];
+}
+
+/** `holdMs`: until a leader without a majority has noticed. */
+export function ofFive(holdMs?: number): readonly Outage[] {
+  return [
+    killed("five-two-down", "the leader and a follower of five", [0, 1], holdMs),
+    killed("five-no-majority", "three followers of five", [1, 2, 3], holdMs),
+    { ...secondFault(holdMs), name: "five-second-fault" },
+  ].map((outage) => ({ ...outage, size: 5 }));
+}
+
+export function secondFault(holdMs?: number): Outage {
+  return {
+    name: "second-fault",
+    did: "Gave a follower a foreign certificate, and 15 s later killed the leader. Repair: both.",
+    hasTls: true,
+    async act(cluster, scene) {
+      const [leader, member] = await cluster.roles();
+      await restartWith(cluster, member, await certificates());
+      await sleep(15_000);
+      await cluster.stop(leader, "SIGKILL");
+      const also = { kinds: ["unreachable"], members: namesOf(leader) } as const;
+      const effect = cluster.members.length < 5 && ({ effect: "no-majority" } as const);
+      await scene.during(
+        { kinds: ["certificate"], members: namesOf(member), also, ...GONE, ...effect },
+        holdMs,
+      );
+      await restartWith(cluster, member, leader.certificates);
+      await cluster.start(leader);
+      await scene.after();
+    },
+  };
+}
+
+export const UNEVEN_LOGS: Outage = {
+  name: "uneven-logs",
+  did:
+    "Copied two logs a minute before the third, whose member restarted meanwhile. Then copied " +
+    "one follower's log before the other follower was killed. Repair: a start.",
+  async act(cluster, scene) {
+    const [leader, follower, last] = await cluster.roles();
+    scene.copyEarly(leader);
+    scene.copyEarly(follower);
+    await sleep(50_000);
+    await restartWith(cluster, last, last.certificates);
+    await cluster.working();
+    await sleep(10_000);
+    await scene.save("working", false);
+    const [, early, victim] = await cluster.roles();
+    scene.copyEarly(early);
+    await sleep(15_000);
+    await cluster.stop(victim, "SIGKILL");
+    await scene.during({ kinds: ["unreachable"], members: namesOf(victim) });
+    await cluster.start(victim);
+    await scene.after();
+  },
+};
+
+async function restartWith(
+  cluster: OutageCluster,
+  member: Member,
+  own: Member["certificates"],
+): Promise<void> {
+  await cluster.stop(member);
+  member.certificates = own;
+  await cluster.start(member);
 }
 
 export function frozen(holdMs?: number): Outage {
@@ -81,17 +148,12 @@ export const CERTIFICATE: Outage = {
   hasTls: true,
   async act(cluster, scene) {
     const [, member] = await cluster.roles();
-    const restartWith = async (own: Member["certificates"]): Promise<void> => {
-      await cluster.stop(member);
-      member.certificates = own;
-      await cluster.start(member);
-    };
     const trusted = member.certificates;
-    await restartWith(await certificates());
+    await restartWith(cluster, member, await certificates());
     // The peer port of etcd shows its certificate. The monitoring of NATS shows only a lost route.
     const api = cluster.program !== "etcd" && GONE;
     await scene.during({ kinds: ["certificate"], members: namesOf(member), ...api });
-    await restartWith(trusted);
+    await restartWith(cluster, member, trusted);
     await scene.after();
   },
 };

@@ -38,6 +38,8 @@ export interface Member {
 }
 
 export interface ClusterOptions {
+  /** Three members by default. */
+  readonly size?: number;
   /** For every member, in the system's own terms. */
   readonly settings?: Settings;
   /** Between the members. */
@@ -73,7 +75,7 @@ export abstract class OutageCluster {
 
   async open(): Promise<void> {
     if (this.#options.hasTls === true) this.trusted = await certificates();
-    for (let count = 0; count < 3; count += 1) await this.plan();
+    for (let count = 0; count < (this.#options.size ?? 3); count += 1) await this.plan();
     for (const member of this.members) await this.launch(member);
     await this.initialize();
     await this.working();
@@ -151,10 +153,15 @@ export abstract class OutageCluster {
   }
 
   /** The leader, then the followers. */
-  async roles(): Promise<readonly [Member, Member, Member]> {
+  async roles(): Promise<readonly [Member, Member, Member, ...Member[]]> {
     const leader = await eventually("a leader", async () => (await this.leaders())[0]);
-    const [first, second] = this.members.filter((member) => member !== leader);
-    return [leader, requireValue(first, "a follower"), requireValue(second, "two followers")];
+    const [first, second, ...rest] = this.members.filter((member) => member !== leader);
+    return [
+      leader,
+      requireValue(first, "a follower"),
+      requireValue(second, "two followers"),
+      ...rest,
+    ];
   }
 
   async leaders(): Promise<readonly Member[]> {

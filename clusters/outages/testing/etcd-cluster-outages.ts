@@ -1,5 +1,5 @@
 /** Outages of a whole etcd cluster, and the recoveries that change what the cluster is. */
-import { eventually } from "../../testing/servers.ts";
+import { eventually, sleep } from "../../testing/servers.ts";
 import type { Etcd } from "./etcd.ts";
 import { type Outage, namesOf } from "./scene.ts";
 
@@ -21,6 +21,22 @@ export const ETCD_CLUSTER_OUTAGES: readonly Outage<Etcd>[] = [
       await etcd.ctl(leader, "compact", "--physical", revision);
       for (const member of etcd.members) await etcd.ctl(member, "defrag");
       await etcd.ctl(leader, "alarm", "disarm");
+      await scene.after();
+    },
+  },
+  {
+    name: "added-without-majority",
+    did: "Added a fourth member that never starts, and killed a follower. Repair: start, remove.",
+    async act(etcd, scene) {
+      const [leader, follower] = await etcd.roles();
+      const unused = follower.ports.other;
+      await etcd.ctl(leader, "member", "add", "new", `--peer-urls=${etcd.peerUrl(unused)}`);
+      await sleep(25_000);
+      await etcd.stop(follower, "SIGKILL");
+      const also = { kinds: ["unreachable"], members: namesOf(follower) } as const;
+      await scene.during({ kinds: ["not-joined"], also, effect: "no-majority" });
+      await etcd.start(follower);
+      await etcd.ctl(leader, "member", "remove", await etcd.idAt(leader, unused));
       await scene.after();
     },
   },

@@ -1,6 +1,7 @@
 /** Compares what `raftglass history --json` says of a saved outage with the truth. */
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { DATA_LOSS } from "../../../src/core/diagnosis/index.ts";
 import { runCommand } from "../../../testing/server/run-command.ts";
 import { freeFolder } from "../../testing/servers.ts";
 import type { OutageRun } from "./systems.ts";
@@ -18,6 +19,7 @@ interface AnswerProblem {
   readonly kind: string;
   readonly members: readonly string[];
   readonly until?: string;
+  readonly next?: { readonly check?: string; readonly command?: string };
 }
 
 export interface Verdict {
@@ -78,8 +80,11 @@ export function verdictOf(moment: Moment, source: Source, answer: Answer): Verdi
   const { cause, isBroken } = moment;
   const shown = source === "bridge" ? cause?.apiShows : undefined;
   const hidden = shown && (shown.length === 0 && isBroken ? "all" : "cause");
-  const isCause = (problem: AnswerProblem): boolean =>
-    cause !== undefined && fits(problem, { ...cause, kinds: [...cause.kinds, ...(shown ?? [])] });
+  const faults = [cause ?? [], cause?.also ?? []].flat().map((each) => ({
+    ...each,
+    kinds: [...each.kinds, ...((source === "bridge" && each.apiShows) || [])],
+  }));
+  const isCause = (problem: AnswerProblem): boolean => faults.some((each) => fits(problem, each));
   const lasting = answer.problems.filter(({ until }) => until === undefined);
   const lingers =
     lasting.length > 0 && lasting.every((one) => LINGERING.has(one.kind) && isCause(one));
@@ -88,10 +93,16 @@ export function verdictOf(moment: Moment, source: Source, answer: Answer): Verdi
   const mistakes: string[] = [];
   if (hidden === "all" && answer.state === "healthy" && truth === "degraded")
     return { mistakes, hidden };
-  if (answer.state !== state) mistakes.push("state");
+  // Logs that end early may leave the state open.
+  const isOpen = source === "logs" && answer.state === "unknown" && Boolean(moment.early?.length);
+  if (answer.state !== state && !isOpen) mistakes.push("state");
+  const isRisky = answer.problems.some(({ next }) => next?.check?.includes(DATA_LOSS));
+  if (isRisky && moment.writers.length > 0) mistakes.push("risky advice");
   if (isBroken) {
     const [first] = answer.problems;
     if (first === undefined || first.until !== undefined || !isCause(first)) mistakes.push("cause");
+    if (faults.length > 1 && !faults.every((each) => lasting.some((one) => fits(one, each))))
+      mistakes.push("second cause");
     if (cause?.effect !== undefined && !lasting.some(({ kind }) => kind === cause.effect))
       mistakes.push(`no ${cause.effect}`);
   } else {
@@ -112,7 +123,7 @@ function fits({ kind, members }: AnswerProblem, cause: Cause): boolean {
   return members.some(isVictim) && (kind === "split-brain" || members.every(isVictim));
 }
 
-async function answerOf(folder: string, source: Source): Promise<Answer> {
+export async function answerOf(folder: string, source: Source): Promise<Answer> {
   const files = readdirSync(folder)
     .filter((name) => (source === "logs" ? name.endsWith(".log") : name === RECORDING))
     .map((name) => join(folder, name));

@@ -1,4 +1,4 @@
-/** A cluster of NATS for outages, with one stream of three replicas. */
+/** A cluster of NATS for outages, with one stream that has a replica on each server. */
 import { writeFile } from "node:fs/promises";
 import { ACCOUNT, ACCOUNTS_WITH_PASSWORDS, type NatsAccount } from "../../testing/nats-accounts.ts";
 import { requestOfNats } from "../../testing/nats-request.ts";
@@ -40,7 +40,9 @@ export class Nats extends OutageCluster {
     const subject = `$JS.API.STREAM.CREATE.${STREAM.name}`;
     await eventually(
       "a stream",
-      async () => (await this.ask(leader, subject, STREAM)) || undefined,
+      async () =>
+        (await this.ask(leader, subject, { ...STREAM, num_replicas: this.members.length })) ||
+        undefined,
     );
   }
 

@@ -32,7 +32,7 @@ export async function recordAll(runs: readonly OutageRun[], folder: string): Pro
   const failed: string[] = [];
   const work = async (_: unknown, place: number): Promise<void> => {
     // Starting takes the most processor time.
-    await sleep(place * 2_000);
+    await sleep(place * 1_500);
     for (let outage = waiting.shift(); outage !== undefined; outage = waiting.shift()) {
       const { name, system } = outage;
       const missing = programsOf(outage).find((program) => versions.get(program) === undefined);

@@ -1,7 +1,15 @@
 /** Keeps writing to a cluster while a script breaks it, and saves the evidence with the truth. */
-import { copyFileSync, existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { basename, join } from "node:path";
 import { sleep } from "../../testing/servers.ts";
+import { tryAdvice } from "./advice.ts";
 import type { ClusterOptions, Member, OutageCluster } from "./cluster.ts";
 import { type Cause, type Failure, type Moment, stateAt } from "./truth.ts";
 
@@ -36,6 +44,7 @@ export class Scene {
   readonly moments: Moment[] = [];
   readonly failures: Failure[] = [];
   readonly #options: SceneOptions;
+  readonly #early = new Map<Member, number>();
   #writing: { isOver: boolean; done?: Promise<void> } = { isOver: true };
 
   constructor(options: SceneOptions) {
@@ -50,6 +59,11 @@ export class Scene {
   async stopWriting(): Promise<void> {
     this.#writing.isOver = true;
     await this.#writing.done;
+  }
+
+  /** The next moment gets this log as it is now, as when logs are collected one by one. */
+  copyEarly(member: Member): void {
+    this.#early.set(member, statSync(member.logFile).size);
   }
 
   /** Leaves the fault in place for a while, and saves that moment. */
@@ -72,7 +86,12 @@ export class Scene {
     mkdirSync(folder, { recursive: true });
     const at = Date.now();
     for (const file of this.#files()) copyFileSync(file, join(folder, basename(file)));
-    const [leaders, writes] = await Promise.all([
+    for (const [{ logFile }, size] of this.#early)
+      truncateSync(join(folder, basename(logFile)), size);
+    const early = namesOf(...this.#early.keys());
+    this.#early.clear();
+    const [steps, leaders, writes] = await Promise.all([
+      isBroken && cause !== undefined ? tryAdvice(folder, cluster) : [],
       cluster.leaders(),
       // On a busy machine a single write may be late.
       Promise.all(
@@ -81,7 +100,7 @@ export class Scene {
     ]);
     const writers = namesOf(...cluster.members.filter((_, index) => writes[index]));
     const moment = { name, at, writers, leaders: namesOf(...leaders), isBroken };
-    this.moments.push({ ...moment, ...(cause && { cause }) });
+    this.moments.push({ ...moment, early, steps, ...(cause && { cause }) });
     const lines = [
       `at ${new Date(at).toISOString()}: ${stateAt(moment)}`,
       `writes succeed through: ${writers.join(", ") || "nobody"}`,

@@ -1,6 +1,6 @@
 /** What came of the outages: a row for each moment and source, and the score. */
 import type { JudgedOutage, OutageRow } from "./judge.ts";
-import { stateAt } from "./truth.ts";
+import { type TriedStep, stateAt } from "./truth.ts";
 
 const HIDDEN = { cause: "the API can't show the cause", all: "the API can't show it; not counted" };
 
@@ -10,6 +10,17 @@ export function scoreOf(rows: readonly OutageRow[]): { right: number; of: number
     right: counted.filter(({ mistakes }) => mistakes.length === 0).length,
     of: counted.length,
   };
+}
+
+/** Those with that result, each with its outage and what it printed. */
+export function stepsOf(rows: readonly OutageRow[], wanted: TriedStep["result"]): string[] {
+  return rows
+    .filter(({ source }) => source === "logs")
+    .flatMap(({ outage, moment: { steps = [] } }) =>
+      steps.flatMap(({ command, result, output }) =>
+        result === wanted ? `${outage}: ${command}\n${output}` : [],
+      ),
+    );
 }
 
 export function outageTable(judged: readonly JudgedOutage[]): string {
@@ -33,6 +44,9 @@ export function outageTable(judged: readonly JudgedOutage[]): string {
     sumOf(`all ${judged.length} runs`, rows),
     `"healthy" at ${healthy.length} of ${instants} instants of failing writes`,
     ...healthy,
+    ...(["worked", "failed", "not run"] as const).map(
+      (result) => `advised commands, ${result}: ${stepsOf(rows, result).length}`,
+    ),
   ].join("\n");
 }
 

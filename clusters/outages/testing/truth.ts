@@ -10,6 +10,8 @@ export interface Cause {
   readonly kinds: readonly ProblemKind[];
   /** Whom it happened to; a problem must name one of them, and nobody else. */
   readonly members?: readonly string[];
+  /** A second fault, in place at the same time. Both must be reported, in either order. */
+  readonly also?: Cause;
   /** An effect that must be reported, too. */
   readonly effect?: ProblemKind;
   /** The API doesn't have the cause: a bridge sees only these kinds, or nothing. */
@@ -27,6 +29,16 @@ export interface Moment {
   /** The fault is still in place. */
   readonly isBroken: boolean;
   readonly cause?: Cause;
+  /** Members whose logs were copied earlier than the others. */
+  readonly early?: readonly string[];
+  readonly steps?: readonly TriedStep[];
+}
+
+/** A command that Raftglass advised, run while the fault was in place. */
+export interface TriedStep {
+  readonly command: string;
+  readonly result: "worked" | "failed" | "not run";
+  readonly output: string;
 }
 
 /** An instant between two failed writes. */
