@@ -36,7 +36,7 @@ test("a panic of bbolt alone does not say that the program is etcd", () => {
   const commandFor = (...lines: string[]) => answerTo(...lines).problems[0]?.next.command;
   expect(answerTo(panic).kinds).toEqual(["corrupt this member"]);
   expect(commandFor(panic)).toBeUndefined();
-  expect(commandFor(at(0, "I | etcdmain: etcd Version: 3.4.3"), panic)).toMatch(/^etcdctl/);
+  expect(commandFor(at(0, "I | etcdmain: etcd Version: 3.4.3"), panic)).toMatch(/ etcdctl /);
 });
 
 test.each([

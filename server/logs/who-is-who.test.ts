@@ -116,7 +116,7 @@ describe("a candidate that needs one vote", () => {
 
 test.each([
   ["2", undefined],
-  [A, "etcdctl --endpoints=URLS endpoint status -w table"],
+  [A, "ETCDCTL_ENDPOINTS=URLS etcdctl endpoint status -w table"],
 ])("only a member with an id like etcd's is asked with etcdctl: %s", (id, command) => {
   const line = `raft2026/03/10 09:00:00 ${id} state.commit 90 is out of range [100, 812]`;
   const { kinds, problems } = answerTo(line);

@@ -1,6 +1,7 @@
 /**
  * A server acts as a member, but the member list doesn't have it. `detail: "count"`: the lists
- * differ in length; `unlisted`: it says so itself; or a key of `OWN`.
+ * differ in length; `unlisted`: it says so itself; `or behind`: those who say so may lag; or a
+ * key of `OWN`.
  */
 import { etcdPage, memberList, step, storedIds } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
@@ -37,7 +38,8 @@ export const NOT_A_MEMBER: KindOfProblem = {
               ? `${isNot} a voter in its own member list, so it ${tense("can't", "couldn't")} ` +
                 `start an election.`
               : `${isNot} in the member list of ${them}, so its messages ` +
-                `${tense("are", "were")} ignored.`,
+                `${tense("are", "were")} ignored.` +
+                (detail === "or behind" ? " That list may be out of date." : ""),
     };
   },
   next: (found) =>

@@ -6,12 +6,13 @@ export const REMOVED: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
 
-  words: ({ who, probably, at }) => ({
+  words: ({ who, probably, at, detail }) => ({
     brief: `${who} was ${probably}removed`,
     label: `${probably}removed`,
     sentence:
       `${who} was ${probably}removed from the cluster, and can't take part as it ` +
-      `is${at && `; that shows ${at}`}.`,
+      `is${at && `; that shows ${at}`}.` +
+      (detail === "or demoted" ? " A demotion to non-voter looks the same." : ""),
   }),
   // NATS keeps its routes to a server that was removed.
   next: (found) =>

@@ -46,8 +46,12 @@ export const KAFKA_SIGNS: readonly TellingLine[] = [
       "Leader sent a voter key (Optional[ReplicaKey(id=2)]) that doesn't match the local key",
     ],
     words: ["a voter key"],
-    pattern: /sent a voter key(?: \S*\(id=(\d+))?.* doesn't match the local key/,
-    read: ([, peer]) => ({ kind: "wrong-address", detail: "taken", peer: peer && node(peer) }),
+    pattern: /sent a voter key(?: \S*\(id=(\d+))?.* doesn't match the local key(?: \(\D*(\d+))?/,
+    // A key is a node id and a directory id.
+    read: ([, peer, own]) =>
+      peer !== undefined && peer === own
+        ? { kind: "lost-data", detail: "reformatted", basis: "inferred" }
+        : { kind: "wrong-address", detail: "taken", peer: peer && node(peer) },
   },
   {
     sample: [

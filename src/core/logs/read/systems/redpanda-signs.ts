@@ -123,6 +123,12 @@ export const REDPANDA_SIGNS: readonly TellingLine[] = [
     sample: ["no-majority", `${GROUP}Vote failed`],
     words: ["ote failed"],
     pattern: new RegExp(`${RAFT}(?:\\[pre-vote: \\w+\\] )?[Vv]ote failed`),
-    read: ([, group]) => ({ kind: "no-majority", group, detail: "timeouts", namesGroup: true, basis: "symptom" }),
+    read: ([, group]) => ({
+      kind: "no-majority",
+      group,
+      detail: "timeouts",
+      namesGroup: true,
+      basis: "symptom",
+    }),
   },
 ];

@@ -108,6 +108,8 @@ const CONNECTIONS: readonly TellingLine[] = [
     read: ([, peer, sender], valueOf) => ({
       kind: "not-a-member",
       peer: peer ?? sender ?? valueOf("remote-peer-id-from"),
+      detail: "or behind",
+      basis: "inferred",
     }),
   },
   {

@@ -206,7 +206,8 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     sample: ["removed", "[INFO]  agent.server.raft: removed ourself, transitioning to follower"],
     words: ["emoved ourself"],
     pattern: /^removed ourself/i,
-    read: () => ({ kind: "removed" }),
+    // A leader that is demoted to a non-voter logs the same.
+    read: () => ({ kind: "removed", detail: "or demoted", basis: "inferred" }),
   },
   {
     sample: [
