@@ -9,6 +9,7 @@ const PROGRAMS = "etcd consul nomad vault nats rabbitmq kafka redpanda tikv ovsd
 ) as Program[];
 const SETTINGS: readonly MemberSettings[] = [
   {},
+  { peerUrl: "https://[::1]:2380" },
   { dataDir: "/var/lib/etcd", clientUrl: "http://10.0.0.1:2379", peerAddress: "db-1.local:2380" },
   { peerCertificate: "/my files/a.crt", clientUrl: "https://[::1]:2379", peerAddress: "[::1]:80" },
 ];
@@ -19,6 +20,7 @@ it("keeps every step that a kind of problem writes", () => {
       program,
       members: ["a", "b"],
       voters: 2,
+      leaders: settings.dataDir === undefined ? [] : ["b"],
       nameOf: String,
       isLearner: () => false,
       lacksLog: () => false,
@@ -27,7 +29,10 @@ it("keeps every step that a kind of problem writes", () => {
     })),
   );
   const found = { members: ["a"], from: 0, count: 1, confidence: "proven", evidence: [] } as const;
-  const variants = [{}, { until: 9 }, { detail: "refused" }, { detail: "name" }, { isFatal: true }];
+  const details = "refused name usage plain distrusts issuer account id differs downgrade".split(
+    " ",
+  );
+  const variants = [{}, { until: 9 }, { isFatal: true }, ...details.map((detail) => ({ detail }))];
   const steps = (Object.keys(KINDS) as ProblemKind[]).flatMap((kind) =>
     setups.flatMap((setup) =>
       variants.map((variant) => problemOf({ ...found, ...variant, kind }, setup).next),
@@ -37,6 +42,16 @@ it("keeps every step that a kind of problem writes", () => {
 });
 
 it.each([
+  "curl -s http://a:8222/jsz",
+  "etcdctl --endpoints=http://a:2379 alarm list",
+  "kafka-metadata-quorum.sh --bootstrap-controller HOST:PORT describe --status",
+])("keeps %j of an older recording", (command) => {
+  expect(safeStep({ check: "Look.", command }).command).toBe(command);
+});
+
+it.each([
+  "reboot --version",
+  "ETCDCTL_ENDPOINTS=$(reboot) etcdctl member list",
   "rm -r /var/lib/etcd",
   "df -h /tmp; reboot",
   "df -h /tmp\nreboot",

@@ -221,7 +221,7 @@ function setupOf(course: Course): Omit<Setup, "voters" | "isLearner"> {
   const { members, settings, signs, facts } = course.history;
   const isOneDay = Math.floor(course.begin / DAY_MS) === Math.floor(course.end / DAY_MS);
   return {
-    ...productBehind(course.system, signs, facts, settings.values()),
+    ...productBehind(signs, facts, settings.values()),
     members: members.map(({ name }) => name),
     nameOf: (name) => displayText(name, 100),
     lacksLog: (name) =>

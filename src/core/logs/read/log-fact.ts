@@ -257,7 +257,7 @@ export interface LogSystem {
 /** What the stages after `read` know of a system. It is plain data, which threads can pass on. */
 export type Habits = Omit<
   LogSystem,
-  "name" | "words" | "lines" | "signs" | "logger" | "looksLikeRaft" | "groups"
+  "name" | "product" | "words" | "lines" | "signs" | "logger" | "looksLikeRaft" | "groups"
 > & { readonly groups?: Omit<GroupNaming, "kindOf"> };
 
 const CLOSED = /EOF|refused|reset by peer|broken pipe|closed by peer/i;

@@ -3,15 +3,16 @@
  * never a cluster.
  */
 import type { MemberSettings } from "../../diagnosis/index.ts";
-import type { LogSystem, LoggedFact, Product } from "./log-fact.ts";
+import type { LoggedFact, Product } from "./log-fact.ts";
 import { textOf } from "./records/wording.ts";
+import { systemNamed } from "./systems/index.ts";
 
 export function productBehind(
-  { product }: Pick<LogSystem, "product"> = {},
   signs: readonly Parameters<typeof textOf>[0][],
   facts: readonly LoggedFact[],
   settings: Iterable<MemberSettings>,
 ): Product {
+  const product = systemNamed(facts[0]?.system)?.product;
   if (typeof product !== "function") return { program: product };
   const paths = Array.from(settings, (own) => `${own.dataDir} ${own.peerCertificate}`);
   return product([...signs.slice(0, 20).map(textOf), ...paths].join("\n"), facts);

@@ -23,7 +23,7 @@ export function systemNamed(name: string | undefined): LogSystem | undefined {
 export function habitsOf(systemName: string | undefined): Habits {
   const system = systemNamed(systemName);
   if (system === undefined) return {};
-  const { name: _n, words: _w, lines: _l, signs: _s, groups, ...habits } = system;
+  const { name: _n, words: _w, lines: _l, signs: _s, product: _p, groups, ...habits } = system;
   if (groups === undefined) return habits;
   const { kindOf: _, ...ofGroups } = groups;
   return { ...habits, groups: ofGroups };

@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { DATA_LOSS } from "./commands.ts";
+import type { Setup } from "./finding.ts";
+import { KINDS, type ProblemKind } from "./kinds.ts";
+import { type Finding, problemOf } from "./problems.ts";
+
+const FOUND = {
+  members: ["a"],
+  others: ["c"],
+  from: 0,
+  count: 2,
+  confidence: "proven",
+  evidence: [],
+} as const;
+/** Only c is left. */
+const OUTAGE: Setup = {
+  program: "etcd",
+  members: ["a", "b", "c"],
+  voters: 3,
+  nameOf: String,
+  isOut: (uuid) => uuid !== "c",
+  isLearner: () => false,
+  lacksLog: () => false,
+  settingsOf: (uuid) => ({ clientUrl: `http://${uuid}:1`, peerUrl: `http://${uuid}:2` }),
+  time: String,
+};
+const ALL = Object.keys(KINDS) as ProblemKind[];
+
+function stepOf(
+  kind: ProblemKind,
+  setup: Partial<Setup> = {},
+  found: Partial<Finding> = {},
+): string {
+  return Object.values(problemOf({ ...FOUND, kind, ...found }, { ...OUTAGE, ...setup }).next).join(
+    " ",
+  );
+}
+
+test.each([
+  ["etcd", /etcdctl (?:member|alarm) list/],
+  ["kafka", /kafka-metadata-quorum/],
+  ["vault", /list-peers/],
+  ["redpanda", /brokers list/],
+] as const)("%s gets a command that needs a leader only while it has one", (program, command) => {
+  for (const kind of ALL) expect(stepOf(kind, { program })).not.toMatch(command);
+  expect(stepOf("wrong-address", { program, leaders: ["c"] })).toMatch(command);
+});
+
+test.each(["etcd", "nats"] as const)("a member of %s that is out isn't asked", (program) => {
+  // In these the member runs, and only its own answer shows the problem.
+  const own = ["other-cluster", "split-brain", "quota"];
+  for (const kind of ALL.filter((each) => !own.includes(each)))
+    expect(stepOf(kind, { program })).not.toMatch(/\/\/[ab]:/);
+});
+
+test.each(["k3s", "rke2", "pd"] as const)("%s gets its own tools and procedure", (embedder) => {
+  for (const kind of ALL) expect(stepOf(kind, { embedder })).not.toMatch(/etcdctl|op-guide/);
+  expect(stepOf("no-majority", { embedder })).toMatch(new RegExp(`https://docs.*${embedder}`));
+});
+
+test("only a majority that is known to be gone gets a procedure that can lose data", () => {
+  expect(ALL.filter((kind) => /lose data|recovery/.test(stepOf(kind)))).toEqual(["no-majority"]);
+  expect(stepOf("no-majority", {}, { confidence: "probable" })).not.toContain(DATA_LOSS);
+  expect(stepOf("no-majority", { isOut: (uuid) => uuid === "a" })).not.toContain(DATA_LOSS);
+  expect(stepOf("no-majority", { voters: undefined })).not.toContain(DATA_LOSS);
+});
+
+test.each([
+  ["certificate", "usage", "-ext extendedKeyUsage"],
+  ["certificate", "distrusts", "openssl verify"],
+  ["crash", "invalid downgrade", "etcd --version"],
+  ["other-cluster", undefined, "http://a:2/members http://c:2/members -i"],
+] as const)("the command for %s (%s) can show the cause", (kind, detail, words) => {
+  expect(stepOf(kind, {}, { detail })).toContain(words);
+});
+
+test("an address that is not known may need TLS", () => {
+  expect(stepOf("restored", { settingsOf: () => ({}) })).toContain("With TLS");
+  expect(stepOf("restored")).not.toContain("TLS");
+});
