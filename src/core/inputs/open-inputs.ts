@@ -32,17 +32,19 @@ interface Survey {
 export async function openInputs(files: readonly NamedBytes[]): Promise<OpenedInput> {
   const notes = new Notes();
   const surveys: Survey[] = [];
+  let withLogs: Survey | undefined;
   let refused: RefusedInput | undefined;
   for (const file of files) {
     try {
-      surveys.push(await survey(file));
+      const found = await survey(file, withLogs !== undefined);
+      surveys.push(found);
+      if (found.type === "logs") withLogs ??= found;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       refused ??= refusalOf(error);
       notes.skip(error);
     }
   }
-  const withLogs = surveys.find(({ type }) => type === "logs");
   const recordings = surveys.flatMap((found) => found.recordings);
   const [first] = recordings;
   if (surveys.length === 0) {
@@ -73,17 +75,23 @@ function refusalOf(error: unknown): RefusedInput {
   return { type: "refused", name: error.file, sentence: error.message };
 }
 
-async function survey(file: NamedBytes): Promise<Survey> {
+/** `hasLogs`: an earlier file is a log, so any text may be taken for one. */
+async function survey(file: NamedBytes, hasLogs: boolean): Promise<Survey> {
   const recordings: FoundRecording[] = [];
   const others = new Notes();
   let count = 0;
   try {
     for await (const { name, kind, isInArchive } of textsIn(file, others.skipInArchive)) {
       count += 1;
+      // A bundle has thousands, and a look at each takes long.
+      const isManifest = isInArchive && name.endsWith(".yaml");
       if (kind.type === "messages") {
         recordings.push({ file, name, kind });
         if (!isInArchive) break;
-      } else if (recordings.length === 0 && (kind.type === "log" || count >= TEXTS_LOOKED_AT))
+      } else if (
+        recordings.length === 0 &&
+        (hasLogs || count >= TEXTS_LOOKED_AT || (!isManifest && kind.isLog()))
+      )
         return { file, type: "logs", recordings, others };
       else others.skipOther(name);
     }

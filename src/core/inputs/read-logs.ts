@@ -1,9 +1,16 @@
 /** Reads what logs say about Raft, or says that they say nothing. */
 import { countOf } from "../base/index.ts";
-import { LogReader, type ReadLogs, exceededLimit, unreadSentence } from "../logs/index.ts";
+import {
+  LogReader,
+  type ReadLogs,
+  exceededLimit,
+  logProbe,
+  unreadSentence,
+} from "../logs/index.ts";
 import { InputError, type NamedBytes } from "./input-types.ts";
 import { Notes } from "./notes.ts";
 import type { ReadAhead, SizedFile, ThreadEvent } from "./read-ahead.ts";
+import { type TextSink, sieve } from "./sieve.ts";
 import { textsIn } from "./texts-in.ts";
 
 interface NamedText {
@@ -34,6 +41,8 @@ const SUPPORTED =
 const MORE = "the lines before and after the trouble began, and the other members' logs.";
 /** What is kept of all logs together. A line about Raft gives one fact, or a few. */
 const FACTS_LIMIT = 2_000_000;
+/** After so many texts without facts it is a bundle, whose other texts are searched first. */
+const OTHERS_READ = 10;
 const UNDATED = "Lines without a date and time are all placed at 00:00:00.";
 
 /**
@@ -54,12 +63,17 @@ export async function readLogs(
   const partly = new Notes();
   let limit: InputError | undefined;
   const mostFacts = Math.min(FACTS_LIMIT, room);
+  const [files, probe] = [new Set<string>(), logProbe(year)];
+  let others = 0;
   for await (const text of opened.texts) {
     const { name, file = name } = text;
     const before = reader.factsFound;
     const packed = await ahead?.take(file);
+    const open = (): TextSink => reader.open(name, true);
+    files.add(name);
     try {
-      if (packed === undefined) await readText(reader, text, options);
+      if (packed === undefined)
+        await readText(reader, others < OTHERS_READ ? open() : sieve(probe, open), text, options);
       else reader.absorb(packed);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -67,12 +81,13 @@ export async function readLogs(
       if (error.fault === "limit") limit ??= error;
     }
     if (reader.weight > mostFacts) throw new InputError(name, tooManyText(mostFacts), "limit");
+    if (reader.factsFound === before) others += 1;
     onRead?.(name, reader.factsFound > before);
   }
-  if (partly.lacksLines || opened.lacksLines === true) reader.missLines();
   const isUndated = reader.takeUndated();
   const skipped = [...new Set([...partly.sentences, ...opened.notes])];
-  const logs = { ...reader.result, skipped };
+  const logs = { ...reader.result, files: [...files], skipped };
+  if (partly.lacksLines || opened.lacksLines) logs.missing = { from: -Infinity, to: Infinity };
   if (logs.facts.length === 0 && limit !== undefined) throw limit;
   const excess = exceededLimit(logs);
   if (excess !== undefined) throw new InputError(logs.files.at(-1) ?? "", excess, "limit");
@@ -82,10 +97,10 @@ export async function readLogs(
 /** Stops once the reader has more facts than there is room for. */
 async function readText(
   reader: LogReader,
-  { name, parts, isPlain }: NamedText,
+  file: TextSink,
+  { parts, isPlain }: NamedText,
   { onUsed, onUnpacked, ahead, room = Infinity }: ReadOptions,
 ): Promise<void> {
-  const file = reader.open(name, true);
   try {
     for await (const part of parts) {
       file.add(part);
@@ -111,7 +126,12 @@ export async function readAlone(
       const isPlain = start !== undefined;
       if (isInArchive || kind.type === "messages" || (options.takesOnlyPlain && !isPlain))
         return { type: "read" };
-      await readText(reader, { name, parts: content.pieces(), isPlain }, options);
+      await readText(
+        reader,
+        reader.open(name, true),
+        { name, parts: content.pieces(), isPlain },
+        options,
+      );
     }
   } catch {
     return { type: "read" };

@@ -30,7 +30,8 @@ export type TextKind =
       /** It continues where another recording ended. */
       readonly isContinuation?: boolean;
     }
-  | { readonly type: "log" | "other" }
+  /** Asking takes a while. */
+  | { readonly type: "text"; readonly isLog: () => boolean }
   | ({ readonly type: "refused" } & FileRefusal);
 
 const REPLAY_PAGE = /^\s*<[^]*?<title>[^<]*\bRaftglass<\/title>/;
@@ -54,7 +55,7 @@ export function textKindOf(beginning: string): TextKind {
   }
   // A store's rows may begin with a number too.
   if (ROW.test(beginning) && !/"type\\?":/.test(beginning) && looksLikeLog(beginning))
-    return { type: "log" };
+    return { type: "text", isLog: () => true };
   if (read !== undefined || LONG_LINE.test(beginning))
     return { type: "messages", form: "recording" };
   const event = EVENT.exec(beginning)?.[1];
@@ -64,9 +65,9 @@ export function textKindOf(beginning: string): TextKind {
     if (isMessage(first) || LONG_MESSAGE.test(beginning) || isRecordingValue(first))
       return { type: "messages", form: "json" };
   }
-  if (beginning.split("\n").some((line) => frameInLine(line) !== undefined))
+  if (beginning.split("\n").some((line) => line.includes("}") && frameInLine(line) !== undefined))
     return { type: "messages", form: "printed" };
-  return { type: looksLikeLog(beginning) ? "log" : "other" };
+  return { type: "text", isLog: () => looksLikeLog(beginning) };
 }
 
 /** A message of the Export API, or several in a list. */

@@ -10,7 +10,7 @@ import { type OnSkip, type UnpackedFile, unpack } from "./unpack/unpack.ts";
 /** Its bytes are UTF-8 without a byte-order mark, whatever the file's encoding. */
 export interface FoundText {
   readonly name: string;
-  readonly kind: TextKind;
+  readonly kind: Exclude<TextKind, { type: "refused" }>;
   readonly content: ByteReader;
   /** Where the text begins in the file, if the file holds exactly these bytes. */
   readonly start: number | undefined;

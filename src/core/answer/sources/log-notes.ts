@@ -75,15 +75,17 @@ function unusedFilesNotes(history: LogHistory): readonly string[] {
   const { members, signs } = history;
   const lacksLog = !history.areAllMembersKnown || members.some(({ files }) => files.length === 0);
   const hosts = lacksLog ? history.unusedHosts : [];
-  const noun = hosts.length > 0 ? "more log" : "more file";
+  const noun = hosts.length > 0 ? "other log" : "other file";
   const unused = [...history.unusedFiles, ...hosts.map((host) => `the log of ${host}`)];
   if (members.length === 0 || unused.length === 0) return [];
   const writers = new Set(members.flatMap(({ name, files }) => (files.length > 0 ? name : [])));
   const hasLog = (name?: string): boolean => name === undefined || writers.has(name);
-  const named = unused.slice(0, FILES_NAMED).map((file) => displayText(fileText(file), 200));
-  const more = unused.length > FILES_NAMED ? [countOf(unused.length - FILES_NAMED, noun)] : [];
-  const files = listOf([...named, ...more]);
-  if (writers.size === members.length && signs.every(({ peer }) => hasLog(peer)))
+  const files =
+    unused.length > FILES_NAMED
+      ? countOf(unused.length, noun)
+      : listOf(unused.map((file) => displayText(fileText(file), 200)));
+  const isWhole = writers.size === members.length && signs.every(({ peer }) => hasLog(peer));
+  if (isWhole || unused.length > FILES_NAMED)
     return [`Raftglass found no event of a member in ${files}.`];
   return [
     `No line of ${files} was used. A member without a log may have written ` +

@@ -17,11 +17,12 @@ const CHECKSUM = { from: 148, to: 156 } as const;
 export function isTar(head: Uint8Array): boolean {
   if (head.length < TAR_HEADER_BYTES || head[0] === 0) return false;
   const { from, to } = CHECKSUM;
-  const written = new TextDecoder().decode(head.subarray(from, to));
-  const sum = head
-    .subarray(0, TAR_HEADER_BYTES)
-    .reduce((total, byte, at) => total + (at >= from && at < to ? 0x20 : byte), 0);
-  return /^ *[0-7]+[ \0]*$/.test(written) && Number.parseInt(written, 8) === sum;
+  const written = String.fromCharCode(...head.subarray(from, to));
+  if (!/^ *[0-7]+[ \0]*$/.test(written)) return false;
+  let sum = 0;
+  for (let at = 0; at < TAR_HEADER_BYTES; at += 1)
+    sum += at >= from && at < to ? 0x20 : (head[at] as number);
+  return Number.parseInt(written, 8) === sum;
 }
 
 /** `archive`: its name, for the sentences. Links and devices are files without bytes. */

@@ -2,7 +2,8 @@
 import { groupBy } from "../../base/index.ts";
 import { oldestFirst } from "../read/forms/oldest-first.ts";
 import { groupStretches, stretchesOf } from "../read/records/stretches.ts";
-import { NOTICE_MS } from "../read/times.ts";
+import { isOfRaft } from "../read/log-fact.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { type MemberFact, type Members, findMembers, othersIn } from "./members/members.ts";
 import { SameNames } from "./members/same-names.ts";
@@ -20,9 +21,6 @@ export interface RaftGroup {
   /** With the facts of all their groups. */
   readonly members: Members;
 }
-
-const AT_ONCE_MS = 1_000;
-const OF_RAFT: ReadonlySet<string> = new Set(["role", "follows", "voted", "pinged"]);
 
 /** The groups with the most elections come first. */
 export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
@@ -76,16 +74,16 @@ function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   );
   if (areAlike) return facts;
   const programs = new Map<string, Set<string | undefined>>();
-  const isOfRaft = ({ system, program }: LoggedFact): boolean =>
+  const isKnown = ({ system, program }: LoggedFact): boolean =>
     programs.get(system)?.has(program) === true;
   const doubtful = facts.filter((logged) => {
-    if (isOfRaft(logged)) return false;
+    if (isKnown(logged)) return false;
     const { fact, system, program } = logged;
-    if (!OF_RAFT.has(fact.type)) return true;
+    if (!isOfRaft(fact)) return true;
     programs.set(system, (programs.get(system) ?? new Set([undefined])).add(program));
     return false;
   });
-  return programs.size === 0 || doubtful.every(isOfRaft) ? facts : facts.filter(isOfRaft);
+  return programs.size === 0 || doubtful.every(isKnown) ? facts : facts.filter(isKnown);
 }
 
 /** Kafka's brokers only watch. They stay, as learners, while most voters' logs are missing. */
@@ -120,7 +118,7 @@ function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[
     const repeat = repeats.get(writer);
     repeats.delete(writer);
     if (fact.leader === undefined) {
-      if (repeat && logged.time.at - repeat.time.at <= AT_ONCE_MS) stale.add(repeat);
+      if (repeat && logged.time.at - repeat.time.at <= CLOCK_ERROR_MS) stale.add(repeat);
       continue;
     }
     const key = `${writer}\n${logged.term}`;

@@ -29,7 +29,7 @@ const WEIGHTS = { election: 3, group: 2 } as const;
 /** What stands in a name's place where the line was cut. */
 const CUT_NAME = /^["{]|^\[cut|>$/;
 
-interface PackedFactLog extends Pick<FactLog, "systems" | "products" | "machines"> {
+interface PackedFactLog extends Pick<FactLog, "products" | "machines"> {
   readonly facts: PackedFacts;
   readonly signs: PackedSigns;
 }
@@ -54,7 +54,6 @@ export class FactLog {
   readonly #writers = new Map<string, LogSystem>();
   /** The system of a writer's routine lines, which tell whose crash a later line is. */
   readonly #suspects = new Map<string, LogSystem>();
-  readonly #systems = new Set<string>();
   /** The terms of elections; where a line has none, a number below zero. */
   readonly #elections = new Set<number>();
   readonly #groups = new Set<string>();
@@ -63,10 +62,6 @@ export class FactLog {
 
   get signs(): readonly LoggedSign[] {
     return this.#signs.signs;
-  }
-
-  get systems(): readonly string[] {
-    return [...this.#systems];
   }
 
   get products(): ReadonlyMap<string, string> {
@@ -118,10 +113,7 @@ export class FactLog {
     this.#noticeMachine(place, unwrapped);
     // The next line is usually from the same system.
     if (system !== this.likely[0]) this.likely = systemsFrom(system);
-    if (system !== this.#writers.get(writer)) {
-      this.#systems.add(system.name);
-      this.#writers.set(writer, system);
-    }
+    if (system !== this.#writers.get(writer)) this.#writers.set(writer, system);
     for (let at = 0; at < facts.length; at += 1) {
       const { fact, member, group: said } = facts[at] as OwnedFact;
       const group = sharedName(said);
@@ -135,20 +127,13 @@ export class FactLog {
 
   pack(): PackedFactLog {
     const [facts, signs] = [packFacts(this.facts), packSigns(this.#signs.signs)];
-    return {
-      facts,
-      signs,
-      systems: this.systems,
-      products: this.products,
-      machines: this.machines,
-    };
+    return { facts, signs, products: this.products, machines: this.machines };
   }
 
   /** Takes over what another log holds of other files. */
-  absorb({ facts, signs, systems, products, machines }: PackedFactLog): void {
+  absorb({ facts, signs, products, machines }: PackedFactLog): void {
     unpackFacts(facts, (record) => this.#keep(record));
     for (const sign of unpackSigns(signs)) this.#signs.signs.push(sign);
-    for (const system of systems) this.#systems.add(system);
     for (const [source, product] of products) this.#products.latest.set(source, product);
     for (const [source, machine] of machines) this.machines.set(source, machine);
   }

@@ -1,12 +1,11 @@
 /** What the times of all lines say of each file: where it begins and ends, and in which order. */
+import { groupBy } from "../../base/index.ts";
 import { type FactLog, writerOf } from "./fact-log.ts";
 import type { LineOrder } from "./forms/line-order.ts";
 import type { LogEdges } from "./log-edges.ts";
 import type { ClockWatch, TimeJump } from "./clock-watch.ts";
 
 export interface FileTimes {
-  /** All that were read, also those without a time. */
-  readonly files: readonly string[];
   /** The timestamp of each file's first line, as written. */
   readonly begins: ReadonlyMap<string, number>;
   /** The timestamp of each writer's last line, as written; keyed by `writerOf`. */
@@ -24,6 +23,7 @@ export interface FileTimes {
   readonly isOrderAssumed: boolean;
 }
 
+/** The lines of a file; in the output of `tail`, those of one of its files. */
 export interface TimedSection {
   readonly file: string;
   /** In the output of `tail`, the name of one of its files. */
@@ -33,56 +33,47 @@ export interface TimedSection {
   readonly order: LineOrder;
 }
 
-/** `parts`: in the order of their files; another thread may have worked out some. */
-export function fileTimesOf(parts: readonly (TimedSection | FileTimes)[], log: FactLog): FileTimes {
-  const sections = parts.filter((part) => "file" in part);
-  const own = timesOfSections(sections, log);
-  const all = [own, ...parts.filter((part) => "files" in part)];
-  const entries = <Entry>(of: (times: OwnTimes) => Iterable<Entry>): readonly Entry[] =>
-    all.flatMap((times) => [...of(times)]);
+/** As plain data, which another thread can send. */
+export function timesOf({ file, header, edges, watch, order }: TimedSection, log: FactLog) {
+  const { isUnordered, earliest } = order.steps;
+  const ends = Array.from(
+    edges.lastLines(order.steps),
+    ({ host = header, program, at }) =>
+      [writerOf({ source: log.sourceOf(file, host), program }), at] as const,
+  );
+  const small = edges.jumps.filter(({ line }) => watch.jumps.every((jump) => jump.line !== line));
+  const named = (jumps: readonly TimeJump[]): readonly TimeJump[] =>
+    isUnordered ? [] : jumps.map((jump) => ({ ...jump, host: jump.host ?? header }));
   return {
-    files: [...new Set(parts.flatMap((part) => ("file" in part ? part.file : part.files)))],
-    begins: new Map(entries(({ begins }) => begins)),
-    ends: new Map(entries(({ ends }) => ends)),
-    timeJumps: new Map(entries(({ timeJumps }) => timeJumps)),
-    stepsBack: new Map(entries(({ stepsBack }) => stepsBack)),
-    unordered: new Set(entries(({ unordered }) => unordered)),
-    newestFirst: new Set(entries(({ newestFirst }) => newestFirst)),
-    turned: new Set(entries(({ turned }) => turned)),
-    isOrderAssumed: all.some(({ isOrderAssumed }) => isOrderAssumed),
+    file,
+    begin: isUnordered ? Math.min(earliest, edges.begin ?? Infinity) : edges.begin,
+    ends,
+    jumps: named(watch.jumps),
+    steps: edges.isNewestFirst ? [] : named([...watch.jumps, ...small]),
+    isUnordered,
+    isTurned: order.isTurned,
+    isNewestFirst: order.isTurned || edges.isNewestFirst,
+    isOrderAssumed: order.decidesState,
   };
 }
 
-type OwnTimes = Omit<FileTimes, "files">;
+export type SectionTimes = ReturnType<typeof timesOf>;
 
-function timesOfSections(sections: readonly TimedSection[], log: FactLog): OwnTimes {
-  const [begins, ends] = [new Map<string, number>(), new Map<string, number>()];
-  const timeJumps = new Map<string, readonly TimeJump[]>();
-  const stepsBack = new Map<string, readonly TimeJump[]>();
-  const [unordered, newestFirst, turned] = [
-    new Set<string>(),
-    new Set<string>(),
-    new Set<string>(),
-  ];
-  for (const { file, header, edges, watch, order } of sections) {
-    const { isUnordered, earliest } = order.steps;
-    for (const { host = header, program, at } of edges.lastLines(order.steps))
-      ends.set(writerOf({ source: log.sourceOf(file, host), program }), at);
-    const begin = isUnordered ? Math.min(earliest, edges.begin ?? Infinity) : edges.begin;
-    if (begin !== undefined) begins.set(file, Math.min(begin, begins.get(file) ?? Infinity));
-    if (order.isTurned) turned.add(file);
-    if (order.isTurned || edges.isNewestFirst) newestFirst.add(file);
-    const add = (all: typeof timeJumps, jumps: readonly TimeJump[]): unknown =>
-      all.set(file, [
-        ...(all.get(file) ?? []),
-        ...jumps.map((jump) => ({ ...jump, host: jump.host ?? header })),
-      ]);
-    if (isUnordered) unordered.add(file);
-    else add(timeJumps, watch.jumps);
-    if (isUnordered || edges.isNewestFirst) continue;
-    const small = edges.jumps.filter(({ line }) => watch.jumps.every((jump) => jump.line !== line));
-    add(stepsBack, [...watch.jumps, ...small]);
-  }
-  const isOrderAssumed = sections.some(({ order }) => order.decidesState);
-  return { begins, ends, timeJumps, stepsBack, unordered, newestFirst, turned, isOrderAssumed };
+export function fileTimesOf(sections: readonly SectionTimes[]): FileTimes {
+  const files = [...groupBy(sections, ({ file }) => file)];
+  const listed = <Item>(itemsOf: (section: SectionTimes) => Item | readonly Item[]) =>
+    files.map(([file, own]) => [file, own.flatMap(itemsOf)] as const);
+  const where = (key: keyof SectionTimes): ReadonlySet<string> =>
+    new Set(sections.flatMap((section) => (section[key] ? section.file : [])));
+  const begins = listed(({ begin }) => begin ?? []).filter(([, times]) => times.length > 0);
+  return {
+    begins: new Map(begins.map(([file, times]) => [file, times.reduce((a, b) => Math.min(a, b))])),
+    ends: new Map(sections.flatMap(({ ends }) => ends)),
+    timeJumps: new Map(listed(({ jumps }) => jumps)),
+    stepsBack: new Map(listed(({ steps }) => steps)),
+    unordered: where("isUnordered"),
+    newestFirst: where("isNewestFirst"),
+    turned: where("isTurned"),
+    isOrderAssumed: where("isOrderAssumed").size > 0,
+  };
 }

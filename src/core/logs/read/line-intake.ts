@@ -73,8 +73,7 @@ export class LineIntake {
       candidate.line.time === undefined && hasRaftWords(candidate.line, candidate.text);
     if (isSorted && candidate.line.time === undefined && !namesWriter(candidate)) {
       this.#skip(place, candidate);
-      if (candidate.found?.facts?.length || candidate.marks & MARK.sign)
-        this.#unread.miss(undefined);
+      if (candidate.found?.facts?.length || candidate.marks & MARK.sign) this.#unread.miss(file);
     } else if (time === undefined) {
       if (this.#undated.length < UNDATED_LIMIT) this.#undated.push({ ...place, candidate });
       else this.#skip(place, candidate);
@@ -84,7 +83,7 @@ export class LineIntake {
     else if (this.#take(place as FactPlace, candidate)) {
       order.use(candidate);
       if (LONE_FIELD.test(candidate.text)) this.#unread.assume("fields", file);
-      if (isBorrowed) this.#unread.miss(undefined);
+      if (isBorrowed) this.#unread.miss(file);
       const isTurned =
         (order.isTurned || order.steps.isNewestFirst) && candidate.line.time === undefined;
       if (isBorrowed || isTurned || (hasLateBanner && !isSorted)) this.#unread.assume("time", file);
@@ -129,7 +128,7 @@ export class LineIntake {
     // Banners have no time, and any program may say that it starts.
     const tells = found?.facts?.some(({ fact }) => "other" in fact || "term" in fact);
     const isRaft = found?.facts?.length !== 0 && (tells || hasRaftWords(line, text));
-    if (!isRaft && !tellsOfProblem({ text, marks }, line, found)) return;
-    this.#unread.add({ file, line: number, text }, undefined);
+    const isKnown = tells || tellsOfProblem({ text, marks }, line, found);
+    if (isRaft || isKnown) this.#unread.add({ file, line: number, text }, undefined, isKnown);
   }
 }

@@ -277,6 +277,11 @@ export interface LineSigns {
   readonly said: string;
 }
 
+/** Only a member of a cluster logs this. */
+export function isOfRaft({ type }: KeptFact): boolean {
+  return type === "role" || type === "follows" || type === "voted" || type === "pinged";
+}
+
 type Stamped = Pick<LoggedFact, "line" | "source" | "time">;
 
 /** The lines within one record have the same number. */

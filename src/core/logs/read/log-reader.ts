@@ -3,7 +3,13 @@ import { ClockWatch } from "./clock-watch.ts";
 import { FactLog } from "./fact-log.ts";
 import { FileContext } from "./file-context.ts";
 import { SUBJECTS, type Subject, subjectsOfAll } from "./filtered-lines.ts";
-import { type FileTimes, type TimedSection, fileTimesOf } from "./file-times.ts";
+import {
+  type FileTimes,
+  type SectionTimes,
+  type TimedSection,
+  fileTimesOf,
+  timesOf,
+} from "./file-times.ts";
 import { FileBlocks } from "./forms/file-blocks.ts";
 import { JOINED_LIMIT, aroundJoined, joinedLinesIn } from "./forms/joined-lines.ts";
 import { LineOrder } from "./forms/line-order.ts";
@@ -11,6 +17,7 @@ import { TurnedLog } from "./forms/turned-log.ts";
 import { LineIntake } from "./line-intake.ts";
 import { LogEdges } from "./log-edges.ts";
 import type { LinePlace, LoggedFact } from "./log-fact.ts";
+import { MembersLogs } from "./members-logs.ts";
 import { MessageFinder, hasRaftWords, holdsSeveralLines } from "./message-finder.ts";
 import { AlikeLines } from "./search/alike-lines.ts";
 import { type LineBlock, MARK } from "./search/line-block.ts";
@@ -24,6 +31,8 @@ import { GREP } from "./wrappers/unwrap.ts";
 export type { LinePlace, LoggedFact };
 
 export interface ReadLogs extends Unread, FileTimes {
+  /** All that were read, also those that are no member's log. */
+  readonly files: readonly string[];
   /** File by file, in the order of their lines. */
   readonly facts: readonly LoggedFact[];
   /** What lines say about problems, in the same order. */
@@ -45,31 +54,34 @@ export interface ReadLogs extends Unread, FileTimes {
 /** What a reader of one whole file has found, as it can be sent to another thread. */
 export interface PackedLog extends Pick<ReadLogs, "lines" | "raftLines" | "objectFiles"> {
   readonly log: ReturnType<FactLog["pack"]>;
-  readonly unread: ReturnType<UnreadLines["pack"]>;
-  readonly times: FileTimes;
-  readonly subjects: readonly Subject[];
+  readonly unread: UnreadLines["files"];
+  readonly sections: readonly Summary[];
   readonly warnings: readonly ShapeTally[];
 }
 
-/** The lines of a file; in the output of `tail`, those of one of its files. */
+type Summary = SectionTimes & Pick<ReadLogs, "subjects">;
+
 interface Section extends TimedSection {
   readonly context: FileContext;
   readonly finder: MessageFinder;
   readonly warnings: WarningCollector;
+  subjects: readonly Subject[];
 }
 
 export class LogReader {
   readonly #year: number;
   readonly #log = new FactLog();
-  readonly #sections: (Section | FileTimes)[] = [];
+  readonly #sections: (Section | Summary)[] = [];
   readonly #objectFiles = new Map<string, RegExp>();
   readonly #alike = new AlikeLines();
   readonly #unread = new UnreadLines();
   readonly #warnings = new WarningCollector();
+  /** Of files without facts. They must not push out those of members. */
+  readonly #otherWarnings = new WarningCollector();
+  readonly #membersLogs = new MembersLogs();
   readonly #intake: LineIntake;
   #lines = 0;
   #raftLines = 0;
-  #subjects = SUBJECTS;
 
   /** `year`: used for timestamps without one, unless the file gives it. */
   constructor(year: number) {
@@ -126,7 +138,7 @@ export class LogReader {
       if (doubtfulKey && this.factsFound > factsBefore)
         this.#unread.assume("label", file, doubtfulKey);
       for (const doubt of blocks.doubts) this.#unread.assume(doubt, file);
-      if (isWhole) this.#warnings.absorb(warnings.tallies);
+      if (isWhole) this.#keepWarnings(warnings.tallies, factsBefore);
       if (isWhole && this.factsFound > factsBefore) this.#intake.skipUndated(file);
     };
     return { add: (part) => blocks.add(part), end };
@@ -137,31 +149,25 @@ export class LogReader {
     if (this.#intake.hasUndated) return undefined;
     return {
       log: this.#log.pack(),
-      unread: this.#unread.pack(),
-      times: fileTimesOf(this.#sections, this.#log),
+      unread: this.#unread.files,
+      sections: this.#sections.map((section) => this.#summaryOf(section)),
       lines: this.#lines,
       raftLines: this.#raftLines,
-      subjects: this.#subjects,
       objectFiles: this.#objectFiles,
-      warnings: this.#warnings.tallies,
+      warnings: [...this.#warnings.tallies, ...this.#otherWarnings.tallies],
     };
   }
 
   /** In place of opening a whole file. */
   absorb(packed: PackedLog): void {
+    const factsBefore = this.factsFound;
     this.#log.absorb(packed.log);
-    this.#unread.absorb(packed.unread);
-    this.#sections.push(packed.times);
+    for (const [file, tally] of packed.unread) this.#unread.files.set(file, tally);
+    for (const section of packed.sections) this.#sections.push(section);
     this.#lines += packed.lines;
     this.#raftLines += packed.raftLines;
-    this.#subjects = this.#subjects.filter((subject) => packed.subjects.includes(subject));
     for (const [file, end] of packed.objectFiles) this.#objectFiles.set(file, end);
-    this.#warnings.absorb(packed.warnings);
-  }
-
-  /** Some lines are missing, and it is not known which. */
-  missLines(): void {
-    this.#unread.miss(undefined);
+    this.#keepWarnings(packed.warnings, factsBefore);
   }
 
   /** After the last file. Returns whether lines without a time are used, as no line has one. */
@@ -187,30 +193,50 @@ export class LogReader {
     return this.#log.weight;
   }
 
-  /** The result for all lines so far. */
+  /** The result for all lines so far: of the members' logs, or of all files if there is none. */
   get result(): ReadLogs {
-    const { facts, signs, systems, products, machines } = this.#log;
+    const { facts, signs, products, machines } = this.#log;
+    const writers = this.#membersLogs.choose(facts);
+    const chosen = new Set(writers.map(({ file }) => file));
+    const isChosen = (file: string): boolean =>
+      chosen.size === 0 || chosen.has(file) || this.#unread.files.get(file)?.isOfRaft === true;
+    const sections = this.#sections.flatMap((each) =>
+      isChosen(each.file) ? this.#summaryOf(each) : [],
+    );
     return {
       facts,
       signs,
-      systems,
-      ...fileTimesOf(this.#sections, this.#log),
+      files: [...new Set(this.#sections.map(({ file }) => file))],
+      systems: [...new Set(writers.map(({ system }) => system))],
+      ...fileTimesOf(sections),
       products,
       machines,
-      ...this.#unread.result,
+      ...this.#unread.of(isChosen),
       lines: this.#lines,
       raftLines: this.#raftLines,
-      subjects: this.#subjects,
+      subjects: SUBJECTS.filter((each) => sections.every((own) => own.subjects.includes(each))),
       objectFiles: this.#objectFiles,
-      warnings: this.#warnings.tallies,
+      warnings: [...this.#warnings.tallies, ...this.#otherWarnings.tallies].filter(({ file }) =>
+        isChosen(file),
+      ),
     };
+  }
+
+  #summaryOf(section: Section | Summary): Summary {
+    if (!("context" in section)) return section;
+    return { ...timesOf(section, this.#log), subjects: section.subjects };
+  }
+
+  #keepWarnings(tallies: readonly ShapeTally[], factsBefore: number): void {
+    (this.factsFound > factsBefore ? this.#warnings : this.#otherWarnings).absorb(tallies);
   }
 
   #newSection(file: string, header: string | undefined, warnings: WarningCollector): Section {
     const context = new FileContext(this.#year);
     const [watch, edges] = [new ClockWatch(context), new LogEdges(context)];
     const [finder, order] = [new MessageFinder(context), new LineOrder()];
-    const section = { file, header, context, finder, watch, edges, order, warnings };
+    const readers = { context, finder, watch, edges, order, warnings };
+    const section = { file, header, subjects: SUBJECTS, ...readers };
     this.#sections.push(section);
     return section;
   }
@@ -221,7 +247,7 @@ export class LogReader {
     const known = order.finding;
     order.isTurned ||= before < 0;
     finder.learnFrom(block, (old, host) => this.#log.changeHost(file, old ?? section.header, host));
-    this.#subjects = subjectsOfAll(block, this.#subjects, context.year);
+    section.subjects = subjectsOfAll(block, section.subjects, context.year);
     const { key = "", isGuessed = false } = context.writerKey ?? {};
     if (isGuessed) this.#unread.assume("writer", file, key);
     if ((block.found.marks & MARK.cut) !== 0) this.#unread.assume("cut", file);

@@ -3,7 +3,8 @@ import { shortened } from "./signs/sign-log.ts";
 import { unwrap } from "./wrappers/unwrap.ts";
 import { withoutRecord } from "./wrappers/cut-record.ts";
 import { ownLine } from "../../stream/protocol/index.ts";
-import { countOf, displayText, listOf } from "../../base/index.ts";
+import { countOf, displayText, entryOf, groupBy, listOf } from "../../base/index.ts";
+import { OWN_WORDS } from "./search/raft-words.ts";
 import type { LinePlace } from "./log-fact.ts";
 
 export interface Unread {
@@ -81,71 +82,73 @@ const ASSUMPTIONS = {
 
 export type Assumption = keyof typeof ASSUMPTIONS;
 
-interface PackedUnread extends Pick<Unread, "unread" | "unreadCount" | "missing"> {
-  readonly files: ReadonlyMap<`${Assumption} ${string}`, ReadonlySet<string>>;
+/** Of one file. */
+interface Tally {
+  readonly lines: Unread["unread"][number][];
+  count: number;
+  missing?: NonNullable<Unread["missing"]>;
+  /** By their kinds and details. */
+  readonly assumed: Set<`${Assumption} ${string}`>;
+  /** A line has words that only Raft uses: it is a member's log in a form that is not known. */
+  isOfRaft?: boolean;
 }
 
 export class UnreadLines {
+  readonly files = new Map<string, Tally>();
+  /** Of the lines that were added here. */
   count = 0;
-  readonly #lines: (LinePlace & { readonly text: string })[] = [];
-  #missing: Unread["missing"];
-  /** The files of each assumption, by its kind and its detail. */
-  readonly #assumed = new Map<`${Assumption} ${string}`, Set<string>>();
 
-  get result(): Unread {
-    const made = [...this.#assumed].filter(([, all]) => all.size > 0);
+  of(isChosen: (file: string) => boolean): Unread {
+    const files = [...this.files].filter(([file]) => isChosen(file));
+    const pairs = files.flatMap(([file, own]) => [...own.assumed].map((key) => ({ key, file })));
+    const made = [...groupBy(pairs, ({ key }) => key)];
     const assumed = made.map(([key, all]) => {
-      const names = [...all].slice(0, FILES_NAMED).map((file) => displayText(fileName(file), 200));
-      const more = all.size > FILES_NAMED ? [countOf(all.size - FILES_NAMED, "more file")] : [];
+      const names = all.slice(0, FILES_NAMED).map(({ file }) => displayText(fileName(file), 200));
+      const more = all.length > FILES_NAMED ? [countOf(all.length - FILES_NAMED, "more file")] : [];
       return sentenceOf(key, listOf([...names, ...more]));
     });
-    const assumedOfAll = made.flatMap(([key]) =>
-      key === "zone " ? [] : sentenceOf(key, "the logs"),
-    );
+    const missing = files.flatMap(([, own]) => own.missing ?? []);
     return {
-      unread: this.#lines,
-      unreadCount: this.count,
-      missing: this.#missing,
+      unread: files.flatMap(([, { lines }]) => lines).slice(0, LISTED),
+      unreadCount: files.reduce((sum, [, { count }]) => sum + count, 0),
+      missing: missing[0] && missing.reduce(spanning),
       assumed,
-      assumedOfAll,
+      assumedOfAll: made.flatMap(([key]) => (key === "zone " ? [] : sentenceOf(key, "the logs"))),
     };
   }
 
-  pack(): PackedUnread {
-    const { unread, unreadCount, missing } = this.result;
-    return { unread, unreadCount, missing, files: this.#assumed };
-  }
-
-  absorb({ unread, unreadCount, missing, files }: PackedUnread): void {
-    this.count += unreadCount;
-    this.#lines.push(...unread.slice(0, LISTED - this.#lines.length));
-    if (missing !== undefined) for (const at of [missing.from, missing.to]) this.miss(at);
-    for (const [key, own] of files)
-      this.#assumed.set(key, new Set([...(this.#assumed.get(key) ?? []), ...own]));
-  }
-
-  /** `at`: its time, if that is known. */
-  add(line: LinePlace & { readonly text: string }, at: number | undefined): void {
+  /** `at`: its time, if that is known. `isKnown`: a system's table has such a line. */
+  add(line: LinePlace & { readonly text: string }, at: number | undefined, isKnown = false): void {
+    const own = this.#tallyOf(line.file);
     this.count += 1;
-    if (this.#lines.length < LISTED) this.#lines.push({ ...line, text: quotable(line.text) });
-    this.miss(at);
+    own.count += 1;
+    own.isOfRaft ||= isKnown || OWN_WORDS.test(line.text);
+    if (own.lines.length < LISTED) own.lines.push({ ...line, text: quotable(line.text) });
+    this.miss(line.file, at);
   }
 
-  miss(at: number | undefined): void {
-    const { from = Infinity, to = -Infinity } = this.#missing ?? {};
-    this.#missing = { from: Math.min(from, at ?? -Infinity), to: Math.max(to, at ?? Infinity) };
+  miss(file: string, at?: number): void {
+    const [own, span] = [this.#tallyOf(file), { from: at ?? -Infinity, to: at ?? Infinity }];
+    own.missing = spanning(own.missing ?? span, span);
   }
 
   assume(kind: Assumption, file: string, detail = ""): void {
-    const key = `${kind} ${detail}` as const;
-    if (kind === "cut" || kind === "unclosed") this.miss(undefined);
-    this.#assumed.set(key, (this.#assumed.get(key) ?? new Set<string>()).add(file));
+    if (kind === "cut" || kind === "unclosed") this.miss(file);
+    this.#tallyOf(file).assumed.add(`${kind} ${detail}`);
   }
 
   /** A later line has told it. */
   retract(kind: Assumption, file: string): void {
-    this.#assumed.get(`${kind} `)?.delete(file);
+    this.files.get(file)?.assumed.delete(`${kind} `);
   }
+
+  #tallyOf(file: string): Tally {
+    return entryOf(this.files, file, (): Tally => ({ lines: [], count: 0, assumed: new Set() }));
+  }
+}
+
+function spanning(a: NonNullable<Unread["missing"]>, b: typeof a): typeof a {
+  return { from: Math.min(a.from, b.from), to: Math.max(a.to, b.to) };
 }
 
 /** Its time is not needed, so any year will do. */

@@ -66,7 +66,10 @@ export function namesOfSources(
     unnamed = [...groupBy(unnamed, (source) => choices.get(source)?.[depth])].flatMap(
       ([name, same]) => {
         if (name === undefined) return [];
-        if (taken.has(name) || areOfSeveral(same)) return same;
+        // `host-1/etcd.log` and `host-2/etcd.log`.
+        const folders = new Set(same.map((source) => choices.get(source)?.[depth + 1]));
+        const isProgram = PROGRAMS.has(name) && folders.size > 1;
+        if (taken.has(name) || isProgram || areOfSeveral(same)) return same;
         for (const source of same) names.set(source, name);
         return [];
       },

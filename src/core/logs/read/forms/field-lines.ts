@@ -16,6 +16,8 @@ const LENGTH = /^[^]{0,3}\0{5,7}/;
 /** One of the lines in a text of JSON. After the last, the document goes on. */
 const PIECE = /^"?((?:[^"\\]|\\.){20,9000})(?:(?<=\\n)$|"(?:[\]}]|, ?(?:$|"[^"]*":)|$))/;
 const FIELDS_LIMIT = 2_000;
+/** Each line of a value copies those before it. Only the lists of a manifest have this many. */
+const FOLDS_LIMIT = 500;
 
 interface Field {
   readonly key: string;
@@ -61,7 +63,8 @@ function formOf(pattern: RegExp, between: string): LineForm {
       (last !== undefined && indent > last.indent && last.text !== "" && between !== "")
     ) {
       if (last === undefined) return placer.put(text);
-      if (last.text.length < RECORD_LETTERS) last.text = joined(last.text, text);
+      if (line - last.line < FOLDS_LIMIT && last.text.length < RECORD_LETTERS)
+        last.text = joined(last.text, text);
       return;
     }
     const parent = between === "" ? undefined : fields.findLast((each) => each.indent < indent);
