@@ -7,8 +7,8 @@ import { shortOrLong } from "./testing/core/long.ts";
 if (process.env["RAFTGLASS_SEED"] === "random")
   process.env["RAFTGLASS_SEED"] = String(1 + Math.floor(Math.random() * 2 ** 31));
 
-const ALL = "{src,server,tools,verification}/**/*.test.{ts,tsx}";
-const LONG = "{src,server,tools,verification}/**/*.long.test.ts";
+const ALL = "{src,server,tests,tools,verification}/**/*.test.{ts,tsx}";
+const LONG = "{src,server,tests,tools,verification}/**/*.long.test.ts";
 
 function testFiles(mode: string): string[] {
   if (mode === "quick") return [ALL, `!${LONG}`];

@@ -3,7 +3,16 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, it } from "vitest";
 
-const FOLDERS = ["", "docs/", "src/", "server/", "bench/", "verification/", "testing/logs/"];
+const FOLDERS = [
+  "",
+  "docs/",
+  "src/",
+  "server/",
+  "bench/",
+  "verification/",
+  "testing/logs/",
+  "tests/scoreboard/",
+];
 const urlOf = (path: string): URL => new URL(`../${path}`, import.meta.url);
 const PAGES = FOLDERS.flatMap((folder) =>
   readdirSync(urlOf(folder))
@@ -13,7 +22,7 @@ const PAGES = FOLDERS.flatMap((folder) =>
 
 /** A path from the root of the repository, or from `src`, in backquotes. */
 const PATH =
-  /`((?:src|server|testing|tools|e2e|bench|clusters|verification|docs|core|app)\/[\w./-]+)`/g;
+  /`((?:src|server|testing|tests|tools|e2e|bench|clusters|verification|docs|core|app)\/[\w./-]+)`/g;
 
 function proseOf(page: string): string {
   return readFileSync(urlOf(page), "utf8").replaceAll(/^ *```[^]*?^ *```/gm, "");

@@ -145,6 +145,8 @@ export const AROUND_THE_PAGE: Table = {
     folders: [...CORE, ...rooms("app store sources", "server bridge relay")],
     packages: ["vite", "node:"],
   },
+  // Any build's answers to logs, beside the truth.
+  "tests/scoreboard": { folders: rooms("server commands"), packages: ["node:"] },
   tools: { folders: [], packages: ["oxc-parser", "vite", "node:"], filesOnly: true },
   // Fakes and fixtures. Tests may import them, and they whatever they stand in for.
   testing: { folders: [], packages: ["@grpc/grpc-js", "pako", "ws"] },

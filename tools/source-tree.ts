@@ -13,6 +13,7 @@ const CODE = new Set([
   "clusters",
   "clients",
   "testing",
+  "tests",
 ]);
 
 /**

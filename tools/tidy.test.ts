@@ -92,7 +92,15 @@ describe("the map, src/README.md", () => {
 
 describe("the docs", () => {
   it("have lines of at most 120 characters, so that their changes can be read", () => {
-    const folders = ["", "docs/", "src/", "server/", "bench/", "verification/"];
+    const folders = [
+      "",
+      "docs/",
+      "src/",
+      "server/",
+      "bench/",
+      "verification/",
+      "tests/scoreboard/",
+    ];
     const pages = folders.flatMap((folder) =>
       readdirSync(new URL(`../${folder}`, import.meta.url))
         .filter((name) => name.endsWith(".md"))

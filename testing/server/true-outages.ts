@@ -28,9 +28,11 @@ interface TrueAbsence extends TrueSpan {
   readonly signalled?: string;
   /** Its Raft ran only from then. */
   readonly unsealed?: string;
+  /** It was no longer on the member list from then. */
+  readonly dropped?: string;
 }
 
-interface Truth {
+export interface Truth {
   readonly system: string;
   /** The folder of its logs, beside that of the truths. */
   readonly folder: string;
@@ -41,6 +43,10 @@ interface Truth {
   /** In excerpts, the lists are complete only from then. */
   readonly knownFrom?: string;
   readonly awayKnownFrom?: string;
+  /** Kinds of problem, and causes of elections, that are true besides members being away. */
+  readonly also?: readonly string[];
+  /** Each number of voters that the cluster had, if that changed. */
+  readonly voters?: readonly number[];
 }
 
 export interface TimedLine {
@@ -98,7 +104,7 @@ export const LAG_MS = {
 const DEPOSED_MS = 100;
 const RUNS: ReadonlySet<string> = new Set(["cut off", "without a vote"]);
 /** Times in whole seconds are early by up to one. */
-const EARLY_MS = 1_500;
+export const EARLY_MS = 1_500;
 
 /**
  * What the page says at that instant of the history, and what contradicts the truth.

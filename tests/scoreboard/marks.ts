@@ -1,0 +1,32 @@
+/** What a judge gives for a statement, and how those marks add up to an input's score. */
+
+export const QUESTIONS = [
+  "state",
+  "leader",
+  "cause",
+  "culprit",
+  "beginning",
+  "counts",
+  "details",
+] as const;
+export type Question = (typeof QUESTIONS)[number];
+
+/** The worst first. */
+const VERDICTS = ["false", "unsaid", "right"] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
+export type Mark = readonly [question: Question, verdict: Verdict, statement: string];
+
+/** The first letter of the worst verdict for each question, or `-` if it doesn't arise. */
+export function scoreOf(marks: readonly Mark[]): string {
+  const worst = (question: Question): Verdict | undefined =>
+    VERDICTS.find((verdict) => marks.some((mark) => mark[0] === question && mark[1] === verdict));
+  return QUESTIONS.map((question) => worst(question)?.[0] ?? "-").join("");
+}
+
+/** The questions whose answer has become false, or is no longer right. */
+export function worsened(before: string, after: string): readonly Question[] {
+  return QUESTIONS.filter(
+    (_, at) => before[at] !== after[at] && (after[at] === "f" || before[at] === "r"),
+  );
+}
