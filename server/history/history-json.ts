@@ -37,18 +37,16 @@ export function logsJson(
         clockJumps: jumps.length > 0 ? jumps : undefined,
       };
     }),
-    leaders: new MappedList(
-      leaders,
-      ({ leader, term, from, until, untilLatest, mayHaveLedOn, isAlone }) => ({
-        name: leader.name,
-        term,
-        from: time(from),
-        until: until === undefined ? undefined : time(until),
-        untilLatest: untilLatest === undefined ? undefined : time(untilLatest),
-        mayHaveLedOn,
-        alone: isAlone,
-      }),
-    ),
+    leaders: new MappedList(leaders, ({ leader, term, from, until, end, isAlone }) => ({
+      name: leader.name,
+      term,
+      from: time(from),
+      until: until === undefined ? undefined : time(until),
+      untilLatest:
+        end && end.latest !== until && end.latest < Infinity ? time(end.latest) : undefined,
+      mayHaveLedOn: end?.latest === Infinity || undefined,
+      alone: isAlone,
+    })),
     elections: new MappedList(account.elections, (election) => ({
       ...election,
       at: time(election.at),

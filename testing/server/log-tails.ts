@@ -36,7 +36,7 @@ function contradictions(part: Told, whole: Told): readonly string[] {
     found.push(`beginning: ${sentence}`);
   for (const { from, until = at } of part.reigns) {
     const same = whole.reigns.findLast((reign) => reign.from <= from + 500);
-    const end = same?.mayHaveLedOn ? Infinity : (same?.untilLatest ?? same?.until ?? Infinity);
+    const end = same?.end?.latest ?? Infinity;
     if (until > end + APART_MS)
       found.push(`reign: ${Math.round((until - end) / 1_000)} s too long`);
   }

@@ -14,7 +14,11 @@ export {
   type MemberGap,
   type TimedFact,
   historyEnd,
+  latestEnd,
+  mayHaveLedOn,
 } from "./history/log-history.ts";
+export { majorityAmong, votersAt } from "./history/majority.ts";
+export { viewsAt } from "./history/views.ts";
 export { stepsBackNotes } from "./place/clocks/steps-back.ts";
 export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";

@@ -1,6 +1,6 @@
 /** What lines suggest of a leader where they show no election that was won. */
 import { displayText, firstIndexWhere } from "../../base/index.ts";
-import { type LinePlace, type LogHistory, isUndated } from "../../logs/index.ts";
+import { type LinePlace, type LogHistory, isUndated, latestEnd } from "../../logs/index.ts";
 import type { Account } from "../account.ts";
 
 /** hashicorp/raft tries again at least this often. */
@@ -87,9 +87,10 @@ export function hearsayIn(account: Account): readonly Hearsay[] {
 function isOfReign(name: string, at: number, leaders: LogHistory["leaders"]): boolean {
   const isLater = (index: number): boolean => (leaders[index]?.from ?? 0) > at + GOSSIP_MS;
   const next = firstIndexWhere(0, leaders.length, isLater);
-  return leaders.slice(Math.max(0, next - 2), next).some(({ leader, from, until, untilLatest }) => {
+  return leaders.slice(Math.max(0, next - 2), next).some((reign) => {
+    const { leader, from, until } = reign;
     const isNamed = leader.name === name || leader.names.includes(name);
-    const end = untilLatest ?? until ?? Infinity;
+    const end = latestEnd(reign) ?? until ?? Infinity;
     return at <= end + (isNamed ? GOSSIP_MS : 0) || at - from <= GOSSIP_MS;
   });
 }

@@ -1,10 +1,7 @@
 /** Finds whose logs are missing, and who says in its own log that it has no leader. */
-import { type LogHistory, type LogMember, possibleWriters, systemNamed } from "../../logs/index.ts";
+import { type LogHistory, possibleWriters, viewsAt } from "../../logs/index.ts";
 import { isCandidate, isTakingPart, lacksLog, saysLeaderless } from "../../stream/cluster/index.ts";
 import type { Account } from "../account.ts";
-
-/** A member without a leader stands again within this time. */
-const AGAIN_MS = 30_000;
 
 /** The names of the present members that certainly have no log. */
 export function missingLogs({ logs, cluster }: Account): readonly string[] {
@@ -31,54 +28,11 @@ export interface Witnesses {
 export function witnessesIn(account: Account): Witnesses | undefined {
   const { logs, cluster, problems, isOfLogs } = account;
   if (logs === undefined) return isOfLogs ? recordedWitnesses(account) : undefined;
-  const leaderless = new Map<LogMember, number>();
-  const hadLeader = new Set<LogMember>();
-  const leaders = new Set<LogMember>();
-  const terms = new Map<LogMember, { readonly term: number; readonly at: number }>();
-  const candidacies = new Map<LogMember, number>();
-  /** The lines in which these lost their leader were left out. */
-  const unseen = new Set<LogMember>();
-  for (const { fact, term, owner, at, system } of logs.facts) {
-    const isLed =
-      fact.type === "follows"
-        ? fact.leader !== undefined
-        : fact.type === "role" && fact.role === "leader";
-    const hasNone =
-      fact.type === "follows" ||
-      (fact.type === "role" && fact.role !== "follower") ||
-      (fact.type === "trouble" && fact.trouble === "lost-majority");
-    const last = terms.get(owner);
-    const skips = fact.type === "role" && (term ?? 0) > (last?.term ?? Infinity) + 1;
-    // Picked lines may leave out a leader between two candidacies.
-    if (hasNone && skips && at - (last?.at ?? at) > AGAIN_MS) leaderless.delete(owner);
-    // Only a follower misses heartbeats, so a candidate had become one again.
-    if (fact.type === "follows" && at - (candidacies.get(owner) ?? at) > AGAIN_MS)
-      leaderless.delete(owner);
-    if (fact.type === "role" && fact.role === "candidate") candidacies.set(owner, at);
-    else if (fact.type === "role" || fact.type === "follows") candidacies.delete(owner);
-    if (isLed) {
-      leaderless.delete(owner);
-      unseen.delete(owner);
-      hadLeader.add(owner);
-    } else if (hasNone && !leaderless.has(owner)) {
-      leaderless.set(owner, at);
-      if (skips) unseen.add(owner);
-    }
-    if ((fact.type === "role" || fact.type === "follows") && term !== undefined)
-      terms.set(owner, { term, at });
-    if (fact.type === "follows" && fact.lost !== undefined) hadLeader.add(owner);
-    // A candidate that steps back may have found a leader without naming it.
-    if (fact.type !== "role") continue;
-    const mayHaveFound =
-      !hadLeader.has(owner) || (!leaders.has(owner) && !systemNamed(system)?.namesLeader);
-    if (fact.role === "follower" && mayHaveFound && leaderless.delete(owner))
-      hadLeader.delete(owner);
-    if (fact.role === "leader") leaders.add(owner);
-    else leaders.delete(owner);
-  }
+  const views = viewsAt(logs, account.end);
+  const leaderless = new Map(views.map(({ member, from }) => [member, from]));
   // Some systems log only that their elections fail.
   const stuck = problems.find(({ kind, until }) => kind === "no-majority" && until === undefined);
-  const isBySigns = stuck !== undefined && leaderless.size + hadLeader.size === 0;
+  const isBySigns = stuck !== undefined && views.length + logs.leaders.length === 0;
   if (isBySigns)
     for (const member of logs.members)
       if (logs.signs.some((each) => each.by === member.name && saysSo(each, stuck.from)))
@@ -98,9 +52,7 @@ export function witnessesIn(account: Account): Witnesses | undefined {
     isProbable:
       isBySigns && logs.signs.every((each) => each.sign.needsNoLeader || !saysSo(each, since)),
     isMoment: stuck === undefined && logs.facts.every(({ fact }) => fact.type !== "role"),
-    isSeen: running.some(
-      ([member, at]) => at === since && hadLeader.has(member) && !unseen.has(member),
-    ),
+    isSeen: views.some(({ from, isSeen }) => from === since && isSeen),
   };
 }
 

@@ -9,6 +9,8 @@ import {
   firstChangeAfter,
   historyEnd,
   statusAt,
+  latestEnd,
+  mayHaveLedOn,
   placesOf,
   triesIn,
 } from "../../logs/index.ts";
@@ -118,15 +120,15 @@ class LogLeader implements AccountLeader {
   }
 
   get until(): number | undefined {
-    return this.#reign.untilLatest ?? this.#reign.until;
+    return latestEnd(this.#reign) ?? this.#reign.until;
   }
 
   get endedUnseen(): boolean {
-    return this.#reign.untilLatest !== undefined;
+    return latestEnd(this.#reign) !== undefined;
   }
 
   get mayHaveLedOn(): boolean | undefined {
-    return this.#reign.mayHaveLedOn;
+    return mayHaveLedOn(this.#reign);
   }
 
   get remark(): string {
@@ -155,10 +157,11 @@ function minorityText(
 }
 
 function endText(reign: Reign, time: AnswerClock["exact"]): string {
-  const { until, untilLatest, mayHaveLedOn, isUncovered } = reign;
+  const [{ until, end }, untilLatest] = [reign, latestEnd(reign)];
   if (until === undefined) return "to the end of the logs";
-  if (mayHaveLedOn) return `to ${time(until)}; these logs don't show whether it stayed leader`;
+  if (mayHaveLedOn(reign))
+    return `to ${time(until)}; these logs don't show whether it stayed leader`;
   if (untilLatest === undefined) return `to ${time(until)}`;
-  const why = isUncovered ? "where the logs have a gap" : "while its log is silent";
+  const why = end?.isInGap ? "where the logs have a gap" : "while its log is silent";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
 }

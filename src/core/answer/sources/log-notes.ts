@@ -23,7 +23,7 @@ export function notesOn(
   const { otherGroups, mixedFiles } = history;
   const notes = [...clockLines(history, clock.exact), ...stepsBackNotes(history.stepsBack)];
   const matters =
-    history.allGroups !== undefined || history.leaders.some(({ isUncovered }) => isUncovered);
+    history.allGroups !== undefined || history.leaders.some(({ end }) => end?.isInGap);
   for (const { from, to } of matters ? history.uncovered : [])
     notes.push(
       `No log covers ${clock.time(from)} to ${clock.time(to)}. Add the lines of that time.`,

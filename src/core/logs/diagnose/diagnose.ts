@@ -22,6 +22,7 @@ import { findInReigns } from "./leadership.ts";
 import { findNoMajority } from "./no-majority.ts";
 import { findStated } from "./stated.ts";
 import { findUnreachable } from "./unreachable.ts";
+import { votersAt } from "../history/majority.ts";
 
 export interface LogDiagnosis {
   /** In the order of an answer. Members go by their names. */
@@ -105,11 +106,12 @@ export function diagnosisFrom(all: readonly Finding[], course: Course): LogDiagn
     const silent =
       finding.effect === "no-vote" && finding.until === undefined ? finding.members : [];
     const lastSigns = silent.flatMap((name) => lastSignOf(name, course));
+    const voters = votersAt(course.history, finding.from);
     return problemOf(
       extended(finding, { lastSigns }),
       extended(setup, {
         isUndated: isUndated(finding.from),
-        voters: votersAt(course, finding.from),
+        voters: voters.isWhole ? voters.count : undefined,
         isLearner: (name: string) => course.statusAt(name, at)?.isLearner === true,
       }),
     );
@@ -174,28 +176,6 @@ function outside(symptom: Finding, cause: Finding): readonly Finding[] {
 /** The links to a member that has crashed fail too. Those of a rejected one are named already. */
 function withLinksOf({ links = [] }: Finding, cause: Finding): Finding {
   return cause.links?.length ? cause : { ...cause, links };
-}
-
-function votersAt(course: Course, at: number): number | undefined {
-  const { members, areAllMembersKnown } = course.history;
-  const voters = members.filter(({ name }) => {
-    const { life, isLearner } = course.statusAt(name, at) ?? {};
-    return life !== "absent" && !isLearner;
-  });
-  // A follower logs the member list only when it starts, so one without a log may have joined.
-  const mayBeOld = members.some(
-    ({ name, files }) => files.length === 0 && course.statusAt(name, at)?.life === "absent",
-  );
-  const isWhole = areAllMembersKnown || wereAllAsked(voters, course);
-  return isWhole && !mayBeOld ? voters.length : undefined;
-}
-
-/** A candidate asks every voter. A paste may cut one round short, but hardly all of them. */
-function wereAllAsked(voters: LogHistory["members"], course: Course): boolean {
-  if (!course.isPaste || voters.length < 3) return false;
-  const requests = course.signs("no-majority").filter(({ sign }) => sign.isOwn && sign.isMember);
-  const asked = groupBy(requests, ({ peer }) => peer);
-  return voters.every(({ name }) => name === requests[0]?.by || (asked.get(name)?.length ?? 0) > 2);
 }
 
 /** A server that dials its own route too can't tell, unless the name resolves. */

@@ -222,7 +222,7 @@ function runningIn(
 
 function mayHaveBegunUnseen(from: number, [first]: readonly TimedSign[], course: Course): boolean {
   return (
-    course.reignsBefore(from).at(-1)?.isUncovered === true ||
+    course.reignsBefore(from).at(-1)?.end?.isInGap === true ||
     (first !== undefined &&
       course.reignsBefore(from).length === 0 &&
       course.beginsAmid(first.by, from)) ||

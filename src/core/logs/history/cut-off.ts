@@ -7,13 +7,15 @@ import type { FactIndex } from "./fact-index.ts";
 
 /** Nobody won and the leader stayed alive, so the candidate had lost contact with it. */
 export function leadsOn(
-  { leader, until = Infinity, untilLatest = until }: Reign,
+  { leader, until = Infinity, end }: Reign,
   { at, winner }: PlainElection,
   index: FactIndex,
 ): boolean {
   if (winner !== undefined || until <= at) return false;
   const sign = index.next(leader, at);
-  return sign === undefined ? until === Infinity : sign.at <= until && sign.at < untilLatest;
+  return sign === undefined
+    ? until === Infinity
+    : sign.at <= until && sign.at < (end?.latest ?? until);
 }
 
 interface Moment {

@@ -75,10 +75,10 @@ export function historyIn(
   const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
   const coverage = uncoveredIn(writers, covered, lives);
   const sources = { index, lives, ...coverage, system: evidence.habits };
-  const last = new Roster(facts, members);
+  const last = new Roster(facts, members, evidence.signs);
   const leaders = reignsOf(facts, members, { ...sources, roster: last });
   const voters = [...last.present].filter((member) => !last.learners.has(member)).length;
-  const roster = new Roster(facts, members);
+  const roster = new Roster(facts, members, evidence.signs);
   const areAllMembersKnown = roster.isWhole;
   const events = eventsOf(facts, members, { index, leaders, voters, areAllMembersKnown });
   const elections = findElections(facts, leaders, members.named);
@@ -96,7 +96,7 @@ export function historyIn(
     facts,
     signs,
     leaders,
-    statuses: statusesOf(facts, leaders, members, { ...sources, roster }),
+    ...statusesOf(facts, leaders, members, { ...sources, roster }),
     elections: withReasons(elections, {
       ...sources,
       facts,

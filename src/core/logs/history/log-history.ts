@@ -9,6 +9,9 @@ import type { TimedSign } from "../read/records/sign-record.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import type { Coverage } from "../place/coverage.ts";
+import type { When } from "../../diagnosis/index.ts";
+import type { Voters } from "./majority.ts";
+import type { LeaderlessView } from "./views.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -87,18 +90,24 @@ export interface Reign {
   readonly leader: LogMember;
   readonly term?: number;
   readonly from: number;
-  /** Absent while it leads. */
+  /** It is known to have led until then: the earliest time of `end`. Absent while it leads. */
   readonly until?: number;
-  /** Its log is silent from `until` on and no other log says more; it may have led until here. */
-  readonly untilLatest?: number;
-  /** From `until` on, there is a time that no log covers. */
-  readonly isUncovered?: true;
-  /** Nobody confirms it after `until`, but too few members lost it to be sure that it ended. */
-  readonly mayHaveLedOn?: true;
+  /** Its latest time is infinite if it may still lead. `isInGap`: no log covers that time. */
+  readonly end?: When & { readonly isInGap?: true };
   /** It led its own one-member cluster before it joined the others. */
   readonly isAlone?: true;
   /** Its followers had lost it, and returned to it without an election. */
   readonly isResumed?: true;
+}
+
+/** Nobody confirms it after `until`, but too few members lost it to be sure that it ended. */
+export function mayHaveLedOn({ end }: Reign): boolean {
+  return end?.latest === Infinity;
+}
+
+/** When it had certainly ended, if that is later than `until`. */
+export function latestEnd({ end }: Reign): number | undefined {
+  return end && end.earliest < end.latest && end.latest < Infinity ? end.latest : undefined;
 }
 
 /** `stopped`: its connections were closed or its pings ended, and its own log went silent. */
@@ -162,6 +171,10 @@ export interface LogHistory {
   readonly elections: readonly LogElection[];
   /** The last ones may lie after the end of the logs, and take effect then. */
   readonly statuses: StatusChanges;
+  /** Sorted by time; read them with `votersAt`. */
+  readonly voters: readonly Voters[];
+  /** When members had no leader, by their own word, sorted by time; see `viewsAt`. */
+  readonly views: readonly LeaderlessView[];
   /** Some line names all members. Otherwise there may be others. */
   readonly areAllMembersKnown: boolean;
   /** Files that mix lines of several members without saying who wrote them. */

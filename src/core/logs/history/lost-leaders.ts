@@ -1,5 +1,5 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
-import type { Reign, TimedFact } from "./log-history.ts";
+import { type Reign, type TimedFact, latestEnd } from "./log-history.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { systemNamed } from "../read/systems/index.ts";
 import { AGAIN_MS, type PlainElection } from "./elections.ts";
@@ -37,9 +37,10 @@ export function leadersBefore(
     const latest = reigns[next - 1];
     const failed = latest === seen ? elections[place - 1] : undefined;
     if (latest !== seen) before = seen = latest;
-    const { until = Infinity, untilLatest = until } = before ?? { until: -Infinity };
+    const { until = Infinity } = before ?? { until: -Infinity };
     const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
-    const isLate = at - Math.max(untilLatest, failed?.at ?? 0) > AGAIN_MS;
+    const isLate =
+      at - Math.max((before && latestEnd(before)) ?? until, failed?.at ?? 0) > AGAIN_MS;
     const since = Math.max(at - AT_ONCE_MS, justAfter(latest?.from ?? -Infinity));
     const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
     const lost = name === undefined ? undefined : members.named(name);

@@ -55,7 +55,8 @@ export class OpenReign {
   }
 
   /**
-   * Ends the reign if its leader was down by then, or too few members can still be following it.
+   * Rule 5: a reign needs a living witness. It ends if its leader was down by then, or too few
+   * members can still be following it.
    */
   check(at: number): void {
     const { lives } = this.#sources;
@@ -93,7 +94,7 @@ export class OpenReign {
     const last = Math.max(this.reign.from, this.#sources.lives.lastLine(this.reign.leader, at - 1));
     const doubtedAt = this.doubts.first(last);
     if (doubtedAt < at) this.#end(doubtedAt);
-    else this.#endBetween(last, at);
+    else this.#end(last, at);
   }
 
   /** It has stepped down, or a member has won a later election, in that term. */
@@ -103,10 +104,8 @@ export class OpenReign {
     const first = this.doubts.first(-Infinity, true);
     const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
     if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
-    if (this.doubts.isEmpty && term > (this.reign.term ?? term) + SKIPPED_TERMS) {
-      this.reign.isUncovered = true;
-      return this.#endBetween(justAfter(this.#confirmedAt), at);
-    }
+    if (this.doubts.isEmpty && term > (this.reign.term ?? term) + SKIPPED_TERMS)
+      return this.#end(justAfter(this.#confirmedAt), at, true);
     // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
     this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
@@ -118,7 +117,7 @@ export class OpenReign {
     const last = this.#lastWitnessed(at);
     const isSole = this.#sources.roster.isSoleVoter(this.reign.leader);
     if (last < at - (isSole ? UNWITNESSED_MS : 0))
-      this.#endBetween(Math.min(last, this.doubts.first()), at);
+      this.#end(Math.min(last, this.doubts.first()), at);
   }
 
   /** A member that restarts has missed whatever happened while it was down. */
@@ -219,22 +218,16 @@ export class OpenReign {
     return closed?.at ?? Infinity;
   }
 
-  #endBetween(earliest: number, latest: number): void {
-    this.#end(earliest);
-    this.reign.untilLatest = latest;
-  }
-
   /** Nobody confirms it after that time. */
   #loseSight(at: number): void {
-    this.#end(at);
-    delete this.reign.untilLatest;
-    this.reign.mayHaveLedOn = true;
+    this.#end(at, Infinity);
   }
 
-  #end(at: number): void {
+  #end(at: number, latest = at, lacksLines = false): void {
     const uncovered = this.#uncoveredBefore(at);
-    this.reign.until = Math.max(this.reign.from, uncovered ?? at);
-    if (uncovered !== undefined) Object.assign(this.reign, { untilLatest: at, isUncovered: true });
+    const earliest = (this.reign.until = Math.max(this.reign.from, uncovered ?? at));
+    const end = { earliest, latest: Math.max(earliest, latest) };
+    this.reign.end = lacksLines || uncovered !== undefined ? { ...end, isInGap: true } : end;
   }
 
   /** From when on no log would have shown its end. */

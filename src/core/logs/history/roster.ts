@@ -1,13 +1,11 @@
 /** Tracks who is a member of the cluster, and who has a vote. */
-import type { TimedFact } from "./log-history.ts";
+import type { TimedFact, TimedSign } from "./log-history.ts";
 import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { PerMember } from "../place/members/per-member.ts";
-
-/** A member that starts logs all its old configurations within this time. */
-const REPLAY_MS = 1_000;
-/** Assume at least this many voters when no line lists all members. */
-const LEAST_VOTERS = 3;
+import { groupBy } from "../../base/index.ts";
+import { CLOCK_ERROR_MS } from "../read/times.ts";
+import { majorityAmong } from "./majority.ts";
 
 export class Roster {
   /** Some line names all members, each once. Otherwise there may be more, or fewer. */
@@ -20,12 +18,12 @@ export class Roster {
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
   readonly #terms = new PerMember(() => ({ term: 0 }));
 
-  constructor(facts: readonly TimedFact[], { all, named }: Members) {
+  constructor(facts: readonly TimedFact[], { all, named }: Members, signs: readonly TimedSign[]) {
     this.#named = named;
     this.#lists = settledLists(besideElections(facts), named);
     const namesAll =
       [...this.#lists.keys()].some((list) => isFinal(list, facts)) || hasWholeRound(facts);
-    this.isWhole = namesAll && !mayCountTwice(facts, { all, named });
+    this.isWhole = (namesAll && !mayCountTwice(facts, { all, named })) || wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false && later.some((list) => list.has(member));
@@ -109,17 +107,14 @@ export class Roster {
     return this.#areTooFew(voters, votersOut) && this.#areTooFew(all, allOut);
   }
 
-  #areTooFew(voters: number, out: number): boolean {
-    // A log may end in the middle of a candidate's requests.
-    const isListed = this.isWhole && this.#lists.size > 0;
-    const count = isListed ? voters : Math.max(voters, LEAST_VOTERS);
-    return 2 * (count - out) <= count;
+  #areTooFew(count: number, out: number): boolean {
+    return majorityAmong({ count, isWhole: this.isWhole }, { out }) === "no";
   }
 }
 
 /** etcd builds its list up one member at a time, and pasted lines may end in the middle of that. */
 function isFinal(list: TimedFact, facts: readonly TimedFact[]): boolean {
-  if (list.system !== "etcd" || (facts.at(-1)?.at ?? 0) - list.at >= REPLAY_MS) return true;
+  if (list.system !== "etcd" || (facts.at(-1)?.at ?? 0) - list.at >= CLOCK_ERROR_MS) return true;
   return facts
     .slice(facts.lastIndexOf(list))
     .some(
@@ -139,6 +134,15 @@ function hasWholeRound(facts: readonly TimedFact[]): boolean {
   return begin >= 0 && asked >= 0 && last > asked;
 }
 
+/** The same for pre-votes. Picked lines may cut one round short, but hardly three. */
+function wereAllAsked(all: readonly LogMember[], signs: readonly TimedSign[]): boolean {
+  const requests = signs.filter(({ sign }) => sign.kind === "no-majority" && sign.isMember);
+  const asked = groupBy(requests, ({ peer }) => peer);
+  const wasAsked = ({ name }: LogMember): boolean =>
+    name === requests[0]?.by || (asked.get(name)?.length ?? 0) > 2;
+  return all.length > 2 && all.every(wasAsked);
+}
+
 /** A log that begins late may never give its writer's id, which the other logs use for it. */
 function mayCountTwice(
   facts: readonly TimedFact[],
@@ -154,6 +158,7 @@ function mayCountTwice(
   return unnamed.size > 0;
 }
 
+/** A member that starts logs all its old lists at once. */
 function settledLists(
   facts: readonly TimedFact[],
   named: Members["named"],
@@ -164,7 +169,7 @@ function settledLists(
     const { fact, owner, at } = timed;
     if (fact.type !== "members" || fact.learners === undefined || fact.names.length === 0) continue;
     const before = latest.get(owner);
-    if (before !== undefined && at - before.at < REPLAY_MS) lists.delete(before);
+    if (before !== undefined && at - before.at < CLOCK_ERROR_MS) lists.delete(before);
     latest.set(owner, timed);
     lists.set(timed, new Set(fact.names.map(named)));
   }

@@ -3,9 +3,10 @@
  * another member heard from it. Activity in the other logs alone says nothing about it.
  */
 import { startsUp } from "../read/log-fact.ts";
-import type { MemberStatus, Reign, StatusChanges, TimedFact } from "./log-history.ts";
-import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
-import { justAfter } from "./fact-index.ts";
+import type { LogHistory, MemberStatus, Reign, TimedFact } from "./log-history.ts";
+import type { LogMember, Members } from "../place/members/members.ts";
+import { votersIn } from "./majority.ts";
+import { Views } from "./views.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
 import { type MemberState, StatusLog, stateOf } from "./status-changes.ts";
@@ -20,8 +21,6 @@ class Witnessed {
   /** The role it last logged, or the one implied by another member's election. */
   role?: MemberStatus["role"];
   term?: number | undefined;
-  /** When it last said that it has no leader; absent once it has one. */
-  leaderlessAt?: number | undefined;
   hasWritten = false;
   heardAt = -Infinity;
   /** When another member last saw it campaign, or come back with a higher term. */
@@ -35,7 +34,7 @@ export function statusesOf(
   leaders: readonly Reign[],
   members: Members,
   sources: ReignSources,
-): StatusChanges {
+): Pick<LogHistory, "statuses" | "voters" | "views"> {
   const reader = new StatusReader(leaders, members, sources);
   const instants = instantsOf(facts, leaders, members, sources);
   let next = 0;
@@ -48,11 +47,13 @@ export function statusesOf(
     for (; next < instants.length && (instants[next] as number) < until; next += 1)
       if (instants[next] !== at) reader.tell((at = instants[next] as number));
   });
-  return reader.log.changes;
+  const statuses = reader.log.changes;
+  return { statuses, voters: votersIn(statuses, sources.roster.isWhole), views: reader.views.all };
 }
 
 class StatusReader {
   readonly log = new StatusLog();
+  readonly views: Views;
   readonly #leaders: readonly Reign[];
   readonly #members: Members;
   readonly #sources: ReignSources;
@@ -67,6 +68,7 @@ class StatusReader {
   readonly #alone = new Set<LogMember>();
 
   constructor(leaders: readonly Reign[], members: Members, sources: ReignSources) {
+    this.views = new Views(members, sources);
     this.#leaders = leaders;
     this.#members = members;
     this.#sources = sources;
@@ -84,21 +86,16 @@ class StatusReader {
     const own = this.#known.of(owner);
     if (own === undefined) return;
     this.#sources.roster.add(timed);
+    this.views.add(timed);
     own.hasWritten = true;
     if (own.lost !== undefined && !this.#leads(own.lost.by)) own.lost = undefined;
     if (startsUp(fact)) this.#become(own, "follower");
-    else if (fact.type === "role") {
-      this.#become(own, fact.role, timed.term);
-      if (isCampaigning(fact.role)) own.leaderlessAt = at;
-      // Systems that name their leader log it when they have one again.
-      else if (fact.role === "leader" || this.#mayHaveLeader(timed)) own.leaderlessAt = undefined;
-    } else if (fact.type === "follows" && fact.leader === undefined) {
+    else if (fact.type === "role") this.#become(own, fact.role, timed.term);
+    else if (fact.type === "follows" && fact.leader === undefined) {
       if (own.role === "leader") own.role = "follower";
-      own.leaderlessAt = at;
     } else if (fact.type === "follows" && fact.leader !== undefined) {
       const leader = named(fact.leader);
       if (leader !== owner) this.#become(own, "follower", timed.term);
-      own.leaderlessAt = undefined;
       this.#alone.delete(owner);
       if (leader !== owner) this.#hear(leader, at);
     } else if (fact.type === "trouble" && fact.trouble === "lost-connection") {
@@ -114,7 +111,7 @@ class StatusReader {
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
     const rival = isRival ? this.#known.of(named(fact.other)) : undefined;
     if (rival !== undefined) rival.stoodAt = at;
-    if (fact.type === "started") own.leaderlessAt = own.lost = undefined;
+    if (fact.type === "started") own.lost = undefined;
   }
 
   /** Adds the changes of that instant. */
@@ -131,19 +128,6 @@ class StatusReader {
   #add(at: number, state: MemberState, isLeaderless: boolean): void {
     const isLearner = this.#sources.roster.isLearner(state.member);
     this.log.add(at, state, isLearner, isLeaderless && state.life === "up");
-  }
-
-  /** A rival's higher term also makes it a follower. Then it soon times out without a leader. */
-  #mayHaveLeader({ owner, at }: TimedFact): boolean {
-    const { system, index } = this.#sources;
-    if (system.namesLeader) return false;
-    const next = index.find(
-      owner,
-      justAfter(at),
-      at + ELECTION_MS,
-      ({ fact }) => fact.type === "follows",
-    )?.fact;
-    return next === undefined || othersIn(next).length > 0;
   }
 
   #become(known: Witnessed, role: MemberStatus["role"], term?: number): void {
@@ -179,10 +163,10 @@ class StatusReader {
       this.#alone.delete(next.leader);
       if (this.#sources.system.namesLeader) continue;
       // The candidates that have lost may never say so.
-      for (const known of this.#known.all.values()) {
-        if (known?.leaderlessAt === undefined) continue;
+      for (const [member, known] of this.#known.all) {
+        if (known === undefined || this.views.of(member) === undefined) continue;
         this.#become(known, "follower");
-        known.leaderlessAt = undefined;
+        this.views.end(member, at);
       }
     }
     const isOver = ({ until = Infinity }: Reign): boolean => until <= at;
@@ -214,7 +198,7 @@ class StatusReader {
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + LOSS_MS || last < lost.at + LOSS_MS);
     if (!writes && !isHeard) return stateOf(member, "unknown", why);
-    const role = writes ? this.#roleOf(known, at) : undefined;
+    const role = writes ? this.#roleOf(member, known, at) : undefined;
     if (role === "leader") return stateOf(member, "unknown", "abandoned");
     const isCandidate = isCampaigning(role);
     if (isLost && !isCandidate) {
@@ -226,7 +210,7 @@ class StatusReader {
     if (led === undefined) return stateOf(member, "up", undefined, role, term);
     // It is campaigning against a leader that stays leader, so it is not taking part.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
-    if (isCandidate && leadsOn && (known.leaderlessAt ?? 0) > led.from + STARTING_MS)
+    if (isCandidate && leadsOn && (this.views.of(member)?.lastAt ?? 0) > led.from + STARTING_MS)
       return stateOf(member, "unknown", "lost", role, term);
     // Its last sign may be that it stood against this leader.
     const { stoodAt, heardAt } = known;
@@ -235,10 +219,10 @@ class StatusReader {
     return stateOf(member, "up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
   }
 
-  #roleOf(known: Witnessed, at: number): MemberStatus["role"] {
+  #roleOf(member: LogMember, known: Witnessed, at: number): MemberStatus["role"] {
     const { candidacyMs = Infinity } = this.#sources.system;
-    if (at >= (known.leaderlessAt ?? Infinity) + candidacyMs) {
-      known.leaderlessAt = undefined;
+    if (at >= (this.views.of(member)?.lastAt ?? Infinity) + candidacyMs) {
+      this.views.end(member, at);
       known.role = undefined;
     }
     return known.role;
@@ -252,16 +236,14 @@ class StatusReader {
     const { roster } = this.#sources;
     const isOut = (member: LogMember): boolean => {
       const { life } = states[this.#places.get(member) ?? -1] ?? {};
-      return (
-        life === "down" || (life === "up" && this.#known.of(member)?.leaderlessAt !== undefined)
-      );
+      return life === "down" || (life === "up" && this.views.of(member) !== undefined);
     };
     const ended = this.#ended;
-    if (ended?.mayHaveLedOn === true || this.#lives.lacksStarts) return false;
+    if (ended?.end?.latest === Infinity || this.#lives.lacksStarts) return false;
     if (roster.leavesNoMajority(isOut)) return true;
     const isJustOver =
       ended !== undefined &&
-      ended.untilLatest === undefined &&
+      ended.end?.latest === ended.until &&
       at < (ended.until ?? 0) + NOTICED_MS;
     const mayLead = ({ member, life, role }: MemberState): boolean =>
       role === undefined &&

@@ -35,6 +35,7 @@ import type { LogMember } from "../../place/members/members.ts";
 import { type LeaderSources, leadersBefore } from "../../history/lost-leaders.ts";
 import { STARTING_MS } from "../../history/lives.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
+import { latestEnd } from "../../history/log-history.ts";
 
 const TOGETHER_MS = 5_000;
 const WHOLE_SECOND_MS = 999;
@@ -140,7 +141,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     return { ...previous.cause, failedTerm: previous.election.term ?? 0 };
   }
   // Without a majority, the election may come long after the leader was lost.
-  const lostAt = before.untilLatest ?? before.until ?? at;
+  const lostAt = latestEnd(before) ?? before.until ?? at;
   const from = Math.max(before.from, Math.min(at, lostAt) - BEFORE_MS);
   const lost: LostLeader = {
     leader,
