@@ -4,6 +4,7 @@ import type {
   Evidence,
   FailingLink,
   LastSign,
+  LinkFault,
   NextStep,
   Sides,
 } from "../stream/protocol/index.ts";
@@ -167,6 +168,22 @@ export interface KindOfProblem {
    * says so. `quiet`: it has not happened for five minutes. `moment`: it has no duration.
    */
   readonly ends: "rejoined" | "said" | "quiet" | "moment";
+  /** A restart ends it too: if it is still so, the new process says so. */
+  readonly endsWithProcess?: true;
+  /**
+   * Whom its lines blame. `named`: the member that they are about. `odd end`: both ends of a link
+   * log it, and one is at odds with the rest. `locked out`: the one that all others refuse.
+   * Absent: no line states it, and it is worked out from the history.
+   */
+  readonly blames?: "named" | "odd end" | "locked out" | "cluster";
+  /** It is a rejection, which makes a link fail in this way. */
+  readonly fault?: LinkFault;
+  /** It is logged again and again, so the first line at hand may not be its beginning. */
+  readonly repeats?: true;
+  /** Healthy members log it for a moment while one of them starts. */
+  readonly mayPass?: true;
+  /** Beside another problem of its member it is an effect; before or after, a problem by itself. */
+  readonly mayBeEffect?: true;
   words(found: Case): ProblemWords;
   /** Where to look. Never a command that changes anything. */
   next(found: Case): NextStep;

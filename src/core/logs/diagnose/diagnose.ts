@@ -160,7 +160,7 @@ function overlap(a: Finding, b: Finding): boolean {
 /** What is left of a symptom well before its cause, or after. */
 function outside(symptom: Finding, cause: Finding): readonly Finding[] {
   // A member that has just come back catches up.
-  if (!["unreachable", "behind", "sealed"].includes(symptom.kind)) return [];
+  if (!KINDS[symptom.kind].mayBeEffect) return [];
   const { from, until = Infinity } = symptom;
   const end = cause.until ?? Infinity;
   return [

@@ -1,6 +1,6 @@
 /** Decides which signs are strong enough to draw conclusions from. */
 import { mapSome, only } from "../../base/index.ts";
-import { KINDS } from "../../diagnosis/index.ts";
+import { KINDS, type ProblemKind } from "../../diagnosis/index.ts";
 import type { Coverage } from "../place/coverage.ts";
 import { type Sign, isHint } from "../read/signs/sign.ts";
 import { QUIET_MS } from "../read/times.ts";
@@ -8,8 +8,7 @@ import { type TimedSign, plainSign } from "../read/records/sign-record.ts";
 
 /**
  * Rule 8: a hint counts only where nothing stronger explains the trouble, and a symptom only where
- * nothing else tells of any. Logs that show a leader, and a start or some minutes, would have a
- * stronger line if there were trouble.
+ * nothing else tells of any.
  */
 export function tellingSigns(
   signs: readonly TimedSign[],
@@ -18,11 +17,7 @@ export function tellingSigns(
 ): readonly TimedSign[] {
   const all = only(signs, ({ sign }) => !(sign.needsNoLeader && showsLeader));
   if (!all.some(({ sign }) => isHint(sign))) return all;
-  const wouldTell =
-    showsLeader &&
-    [...coverage.values()].some(({ stretches }) =>
-      stretches.some(({ from, to, beginsWithStart }) => beginsWithStart || to - from > QUIET_MS),
-    );
+  const wouldTell = wouldStateTrouble(showsLeader, coverage);
   const troubles = all.map(({ sign }) => sign).filter(isTrouble);
   const hasMore = troubles.some(({ basis }) => basis !== "symptom");
   // That a member has stopped, or has no leader, is what needs explaining.
@@ -37,9 +32,20 @@ export function tellingSigns(
   return mapSome(all, (timed): TimedSign | undefined => {
     const { sign } = timed;
     if (!isHint(sign) || (!wouldTell && isNeeded(sign))) return timed;
-    if (!stated.has(sign.kind) || sign.fades || sign.isFatal) return undefined;
+    // The other end of a rejection, or a measurement, still adds to a stronger line.
+    const adds = KINDS[sign.kind as ProblemKind].fault !== undefined || sign.forMs !== undefined;
+    if (!adds || !stated.has(sign.kind)) return undefined;
     return { ...plainSign(timed), sign: { ...sign, basis: "supporting" } };
   });
+}
+
+/** Logs that show a leader, and a start or some minutes, would have more than a hint of trouble. */
+export function wouldStateTrouble(
+  showsLeader: boolean,
+  coverage: ReadonlyMap<string, Coverage>,
+): boolean {
+  const all = showsLeader ? [...coverage.values()].flatMap(({ stretches }) => stretches) : [];
+  return all.some(({ from, to, beginsWithStart }) => beginsWithStart || to - from > QUIET_MS);
 }
 
 function isTrouble({ kind, basis, isOver }: Sign): boolean {

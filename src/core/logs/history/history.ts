@@ -23,6 +23,8 @@ import { type LogEvidence, isOfGroup, logEvidenceOf } from "../place/log-evidenc
 import { signsBeside } from "../place/timed-signs.ts";
 import { lackIn } from "../read/unread-lines.ts";
 import { coverageOf } from "../place/coverage.ts";
+import { conditionsIn } from "./conditions/conditions.ts";
+import { Course } from "../diagnose/course.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
@@ -89,7 +91,7 @@ export function historyIn(
     : leaders[0] && (doubtOfSearch(logs.subjects, facts) ?? doubtOfFailedStart(signs, end));
   const doubt = doubtOfEnd(facts, leaders, roster.isWhole, end) ?? filter;
   const { missing, caveat = doubt } = lackIn(logs, unowned, leaders.at(-1)?.from);
-  return withProblemsAsCauses({
+  const history: LogHistory = {
     members: members.all,
     areAllMembersKnown,
     ...leftOutOf(logs, evidence, signs, unowned),
@@ -120,7 +122,9 @@ export function historyIn(
     isInconclusive: lack !== undefined,
     missing,
     ...(caveat !== undefined && { caveat }),
-  });
+    conditions: [],
+  };
+  return withProblemsAsCauses({ ...history, conditions: conditionsIn(new Course(history, 0)) });
 }
 
 type AsSet = Exclude<keyof LogEvidence & keyof LogHistory, "members" | "facts" | "signs">;

@@ -12,6 +12,7 @@ import type { Coverage } from "../place/coverage.ts";
 import type { When } from "../../diagnosis/index.ts";
 import type { Voters } from "./majority.ts";
 import type { LeaderlessView } from "./views.ts";
+import type { Condition } from "./conditions/conditions.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -189,6 +190,7 @@ export interface LogHistory {
   readonly ends: ReadonlyMap<LogMember, number>;
   /** Who was restarted, cut off, added or removed. */
   readonly events: readonly MemberEvent[];
+  readonly conditions: readonly Condition[];
   readonly gaps: readonly MemberGap[];
   /** The Raft group that this is about, and the others, those with most elections first. */
   readonly group?: string;

@@ -244,6 +244,10 @@ export interface LogSystem {
   /** Lines that look like this system's Raft; those that match no pattern are counted. */
   readonly looksLikeRaft: RegExp;
   readonly groups?: GroupNaming;
+  /** An alarm is an entry of the Raft log: it holds for all, and each member logs it. */
+  readonly sharesAlarms?: true;
+  /** A member that restarts doesn't log the leader that it hears of first. */
+  readonly rejoinsSilently?: true;
   /** Every follower logs each new leader. */
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */

@@ -2,6 +2,8 @@
 
 /** The clocks of two hosts may differ by this much, and many logs give whole seconds only. */
 export const CLOCK_ERROR_MS = 1_000;
+/** A process that dies writes its last lines within this time. */
+export const EXIT_MS = 2_000;
 /** A member notices within this time that a peer has gone or has come back. */
 export const NOTICE_MS = 10_000;
 /** A member that has failed to connect or to be elected tries again within this time. */

@@ -5,6 +5,7 @@ import type { KindOfProblem } from "../../finding.ts";
 export const FORCED_CLUSTER: KindOfProblem = {
   effect: "risk",
   ends: "moment",
+  blames: "named",
 
   words: ({ who, them, at, probably }) => ({
     brief: `${who} was ${probably}forced to form a new cluster`,

@@ -24,6 +24,8 @@ export function withReach<Found extends Occurrence>(all: readonly Found[], size:
 export const QUOTA: KindOfProblem = {
   effect: "no-writes",
   ends: "said",
+  endsWithProcess: true,
+  blames: "named",
 
   words({ who, members, when, tense, probably, setup, detail, effect, sender = "" }) {
     const refused = tense(`are ${probably === "" ? "" : "probably still "}`, "were ");

@@ -13,6 +13,7 @@ const SIGNS = new Map<string | undefined, string>([
 export const RESTORED: KindOfProblem = {
   effect: "risk",
   ends: "moment",
+  blames: "cluster",
 
   words: ({ at, probably, detail }) => ({
     brief: `the cluster was ${probably}restored`,

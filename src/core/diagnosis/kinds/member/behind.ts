@@ -10,6 +10,10 @@ import type { KindOfProblem } from "../../finding.ts";
 export const BEHIND: KindOfProblem = {
   effect: "no-vote",
   ends: "said",
+  endsWithProcess: true,
+  blames: "named",
+  repeats: true,
+  mayBeEffect: true,
 
   words({ who, when, tense, probably, amount, detail, count, them, members }) {
     if (detail === "refused")
@@ -29,7 +33,7 @@ export const BEHIND: KindOfProblem = {
       detail === "failing"
         ? failed
         : detail === "snapshot"
-          ? `, and ${tense("has been receiving", "received")} a snapshot`
+          ? `, and ${tense("has been receiving", "was being sent")} a snapshot`
           : detail === "resend"
             ? `: it ${tense("asks", "asked")} the leader to send entries again`
             : detail === "unusable"

@@ -6,6 +6,7 @@ import type { KindOfProblem } from "../../finding.ts";
 export const CANNOT_LEAD: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
+  blames: "named",
 
   words({ who, at, count, detail }) {
     const times = count > 1 ? ` ${count} times${at && ", first"}` : "";

@@ -1,6 +1,6 @@
 /**
  * The others reject a member's peer certificate. `detail`: a key of `WHY`, or `distrusts` if it is
- * the member that rejects theirs.
+ * the member that rejects theirs. `otherAddress`: the name that it lacks.
  */
 import { curl, etcdPage, memberList, path, step } from "../../commands.ts";
 import type { KindOfProblem } from "../../finding.ts";
@@ -24,8 +24,11 @@ const SHOWN = new Map<string | undefined, readonly [string, string]>([
 export const CERTIFICATE: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "odd end",
+  fault: "certificate rejected",
+  repeats: true,
 
-  words({ who, them, others = [], members, tense, when, detail, probably }) {
+  words({ who, them, others = [], members, tense, when, detail, probably, otherAddress, effect }) {
     if (detail === "distrusts")
       return {
         brief: `${who} can't join`,
@@ -46,12 +49,16 @@ export const CERTIFICATE: KindOfProblem = {
       };
     const what = probably ? "certificate" : "peer certificate";
     const have = others.length === 1 ? "has" : "have";
-    const rejected = `${them || "the others"} ${tense(`${have} `, "")}rejected`;
+    const rejected = them
+      ? `${them} ${tense(`${have} `, "")}rejected ${who}'s ${what}`
+      : `${who}'s ${what} ${tense("has been", "was")} rejected`;
+    const why = otherAddress ? ` It doesn't cover ${otherAddress}.` : (WHY.get(detail) ?? "");
+    const brief = effect === "risk" ? `${who}'s certificate is rejected` : `${who} can't join`;
     return {
-      brief: members.length === 0 ? "a peer certificate is rejected" : `${who} can't join`,
+      brief: members.length === 0 ? "a peer certificate is rejected" : brief,
       title: `${who}'s certificate is rejected`,
       label: "certificate rejected",
-      sentence: `${rejected} ${who}'s ${what} ${when}.${WHY.get(detail) ?? ""}${unsure}`,
+      sentence: `${rejected} ${when}.${why}${unsure}`,
     };
   },
   next(found) {

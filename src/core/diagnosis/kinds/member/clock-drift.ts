@@ -7,6 +7,7 @@ import type { KindOfProblem } from "../../finding.ts";
 export const CLOCK_DRIFT: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
+  blames: "odd end",
 
   words({ who, them, others = [], forMs, tense }) {
     const peers = others.length > 1 ? `${others.length} others` : them || "another member";

@@ -8,6 +8,7 @@ import type { KindOfProblem } from "../../finding.ts";
 export const CORRUPT: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "named",
 
   words({ who, at, detail, isFatal, tense, probably }) {
     if (detail === "snapshot")

@@ -71,6 +71,7 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
 export const CRASH: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "named",
 
   words({ who, at, count, detail, wasLeader, isFatal }) {
     const times = count > 1 ? `${count} times${at && ", first"} ${at}` : at;

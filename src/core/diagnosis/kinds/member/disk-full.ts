@@ -5,6 +5,8 @@ import type { KindOfProblem } from "../../finding.ts";
 export const DISK_FULL: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "named",
+  repeats: true,
 
   words({ who, at, when, isFatal, wasLeader, tense, probably, count, detail }) {
     const again =

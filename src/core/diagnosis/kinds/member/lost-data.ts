@@ -24,6 +24,7 @@ function sentenceOf({ who, at, probably, isFatal, count, detail }: Case): string
 export const LOST_DATA: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "named",
 
   words(found) {
     const { who, probably, isFatal, detail } = found;

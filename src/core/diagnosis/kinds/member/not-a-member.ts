@@ -15,6 +15,9 @@ const OWN = new Map<string | undefined, readonly [string, string]>([
 export const NOT_A_MEMBER: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "odd end",
+  fault: "not a member",
+  repeats: true,
 
   words({ who, them, tense, probably, detail }) {
     const [setting] = OWN.get(detail) ?? [];

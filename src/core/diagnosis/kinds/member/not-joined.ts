@@ -83,6 +83,9 @@ const CHECKS: readonly (readonly [RegExp, string])[] = [
 export const NOT_JOINED: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "locked out",
+  repeats: true,
+  mayPass: true,
 
   words(found) {
     const { who, detail, at, when, tense, until, setup } = found;

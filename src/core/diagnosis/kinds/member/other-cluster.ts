@@ -5,6 +5,9 @@ import type { KindOfProblem } from "../../finding.ts";
 export const OTHER_CLUSTER: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "odd end",
+  fault: "other cluster",
+  repeats: true,
 
   words: ({ who, them, others = [], tense, when, probably }) => ({
     // Of two members, either may be the odd one.

@@ -10,6 +10,8 @@ import type { KindOfProblem } from "../../finding.ts";
 export const OVERLOADED: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
+  blames: "named",
+  repeats: true,
 
   words({ who, when, tense, probably, forMs, detail }) {
     const queued =

@@ -5,6 +5,7 @@ import type { KindOfProblem } from "../../finding.ts";
 export const REMOVED: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "named",
 
   words: ({ who, probably, at, detail }) => ({
     brief: `${who} was ${probably}removed`,

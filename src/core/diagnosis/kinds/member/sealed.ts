@@ -5,6 +5,7 @@ import type { KindOfProblem } from "../../finding.ts";
 export const SEALED: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  mayBeEffect: true,
 
   words: ({ who, when, tense }) => ({
     brief: `${who} is sealed`,

@@ -15,6 +15,8 @@ const SLOW = new Map<string | undefined, string>([
 export const SLOW_DISK: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
+  blames: "named",
+  repeats: true,
 
   words({ who, when, tense, probably, count, forMs, detail }) {
     const slow = SLOW.get(detail);
@@ -25,6 +27,14 @@ export const SLOW_DISK: KindOfProblem = {
         sentence:
           `${slow} on ${who} ${tense("have been", "were")} slow ${when}. A slow disk is the ` +
           `usual cause; a slow network or a lost majority looks the same.`,
+      };
+    if (detail === "heartbeat")
+      return {
+        brief: `${who} sends heartbeats late`,
+        label: "late heartbeats",
+        sentence:
+          `${who} ${tense("has ", "")}sent ${countOf(count, detail)} late ${when}. No line says ` +
+          `why: a slow disk or a busy processor can do that.`,
       };
     const longest =
       forMs === undefined

@@ -10,6 +10,8 @@ const ALIKE = "A slow link, an overloaded member and a stopped one look the same
 export const SLOW_NETWORK: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
+  blames: "named",
+  repeats: true,
 
   words({ who, them, when, tense, probably, detail }) {
     if (detail === "unanswered")

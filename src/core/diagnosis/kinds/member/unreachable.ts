@@ -157,6 +157,7 @@ function goneText({ forMs = 0 }: Case): string {
 export const UNREACHABLE: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  mayBeEffect: true,
 
   words(found) {
     const { who, them, detail, address, when, at, tense, wasLeader, effect, until, setup } = found;

@@ -48,6 +48,9 @@ function mismatchOf(found: Case): string {
 export const WRONG_ADDRESS: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
+  blames: "named",
+  repeats: true,
+  mayPass: true,
 
   words(found) {
     // The list may be right, and the server at that address may have an old id.

@@ -103,6 +103,9 @@ const CERTIFICATE_FAULTS: readonly (readonly [string, RegExp])[] = [
 /** The address that an error was dialling. */
 const DIALLED = /dial tcp (?:\S+->)?(\S+:\d+):|dial tcp: lookup ([^\s:]+)/;
 
+/** The name that a certificate lacks. */
+const WANTED_NAME = /(?:, not|wanted to match) ([\w.:-]{0,99}\w)/;
+
 /** What the error of a connection to `peer` means. */
 export function failedConnection(peer: string | undefined, error: string): Sign {
   const [, hostAndPort, host] = DIALLED.exec(error) ?? [];
@@ -119,7 +122,7 @@ export function failedConnection(peer: string | undefined, error: string): Sign 
   if (/remote error: (?:tls: )?[\w ]*(?:cert|unknown ca)/.test(error))
     return { kind: "certificate", ...about, detail, isOwn: true };
   if (error.includes("x509:") || detail === "plain" || detail === "name")
-    return { kind: "certificate", ...about, detail };
+    return { kind: "certificate", ...about, detail, otherAddress: WANTED_NAME.exec(error)?.[1] };
   if (error.includes("remote error: tls: internal error"))
     return { kind: "unreachable", ...about, fault: undefined, detail: "turned away" };
   const fault = FAULTS.find(([, pattern]) => pattern.test(error))?.[0];

@@ -162,6 +162,7 @@ export const NATS: LogSystem = {
   name: "NATS",
   product: "nats",
   dialsItself: true,
+  rejoinsSilently: true,
   retry: /\(attempt (?!1\))/,
   words: [
     "leader",

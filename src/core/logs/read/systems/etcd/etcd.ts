@@ -214,4 +214,5 @@ export const ETCD: LogSystem = {
       String.raw`go\.etcd\.io/etcd/server|\[PD:server:`,
   ),
   namesLeader: true,
+  sharesAlarms: true,
 };

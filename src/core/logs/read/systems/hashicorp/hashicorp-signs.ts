@@ -21,6 +21,12 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
     read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
   },
   {
+    sample: ["certificate", '[WARN] consul: error getting server health from "b": x509: expired'],
+    words: ["server health"],
+    pattern: /server health(?: from "(\S+)")?.*x509:/,
+    read: ([whole = "", name], valueOf) => failedConnection(name ?? valueOf("server"), whole),
+  },
+  {
     sample: [
       "slow-network",
       '[WARN] consul: error getting server health from "b": context deadline exceeded',

@@ -11,7 +11,7 @@ export const SNAPSHOTS: readonly TellingLine[] = [
     sample: ["behind", "[INFO]  storage.raft: snapshot network transfer progress: read-bytes=72"],
     words: ["transfer progress"],
     pattern: /^snapshot network transfer progress/,
-    read: () => ({ kind: "behind", detail: "snapshot", fades: true }),
+    read: () => ({ kind: "behind", detail: "snapshot", isSummary: true, fades: true }),
   },
   {
     sample: ["behind", "[ERR] raft: Failed to send snapshot to {Voter c 10.0.0.3:8300}: EOF"],
@@ -48,8 +48,8 @@ export const SNAPSHOTS: readonly TellingLine[] = [
   {
     // The leader logs the first of these, the receiver the others.
     sample: ["behind", '[ERROR] storage.raft: failed to copy snapshot: error="i/o timeout"'],
-    words: ["install snapshot", "copy snapshot", "whole snapshot"],
-    pattern: /^failed to (?:(install)|copy|receive whole) snapshot(?!.*o space left)/i,
+    words: ["install snapshot", "copy snapshot", "whole snapshot", "finalize snapshot"],
+    pattern: /^failed to (?:(install)|copy|finalize|receive whole) snapshot(?!.*o space left)/i,
     read: ([, isSender]) => ({
       kind: "behind",
       detail: "failing",
