@@ -138,9 +138,9 @@ describe("a recording of logs", () => {
     expect(statusIn((await piped(odd, "--json")).out)).not.toHaveProperty("since");
   });
 
-  it("says which of many groups it has, and how all of them were", async () => {
+  it("has the status of all groups, and says which one it draws", async () => {
     const text = unwrapped(await printed((await recorded("nats-two-replicas")).file));
-    expect(text).toMatch(/This is about the group .*All groups, by the logs: .*streams/);
+    expect(text).toMatch(/^\d+ of \d+ streams .*elections are those of the metadata group/);
   });
 });
 

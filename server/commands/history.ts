@@ -21,6 +21,7 @@ import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts
 import {
   type LogHistory,
   type ReadLogs,
+  hasRoles,
   historyOf,
   recordingParts,
   wholeHistoryOf,
@@ -123,7 +124,7 @@ function ofLogs(logs: ReadLogs, group: string | undefined): Result<HistoryForms,
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
   const account = accountOfLogs(found, logs);
-  // The older fields of the JSON, and the recording, are about one group.
+  // The older fields of the JSON are about one group.
   const single = (): LogHistory => (found.allGroups ? historyOf(logs) : found);
   return ok({
     account,
@@ -132,11 +133,8 @@ function ofLogs(logs: ReadLogs, group: string | undefined): Result<HistoryForms,
       return logsJson(one === found ? account : accountOfLogs(one, logs), one, logs);
     },
     recording: () => {
-      const one = single();
-      const own = one === found ? account : accountOfLogs(one, logs);
-      const status = statusToKeep(answerOf(own).status, own);
-      const ofAllGroups = found.allGroups && answerOf(account).status.sentence;
-      return recordingParts(one, logs, { status, ofAllGroups });
+      const told = { status: statusToKeep(account), problems: account.problems, isShared: true };
+      return recordingParts(hasRoles(found) ? found : single(), logs, told);
     },
   });
 }

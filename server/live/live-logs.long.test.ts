@@ -4,8 +4,10 @@ import {
   LiveHistory,
   LogReader,
   explanationsOf,
+  hasRoles,
   historyOf,
   messagesOf,
+  wholeHistoryOf,
 } from "../../src/core/logs/index.ts";
 import { instant } from "../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, assess, reduce } from "../../src/core/stream/cluster/index.ts";
@@ -94,6 +96,11 @@ function readerOf(): readonly [LogReader, (line: TimedLine) => void] {
   return [reader, add];
 }
 
+function drawnOf({ result }: LogReader) {
+  const whole = wholeHistoryOf(result);
+  return hasRoles(whole) ? whole : historyOf(result);
+}
+
 /** In parts of any size. */
 function partsOf(lines: readonly TimedLine[], sizes: readonly number[]): TimedLine[][] {
   const parts: TimedLine[][] = [];
@@ -114,7 +121,7 @@ describe.each(outages)("following $name", ({ lines }) => {
   it("leaves a page with the history that reading at the end tells", () => {
     const [reader, add] = readerOf();
     lines.forEach(add);
-    const whole = historyOf(reader.result);
+    const whole = drawnOf(reader);
     const property = fc.property(sizesFor(lines), (sizes) => {
       const viewer = new Viewer([], lines[0]!.at);
       for (const part of partsOf(lines, sizes)) {
@@ -139,7 +146,7 @@ it.each([
   "nats-2.9.10-five",
 ])("%s: its recent lines alone tell the same as all of them", (name) => {
   const [reader, add] = readerOf();
-  const live = new LiveHistory(() => ({ kind: "logs" }), name.startsWith("pfsd") ? 40 : 160);
+  const live = new LiveHistory(() => ({ kind: "logs" }), name.startsWith("pfsd") ? 16 : 50);
   let forgot = false;
   for (const part of partsOf(linesOf(name), [shortOrLong(50, 7)])) {
     part.forEach(add);
@@ -147,7 +154,7 @@ it.each([
     forgot ||= live.isShortened;
   }
   expect(forgot).toBe(true);
-  const whole = historyOf(reader.result);
+  const whole = drawnOf(reader);
   // When a sign of life grew old is known better while the last lines before a restart are at hand.
   const leadershipIn = (messages: typeof live.messages) => {
     let cluster = EMPTY_CLUSTER;

@@ -1,4 +1,5 @@
 /** Turns logs that are still being written into frames: first the past, then what is new. */
+import { accountOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
 import { displayText, instant } from "../../src/core/base/index.ts";
 import {
   type HistoryChange,
@@ -90,16 +91,13 @@ export class LiveLogs implements LiveLines {
     if (history.end !== undefined) this.#clock.see(history.end, now, { isNew, hasZone });
     this.#read = { lines: this.lineCount, facts: this.#reader.factCount, at: now, present };
     this.#isBacklog = false;
-    const warnings = [...lostPlacesNotes(lost), ...history.mixedFiles.map(mixedLinesNote)];
-    if (history.caveat !== undefined) warnings.push(`${history.caveat}.`);
-    const warning = displayText(warnings.join(" · "), 250);
-    this.#origin = { kind: kindOf(logs), ...(warning !== "" && { warning }) };
     this.#states.forgetFrom(change.unchanged);
     const isEarlier = this.#clock.present(now) < present;
     if (isEarlier) {
       this.#read.present = this.#clock.present(now);
       this.#states.forgetFrom(history.update(logs, this.#read.present, unfetched).unchanged);
     }
+    this.#origin = this.#originOf(logs, lostPlacesNotes(lost));
     const isEmpty = before.start === undefined && this.#start === undefined;
     if (isEmpty && this.#origin.warning === before.warning) return undefined;
     // A page can't move its clock or its beginning, so it has to reopen the history.
@@ -113,7 +111,7 @@ export class LiveLogs implements LiveLines {
   state(): string {
     const { problems: all, end: ts } = this.#history;
     const problems = all.filter(({ until }) => until === undefined);
-    const told = problems.length > 0 && ts !== undefined && { ts, problems };
+    const told = ts !== undefined && { ts, problems };
     return encode({ ...this.#state(), ...told });
   }
 
@@ -135,6 +133,21 @@ export class LiveLogs implements LiveLines {
 
   greeting(): string | undefined {
     return this.#start === undefined ? this.state() : undefined;
+  }
+
+  /** With the status that `history` would print for the same lines. */
+  #originOf(logs: ReadLogs, lost: readonly string[]): Origin {
+    const { recent, drawn, end } = this.#history;
+    const warnings = [...lost, ...(recent?.mixedFiles ?? []).map(mixedLinesNote)];
+    if (recent?.caveat !== undefined) warnings.push(`${recent.caveat}.`);
+    const warning = displayText(warnings.join(" · "), 250);
+    const origin = { kind: kindOf(logs), ...(warning !== "" && { warning }) };
+    if (recent === undefined || end === undefined) return origin;
+    const history = warning === "" ? recent : { ...recent, caveat: warning.replace(/\.$/, "") };
+    const account = accountOfLogs(history, logs, this.#history, this.#read.present);
+    const name = drawn === recent ? undefined : drawn?.group;
+    const status = statusToKeep(account);
+    return { ...account.cluster.origin, ...origin, ...(name && { name }), status };
   }
 
   #state(): StateMessage {
@@ -179,7 +192,8 @@ export class LiveLogs implements LiveLines {
     this.#sentUntil = Math.max(this.#sentUntil, end === undefined ? -Infinity : at);
     const told = {
       ...(explanations.length > 0 && { explanations }),
-      ...(problems.length > 0 && { problems }),
+      // An empty list says that problems were looked for.
+      problems,
     };
     return { at, message: { ...this.#state(), ts: at, ...told } };
   }

@@ -95,7 +95,7 @@ it("a long followed log can still turn out to be of several members", () => {
     file.add(`${lines.join("\n")}\n`);
     live.update(reader.result, 0);
   }
-  expect([live.mixedFiles, live.messages]).toEqual([["stdin"], []]);
+  expect([live.recent?.mixedFiles, live.messages]).toEqual([["stdin"], []]);
 });
 
 it("the lines that following has forgotten make no log one of several members", () => {
@@ -109,7 +109,7 @@ it("the lines that following has forgotten make no log one of several members", 
     file.add(`${lines.join("\n")}\n`);
     live.update(reader.result, 0);
   }
-  expect(live.mixedFiles).toEqual([]);
+  expect(live.recent?.mixedFiles).toEqual([]);
   expect(JSON.stringify(live.messages)).toContain('"state":"leader"');
 });
 

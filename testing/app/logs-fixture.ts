@@ -21,8 +21,7 @@ export function openTexts(
   const { unread, unreadCount, assumed } = logs;
   const lines = readerOf(blobs);
   const reopen = (): Promise<void> => Promise.resolve();
-  const account = accountOfLogs(history, logs);
-  const answer = { ...answerOf(account), lastSigns: account.lastSigns };
+  const answer = answerOf(accountOfLogs(history, logs));
   return { history, answer, unread, unreadCount, assumed, lines, choice, reopen };
 }
 

@@ -29,8 +29,12 @@ const NO_SESSION = {};
 const lastFormats = new WeakMap<object, { timeFormat: TimeFormat; format: FormatInstant }>();
 
 function createFormat({ session, timeFormat }: FormatChoice): FormatInstant {
-  const unixTimeOf = (at: Instant): number | undefined =>
-    timeFormat === "elapsed" ? undefined : session?.unixTimeAt?.(at);
+  const unixTimeOf = (at: Instant): number | undefined => {
+    if (timeFormat === "elapsed") return undefined;
+    // Followed logs are placed on our clock, and their messages keep the written times.
+    const start = session?.name.type === "live" && isAsWritten() && session.problems?.clockStart;
+    return start ? Math.round(start + at) : session?.unixTimeAt?.(at);
+  };
   // Times without a zone are shown as they were written. A source says so in its first message.
   const isAsWritten = (): boolean => session?.journal.observer.cluster.origin?.zoneAssumed === true;
   const isUtc = (): boolean => timeFormat === "utc" || isAsWritten();

@@ -48,10 +48,18 @@ function describeSplit(view: View, { problem }: ExplainedLine): SummarySentence 
 
 function describeTrouble(view: View, line: ExplainedLine): SummarySentence | undefined {
   const { headline, remark, cause, problem, outlook, trouble } = line;
+  const told = view.cluster.origin?.status;
+  if (problem === headline) {
+    // The header has all that is wrong, so this adds what is not known.
+    const whole = told?.sentence ?? sentences(problem, text.leaderNotKnown);
+    const [lead = "", ...rest] = whole.split(/(?<=\.) /);
+    return { lead, rest: rest.join(" ") };
+  }
   if (problem !== "") return { lead: sentences(problem), rest: "" };
   const isWorking = !line.isBad && (trouble === "quorum-at-risk" || outlook === "") && cause === "";
   // Many Raft groups have no single last election.
-  if (isWorking && openedLogsOf(view.session?.name)?.overview === undefined) return undefined;
+  const groups = told?.headline ?? openedLogsOf(view.session?.name)?.overview;
+  if (isWorking && groups === undefined) return undefined;
   return {
     lead: sentences(remark ? `${headline}, ${remark}` : headline),
     rest: sentences(cause, outlook),

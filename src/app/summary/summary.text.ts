@@ -1,6 +1,7 @@
 /** Texts of the sentence above the picture. */
 export const summaryText = {
   name: "Summary",
+  leaderNotKnown: "Leader not known.",
   connected: "Connected.",
   noChange: (age: string) => `No change for ${age}.`,
   noElection: "No election has been seen so far.",

@@ -2,7 +2,7 @@
 import type { ElectionTry, GroupsStanding, LogHistory, MemberEvent } from "../logs/index.ts";
 import type { Standing } from "../stream/analysis/index.ts";
 import type { Cluster } from "../stream/cluster/index.ts";
-import type { Explanation, LastSign, Problem } from "../stream/protocol/index.ts";
+import type { Explanation, LastSign, Problem, SourceStatus } from "../stream/protocol/index.ts";
 import type { AnswerClock } from "./answer-clock.ts";
 
 /** Its fields may be getters, which a spread does not copy. */
@@ -77,12 +77,8 @@ export interface Account {
   readonly events: readonly AccountEvent[];
   /** What a reader should know about the input. */
   readonly notes: readonly string[];
-  /** In a recording of logs, the words that they had for their last state. */
-  readonly keptStatus?: {
-    readonly state: string;
-    readonly sentence: string;
-    readonly since: number | undefined;
-  };
+  /** In a recording of logs, their last status, with instants for times. */
+  readonly keptStatus?: SourceStatus;
   /** Only where the logs themselves are at hand. Their members' names are their uuids. */
   readonly logs?: LogHistory;
 }

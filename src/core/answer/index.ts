@@ -10,4 +10,4 @@ export { accountOfLogs } from "./sources/log-account.ts";
 export { accountOfRecording } from "./sources/recording-account.ts";
 export { tenuresIn } from "./sources/recording-elections.ts";
 export { RecordingHistory } from "./sources/recording-history.ts";
-export { statusToKeep } from "./sources/kept-status.ts";
+export { statusToKeep } from "./parts/status.ts";

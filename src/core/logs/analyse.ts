@@ -1,6 +1,6 @@
 /**
- * The history of a cluster with many Raft groups, for all of them at once: one history of its
- * servers and their metadata group, and beside it the leaders of the other groups.
+ * The one way from evidence to history, for files and followed logs. With many Raft groups, that is
+ * the history of the servers and their metadata group, and beside it the leaders of the others.
  */
 import { mapSome } from "../base/index.ts";
 import type { Finding, GroupNoun } from "../diagnosis/index.ts";
@@ -26,25 +26,39 @@ export function wholeHistoryOf(
   logs: ReadLogs,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
-  const evidence = logEvidenceOf(logs, undefined, clocksByHand);
+  return analyse(logEvidenceOf(logs, undefined, clocksByHand), logs);
+}
+
+/** Servers without a metadata group have none, so one of their groups is drawn instead. */
+export function hasRoles({ allGroups }: LogHistory): boolean {
+  return allGroups?.hasMetadata !== false;
+}
+
+/** For followed logs, `now` is the time up to which they are quiet; `unfetched` can't be read. */
+export function analyse(
+  evidence: LogEvidence,
+  logs: ReadLogs,
+  now = 0,
+  unfetched?: ReadonlySet<string>,
+): LogHistory {
   const naming = systemNamed(evidence.facts[0]?.system)?.groups;
   const keys = new Set<string>();
   if (naming !== undefined)
     for (const { group } of evidence.facts) if (group !== undefined) keys.add(group);
-  if (naming === undefined || keys.size < 2) return historyIn(evidence, logs);
+  if (naming === undefined || keys.size < 2) return historyIn(evidence, logs, unfetched);
   const key = naming.metadata.find((name) => keys.has(name));
   const kinds = kindsOf(
     [...keys].filter((name) => name !== key),
     naming,
   );
-  const servers = serversHistory({ ...evidence, key }, logs);
+  const servers = historyIn(ofServers({ ...evidence, key }), logs, unfetched);
   const hasMetadata = servers.facts.some(({ fact }) => ["role", "follows"].includes(fact.type));
   const { group: _, ...history }: LogHistory = {
     ...servers,
     statuses: hasMetadata ? servers.statuses : withoutRoles(servers.statuses),
     otherGroups: evidence.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
   };
-  const course = new Course(history, 0);
+  const course = new Course(history, now);
   const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
   const changesWith = (findings: readonly Finding[]): readonly GroupChange[] =>
     groupChangesOf(facts, evidence.members.named, course, findings);
@@ -78,7 +92,7 @@ function nounOf(kinds: readonly string[]): GroupNoun {
 }
 
 /** A line about another group shows only that its server runs. */
-function serversHistory(evidence: LogEvidence, logs: ReadLogs): LogHistory {
+function ofServers(evidence: LogEvidence): LogEvidence {
   const latest = new Map<TimedFact["owner"], TimedFact>();
   const facts = mapSome(evidence.facts, (timed): TimedFact | undefined => {
     const before = latest.get(timed.owner);
@@ -88,7 +102,7 @@ function serversHistory(evidence: LogEvidence, logs: ReadLogs): LogHistory {
     if (areOfOneLine(timed, before)) return undefined;
     return factRecord(timed, timed.owner, { type: "named", name: timed.owner.name });
   });
-  return historyIn({ ...evidence, facts, written: evidence.facts }, logs);
+  return { ...evidence, facts, written: evidence.facts };
 }
 
 /** A server has no role of its own. */

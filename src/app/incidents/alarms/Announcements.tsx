@@ -29,7 +29,7 @@ function StateAnnouncement({ line, isOn }: { line: StatusLine; isOn: boolean }) 
   const key = state === "unknown" ? `${state} ${problem !== ""}` : state;
   if (isOn && key !== said.key) {
     const why = state === "healthy" ? alarmsText.healthy : cause || problem;
-    setSaid({ key, text: `${headline}. ${why}`.trim() });
+    setSaid({ key, text: `${headline}. ${why === headline ? line.sentence : why}`.trim() });
   } else if (!line.isBad && said.text !== "" && !said.text.startsWith(headline)) {
     // Whoever reads the header later must not find an earlier leader there.
     setSaid({ key, text: "" });

@@ -8,15 +8,13 @@ import {
   mainIncident,
 } from "../../../core/history/incidents/index.ts";
 import {
-  type ClusterState,
   causesFirst,
   causesOf,
   isBlindness,
   isOutageState,
   standingOf,
-  stopsWrites,
 } from "../../../core/stream/analysis/index.ts";
-import type { Problem } from "../../../core/stream/protocol/index.ts";
+import type { Problem, SourceStatus } from "../../../core/stream/protocol/index.ts";
 import { type Session, confirmedTime, instantFormat } from "../../store/index.ts";
 import { CardText } from "../cards/CardText.tsx";
 import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
@@ -52,15 +50,6 @@ export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean
   );
 }
 
-function isOfGroups({ name }: Session): boolean {
-  return openedLogsOf(name)?.overview !== undefined;
-}
-
-/** Servers without a metadata group have no leader whose state would show it. */
-function isOutage(state: ClusterState, lasting: readonly Problem[], session: Session): boolean {
-  return isOutageState(state) || (isOfGroups(session) && lasting.some(stopsWrites));
-}
-
 function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   // It tells of the newest instant, also while the past is shown.
   useSampled((view) => view.session?.problems?.list);
@@ -84,10 +73,11 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   const reported = card.incidents.filter(isProblem);
   const lasting = reported.map(({ problem }) => problem);
   const { state } = standingOf(cluster, lasting);
+  const { status, inconclusive } = cluster.origin ?? {};
   // The first check and the quoted lines are of what the header names.
   const problems = [...new Set([...causesOf(state, cluster, lasting), ...causesFirst(lasting)])];
   // Where the state is unknown, a time without a known leader is no outage.
-  const isCauseFirst = state === "no-writes" || logs?.answer.status.state === "unknown";
+  const isCauseFirst = state === "no-writes" || status?.state === "unknown";
   const first =
     reported.find(({ problem }) => isBlindness(problem, cluster)) ??
     reported.find(({ problem }) => isCauseFirst && problem === problems[0]);
@@ -97,7 +87,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
       ? { title: card.title, sentence: cardSentence(session, card, nameOf) }
       : incidentRow(first, { now, nameOf });
   const isLastKnown = confirmedTime(session, now) < now;
-  const look = isOutage(state, lasting, session) ? "now" : "at-risk";
+  const look = isOutageState(state) ? "now" : "at-risk";
   const since = main?.begin ?? card.begin;
   return (
     <article
@@ -117,7 +107,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
           {!isLastKnown && main?.beganUnseen && <small>{text.orEarlier}</small>}
         </time>
       </header>
-      <Doubt logs={logs} />
+      {status?.state === "unknown" && !inconclusive && <Doubt status={status} title={title} />}
       <p>
         <CardText text={sentence} />
       </p>
@@ -127,7 +117,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
         problems={problems}
         told={main !== undefined && isProblem(main) ? main.problem : undefined}
         isFolded={isFolded}
-        isOfGroups={isOfGroups(session)}
+        isOfGroups={status?.headline !== undefined}
       />
       <Leads card={card} logs={logs} isFolded={isFolded} />
       {!isFolded && <JumpButton session={session} card={card} />}
@@ -147,9 +137,10 @@ function JumpButton({ session, card }: { session: Session; card: IncidentGroup }
 }
 
 /** How far a few lines go, and which logs to add. The summary has a source's warning already. */
-function Doubt({ logs }: { logs: OpenedLogs | undefined }) {
-  if (logs?.answer.status.state !== "unknown" || logs.history.isInconclusive) return null;
-  return <Sentence text={logs.answer.status.sentence} />;
+function Doubt({ status: { sentence }, title }: { status: SourceStatus; title: string }) {
+  return (
+    <Sentence text={sentence.slice(sentence.startsWith(`${title}. `) ? title.length + 1 : 0)} />
+  );
 }
 
 /** For those who can't see the graph. */

@@ -2,8 +2,8 @@
 import { displayText } from "../../../core/base/index.ts";
 import { historyEnd, isUndated } from "../../../core/logs/index.ts";
 import { isFromLogs } from "../../../core/stream/analysis/index.ts";
+import { showsMetadata } from "../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
-import { instantIn } from "../../logs/opened/log-times.ts";
 import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { dayOf, useView } from "../../parts/page/index.ts";
@@ -16,16 +16,15 @@ export function MemberList(props: { session: Session; problems: readonly Problem
   const format = useView(instantFormat);
   const { cluster, lastMessageAt } = session.journal.observer;
   const { history, answer } = openedLogsOf(session.name) ?? {};
-  const signs =
-    history === undefined
-      ? []
-      : (answer?.lastSigns ?? []).map((sign) => ({ ...sign, at: instantIn(history, sign.at) }));
+  const start = session.problems?.clockStart ?? 0;
+  const told = cluster.origin?.status?.lastSigns ?? [];
+  const signs = told.map((sign) => ({ ...sign, at: sign.at - start }));
   const polledAt = isFromLogs(cluster) ? undefined : lastMessageAt;
   const { rows, up, more } = memberRows(
     cluster,
     problems,
     { signs, polledAt },
-    history?.allGroups?.hasMetadata,
+    showsMetadata(cluster),
   );
   if (rows.length + up === 0) return null;
   const withLog = (uuid: string, state: string): string => {

@@ -1,5 +1,5 @@
 /** The logs behind an open history: what they say, and their original lines. */
-import type { Account, Answer } from "../../../core/answer/index.ts";
+import type { Answer } from "../../../core/answer/index.ts";
 import type { Instant } from "../../../core/base/index.ts";
 import type { LogHistory, ReadLogs } from "../../../core/logs/index.ts";
 import type { TapeGroups } from "../../../core/picture/tape/index.ts";
@@ -26,7 +26,7 @@ export interface HistoryChoice {
 export interface ReadHistory extends Pick<ReadLogs, "unread" | "unreadCount" | "assumed"> {
   readonly history: LogHistory;
   /** The parts of the terminal's answer that need the lines, and so are in no recording. */
-  readonly answer: Pick<Answer, "status" | "members" | "unexplained"> & Pick<Account, "lastSigns">;
+  readonly answer: Pick<Answer, "status" | "members" | "unexplained">;
 }
 
 /** For a history of all Raft groups. `logs/groups` makes it, and is loaded only then. */

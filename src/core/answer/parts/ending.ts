@@ -14,7 +14,9 @@ export function endingOf(account: Account, status: AnswerStatus): string {
   // “Later” refers to the time that the first line names.
   const named =
     state === "healthy" && headline === undefined
-      ? account.leaders.findLast(({ name }) => name === leaders[0])?.from
+      ? account.leaders.findLast(
+          ({ name, beganUnseen }) => name === leaders[0] && !(isOfLogs && beganUnseen),
+        )?.from
       : state === "no-leader"
         ? since
         : undefined;
@@ -22,7 +24,7 @@ export function endingOf(account: Account, status: AnswerStatus): string {
   const later = span === "" ? "" : ` ${span.replace(/ 0 (?:s|min)$/, "")} later,`;
   const metadata = systemNamed(logs?.facts[0]?.system)?.groups?.metadata;
   const isOfData = !logs?.allGroups && metadata?.includes(logs?.group ?? "") === false;
-  const recorded = isOfLogs ? account.cluster.origin?.name : undefined;
+  const recorded = isOfLogs && headline === undefined ? account.cluster.origin?.name : undefined;
   const name = isOfData || logs?.otherGroups.length ? logs?.group : recorded;
   const group = name === undefined ? "" : ` This is about the group ${displayText(name, 200)}.`;
   const ends = isOfLogs ? "The logs end" : "The last message came";

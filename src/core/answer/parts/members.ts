@@ -7,6 +7,7 @@ import {
   isLearner,
   isTakingPart,
   saysLeaderless,
+  showsMetadata,
   statusOf,
 } from "../../stream/cluster/index.ts";
 import { isUndated, placeIn, possibleWriters } from "../../logs/index.ts";
@@ -68,7 +69,7 @@ export function membersIn(account: Account, lasting: readonly Problem[]): readon
           : memberState(
               node,
               problem,
-              logs?.allGroups?.hasMetadata,
+              logs?.allGroups?.hasMetadata ?? showsMetadata(cluster),
               leaderless.includes(node.uuid),
             );
       const writers = logs && possibleWriters(logs).get(node.uuid);

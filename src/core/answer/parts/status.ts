@@ -17,13 +17,13 @@ import {
 } from "../../stream/cluster/index.ts";
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
 import { isUndated, possibleWriters, systemNamed } from "../../logs/index.ts";
-import type { Problem } from "../../stream/protocol/index.ts";
+import type { Problem, SourceStatus } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
-import { type GroupsStatus, groupsStatusOf } from "../groups/groups-status.ts";
+import { groupsStatusOf } from "../groups/groups-status.ts";
 import { followedAfter, leaderHint } from "./hearsay.ts";
 import { type Witnesses, missingLogs, witnessesIn } from "./witnesses.ts";
 
-export interface AnswerStatus extends Partial<GroupsStatus> {
+export interface AnswerStatus extends Pick<SourceStatus, "headline" | "trouble"> {
   readonly state: ClusterState;
   readonly leaders: readonly string[];
   /** When the state began, as far as the source shows; absent if it doesn't. */
@@ -56,11 +56,17 @@ export function statusIn(account: Account): AnswerStatus {
   }
   const { state } = standing;
   const leaders = standing.leaders.map(({ uuid }) => account.nameOf(uuid));
-  const { sentence, since } =
-    keptStatus?.state === state
-      ? keptStatus
-      : WORDS[state]({ ...standing, account, leaders, lasting });
+  if (keptStatus?.state === state) {
+    const { lastSigns: _, since, ...kept } = keptStatus;
+    return { ...kept, leaders: kept.leaders ?? leaders, since, at };
+  }
+  const { sentence, since } = WORDS[state]({ ...standing, account, leaders, lasting });
   return { state, leaders, since, at, sentence: begun(sentence) };
+}
+
+/** For a recording of logs, and for the viewers of followed ones. */
+export function statusToKeep(account: Account): SourceStatus {
+  return { ...statusIn(account), lastSigns: account.lastSigns };
 }
 
 /** A real name keeps its case. */

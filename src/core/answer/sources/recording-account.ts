@@ -3,9 +3,9 @@ import { displayText } from "../../base/index.ts";
 import { safeStep } from "../../diagnosis/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
 import { isTakingPart } from "../../stream/cluster/index.ts";
+import { readStatus } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
 import { clockOf } from "../answer-clock.ts";
-import { keptStatusOf } from "./kept-status.ts";
 import { leaderChangesIn, observedProblems } from "./observed-problems.ts";
 import { electionsIn, tenuresIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
@@ -39,7 +39,7 @@ export function accountOfRecording(recording: RecordingHistory): Account {
     problems,
     // A member may be up in logs, and have been quiet for long.
     lastSigns: isOfLogs ? [] : running.map(({ uuid }) => ({ member: uuid, at: end })),
-    ...(isOfLogs && keptStatusOf(recording.status, start ?? 0, end)),
+    ...(isOfLogs && keptStatusOf(recording)),
     elections: electionsIn(recording),
     ...(!recording.reportsProblems && {
       leaderChanges: leaderChangesIn(recording).map(({ begin, uuid }) => ({
@@ -76,5 +76,21 @@ export function accountOfRecording(recording: RecordingHistory): Account {
       ...(hasZone ? [] : [NO_ZONE]),
       ...(cluster.origin?.notes ?? []).map((note) => displayText(note, 300)),
     ],
+  };
+}
+
+/** That of the header holds only if the recording ends where its logs did. */
+function keptStatusOf({ status, history, start = 0, end }: RecordingHistory): Partial<Account> {
+  const ofHeader = readStatus(status);
+  const isWhole = Math.abs((ofHeader?.at ?? Infinity) - start - end) < 1;
+  const kept = isWhole ? ofHeader : history.observer.cluster.origin?.status;
+  if (kept === undefined) return {};
+  const isPast = (at: number): boolean => at >= 0 && at - start < end + 1;
+  const { since = -1, lastSigns } = kept;
+  return {
+    keptStatus: { ...kept, since: isPast(since) ? since - start : undefined },
+    lastSigns: lastSigns.flatMap((sign) =>
+      isPast(sign.at) ? { ...sign, at: sign.at - start } : [],
+    ),
   };
 }

@@ -3,7 +3,7 @@ import {
   type ClusterState,
   STATES,
   type Standing,
-  standingOf,
+  standingOfGroup,
 } from "../../stream/analysis/index.ts";
 import { type Cluster, lacksLog } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
@@ -22,7 +22,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
   const lasting = problems.filter(({ until }) => until === undefined);
   return {
     ...census,
-    standing: standingOf(census.cluster, lasting),
+    standing: standingOfGroup(census.cluster, lasting),
     groups:
       allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), census.cluster, lasting),
   };
@@ -49,7 +49,7 @@ export function groupsStandingOf(
   const wins = [...tally.led.values()].flat().map(({ at }) => at);
   // All groups depend on the metadata group, or else on most of the servers.
   const shared = lasting.filter(({ kind }) => kind !== "no-majority" || none.length === 0);
-  const metadata = hasMetadata ? standingOf(cluster, shared) : undefined;
+  const metadata = hasMetadata ? standingOfGroup(cluster, shared) : undefined;
   const writers = [...cluster.nodes.values()].filter((node) => !lacksLog(node));
   const alone = hasMetadata || writers.length > 1 ? undefined : "one server";
   const doubt = wins.some((at) => at >= untriedFrom) ? "ends soon" : alone;

@@ -3,7 +3,14 @@
  * one go: if later lines contradict it, the messages from that point on are replaced.
  */
 import { firstIndexWhere } from "../../base/index.ts";
-import type { Explanation, Message, Origin, Problem } from "../../stream/protocol/index.ts";
+import type {
+  Explanation,
+  LastSign,
+  Message,
+  Origin,
+  Problem,
+} from "../../stream/protocol/index.ts";
+import { analyse, hasRoles } from "../analyse.ts";
 import { explanationsOf } from "../recording/explanations.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { logEvidenceOf } from "../place/log-evidence.ts";
@@ -36,8 +43,11 @@ export class LiveHistory {
   /** In the order of time. */
   explanations: readonly Explanation[] = [];
   problems: readonly Problem[] = [];
+  lastSigns: readonly LastSign[] = [];
   /** Covers only the recent facts once there are many. */
-  #recent: LogHistory | undefined;
+  recent: LogHistory | undefined;
+  /** The same for the group whose roles the messages give. */
+  drawn: LogHistory | undefined;
   #facts: RecentFacts | undefined;
   readonly #origin: (logs: ReadLogs) => Origin;
   readonly #kept: number;
@@ -52,7 +62,7 @@ export class LiveHistory {
 
   /** When the logs end so far; undefined while they say nothing of Raft. */
   get end(): number | undefined {
-    const history = this.#recent;
+    const history = this.recent;
     return history === undefined || history.facts.length === 0 ? undefined : historyEnd(history);
   }
 
@@ -61,17 +71,9 @@ export class LiveHistory {
     return (this.#facts?.from ?? -Infinity) > -Infinity;
   }
 
-  get caveat(): string | undefined {
-    return this.#recent?.caveat;
-  }
-
-  get mixedFiles(): readonly string[] {
-    return this.#recent?.mixedFiles ?? [];
-  }
-
   /** The next time after `after` at which a status changes even if no line arrives. */
   nextDue(after: number): number {
-    const times = this.#recent?.statuses.times ?? [];
+    const times = this.drawn?.statuses.times ?? [];
     const lasts = this.problems.some(({ until }) => until === undefined);
     const isLater = (index: number): boolean => (times[index] ?? 0) >= after + 0.001;
     const next = times[firstIndexWhere(0, times.length, isLater)] ?? Infinity;
@@ -92,12 +94,12 @@ export class LiveHistory {
     }
     const begin = Math.min(from, this.#facts?.begin ?? from);
     const isOpen = ({ until = Infinity }: Problem): boolean => until >= from;
-    const history = (this.#recent = historyIn(evidence, logs, unfetched));
     // What can't be fetched is not known to be quiet.
-    const found =
-      history.facts.length === 0
-        ? []
-        : diagnosisOf(history, unfetched?.size ? 0 : present).problems;
+    const now = unfetched?.size ? 0 : present;
+    const whole = analyse(evidence, logs, now, unfetched);
+    const history = hasRoles(whole) ? whole : historyIn(evidence, logs, unfetched);
+    const { problems: found = [], lastSigns = [] } = whole.facts[0] ? diagnosisOf(whole, now) : {};
+    [this.recent, this.drawn, this.lastSigns] = [whole, history, lastSigns];
     const problems = replaced(this.problems, found, isOpen);
     this.problems = problems.all;
     const told = history.facts.length === 0 ? [] : messagesOf(history, this.#origin(logs), present);
@@ -105,7 +107,7 @@ export class LiveHistory {
     const explanations = replaced(this.explanations, explanationsOf(history), isRecent);
     this.explanations = explanations.all.toSorted((a, b) => a.at - b.at);
     // Done now, so that the next line does not have to wait for it.
-    this.#facts?.forget(history.leaders);
+    this.#facts?.forget(history.leaders, this.problems);
     return {
       ...this.#replaceMessages(from, told),
       explanations: explanations.changes,

@@ -1,12 +1,15 @@
 /**
- * Keeps only what the newest lines of growing logs need: the recent facts, and the last older fact
- * of each kind. A new line then costs the same however long the logs are.
+ * Keeps only what the newest lines of growing logs need: the recent facts, and of the older ones
+ * each Raft group's last state. A new line then costs the same however long the logs are.
  */
+import { groupBy } from "../../base/index.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
 import { JUMP_MS } from "../read/clock-watch.ts";
 import { clockOffsetAt } from "../place/clocks/clocks.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { timed } from "../place/clocks/one-clock.ts";
-import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
+import type { LogEvidence } from "../place/log-evidence.ts";
+import { QUIET_MS } from "../read/times.ts";
 import { signsOf } from "../place/timed-signs.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { Reign, TimedFact } from "../history/log-history.ts";
@@ -15,8 +18,6 @@ import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { anonymousSources } from "../place/members/anonymous-sources.ts";
 import { findMembers } from "../place/members/members.ts";
 
-/** Whatever ended a leadership happened at most this long before. */
-const CAUSE_MS = 15_000;
 /** During a long outage, up to this many times more facts are kept. */
 const OUTAGE_FACTOR = 4;
 
@@ -38,7 +39,7 @@ export class RecentFacts {
   /** `evidence`: computed from all of `logs`. `kept`: how many facts are always kept. */
   constructor(evidence: LogEvidence, logs: ReadLogs, kept: number) {
     this.#evidence = evidence;
-    this.#facts = evidence.facts.filter((fact) => isOfGroup(fact, evidence));
+    this.#facts = evidence.facts;
     this.#count = logs.facts.length;
     this.#kept = kept;
     this.#kinds = new Set(logs.facts.map(kindOf));
@@ -58,9 +59,7 @@ export class RecentFacts {
       const last = this.#writers.get(clusterWriterOf(fact));
       return last === undefined ? 0 : clockOffsetAt(last, clocks);
     };
-    const own = added.filter(
-      (fact) => this.#writers.has(clusterWriterOf(fact)) && isOfGroup(fact, this.#evidence),
-    );
+    const own = added.filter((fact) => this.#writers.has(clusterWriterOf(fact)));
     const isOld = (fact: LoggedFact): boolean =>
       fact.time.at - offsetOf(fact) < this.from ||
       fact.time.at < (this.#writers.get(clusterWriterOf(fact))?.time.at ?? 0) - JUMP_MS;
@@ -90,20 +89,33 @@ export class RecentFacts {
   /**
    * The older half of the kept facts is only context for the newer half. An outage is kept whole.
    */
-  forget(leaders: readonly Reign[]): void {
+  forget(leaders: readonly Reign[], problems: readonly Problem[]): void {
     const facts = this.#facts;
     const from = facts.at(-(this.#kept >> 1))?.at ?? -Infinity;
     const { until = Infinity } = leaders.findLast((reign) => reign.from < from) ?? {};
-    const beforeOutage = until < from ? firstFrom(facts, until - CAUSE_MS) : Infinity;
+    const open = problems.filter((problem) => (problem.until ?? Infinity) >= from);
+    const troubleAt = Math.min(from, until, ...open.map((problem) => problem.from));
+    // Earlier changes of leader may yet turn out to be the first of many.
+    const beforeOutage = firstFrom(facts, troubleAt - QUIET_MS);
     const most = facts.length - OUTAGE_FACTOR * this.#kept;
     const first = Math.min(facts.length - this.#kept, Math.max(beforeOutage, most));
     if (first <= 0) return;
-    const lastOfKind = new Map(facts.slice(0, first).map((fact) => [meaningOf(fact), fact]));
-    const lines = new Set([...lastOfKind.values()].map(placeOf));
+    const lines = new Set(lastStates(facts.slice(0, first)).map(placeOf));
     this.#facts = facts.filter((fact, index) => index >= first || lines.has(placeOf(fact)));
     this.begin = Math.max(this.begin, facts[first]?.at ?? 0);
     this.from = Math.max(this.from, from);
   }
+}
+
+/** The last fact of each kind, and the first since its group's last win, which dates a state. */
+function lastStates(facts: readonly TimedFact[]): readonly TimedFact[] {
+  const isWin = ({ fact }: TimedFact): boolean => fact.role === "leader" || Boolean(fact.leader);
+  const wins = new Map(facts.filter(isWin).map(({ group, at }) => [group, at]));
+  const states = [...groupBy(facts, meaningOf).values()].flatMap((same) =>
+    [same.find(({ group, at }) => at >= (wins.get(group) ?? 0)) ?? [], same.slice(-1)].flat(),
+  );
+  // The first win shows whether the logs go back to the cluster's beginning.
+  return states.concat(facts.find(isWin) ?? []);
 }
 
 function clusterWriterOf(fact: LoggedFact): string {
@@ -117,10 +129,10 @@ function kindOf(logged: LoggedFact): string {
   return `${clusterWriterOf(logged)}\n${type === "role" || type === "follows"}`;
 }
 
-function meaningOf({ source, owner, fact }: TimedFact): string {
+function meaningOf({ source, owner, group, fact }: TimedFact): string {
   // The ports of connections are new each time.
   const other = fact.other?.replace(/:\d{5}$/, "");
-  return `${source}\n${owner.name}\n${JSON.stringify({ ...fact, other, forMs: 0 })}`;
+  return `${source}\n${owner.name}\n${group}\n${JSON.stringify({ ...fact, other, forMs: 0 })}`;
 }
 
 function placeOf({ file, line }: LoggedFact): string {

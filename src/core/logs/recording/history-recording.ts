@@ -1,9 +1,16 @@
 /** The history of a cluster as a recording, which the page opens. */
 import { countOf, instant, parseJson, shortNames } from "../../base/index.ts";
-import { type Problem, encode } from "../../stream/protocol/index.ts";
+import { snapshotOf } from "../../stream/cluster/index.ts";
+import {
+  type Origin,
+  type Problem,
+  type SourceStatus,
+  encode,
+} from "../../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
 import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
+import { censusAt } from "../history/census.ts";
 import { justAfter } from "../history/fact-index.ts";
 import {
   failedCount,
@@ -20,40 +27,35 @@ import { notesFor } from "../read/unread-lines.ts";
 
 const PART_LINES = 250;
 
-export function recordingText(history: LogHistory, logs: ReadLogs): string {
-  return [...recordingParts(history, logs)].join("");
+export function recordingText(history: LogHistory, logs: ReadLogs, told?: Told): string {
+  return [...recordingParts(history, logs, told)].join("");
 }
 
-/** For a recording that is opened without its logs. It names files without their folders. */
-interface Sharing {
-  /** For the header. */
-  readonly status: object;
-  /** The sentence about all Raft groups, of which the recording has one. */
-  readonly ofAllGroups?: string | undefined;
+/** The answer that a recording carries. It may be about more groups than the one that is drawn. */
+interface Told {
+  readonly status?: SourceStatus;
+  readonly problems?: readonly Problem[];
+  /** It will be opened without its logs, and names files without their folders. */
+  readonly isShared?: boolean;
 }
 
 /** Whole lines, made when they are asked for. */
 export function* recordingParts(
   history: LogHistory,
   logs: ReadLogs,
-  sharing?: Sharing,
+  { status, problems = diagnosisOf(history).problems, isShared }: Told = {},
 ): Generator<string> {
-  const names = sharing && shortNames([...logs.begins.keys()]);
+  const names = isShared && shortNames([...logs.begins.keys()]);
   const kind = `${logs.systems.join(" and ")} logs`;
-  const name = sharing && history.otherGroups.length > 0 ? history.group : undefined;
+  const name = isShared && history.otherGroups.length > 0 ? history.group : undefined;
+  const drawn = isShared && history.allGroups ? "the metadata group" : name;
   const notes = [
-    ...(name === undefined ? [] : [`Of the logs' Raft groups, this recording has only ${name}.`]),
-    ...(sharing?.ofAllGroups ? [`All groups, by the logs: ${sharing.ofAllGroups}`] : []),
+    ...(drawn === undefined ? [] : [`The roles and elections are those of ${drawn}.`]),
     ...notesFor(logs),
     ...stepsBackNotes(history.stepsBack, false),
   ];
-  const messages = eachMessageOf(history, {
-    kind,
-    ...(name && { name }),
-    ...(notes.length > 0 && { notes }),
-  });
-  const all = withLastWord(messages, historyEnd(history));
-  const { problems } = diagnosisOf(history);
+  const origin = { kind, ...(name && { name }), ...(notes.length > 0 && { notes }) };
+  const all = withLastWord(history, origin, status);
   const frames = withProblems(explained(all, explanationsOf(history)), problems);
   const start = history.facts[0]?.at ?? 0;
   const lineOf = createLineWriter();
@@ -65,7 +67,7 @@ export function* recordingParts(
     for (let next; (next = markers.at(-1)) && next.at < time; markers.pop())
       lines.push(lineOf(instant(next.at - start), LINE.marker, next.text));
   };
-  yield headerLine({ source: kind, start, status: sharing?.status });
+  yield headerLine({ source: kind, start, status: isShared ? status : undefined });
   for (const { at, message } of frames) {
     if (lines.length >= PART_LINES) yield lines.splice(0).join("");
     markBefore(at);
@@ -132,15 +134,14 @@ function withProblems(
   });
 }
 
-/** Repeats the last change where the logs end: until then, they said nothing else. */
-function* withLastWord(messages: Iterable<TimedMessage>, end: number): Generator<TimedMessage> {
-  let change: TimedMessage | undefined;
-  let lastAt = end;
-  for (const timed of messages) {
-    yield timed;
-    lastAt = timed.at;
-    if (timed.message.type !== "event") change = timed;
-  }
-  if (change !== undefined && lastAt < end)
-    yield { at: end, message: { ...change.message, ts: end } };
+/** Repeats the cluster where the logs end, with their status. */
+function* withLastWord(
+  history: LogHistory,
+  source: Origin,
+  status?: SourceStatus,
+): Generator<TimedMessage> {
+  yield* eachMessageOf(history, source);
+  const at = historyEnd(history);
+  const state = snapshotOf(censusAt(history, at).cluster);
+  yield { at, message: { ...state, origin: { ...state.origin, ...source, status }, ts: at } };
 }

@@ -12,7 +12,7 @@ import {
   nameOf,
   seesOnlyMinority,
 } from "../cluster/index.ts";
-import type { Problem } from "../protocol/index.ts";
+import type { Problem, SourceStatus } from "../protocol/index.ts";
 import { farBehindText } from "./far-behind.ts";
 import { formatDuration } from "./format-duration.ts";
 import {
@@ -70,6 +70,8 @@ export function healthOf(
   write: (span: Duration) => string = formatDuration,
   lasting: readonly Problem[] = [],
 ): Health {
+  const status = cluster.origin?.status;
+  if (status?.headline !== undefined) return healthOfGroups(status);
   const standing = standingOf(cluster, lasting);
   const isLate = since(cluster.leaderlessSince ?? now, now) >= grace;
   const spanSince = (begin: Instant | undefined): string => {
@@ -114,6 +116,16 @@ export function healthOf(
   // What is known comes before what is not.
   const rest = joined("leader not known", lack);
   return { ...told, headline: briefs, lastKnown: "", voters: rest, quorum: rest };
+}
+
+function healthOfGroups({ state, headline = "", trouble = "" }: SourceStatus): Health {
+  const told = { ...NOTHING_KNOWN, state, ...bothOf(headline), quorum: trouble };
+  if (isOutageState(state)) return { ...told, level: "bad", trouble: "problem", cause: trouble };
+  if (state === "degraded")
+    return { ...told, level: "warning", trouble: "problem", problem: trouble };
+  return state === "healthy"
+    ? { ...told, level: "good" }
+    : { ...told, quorum: "", problem: trouble };
 }
 
 /** What the roles of the nodes say by themselves, with the voters that work. */

@@ -1,5 +1,12 @@
 export { type Health, healthOf } from "./health.ts";
-export { type ClusterState, STATES, type Standing, isOutageState, standingOf } from "./standing.ts";
+export {
+  type ClusterState,
+  STATES,
+  type Standing,
+  isOutageState,
+  standingOf,
+  standingOfGroup,
+} from "./standing.ts";
 export {
   type OrderedKind,
   causesFirst,

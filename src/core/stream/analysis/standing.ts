@@ -12,20 +12,11 @@ import {
   majorityOf,
   seesOnlyMinority,
 } from "../cluster/index.ts";
-import type { Effect, Problem } from "../protocol/index.ts";
+import { type ClusterState, type Effect, type Problem, STATES } from "../protocol/index.ts";
 import { farBehindIn } from "./far-behind.ts";
 import { isFromLogs } from "./freshness.ts";
 
-/** The worst first. */
-export const STATES = [
-  "split",
-  "no-leader",
-  "no-writes",
-  "degraded",
-  "unknown",
-  "healthy",
-] as const;
-export type ClusterState = (typeof STATES)[number];
+export { type ClusterState, STATES };
 
 /** Writes fail, or may be lost. */
 export function isOutageState(state: ClusterState): state is "split" | "no-leader" | "no-writes" {
@@ -45,6 +36,12 @@ export interface Standing {
 
 /** It needs only the members and their counts. `lasting`: the problems at that instant. */
 export function standingOf(cluster: Cluster, lasting: readonly Problem[]): Standing {
+  const [standing, told] = [standingOfGroup(cluster, lasting), cluster.origin?.status];
+  // Only the source knows the Raft groups that the nodes' roles don't show.
+  return told?.headline === undefined ? standing : { ...standing, state: told.state };
+}
+
+export function standingOfGroup(cluster: Cluster, lasting: readonly Problem[]): Standing {
   const { counts } = cluster;
   const { leadership, claimants, majority, spare: tolerated } = assess(cluster);
   const has = (wanted: Effect): boolean => lasting.some(({ effect }) => effect === wanted);

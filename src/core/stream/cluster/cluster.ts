@@ -38,3 +38,8 @@ export const EMPTY_CLUSTER: Cluster = {
 export const CLUSTER_LIMIT = 20_000;
 export const GHOST_LIMIT = 2_000;
 export const REMOVED_LIMIT = 16;
+
+/** The source tells of many Raft groups, and names none as the one whose roles it reports. */
+export function showsMetadata({ origin }: Cluster): boolean {
+  return origin?.status?.headline !== undefined && origin.name === undefined;
+}

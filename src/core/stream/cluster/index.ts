@@ -5,6 +5,7 @@ export {
   type Cluster,
   EMPTY_CLUSTER,
   GHOST_LIMIT,
+  showsMetadata,
 } from "./cluster.ts";
 export {
   type ClusterDraft,

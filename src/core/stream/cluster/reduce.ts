@@ -123,6 +123,8 @@ export function apply(
   };
   const lastLeader = message.type === "event" ? undefined : lastLeaderOf(draft);
   if (describesNodes(message)) draft.isDescribed = true;
+  if (message.type === "nodechange" && draft.origin?.status !== undefined)
+    draft.origin = { ...draft.origin, status: undefined };
   if (message.type === "event") {
     revise(draft, revisedBy(draft, message, at), onChange);
     addGhost(draft, message.source, at, onChange);

@@ -52,3 +52,4 @@ export { isFromBridge, isFromMembers, isGathered } from "./reporters.ts";
 export { electionKindOf, preVoteKindOf, isVoteGranted } from "./votes.ts";
 export { ownLine } from "./own-line.ts";
 export { type Redaction, SECRETS, redactFrame } from "./redaction.ts";
+export { type ClusterState, STATES, type SourceStatus, readStatus } from "./source-status.ts";

@@ -6,6 +6,7 @@ import type { JsonObject } from "../../base/index.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Problem } from "./problem.ts";
 import type { RaftFacts } from "./raft-facts.ts";
+import type { SourceStatus } from "./source-status.ts";
 
 /** One node as an exporter describes it. An absent field changes nothing. */
 export interface NodeReport {
@@ -32,6 +33,7 @@ export interface Origin {
   readonly zoneAssumed?: true;
   /** The lines can't show the state, and `warning` says why. */
   readonly inconclusive?: true;
+  readonly status?: SourceStatus | undefined;
   /** What else was assumed of the logs, such as a year, and what could not be read. */
   readonly notes?: readonly string[];
   /** The WebSocket URLs of the cluster's other exporters. */

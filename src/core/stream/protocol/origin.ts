@@ -2,6 +2,7 @@
 import { ADDRESSES_LIMIT, copyString, isObject } from "../../base/index.ts";
 import type { Origin } from "./message.ts";
 import { own, textOf } from "./read-field.ts";
+import { readStatus } from "./source-status.ts";
 
 /** The kind of origin of the lines that a Raft program printed: it prints each change. */
 export const PRINTED_LINES = "printed lines";
@@ -75,8 +76,10 @@ export function originOf(json: unknown): Origin | undefined {
     ? listed.slice(0, NOTES_LIMIT).flatMap((each) => short(each) ?? [])
     : [];
   const exporters = own(json, "exporters");
+  const status = readStatus(own(json, "status"));
   return {
     kind,
+    ...(status && { status }),
     ...(name !== undefined && { name }),
     ...(version !== undefined && { version }),
     ...(warning !== undefined && { warning }),

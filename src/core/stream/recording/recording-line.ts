@@ -19,7 +19,7 @@ export interface RecordingHeader {
   readonly title?: string;
   /** It was made to be seen again and again, from its beginning. */
   readonly loop?: true;
-  /** What the logs that it was made of said at their end, unchecked: see `keptStatusOf`. */
+  /** What the logs that it was made of said at their end, unchecked: see `readStatus`. */
   readonly status?: unknown;
 }
 

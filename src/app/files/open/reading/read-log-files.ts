@@ -96,12 +96,13 @@ function refusalOf(name: string, logs: ReadLogs): InputError {
 function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHistory {
   const history =
     group === undefined ? wholeHistoryOf(logs, clocks) : historyOf(logs, group, clocks);
-  const recording = recordingText(history, logs);
   const account = accountOfLogs(history, logs);
   const { status, members, unexplained } = answerOf(account);
+  const { problems, lastSigns } = account;
+  const recording = recordingText(history, logs, { status: { ...status, lastSigns }, problems });
   return {
     type: "history",
-    answer: { status, members, unexplained, lastSigns: account.lastSigns },
+    answer: { status, members, unexplained },
     history: plainHistory(history),
     recording,
     unread: logs.unread,

@@ -1,0 +1,58 @@
+/** The status that a source has worked out from more than its messages show: from log lines. */
+import { displayText, isObject } from "../../base/index.ts";
+import type { LastSign } from "./problem.ts";
+import { finite, own, textOf } from "./read-field.ts";
+
+/** The worst first. */
+export const STATES = [
+  "split",
+  "no-leader",
+  "no-writes",
+  "degraded",
+  "unknown",
+  "healthy",
+] as const;
+export type ClusterState = (typeof STATES)[number];
+
+/** It holds until a node changes. Its times are Unix times. */
+export interface SourceStatus {
+  readonly state: ClusterState;
+  readonly sentence: string;
+  /** Older recordings lack them. */
+  readonly leaders?: readonly string[] | undefined;
+  readonly since?: number | undefined;
+  readonly at?: number | undefined;
+  readonly lastSigns: readonly LastSign[];
+  /** Present if it is about many Raft groups, of which the nodes' roles show only one. */
+  readonly headline?: string | undefined;
+  /** What else is wrong with such a cluster. */
+  readonly trouble?: string | undefined;
+}
+
+const LIMITS = { members: 100, letters: 1_000 } as const;
+
+export function readStatus(json: unknown): SourceStatus | undefined {
+  if (!isObject(json)) return undefined;
+  const [sentence, headline, trouble] = ["sentence", "headline", "trouble"].map((key) =>
+    safe(own(json, key)),
+  );
+  const state = STATES.find((each) => each === own(json, "state"));
+  if (state === undefined || sentence === undefined) return undefined;
+  const [since, at] = [finite(own(json, "since")), finite(own(json, "at"))];
+  const leaders = itemsOf(own(json, "leaders"))?.flatMap((name) => safe(name) ?? []);
+  const lastSigns = (itemsOf(own(json, "lastSigns")) ?? []).filter(isObject).flatMap((sign) => {
+    const [member, seenBy] = [safe(own(sign, "member")), safe(own(sign, "seenBy"))];
+    const time = finite(own(sign, "at"));
+    return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
+  });
+  return { state, sentence, leaders, since, at, lastSigns, headline, trouble };
+}
+
+function safe(value: unknown): string | undefined {
+  const text = textOf(value);
+  return text && displayText(text, LIMITS.letters);
+}
+
+function itemsOf(value: unknown): readonly unknown[] | undefined {
+  return Array.isArray(value) ? value.slice(0, LIMITS.members) : undefined;
+}
