@@ -16,6 +16,8 @@ const SSH_OPTIONS = [
   // It uses a shared connection that exists, and leaves none behind.
   "ControlMaster=no",
   "ClearAllForwardings=yes",
+  // OpenSSH knows the next one from 7.6 on. The pattern replaces the user's, so it must cover that.
+  "IgnoreUnknown=*",
   "RemoteCommand=none",
 ].flatMap((option) => ["-o", option]);
 const REPLY_LIMIT = 16_777_216;
