@@ -108,7 +108,7 @@ export const TABLE: Table = {
   "src/core/answer": {
     folders: rooms(
       "core base diagnosis logs",
-      "stream protocol cluster analysis observer recording",
+      "stream protocol cluster analysis observer recording timeline splits",
       "history incidents fold",
     ),
   },

@@ -2,9 +2,15 @@
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { ElectionReplay } from "../../../core/history/replay/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../../core/stream/cluster/index.ts";
-import { type Split, canSplit, splitAt, splitDuring } from "../../../core/stream/splits/index.ts";
+import {
+  type Split,
+  canSplit,
+  splitAmong,
+  splitAt,
+  splitDuring,
+} from "../../../core/stream/splits/index.ts";
 import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import type { View } from "../../store/index.ts";
+import { type View, lastingProblems } from "../../store/index.ts";
 
 /** While time runs, the timeline is read this often. */
 const READ_MS = 500;
@@ -12,6 +18,7 @@ const READ_MS = 500;
 interface SplitReading {
   readonly split: Split | undefined;
   readonly cluster: Cluster;
+  readonly problems: ReturnType<typeof lastingProblems>;
   readonly at: Instant;
   readonly next: number;
 }
@@ -28,13 +35,14 @@ export function splitInView(view: View): Split | undefined {
   // A source that has gone quiet neither ends a split nor prolongs it.
   const at = view.greyed || view.isLastKnown ? timeline.lastAt : session.playheadTime();
   const last = readings.get(timeline);
-  if (last !== undefined && hasSameStatuses(last.cluster, cluster)) {
+  const problems = lastingProblems(view);
+  if (last?.problems === problems && hasSameStatuses(last.cluster, cluster)) {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
     if (isRecent || (at === last.at && timeline.next === last.next)) return last.split;
   }
-  const found = splitAt(timeline, cluster, at);
+  const found = splitAmong(problems, cluster) ?? splitAt(timeline, cluster, at);
   const split = JSON.stringify(found) === JSON.stringify(last?.split) ? last?.split : found;
-  readings.set(timeline, { split, cluster, at, next: timeline.next });
+  readings.set(timeline, { split, cluster, problems, at, next: timeline.next });
   return split;
 }
 

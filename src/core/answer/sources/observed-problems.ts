@@ -53,10 +53,13 @@ export function observedProblems(
       ...[...groupBy(own, ({ uuid }) => uuid).values()].map(({ length }) => length),
     );
   };
+  const absences = [...tracks.nodes.values()].flatMap((node) =>
+    absencesOf(node, viewer, downfalls),
+  );
+  recording.splits.look(history.observer.cluster, end);
   return [
-    ...[...tracks.nodes.values()].flatMap((node) => absencesOf(node, viewer, downfalls)),
+    ...recording.splits.merged([...absences, ...recording.unreachable.findings]),
     ...incidents.flatMap((incident) => ofIncident(incident, triesIn)),
-    ...recording.unreachable.findings,
     ...recording.lags.findings,
     ...churnsIn(leaderChangesIn(recording), end),
   ].map((finding) => problemOf(finding, setup));

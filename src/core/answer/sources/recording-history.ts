@@ -2,6 +2,7 @@
 import { type Instant, START, displayText, instant } from "../../base/index.ts";
 import { INCIDENTS_LIMIT, MessageHistory, TENURES_LIMIT } from "../../history/fold/index.ts";
 import type { Incident } from "../../history/incidents/index.ts";
+import { isIsolated } from "../../stream/cluster/index.ts";
 import { EXPLANATIONS_LIMIT, Explanations, Problems } from "../../stream/observer/index.ts";
 import {
   type EventMessage,
@@ -13,6 +14,7 @@ import {
 import type { RecordingEntry } from "../../stream/recording/index.ts";
 import type { AccountElection } from "../account.ts";
 import { RecordingLags } from "./recording-lags.ts";
+import { RecordingSplits } from "./recording-splits.ts";
 import { UnreachableMembers } from "./unreachable-members.ts";
 
 type TermVote = AccountElection["votes"][number] & { readonly term: number };
@@ -41,6 +43,7 @@ export class RecordingHistory {
   readonly problems = new Problems();
   readonly unreachable = new UnreachableMembers();
   readonly lags = new RecordingLags();
+  readonly splits = new RecordingSplits();
   /** The source looks for problems itself, even if it has found none. */
   reportsProblems = false;
   /** The instant of the last message. */
@@ -61,6 +64,7 @@ export class RecordingHistory {
     else if (entry.type === "gap") {
       if (!this.isOfLogs) this.#at = entry.at;
       this.history.connection(this.#at, entry.text === "lost" ? "lost" : "open");
+      this.splits.timeline.forgetBefore(this.#at);
     } else if (entry.type === "frame") {
       for (const decoded of decode(entry.text)) {
         if (decoded.ok) this.#addMessage(decoded.value, entry.at);
@@ -86,11 +90,20 @@ export class RecordingHistory {
       this.#at = instant(ts - this.start);
     } else this.#at = arrivedAt;
     for (const each of this.history.observer.interpret(message, this.#at))
-      this.history.add(each, this.#at, (change) => this.unreachable.add(change));
+      this.history.add(each, this.#at, (change) => {
+        this.unreachable.add(change);
+        if (change.before && change.after && isIsolated(change.before) !== isIsolated(change.after))
+          this.splits.timeline.appendNote(this.#at, { type: "change", change, ts, sentence: "" });
+      });
     this.explanations.add(message, this.#at);
     this.problems.add(message, this.#at);
     this.reportsProblems ||= message.type !== "event" && message.problems !== undefined;
-    if (!this.reportsProblems) this.lags.add(message, this.history.observer, this.#at);
+    if (!this.reportsProblems) {
+      this.lags.add(message, this.history.observer, this.#at);
+      if (message.type === "event") this.splits.timeline.appendEvent(this.#at, message);
+      const isNextSecond = Math.floor(this.#at / 1_000) > Math.floor(this.end / 1_000);
+      if (isNextSecond) this.splits.look(this.history.observer.cluster, this.#at);
+    }
     this.end = this.#at;
     if (message.type === "event") this.#addVote(message);
   }

@@ -1,3 +1,3 @@
-export { type Split, canSplit, splitAt, splitDuring } from "./split.ts";
+export { type Split, canSplit, splitAmong, splitAt, splitDuring } from "./split.ts";
 export { cutText, splitSentence } from "./split-text.ts";
 export { wasSplitOff } from "./split-off.ts";

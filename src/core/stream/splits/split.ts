@@ -2,7 +2,7 @@
  * Finds the sides of a network partition. Silence is no evidence: each side must be seen to run, or
  * be reported as cut off. So a crashed or frozen node is no side, nor is one that is out of sight.
  */
-import { type Instant, instant } from "../../base/index.ts";
+import { type Instant, groupBy, instant } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -13,6 +13,7 @@ import {
   lastKnownCluster,
   majorityOf,
 } from "../cluster/index.ts";
+import type { Problem } from "../protocol/index.ts";
 import type { Timeline } from "../timeline/index.ts";
 import { type Contacts, type MemberPath, readContacts } from "./contacts.ts";
 
@@ -76,6 +77,24 @@ export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Spli
     onset = onsetOf(groups, members, readContacts(timeline, members, 0, at), isReported);
   const sides = groups.map((group) => group.flatMap((index) => members[index] ?? []));
   return { ...onset, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
+}
+
+/** The partition that logs or a bridge report among the problems that last. */
+export function splitAmong(lasting: readonly Problem[], present: Cluster): Split | undefined {
+  const problem = lasting.findLast(({ sides }) => sides !== undefined);
+  if (problem?.sides === undefined) return undefined;
+  const cluster = lastKnownCluster(present);
+  const running = [...cluster.nodes.values()].filter(({ isInactive }) => !isInactive);
+  const bySide = groupBy(running, ({ uuid }) => problem.sides?.find((side) => side.includes(uuid)));
+  const groups = [...bySide].flatMap(([side, nodes]) => (side === undefined ? [] : [nodes]));
+  if (groups.length < 2) return undefined;
+  return {
+    sides: sidesOf(groups, cluster),
+    voters: cluster.counts.voters,
+    evidence: "reported",
+    since: instant(problem.from),
+    beganUnseen: problem.beganUnseen === true,
+  };
 }
 
 /** The split in which an election ended at `at`. Its evidence may have come in only afterwards. */
