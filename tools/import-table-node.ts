@@ -91,8 +91,16 @@ export const AROUND_THE_PAGE: Table = {
     ),
     packages: ["commander", "@grpc/grpc-js", "protobufjs", "valibot", "node:"],
   },
+  "server/status": {
+    folders: rooms(
+      "core base answer",
+      "stream protocol",
+      "server http shared recording history commands bridge",
+    ),
+    packages: ["node:"],
+  },
   "server/cli": {
-    folders: rooms("server shared commands relay bridge"),
+    folders: rooms("server shared commands relay bridge status"),
     packages: ["commander", "node:"],
   },
   server: { folders: rooms("server cli shared"), packages: ["node:"], filesOnly: true },

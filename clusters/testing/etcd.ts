@@ -65,6 +65,7 @@ export class EtcdCluster {
   private readonly isGated: boolean;
   /** Ids of members that send to the others and hear nothing of them. */
   private readonly deaf = new Set<string>();
+  private readonly apart = new Set<string>();
   private readonly muted = new Set<string>();
 
   private constructor(folder: string, startOptions: EtcdClusterStartOptions) {
@@ -126,6 +127,7 @@ export class EtcdCluster {
         const server = this.nodes.find((node) => node.name === name)?.id ?? "";
         const client = /^X-Server-From: (\w+)/im.exec(greeting)?.[1] ?? "";
         const [sender, hearer] = isToServer ? [client, server] : [server, client];
+        if (this.apart.has(hearer) !== this.apart.has(sender)) return false;
         return !this.deaf.has(hearer) && !this.muted.has(sender);
       },
     });
@@ -144,6 +146,11 @@ export class EtcdCluster {
   /** The other direction: nobody hears that member. */
   mute({ id }: EtcdNode): void {
     this.muted.add(id);
+  }
+
+  /** Nothing passes between these members and the others. */
+  divide(side: readonly EtcdNode[]): void {
+    for (const { id } of side) this.apart.add(id);
   }
 
   launch(node: EtcdNode, state: "new" | "existing", initial: readonly EtcdNode[]): void {

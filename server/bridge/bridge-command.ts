@@ -1,5 +1,5 @@
 /** `raftglass bridge KIND URL…`: the page, and an exporter that watches a real cluster. */
-import type { Command } from "commander";
+import { Command, Option } from "commander";
 import { addListenOptions, addExportPortOption, addPageOptions } from "../shared/listen-options.ts";
 import type { Result } from "../../src/core/base/index.ts";
 import type { ExitCode, Installation, Io } from "../shared/io.ts";
@@ -56,10 +56,28 @@ export function addClusterOptions(
   command: Command,
   kind: Pick<BridgeKind, "urls" | "addOptions">,
 ): void {
-  command
-    .argument("<URL...>", kind.urls)
-    .option("--every <milliseconds>", "how often to poll each member", read.pollInterval, POLL_MS);
+  addPollOption(command.argument("<URL...>", kind.urls));
   kind.addOptions(command);
+}
+
+/** For a command that finds out the kind itself, so that none of the options is required. */
+export function addOptionsOfAllKinds(command: Command): void {
+  const names: string[] = [];
+  forEachKind((kind) => {
+    const own = new Command();
+    kind.addOptions(own);
+    names.push(kind.name);
+    for (const option of own.options)
+      if (!command.options.some(({ long }) => long === option.long))
+        command.addOption(option.makeOptionMandatory(false));
+  });
+  addPollOption(command);
+  command.addOption(new Option("--bridge <kind>", "the system at the URLs").choices(names));
+}
+
+function addPollOption(command: Command): void {
+  const about = "how often to poll each member";
+  command.option("--every <milliseconds>", about, read.pollInterval, POLL_MS);
 }
 
 /** Opens a bridge with this process's environment and clocks. */
@@ -67,9 +85,11 @@ export function openBridge<Flags extends BridgeFlags>(
   kind: BridgeKind<Flags>,
   urls: readonly string[],
   flags: Flags,
+  patienceMs?: number,
 ): Promise<Result<Bridge, string>> {
   const { env: environment } = process;
-  return kind.open({ urls, flags, environment, clock: systemClock, wallClock: () => Date.now() });
+  const clocks = { clock: systemClock, wallClock: () => Date.now() };
+  return kind.open({ urls, flags, environment, ...clocks, patienceMs });
 }
 
 const BRIDGE_EXIT_CODES = `

@@ -27,7 +27,7 @@ export function stateMessageOf(
 
 /** Gives the messages for everything that changed since the last call. */
 export interface FactsReporter {
-  readonly messagesFor: (now: ClusterFacts) => readonly Message[];
+  readonly messagesFor: (now: ClusterFacts, isLast?: boolean) => readonly Message[];
   /** For the state that a new viewer gets. */
   readonly problems: () => readonly Problem[];
 }
@@ -43,11 +43,15 @@ interface SentNode {
 }
 
 /** `first` counts as sent, because every new viewer gets the state. */
-export function createFactsReporter(first: ClusterFacts, origin?: Origin): FactsReporter {
+export function createFactsReporter(
+  first: ClusterFacts,
+  origin?: Origin,
+  isShortLook = false,
+): FactsReporter {
   let stated = first.members;
   let before = first;
   let sentAt = first.at;
-  const tracker = createProblemTracker(first.at);
+  const tracker = createProblemTracker(first.at, isShortLook);
   tracker.changesIn(first);
   const sent = new Map<string, SentNode>(
     first.members.map((member) => [member.id, { node: nodeOf(member), at: first.at }]),
@@ -64,7 +68,7 @@ export function createFactsReporter(first: ClusterFacts, origin?: Origin): Facts
   };
   return {
     problems: tracker.current,
-    messagesFor(now) {
+    messagesFor(now, isLast) {
       const earlier = membersById(before.members);
       const later = membersById(now.members);
       const joined = now.members.filter(({ id }) => !earlier.has(id));
@@ -73,7 +77,7 @@ export function createFactsReporter(first: ClusterFacts, origin?: Origin): Facts
         .filter(({ id }) => earlier.has(id))
         .toSorted((a, b) => ledIn(earlier, b) - ledIn(earlier, a));
       const left = before.members.filter(({ id }) => !later.has(id));
-      const problems = tracker.changesIn(now);
+      const problems = tracker.changesIn(now, isLast);
       // Joined members first, members that left last: every event names nodes that are there.
       const messages: Message[] = [
         ...joined.flatMap((member) => changeOf(member, now.at)),

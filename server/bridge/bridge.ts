@@ -34,6 +34,8 @@ export interface OpenBridgeOptions<Flags> {
   readonly clock: Clock;
   /** Unix time in milliseconds. */
   readonly wallClock: () => number;
+  /** For a short look: how long to wait for a first response. Counters are read more often. */
+  readonly patienceMs?: number | undefined;
 }
 
 /** One kind of cluster: the only export of a bridge's `index.ts`. */
@@ -45,6 +47,13 @@ export interface BridgeKind<Flags extends BridgeFlags = BridgeFlags> {
   readonly urls: string;
   /** An example of a URL, with the options that are required. */
   readonly example: string;
+  /** How `status` knows it: its usual port, an option of its own, the text at an open path. */
+  readonly marks: {
+    readonly port: number;
+    readonly option?: string;
+    readonly path: string;
+    readonly text: RegExp;
+  };
   /** Adds the bridge's own options, beside those of the page, the exporter and `--every`. */
   readonly addOptions: (command: Command) => void;
   /** The end of its help: peculiarities and examples. */

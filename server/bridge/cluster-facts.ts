@@ -67,6 +67,10 @@ export interface MemberFacts {
   readonly hasNotJoined?: true;
   /** It answers, and has no working leader. The text quotes the API's fields that say so. */
   readonly leaderless?: string;
+  /** Members without a leader whose messages reach it. */
+  readonly hears?: readonly string[];
+  /** It has no leader, and no contact with these members. */
+  readonly lost?: readonly string[];
   /** For the commands that a problem suggests. */
   readonly settings?: MemberSettings;
   /** What others report about a silent member, or what an answering one reports about itself. */
@@ -105,6 +109,8 @@ export interface MemberFacts {
 export interface Symptom extends Omit<Finding, "from" | "until" | "count"> {
   /** Tells apart problems of one kind and the same members. */
   readonly topic?: string;
+  /** Identifies a problem whose members may change. */
+  readonly key?: string;
   /** It is a problem only once it has lasted so long. */
   readonly holdMs?: number;
   /** When it began and was last seen, if that is not when polls show it. */
@@ -123,6 +129,8 @@ export interface ClusterFacts {
   readonly name?: string;
   /** What the bridge checks only rarely, or not at all, in this cluster. */
   readonly warning?: string;
+  /** A clause that says why it is too early to call the cluster healthy. */
+  readonly unchecked?: string;
   /** What only this kind of cluster can show. The rest follows from `members`. */
   readonly symptoms?: readonly Symptom[];
   /** The names of servers that symptoms mention and that are no members, by id. */

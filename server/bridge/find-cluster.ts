@@ -48,21 +48,31 @@ export async function findCluster<Target extends { readonly url: string }, Found
   const failures = asked.flatMap(({ target: { url }, answer }) =>
     answer.ok ? [] : [{ url, ...answer.error }],
   );
-  const complaints = failures.map(({ url, text }) => `Can't use ${url}: ${text}.`);
   const [first, ...others] = found;
-  if (first === undefined) {
-    const advice = Object.entries({ ...ACCESS_ADVICE, ...search.advice }).find(([kind]) =>
-      failures.some((failure) => failure.kind === kind),
-    );
-    const outage = failures.every((failure) => faultOf(failure) !== undefined) ? [ALL_DOWN] : [];
-    const next = advice?.[1] ?? search.checkAddress;
-    return fail([search.notFound, ...complaints, next, ...outage].join(" "));
-  }
+  if (first === undefined) return fail(notFoundText(search, failures));
   for (const [index, a] of found.entries()) {
     for (const b of found.slice(index + 1)) {
       const conflict = search.conflictOf(a, b);
       if (conflict !== undefined) return fail(`${a.url} and ${b.url} ${conflict}`);
     }
   }
-  return ok({ found: [first, ...others], complaints });
+  return ok({ found: [first, ...others], complaints: failures.map(complaintOf) });
+}
+
+type FailedUrl = RequestFailure & { readonly url: string };
+
+function complaintOf({ url, text }: FailedUrl): string {
+  return `Can't use ${url}: ${text}.`;
+}
+
+export function notFoundText(
+  search: Pick<ClusterSearch<unknown, unknown>, "notFound" | "advice" | "checkAddress">,
+  failures: readonly FailedUrl[],
+): string {
+  const advice = Object.entries({ ...ACCESS_ADVICE, ...search.advice }).find(([kind]) =>
+    failures.some((failure) => failure.kind === kind),
+  );
+  const outage = failures.every((failure) => faultOf(failure) !== undefined) ? [ALL_DOWN] : [];
+  const next = advice?.[1] ?? search.checkAddress;
+  return [search.notFound, ...failures.map(complaintOf), next, ...outage].join(" ");
 }

@@ -66,6 +66,7 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
       if (isReported || isOver) return;
       isReported = true;
       onUpdate();
+      if (isOver) return;
       // Rounds that were missed while the machine slept are skipped.
       undoNext = clock.after(Math.max(0, began + everyMs - clock.now()), round);
     };

@@ -1,11 +1,13 @@
-/** Declares `record`, `check` and `doctor`: their options and help. */
+/** Declares `record`, `check`, `status`, `history` and `doctor`: their options and help. */
 import { type Command, InvalidArgumentError } from "commander";
+import { addOptionsOfAllKinds } from "../bridge/bridge-command.ts";
 import { bridgeKinds } from "../bridge/record-bridge-command.ts";
 import {
   CHECK_EXAMPLES,
   DOCTOR_EXAMPLES,
   HISTORY_EXAMPLES,
   RECORD_EXAMPLES,
+  STATUS_EXAMPLES,
 } from "../shared/help.ts";
 import type { CheckFlags } from "../commands/check.ts";
 import type { DoctorFlags } from "../commands/doctor.ts";
@@ -13,6 +15,7 @@ import type { HistoryFlags } from "../commands/history.ts";
 import { addKubectlOptions } from "../shared/kubectl-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { RecordFlags } from "../commands/record.ts";
+import type { StatusFlags } from "../status/status.ts";
 
 /** Runs a command with its argument and flags. */
 export type CommandAction<Flags> = (argument: string, flags: Flags) => Promise<void>;
@@ -64,14 +67,33 @@ export function addHistory(
     .command("history")
     .description("say what is wrong, what to check next, and who led when")
     .argument("[WHAT...]", "logs, folders, archives, a recording, - for stdin, or an exporter")
-    .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
+    .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S);
+  addAnswerOptions(command);
+  command.addHelpText("after", HISTORY_EXAMPLES).action(action);
+}
+
+export function addStatus(
+  program: Command,
+  action: (targets: readonly string[], flags: StatusFlags) => Promise<void>,
+): void {
+  const command = program
+    .command("status")
+    .description("say in a few lines what is wrong now, and what to check next")
+    .argument("[WHAT...]", "whatever history takes, or URLs of etcd, NATS or RabbitMQ")
+    .option("--for <seconds>", "how long to watch a running cluster (default: 1 to 7)", read.span);
+  addAnswerOptions(command);
+  addOptionsOfAllKinds(command);
+  command.addHelpText("after", STATUS_EXAMPLES).action(action);
+}
+
+function addAnswerOptions(command: Command): void {
+  command
     .option("--json", "print one JSON object")
     .option("--markdown", "print a report for pasting into an issue")
     .option("--group <name>", "one Raft group of many: a stream, a queue")
     .option("-o, --output <file>", "write it as a recording, too; a name with .gz packs it")
     .option("--force", "overwrite the file");
   addKubectlOptions(command);
-  command.addHelpText("after", HISTORY_EXAMPLES).action(action);
 }
 
 const DOCTOR_WAIT_S = 5;

@@ -31,6 +31,7 @@ import {
   addHistory,
   addRecord,
   addRecordingOptions,
+  addStatus,
 } from "./inspection-commands.ts";
 import type { RelayFlags } from "../relay/index.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
@@ -92,6 +93,10 @@ export function createProgram(
     const { doctor } = await import("../commands/doctor.ts");
     ended(await doctor(url, flags, io));
   });
+  addStatus(program, async (targets, flags) => {
+    const { status } = await import("../status/status.ts");
+    ended(await status(targets, flags, io));
+  });
   addHistory(program, async (files, flags) => {
     const { history } = await import("../commands/history.ts");
     ended(await history(files, flags, io));
@@ -119,7 +124,7 @@ export function createProgram(
 }
 
 /** On a terminal each command prints something at once. These print their own first line. */
-const REPORTS_ITS_START = /^(record|check|doctor)\b/;
+const REPORTS_ITS_START = /^(record|check|doctor|status)\b/;
 
 function emptyProgram(io: Io, { version, script }: Installation): Command {
   return new EnvironmentCommand("raftglass")

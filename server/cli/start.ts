@@ -33,7 +33,8 @@ function collectSoonerOnceLarge(): () => void {
 }
 
 export async function start(installed: Installation, threadScript: URL): Promise<void> {
-  const saveMemory = process.argv[2] === "history" ? collectSoonerOnceLarge() : undefined;
+  const readsLogs = ["history", "status"].includes(process.argv[2] ?? "");
+  const saveMemory = readsLogs ? collectSoonerOnceLarge() : undefined;
   const stopping = new AbortController();
   const unread = new AbortController();
   const progress = progressLine(process.stderr, () => performance.now());
@@ -59,6 +60,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
     stop: stopping.signal,
     stopAtOnce: () => removeListeners(),
     isTerminal: process.stdout.isTTY,
+    columns: process.stdout.columns || undefined,
     isMerged: process.stdout.isTTY || goTogether(),
     stdoutClosed: unread.signal,
   };

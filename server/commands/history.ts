@@ -59,10 +59,32 @@ const GROUPS_LISTED = 20;
 const WRITER = "`raftglass history --markdown`";
 const ONLY_LOGS = "Only logs have groups. Leave out --group.";
 
-export async function history(
+/** What differs between the commands that read a history. */
+export interface HistoryUse {
+  /** Records a running cluster, in place of opening the targets. */
+  readonly ask?: (() => Promise<Result<OpenedBytes, OpenFailure>>) | undefined;
+  /** Gets the notes on the input, in place of stderr. */
+  readonly onNote?: (note: string) => void;
+  readonly refuse: (failure: OpenFailure) => ExitCode;
+  readonly print: (found: HistoryForms, isLive: boolean) => ExitCode | Promise<ExitCode>;
+}
+
+export function history(
   targets: readonly string[],
   flags: HistoryFlags,
   io: Io,
+): Promise<ExitCode> {
+  return withHistory(targets, flags, io, {
+    refuse: (failure) => refuse(failure, flags, io),
+    print: (found) => print(found, flags, io),
+  });
+}
+
+export async function withHistory(
+  targets: readonly string[],
+  flags: HistoryFlags,
+  io: Io,
+  use: HistoryUse,
 ): Promise<ExitCode> {
   const { output, force = false, group, kubectl: selector, namespace, context } = flags;
   if (targets.length === 0 && selector === undefined)
@@ -71,37 +93,40 @@ export async function history(
     return exitWith(io, "Choose --json or --markdown, not both.", EXIT.usage);
   if (output !== undefined && !force && existsSync(output))
     return exitWith(io, `${output} is there already. Add --force to replace it.`);
-  const url = exporterAmong(targets);
+  const url = use.ask ? undefined : exporterAmong(targets);
   if (url?.ok === false) return exitWith(io, url.error, EXIT.usage);
-  if (url !== undefined && group !== undefined) return exitWith(io, ONLY_LOGS);
-  const opened = await (selector !== undefined
-    ? openPods({ selector, namespace, context }, io)
-    : url === undefined
-      ? openFiles(targets, io)
-      : listen(url.value, flags.for, io));
-  if (!opened.ok) return refuse(opened.error, flags, io);
+  const noting = use.onNote ? { ...io, err: use.onNote, isMerged: false } : io;
+  const announce = use.onNote && ((text: string) => io.progress?.(text));
+  const ask = url ? () => listen(url.value, flags.for, noting, announce) : use.ask;
+  if (ask !== undefined && group !== undefined) return exitWith(io, ONLY_LOGS);
+  const opened = await (selector === undefined
+    ? (ask?.() ?? openFiles(targets, io))
+    : openPods({ selector, namespace, context }, noting));
+  if (!opened.ok) return use.refuse(opened.error);
   // The answer has these too, and one terminal or file would get both.
   const twice = "logs" in opened.value ? (opened.value.logs.skipped ?? []) : opened.value.notes;
   for (const note of opened.value.notes)
-    if (io.isMerged !== true || !twice.includes(note)) io.err(note);
+    if (noting.isMerged !== true || !twice.includes(note)) noting.err(note);
   io.progress?.("Working out the history");
+  const finish = async (found: Result<HistoryForms, string>): Promise<ExitCode> => {
+    if (!found.ok) return use.refuse({ sentence: found.error });
+    const failure = await save(found.value, flags, noting);
+    return failure === undefined
+      ? use.print(found.value, ask !== undefined)
+      : exitWith(io, failure);
+  };
   if ("logs" in opened.value) {
     io.stopAtOnce?.();
     io.saveMemory?.();
-    return print(ofLogs(opened.value.logs, group), flags, io);
+    return finish(ofLogs(opened.value.logs, group));
   }
-  const { recording, notes } = opened.value;
   try {
     if (group !== undefined) return exitWith(io, ONLY_LOGS);
     // Ctrl-C ends the listening, and the history is still printed.
-    const stop = url === undefined ? io.stop : undefined;
-    return await print(
-      await ofRecording(targets[0] ?? "", { recording, notes }, stop, io),
-      flags,
-      io,
-    );
+    const stop = ask === undefined ? io.stop : undefined;
+    return await finish(await ofRecording(targets[0] ?? "", opened.value, stop, noting));
   } finally {
-    recording.close();
+    opened.value.recording.close();
   }
 }
 
@@ -168,25 +193,32 @@ async function ofRecording(
   });
 }
 
+/** Writes the recording that `--output` asks for. Returns why that failed. */
+async function save(
+  found: HistoryForms,
+  { output, force = false }: HistoryFlags,
+  io: Io,
+): Promise<string | undefined> {
+  if (output === undefined) return undefined;
+  try {
+    const blocks = found.recording();
+    const file = createWriteStream(output, { flags: force ? "w" : "wx" });
+    await (/\.gz$/i.test(output) ? pipeline(blocks, createGzip(), file) : pipeline(blocks, file));
+  } catch (error) {
+    return `${output} can't be written: ${reasonOf(error)}`;
+  }
+  io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);
+  return undefined;
+}
+
 async function print(
-  found: Result<HistoryForms, string>,
-  { output, force = false, json = false, markdown = false }: HistoryFlags,
+  found: HistoryForms,
+  { json = false, markdown = false }: HistoryFlags,
   io: Io,
 ): Promise<ExitCode> {
-  if (!found.ok) return exitWith(io, found.error);
-  if (output !== undefined) {
-    try {
-      const blocks = found.value.recording();
-      const file = createWriteStream(output, { flags: force ? "w" : "wx" });
-      await (/\.gz$/i.test(output) ? pipeline(blocks, createGzip(), file) : pipeline(blocks, file));
-    } catch (error) {
-      return exitWith(io, `${output} can't be written: ${reasonOf(error)}`);
-    }
-    io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);
-  }
-  const answer = answerOf(found.value.account);
+  const answer = answerOf(found.account);
   if (json) {
-    const parts = jsonParts({ ...answerJson(answer), ...found.value.json() });
+    const parts = jsonParts({ ...answerJson(answer), ...found.json() });
     if (io.outInParts === undefined) io.out([...parts].join(""));
     else await io.outInParts(parts);
   } else if (markdown) await outAll(answerMarkdown(answer, WRITER), io);

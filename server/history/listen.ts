@@ -6,6 +6,7 @@ import { STDIN, isFileName } from "../logs/log-files.ts";
 import type { OpenFailure, OpenedBytes } from "../recording/open-files.ts";
 import { createLineSink } from "../recording/recording-writer.ts";
 import { createTemporary } from "../recording/stored-bytes.ts";
+import type { ConnectSource } from "../recording/stream-recorder.ts";
 import { systemClock } from "../shared/clock.ts";
 import { type Io, untilStopped } from "../shared/io.ts";
 
@@ -22,21 +23,14 @@ export async function listen(
   url: string,
   seconds: number,
   io: Io,
+  announce = (sentence: string): void => io.err(sentence),
 ): Promise<Result<OpenedBytes, OpenFailure>> {
   // Reading files does not wait for these, nor for the network's modules.
   const { baseUrlOf, connectToExporter } = await import("../exporter/exporter-client.ts");
-  const { StreamRecorder } = await import("../recording/stream-recorder.ts");
   const source = baseUrlOf(url);
-  io.err(`Listening to ${source} for ${seconds} s. Ctrl-C ends it earlier.`);
-  const recording = createTemporary();
-  const recorder = new StreamRecorder({
-    connect: (handlers) => connectToExporter(url, handlers),
-    endsAtClose: true,
-    sink: createLineSink((line) => recording.write(Buffer.from(`${line}\n`))),
-    header: (age) => ({ source, start: Math.round(Date.now() - age) }),
-    clock: systemClock,
-    say: (sentence) => io.err(sentence),
-  });
+  announce(`Listening to ${source} for ${seconds} s. Ctrl-C ends it earlier.`);
+  const connect: ConnectSource = (handlers) => connectToExporter(url, handlers);
+  const { recorder, recording } = await temporaryRecorder(source, connect, io);
   const cancelTimer = systemClock.after(seconds * 1_000, () => recorder.stop());
   void untilStopped(io.stop).then(() => recorder.stop());
   const { sentence, frames } = await recorder.done;
@@ -44,4 +38,18 @@ export async function listen(
   if (sentence === undefined && frames > 0) return ok({ recording, notes: [] });
   recording.close();
   return fail({ sentence: sentence ?? `No message came from ${source}.` });
+}
+
+export async function temporaryRecorder(source: string, connect: ConnectSource, io: Io) {
+  const { StreamRecorder } = await import("../recording/stream-recorder.ts");
+  const recording = createTemporary();
+  const recorder = new StreamRecorder({
+    connect,
+    endsAtClose: true,
+    sink: createLineSink((line) => recording.write(Buffer.from(`${line}\n`))),
+    header: (age) => ({ source, start: Math.round(Date.now() - age) }),
+    clock: systemClock,
+    say: (sentence) => io.err(sentence),
+  });
+  return { recorder, recording };
 }

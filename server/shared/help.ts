@@ -28,6 +28,7 @@ Examples:
   raftglass play capture.ndjson --loop   serve a recording as an exporter
   raftglass record pfsd-1 -o run.ndjson  record a pfsd host
   raftglass check run.ndjson             report what is wrong in a recording
+  raftglass status http://etcd-1:2379    say in a few lines what is wrong; logs work too
   raftglass history etcd-*.log           say who led, and why that changed, by the logs
   raftglass doctor pfsd-1                test a host step by step, and say what to do
   raftglass bridge etcd http://etcd-1:2379   show an etcd cluster
@@ -43,7 +44,8 @@ Exit codes:
   0    done, or stopped by Ctrl-C or SIGTERM
   1    failed: a port is taken, no connection, a file can't be read
   2    the command line can't be understood
-  4    check, doctor: something is wrong; sim: a Raft property was violated${SIGNALS}`;
+  3    status: can't tell
+  4    status, check, doctor: something is wrong; sim: a Raft property was violated${SIGNALS}`;
 
 /** How to get the command `raftglass`, for a program that was run by its path in a checkout. */
 export function installHint(script = ""): string {
@@ -57,7 +59,8 @@ Without it write "node dist/server/cli.js" for "raftglass".
 export const SHOW_EXAMPLES = `
 Files are logs of a cluster's members or recordings, packed or not; a folder stands for its files.
 What comes on stdin is shown live if it goes on, with all that came before.
---follow and --kubectl show logs live, from their beginning, through rotations and restarts.
+--follow and --kubectl show logs live, through rotations and restarts: files from their beginning,
+pods from their last rotation.
 
 Examples:
   raftglass run.ndjson                         a recording
@@ -121,6 +124,25 @@ Exit codes:
   0    nothing is wrong
   1    failed: no such file, no connection
   2    the command line can't be understood
+  4    something is wrong${SIGNALS}`;
+
+export const STATUS_EXAMPLES = `
+It prints at most 12 lines: what is wrong, the line that shows it, one next step, and what is not
+known. A running cluster is asked through its bridge, with the same options and variables.
+
+Examples:
+  raftglass status etcd-a.log etcd-b.log etcd-c.log
+  journalctl -u etcd -n 200 | raftglass status -
+  raftglass status http://etcd-1:2379                     finds the other members
+  raftglass status n1:8222 n2:8222 n3:8222                NATS, with all its streams
+  raftglass status mq-1:15672 --queue orders --password-file secret
+  raftglass status pfsd-1                                 an exporter
+
+Exit codes:
+  0    healthy
+  1    --output can't be written
+  2    the command line can't be understood
+  3    can't tell: the input says too little, can't be read, or doesn't answer
   4    something is wrong${SIGNALS}`;
 
 export const HISTORY_EXAMPLES = `

@@ -27,6 +27,8 @@ export interface Io {
   readonly input?: Readable;
   /** Stdout is a terminal. */
   readonly isTerminal?: boolean;
+  /** The width of that terminal. */
+  readonly columns?: number | undefined;
   /** Stdout and stderr go to the same terminal, file or pipe. */
   readonly isMerged?: boolean;
   /** Aborted with the error when stdout can't be written any more. */
@@ -86,9 +88,11 @@ export const EXIT = {
   done: 0,
   failed: 1,
   usage: 2,
+  /** `status` can't tell whether the cluster is healthy. */
+  unknown: 3,
   /** A property of Raft was violated in a simulation. */
   violation: 4,
-  /** `check` or `doctor` found a problem. */
+  /** `status`, `check` or `doctor` found a problem. */
   wrong: 4,
 } as const;
 

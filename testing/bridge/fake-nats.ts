@@ -69,7 +69,7 @@ export function answerForStreams(
   const acc = account === undefined ? "" : `acc=${encodeURIComponent(account)}&`;
   answers.set("/varz", () => ({ json: { server_id, server_name: name, version: "2.9.10" } }));
   // Before the account's id is known, and after.
-  for (const which of [`${acc}accounts=1`, `acc=${encodeURIComponent(account ?? "A")}`])
+  for (const which of [`${acc}accounts=1&limit=10000`, `acc=${encodeURIComponent(account ?? "A")}`])
     answers.set(`/jsz?${which}&streams=1&raft=1`, () => ({ json: { ...json, now: now() } }));
 }
 
@@ -92,8 +92,10 @@ export function answerInOperatorMode(server: FakeNats, said: FakeGroup): void {
   const stream = { name: "ORDERS", stream_raft_group: group, cluster, state: { last_seq: 5 } };
   const account_details = [{ name: accountName, id, stream_detail: [stream] }];
   const meta_cluster = { name: "C1", leader: said.leader, cluster_size: said.names.length };
-  const byAccount = [accountName, id, "other"].map((account) => `acc=${account}&accounts=1`);
-  const all = ["accounts=1", ...byAccount, `acc=${id}`];
+  const byAccount = [accountName, id, "other"].map(
+    (account) => `acc=${account}&accounts=1&limit=10000`,
+  );
+  const all = ["accounts=1&limit=10000", ...byAccount, `acc=${id}`];
   for (const acc of [...all, `acc=${accountName}`]) {
     const json = { server_id, meta_cluster, ...(all.includes(acc) && { account_details }) };
     answers.set(`/jsz?${acc}&streams=1&raft=1`, () => ({ json: { ...json, now: now() } }));

@@ -4,7 +4,13 @@ import { Agent as TlsAgent, request as requestHttps } from "node:https";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { NO_ANSWER, type RequestFailure, TOO_LARGE, failureOf } from "./failure.ts";
+import {
+  CONNECTION_LOST,
+  NO_ANSWER,
+  type RequestFailure,
+  TOO_LARGE,
+  failureOf,
+} from "./failure.ts";
 import type { Socket } from "node:net";
 
 export interface HttpRequest {
@@ -95,6 +101,7 @@ export function createHttpClient(url: string, tls: TlsKeys = {}): HttpClient {
 
   return {
     async request(question) {
+      if (isClosed) return fail(CONNECTION_LOST);
       const first = await askOnce(question);
       // The server may have closed the idle connection, which says nothing about it: try again.
       return first.failedOnReusedSocket ? (await askOnce(question)).response : first.response;

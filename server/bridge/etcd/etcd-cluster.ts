@@ -6,13 +6,14 @@ import { isMissed, memberFactsOf } from "./member-facts.ts";
 import { bestInformed } from "./member-listing.ts";
 import { isAnswering } from "./member-report.ts";
 import { areMetricsDue } from "./metrics-reader.ts";
+import { peerLinksOf } from "./peer-links.ts";
 import { createAlarmReader } from "./problems/alarms.ts";
 import { createOutsiderWatch, withOutsiders } from "./problems/outsiders.ts";
 import { createShutOutWatch } from "./problems/shut-out.ts";
 import { createDiskWatch } from "./problems/slow-disks.ts";
 import { EtcdRoster, type RosterOptions } from "./roster.ts";
 
-export function createEtcdCluster(options: RosterOptions): PolledCluster {
+export function createEtcdCluster(options: RosterOptions, isShortLook = false): PolledCluster {
   const { session, clock, wallClock, tls } = options;
   const roster = new EtcdRoster(options);
   const alarms = createAlarmReader(session, clock);
@@ -25,7 +26,7 @@ export function createEtcdCluster(options: RosterOptions): PolledCluster {
     await roster.answered(member.report(), client);
     const [report, all] = [member.report(), roster.reports()];
     if (bestInformed(all)?.listed.id === report.listed.id) await alarms.read(report, client);
-    if (areMetricsDue(report, all, clock.now())) await member.readMetrics(client);
+    if (areMetricsDue(report, all, clock.now(), isShortLook)) await member.readMetrics(client);
   };
   return {
     poll() {
@@ -45,7 +46,9 @@ export function createEtcdCluster(options: RosterOptions): PolledCluster {
       const runsSince = (id: string): number | undefined =>
         refused.some(({ members }) => members.includes(id)) ? -Infinity : shutOut.runsSince(id);
       const all = reports.map((each) => ({ ...each, runsSince: runsSince(each.listed.id) }));
-      const listed = all.map((report) => memberFactsOf(report, all, clock.now()));
+      const listed = all.map((report) =>
+        Object.assign(memberFactsOf(report, all, clock.now()), peerLinksOf(report, all)),
+      );
       // A member stays lost while those who missed it are slow to answer.
       const isLost = (member: MemberFacts): boolean =>
         member.silent === undefined

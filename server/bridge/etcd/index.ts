@@ -13,6 +13,7 @@ export const ETCD: BridgeKind<BridgeFlags & CredentialFlags> = {
   description: "watch an etcd cluster, 3.4 or newer; one endpoint is enough",
   urls: "a member's client URL: http://host:2379, or host:port",
   example: "http://10.0.0.1:2379",
+  marks: { port: 2379, path: "/version", text: /"etcdserver"/ },
   addOptions(command) {
     command
       .option("--cacert <file>", "the CA certificate for verifying the servers")

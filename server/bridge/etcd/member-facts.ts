@@ -56,8 +56,9 @@ export function memberFactsOf(
   if (isReplaced) return Object.assign(facts, { remark: REPLACED });
   if (role === "leader" && report.lacksMetrics === true)
     return Object.assign(facts, WITHOUT_METRICS);
-  if (isUnheard(report, reports)) return Object.assign(facts, UNHEARD);
   const condition = leaderlessCondition(report, reports, now);
+  if ((role === "follower" || condition === undefined) && isUnheard(report, reports))
+    return Object.assign(facts, UNHEARD);
   const remark = condition === "unclear" ? MAY_BE_DIVIDED : "it knows no leader";
   const isRemarked = condition === "unclear" || (role === undefined && status !== undefined);
   return Object.assign(facts, condition && { condition }, isRemarked ? { remark } : {});
@@ -76,7 +77,7 @@ function isReplacedLeader(
 
 /** The leader hears from a majority, but not from this follower, whichever leader it reports. */
 function isUnheard(report: MemberReport, reports: readonly MemberReport[]): boolean {
-  if (report.status?.role !== "follower") return false;
+  if (report.status?.role === undefined || report.status.role === "leader") return false;
   const { id, witness: leader } = leadershipOf(reports) ?? {};
   const metrics = leader?.metrics;
   if (metrics?.status.role !== "leader" || metrics.isOutdated === true) return false;
@@ -85,7 +86,9 @@ function isUnheard(report: MemberReport, reports: readonly MemberReport[]): bool
     listed.id === id ||
     metrics.at - Math.max(from, metrics.lastReplies.get(listed.id)?.by ?? -Infinity) <
       REPLY_LOST_MS;
-  const since = Math.max(report.leaderSince ?? Infinity, leader.leaderSince ?? -Infinity);
+  // Noticing that the leader is gone is no new beginning.
+  const own = report.status.leader === "" ? (report.backAt ?? -Infinity) : report.leaderSince;
+  const since = Math.max(own ?? Infinity, leader.leaderSince ?? -Infinity);
   if (isHeard(report, since)) return false;
   return isMajority(
     reports.filter((other) => isHeard(other)),
@@ -202,6 +205,9 @@ function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean
   if (isLed && report.silent?.kind === "refused") return true;
   const leader = witnesses.find(({ status }) => status?.role === "leader");
   if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
+  // Those that follow it know best, and have yet to be asked.
+  const followers = reports.filter(({ status }) => status?.leader === report.listed.id);
+  if (followers.some((each) => isAnswering(each) && !witnesses.includes(each))) return false;
   // The others may have removed the stopped members, which makes a majority smaller.
   const left = reports.filter(
     (other) => other.silent?.kind !== "refused" || !isMissed(other, reports),

@@ -36,6 +36,8 @@ export interface MetricsReading extends EtcdMetrics {
   /** The member's status at that time. */
   readonly status: MemberStatus;
   readonly lastReplies: LastReplies;
+  /** By member: its newest message of any kind came after this time, by the clock. */
+  readonly heardAfter?: ReadonlyMap<string, number>;
   /** A later reading failed: the contacts may have changed. */
   readonly isOutdated?: true;
 }

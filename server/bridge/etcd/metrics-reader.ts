@@ -21,7 +21,12 @@ export function createMetricsReader(clock: Clock, wallClock: () => number) {
       }
       const readAt = Math.round(wallClock());
       const reading = { at, readAt, status, ...readEtcdMetrics(answer.value.text) };
-      latest = { ...reading, lastReplies: lastRepliesIn(reading, latest) };
+      const heardAfter = new Map<string, number>();
+      for (const [id, bytes] of reading.receivedBytes) {
+        const hasGrown = bytes > (latest?.receivedBytes.get(id) ?? 0);
+        heardAfter.set(id, (hasGrown ? latest?.at : latest?.heardAfter?.get(id)) ?? -Infinity);
+      }
+      latest = { ...reading, heardAfter, lastReplies: lastRepliesIn(reading, latest) };
     },
     /** When they were last requested; undefined if they never were. */
     askedAt: () => askedAt,
@@ -41,11 +46,13 @@ export function areMetricsDue(
   { listed, status, leaderSince = -Infinity, metricsAskedAt: askedAt }: MemberReport,
   reports: readonly MemberReport[],
   now: number,
+  isShortLook = false,
 ): boolean {
   if (askedAt === undefined) return true;
   // It takes two readings of one term to see who replies to a leader.
   if (status?.role === "leader" && askedAt < leaderSince) return true;
   const age = now - askedAt;
+  if (isShortLook) return age >= TROUBLE_EVERY_MS;
   if (age >= (status?.role === "leader" ? LEADER_EVERY_MS : OTHERS_EVERY_MS)) return true;
   if (age >= LEADER_EVERY_MS && isLagging(listed.id, reports, now)) return true;
   const troubles = reports.flatMap(({ troubledSince }) => troubledSince ?? []);

@@ -9,7 +9,9 @@ import { type MemberList, readMembers } from "./etcd-responses.ts";
 import { readEtcdMetrics } from "./etcd-metrics.ts";
 import { createEtcdCluster } from "./etcd-cluster.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";
-import type { RequestFailure } from "../client/failure.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
+import { type Patience, inTime } from "../client/in-time.ts";
+import { SILENT_AFTER_MS } from "../client/single-request.ts";
 import { parseEndpoints } from "../client/endpoint.ts";
 import { type EtcdSession, createEtcdSession } from "./session.ts";
 import { ETCD_ENDPOINT, createEtcdClient } from "./etcd-client.ts";
@@ -18,7 +20,7 @@ import { requestFullStatus } from "./member-status.ts";
 export async function openEtcd(
   options: OpenBridgeOptions<BridgeFlags & CredentialFlags>,
 ): Promise<Result<Bridge, string>> {
-  const { flags, environment, clock, wallClock } = options;
+  const { flags, environment, clock, wallClock, patienceMs } = options;
   const urls = parseEndpoints(options.urls, flags, ETCD_ENDPOINT);
   if (!urls.ok) return urls;
   const secrets = await readCredentials(flags, environment, "etcd");
@@ -27,7 +29,7 @@ export async function openEtcd(
   const session = createEtcdSession(clock, user);
   const search = await findCluster({
     targets: urls.value.map((url) => ({ url })),
-    ask: ({ url }) => askMember(url, tls, session),
+    ask: ({ url }) => askMember(url, tls, session, options),
     conflictOf: (a, b) => (areRelated(a.list, b.list) ? undefined : DIFFERENT_CLUSTERS),
     notFound: "No etcd cluster was found.",
     advice: { learner: "Give the URL of a voting member." },
@@ -46,8 +48,9 @@ export async function openEtcd(
   for (const { id, url } of found) known.set(id, [...(known.get(id) ?? []), url]);
   const { version, list } = first;
   const { value: written } = urls;
-  const cluster = createEtcdCluster({ list, known, written, tls, session, clock, wallClock });
-  await Promise.all(cluster.poll());
+  const roster = { list, known, written, tls, session, clock, wallClock };
+  const cluster = createEtcdCluster(roster, patienceMs !== undefined);
+  await inTime(Promise.all(cluster.poll()), { clock, patienceMs: patienceMs && SILENT_AFTER_MS });
   return ok(
     createPollingBridge(cluster, options, (_count, members) => ({
       origin: { kind: "etcd", name: list.clusterId, ...(version !== "" && { version }) },
@@ -76,12 +79,14 @@ async function askMember(
   url: string,
   tls: TlsKeys,
   session: EtcdSession,
+  patience: Patience,
 ): Promise<Result<FoundEtcd, RequestFailure>> {
   const client = createEtcdClient(url, tls, [url]);
   try {
-    const status = await requestFullStatus({ client, session });
+    const status =
+      (await inTime(requestFullStatus({ client, session }), patience)) ?? fail(NO_ANSWER);
     if (!status.ok) return status;
-    const answer = await session.call(client, "MemberList");
+    const answer = (await inTime(session.call(client, "MemberList"), patience)) ?? fail(NO_ANSWER);
     const list = answer.ok ? readMembers(answer.value) : answer;
     if (!list.ok) {
       const { error } = list;

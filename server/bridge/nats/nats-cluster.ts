@@ -62,9 +62,10 @@ export function createNatsCluster(
       const asked = new Set(known.map(({ status }) => status.id).filter((id) => members.has(id)));
       const fault = faultOfUnasked(servers, size - asked.size);
       const isDown = fault === "refused" && haveOnlyRoutesTo(members, known);
-      const facts = [...members].map((id) =>
-        memberFacts({ id, name: names.get(id) ?? "", known, reachability, fault }),
-      );
+      const facts = [...members].map((id) => ({
+        ...memberFacts({ id, name: names.get(id) ?? "", known, reachability, fault }),
+        ...lostBy(reports.find((report) => report.id === id)),
+      }));
       const unnamed = Array.from({ length: size - members.size }, (_, index) => ({
         ...unnamedMember(members.size + index + 1),
         ...(fault && { fault }),
@@ -85,6 +86,10 @@ export function createNatsCluster(
       for (const server of servers) server.close();
     },
   };
+}
+
+function lostBy(report: ServerReport | undefined): Pick<MemberFacts, "lost"> {
+  return report?.leader === "" && report.gone.size > 0 ? { lost: [...report.gone.keys()] } : {};
 }
 
 /**

@@ -207,8 +207,8 @@ describe("no group is found", () => {
   });
 
   it.each([
-    [{ stream: "S" }, "accounts=1"],
-    [{ stream: "S", account: "A" }, "acc=A&accounts=1"],
+    [{ stream: "S" }, "accounts=1&limit=10000"],
+    [{ stream: "S", account: "A" }, "acc=A&accounts=1&limit=10000"],
   ])("when the stream of %j is not there", async (flags, which) => {
     const [server] = await fakes();
     answerForStreams(server, []);

@@ -4,6 +4,7 @@ import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { type PollSettings, type PolledCluster, createPollingBridge } from "../polled-cluster.ts";
 import { type TlsFlags, readTls } from "../client/credentials.ts";
+import { inTime } from "../client/in-time.ts";
 import { definedFields } from "../client/json.ts";
 import { createNatsCluster, isUnnamed } from "./nats-cluster.ts";
 import type { NatsServerStatus, WatchedGroup } from "./server-status.ts";
@@ -35,7 +36,7 @@ export async function openNats(
   );
   const streams = stream === undefined ? createStreamWatch(servers, clock) : undefined;
   const cluster = createNatsCluster(servers, wallClock, streams);
-  await Promise.all(cluster.poll());
+  await inTime(Promise.all(cluster.poll()), options);
   const search = await findCluster({
     targets: servers.map((server) => ({ url: server.url, server })),
     ask: ({ server }) => Promise.resolve(firstAnswerOf(server)),

@@ -3,6 +3,7 @@ import { type Result, fail, ok, displayText } from "../../../src/core/base/index
 import type { MemberFacts } from "../cluster-facts.ts";
 import type { HttpClient } from "../client/http-client.ts";
 import {
+  LIST_LIMIT,
   type ReplicaGroup,
   type ServerIdentity,
   type Jsz,
@@ -173,7 +174,9 @@ function jszPath({ stream, account, accountId }: WatchedGroup): string {
   const acc = accountId ?? account;
   const filter = acc === undefined ? "" : `acc=${encodeURIComponent(acc)}&`;
   // `acc` takes an id only. If it is none, `accounts` makes the server report all accounts.
-  return `/jsz?${filter}${accountId === undefined ? "accounts=1&" : ""}streams=1&raft=1`;
+  // Without a limit, that means the first 1,024.
+  const all = accountId === undefined ? `accounts=1&limit=${LIST_LIMIT}&` : "";
+  return `/jsz?${filter}${all}streams=1&raft=1`;
 }
 
 /** Without an account NATS reports the system account's groups. */

@@ -65,7 +65,8 @@ function watched(bytes: number) {
 it("a stream without a leader is a problem after 3 s, and until it has one", async () => {
   const { cluster, after } = watched(1_000);
   cluster.leader = "";
-  expect(await after(3)).toEqual({ symptoms: [] });
+  const unchecked = "a stream had no leader when it was last listed";
+  expect(await after(3)).toEqual({ symptoms: [], unchecked });
   const groups = { names: ["A > S"], total: 1 };
   expect((await after(1)).symptoms).toMatchObject([{ effect: "no-leader", groups }]);
   cluster.leader = "n2";

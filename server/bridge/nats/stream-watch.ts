@@ -14,7 +14,7 @@ import { type LeaderlessStream, type StreamList, leaderlessIn } from "./stream-l
 export interface StreamWatch {
   /** Lists the streams if that is due. `down`: the ids of the servers known to be down. */
   readonly poll: (down: ReadonlySet<string>) => Promise<void>;
-  readonly facts: () => Pick<ClusterFacts, "symptoms" | "warning">;
+  readonly facts: () => Pick<ClusterFacts, "symptoms" | "warning" | "unchecked">;
 }
 
 type ListedServer = Pick<NatsServer, "url" | "status" | "overview" | "failure" | "listStreams">;
@@ -28,6 +28,7 @@ const ALERT_MS = 30_000;
 const BUDGET = { rate: 40, bytes: 2 * ALERT_MS * ALERT.rate };
 /** With longer pauses an outage may pass unseen, which the viewers are told. */
 const NOTED_PAUSE_MS = 10_000;
+const NOT_LISTED = "the streams could not be listed";
 
 export function createStreamWatch(servers: readonly ListedServer[], clock: Clock): StreamWatch {
   let leaderless = new Map<string, LeaderlessStream & { readonly since: number }>();
@@ -89,7 +90,13 @@ export function createStreamWatch(servers: readonly ListedServer[], clock: Clock
       const rarely = `streams are checked only every ${(pauses * NOTED_PAUSE_MS) / 1_000} s`;
       const warning =
         failure === "" ? pauses > 1 && rarely : `a server's streams can't be checked: ${failure}`;
-      return { symptoms: symptomsOf(confirmed(), total, peak), ...(warning && { warning }) };
+      const hasStreams = servers.some((server) => server.overview()?.streamCount);
+      const unchecked =
+        leaderless.size > confirmed().length
+          ? "a stream had no leader when it was last listed"
+          : hasStreams && (listedAt === -Infinity || failedRounds > 0) && NOT_LISTED;
+      const symptoms = symptomsOf(confirmed(), total, peak);
+      return { symptoms, ...(warning && { warning }), ...(unchecked && { unchecked }) };
     },
   };
 }

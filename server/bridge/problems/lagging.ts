@@ -41,7 +41,7 @@ export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
 }
 
 /** How much of the log a running member is known to have. */
-function positionOf(
+export function positionOf(
   member: MemberFacts,
   leader: MemberFacts,
   committed: number,

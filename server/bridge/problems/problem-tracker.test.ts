@@ -91,6 +91,51 @@ it("a learner that can't join is called a learner, and costs no vote", () => {
   expect(standing()).toMatchObject({ state: "degraded", spare: 1 });
 });
 
+describe("a partition", () => {
+  const APART: Facts = { ...STANDS, condition: "isolated" };
+  const UNCLEAR: Facts = { ...STANDS, condition: "unclear" };
+  const sidesIn = (problems: readonly Problem[]): readonly string[] =>
+    problems.flatMap(({ sides }) => sides?.map((side) => side.join("")).join("|") ?? []);
+
+  it("is one problem, though its members notice it and return at different times", () => {
+    const { pass, all } = watching([FOLLOWS, FOLLOWS, ...WELL]);
+    pass(5, [FOLLOWS, APART, ...WELL]);
+    pass(20, [APART, APART, ...WELL]);
+    pass(1, [APART, FOLLOWS, ...WELL]);
+    pass(1, [FOLLOWS, FOLLOWS, ...WELL]);
+    expect(all()).toMatchObject([{ members: ["a", "b"], from: 10_100, until: 36_100 }]);
+    expect(sidesIn(all())).toEqual(["ab|cde"]);
+  });
+
+  it("lasts when the leader dies, and then nobody leads", () => {
+    const { pass, lasting, standing } = watching([APART, APART, ...WELL]);
+    pass(20, [UNCLEAR, UNCLEAR, SILENT, UNCLEAR, UNCLEAR]);
+    expect(sidesIn(lasting())).toEqual(["ab|cde"]);
+    expect(standing().state).toBe("no-leader");
+    pass(1, [{ ...UNCLEAR, hears: ["d"] }, { ...UNCLEAR, hears: ["e"] }, SILENT, UNCLEAR, UNCLEAR]);
+    expect(sidesIn(lasting())).toEqual([]);
+  });
+
+  it("without a leader follows from the lost links", () => {
+    const left = { ...UNCLEAR, lost: ["c", "d"] };
+    expect(sidesIn(watching([left, left, UNCLEAR, UNCLEAR]).lasting())).toEqual(["ab|cd"]);
+  });
+
+  it("is not claimed while a follower hears the member", () => {
+    const { lasting } = watching([LEADS, { ...FOLLOWS, hears: ["c"] }, APART]);
+    expect(lasting()).toMatchObject([{ members: ["c"], label: "cut off" }]);
+    expect(sidesIn(lasting())).toEqual([]);
+  });
+
+  it("is not what a member had that restarts", () => {
+    const { pass, all } = watching();
+    pass(5, [LEADS, FOLLOWS, DOWN]);
+    pass(0.5, [LEADS, FOLLOWS, APART]);
+    pass(5, WELL);
+    expect(all()).toMatchObject([{ label: "unreachable", from: 10_100, until: 15_100 }]);
+  });
+});
+
 describe("no majority", () => {
   it("is proven by members that are down", () => {
     const { lasting, standing } = watching([STANDS, DOWN, DOWN]);

@@ -5,11 +5,12 @@ import { EFFECTS, type Problem } from "../../../src/core/stream/protocol/index.t
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
 import { createChurnWatch } from "./churn.ts";
 import { createLagWatch } from "./lagging.ts";
+import { createPartitionWatch } from "./partition.ts";
 import { HOLD_MS, answers, isBlind, symptomsOf } from "./symptoms.ts";
 
 export interface ProblemTracker {
   /** The problems that are new, have changed or have ended since the last call. */
-  readonly changesIn: (facts: ClusterFacts) => readonly Problem[];
+  readonly changesIn: (facts: ClusterFacts, isLast?: boolean) => readonly Problem[];
   /** Those that last, and those whose end a viewer may have missed while it reconnected. */
   readonly current: () => readonly Problem[];
 }
@@ -30,15 +31,18 @@ const RESEND_MS = 5_000;
 const REOPEN_MS = 5_000;
 /** Members that are slow to answer leave gaps in what the polls show. */
 const GAP_MS = 2_000;
+/** At the last poll a probable symptom must still be more than one slow response. */
+const LAST_HOLD_MS = 500;
 const ENDED_LIMIT = 20;
 const ENDED_KEPT_MS = 60_000;
 /** Members come and go, and hostile servers may invent them. */
 const NAMES_LIMIT = 5_000;
 
 /** `startedAt`: when the watching began, Unix time in milliseconds. */
-export function createProblemTracker(startedAt: number): ProblemTracker {
+export function createProblemTracker(startedAt: number, isShortLook = false): ProblemTracker {
   const tracked = new Map<string, Tracked>();
   const watches = [createLagWatch(), createChurnWatch()];
+  const partitionsIn = createPartitionWatch();
   /** Also those that have left: their problems still have to end. */
   const known = new Map<string, MemberFacts>();
   const answered = new Set<string>();
@@ -54,15 +58,12 @@ export function createProblemTracker(startedAt: number): ProblemTracker {
       lastAnswers.set(member.id, at);
     }
   };
-  const send = (each: Tracked, facts: ClusterFacts): readonly Problem[] => {
+  const send = (each: Tracked, facts: ClusterFacts, isLast: boolean): readonly Problem[] => {
     const { symptom, from, until, sent } = each;
     const { at } = facts;
-    if (sent === undefined && each.seenAt - from < (symptom.holdMs ?? 0)) return [];
-    if (sent !== undefined && sent.problem.until === until) {
-      const isDue = at - sent.at >= RESEND_MS || isOtherStory(symptom, sent.symptom);
-      if (until !== undefined || !isDue) return [];
-    }
-    const began = changeBy(from, symptom.from !== undefined || from - startedAt >= HOLD_MS);
+    if (!isDue(each, at, isLast)) return [];
+    const beganUnseen = symptom.from === undefined && (isShortLook || from - startedAt < HOLD_MS);
+    const began = changeBy(from, !beganUnseen);
     const lastSigns = symptom.members.flatMap((member) => {
       const last = lastAnswers.get(member) ?? at;
       return last < at ? { member, at: last } : [];
@@ -70,7 +71,8 @@ export function createProblemTracker(startedAt: number): ProblemTracker {
     const finding = { count: 1, lastSigns, ...symptom, from, until, began };
     const worded = problemOf(finding, setupOf(facts, known));
     // Problems that differ only in their topic may begin with the same poll.
-    const problem = { ...worded, id: [worded.id, symptom.topic].filter(Boolean).join(" ") };
+    const id = sent?.problem.id ?? [worded.id, symptom.topic].filter(Boolean).join(" ");
+    const problem = { ...worded, id };
     each.sent = { problem, symptom, at };
     if (JSON.stringify(problem) === JSON.stringify(sent?.problem)) return [];
     ended = ended.filter((other) => other.problem.id !== problem.id);
@@ -78,10 +80,11 @@ export function createProblemTracker(startedAt: number): ProblemTracker {
     return [problem];
   };
   return {
-    changesIn(facts) {
+    changesIn(facts, isLast = false) {
       const { at } = facts;
       remember(facts);
-      const symptoms = [...symptomsOf(facts, answered), ...watches.flatMap((each) => each(facts))];
+      const shown = symptomsOf(facts, answered, partitionsIn(facts));
+      const symptoms = [...shown, ...watches.flatMap((each) => each(facts))];
       const present = new Map(symptoms.map((symptom) => [keyOf(symptom), symptom]));
       for (const [key, each] of tracked) {
         const isSpent = at - (each.until ?? at) > REOPEN_MS;
@@ -100,7 +103,7 @@ export function createProblemTracker(startedAt: number): ProblemTracker {
         tracked.set(key, each);
       }
       if (at - (ended[0]?.at ?? at) > ENDED_KEPT_MS) ended = ended.slice(1);
-      return [...tracked.values()].flatMap((each) => send(each, facts));
+      return [...tracked.values()].flatMap((each) => send(each, facts, isLast));
     },
     current: () => [
       ...ended.map(({ problem }) => problem),
@@ -109,6 +112,20 @@ export function createProblemTracker(startedAt: number): ProblemTracker {
       ),
     ],
   };
+}
+
+/** `isLast`: no poll follows, so there is no waiting to see whether a symptom passes. */
+function isDue(
+  { symptom, from, seenAt, until, sent }: Tracked,
+  at: number,
+  isLast: boolean,
+): boolean {
+  // Only time tells a second leader from one that was just deposed.
+  const canWait = !isLast || symptom.kind === "split-brain";
+  const mostMs = canWait ? Infinity : symptom.confidence === "proven" ? 0 : LAST_HOLD_MS;
+  if (sent === undefined) return seenAt - from >= Math.min(mostMs, symptom.holdMs ?? 0);
+  if (sent.problem.until !== until) return true;
+  return until === undefined && (at - sent.at >= RESEND_MS || isOtherStory(symptom, sent.symptom));
 }
 
 /** Members that are back get the time for an election, before it is said that none succeeds. */
@@ -125,6 +142,7 @@ function isRecovering(
 function mayLast({ symptom, seenAt }: Tracked, facts: ClusterFacts): boolean {
   if (symptom.topic === "all") return false;
   if (isBlind(facts)) return true;
+  if (symptom.sides !== undefined) return false;
   const isStillCutOff = ({ id, condition }: MemberFacts): boolean =>
     symptom.detail === "cut off" && symptom.members.includes(id) && condition === "isolated";
   if (facts.members.some(isStillCutOff) && !facts.members.every(answers)) return true;
@@ -133,8 +151,8 @@ function mayLast({ symptom, seenAt }: Tracked, facts: ClusterFacts): boolean {
   return facts.at - seenAt < GAP_MS && facts.members.some(isUnheard);
 }
 
-function keyOf({ kind, members, from, topic }: Symptom): string {
-  return JSON.stringify([kind, members, from, topic]);
+function keyOf({ key, kind, members, from, topic }: Symptom): string {
+  return key ?? JSON.stringify([kind, members, from, topic]);
 }
 
 function isMoment({ symptom }: Tracked): boolean {
@@ -147,6 +165,7 @@ function rankOf({ kind, effect = KINDS[kind].effect, confidence }: Symptom): num
 }
 
 function isOtherStory(a: Symptom, b: Symptom): boolean {
+  if (a.members.length !== b.members.length) return true;
   return a.detail !== b.detail || a.effect !== b.effect || a.confidence !== b.confidence;
 }
 

@@ -10,18 +10,25 @@ const JOIN_MS = 5_000;
 const electionMs = ({ program }: ClusterFacts): number => (program === "nats" ? 12_000 : 5_000);
 
 /** `answered`: the ids of all that have ever answered us. */
-export function symptomsOf(facts: ClusterFacts, answered: ReadonlySet<string>): readonly Symptom[] {
+export function symptomsOf(
+  facts: ClusterFacts,
+  answered: ReadonlySet<string>,
+  partitions: readonly Symptom[],
+): readonly Symptom[] {
   const { members, symptoms: own = [] } = facts;
   if (isBlind(facts)) return [...own, noAnswer(members)];
-  const explained = new Set(own.flatMap((each) => (explainsLoss(each) ? each.members : [])));
+  const explained = explainedIn(facts);
+  const apart = partitions.flatMap((each) => each.members);
   const isSplit = own.some(({ kind }) => kind === "split-brain");
   const split = isSplit ? [] : splitBrain(facts);
   const sides = split.flatMap((each) => each.members);
   const ofMembers = members
     .filter(({ id }) => !explained.has(id) && !sides.includes(id))
+    .filter((member) => !apart.includes(member.id) || !answers(member))
     .flatMap((member) => troubleOf(member, members, answered.has(member.id)) ?? []);
   return [
     ...own,
+    ...(isSplit ? [] : partitions),
     ...ofMembers,
     ...split,
     ...(isSplit || sides.length > 0 ? [] : noMajority(facts)),
@@ -30,6 +37,11 @@ export function symptomsOf(facts: ClusterFacts, answered: ReadonlySet<string>): 
 
 export function isBlind({ members }: ClusterFacts): boolean {
   return members.length > 0 && !members.some(answers);
+}
+
+/** The members whose loss has a known cause. */
+export function explainedIn({ symptoms = [] }: ClusterFacts): ReadonlySet<string> {
+  return new Set(symptoms.filter(explainsLoss).flatMap(({ members }) => members));
 }
 
 function explainsLoss({ kind }: Symptom): boolean {
@@ -44,7 +56,8 @@ function isLost({ condition }: MemberFacts): boolean {
   return condition === "down" || condition === "isolated";
 }
 
-function evidenceOf({ name, id, settings, silent, leaderless, remark }: MemberFacts): Evidence[] {
+export function evidenceOf(member: MemberFacts): Evidence[] {
+  const { name, id, settings, silent, leaderless, remark } = member;
   const text = silent ?? leaderless ?? remark;
   return text === undefined ? [] : [{ text, note: settings?.clientUrl ?? (name || id) }];
 }
@@ -82,7 +95,9 @@ function troubleOf(
   if (condition === "isolated") {
     // Those who answer may be all that is left.
     if (leader === undefined && answers(member) && !members.every(answers)) return undefined;
-    return { ...lost, detail: "cut off", links: leader ? linkFrom(leader) : [] };
+    // One that has just started seems cut off too, which says nothing about the time before.
+    const own = answers(member) && { key: `cut off ${id}` };
+    return { ...lost, ...own, detail: "cut off", links: leader ? linkFrom(leader) : [] };
   }
   if (condition === "running" || isLeader(member)) return undefined;
   // We may never have had a route to it, or its address.

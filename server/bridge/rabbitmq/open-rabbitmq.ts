@@ -1,6 +1,7 @@
 /** Finds a quorum queue from the URLs that a user wrote. */
 import { type Result, fail, ok, displayText } from "../../../src/core/base/index.ts";
-import type { RequestFailure } from "../client/failure.ts";
+import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
+import { inTime } from "../client/in-time.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
@@ -13,7 +14,7 @@ import type { Clock } from "../../shared/clock.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 
 export interface RabbitFlags extends BridgeFlags, CredentialFlags {
-  readonly queue: string;
+  readonly queue?: string;
   readonly vhost: string;
 }
 
@@ -23,6 +24,7 @@ export async function openRabbit(
   const { flags, environment, clock, wallClock } = options;
   const urls = parseEndpoints(options.urls, flags, RABBITMQ_ENDPOINT);
   if (!urls.ok) return urls;
+  if (flags.queue === undefined) return fail("Name a quorum queue of RabbitMQ with --queue.");
   const secrets = await readCredentials(flags, environment, "rabbitmq");
   if (!secrets.ok) return secrets;
   const { tls, user } = secrets.value;
@@ -32,7 +34,7 @@ export async function openRabbit(
   );
   const search = await findCluster({
     targets: apis.map((api) => ({ url: api.url, api })),
-    ask: ({ api }) => askNode(api, name, clock),
+    ask: async ({ api }) => (await inTime(askNode(api, name, clock), options)) ?? fail(NO_ANSWER),
     conflictOf: (a, b) => (isOtherQueue(a.status, b.status) ? DIFFERENT_CLUSTERS : undefined),
     notFound: "No quorum queue was found.",
     advice: { "unusable-queue": "Check --queue and --vhost." },
@@ -62,8 +64,7 @@ export async function openRabbit(
     wallClock,
   });
   // The start does not wait for members whose figures can't be reached.
-  const patience = new Promise<void>((resolve) => void clock.after(FIRST_FIGURES_MS, resolve));
-  await Promise.race([Promise.all(cluster.poll()), patience]);
+  await inTime(Promise.all(cluster.poll()), { clock, patienceMs: FIRST_FIGURES_MS });
   const { version } = first.overview;
   const queue = displayText(flags.queue);
   const complaints = hasStatisticsOff

@@ -86,7 +86,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
         const metrics = clients.get(node) ?? NOT_ASKED_YET;
         return memberFacts({ ...sources, node, metrics, address: addresses.of(node) });
       });
-      return { at: wallClock(), program: "rabbitmq", members };
+      return { at: wallClock(), program: "rabbitmq", members, ...uncheckedIn(clients) };
     },
     close() {
       isClosed = true;
@@ -94,6 +94,13 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
       for (const metrics of clients.values()) metrics.close();
     },
   };
+}
+
+/** The cluster lists a frozen node as online for a minute. A firewall would hide all nodes. */
+function uncheckedIn(clients: ReadonlyMap<string, NodeMetricsClient>): { unchecked?: string } {
+  const late = [...clients].filter(([, metrics]) => metrics.failure()?.why.kind === "timeout");
+  if (late[0] === undefined || late.length === clients.size) return {};
+  return { unchecked: `${late[0][0]} doesn't answer at its Prometheus port` };
 }
 
 function createAddressBook(first: NodeAddresses, queueClient: QueueClient, clock: Clock) {

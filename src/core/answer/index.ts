@@ -5,6 +5,7 @@ export { answerMarkdown, warningsMarkdown } from "./forms/markdown.ts";
 export { answerLines, checkLines, warningLines } from "./forms/terminal.ts";
 export { groupsStatusOf } from "./groups/groups-status.ts";
 export { memberState, problemsByMember } from "./parts/members.ts";
+export { placeText } from "./parts/places.ts";
 export { warningsOf } from "./parts/unexplained.ts";
 export { accountOfLogs } from "./sources/log-account.ts";
 export { accountOfRecording } from "./sources/recording-account.ts";

@@ -180,6 +180,9 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
   const warning = cluster.origin?.warning;
   if (cluster.origin?.inconclusive)
     return { sentence: `Leader not known. ${displayText(warning ?? "", 400)}`.trim() };
+  const doubt = displayText(cluster.origin?.doubt ?? "", 400);
+  if (doubt !== "" && leaders.length > 0)
+    return { sentence: `Health not confirmed: ${listOf(leaders)} leads, but ${doubt}.` };
   const more = cluster.nodes.size === 1 ? " Add the logs of any other members." : "";
   if (leaders.length > 0 && account.isOfLogs && warning !== undefined)
     return {

@@ -67,7 +67,11 @@ export function standingOfGroup(cluster: Cluster, lasting: readonly Problem[]): 
   const isStuck = counts.listed > 0 && counts.voters - lost < majorityOf(counts);
   const about = { working, lost, spare };
   // A bridge that reaches nobody may be cut off itself, so its earlier problems prove nothing.
-  const isBlind = counts.membersUp + counts.membersDown === 0 && leadership === "unknown";
+  const isBlind =
+    counts.membersUp + counts.membersDown === 0 &&
+    leadership === "unknown" &&
+    // One that may be cut off from its peers still tells the bridge its role.
+    !(has("no-leader") && counts.mayLead < counts.voters);
   if ((isBlind && !isFromLogs(cluster)) || cluster.origin?.inconclusive)
     return { state: "unknown", leaders: [], working: 0, lost: 0, spare: undefined };
   // The leader of the other side may not be shown as a leader.
@@ -88,6 +92,7 @@ export function standingOfGroup(cluster: Cluster, lasting: readonly Problem[]): 
   if (seesOnlyMinority(counts)) return { state: "unknown", leaders, ...about };
   if (lasting.length + out.size + counts.membersDown + counts.absent > 0 || claimants.length > 1)
     return { state: "degraded", leaders, ...about };
+  if (cluster.origin?.doubt !== undefined) return { state: "unknown", leaders, ...about };
   // Healthy members log nothing, and one that loses its leader says so. But a few lines of one
   // member may leave out most of a cluster.
   const isFollowed =

@@ -34,6 +34,8 @@ export interface Origin {
   /** The lines can't show the state, and `warning` says why. */
   readonly inconclusive?: true;
   readonly status?: SourceStatus | undefined;
+  /** A clause that says why a short look could not show that the cluster is healthy. */
+  readonly doubt?: string;
   /** What else was assumed of the logs, such as a year, and what could not be read. */
   readonly notes?: readonly string[];
   /** The WebSocket URLs of the cluster's other exporters. */

@@ -71,6 +71,7 @@ export function originOf(json: unknown): Origin | undefined {
     short(own(json, key)),
   );
   if (kind === undefined) return undefined;
+  const doubt = short(own(json, "doubt"));
   const listed = own(json, "notes");
   const notes = Array.isArray(listed)
     ? listed.slice(0, NOTES_LIMIT).flatMap((each) => short(each) ?? [])
@@ -85,6 +86,7 @@ export function originOf(json: unknown): Origin | undefined {
     ...(warning !== undefined && { warning }),
     ...(own(json, "zoneAssumed") === true && { zoneAssumed: true }),
     ...(own(json, "inconclusive") === true && { inconclusive: true }),
+    ...(doubt !== undefined && { doubt }),
     ...(notes.length > 0 && { notes }),
     ...(Array.isArray(exporters) && {
       exporters: exporters.slice(0, ADDRESSES_LIMIT).filter(isPlainUrl),

@@ -1,0 +1,108 @@
+/** Picks from an answer what is wrong, the line that shows it, one step, and what is not known. */
+import { type Answer, placeText } from "../../src/core/answer/index.ts";
+import { countOf } from "../../src/core/base/index.ts";
+import type { Evidence, NextStep, Problem } from "../../src/core/stream/protocol/index.ts";
+import type { Part } from "./fitted-lines.ts";
+
+export type Verdict = "healthy" | "wrong" | "unknown";
+
+export interface ShortAnswer {
+  readonly verdict: Verdict;
+  readonly headline: string;
+  /** The first cause, unless the headline has it. */
+  readonly cause?: string | undefined;
+  readonly evidence?: Evidence | undefined;
+  readonly next?: NextStep | undefined;
+  /** The other problems, in a sentence. */
+  readonly others?: string;
+  /** What the source doesn't show. */
+  readonly limits: readonly string[];
+}
+
+const OTHERS_NAMED = 2;
+const PATH_LIMIT = 40;
+
+/** `isLive`: the source ends now, which needs no saying. */
+export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
+  const { status, problems, unexplained, ending } = answer;
+  const lasting = problems.filter(({ until }) => until === undefined);
+  const verdict = verdictOf(answer, lasting);
+  const common = { verdict, headline: status.sentence, limits: isLive ? [] : [ending] };
+  const [first, ...rest] = lasting;
+  if (first === undefined) {
+    const cause = unexplained?.lasts === true ? unexplained.sentence : undefined;
+    const lead = verdict === "healthy" ? {} : leadIn(unexplained);
+    return { ...common, ...lead, cause, others: earlierText(problems) };
+  }
+  return {
+    ...common,
+    cause: status.sentence.includes(first.sentence) ? undefined : first.sentence,
+    evidence: first.evidence[0] ?? rest.flatMap(({ evidence }) => evidence)[0],
+    next: first.next,
+    others: alsoText(rest, answer),
+  };
+}
+
+/** A problem that lasts is wrong whoever leads, unless it is that nobody answers Raftglass. */
+function verdictOf({ status, members, files }: Answer, lasting: readonly Problem[]): Verdict {
+  if (status.state !== "unknown") return status.state === "healthy" ? "healthy" : "wrong";
+  const isBlind = lasting.some(
+    ({ kind, members: lost, evidence }) =>
+      kind === "unreachable" &&
+      lost.length === members.length &&
+      files.length === 0 &&
+      evidence.every(({ file }) => file === undefined),
+  );
+  return lasting.length > 0 && !isBlind ? "wrong" : "unknown";
+}
+
+/** Without a recognised problem, the most telling warning and where to read on. */
+export function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidence" | "next"> {
+  const { warnings: [warning] = [], check = "" } = found ?? {};
+  return {
+    evidence: warning && { ...warning.place, text: warning.text },
+    next: check === "" ? undefined : { check },
+  };
+}
+
+function alsoText(problems: readonly Problem[], { status }: Answer): string {
+  const isTold = ({ kind, brief }: Problem): boolean =>
+    status.sentence.includes(brief) || (kind === "no-majority" && status.state === "no-leader");
+  const briefs = [...new Set(problems.filter((each) => !isTold(each)).map(({ brief }) => brief))];
+  const more = briefs.length - OTHERS_NAMED;
+  const rest = more > 0 ? ` raftglass history lists ${countOf(more, "more problem")}.` : "";
+  return briefs.length === 0 ? "" : `Also: ${briefs.slice(0, OTHERS_NAMED).join("; ")}.${rest}`;
+}
+
+function earlierText(ended: readonly Problem[]): string {
+  const last = ended.at(-1);
+  if (last === undefined) return "";
+  const lead = ended.length === 1 ? "Earlier" : `The last of ${ended.length} earlier problems`;
+  return `${lead}: ${last.sentence}`;
+}
+
+/** The headline comes first. The least lines of all parts add up to twelve. */
+export function partsOf(answer: ShortAnswer): readonly Part[] {
+  const { headline, cause = "", evidence, next, others = "", limits } = answer;
+  return [
+    { form: "sentences", text: headline, lines: [2, 6] },
+    { form: "sentences", text: cause, lines: [2, 3] },
+    { form: "quote", text: evidence === undefined ? "" : quoteOf(evidence), lines: [2, 2] },
+    { form: "sentences", text: next?.check ? `Next: ${next.check}` : "", lines: [2, 3] },
+    { form: "command", text: next?.command ?? "", lines: [2, 4] },
+    { form: "sentences", text: others, lines: [1, 2] },
+    { form: "sentences", text: limits.join(" "), lines: [1, 3] },
+  ];
+}
+
+function quoteOf(evidence: Evidence): string {
+  const { file, line, note = "", text, quote = text } = evidence;
+  if (file === undefined || line === undefined) return `${note}  ${quote}`;
+  return `${placeText({ ...evidence, file: shortPath(file), line })}  ${quote}`;
+}
+
+/** The last folders of a long path. */
+function shortPath(path: string): string {
+  if (path.length <= PATH_LIMIT) return path;
+  return `…${path.slice(-PATH_LIMIT).replace(/^[^/\\]*(?=[/\\])/, "")}`;
+}
