@@ -69,3 +69,4 @@ export {
   groupsStandingOf,
   statusAt,
 } from "./diagnose/status.ts";
+export { NOTICE_MS } from "./read/times.ts";

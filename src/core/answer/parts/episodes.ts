@@ -3,10 +3,10 @@ import { countOf, during, firstIndexWhere, groupBy, listOf } from "../../base/in
 import { type FailedRun, failedCount, failedRuns, isEpisode, isInChurn } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account, AccountElection, AccountEvent } from "../account.ts";
-import { announcementAfter, hearsayIn } from "./hearsay.ts";
 import { electionsByOutcome, nextWin } from "./outcomes.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { hasCauseNear } from "./unexplained.ts";
+import { leaderNamed, namedLeaderText } from "./leaders.ts";
 
 export interface Episode {
   readonly at: number;
@@ -40,7 +40,7 @@ export function historyIn(account: Account): AnswerHistory {
       churn === undefined ? own.map((win) => ofWin(win, account)) : ofChurn(churn, own, account),
     ),
     ...failures,
-    ...ofHearsay(account, failures),
+    ...ofNamedLeaders(account, failures),
     ...account.events.flatMap((event) => ofEvent(event, account)),
     ...account.problems.filter(isNewBeginning).map(ofProblem),
   ].toSorted((a, b) => a.at - b.at);
@@ -67,12 +67,18 @@ function hasVoteIn({ at, lastAt }: { at: number; lastAt: number }, { logs }: Acc
 }
 
 /** The failed elections before an announcement may tell of it already. */
-function ofHearsay(account: Account, failures: readonly Episode[]): readonly Episode[] {
-  return hearsayIn(account).flatMap(({ at, sentence, ...place }) => {
+function ofNamedLeaders(account: Account, failures: readonly Episode[]): readonly Episode[] {
+  const news = (account.logs?.namedLeaders ?? []).filter(
+    ({ how }) => how === "announced" || how === "stepped down",
+  );
+  return news.flatMap((named, place) => {
+    const [{ at, file, line, how, name }, sentence] = [named, namedLeaderText(named)];
+    // Each member hears of the same winner.
+    if (news[place - 1]?.name === name && news[place - 1]?.how === how) return [];
     const isLater = (index: number): boolean => (failures[index]?.at ?? 0) > at;
     const before = failures[firstIndexWhere(0, failures.length, isLater) - 1];
     const isTold = before?.sentences.some((each) => each.includes(sentence.slice(0, -1)));
-    return isTold ? [] : { at, sentences: [sentence], places: [place] };
+    return isTold ? [] : { at, sentences: [sentence], places: [{ file, line }] };
   });
 }
 
@@ -168,7 +174,7 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
   ];
   const isLater = (index: number): boolean => (account.tries[index]?.at ?? 0) > lastAt;
   const next = account.tries[firstIndexWhere(0, account.tries.length, isLater)]?.at;
-  const news = announcementAfter(account, at, next);
+  const news = leaderNamed(account, "announced", at, next);
   if (first !== undefined && !isEpisode(run)) return ofElection(first, news);
   const count = failedCount(run);
   const terms = elections.flatMap(({ term }) => term ?? []).toSorted((a, b) => a - b);

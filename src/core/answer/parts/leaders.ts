@@ -1,6 +1,8 @@
 /** Who led when, a line each, and who leads at the end if nobody does. */
-import type { Account } from "../account.ts";
+import { type Account } from "../account.ts";
 import type { AnswerStatus } from "./status.ts";
+import { displayText, firstIndexWhere } from "../../base/index.ts";
+import { type LogHistory, isUndated } from "../../logs/index.ts";
 
 /** There may be very many, so each line is made when it is read. */
 export function leaderLines(account: Account, { state, since }: AnswerStatus): Iterable<string> {
@@ -14,4 +16,45 @@ export function leaderLines(account: Account, { state, since }: AnswerStatus): I
       yield `nobody: ${clock.exact(since)} to ${end}`;
     },
   };
+}
+
+type NamedLeader = LogHistory["namedLeaders"][number];
+
+export function namedLeaderText({ how, name, by }: NamedLeader, when = ""): string {
+  const leader = displayText(name, 100);
+  if (how === "works") return `${leader} was probably the leader: it logged a leader's work.`;
+  if (how === "stepped down") return `${leader} stopped leading. The logs don't show its election.`;
+  if (how === "announced") return `${leader} was announced as the new leader${when}.`;
+  return `${by} took ${name === by ? "itself" : leader} for the leader${when}.`;
+}
+
+/** Words the last such line of a time, if it still holds when that time ends. */
+export function leaderNamed(
+  { logs, clock, end }: Account,
+  how: NamedLeader["how"],
+  from = -Infinity,
+  to = Infinity,
+  without: readonly string[] = [],
+): string | undefined {
+  const all = logs?.namedLeaders ?? [];
+  const placeOf = (time: number): number =>
+    firstIndexWhere(0, all.length, (index) => (all[index]?.at ?? 0) >= time);
+  const last = all.slice(placeOf(from), placeOf(to)).findLast((each) => each.how === how);
+  if (last === undefined || without.includes(last.by) || last.until < Math.min(to, end + 1))
+    return undefined;
+  return namedLeaderText(last, isUndated(last.at) ? "" : ` at ${clock.time(last.at)}`);
+}
+
+/** A sentence on who may lead when the lines end. */
+export function leaderHint(account: Account): string | undefined {
+  const { logs, problems } = account;
+  const doubt =
+    logs?.signs.findLast(({ sign }) => sign.kind === "no-majority")?.lastAt ?? -Infinity;
+  const out = problems.flatMap(({ effect, members }) => (effect === "no-vote" ? members : []));
+  const isLost = problems.some(({ kind }) => kind === "no-majority");
+  return (
+    (isLost ? undefined : leaderNamed(account, "works", -Infinity, Infinity, out)) ??
+    leaderNamed(account, "announced", doubt) ??
+    leaderNamed(account, "followed", doubt + 1)
+  );
 }

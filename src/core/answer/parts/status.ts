@@ -16,12 +16,12 @@ import {
   seesOnlyMinority,
 } from "../../stream/cluster/index.ts";
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
-import { isUndated, possibleWriters, systemNamed } from "../../logs/index.ts";
+import { NOTICE_MS, isUndated, possibleWriters, systemNamed } from "../../logs/index.ts";
 import type { Problem, SourceStatus } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
 import { groupsStatusOf } from "../groups/groups-status.ts";
-import { followedAfter, leaderHint } from "./hearsay.ts";
 import { type Witnesses, missingLogs, witnessesIn } from "./witnesses.ts";
+import { leaderHint, leaderNamed } from "./leaders.ts";
 
 export interface AnswerStatus extends Pick<SourceStatus, "headline" | "trouble"> {
   readonly state: ClusterState;
@@ -259,7 +259,9 @@ function ofWitnesses(
     ) === true;
   if (names.length === 1 && names.every(isSole))
     return { sentence: `${own} Its member list has only one voter.`, since };
-  const followed = account.leaders.length === 0 && followedAfter(account, undefined, names);
+  const followed =
+    account.leaders.length === 0 &&
+    leaderNamed(account, "followed", account.end - NOTICE_MS, Infinity, names);
   if (followed) return { sentence: `${own} ${followed} Add the whole logs of all members.`, since };
   const others = [...account.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,

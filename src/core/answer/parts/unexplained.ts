@@ -11,10 +11,10 @@ import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account, Place } from "../account.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { tellingError } from "./error-checks.ts";
-import { announcementAfter } from "./hearsay.ts";
 import { fileText, placeText, timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
 import { missingLogs } from "./witnesses.ts";
+import { leaderNamed } from "./leaders.ts";
 
 export interface AnswerWarning {
   /** “212 times”. */
@@ -140,7 +140,7 @@ function troubleIn(account: Account, status: AnswerStatus): UnexplainedTrouble |
   const since = status.since ?? problems.find(({ until }) => until === undefined)?.from;
   if (status.state !== "healthy" && since !== undefined) return { sentence: NO_CAUSE, at: since };
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
-  const open = last && announcementAfter(account, last.at) === undefined ? last : undefined;
+  const open = last && leaderNamed(account, "announced", last.at) === undefined ? last : undefined;
   if (open !== undefined && open.winner === undefined && (leaders.at(-1)?.from ?? 0) < open.at) {
     const sentence = `No line shows a winner of the election at ${clock.time(open.at)}.`;
     return { sentence, at: open.at };

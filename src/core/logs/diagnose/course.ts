@@ -1,6 +1,5 @@
 /** Answers what the search for problems asks of a history: who led then, who was down or back. */
 import { entryOf, firstIndexWhere, groupBy, only } from "../../base/index.ts";
-import { PASTE_LINES } from "../place/clocks/clock-runs.ts";
 import { type ElectionTry, triesIn } from "../history/election-runs.ts";
 import { firstFrom, firstReignFrom, justAfter } from "../history/fact-index.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
@@ -76,13 +75,9 @@ export class Course {
     this.#signs = groupBy(telling, ({ sign }) => sign.kind);
     this.#ends = new Map(Array.from(ends, ([{ name }, at]) => [name, at]));
     const hasStart = this.next("start", -Infinity) < Infinity;
-    const isEarly = ({ line }: { readonly line: number }): boolean => line <= PASTE_LINES;
     this.isPaste = this.reigns.length === 0 && !hasStart;
-    this.isBrief = !hasStart && facts.every(isEarly) && signs.every(isEarly);
-    this.isExcerpt =
-      this.isPaste &&
-      signs.every(isEarly) &&
-      signs.some(({ lastAt }) => this.end - lastAt < QUIET_MS);
+    this.isBrief = !hasStart;
+    this.isExcerpt = this.isPaste && signs.some(({ lastAt }) => this.end - lastAt < QUIET_MS);
   }
 
   signs(kind: TimedSign["sign"]["kind"]): readonly TimedSign[] {

@@ -9,7 +9,7 @@ import { eventsOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
 import { doubtOfComplaints, doubtOfSearch, hasOnlyComplaints } from "../read/filtered-lines.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
-import { type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
+import { type LogHistory, historyEnd } from "./log-history.ts";
 import { withProblemsAsCauses } from "../diagnose/election-causes.ts";
 import { withReasons } from "../diagnose/elections/reasons.ts";
 import { Lives } from "./lives.ts";
@@ -25,6 +25,7 @@ import { lackIn } from "../read/unread-lines.ts";
 import { coverageOf } from "../place/coverage.ts";
 import { conditionsIn } from "./conditions/conditions.ts";
 import { Course } from "../diagnose/course.ts";
+import { namedLeadersIn } from "./named-leaders.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
@@ -117,7 +118,7 @@ export function historyIn(
     gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),
     events,
     ...asSet(evidence),
-    ...earlyStepDownIn(evidence.facts, leaders[0]?.from),
+    namedLeaders: namedLeadersIn({ facts, signs, leaders, members: members.all }, evidence.facts),
     ...asRead(logs),
     isInconclusive: lack !== undefined,
     missing,
@@ -143,15 +144,6 @@ function asSet(evidence: LogEvidence): Pick<LogHistory, AsSet | "otherGroups"> {
     settings,
     ...(group !== undefined && { group }),
   };
-}
-
-function earlyStepDownIn(
-  facts: readonly TimedFact[],
-  firstWin = Infinity,
-): Pick<LogHistory, "earlyStepDown"> {
-  const first = facts.find(({ fact, at }) => at >= firstWin || fact.type === "noticed");
-  const isEarly = first?.fact.type === "noticed" && !first.fact.leads && first.at < firstWin;
-  return isEarly ? { earlyStepDown: plainFact(first) } : {};
 }
 
 type AsRead = "objectFiles" | "newestFirst" | "turned" | "warnings";

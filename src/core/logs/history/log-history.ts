@@ -13,6 +13,7 @@ import type { When } from "../../diagnosis/index.ts";
 import type { Voters } from "./majority.ts";
 import type { LeaderlessView } from "./views.ts";
 import type { Condition } from "./conditions/conditions.ts";
+import type { NamedLeader } from "./named-leaders.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -213,8 +214,7 @@ export interface LogHistory {
   readonly unusedFiles: readonly string[];
   /** The same for hosts within the other files, if their names are like those of members. */
   readonly unusedHosts: readonly string[];
-  /** A leader says that it is one no more, before any line shows a winner. */
-  readonly earlyStepDown?: TimedFact;
+  readonly namedLeaders: readonly NamedLeader[];
 }
 
 /** Logs that were collected together do not end together. */

@@ -1,6 +1,5 @@
 /** Finds the leaders that logs end too soon to vouch for. */
 import { capital } from "../../../base/index.ts";
-import { PASTE_LINES } from "../../place/clocks/clock-runs.ts";
 import type { Reign, TimedFact } from "../log-history.ts";
 import { firstFrom } from "../fact-index.ts";
 
@@ -21,11 +20,10 @@ export function doubtOfEnd(
   if (untriedWinIn(facts, end) !== undefined) return capital(ENDS_TOO_SOON);
   const last = leaders.at(-1);
   if (last === undefined || last.leader.files.length > 0 || !areAllMembersKnown) return undefined;
-  const isPaste = facts.every(
-    ({ fact, line, owner }) =>
-      line <= PASTE_LINES && fact.type !== "started" && owner === facts[0]?.owner,
+  const isOneStretch = facts.every(
+    ({ fact, owner }) => fact.type !== "started" && owner === facts[0]?.owner,
   );
-  const isNew = isPaste && end - last.from < HOLDING_MS;
+  const isNew = isOneStretch && end - last.from < HOLDING_MS;
   return isNew ? "These lines end just after their writer heard of it" : undefined;
 }
 

@@ -9,9 +9,6 @@ import type { LogMember, MemberFact } from "../members/members.ts";
 import type { StepBack } from "./steps-back.ts";
 import { PerMember } from "../members/per-member.ts";
 
-/** A log of no more lines than this may be excerpts that somebody has put together. */
-export const PASTE_LINES = 100;
-
 /** A stretch of a member's logs in which its clock did not jump. */
 export interface ClockRun {
   readonly member: LogMember;
@@ -41,7 +38,8 @@ interface Part {
 /** What follows a fact in its log, with the fact itself. */
 interface Rest {
   readonly last: number;
-  readonly lastLine: number;
+  /** Its log, anywhere, shows a start. */
+  readonly hasStart: boolean;
   /** The highest term, and the lowest. */
   readonly term: number;
   readonly leastTerm: number;
@@ -110,11 +108,11 @@ function jumpBefore(
 
 /**
  * Whether older lines were put behind newer ones. Terms never go back. People paste excerpts in any
- * order, so in a few lines only terms that go on rising show a jump.
+ * order, so in a log without a start only terms that go on rising show a jump.
  */
 function isOlder(rest: Rest | undefined, { first, term }: Part): boolean {
   if (rest === undefined) return false;
-  if (rest.lastLine <= PASTE_LINES) return term === 0 || rest.term <= term || rest.leastTerm < term;
+  if (!rest.hasStart) return term === 0 || rest.term <= term || rest.leastTerm < term;
   return rest.term > 0 && term > 0 ? rest.term < term : rest.last <= first;
 }
 
@@ -156,6 +154,7 @@ function termOf({ term = 0, group }: MemberFact): number {
 
 function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
   const rests = new Map<string, Rest>();
+  const started = new Set(facts.filter(({ fact }) => fact.type === "started").map(clockKeyOf));
   return facts
     .toReversed()
     .map((timed) => {
@@ -163,7 +162,7 @@ function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
       const later = rests.get(key);
       const rest = {
         last: Math.max(later?.last ?? -Infinity, timed.time.at),
-        lastLine: Math.max(later?.lastLine ?? 0, timed.line),
+        hasStart: started.has(key),
         term: Math.max(later?.term ?? 0, termOf(timed)),
         leastTerm: Math.min(later?.leastTerm ?? Infinity, termOf(timed) || Infinity),
       };

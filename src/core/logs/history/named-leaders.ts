@@ -1,0 +1,81 @@
+/** The leaders that lines name in passing, where no election shows. */
+import { groupBy } from "../../base/index.ts";
+import type { LinePlace } from "../read/log-reader.ts";
+import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
+import { firstFrom, firstReignFrom } from "./fact-index.ts";
+import { type LogHistory, type TimedFact, type TimedSign, latestEnd } from "./log-history.ts";
+
+export interface NamedLeader extends LinePlace {
+  /** `announced`: by gossip, without a term. `works`: only a leader writes such a line. */
+  readonly how: "announced" | "followed" | "works" | "stepped down";
+  /** As the line has it, so it may be hostile. */
+  readonly name: string;
+  readonly by: string;
+  readonly at: number;
+  /** From then on, the line says nothing of who leads. */
+  readonly until: number;
+}
+
+type Lines = Pick<LogHistory, "facts" | "signs" | "leaders" | "members">;
+
+/** In the order of time. `written`: the facts before they were tidied. */
+export function namedLeadersIn(
+  { facts, signs, leaders, members }: Lines,
+  written: readonly TimedFact[],
+): readonly NamedLeader[] {
+  const isUnled = leaders.length === 0;
+  const roles = groupBy(
+    isUnled ? facts.filter(({ fact }) => fact.type === "role") : [],
+    ({ owner }) => owner.name,
+  );
+  // Its writer may be that leader, and step down.
+  const nextRole = ({ by, lastAt, line }: TimedSign): number => {
+    const own: readonly TimedFact[] = roles.get(by) ?? [];
+    const first = firstFrom(own, lastAt);
+    const near = own.slice(first, firstFrom(own, lastAt + 1) + 1);
+    return near.find((role) => role.at > lastAt || role.line > line)?.at ?? Infinity;
+  };
+  const found: NamedLeader[] = [];
+  const add = (
+    how: NamedLeader["how"],
+    name: string,
+    { by, at, file, line }: Pick<TimedSign, "by" | "at" | "file" | "line">,
+    until: number,
+  ): void => void found.push({ how, name, by, at, until, file, line });
+  for (const each of signs)
+    if (
+      each.sign.kind === "leads" &&
+      each.sign.detail &&
+      !isOfReign(each.sign.detail, each.at, leaders)
+    )
+      add("announced", each.sign.detail, each, isUnled ? nextRole(each) : each.at);
+  const follower = signs.findLast(({ sign }) => sign.leader);
+  if (follower?.sign.leader !== undefined) {
+    const [by, leader] = [follower.by, follower.sign.leader];
+    const isOwn = members.some(({ name, names }) => name === by && names.includes(leader));
+    add("followed", isOwn ? by : leader, follower, isOwn ? nextRole(follower) : Infinity);
+  }
+  // A leader's last calls may fail well after it has stepped down.
+  const worker = isUnled ? signs.findLast(({ sign }) => sign.isOfLeader) : undefined;
+  if (worker && !roles.has(worker.by))
+    add("works", worker.by, worker, worker.lastAt + RETRY_MS / 2);
+  const firstWin = leaders[0]?.from ?? Infinity;
+  const first = written.find(({ fact, at }) => at >= firstWin || fact.type === "noticed");
+  if (first?.fact.type === "noticed" && !first.fact.leads && first.at < firstWin) {
+    const { owner, at, file, line } = first;
+    add("stepped down", owner.name, { by: owner.name, at, file, line }, at);
+  }
+  return found.toSorted((a, b) => a.at - b.at);
+}
+
+/** Gossip is late and clocks differ, and it may have another name for a member than Raft. */
+function isOfReign(name: string, at: number, leaders: LogHistory["leaders"]): boolean {
+  const lagMs = 2 * CLOCK_ERROR_MS;
+  const next = firstReignFrom(leaders, at + lagMs + 1);
+  return leaders.slice(Math.max(0, next - 2), next).some((reign) => {
+    const { leader, from, until } = reign;
+    const isNamed = leader.name === name || leader.names.includes(name);
+    const end = latestEnd(reign) ?? until ?? Infinity;
+    return at <= end + (isNamed ? lagMs : 0) || at - from <= lagMs;
+  });
+}
