@@ -1,5 +1,5 @@
 /** What logs or a recording tell of a cluster, before it is put in words. */
-import type { ElectionTry, GroupsStanding, LogHistory, MemberEvent } from "../logs/index.ts";
+import type { GroupsStanding, LogHistory, MemberEvent } from "../logs/index.ts";
 import type { Standing } from "../stream/analysis/index.ts";
 import type { Cluster } from "../stream/cluster/index.ts";
 import type { Explanation, LastSign, Problem, SourceStatus } from "../stream/protocol/index.ts";
@@ -70,7 +70,7 @@ export interface Account {
   readonly lastSigns: readonly LastSign[];
   /** These are sorted by time. */
   readonly elections: readonly AccountElection[];
-  readonly tries: readonly ElectionTry[];
+  readonly attempts: LogHistory["attempts"];
   readonly leaders: readonly AccountLeader[];
   /** The changes that a problem of churn counts, unless the source counted them itself. */
   readonly leaderChanges?: readonly { readonly at: number; readonly winner: string }[];

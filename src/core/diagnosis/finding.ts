@@ -61,6 +61,8 @@ export interface Occurrence extends Particulars {
   readonly hasLeft?: boolean;
   readonly count: number;
   readonly confidence: "proven" | "probable";
+  /** So many voters are known to be down, not just out of reach, that no majority is left. */
+  readonly isMajorityGone?: boolean | undefined;
   /** The leader that a candidate had stopped hearing from. */
   readonly lostLeader?: string | undefined;
   /** The leader that had stepped down because too few answered it. */

@@ -26,13 +26,11 @@ export { unreadSentence } from "./read/unread-lines.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";
 export { type LogDiagnosis, diagnosisOf } from "./diagnose/diagnose.ts";
 export {
-  type ElectionTry,
   type FailedRun,
   failedCount,
   failedRuns,
   isEpisode,
   isInChurn,
-  triesIn,
 } from "./history/election-runs.ts";
 export {
   type AllGroups,

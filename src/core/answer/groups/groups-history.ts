@@ -28,7 +28,7 @@ export function groupsHistoryIn(
   );
   const episodes = [
     ...ofMetadata,
-    ...historyIn({ ...account, elections: [], tries: [] }).episodes,
+    ...historyIn({ ...account, elections: [], attempts: [] }).episodes,
     ...[...groupBy(wins, ({ former }) => former === undefined).values()]
       .flatMap(wavesIn)
       .map((wave) => ofWave(wave, account, logs, groups)),

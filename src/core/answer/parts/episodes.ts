@@ -1,9 +1,17 @@
 /** The history in words. Failed elections in a row are one episode, and so is a time of churn. */
 import { countOf, during, firstIndexWhere, groupBy, listOf } from "../../base/index.ts";
-import { type FailedRun, failedCount, failedRuns, isEpisode, isInChurn } from "../../logs/index.ts";
+import {
+  type FailedRun,
+  failedCount,
+  failedRuns,
+  firstFrom,
+  firstReignFrom,
+  placesOf,
+  isEpisode,
+  isInChurn,
+} from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account, AccountElection, AccountEvent } from "../account.ts";
-import { electionsByOutcome, nextWin } from "./outcomes.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { hasCauseNear } from "./unexplained.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
@@ -25,14 +33,20 @@ export interface AnswerHistory {
 }
 
 export function historyIn(account: Account): AnswerHistory {
-  const elections = besideProblems(electionsByOutcome(account), account);
+  const elections = besideProblems(account.elections, account);
   const churns = account.problems.filter(({ kind }) => kind === "churn");
   const churnOf = (at: number): Problem | undefined => {
     const won = nextWin(account, at) ?? Number.NaN;
     return churns.find((churn) => isInChurn(won, churn));
   };
-  const wins = elections.filter(({ winner }) => winner !== undefined);
   const all = failedRuns({ ...account, elections });
+  const lastAttempts = new Map(all.map(({ win }) => [win?.election, win?.attempt]));
+  const wins = elections
+    .filter(({ winner }) => winner !== undefined)
+    .map((win) => {
+      const last = lastAttempts.get(win);
+      return last ? { ...win, at: last.at, reason: "", evidence: linesOf([last], account) } : win;
+    });
   const runs = all.filter(({ at }) => at < (churnOf(at)?.from ?? Infinity));
   const failures = runs.map((run) => ofFailures(run, account));
   const episodes = [
@@ -44,12 +58,22 @@ export function historyIn(account: Account): AnswerHistory {
     ...account.events.flatMap((event) => ofEvent(event, account)),
     ...account.problems.filter(isNewBeginning).map(ofProblem),
   ].toSorted((a, b) => a.at - b.at);
-  const failed = all.reduce((sum, run) => sum + failedCount(run), 0);
+  const failed = failedCount({ ...account, elections: all.flatMap((run) => run.elections) });
   const counts = [
     countOf(account.leaders.length, "leader"),
     ...(failed > 0 ? [countOf(failed, "failed election")] : []),
   ];
   return { episodes: withRestartsJoined(episodes, account), summary: counts.join(", ") };
+}
+
+/** When the leader that follows this time began to lead. */
+function nextWin({ leaders }: Account, at: number): number | undefined {
+  return leaders[firstReignFrom(leaders, at)]?.from;
+}
+
+function linesOf(attempts: Account["attempts"], { logs }: Account): AccountElection["evidence"] {
+  const places = attempts.map(({ place }) => place);
+  return logs === undefined ? places : placesOf(places, logs);
 }
 
 /** Old versions of hashicorp/raft log no terms, so that their votes belong to no election. */
@@ -132,17 +156,16 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Account): r
 }
 
 /** A member that starts or returns hears of a leader that may have been elected long before. */
-function ofWin(election: AccountElection, { logs, leaders }: Account): Episode {
-  const { at, term, winner, votes, candidates, confidence } = election;
+function ofWin(election: AccountElection, { logs }: Account): Episode {
+  const { at, term, winner, votes, candidates, confidence, reason, evidence } = election;
+  const reign = logs?.leaders[firstReignFrom(logs.leaders, at)];
   const isHearsay =
-    logs?.members.find(({ name }) => name === winner)?.files.length === 0 &&
-    leaders[0]?.from === at &&
-    confidence === "unknown" &&
-    votes.length + candidates.length === 1;
+    reign?.isHearsay === true && reign.from === at && votes.length + candidates.length === 1;
   if (!isHearsay) return ofElection(election);
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const sentence = `${winner} was leader${inTerm}. The logs don't show its election.`;
-  return { at, sentences: [sentence], places: [] };
+  if (confidence === "unknown") return { at, sentences: [sentence], places: [] };
+  return { at, sentences: [reason, sentence].filter(Boolean), places: evidence };
 }
 
 /** `news`: what is heard of a winner that the election itself lacks. */
@@ -164,24 +187,25 @@ function ofElection(election: AccountElection, news?: string): Episode {
 
 function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode {
   const { clock, end, isOfLogs, problems } = account;
-  const { at, lastAt, elections, tries } = run;
-  const [first] = elections;
+  const { at, lastAt, elections, attempts } = run;
+  const [first = run.win?.election] = elections;
   const names = [
     ...new Set([
       ...elections.flatMap((each) => each.candidates),
-      ...tries.map((each) => each.name),
+      ...attempts.map((each) => each.candidate),
     ]),
   ];
-  const isLater = (index: number): boolean => (account.tries[index]?.at ?? 0) > lastAt;
-  const next = account.tries[firstIndexWhere(0, account.tries.length, isLater)]?.at;
+  const next = account.attempts[firstFrom(account.attempts, lastAt + 1)]?.at;
   const news = leaderNamed(account, "announced", at, next);
   if (first !== undefined && !isEpisode(run)) return ofElection(first, news);
-  const count = failedCount(run);
+  const count = attempts.length || elections.length;
   const terms = elections.flatMap(({ term }) => term ?? []).toSorted((a, b) => a - b);
   const [lowest, highest] = [terms[0], terms.at(-1)];
   const inTerms = lowest === highest ? "" : `, in terms ${lowest} to ${highest}`;
   // Without the candidates' own lines, or where terms are skipped, some tries may be missing.
-  const mayLack = tries.length === 0 || (highest ?? 0) - (lowest ?? 0) >= 2 * count;
+  const mayLack =
+    attempts.every(({ stage }) => stage === "hearsay") ||
+    (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
   const isOver =
     nextWin(account, lastAt) !== undefined ||
@@ -194,13 +218,16 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
     elections.some(({ votes }) => votes.some((vote) => vote.from !== vote.for)) ||
     hasVoteIn(run, account);
   // Replies to pre-votes are not read.
-  const isSilent = tries.length > 0 && !isAnswered && !tries.some(({ isPreVote }) => isPreVote);
+  const isSilent =
+    attempts.length > 0 && !isAnswered && attempts.every(({ stage }) => stage === "vote");
   const outcome = news ?? (isSilent ? "No answer was logged." : "No winner was logged.");
+  const open = count - failedCount(run);
+  const undecided = open === 0 || news ? "" : ` ${countOf(open, "attempt")} had no result yet.`;
   const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
   return {
     at,
-    sentences: [...(why ? [why.reason] : []), `${tried} ${outcome}`],
-    places: [...(why?.evidence ?? []), ...placeRanges(tries.map(({ place }) => place))],
+    sentences: [...(why ? [why.reason] : []), `${tried} ${outcome}${undecided}`],
+    places: [...(why?.evidence ?? []), ...placeRanges(linesOf(attempts, account))],
   };
 }
 

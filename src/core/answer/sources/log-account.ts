@@ -12,7 +12,6 @@ import {
   latestEnd,
   mayHaveLedOn,
   placesOf,
-  triesIn,
 } from "../../logs/index.ts";
 import type { Account, AccountElection, AccountEvent, AccountLeader } from "../account.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
@@ -48,7 +47,7 @@ export function accountOfLogs(
     problems,
     lastSigns,
     elections: electionsOf(history),
-    tries: triesIn(history),
+    attempts: history.attempts,
     leaders: history.leaders.map((reign) => new LogLeader(reign, spanOf)),
     events: history.events.map((event) => eventOf(event, history)),
     notes: notesOn(history, unread, clock),

@@ -47,7 +47,7 @@ export function accountOfRecording(recording: RecordingHistory): Account {
         winner: nameOf(uuid),
       })),
     }),
-    tries: [],
+    attempts: [],
     leaders: tenuresIn(recording).map((tenure) => {
       const { uuid, term, begin, end: until, beganUnseen, cutOff, endedUnseen } = tenure;
       const unsure = cutOff ? " or later" : endedUnseen ? " or earlier" : "";

@@ -1,6 +1,5 @@
 /** Answers what the search for problems asks of a history: who led then, who was down or back. */
 import { entryOf, firstIndexWhere, groupBy, only } from "../../base/index.ts";
-import { type ElectionTry, triesIn } from "../history/election-runs.ts";
 import { firstFrom, firstReignFrom, justAfter } from "../history/fact-index.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import type { Downtime } from "../history/lives.ts";
@@ -38,7 +37,6 @@ export class Course {
   readonly now: number;
   /** Without those of a member that led only itself before it joined. */
   readonly reigns: readonly Reign[];
-  readonly tries: readonly ElectionTry[];
   /** The lines show no leader and no start: somebody has pasted them for what they say. */
   readonly isPaste: boolean;
   /** They are also few, and end soon after a complaint. A pause may be lines that were left out. */
@@ -64,7 +62,6 @@ export class Course {
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
     this.now = Math.max(this.end, present);
     this.reigns = only(leaders, ({ isAlone }) => !isAlone);
-    this.tries = triesIn(history);
     this.#statuses = groupBy(
       statuses.kinds.map((_, index) => index),
       (index) => statuses.kinds[index]?.member.name ?? "",

@@ -2,6 +2,7 @@
 import type { LogSystem } from "../read/log-fact.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { NOTICED_MS } from "./lives.ts";
+import { CLOCK_ERROR_MS } from "../read/times.ts";
 
 interface Doubt {
   readonly at: number;
@@ -56,6 +57,12 @@ export class Doubts {
   /** The member follows the leader again. */
   withdraw(member: LogMember): void {
     this.#doubts.delete(member);
+  }
+
+  /** A candidate that gives up at once was out of date. If it is not, it soon stands again. */
+  stepBack(member: LogMember, at: number): void {
+    if (this.#system.candidacyMs === undefined) return;
+    if (at - (this.#doubts.get(member)?.at ?? at) <= CLOCK_ERROR_MS) this.withdraw(member);
   }
 
   /** The leader was alive at that time. */

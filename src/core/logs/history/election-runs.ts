@@ -1,123 +1,76 @@
 /** Runs of elections, failed or in churn, which the answer tells and the timeline marks once. */
-import { firstIndexWhere, groupBy } from "../../base/index.ts";
-import type { ExplainedPlace, Problem } from "../../stream/protocol/index.ts";
-import { placesOf } from "../recording/explanations.ts";
-import type { LogHistory, MemberEvent } from "./log-history.ts";
-import { isCandidate } from "./cut-off.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
+import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
+import { type Attempt, failedAmong } from "./attempts.ts";
+import { firstFrom, justAfter } from "./fact-index.ts";
+import type { MemberEvent } from "./log-history.ts";
 
-/** An election, with members by their names. */
 interface Contest {
   readonly at: number;
-  readonly candidates: readonly string[];
-  readonly winner?: string | undefined;
+  readonly winner?: unknown;
 }
 
-/** A member asked for votes, or for pre-votes. */
-export interface ElectionTry {
-  readonly at: number;
-  readonly name: string;
-  readonly isPreVote: boolean;
-  /** Its fields may be getters. */
-  readonly place: ExplainedPlace;
-}
-
-/** A member that tries again does so within this time. */
-const AGAIN_MS = 30_000;
-/** A pre-vote so shortly before an election belongs to that one. */
-const PRE_VOTE_MS = 500;
-
-/** The diagnosis and the answer ask for the same ones. */
-const allTries = new WeakMap<LogHistory["leaders"], readonly ElectionTry[]>();
-
-export function triesIn(history: LogHistory): readonly ElectionTry[] {
-  const tries =
-    allTries.get(history.leaders) ??
-    history.facts.filter(isCandidate).map((timed) => {
-      const { fact, owner, at } = timed;
-      const isPreVote = fact.type === "role" && fact.role === "pre-candidate";
-      const [place = timed] = history.objectFiles.size === 0 ? [] : placesOf([timed], history);
-      return { at, name: owner.name, isPreVote, place };
-    });
-  allTries.set(history.leaders, tries);
-  return tries;
-}
-
-/** Elections that nobody won, with no win or restart between them. */
+/** Attempts that nobody won, with no win or restart between them, and their elections. */
 export interface FailedRun<Election extends Contest = Contest> {
   readonly at: number;
   lastAt: number;
   readonly elections: Election[];
-  readonly tries: ElectionTry[];
+  readonly attempts: Attempt[];
+  /** Where terms don't grow with each attempt, the election that it ends in holds all of them. */
+  win?: { readonly election: Election; readonly attempt: Attempt };
 }
 
 /** All lists are sorted by time. */
-export function failedRuns<Election extends Contest>(course: {
+export function failedRuns<Election extends Contest>(history: {
   readonly elections: readonly Election[];
-  readonly tries: readonly ElectionTry[];
+  readonly attempts: readonly Attempt[];
   readonly events: readonly (Pick<MemberEvent, "type" | "at"> & { until?: number | undefined })[];
 }): readonly FailedRun<Election>[] {
-  const { elections, tries, events } = course;
+  const { elections, attempts, events } = history;
   const starts = events
-    .flatMap(({ type, at, until = at }) => (type === "restarted" ? until : []))
-    .toSorted((a, b) => a - b);
-  const startsBefore = (at: number): number =>
-    firstIndexWhere(0, starts.length, (index) => (starts[index] ?? 0) > at);
-  const triesFrom = (at: number): number =>
-    firstIndexWhere(0, tries.length, (index) => (tries[index]?.at ?? 0) >= at);
+    .flatMap(({ type, at, until = at }) => (type === "restarted" ? { at: until } : []))
+    .toSorted((a, b) => a.at - b.at);
+  // A recording keeps only the first and the last of many.
+  const gapMs = attempts.length === 0 ? Infinity : RETRY_MS;
   const runs: FailedRun<Election>[] = [];
   let open: FailedRun<Election> | undefined;
-  const runAt = (at: number, gapMs: number): FailedRun<Election> => {
-    if (
-      open === undefined ||
-      startsBefore(at) > startsBefore(open.lastAt) ||
-      at - open.lastAt > gapMs
-    ) {
-      open = { at, lastAt: at, elections: [], tries: [] };
-      runs.push(open);
-    }
-    open.lastAt = Math.max(open.lastAt, at);
-    return open;
-  };
-  for (const [index, election] of elections.entries()) {
-    if (election.winner !== undefined) {
+  let won: Election | undefined;
+  for (const each of [...elections, ...attempts].toSorted((a, b) => a.at - b.at)) {
+    const { at } = each;
+    if (!("outcome" in each)) won = each.winner === undefined ? undefined : each;
+    else if (each.outcome === "lost") continue;
+    else if (each.outcome === "won") {
+      if (open !== undefined && open.at === won?.at) open.win = { election: won, attempt: each };
       open = undefined;
       continue;
     }
-    // A recording keeps only the first and the last of many.
-    let run = runAt(election.at, tries.length === 0 ? Infinity : AGAIN_MS);
-    run.elections.push(election);
-    const next = elections[index + 1];
-    for (const tried of tries.slice(triesFrom(election.at), triesFrom(next?.at ?? Infinity))) {
-      const isOfWin =
-        tried.isPreVote && next?.winner === tried.name && next.at - tried.at < PRE_VOTE_MS;
-      if (isOfWin || tried.at - run.lastAt > AGAIN_MS) continue;
-      run = runAt(tried.at, AGAIN_MS);
-      run.tries.push(tried);
-    }
+    if (each === won) open = undefined;
+    if (each === won) continue;
+    const restart = starts[firstFrom(starts, justAfter(open?.lastAt ?? at))]?.at ?? Infinity;
+    if (open === undefined || restart <= at || at - open.lastAt > gapMs)
+      runs.push((open = { at, lastAt: at, elections: [], attempts: [] }));
+    open.lastAt = at;
+    if ("outcome" in each) open.attempts.push(each);
+    else open.elections.push(each);
   }
-  return runs;
+  return runs.filter((run) => run.elections.length > 0 || isEpisode(run));
 }
 
-export function failedCount({ tries, elections }: FailedRun): number {
-  return Math.max(elections.length, tryCount(tries));
-}
-
-/** A pre-vote and the election that follows it are one try. */
-export function tryCount(tries: readonly ElectionTry[]): number {
-  return [...groupBy(tries, ({ name }) => name).values()].reduce((sum, own) => {
-    const preVotes = own.filter(({ isPreVote }) => isPreVote).length;
-    return sum + Math.max(preVotes, own.length - preVotes);
-  }, 0);
+/** A recording has elections, but no attempts. */
+export function failedCount({
+  attempts,
+  elections,
+}: Pick<FailedRun, "elections"> & { readonly attempts: readonly Attempt[] }): number {
+  return attempts.length === 0 ? elections.length : failedAmong(attempts);
 }
 
 /** It is more than one election in which each candidate tried once. */
-export function isEpisode(run: FailedRun): boolean {
-  const { elections, tries } = run;
-  const names = new Set([...(elections[0]?.candidates ?? []), ...tries.map(({ name }) => name)]);
-  return elections.length !== 1 || failedCount(run) > Math.max(1, names.size);
+export function isEpisode({ elections, attempts }: FailedRun): boolean {
+  const candidates = new Set(attempts.map(({ candidate }) => candidate));
+  return elections.length > 1 || attempts.length > candidates.size;
 }
 
 /** A problem's times are those of wins; an election begins a little earlier. */
 export function isInChurn(at: number, { from, until = Infinity }: Problem): boolean {
-  return at >= from - 1_000 && at <= until;
+  return at >= from - CLOCK_ERROR_MS && at <= until;
 }

@@ -26,6 +26,7 @@ import { coverageOf } from "../place/coverage.ts";
 import { conditionsIn } from "./conditions/conditions.ts";
 import { Course } from "../diagnose/course.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
+import { attemptsOf } from "./attempts.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
@@ -46,6 +47,10 @@ export function plainHistory(history: LogHistory): LogHistory {
     ...history,
     facts: facts.map(plainFact),
     signs: signs.map(plainSign),
+    attempts: history.attempts.map(({ place: { file, line }, ...rest }) => ({
+      ...rest,
+      place: { file, line },
+    })),
     elections: elections.map((election) => ({
       ...election,
       evidence: election.evidence.map(({ file, line }) => ({ file, line })),
@@ -99,6 +104,7 @@ export function historyIn(
     facts,
     signs,
     leaders,
+    attempts: attemptsOf({ facts, signs, leaders }, members.named),
     ...statusesOf(facts, leaders, members, { ...sources, roster }),
     elections: withReasons(elections, {
       ...sources,

@@ -14,6 +14,7 @@ import type { Voters } from "./majority.ts";
 import type { LeaderlessView } from "./views.ts";
 import type { Condition } from "./conditions/conditions.ts";
 import type { NamedLeader } from "./named-leaders.ts";
+import type { Attempt } from "./attempts.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -96,6 +97,8 @@ export interface Reign {
   readonly until?: number;
   /** Its latest time is infinite if it may still lead. `isInGap`: no log covers that time. */
   readonly end?: When & { readonly isInGap?: true };
+  /** A member that had just started, or whose log had, heard of it: it may be much older. */
+  readonly isHearsay?: boolean;
   /** It led its own one-member cluster before it joined the others. */
   readonly isAlone?: true;
   /** Its followers had lost it, and returned to it without an election. */
@@ -173,6 +176,7 @@ export interface LogHistory {
   readonly elections: readonly LogElection[];
   /** The last ones may lie after the end of the logs, and take effect then. */
   readonly statuses: StatusChanges;
+  readonly attempts: readonly Attempt[];
   /** Sorted by time; read them with `votersAt`. */
   readonly voters: readonly Voters[];
   /** When members had no leader, by their own word, sorted by time; see `viewsAt`. */

@@ -10,9 +10,8 @@ import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenReign, type ReignSources } from "./open-reign.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 import { PerMember } from "../place/members/per-member.ts";
+import { CLOCK_ERROR_MS } from "../read/times.ts";
 
-/** With times in whole seconds, a candidacy may seem to follow the win that ended it. */
-const SAME_ELECTION_MS = 1_000;
 /** A member may hear late of any of this many recent leaders. */
 const REMEMBERED = 50;
 
@@ -37,6 +36,8 @@ interface MemberState {
   /** It began as a one-member cluster and has not joined the others yet. */
   isAlone: boolean;
   hasLed: boolean;
+  /** Since its start it has had a leader, so it hears of the next one at once. */
+  hasFollowed: boolean;
 }
 
 class ReignReader {
@@ -47,7 +48,7 @@ class ReignReader {
   readonly #firstSide = {};
   readonly #states = new PerMember((): MemberState => {
     const side = this.#firstSide;
-    return { resetAt: -Infinity, side, isAlone: false, hasLed: false };
+    return { resetAt: -Infinity, side, isAlone: false, hasLed: false, hasFollowed: false };
   });
   /** Those that have named no other member so far, and that no other has named. */
   readonly #isolated: Set<LogMember>;
@@ -94,6 +95,8 @@ class ReignReader {
       if (term < (state.term ?? 0)) state.resetAt = at;
       state.term = term;
     }
+    if (fact.type === "started") state.hasFollowed = false;
+    else if (fact.type === "follows" && fact.leader === undefined) state.hasFollowed = true;
     if (this.#isolated.size === 0) return;
     for (const name of othersIn(fact)) {
       const other = this.#members.named(name);
@@ -122,6 +125,7 @@ class ReignReader {
     const isSame = own !== undefined && own.reign.term === term && state.resetAt < own.reign.from;
     if (own !== undefined && (isSame || (!own.isOwnWord && own.reign.term === undefined))) {
       own.isOwnWord = true;
+      own.reign.isHearsay = false;
       if (term !== undefined) own.reign.term = term;
       own.doubts.refute(at);
       return;
@@ -148,6 +152,9 @@ class ReignReader {
     const isIt = ({ reign }: OpenReign): boolean =>
       reign.leader === leader && (term === undefined || term === (reign.term ?? term));
     const open = this.#open.find(isIt) ?? this.#newsOf({ owner, at }, leader, term);
+    if (open?.reign.from === at && !open.isOwnWord && owner !== leader)
+      open.reign.isHearsay ??= !state.hasFollowed;
+    state.hasFollowed = true;
     if (open === undefined || owner === leader) return;
     for (const other of this.#open) if (other.reign.leader === owner) other.stepDown(at);
     open.follow(owner, at);
@@ -266,10 +273,11 @@ class ReignReader {
     else if (fact.type === "follows") {
       if (fact.lost === undefined || named(fact.lost) === reign.leader) doubts.add(owner, at);
     } else if (fact.type === "role") {
-      if (fact.role === "follower") return;
+      if (fact.role === "follower") return doubts.stepBack(owner, at);
       // A pre-vote leaves the term as it is.
       const asked = (term ?? Infinity) + (fact.role === "pre-candidate" ? 1 : 0);
-      const isSame = term === undefined && at - reign.from <= SAME_ELECTION_MS;
+      // With times in whole seconds, a candidacy may seem to follow the win that ended it.
+      const isSame = term === undefined && at - reign.from <= CLOCK_ERROR_MS;
       if (asked > (reign.term ?? -1) && !isSame) doubts.add(owner, at);
     } else if (fact.type === "pinged" || fact.type === "reconnected") {
       if (named(fact.other) === reign.leader) doubts.refute(at);

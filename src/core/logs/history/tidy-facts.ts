@@ -5,8 +5,10 @@ import type { TimedFact } from "./log-history.ts";
 import { addressBook } from "../place/members/addresses.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { STARTING_MS } from "./lives.ts";
-import { besideElections } from "../read/records/fact-kinds.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { mapSome } from "../../base/index.ts";
+import { CLOCK_ERROR_MS } from "../read/times.ts";
+import { PerMember } from "../place/members/per-member.ts";
 
 /** RabbitMQ logs its start within this time after its Raft has started. */
 const [BOOT_MS, FIRST_BOOT_MS] = [10_000, 120_000];
@@ -17,7 +19,7 @@ const ADDRESS = /^(.+):\d+$/;
 /** `facts`: in the order of time, which stays. */
 export function tidyFacts(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
   const told = withConfirmedLeaders(withLastStepDown(withNoticedRoles(facts)));
-  return withTruePeers(withProcessStarts(told), members);
+  return withTruePeers(withoutFalseLeaders(withProcessStarts(told), members), members);
 }
 
 /** A program's word on its role counts only where Raft's own lines, which are timely, lack. */
@@ -73,6 +75,60 @@ function withConfirmedLeaders(facts: readonly TimedFact[]): readonly TimedFact[]
     if (known === undefined || fact.type !== "replicates" || known.term !== term) return timed;
     return factRecord(timed, owner, { ...known, type: "follows" });
   });
+}
+
+/**
+ * Rule 10: a member's own log outranks what others say of it. If it shows the member entering a
+ * term and leaving it without a win, then whoever names it as the leader has only lost its own.
+ * So has one who names the sender of a reply with a higher term.
+ */
+function withoutFalseLeaders(
+  facts: readonly TimedFact[],
+  { named }: Members,
+): readonly TimedFact[] {
+  const logs = new PerMember(() => new OwnTerm());
+  const refuted = new Set<TimedFact>();
+  facts.forEach((timed) => {
+    const { fact, owner, term, at } = timed;
+    if (isBallot(fact)) return;
+    const own = logs.of(owner);
+    const leader = fact.type === "follows" && fact.leader ? named(fact.leader) : undefined;
+    if (fact.type === "outdated") own.reply = fact.isReply && timed;
+    else if (fact.role === "leader" || leader === owner || fact.type === "started")
+      own.claims = undefined;
+    else if (fact.type === "role" && term !== undefined && term !== own.term) {
+      for (const claim of own.claims ?? []) refuted.add(claim);
+      own.claims = fact.role === "candidate" || term === own.term + 1 ? [] : undefined;
+      own.term = term;
+    } else if (leader !== undefined) {
+      const { reply } = own;
+      if (reply && fact.lost && reply.fact.other === fact.leader && at - reply.at <= CLOCK_ERROR_MS)
+        refuted.add(timed);
+      else if (logs.of(leader).term === term) logs.of(leader).claims?.push(timed);
+    }
+    if (fact.type === "follows") own.reply = undefined;
+  });
+  if (refuted.size === 0) return facts;
+  return facts.map((timed) => {
+    const {
+      fact: { lost },
+      owner,
+      term,
+    } = timed;
+    if (!refuted.has(timed)) return timed;
+    return factRecord(timed, owner, {
+      type: "follows",
+      ...(lost && { lost }),
+      ...(term && { term }),
+    });
+  });
+}
+
+class OwnTerm {
+  term = Number.NaN;
+  /** The lines of others that call it the leader. Absent if it has won this term, or may have. */
+  claims: TimedFact[] | undefined;
+  reply: TimedFact | undefined;
 }
 
 /** Gives each process start exactly one `started` fact, before the other facts of that process. */

@@ -96,8 +96,8 @@ export type LogFact =
   | { readonly type: "transferred" }
   /** The leader told it to start an election at once. */
   | { readonly type: "was-handed"; readonly other: string }
-  /** The other one has a higher term than it knew. */
-  | { readonly type: "outdated"; readonly other: string }
+  /** The other one has a higher term than it knew. `isReply`: it only answered a request. */
+  | { readonly type: "outdated"; readonly other: string; readonly isReply?: true }
   | { readonly type: "added" | "removed"; readonly other: string; readonly address?: string }
   /** It has a connection to the other one again, or got one of its regular pings. */
   | ({ readonly type: "reconnected" | "pinged"; readonly other: string } & PeerAddress)

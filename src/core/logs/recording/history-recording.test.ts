@@ -45,7 +45,7 @@ test("consecutive failed elections share one marker, until somebody wins", () =>
   );
   expect(markers.filter((marker) => marker.includes("failed"))).toEqual([
     "10000 5 failed elections",
-    "20000 3 failed elections",
+    "20000 2 failed elections",
   ]);
 });
 

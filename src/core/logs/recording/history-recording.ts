@@ -12,13 +12,7 @@ import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
 import { censusAt } from "../history/census.ts";
 import { justAfter } from "../history/fact-index.ts";
-import {
-  failedCount,
-  failedRuns,
-  isEpisode,
-  isInChurn,
-  triesIn,
-} from "../history/election-runs.ts";
+import { failedCount, failedRuns, isEpisode, isInChurn } from "../history/election-runs.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { diagnosisOf } from "../diagnose/diagnose.ts";
@@ -92,17 +86,16 @@ function markersOf(
   history: LogHistory,
   problems: readonly Problem[],
 ): readonly { at: number; text: string }[] {
-  const elections = history.elections.map(
-    ({ at, candidates, winner, confidence, reason, brief }) => ({
-      at,
-      confidence,
-      text: brief ?? reason,
-      candidates: candidates.map(({ name }) => name),
-      winner: winner?.name,
-    }),
+  const elections = history.elections.map(({ at, winner, confidence, reason, brief }) => ({
+    at,
+    confidence,
+    text: brief ?? reason,
+    winner: winner?.name,
+  }));
+  const runs = failedRuns({ ...history, elections });
+  const episodes = runs.filter(
+    (run) => isEpisode(run) && run.win === undefined && failedCount(run) > 0,
   );
-  const runs = failedRuns({ elections, tries: triesIn(history), events: history.events });
-  const episodes = runs.filter(isEpisode);
   const joined = new Set(episodes.flatMap((run) => run.elections));
   const single = [
     ...elections

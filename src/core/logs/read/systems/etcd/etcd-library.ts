@@ -66,8 +66,9 @@ export const RAFT: readonly LinePattern[] = [
       by(id, { type: "was-requested", other: from, term: Number(term) }),
   },
   {
-    pattern: line(String.raw`ID \[term:? \d+\] received a \w+ message with higher term from ID`),
-    read: ([, id, from = ""]) => by(id, { type: "outdated", other: from }),
+    pattern: line(String.raw`ID \[term:? \d+\] received a (\w+) message with higher term from ID`),
+    read: ([, id, kind = "", other = ""]) =>
+      by(id, { type: "outdated", other, ...(kind.endsWith("Resp") && { isReply: true }) }),
   },
   {
     pattern: line(String.raw`ID \[term:? \d+\] received MsgTimeoutNow from ID`),

@@ -1,0 +1,90 @@
+/** Lists every attempt to get elected, with its outcome. */
+import type { LogMember, Members } from "../place/members/members.ts";
+import { PerMember } from "../place/members/per-member.ts";
+import type { LinePlace } from "../read/log-reader.ts";
+import { isBallot } from "../read/records/fact-kinds.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
+import { firstReignFrom } from "./fact-index.ts";
+import type { LogHistory, Reign, TimedFact } from "./log-history.ts";
+
+export interface Attempt {
+  readonly at: number;
+  readonly candidate: string;
+  term: number | undefined;
+  /** How far its candidate's own lines show that it got. `hearsay`: only ballots show it. */
+  stage: "pre-vote" | "vote" | "hearsay";
+  /** `lost`: it failed, but its election did not, because a rival won it. */
+  outcome: "won" | "lost" | "failed" | "open";
+  /** Its fields may be getters. */
+  readonly place: LinePlace;
+}
+
+/** Every count of failed elections is this one. */
+export function failedAmong(attempts: readonly Attempt[]): number {
+  return attempts.filter(({ outcome }) => outcome === "failed").length;
+}
+
+/**
+ * Rule 7: an attempt is one candidacy with its pre-vote. It has failed if a line says so, its
+ * candidate tries again, or another wins. Otherwise it is open. They are sorted by time.
+ */
+export function attemptsOf(
+  { facts, signs, leaders }: Pick<LogHistory, "facts" | "signs" | "leaders">,
+  named: Members["named"],
+): readonly Attempt[] {
+  const all: Attempt[] = [];
+  const latest = new PerMember((): { attempt?: Attempt } => ({}));
+  const begin = (member: LogMember, stage: Attempt["stage"], place: TimedFact): void => {
+    const [own, { at }] = [latest.of(member), place];
+    const term = stage === "pre-vote" ? undefined : place.term;
+    if (own.attempt !== undefined) settle(own.attempt, leaders, at);
+    all.push((own.attempt = { at, candidate: member.name, term, stage, outcome: "open", place }));
+  };
+  facts.forEach((timed) => {
+    const { fact, owner, term, at } = timed;
+    if (isBallot(fact) && term !== undefined) {
+      const asker =
+        fact.type === "voted" || fact.type === "was-requested" ? named(fact.other) : owner;
+      const last = latest.of(asker).attempt;
+      const lastTerm = last?.term ?? (at - (last?.at ?? -Infinity) <= NOTICE_MS ? term : -1);
+      if (term > lastTerm) begin(asker, "hearsay", timed);
+    } else if (fact.type === "role" || fact.leader !== undefined) {
+      const last = latest.of(owner).attempt;
+      if (fact.role === "pre-candidate") begin(owner, "pre-vote", timed);
+      else if (fact.role === "candidate") {
+        const goesOn = last?.stage === "hearsay" ? last.term === term : last?.stage === "pre-vote";
+        if (goesOn && last?.outcome === "open") Object.assign(last, { stage: "vote", term });
+        else begin(owner, "vote", timed);
+      } else if (last?.outcome === "open" && fact.role === "leader") last.outcome = "won";
+      else if (last !== undefined && last.stage !== "hearsay") settle(last, leaders, Infinity);
+    }
+  });
+  const lasts = [...latest.all.values()].flatMap(({ attempt }) => attempt ?? []);
+  for (const last of lasts) settle(last, leaders);
+  for (const place of signs) {
+    if (place.sign.detail !== "timeouts" || place.sign.kind !== "no-majority") continue;
+    const { by: candidate, at, lastAt, count } = place;
+    const last = lasts.find((each) => each.candidate === candidate);
+    if (last !== undefined && lastAt > last.at) settle(last, leaders, lastAt);
+    // Among warnings, only its timeout shows an attempt.
+    for (let left = last === undefined ? count : 0; left > 0; left -= 1)
+      all.push({ at, candidate, term: undefined, stage: "hearsay", outcome: "failed", place });
+  }
+  return all.toSorted((a, b) => a.at - b.at);
+}
+
+/** `overAt`: it is known to be over by then. */
+function settle(attempt: Attempt, leaders: readonly Reign[], overAt?: number): void {
+  const { at, term, candidate, outcome } = attempt;
+  if (outcome !== "open") return;
+  const index = firstReignFrom(leaders, at);
+  // By another member's clock, the win may come first.
+  const win = leaders[term !== undefined && leaders[index - 1]?.term === term ? index - 1 : index];
+  const isOfWin =
+    win !== undefined &&
+    (term !== undefined && win.term !== undefined
+      ? win.term === term && win.from - at <= NOTICE_MS
+      : win.from - at <= CLOCK_ERROR_MS && win.from < (overAt ?? Infinity));
+  if (isOfWin) attempt.outcome = win.leader.name === candidate ? "won" : "lost";
+  else if (win !== undefined || overAt !== undefined) attempt.outcome = "failed";
+}
