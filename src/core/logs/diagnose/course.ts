@@ -22,6 +22,7 @@ import { besideElections } from "../read/records/fact-kinds.ts";
 import { type CourseEvent, contactIn, eventOf } from "./course-events.ts";
 import { NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import { tellingSigns } from "../history/hints.ts";
+import { majorityAmong } from "../history/majority.ts";
 
 interface Moment {
   readonly at: number;
@@ -256,13 +257,18 @@ export class Course {
   }
 }
 
-/** The members without a log could have a leader of their own. */
-export function mayOutvote({ history }: Course): boolean {
+/** The members of which nothing is known at that time, or at all, could have their own leader. */
+export function mayOutvote(course: Course, at = -Infinity): boolean {
+  const { history } = course;
   // A writer that may be one of them would count twice.
   const unplaced = new Set([...possibleWriters(history).values()].flat());
   const members = history.members.filter(({ name }) => !unplaced.has(name));
-  const withLogs = members.filter(({ files }) => files.length > 0).length;
-  return 2 * withLogs < Math.max(3, members.length);
+  const known = members.filter(
+    ({ name, files }) =>
+      files.length > 0 && (course.endOf(name) >= at || course.statusAt(name, at)?.life === "down"),
+  );
+  const voters = { count: members.length, isWhole: members.length > 2 };
+  return majorityAmong(voters, { out: known.length }) !== "no";
 }
 
 /** For a finding, whose `until` is absent while it lasts. */

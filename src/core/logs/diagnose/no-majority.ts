@@ -141,9 +141,16 @@ function unanswered(course: Course, causes: readonly Finding[]): readonly Outage
       from: run[0]?.at ?? 0,
       until: Math.min(elected, found, isOver ? lastAt : Infinity),
     };
-    if (!isOrdinary(outage, run, causes, course)) outages.push(outage);
+    if (!isOrdinary(outage, run, causes, course))
+      outages.push({ ...outage, from: lossBefore(outage.from, course) });
   }
   return outages;
+}
+
+/** A member loses its leader a while before it first complains. */
+function lossBefore(at: number, course: Course): number {
+  const { from = at } = viewsAt(course.history, at)[0] ?? {};
+  return Math.min(at, Math.max(from, course.reignsBefore(at).at(-1)?.end?.latest ?? at));
 }
 
 /** The member stopped complaining, or somebody has led since without a line about its election. */
@@ -231,7 +238,7 @@ function findingOf(outage: Outage, causes: readonly Finding[], course: Course): 
   const attempts = attemptsIn(outage, course);
   const own = attempts.filter(({ candidate }) => writers.includes(candidate));
   const askers = writers.filter((name) => own.some(({ candidate }) => candidate === name));
-  const view = viewsAt(history, from).find(({ member }) => member.name === writers[0]);
+  const view = viewsAt(history, from).find(({ member }) => writers.includes(member.name));
   const asked = isBlocked ? failedAmong(own) : own.length;
   const shown = shownBy(signs, asked, !!view?.hasSteppedDown && !!history.habits.groups);
   // One peer out of reach explains neither that, among three, nobody wins, nor requests that stall.

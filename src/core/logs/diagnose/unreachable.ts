@@ -160,10 +160,13 @@ function losesVote(
   // Running members replace a closed connection at once, and a lone witness may be the one cut off.
   const mayPass =
     (leader === undefined && others.length === 1) ||
-    signs.every(({ sign }) => (sign.fault ?? "closed") === "closed");
+    (course.history.habits.paceMs === undefined &&
+      signs.every(({ sign }) => (sign.fault ?? "closed") === "closed"));
   if (mayPass && late - from < NOTICE_MS / 2) return false;
   if (leader !== undefined) return others.includes(leader);
-  return course.endOf(member) > -Infinity || !mayOutvote(course);
+  // Logs that were copied earlier end like those of hosts that have died.
+  const since = signs.some(({ sign }) => sign.fault === "refused") ? -Infinity : from;
+  return course.endOf(member) > since || !mayOutvote(course, since);
 }
 
 /** When it was added, if nobody has heard from it between then and `from`. */
