@@ -14,6 +14,12 @@ const CHECKS = [
     wholeEnv: { RAFTGLASS_LONG: "1" },
   },
   {
+    what: "the answers to logs, beside their truth",
+    share: "scoreboard -- --check",
+    whole: "scoreboard -- --check",
+    clock: "virtual",
+  },
+  {
     what: "random scripts on etcd's Raft and on ours",
     share: "oracle -- --scripts 5000",
     whole: "oracle",

@@ -1,7 +1,6 @@
-/** The last lines of real outages, held against their whole logs. */
+/** What the last lines of real outages still show. */
 import { expect, it } from "vitest";
 import { readLines, sampleLogs, terminalTextOf } from "../../testing/server/log-samples.ts";
-import { contradictionsOfTails } from "../../testing/server/log-tails.ts";
 
 function answerToTails(folder: string, length: number, only = ""): string {
   const tails = Object.entries(sampleLogs(folder))
@@ -9,23 +8,6 @@ function answerToTails(folder: string, length: number, only = ""): string {
     .map(([file, lines]) => [file, lines.slice(-length)] as const);
   return terminalTextOf(readLines(Object.fromEntries(tails))).replaceAll(/\s+/g, " ");
 }
-
-it.each([
-  "cluster-token-a",
-  "etcd-3.4.23",
-  "etcd-3.5.30-cuts",
-  "kafka4-no-quorum",
-  "nats-2.15.1",
-  "nats-2.9.10-five",
-  "peers-json-nomad-a",
-  "pfsd-majority-returns",
-  "quorum-lost-leader-dead-consul",
-  "quorum-lost-leader-dead-etcd-a",
-  "quorum-lost-leader-lives-etcd",
-  "vault-2.0.1",
-])("no state, beginning or reign contradicts all of %s", (folder) => {
-  expect(contradictionsOfTails(sampleLogs(`outages/${folder}`))).toEqual([]);
-});
 
 it("the outage is still found, and the gap is named", () => {
   const text = answerToTails("outages/quorum-lost-leader-lives-etcd", 40);

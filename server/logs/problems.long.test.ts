@@ -13,65 +13,6 @@ const outage = (name: string) => sampleLogs(`outages/${name}`);
 const nameOf = ({ kind, members }: Problem) => [kind, ...members].join(" ");
 
 describe("the problems in the logs of an outage", () => {
-  // What lasts, in the order of the answer; then what must be among those that have ended.
-  it.each([
-    ["cluster-token-a", "other-cluster m3", ""],
-    ["consul-disk-full", "disk-full server-a", ""],
-    ["consul-not-in-configuration", "not-a-member srv-c-1", ""],
-    [
-      "consul-peers-gone-no-term",
-      "unreachable 192.0.2.22:8300, unreachable 192.0.2.23:8300, no-majority",
-      "",
-    ],
-    ["consul-snapshot-loop", "behind server-c", ""],
-    ["empty-data-folder-a", "lost-data m2", ""],
-    [
-      "etcd-pre-vote-no-majority",
-      "unreachable 2b3c4d5e6f708192, unreachable 3c4d5e6f708192a3, no-majority",
-      "",
-    ],
-    ["etcd-removed-member", "removed 2b3c4d5e6f708192", ""],
-    ["etcd-term-inflation", "no-majority", ""],
-    ["follower-needs-snapshot-a", "unreachable m3", "unreachable m1, behind m1, no-majority"],
-    [
-      "force-new-cluster-not-named",
-      "",
-      "unreachable m3, unreachable m2, no-majority, forced-cluster m1",
-    ],
-    [
-      "force-new-cluster-two-leaders-a",
-      "split-brain m1 m3, unreachable m1",
-      "unreachable m3, unreachable m2, no-majority, forced-cluster m1",
-    ],
-    ["full-disk-a", "disk-full m1", ""],
-    ["kafka-voters-unreachable", "unreachable node 12, unreachable node 13, no-majority", ""],
-    ["nats-no-meta-leader", "overloaded this member, no-majority", ""],
-    ["nospace-a", "quota", ""],
-    ["ovsdb-misrouted", "wrong-address c3c3", ""],
-    ["partial-cut-a", "", "not-joined m4, unreachable m1"],
-    ["peer-certificate-a", "certificate m1", ""],
-    ["peers-json-consul", "", "unreachable s1, unreachable s3, no-majority, forced-cluster s2"],
-    ["peers-json-nomad-a", "", "unreachable s2, unreachable s3, no-majority, forced-cluster s1"],
-    ["quorum-lost-leader-dead-consul", "unreachable s1, unreachable s3, no-majority", ""],
-    ["quorum-lost-leader-dead-etcd-a", "unreachable m3, unreachable m1, no-majority", ""],
-    [
-      "quorum-lost-leader-dead-nats-a",
-      "unreachable n1, unreachable n3, unreachable n2, no-majority",
-      "",
-    ],
-    ["quorum-lost-leader-lives-etcd", "unreachable m1, unreachable m2, no-majority", ""],
-    ["restore-terms-begin-again-b", "", "unreachable m3, unreachable m1, unreachable m2, restored"],
-  ])("%s", (name, lasting, ended) => {
-    const problems = problemsOf(outage(name));
-    const names = (lasts: boolean) =>
-      problems
-        .filter(({ until }) => (until === undefined) === lasts)
-        .map(nameOf)
-        .join(", ");
-    expect([names(true), names(false)]).toEqual([lasting, ended]);
-    for (const { evidence } of problems) expect(evidence).not.toEqual([]);
-  });
-
   it.each([
     ["ovsdb-misrouted", /^Messages from b2b2 for c3c3 arrive at d4d4, .* b2b2's member list/],
     ["consul-snapshot-loop", /^The learner server-c .* snapshot failed 3 times/],

@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/core/logs/index.ts";
 import { assess } from "../../src/core/stream/cluster/index.ts";
 import { historyOfLines } from "../../testing/server/log-samples.ts";
-import { falseDiagnoses } from "../../testing/server/true-diagnosis.ts";
 import {
   byFile,
   clusterAt,
@@ -37,8 +36,6 @@ describe.each(trueOutages())("$name", (outage) => {
       const [some, all] = [historyUntil(cut, kept), historyUntil(cut)];
       expect(falseStatements(some, outage)).toEqual([]);
       expect(falseStatements(all, outage)).toEqual([]);
-      expect(falseDiagnoses(some, outage)).toEqual([]);
-      expect(falseDiagnoses(all, outage)).toEqual([]);
       // What some logs truly say of the instant at which they end, all of them say, too.
       const at = historyEnd(some);
       // While the leader changes, "not known" from more logs is better than a stale "a leads".

@@ -52,6 +52,7 @@ export interface Said {
     readonly culprit?: string;
     readonly reason: string;
   }[];
+  readonly group?: string;
   readonly allGroups?: unknown;
 }
 
@@ -125,7 +126,7 @@ export const isExact = (sentence: string): boolean =>
 /** Each field that differs, as `path: before -> after`. */
 export function differences(before: unknown, after: unknown, path = ""): readonly string[] {
   if (before instanceof Object && after instanceof Object)
-    return Object.keys({ ...before, ...after }).flatMap((key) =>
+    return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) =>
       differences(Reflect.get(before, key), Reflect.get(after, key), `${path}.${key}`),
     );
   const [was, is] = [before, after].map((value) => JSON.stringify(value ?? null).slice(0, 240));

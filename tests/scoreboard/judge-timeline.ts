@@ -113,14 +113,15 @@ function* ofState(scene: Scene, { status, allGroups }: Said): Generator<Mark> {
   // The truth is of one group, and any fault may cost another its leader.
   const fails = (then: number): boolean =>
     !mustLead(then) || (allGroups !== undefined && missedAt(then).length > 0);
-  const isTrue = {
+  const tests: Record<string, () => boolean> = {
     split: () => ever(end - lag, end, (then) => count(mayLead, then) > 1),
     "no-leader": () => ever(end - LAG_MS.leaderless, end, fails),
     "no-writes": () => ever(end - lag, end, fails),
     degraded: () => isShaken && ever(end - lag, end, isLed),
     healthy: () =>
       ever(end - lag, end, (then) => count(mayLead, then) === 1 && missedAt(then).length === 0),
-  }[status.state]?.();
+  };
+  const isTrue = tests[status.state]?.();
   const verdict = isTrue === undefined ? "unsaid" : isTrue ? "right" : "false";
   yield ["state", verdict, `${status.state}: ${status.sentence}`];
 }
