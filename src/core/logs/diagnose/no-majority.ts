@@ -7,7 +7,7 @@ import type { TimedSign } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/signs/sign.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Course, unlessLasting } from "./course.ts";
 import { evidenceOf } from "./evidence.ts";
@@ -85,7 +85,7 @@ function tooFewVoters(course: Course, all: readonly Finding[]): readonly Outage[
     const leader = course.reignAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, course).includes(leader)) continue;
     // A cluster that is shut down or restarted as a whole lacks nothing.
-    const settled = from + 2 * CLOCK_ERROR_MS;
+    const settled = from + EXIT_MS;
     const isShutDown = open.every(({ detail }) => detail === "shutdown");
     const ranOn = count > 1 && runningAt(settled, settled, course).length > 0;
     const isFelt = isShutDown

@@ -4,18 +4,10 @@ import type { LogElection, LogVote, Reason, Reign, TimedFact } from "./log-histo
 import type { LogMember, Members } from "../place/members/members.ts";
 import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
+import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
-/** If nobody wins, the next election starts within this time. */
-export const AGAIN_MS = 30_000;
-/** A member that has just started, or missed some heartbeats, finds its leader within this time. */
-const BRIEF_MS = 10_000;
-/** Longer than any election timeout. */
-const PAUSE_MS = 10_000;
-const ANSWER_MS = 1_000;
-/** Aligned clocks may still differ by this much. */
-const CLOCK_ERROR_MS = 50;
 const SHARED_LISTS = 100;
 
 type Named = Members["named"];
@@ -39,7 +31,7 @@ export function findElections(
     const counted = only(attempt, (timed) => !isLateVote(timed, won));
     const candidates = sharedMembers(candidatesIn(counted, named));
     // Lines may begin after the win, while the losers' requests still arrive.
-    const isOver = (counted[0]?.at ?? 0) > (won?.from ?? Infinity) + CLOCK_ERROR_MS;
+    const isOver = (counted[0]?.at ?? 0) > (won?.from ?? Infinity) + AT_ONCE_MS;
     if (candidates.length === 0 || (isOver && !candidates.some((one) => one === won?.leader)))
       return;
     explained.add(won);
@@ -60,7 +52,7 @@ export function findElections(
   /** Those whose pre-votes show only in the answers of others. */
   const askers = (from: number, to: number): readonly LogMember[] =>
     answers
-      .slice(firstFrom(answers, from - PAUSE_MS), firstFrom(answers, to + PAUSE_MS))
+      .slice(firstFrom(answers, from - NOTICE_MS), firstFrom(answers, to + NOTICE_MS))
       .flatMap(({ fact, at }) => {
         const asker = fact.type === "pre-voted" ? named(fact.other) : undefined;
         const isSameCampaign = winAfter(at, leaders) === winAfter(from, leaders);
@@ -71,8 +63,8 @@ export function findElections(
     const candidates = [...campaign.candidates];
     const inTerm = sorted[firstFrom(sorted, at)];
     // They were the pre-votes of that election.
-    if (inTerm !== undefined && inTerm.at - at <= PAUSE_MS) return [];
-    if (next === undefined || explained.has(next) || next.from - lastAt > AGAIN_MS)
+    if (inTerm !== undefined && inTerm.at - at <= NOTICE_MS) return [];
+    if (next === undefined || explained.has(next) || next.from - lastAt > RETRY_MS)
       return campaign.isBrief
         ? []
         : { at, candidates: [...new Set([...candidates, ...askers(at, lastAt)])], votes: [] };
@@ -116,7 +108,7 @@ function campaignsIn(facts: readonly TimedFact[], leaders: readonly Reign[]): re
   let place = 0;
   facts.forEach(({ fact, term, owner, at }) => {
     if (fact.type === "follows" && fact.leader !== undefined && open?.candidates.has(owner)) {
-      open.isBrief = at - open.at < BRIEF_MS && open.next?.from !== at;
+      open.isBrief = at - open.at < NOTICE_MS && open.next?.from !== at;
       open = undefined;
     }
     if (fact.type !== "role") return;
@@ -124,7 +116,7 @@ function campaignsIn(facts: readonly TimedFact[], leaders: readonly Reign[]): re
     if (!isPreVote && (fact.role !== "candidate" || term !== undefined)) return;
     while ((leaders[place]?.from ?? Infinity) < at) place += 1;
     const next = leaders[place];
-    if (open === undefined || open.next !== next || at - open.lastAt > AGAIN_MS) {
+    if (open === undefined || open.next !== next || at - open.lastAt > RETRY_MS) {
       open = { at, lastAt: at, candidates: new Set(), next, isBrief: false };
       campaigns.push(open);
     }
@@ -166,7 +158,7 @@ function eachTerm(
     const candidate =
       fact.type === "voted" ? named(fact.other) : fact.type === "received-vote" ? owner : undefined;
     const asked = candidate && candidacies.get(candidate);
-    return asked && at - asked.at <= ANSWER_MS ? electionTermOf(asked) : undefined;
+    return asked && at - asked.at <= CLOCK_ERROR_MS ? electionTermOf(asked) : undefined;
   };
   let known: ReturnType<typeof terms.get>;
   facts.forEach((timed, index) => {
@@ -193,14 +185,14 @@ function byWinner(
 ): readonly (readonly [Reign | undefined, readonly TimedFact[]])[] {
   if (reigns.length === 1) return [[reigns[0], facts]];
   const wonAfter = ({ at }: TimedFact): Reign | undefined =>
-    reigns.find((reign) => at <= (reign?.from ?? 0) + ANSWER_MS) ?? reigns.at(-1);
+    reigns.find((reign) => at <= (reign?.from ?? 0) + CLOCK_ERROR_MS) ?? reigns.at(-1);
   return [...groupBy(facts, wonAfter)];
 }
 
 /** A vote counts only if it came before the win. */
 function isLateVote({ fact, at, time }: TimedFact, won: Reign | undefined): boolean {
   if (won === undefined || (fact.type !== "voted" && fact.type !== "received-vote")) return false;
-  const errorMs = fact.type === "voted" ? Math.max(CLOCK_ERROR_MS, time.precisionMs) : 0;
+  const errorMs = fact.type === "voted" ? Math.max(AT_ONCE_MS, time.precisionMs) : 0;
   return fact.granted && at > won.from + errorMs;
 }
 
@@ -216,7 +208,8 @@ function reignWithoutTerm(
 ): Reign | undefined {
   const at = facts[0]?.at ?? 0;
   const next = winAfter(at, leaders);
-  const isAtOnce = next !== undefined && next.term === undefined && next.from - at <= ANSWER_MS;
+  const isAtOnce =
+    next !== undefined && next.term === undefined && next.from - at <= CLOCK_ERROR_MS;
   return isAtOnce && candidatesIn(facts, named).includes(next.leader) ? next : undefined;
 }
 
@@ -227,7 +220,7 @@ function lastAttemptIn(facts: readonly TimedFact[], won: Reign | undefined): num
       fact.type === "role" &&
       at <= (won?.from ?? 0) &&
       index > 0 &&
-      at - (facts[index - 1]?.at ?? at) > PAUSE_MS,
+      at - (facts[index - 1]?.at ?? at) > NOTICE_MS,
   );
 }
 
@@ -282,7 +275,7 @@ export function withoutRepeats(elections: readonly LogElection[]): readonly LogE
     before.winner === undefined &&
     before.cause === next.cause &&
     before.culprit === next.culprit &&
-    next.at - before.at <= PAUSE_MS;
+    next.at - before.at <= NOTICE_MS;
   return elections.filter(
     (election, index) =>
       !repeats(elections[index - 1], election) || !repeats(election, elections[index + 1]),

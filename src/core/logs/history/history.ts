@@ -68,6 +68,7 @@ export function historyIn(
   const facts = tidyFacts(
     only(evidence.facts, (fact) => isOfGroup(fact, evidence)),
     members,
+    evidence.habits,
   );
   const index = new FactIndex(facts, members.named);
   const writers = members.all.filter(({ files }) => files.length > 0);
@@ -83,10 +84,10 @@ export function historyIn(
   const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
   const coverage = uncoveredIn(writers, covered, lives);
   const sources = { index, lives, ...coverage, system: evidence.habits };
-  const last = new Roster(facts, members, evidence.signs);
+  const last = new Roster(facts, evidence);
   const leaders = reignsOf(facts, members, { ...sources, roster: last });
   const voters = [...last.present].filter((member) => !last.learners.has(member)).length;
-  const roster = new Roster(facts, members, evidence.signs);
+  const roster = new Roster(facts, evidence);
   const areAllMembersKnown = roster.isWhole;
   const events = eventsOf(facts, members, { index, leaders, voters, areAllMembersKnown });
   const elections = findElections(facts, leaders, members.named);

@@ -2,9 +2,10 @@
 import { type Reign, type TimedFact, latestEnd } from "./log-history.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { systemNamed } from "../read/systems/index.ts";
-import { AGAIN_MS, type PlainElection } from "./elections.ts";
+import type { PlainElection } from "./elections.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
 import { STARTING_MS } from "./lives.ts";
+import { AT_ONCE_MS, RETRY_MS } from "../read/times.ts";
 
 export interface LeaderSources {
   readonly facts: readonly TimedFact[];
@@ -13,8 +14,6 @@ export interface LeaderSources {
   readonly members: Members;
 }
 
-/** A member logs which leader it lost within this time of starting an election. */
-const AT_ONCE_MS = 100;
 const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
 
 /** One for each election; undefined if there was no leader, or one may have gone unlogged. */
@@ -32,7 +31,7 @@ export function leadersBefore(
     const isEarlier = (reign: Reign | undefined): boolean =>
       reign !== undefined &&
       reign.from < at &&
-      !(reign.term === term && reign.leader === candidate && at - reign.from < AGAIN_MS);
+      !(reign.term === term && reign.leader === candidate && at - reign.from < RETRY_MS);
     while (isEarlier(reigns[next])) next += 1;
     const latest = reigns[next - 1];
     const failed = latest === seen ? elections[place - 1] : undefined;
@@ -40,7 +39,7 @@ export function leadersBefore(
     const { until = Infinity } = before ?? { until: -Infinity };
     const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
     const isLate =
-      at - Math.max((before && latestEnd(before)) ?? until, failed?.at ?? 0) > AGAIN_MS;
+      at - Math.max((before && latestEnd(before)) ?? until, failed?.at ?? 0) > RETRY_MS;
     const since = Math.max(at - AT_ONCE_MS, justAfter(latest?.from ?? -Infinity));
     const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
     const lost = name === undefined ? undefined : members.named(name);

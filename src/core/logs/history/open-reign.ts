@@ -8,9 +8,8 @@ import { Doubts } from "./doubts.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { Roster } from "./roster.ts";
+import { UNWITNESSED_MS } from "../read/times.ts";
 
-/** An unchallenged leader is believed for this long after the last line from any witness. */
-const UNWITNESSED_MS = 120_000;
 /** If more terms than this pass without a line about their elections, lines are missing. */
 const SKIPPED_TERMS = 2;
 

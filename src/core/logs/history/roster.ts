@@ -6,6 +6,7 @@ import { PerMember } from "../place/members/per-member.ts";
 import { groupBy } from "../../base/index.ts";
 import { CLOCK_ERROR_MS } from "../read/times.ts";
 import { majorityAmong } from "./majority.ts";
+import type { LogEvidence } from "../place/log-evidence.ts";
 
 export class Roster {
   /** Some line names all members, each once. Otherwise there may be more, or fewer. */
@@ -18,18 +19,21 @@ export class Roster {
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
   readonly #terms = new PerMember(() => ({ term: 0 }));
 
-  constructor(facts: readonly TimedFact[], { all, named }: Members, signs: readonly TimedSign[]) {
+  constructor(facts: readonly TimedFact[], { members, signs, habits }: LogEvidence) {
+    const { all, named } = members;
     this.#named = named;
     this.#lists = settledLists(besideElections(facts), named);
     const namesAll =
-      [...this.#lists.keys()].some((list) => isFinal(list, facts)) || hasWholeRound(facts);
+      [...this.#lists.keys()].some(
+        (list) => habits.listsMembers !== "one by one" || isFinal(list, facts),
+      ) || hasWholeRound(facts);
     this.isWhole = (namesAll && !mayCountTwice(facts, { all, named })) || wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false && later.some((list) => list.has(member));
     this.present = new Set(all.filter((member) => !joins(member)));
-    // Kafka lists its voters at each step, and a node with another list may ask them for votes.
-    if (first === undefined || facts[0]?.system !== "Kafka") return;
+    // A node that no list names may have another list, and ask these members for votes.
+    if (first === undefined || habits.listsMembers !== "always") return;
     const known = new Set(
       facts.flatMap(({ fact }) => (isBallot(fact) ? [] : othersIn(fact).map(named))),
     );
@@ -112,9 +116,9 @@ export class Roster {
   }
 }
 
-/** etcd builds its list up one member at a time, and pasted lines may end in the middle of that. */
+/** Lines may end while a list is still being built up. */
 function isFinal(list: TimedFact, facts: readonly TimedFact[]): boolean {
-  if (list.system !== "etcd" || (facts.at(-1)?.at ?? 0) - list.at >= CLOCK_ERROR_MS) return true;
+  if ((facts.at(-1)?.at ?? 0) - list.at >= CLOCK_ERROR_MS) return true;
   return facts
     .slice(facts.lastIndexOf(list))
     .some(

@@ -5,9 +5,7 @@ import type { LogMember, Members } from "../place/members/members.ts";
 import { NOTICED_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
 import { PerMember } from "../place/members/per-member.ts";
-
-/** A live member counts as reconnected if nobody logs losing it again for this long. */
-export const LOSS_MS = 60_000;
+import { REPEAT_MS } from "../read/times.ts";
 
 /** Only a running member causes these lines in another member's log. */
 export function isSignOfLife({ type }: KeptFact): boolean {
@@ -36,7 +34,7 @@ export function instantsOf(
     if (fact.type === "started") add(lives.lastLine(owner, at - 1) + lives.freshMs);
     const heard = heardIn(fact);
     if (heard !== undefined && !writesAt(named(heard), at + lives.freshMs)) add(at + lives.freshMs);
-    if (fact.type === "trouble" && fact.other !== undefined) add(at + LOSS_MS);
+    if (fact.type === "trouble" && fact.other !== undefined) add(at + REPEAT_MS);
     if (fact.type === "role" && candidacyMs !== undefined) instants.push(at + candidacyMs);
   });
   for (const member of all) {

@@ -10,11 +10,9 @@ import { Views } from "./views.ts";
 import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
 import type { ReignSources } from "./open-reign.ts";
 import { type MemberState, StatusLog, stateOf } from "./status-changes.ts";
-import { LOSS_MS, instantsOf, isSignOfLife } from "./status-instants.ts";
+import { instantsOf, isSignOfLife } from "./status-instants.ts";
 import { PerMember } from "../place/members/per-member.ts";
-
-/** A member that was not cut off hears of a new leader within this time. */
-const ELECTION_MS = 5_000;
+import { REPEAT_MS, SETTLE_MS } from "../read/times.ts";
 
 /** What the lines so far say of a member. */
 class Witnessed {
@@ -196,7 +194,7 @@ class StatusReader {
     // It may have restarted while we can't read its log.
     if (down !== undefined && !isUnfetched) return stateOf(member, "down", down.how);
     const { lost } = known;
-    const isLost = lost !== undefined && (at < lost.at + LOSS_MS || last < lost.at + LOSS_MS);
+    const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
     if (!writes && !isHeard) return stateOf(member, "unknown", why);
     const role = writes ? this.#roleOf(member, known, at) : undefined;
     if (role === "leader") return stateOf(member, "unknown", "abandoned");
@@ -214,7 +212,7 @@ class StatusReader {
       return stateOf(member, "unknown", "lost", role, term);
     // Its last sign may be that it stood against this leader.
     const { stoodAt, heardAt } = known;
-    const isRival = stoodAt > led.from - (stoodAt >= heardAt ? ELECTION_MS : 0);
+    const isRival = stoodAt > led.from - (stoodAt >= heardAt ? SETTLE_MS : 0);
     const mayFollow = !isRival || member.files.length > 0;
     return stateOf(member, "up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
   }
@@ -255,7 +253,7 @@ class StatusReader {
     // The logs that show the next leader would also have shown one in between.
     const next = this.#leaders[this.#nextReign];
     if (!isJustOver || next === undefined) return false;
-    const withinMs = next.leader.files.length > 0 ? NOTICED_MS : ELECTION_MS;
+    const withinMs = next.leader.files.length > 0 ? NOTICED_MS : SETTLE_MS;
     return next.from - (ended.until ?? 0) <= withinMs;
   }
 }

@@ -1,25 +1,26 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
 import { factRecord } from "../read/records/fact-record.ts";
-import { startsUp } from "../read/log-fact.ts";
+import { type Habits, startsUp } from "../read/log-fact.ts";
 import type { TimedFact } from "./log-history.ts";
 import { addressBook } from "../place/members/addresses.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { STARTING_MS } from "./lives.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { mapSome } from "../../base/index.ts";
-import { CLOCK_ERROR_MS } from "../read/times.ts";
 import { PerMember } from "../place/members/per-member.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, SETTLE_MS } from "../read/times.ts";
 
-/** RabbitMQ logs its start within this time after its Raft has started. */
-const [BOOT_MS, FIRST_BOOT_MS] = [10_000, 120_000];
-/** Two servers that connect to each other drop their spare routes within this time. */
-const SPARE_MS = 5_000;
 const ADDRESS = /^(.+):\d+$/;
 
 /** `facts`: in the order of time, which stays. */
-export function tidyFacts(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
-  const told = withConfirmedLeaders(withLastStepDown(withNoticedRoles(facts)));
-  return withTruePeers(withoutFalseLeaders(withProcessStarts(told), members), members);
+export function tidyFacts(
+  facts: readonly TimedFact[],
+  members: Members,
+  habits: Habits,
+): readonly TimedFact[] {
+  const roles = withNoticedRoles(facts);
+  const told = withConfirmedLeaders(habits.announcesStepDown ? withLastStepDown(roles) : roles);
+  return withTruePeers(withoutFalseLeaders(withProcessStarts(told, habits), members), members);
 }
 
 /** A program's word on its role counts only where Raft's own lines, which are timely, lack. */
@@ -53,7 +54,7 @@ function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
     ({ fact }) =>
       fact.type === "transferred" || (fact.type === "trouble" && fact.trouble === "lost-majority"),
   );
-  if (last === undefined || !["etcd", "hashicorp/raft"].includes(last.system)) return facts;
+  if (last === undefined) return facts;
   const place = facts.lastIndexOf(last);
   const own = facts.findLastIndex(
     ({ fact, owner }) => fact.type === "role" && owner === last.owner,
@@ -132,7 +133,7 @@ class OwnTerm {
 }
 
 /** Gives each process start exactly one `started` fact, before the other facts of that process. */
-function withProcessStarts(facts: readonly TimedFact[]): readonly TimedFact[] {
+function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonly TimedFact[] {
   const starts = besideElections(facts).filter(({ fact }) => startsUp(fact));
   if (starts.length === 0) return facts;
   // It has room for one more fact at each start, and is overwritten up to `length`.
@@ -148,14 +149,14 @@ function withProcessStarts(facts: readonly TimedFact[]): readonly TimedFact[] {
     const namesPeer =
       fact.type === "members" ? !fact.learners : fact.type === "mentions" && fact.other;
     if (namesPeer && stopping.has(owner)) return;
-    if (fact.trouble === "shutdown" && timed.system === "hashicorp/raft") stopping.add(owner);
+    if (fact.trouble === "shutdown" && habits.namesPeersOnExit) stopping.add(owner);
     else if (startsUp(fact)) stopping.delete(owner);
     const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
     const isLate = fact.type === "started" && fact.isLate === true;
     if (fact.type === "started") {
       // Several of its first lines may say so.
       const sinceMs = at - (startedAt.get(owner) ?? -Infinity);
-      if (waiting.has(owner) && sinceMs <= (isLate ? BOOT_MS : STARTING_MS)) return;
+      if (waiting.has(owner) && sinceMs <= (isLate ? NOTICE_MS : STARTING_MS)) return;
       startedAt.set(owner, at);
     }
     if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
@@ -181,7 +182,7 @@ function bootMsOf(start: TimedFact, facts: readonly TimedFact[]): number {
   const isOfFounding = ({ group, term = 0, fact }: TimedFact): boolean =>
     term <= 1 && fact.type !== "started" && (group === undefined || group.includes("metadata"));
   const next = facts.find((each) => each.owner === start.owner && !isOfFounding(each));
-  return next === start ? FIRST_BOOT_MS : BOOT_MS;
+  return next === start ? QUIET_MS : NOTICE_MS;
 }
 
 /** The index of the first fact that a new process logged before announcing its start. */
@@ -224,7 +225,8 @@ function withTruePeers(facts: readonly TimedFact[], members: Members): readonly 
     const peer = ownerOf(fact.other);
     if (fact.type === "reconnected") connectedAt.set(owner, at);
     if (fact.type === "pinged" && peer !== undefined) addresses.set(peer, fact.other);
-    const isSpare = fact.isRoute === true && at - (connectedAt.get(owner) ?? -Infinity) <= SPARE_MS;
+    const isSpare =
+      fact.isRoute === true && at - (connectedAt.get(owner) ?? -Infinity) <= SETTLE_MS;
     const isFormer = peer !== undefined && (addresses.get(peer) ?? fact.other) !== fact.other;
     if (peer === owner || isSpare || isFormer) return undefined;
     const named = { ...fact, other: peer?.names[0] ?? fact.other };

@@ -248,6 +248,12 @@ export interface LogSystem {
   readonly sharesAlarms?: true;
   /** A member that restarts doesn't log the leader that it hears of first. */
   readonly rejoinsSilently?: true;
+  /** A leader says that it steps down, and logs its new role in another line. */
+  readonly announcesStepDown?: true;
+  /** A leader that is shut down names its followers, as it does when it starts. */
+  readonly namesPeersOnExit?: true;
+  /** It logs its member list again for each member that it adds, or at each change of role. */
+  readonly listsMembers?: "one by one" | "always";
   /** Every follower logs each new leader. */
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */

@@ -12,3 +12,9 @@ export const RETRY_MS = 30_000;
 export const REPEAT_MS = 60_000;
 /** A complaint that a log has not repeated for this long is over. */
 export const QUIET_MS = 300_000;
+/** The lines about one step of Raft are this close together, also by two aligned clocks. */
+export const AT_ONCE_MS = 100;
+/** Members that are in touch hear of a new leader, or drop spare connections, within this time. */
+export const SETTLE_MS = 5_000;
+/** An unchallenged leader is believed for this long after the last line from any witness. */
+export const UNWITNESSED_MS = 120_000;

@@ -22,7 +22,8 @@ import {
 } from "./causes.ts";
 import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
 import { isCandidate, leadsOn, lonely, returnedOf } from "../../history/cut-off.ts";
-import { AGAIN_MS, type PlainElection } from "../../history/elections.ts";
+import { RETRY_MS } from "../../read/times.ts";
+import type { PlainElection } from "../../history/elections.ts";
 import { type FactIndex, firstFrom } from "../../history/fact-index.ts";
 import type {
   LogElection,
@@ -80,7 +81,7 @@ export function withReasons(
   // A member that led its own one-member cluster replaced nobody.
   const alone = sources.leaders.filter(({ isAlone }) => isAlone);
   const isAlone = ({ winner, at }: PlainElection): boolean =>
-    alone.some(({ leader, from }) => leader === winner && from >= at && from - at < AGAIN_MS);
+    alone.some(({ leader, from }) => leader === winner && from >= at && from - at < RETRY_MS);
   const own = all.filter(isAlone).map((election) => ({ ...election, ...ALONE }));
   const elections = all.filter((election) => !isAlone(election));
   const lostLeaders = leadersBefore(elections, sources);
@@ -105,7 +106,7 @@ export function withReasons(
 function doubted(cause: Cause, at: number, sources: ReasonSources): Cause {
   const doubt = sources.isTimeGuessed
     ? "a clock offset is a guess"
-    : lacksLines(sources, at - AGAIN_MS, at + AGAIN_MS) && "some lines could not be read";
+    : lacksLines(sources, at - RETRY_MS, at + RETRY_MS) && "some lines could not be read";
   return cause.isProven && doubt ? { ...cause, isProven: false, doubt } : cause;
 }
 
@@ -133,7 +134,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   const { leader } = before;
   const isSame = previous?.before === before && previous.election.winner === undefined;
   const wasAlone = isSame && previous.cause?.isAlone === true;
-  const isSoon = previous !== undefined && at - previous.election.at < AGAIN_MS;
+  const isSoon = previous !== undefined && at - previous.election.at < RETRY_MS;
   if (isSame && isSoon && !wasAlone && previous.cause !== undefined) {
     // A winner that the logs only hear of may have won that same term.
     const isHearsay = election.term === undefined && election.winner?.files.length === 0;

@@ -149,4 +149,5 @@ export const KAFKA: LogSystem = {
   complainsEveryMs: 15_000,
   looksLikeRaft: /\[RaftManager .*(?:transition|[vV]ote|\b[eE]lect|[cC]andidate|[lL]eader|resign)/,
   namesLeader: true,
+  listsMembers: "always",
 };

@@ -214,5 +214,7 @@ export const ETCD: LogSystem = {
       String.raw`go\.etcd\.io/etcd/server|\[PD:server:`,
   ),
   namesLeader: true,
+  announcesStepDown: true,
+  listsMembers: "one by one",
   sharesAlarms: true,
 };

@@ -295,6 +295,8 @@ export const HASHICORP: LogSystem = {
       "Error (?:starting agent: .*(?:Consul server|server setup)|initializing listener of type)",
   ),
   stepsDown: true,
+  announcesStepDown: true,
+  namesPeersOnExit: true,
   complainsEveryMs: 45_000,
   looksLikeRaft: new RegExp(
     String.raw`^(?:entering \w+ state|election [a-z]|heartbeat timeout|Node at \S+ \[|` +
