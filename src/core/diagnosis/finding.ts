@@ -79,6 +79,12 @@ export interface Occurrence extends Particulars {
   readonly links?: readonly FailingLink[];
   /** Of a partition. `members` are then those of all sides but the last. */
   readonly sides?: Sides | undefined;
+  /** Of a short fault that keeps coming back. */
+  readonly times?: readonly {
+    readonly member: string;
+    readonly from: number;
+    readonly until: number;
+  }[];
   readonly lastSigns?: readonly LastSign[];
 }
 

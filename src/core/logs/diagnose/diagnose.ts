@@ -21,6 +21,7 @@ import { lastSignOf } from "./last-sign.ts";
 import { findInReigns } from "./leadership.ts";
 import { findNoMajority } from "./no-majority.ts";
 import { findStated } from "./stated.ts";
+import { together } from "./together.ts";
 import { findUnreachable } from "./unreachable.ts";
 import { votersAt } from "../history/majority.ts";
 
@@ -83,7 +84,7 @@ function troublesIn(course: Course): Troubles {
   const causes = mostSpecific(
     found.map((each) => extended(each, { effect: each.effect ?? KINDS[each.kind].effect })),
   );
-  return { causes, outages: findNoMajority(course, causes) };
+  return { causes: together(causes, course), outages: findNoMajority(course, causes) };
 }
 
 /** Lines that don't say whom it happened to are probably about the member that others name. */
@@ -127,7 +128,7 @@ function mostSpecific(findings: readonly Finding[]): readonly Finding[] {
   const keepsOut = ({ kind }: Finding): boolean => KINDS[kind].effect === "no-vote";
   const rank = (finding: Finding): number =>
     ORDER.indexOf(finding.kind) + (keepsOut(finding) ? 0 : ORDER.length);
-  return [...groupBy(findings, ({ members }) => members[0]).values()].flatMap((own) => {
+  return [...groupBy(findings, ({ members }) => members.join("\n")).values()].flatMap((own) => {
     const kept: Finding[] = [];
     const causes: Finding[] = [];
     for (const ofKind of groupBy(

@@ -1,23 +1,22 @@
 /** Finds the problems that show in who led: two at once, many in a row, terms that start again. */
-import { mapSome } from "../../base/index.ts";
+import { during, mapSome } from "../../base/index.ts";
 import { type Finding, churnRuns } from "../../diagnosis/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
-import { NOTICED_MS } from "../history/lives.ts";
+import { NOTICED_MS, STARTING_MS } from "../history/lives.ts";
 import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Course, unlessLasting } from "./course.ts";
-import { QUIET_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import { evidenceOf } from "./evidence.ts";
 
-/** Somebody wanted these changes. */
+/** Somebody wanted these changes, or the leader's process ended: that is told by itself. */
 const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
   "transfer",
   "shutdown",
+  "stopped",
   "cluster-started",
   "removed",
 ]);
-/** A leader logs its win within this time of the others. */
-const WIN_MS = 2_000;
 
 /** `causes`: the problems of single members. */
 export function findInReigns(course: Course, causes: readonly Finding[]): readonly Finding[] {
@@ -27,7 +26,10 @@ export function findInReigns(course: Course, causes: readonly Finding[]): readon
 function winsOf(reigns: readonly Reign[], course: Course): readonly TimedSign[] {
   const wins = course.signs("leads");
   return mapSome(reigns, ({ leader, from }) => {
-    const near = wins.slice(firstFrom(wins, from - WIN_MS), firstFrom(wins, from + WIN_MS));
+    const near = wins.slice(
+      firstFrom(wins, from - CLOCK_ERROR_MS),
+      firstFrom(wins, from + CLOCK_ERROR_MS),
+    );
     return near.find(({ by }) => by === leader.name);
   });
 }
@@ -96,28 +98,38 @@ function restores(course: Course, causes: readonly Finding[]): readonly Finding[
   });
 }
 
-function churns(course: Course, causes: readonly Finding[]): readonly Finding[] {
+/** Rule 11: a handover, a shutdown, a restart or a removal is history, not instability. */
+function isOperated({ leader, from }: Reign, next: Reign, course: Course): boolean {
   const { elections } = course.history;
+  const own = elections.slice(firstFrom(elections, from + 1), firstFrom(elections, next.from + 1));
+  return (
+    own.some(({ cause }) => HANDOVERS.has(cause)) ||
+    course.statusAt(leader.name, next.from)?.life === "down" ||
+    course.next(`start ${leader.name}`, from + STARTING_MS) < next.from
+  );
+}
+
+function churns(course: Course, causes: readonly Finding[]): readonly Finding[] {
   const changes = course.reigns.filter((reign, index) => {
     const before = course.reigns[index - 1];
     if (before === undefined || reign.isResumed || (reign.term ?? Infinity) <= (before.term ?? -1))
       return false;
-    const own = elections.slice(
-      firstFrom(elections, before.from + 1),
-      firstFrom(elections, reign.from + 1),
-    );
-    return !own.some(({ cause }) => HANDOVERS.has(cause));
+    return !isOperated(before, reign, course);
   });
   return churnRuns(changes, ({ from }) => from).map((run) => {
     const [from, lastAt] = [run[0]?.from ?? 0, run.at(-1)?.from ?? 0];
-    const disks = causes.filter(
-      (cause) =>
-        cause.kind === "slow-disk" && cause.from <= lastAt && (cause.until ?? Infinity) >= from,
-    );
+    // A cause coincides with most of the changes.
+    const middle = run[Math.floor((run.length - 1) / 2)]?.from ?? from;
+    const near = during(causes, middle - NOTICE_MS, middle + NOTICE_MS);
+    const cuts = near.filter(({ times }) => times !== undefined);
+    const behind = cuts.length > 0 ? cuts : near.filter(({ kind }) => kind === "slow-disk");
+    const first = course.reignsBefore(from)[0]?.leader;
     return {
       kind: "churn",
       members: [],
-      others: [...new Set(disks.flatMap(({ members }) => members))],
+      others: [...new Set(behind.flatMap(({ members }) => members))],
+      detail: cuts.length > 0 ? "cuts" : undefined,
+      lostLeader: run.every(({ leader }) => leader === first) ? first?.name : undefined,
       from,
       until: course.now >= lastAt + QUIET_MS ? lastAt : undefined,
       count: run.length,

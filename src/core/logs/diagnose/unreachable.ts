@@ -4,25 +4,36 @@ import { type Finding, changeBetween, changeBy } from "../../diagnosis/index.ts"
 import type { FailingLink } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
-import { saidOf } from "../read/records/wording.ts";
 import { type Course, mayOutvote, unlessLasting } from "./course.ts";
-import { NOTICE_MS } from "../read/times.ts";
-import { countIn, evidenceOf } from "./evidence.ts";
-import { type Spell, TOGETHER_MS, failingLinks, isAnswer, overlapping } from "./failing-links.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
 import { isProbable } from "../read/signs/sign.ts";
-
-/** The others complain of a member that they have added within this time. */
-const ADDED_MS = 60_000;
+import { countIn, evidenceOf } from "./evidence.ts";
+import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
+import { type Absence, blamedFor } from "./failing-links.ts";
+import { partitionsIn } from "./partitions.ts";
 
 export function findUnreachable(course: Course): readonly Finding[] {
-  const spells = [...downtimes(course), ...failingLinks(course)];
-  return [...groupBy(spells, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values()]
-    .flatMap((own) => overlapping(own.toSorted((a, b) => a.from - b.from)))
+  const partitions = partitionsIn(course);
+  const across = new Set(partitions.flatMap(({ absences }) => absences.map(({ link }) => link)));
+  const rest = course.history.links.filter((link) => !across.has(link));
+  const all = [...downtimes(course), ...blamedFor(rest, course)];
+  const single = [
+    ...groupBy(all, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values(),
+  ]
+    .flatMap(overlapping)
     .flatMap(splitAtDowntime)
     .flatMap((episode) => findingOf(episode, course));
+  const split = partitions.flatMap(({ sides, absences }) =>
+    findingOf(absences, course).map((finding): Finding => {
+      const [members, others = []] = [sides.slice(0, -1).flat(), sides.at(-1)];
+      const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
+      return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
+    }),
+  );
+  return [...single, ...split];
 }
 
-function downtimes(course: Course): readonly Spell[] {
+function downtimes(course: Course): readonly Absence[] {
   const farewells = [...course.signs("sealed"), ...course.signs("unreachable")]
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
@@ -30,7 +41,7 @@ function downtimes(course: Course): readonly Spell[] {
     const own = farewells.filter(({ by }) => by === member);
     return course.downtimesOf(member).flatMap(({ at: from, until, how }) => {
       if (from > course.end) return [];
-      const sign = own[firstFrom(own, from - TOGETHER_MS)];
+      const sign = own[firstFrom(own, from - CLOCK_ERROR_MS)];
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
       // A server that is leaving may still win an election.
       const isLeaving =
@@ -47,54 +58,52 @@ function downtimes(course: Course): readonly Spell[] {
 }
 
 /** A member that was out of reach long before it went down had two problems. */
-function splitAtDowntime(spells: readonly Spell[]): readonly (readonly Spell[])[] {
-  const at = spells.find(({ how }) => how !== undefined)?.from ?? -Infinity;
-  if (at - (spells[0]?.from ?? 0) <= NOTICE_MS) return [spells];
-  const part = (from: number, until: number): readonly Spell[] =>
-    spells
-      .filter((spell) => spell.from < until && spell.until > from)
-      .map((spell) => ({
-        ...spell,
-        from: Math.max(from, spell.from),
-        until: Math.min(until, spell.until),
-        signs: spell.signs.filter((sign) => sign.lastAt >= from - TOGETHER_MS && sign.at < until),
+function splitAtDowntime(absences: readonly Absence[]): readonly (readonly Absence[])[] {
+  const at = absences.find(({ how }) => how !== undefined)?.from ?? -Infinity;
+  if (at - (absences[0]?.from ?? 0) <= NOTICE_MS) return [absences];
+  const part = (from: number, until: number): readonly Absence[] =>
+    absences
+      .filter((absence) => absence.from < until && absence.until > from)
+      .map((absence) => ({
+        ...absence,
+        from: Math.max(from, absence.from),
+        until: Math.min(until, absence.until),
+        signs: absence.signs.filter(
+          (sign) => sign.lastAt >= from - CLOCK_ERROR_MS && sign.at < until,
+        ),
       }));
   return [part(-Infinity, at), part(at, Infinity)];
 }
 
-function findingOf(spells: readonly Spell[], course: Course): readonly Finding[] {
-  const { member = "", from = 0 } = spells[0] ?? {};
-  const until = spells.reduce((last, spell) => Math.max(last, spell.until), from);
-  const current = spells.filter((spell) => until < Infinity || spell.until === until);
-  const downs = current.filter((spell) => spell.how !== undefined);
+function findingOf(absences: readonly Absence[], course: Course): readonly Finding[] {
+  const { member = "", from = 0 } = absences[0] ?? {};
+  const until = lastEnd(absences);
+  const current = absences.filter((absence) => until < Infinity || absence.until === until);
+  const downs = current.filter((absence) => absence.how !== undefined);
   const how = (
     until < Infinity ? downs.toSorted((a, b) => a.until - a.from - (b.until - b.from)) : downs
   ).at(-1)?.how;
-  const addedAt = how === undefined ? additionOf(member, from, course) : undefined;
+  // One that is down from the moment it is added has not stopped: it has yet to start.
+  const isNew = how === undefined || course.statusAt(member, from - 1)?.life === "absent";
+  const addedAt = isNew ? additionOf(member, from, course) : undefined;
   const isFirstStart =
     course.last(`writes ${member}`, from) === -Infinity ||
     (how === "sealed" &&
       course.last(`heard ${member}`, from) <= course.last(`start ${member}`, from));
   const since = addedAt ?? Math.max(from, isFirstStart ? course.last("start", until) : from);
   const settled = since + (course.isPaste ? NOTICE_MS / 2 : NOTICE_MS);
-  if (until <= (how === "stopped" ? from + TOGETHER_MS : settled)) return [];
-  const signs = spells.flatMap((spell) => spell.signs).toSorted((a, b) => a.at - b.at);
+  if (until <= (how === "stopped" && addedAt === undefined ? from + CLOCK_ERROR_MS : settled))
+    return [];
+  const signs = absences.flatMap((absence) => absence.signs).toSorted((a, b) => a.at - b.at);
   const ends = current.flatMap(({ link }) => (link ? [link.by, link.peer] : []));
   const others = [...new Set(ends)].filter((name) => name !== member);
   const own = signs.filter(({ peer }) => peer === member);
   const told = own.findLast(({ sign }) => (sign.fault ?? "closed") !== "closed") ?? own.at(-1);
-  const isSeenToClose = own.some(
-    ({ sign, at }) => sign.fault === "closed" && at < from + TOGETHER_MS,
+  const isSeen = absences.some(
+    ({ link }) => link !== undefined && Math.abs(link.began.earliest - from) < CLOCK_ERROR_MS,
   );
-  const wasSeen =
-    // Its author picks the lines of an excerpt. A higher term is one event, though.
-    (!course.isExcerpt || told?.sign.detail === "higher term") &&
-    Math.max(course.last(`heard ${member}`, from), course.last("start", from)) > -Infinity;
-  const mayBeOlder =
-    !isAnswer(told) && signs[0] !== undefined && isLateNews(signs[0], from, course);
-  const unsure = course.history.isInconclusive ? from : undefined;
-  const lastSeen = how === undefined ? lastSeenBefore(until, signs, course) : unsure;
-  const isSeen = !mayBeOlder && (how === undefined ? wasSeen : isSeenToClose);
+  const unsure = course.history.isInconclusive ? changeBetween(from, until) : undefined;
+  const last = absences.findLast(({ link }) => link?.until === until)?.link;
   const finding: Finding = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
@@ -102,7 +111,7 @@ function findingOf(spells: readonly Spell[], course: Course): readonly Finding[]
     from,
     until: unlessLasting(until),
     began: changeBy(from, isSeen || (how !== undefined && how !== "stopped")),
-    ended: lastSeen === undefined ? undefined : changeBetween(lastSeen, until),
+    ended: how === undefined ? last?.ended : unsure,
     count: countIn(signs),
     confidence:
       how === "stopped" || (signs.length > 0 && signs.every(({ sign }) => isProbable(sign)))
@@ -112,22 +121,15 @@ function findingOf(spells: readonly Spell[], course: Course): readonly Finding[]
     address: own.findLast(({ sign }) => sign.address)?.sign.address,
     hasLeft: until < Infinity && course.statusAt(member, until)?.life === "absent",
     forMs: until === Infinity ? silenceOf(member, from, course) : undefined,
-    wasLeader: course.leads(member, from - TOGETHER_MS),
+    wasLeader: course.leads(member, from - CLOCK_ERROR_MS),
     effect:
       how !== undefined || losesVote({ member, from, until, signs }, others, course)
         ? "no-vote"
         : "risk",
     evidence: evidenceOf(signs, course),
-    links: current.flatMap((spell) => linkOf(spell, course)),
+    links: current.flatMap((absence) => linkOf(absence, course)),
   };
   return [addedAt === undefined ? finding : notJoined(finding, addedAt, course)];
-}
-
-/** The first complaint may come well after the failure: a timeout does, and so does a retry. */
-function isLateNews(first: TimedSign, from: number, course: Course): boolean {
-  const isLate =
-    first.sign.fault === "timed out" || course.system?.retry?.test(saidOf(first)) === true;
-  return (isLate && first.at === from) || course.beginsAmid(first.by, from);
 }
 
 /** A leader may say for how long it has had no answer. */
@@ -137,21 +139,9 @@ function silenceOf(member: string, from: number, course: Course): number | undef
   return course.signsAbout(member).findLast(tells)?.sign.amount;
 }
 
-/** The last complaint, if no line has the time of the end. */
-function lastSeenBefore(
-  until: number,
-  own: readonly TimedSign[],
-  { history }: Course,
-): number | undefined {
-  const { facts, signs } = history;
-  const isLogged = [facts, signs].some((lines) => lines[firstFrom(lines, until)]?.at === until);
-  if (isLogged || own.length === 0) return undefined;
-  return own.reduce((last, { lastAt }) => Math.max(last, lastAt), -Infinity);
-}
-
 /** Whether a member that may be running is out of reach for the cluster, not just for `others`. */
 function losesVote(
-  { member, from, until, signs }: Spell,
+  { member, from, until, signs }: Absence,
   others: readonly string[],
   course: Course,
 ): boolean {
@@ -173,7 +163,7 @@ function losesVote(
 function additionOf(member: string, from: number, course: Course): number | undefined {
   const added = course.history.events.find(
     ({ type, member: { name }, at }) =>
-      type === "added" && name === member && Math.abs(from - at) <= ADDED_MS,
+      type === "added" && name === member && Math.abs(from - at) <= REPEAT_MS,
   );
   return added && course.next(`heard ${member}`, added.at) > from ? added.at : undefined;
 }
@@ -181,17 +171,15 @@ function additionOf(member: string, from: number, course: Course): number | unde
 function notJoined(finding: Finding, from: number, course: Course): Finding {
   const lines = course
     .signs("added")
-    .filter(({ peer, at }) => peer === finding.members[0] && at >= from - TOGETHER_MS);
+    .filter(({ peer, at }) => peer === finding.members[0] && at >= from - CLOCK_ERROR_MS);
   const evidence = [...evidenceOf(lines.slice(0, 1), course), ...finding.evidence];
   return { ...finding, kind: "not-joined", detail: "added", from, began: undefined, evidence };
 }
 
 /** Only what a running member reports. */
-function linkOf({ link, signs, until }: Spell, course: Course): readonly FailingLink[] {
+function linkOf({ link, signs, until }: Absence, course: Course): readonly FailingLink[] {
   if (link === undefined || signs.every(({ sign }) => isProbable(sign))) return [];
   const late = course.lastMoment(until);
   if (course.statusAt(link.by, late)?.life === "down") return [];
-  const faults = signs.flatMap(({ sign }) => sign.fault ?? []);
-  const fault = faults.findLast((each) => each !== "closed") ?? faults.at(-1);
-  return [{ from: link.by, to: link.peer, ...(fault !== undefined && { fault }) }];
+  return [{ from: link.by, to: link.peer, ...(link.fault && { fault: link.fault }) }];
 }

@@ -1,82 +1,113 @@
-/** Explains the elections of a member that was cut off: while it is away, and when it returns. */
-import type { Reign, TimedFact } from "./log-history.ts";
+/** Finds when members had no contact with a majority, because they were cut off or frozen. */
+import { during, groupBy } from "../../base/index.ts";
+import type { LinePlace } from "../read/log-reader.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import type { LogMember } from "../place/members/members.ts";
-import { BEFORE_MS, type Cause, removalsIn, troubles } from "../diagnose/elections/causes.ts";
-import type { PlainElection } from "./elections.ts";
-import type { FactIndex } from "./fact-index.ts";
+import { type FactIndex, firstReignFrom } from "./fact-index.ts";
+import { isSilent, lostPeers } from "./links.ts";
+import { type Lives, STARTING_MS } from "./lives.ts";
+import type { LogHistory, MemberEvent, TimedFact } from "./log-history.ts";
 
-/** Nobody won and the leader stayed alive, so the candidate had lost contact with it. */
-export function leadsOn(
-  { leader, until = Infinity, end }: Reign,
-  { at, winner }: PlainElection,
-  index: FactIndex,
-): boolean {
-  if (winner !== undefined || until <= at) return false;
-  const sign = index.next(leader, at);
-  return sign === undefined
-    ? until === Infinity
-    : sign.at <= until && sign.at < (end?.latest ?? until);
-}
+/** Assume at least this many voters, so that a single peer never counts as a majority. */
+const LEAST_VOTERS = 3;
+const EVIDENCE_LIMIT = 5;
 
-interface Moment {
-  readonly at: number;
+export interface CutSources {
   readonly index: FactIndex;
+  readonly lives: Lives;
+  /** How many have a vote at the end. */
+  readonly voters: number;
 }
 
-export function lonely(
-  candidates: readonly LogMember[],
-  leader: LogMember,
-  { at, index }: Moment,
-): Cause | undefined {
-  const [candidate] = candidates;
-  if (candidate === undefined) return undefined;
-  const near = [at - BEFORE_MS, at + BEFORE_MS] as const;
-  const removals = removalsIn(index.events(candidate, "membership", 0, at));
-  if (removals.length > 0) {
-    const what = `${candidate.name} did not know that it had been removed from the cluster`;
-    return { cause: "removed", culprit: candidate, what, isProven: true, evidence: removals };
-  }
-  const [own, others] = [index.own(candidate, ...near), index.about(candidate, ...near)].map(
-    (facts) => facts.filter(({ fact }) => fact.loss === "silent"),
-  );
-  const evidence = [...(own ?? []).slice(0, 2), ...(others ?? []).slice(0, 2)];
-  if (evidence.length === 0) return undefined;
-  // Both ends were running, and neither heard from the other.
-  const isProven = own?.length !== 0 && others?.length !== 0;
-  const isInferred = !isProven;
-  const alone = { culprit: candidate, isAlone: true, isProven } as const;
-  const steppedDown = troubles(index.own(candidate, at - BEFORE_MS, at), "lost-majority");
-  if (!isProven && steppedDown.length > 0) {
-    const what = `${candidate.name} had lost contact with the majority and stepped down`;
-    return { cause: "lost-majority", ...alone, what, evidence: steppedDown };
-  }
-  const had = isProven ? "had" : "probably had";
-  const what = `${candidate.name} ${had} no contact with ${leader.name}, which stayed leader`;
-  return { cause: "lost-contact", ...alone, what, isInferred, evidence };
+interface Cut {
+  readonly member: LogMember;
+  readonly from: number;
+  readonly until: number;
+  readonly lines: readonly LinePlace[];
 }
 
-/** A leader steps down when a member that was cut off rejoins with a higher term. */
-export function returnedOf(
-  { candidates, term }: PlainElection,
-  { leader, at, index }: Moment & { readonly leader: LogMember },
-): Cause | undefined {
-  const [candidate] = candidates;
-  if (candidate === undefined) return undefined;
-  const own = index.own(leader, at - BEFORE_MS, at + 1);
-  const signs = own.filter(({ fact }) => fact.type === "outdated" || fact.type === "was-requested");
-  const isProven = signs.length > 0;
-  // Without such a line it must be the leader itself that starts the next election.
-  if (!isProven && !own.some((line) => line.at >= at && isCandidate(line))) return undefined;
-  const evidence = isProven
-    ? signs
-    : index.own(candidate, at - BEFORE_MS, at).filter((line) => isCandidate(line));
-  const inTerm = term === undefined ? "a higher term" : `term ${term}`;
-  const isInferred = !isProven;
-  const back = `${candidate.name} ${isProven ? "" : "probably "}rejoined with ${inTerm}`;
-  const what = `${back}, forcing ${leader.name} to step down`;
-  return { cause: "returned", culprit: candidate, what, isProven, isInferred, evidence };
+export function cutsIn(history: LogHistory, sources: CutSources): readonly MemberEvent[] {
+  const { lives } = sources;
+  // A member that starts again was down, not cut off.
+  const ran = ({ member, from, until }: Cut): boolean =>
+    lives.nextStart(member, from - STARTING_MS) >= until && !lives.downtimeAt(member, from);
+  const said = withoutLeader(history, sources).filter(ran);
+  // Its own word dates a cut best. Links tell of the same one late.
+  const cuts = [
+    said.filter(({ from, until }) => until > from),
+    withoutPeers(history, sources).filter(ran),
+    said.filter(({ from, until }) => until === from),
+  ].reduce((known, more) => {
+    const byMember = groupBy(known, ({ member }) => member);
+    const isNew = ({ member, from, until }: Cut): boolean =>
+      during(byMember.get(member) ?? [], from - NOTICE_MS / 2, until + NOTICE_MS / 2).length === 0;
+    return known.concat(more.filter(isNew));
+  });
+  return cuts.map(({ member, from: at, until, lines }) => {
+    const evidence = lines.slice(0, EVIDENCE_LIMIT).map(({ file, line }) => ({ file, line }));
+    const isOver = until > at && until < Infinity;
+    return { type: "lost-contact", member, at, ...(isOver && { until }), evidence };
+  });
 }
 
-export function isCandidate({ fact }: TimedFact): boolean {
-  return fact.type === "role" && (fact.role === "candidate" || fact.role === "pre-candidate");
+/** So many of its links were silent at once that the rest made no majority. */
+function withoutPeers(history: LogHistory, { voters }: CutSources): readonly Cut[] {
+  const { members, links, ends, areAllMembersKnown } = history;
+  // One log may know a peer by two names, and two peers are no majority of five.
+  if ((ends.size < 2 && !areAllMembersKnown) || history.isInconclusive) return [];
+  const least = Math.ceil(Math.max(voters, LEAST_VOTERS) / 2);
+  const steps = lostPeers(links.filter(isSilent));
+  return members.flatMap((member) => {
+    const cuts: (Cut & { until: number })[] = [];
+    for (const { at, count, link } of steps.get(member.name) ?? []) {
+      const open = cuts.at(-1);
+      if (open?.until !== Infinity) {
+        if (count >= least) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
+      } else if (count < least && at < Infinity) open.until = link.ended?.earliest ?? at;
+    }
+    return cuts;
+  });
+}
+
+/** A member lost a leader that stayed leader, or a leader could not reach a majority. */
+function withoutLeader({ facts, leaders }: LogHistory, { index, voters }: CutSources): Cut[] {
+  const wasLeftOut = ({ owner, at }: TimedFact, backAt: number): boolean => {
+    if (backAt - at < STARTING_MS) return false;
+    const { leader = owner, until = Infinity } = leaders[firstReignFrom(leaders, at) - 1] ?? {};
+    // Otherwise it was only the first to notice that the leader had failed.
+    const ledOn =
+      until > backAt ||
+      ((index.next(leader, at + STARTING_MS)?.at ?? Infinity) <= until &&
+        index.events(leader, "stall", at, backAt).every(isLateHeartbeat));
+    // If its requests reached a majority all the time, only the link to the leader has failed.
+    const heardBy = index
+      .about(owner, at + STARTING_MS, backAt - STARTING_MS)
+      .flatMap((answer) => (answer.fact.type === "pre-voted" ? answer.owner : []));
+    const reached = new Set(heardBy).size + 1;
+    return leader !== owner && ledOn && 2 * reached <= Math.max(voters, LEAST_VOTERS);
+  };
+  const alone = new Map<LogMember, TimedFact>();
+  const cuts: Cut[] = [];
+  facts.forEach((timed) => {
+    const { fact, owner: member, at } = timed;
+    const isLost =
+      (fact.type === "follows" && fact.leader === undefined) ||
+      (fact.type === "trouble" && fact.trouble === "lost-majority");
+    if (isLost && !alone.has(member)) alone.set(member, timed);
+    const wins = fact.type === "role" && fact.role === "leader";
+    const lost = wins || (fact.type === "follows" && !isLost) ? alone.get(member) : undefined;
+    if (lost === undefined) return;
+    alone.delete(member);
+    if (lost.fact.type !== "trouble" && !wasLeftOut(lost, at)) return;
+    // Some systems don't log whom they follow, so nothing shows when the member was back.
+    const isUnsaid =
+      wins && (leaders[firstReignFrom(leaders, at) - 1]?.leader ?? member) !== member;
+    const lines = isUnsaid ? [lost] : [lost, timed];
+    cuts.push({ member, from: lost.at, until: isUnsaid ? lost.at : at, lines });
+  });
+  return cuts;
+}
+
+function isLateHeartbeat({ fact }: TimedFact): boolean {
+  return fact.type === "trouble" && fact.trouble === "late-heartbeat";
 }

@@ -1,5 +1,4 @@
-/** Finds which members were restarted, cut off, added or removed. */
-import { type CutSources, cutsIn } from "./lost-contact.ts";
+/** Finds which members were started, restarted, added or removed. */
 import type { FactIndex } from "./fact-index.ts";
 import type { MemberEvent, TimedFact } from "./log-history.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
@@ -8,16 +7,24 @@ import { besideElections } from "../read/records/fact-kinds.ts";
 
 export function eventsOf(
   facts: readonly TimedFact[],
-  { named, all }: Members,
-  sources: Omit<CutSources, "named" | "starts" | "writers">,
+  { named }: Members,
+  index: FactIndex,
+  renewsIds = false,
 ): readonly MemberEvent[] {
-  const starts = startsIn(facts, sources.index).toSorted((a, b) => a.at - b.at);
-  const writers = all.filter(({ files }) => files.length > 0).length;
-  return [
-    ...starts,
-    ...changesIn(facts, named, starts),
-    ...cutsIn(facts, { ...sources, named, starts, writers }),
-  ].toSorted((a, b) => a.at - b.at);
+  const starts = startsIn(facts, index);
+  const changes = changesIn(facts, named, starts, renewsIds);
+  // A member that was added while its log was silent is a new one under the old name.
+  const renewed = starts.map((start): MemberEvent => {
+    const { member, until: at = start.at, evidence } = start;
+    const isNew =
+      renewsIds &&
+      changes.some(
+        (each) =>
+          each.type === "added" && each.member === member && each.at > start.at && each.at < at,
+      );
+    return isNew ? { type: "started", member, at, evidence: evidence.slice(-1) } : start;
+  });
+  return [...renewed, ...changes].toSorted((a, b) => a.at - b.at);
 }
 
 const placeOf = ({ file, line }: TimedFact): { readonly file: string; readonly line: number } => ({
@@ -47,6 +54,7 @@ function changesIn(
   facts: readonly TimedFact[],
   named: Members["named"],
   starts: readonly MemberEvent[],
+  renewsIds: boolean,
 ): readonly MemberEvent[] {
   const known = new Set<string>();
   const hasLed = facts.find(({ fact }) => fact.type === "role" && fact.role === "leader")?.at;
@@ -57,8 +65,7 @@ function changesIn(
     const { fact, owner, at } = timed;
     if (fact.type !== "added" && fact.type !== "removed") return [];
     const member = named(fact.other);
-    // A member that is replaced keeps its name, and gets a new id.
-    const key = `${fact.type}\n${timed.system === "etcd" ? fact.other : member.name}`;
+    const key = `${fact.type}\n${renewsIds ? fact.other : member.name}`;
     if (known.has(key)) return [];
     known.add(key);
     // Ignore the founding members, and the changes that a member replays at startup.

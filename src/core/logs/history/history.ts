@@ -5,6 +5,8 @@ import { endsOf } from "../place/members/member-ends.ts";
 import { plainFact } from "../read/records/fact-record.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { findElections } from "./elections.ts";
+import { type CutSources, cutsIn } from "./cut-off.ts";
+import { linksIn } from "./links.ts";
 import { eventsOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
 import { doubtOfComplaints, doubtOfSearch, hasOnlyComplaints } from "../read/filtered-lines.ts";
@@ -51,6 +53,7 @@ export function plainHistory(history: LogHistory): LogHistory {
       ...rest,
       place: { file, line },
     })),
+    links: history.links.map((link) => ({ ...link, signs: link.signs.map(plainSign) })),
     elections: elections.map((election) => ({
       ...election,
       evidence: election.evidence.map(({ file, line }) => ({ file, line })),
@@ -89,7 +92,7 @@ export function historyIn(
   const voters = [...last.present].filter((member) => !last.learners.has(member)).length;
   const roster = new Roster(facts, evidence);
   const areAllMembersKnown = roster.isWhole;
-  const events = eventsOf(facts, members, { index, leaders, voters, areAllMembersKnown });
+  const events = eventsOf(facts, members, index, evidence.habits.renewsIds);
   const elections = findElections(facts, leaders, members.named);
   const signs = signsBeside(facts, evidence);
   const end = historyEnd({ facts, ends });
@@ -131,8 +134,17 @@ export function historyIn(
     missing,
     ...(caveat !== undefined && { caveat }),
     conditions: [],
+    links: [],
   };
-  return withProblemsAsCauses({ ...history, conditions: conditionsIn(new Course(history, 0)) });
+  return withProblemsAsCauses(withFaults(history, { index, lives, voters }));
+}
+
+/** How long a fault lasted depends on who led and who ran. */
+function withFaults(rest: LogHistory, sources: CutSources): LogHistory {
+  const course = new Course(rest, 0);
+  const history = { ...rest, conditions: conditionsIn(course), links: linksIn(course) };
+  const events = [...history.events, ...cutsIn(history, sources)];
+  return { ...history, events: events.toSorted((a, b) => a.at - b.at) };
 }
 
 type AsSet = Exclude<keyof LogEvidence & keyof LogHistory, "members" | "facts" | "signs">;

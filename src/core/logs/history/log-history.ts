@@ -2,6 +2,7 @@
 import type { MemberSettings } from "../../diagnosis/index.ts";
 import type { Clocks } from "../place/clocks/clocks.ts";
 import type { StepBack } from "../place/clocks/steps-back.ts";
+import type { Link } from "./links.ts";
 import type { AllGroups } from "./groups/all-groups.ts";
 import type { LogRole } from "../read/log-fact.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
@@ -196,6 +197,8 @@ export interface LogHistory {
   /** Who was restarted, cut off, added or removed. */
   readonly events: readonly MemberEvent[];
   readonly conditions: readonly Condition[];
+  /** Which links failed, in the order of time. */
+  readonly links: readonly Link[];
   readonly gaps: readonly MemberGap[];
   /** The Raft group that this is about, and the others, those with most elections first. */
   readonly group?: string;

@@ -241,6 +241,8 @@ export interface LogSystem {
   readonly complainsEveryMs?: number;
   /** In a complaint, it shows that earlier attempts have failed too. */
   readonly retry?: RegExp;
+  /** A member that is added again keeps its name, but is a new one with a new id. */
+  readonly renewsIds?: true;
   /** Lines that look like this system's Raft; those that match no pattern are counted. */
   readonly looksLikeRaft: RegExp;
   readonly groups?: GroupNaming;

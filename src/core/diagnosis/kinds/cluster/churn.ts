@@ -1,6 +1,7 @@
 /**
  * Leaders keep changing. `count`: the changes, within `forMs`. `others`: the member whose slow disk
- * probably caused them.
+ * probably caused them, or with `detail: "cuts"` those that kept being cut off. `lostLeader`: it
+ * won each time.
  */
 import { duration } from "../../../base/index.ts";
 import { formatDuration } from "../../../stream/analysis/index.ts";
@@ -33,20 +34,22 @@ export const CHURN: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
 
-  words({ count, forMs = 0, them, when }) {
-    const because = them === "" ? "" : `, probably because of the disk of ${them}`;
-    return {
-      brief: "leaders keep changing",
-      label: "leaders keep changing",
-      sentence:
-        `the leader changed ${count} times in ${formatDuration(duration(forMs))} ` +
-        `${when}${because}.`,
-    };
+  words({ count, forMs = 0, them, when, detail, lostLeader, setup }) {
+    const cause = detail === "cuts" ? `${them} kept being cut off` : `of the disk of ${them}`;
+    const because = them === "" ? "" : `, probably because ${cause}`;
+    const [brief, what] =
+      lostLeader === undefined
+        ? ["leaders keep changing", "changed"]
+        : ["elections keep recurring", `${setup.nameOf(lostLeader)} had to be re-elected`];
+    const often = `${count} times in ${formatDuration(duration(forMs))}`;
+    return { brief, label: brief, sentence: `the leader ${what} ${often} ${when}${because}.` };
   },
   next: (found) =>
     step(
-      "See if the leader still changes. Look for slow disks, busy processors, or an " +
-        "election timeout that is short for this network.",
+      found.detail === "cuts"
+        ? "Once the links hold, see if the leader still changes."
+        : "See if the leader still changes. Look for slow disks, busy processors, or an " +
+            "election timeout that is short for this network.",
       metric(found, "leader_changes_seen"),
       etcdPage(found, "tuning/"),
     ),

@@ -4,9 +4,10 @@
  * only shows by its elections, `higher term` if by its term. From a bridge: `unanswered` if only
  * the bridge is known to miss it, `all` if no member answers the bridge. From members that
  * report themselves: `no reports` if theirs have stopped, `no messages` if they fell silent.
- * With `sides`, it is a partition.
+ * With `sides`, it is a partition; with `times`, a cut that keeps coming back. `everybody`: it
+ * lost all `others` at once, and only its own log tells of it.
  */
-import { displayText, listOf, plural } from "../../../base/index.ts";
+import { displayText, groupBy, listOf, plural } from "../../../base/index.ts";
 import type { NextStep } from "../../../stream/protocol/index.ts";
 import {
   etcdPage,
@@ -86,6 +87,23 @@ function partitionWords(found: Case): ProblemWords | undefined {
   };
 }
 
+function repeatWords({ times, who, members, setup }: Case): ProblemWords | undefined {
+  if (times === undefined) return undefined;
+  const shown = times.slice(-6);
+  const lists = [...groupBy(shown, ({ member }) => member)].map(([member, own]) => {
+    const spans = own.map(({ from, until }) => `${setup.time(from)} to ${setup.time(until)}`);
+    return `${members.length > 1 ? `${setup.nameOf(member)} ` : ""}${spans.join(", ")}`;
+  });
+  const latest = shown.length < times.length ? ", most recently" : "";
+  return {
+    brief: `${who} ${plural(members.length, "keeps", "keep")} losing contact`,
+    label: "keeps losing contact",
+    sentence:
+      `${who} ${plural(members.length, "was", "were")} probably cut off from the others ` +
+      `${times.length} times${latest}: ${lists.join("; ")}.`,
+  };
+}
+
 function partitionStep({ sides, setup }: Case, page: string | undefined): NextStep | undefined {
   const [near, far] = [sides?.[0]?.[0], sides?.at(-1)?.[0]];
   if (near === undefined || far === undefined) return undefined;
@@ -113,6 +131,12 @@ function indirectWords(found: Case): ProblemWords | undefined {
       `although ${them || "others"} had a leader. It probably wasn't hearing from the leader.`;
     return { brief: `${who} has probably lost the leader`, label: "probably cut off", sentence };
   }
+  if (detail === "everybody") {
+    const sentence =
+      `${who} ${tense("has ", "")}had no answer in time from ${them} ${when}. ` +
+      `It lost them at once, so the fault may well be its own.`;
+    return { brief: `${who} has lost all its peers`, label: "lost all its peers", sentence };
+  }
   if (detail === "all") {
     const unsure = tense(" The cluster may be down, or Raftglass may be cut off from it.", "");
     const sentence = `No member ${tense("has answered", "answered")} ${when}.${unsure}`;
@@ -125,9 +149,21 @@ function indirectWords(found: Case): ProblemWords | undefined {
   return { brief: `${who} doesn't answer`, label: "no answer", sentence };
 }
 
-/** Where only the source is known to miss the member. */
+/** Where no single connection is known to fail. */
 function indirectStep(found: Case, page: string | undefined): NextStep | undefined {
   const { who, detail } = found;
+  if (found.times !== undefined)
+    return step(
+      `Look for packet loss or firewall changes on the peer port of ${who} at those times.`,
+      tryPort(found.settings.peerAddress),
+      page,
+    );
+  if (detail === "everybody")
+    return step(
+      `Look at ${who} first: its network, its load, a paused VM. The others may have a new ` +
+        `leader, so ask one of them.`,
+      status({ ...found, members: found.others ?? [], settings: {} }),
+    );
   if (detail === "all" || detail === "unanswered")
     return step(
       "Ask the members for their state from another machine.",
@@ -161,7 +197,7 @@ export const UNREACHABLE: KindOfProblem = {
 
   words(found) {
     const { who, them, detail, address, when, at, tense, wasLeader, effect, until, setup } = found;
-    const indirect = partitionWords(found) ?? indirectWords(found);
+    const indirect = partitionWords(found) ?? repeatWords(found) ?? indirectWords(found);
     if (indirect !== undefined) return indirect;
     const leader = wasLeader === true ? `${who}, the leader,` : who;
     const then = found.hasLeft === true ? "It was dropped from the member list" : "It was back";

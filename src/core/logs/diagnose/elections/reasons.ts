@@ -21,9 +21,8 @@ import {
   unreachable,
 } from "./causes.ts";
 import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
-import { isCandidate, leadsOn, lonely, returnedOf } from "../../history/cut-off.ts";
-import { RETRY_MS } from "../../read/times.ts";
-import type { PlainElection } from "../../history/elections.ts";
+import { isCandidate, leadsOn, lonely, returnedOf } from "./returns.ts";
+import { AGAIN_MS, type PlainElection } from "../../history/elections.ts";
 import { type FactIndex, firstFrom } from "../../history/fact-index.ts";
 import type {
   LogElection,

@@ -217,4 +217,5 @@ export const ETCD: LogSystem = {
   announcesStepDown: true,
   listsMembers: "one by one",
   sharesAlarms: true,
+  renewsIds: true,
 };

@@ -1,0 +1,83 @@
+/** Finds the links that failed together, between members that ran on both sides. */
+import { during } from "../../base/index.ts";
+import { sidesOf } from "../../diagnosis/index.ts";
+import type { Sides } from "../../stream/protocol/index.ts";
+import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
+import { type Link, isAnswer, lastEnd, overlapping } from "../history/links.ts";
+import type { Course } from "./course.ts";
+import { type Absence, absenceOf } from "./failing-links.ts";
+
+export interface Partition {
+  readonly sides: Sides;
+  /** One for each link between the sides, in the order of time. */
+  readonly absences: readonly Absence[];
+}
+
+/** Those with more than one member apart. A single one is found by blaming its links. */
+export function partitionsIn(course: Course): readonly Partition[] {
+  const isDown = (name: string, at: number): boolean => course.statusAt(name, at)?.life === "down";
+  const links = course.history.links.filter(
+    ({ peer, from, fault, signs }) =>
+      fault !== "closed" &&
+      !isAnswer(signs[0]) &&
+      course.isMember(peer) &&
+      !isDown(peer, from + CLOCK_ERROR_MS),
+  );
+  const onsets = links.map((link) => {
+    return { from: link.from, until: Math.min(link.until, link.from + RETRY_MS), link };
+  });
+  const taken = new Set<Link>();
+  return overlapping(onsets).flatMap((burst) => {
+    const together = mostAtOnce(burst.flatMap(({ link }) => (taken.has(link) ? [] : link)));
+    const at = together.at(-1)?.from ?? 0;
+    const sides = sidesAt(together, at, course);
+    if (sides.slice(0, -1).flat().length < 2) return [];
+    const places = new Map(sides.flatMap((side, place) => side.map((name) => [name, place])));
+    const across = (link: Link): Absence | readonly [] => {
+      const order = (places.get(link.by) ?? NaN) - (places.get(link.peer) ?? NaN);
+      return order && !taken.has(link)
+        ? absenceOf(order < 0 ? link.by : link.peer, link, course)
+        : [];
+    };
+    // The links of a member that dies meanwhile say nothing of the end.
+    const until = lastEnd(
+      together.flatMap((link) => {
+        const deaths = [link.by, link.peer].flatMap((name) => course.downtimesOf(name));
+        const ends = deaths.flatMap((death) => (death.at > at ? death.at : []));
+        return across({ ...link, until: Math.min(link.until, ...ends) });
+      }),
+    );
+    const absences = during(links, at, until)
+      .flatMap(across)
+      .map((absence) => ({ ...absence, until: Math.min(absence.until, until) }));
+    for (const { link } of absences) if (link !== undefined) taken.add(link);
+    return { sides, absences };
+  });
+}
+
+/** Those that fail at the moment when most do. `links`: in the order of time. */
+function mostAtOnce(links: readonly Link[]): readonly Link[] {
+  const ends = links.map(({ until }) => until).toSorted((a, b) => a - b);
+  let [over, most, peak] = [0, 0, -Infinity];
+  links.forEach(({ from }, index) => {
+    while ((ends[over] ?? Infinity) <= from) over += 1;
+    if (index + 1 - over > most) [most, peak] = [index + 1 - over, from];
+  });
+  return links.filter(({ from, until }) => from <= peak && peak < until);
+}
+
+/** The largest is last, or the one with the leader. One that does not complain may be down. */
+export function sidesAt(links: readonly Link[], at: number, course: Course): Sides {
+  const members = [...new Set(links.flatMap(({ by, peer }) => [by, peer]))];
+  const witnesses = new Set(links.map(({ by }) => by));
+  const leader = course.reignAt(Math.min(at + RETRY_MS, course.lastMoment(lastEnd(links))))?.leader;
+  const leads = (side: readonly string[]): number => Number(side.includes(leader?.name ?? ""));
+  return (
+    sidesOf(
+      members,
+      links.map(({ by, peer }) => ({ from: by, to: peer })),
+    ) ?? []
+  )
+    .filter((side) => side.some((name) => witnesses.has(name)))
+    .toSorted((a, b) => a.length - b.length || leads(a) - leads(b));
+}

@@ -1,0 +1,130 @@
+/** Joins the findings that have one fault behind them. */
+import { compareNames, during, groupBy } from "../../base/index.ts";
+import { type Finding, changeBy } from "../../diagnosis/index.ts";
+import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
+import { firstFrom } from "../history/fact-index.ts";
+import { isSilent, lastEnd, overlapping } from "../history/links.ts";
+import type { Course } from "./course.ts";
+import { evidenceOf } from "./evidence.ts";
+
+/** So many short cuts are no accident. */
+const REPEATS = 3;
+
+/** A finding, and those that it replaces. */
+type Joined = readonly [whole: Finding, parts: readonly Finding[]];
+
+/**
+ * Rule 12: links that fail together are one problem, and so is a cut that keeps coming back. What
+ * only fits the trouble, and began with it, is no cause beside it. `partitionsIn` finds the sides.
+ */
+export function together(findings: readonly Finding[], course: Course): readonly Finding[] {
+  return [lostEverybody, repeatedCuts].reduce((all, join) => {
+    const joined = join(all, course);
+    const replaced = new Set(joined.flatMap(([, parts]) => parts));
+    return [...all.filter((each) => !replaced.has(each)), ...joined.map(([whole]) => whole)];
+  }, findings);
+}
+
+/** A member that had a leader hears from nobody, and no other log says who is at fault. */
+function lostEverybody(findings: readonly Finding[], course: Course): readonly Joined[] {
+  const unconfirmed = findings.filter(
+    ({ kind, detail, members: [peer], others = [], links = [], from }) =>
+      others.length === 1 &&
+      peer !== undefined &&
+      course.endOf(peer) === -Infinity &&
+      (kind === "slow-network"
+        ? detail === "unanswered"
+        : kind === "unreachable" &&
+          links.some(({ fault }) => isSilent({ fault })) &&
+          [RETRY_MS, NOTICE_MS, 1].some((ms) => course.reignAt(from - ms) !== undefined)),
+  );
+  return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
+    overlapping(own.map((part) => ({ from: part.from, until: part.from + NOTICE_MS / 2, part })))
+      .map((burst) => burst.map(({ part }) => part))
+      .flatMap((parts): readonly Joined[] => {
+        const [first] = parts;
+        const lost = new Set(parts.flatMap(({ members }) => members));
+        if (first === undefined || lost.size < 2) return [];
+        const isLeft = ({ name }: { readonly name: string }): boolean =>
+          name !== member &&
+          !lost.has(name) &&
+          course.statusAt(name, first.from)?.life !== "absent";
+        const ends = parts.flatMap(({ until }) => until ?? []);
+        if (course.history.members.some(isLeft) || ends.length % parts.length > 0) return [];
+        const whole: Finding = {
+          ...first,
+          kind: "unreachable",
+          detail: "everybody",
+          effect: "risk",
+          members: [member],
+          others: [...lost].toSorted(compareNames),
+          began: changeBy(first.from),
+          count: parts.reduce((sum, { count }) => sum + count, 0),
+          evidence: parts.flatMap(({ evidence }) => evidence.slice(0, 1)),
+          links: parts.flatMap(({ links = [] }) => links),
+        };
+        return [[whole, parts]];
+      }),
+  );
+}
+
+function repeatedCuts(findings: readonly Finding[], course: Course): readonly Joined[] {
+  const sorted = findings.toSorted((a, b) => a.from - b.from);
+  const isSymptom = ({ kind, confidence, detail }: Finding): boolean =>
+    kind === "unreachable"
+      ? detail !== "stopped" && detail !== "shutdown"
+      : kind === "slow-network" || (kind === "slow-disk" && confidence === "probable");
+  const cuts = course.history.events.flatMap(({ type, member: { name }, at, until = Infinity }) => {
+    if (type !== "lost-contact" || until - at > REPEAT_MS) return [];
+    // The others went on without it, and nothing else was wrong with it or with their leader.
+    const leader = [at, until - 1]
+      .map((time) => course.reignAt(time)?.leader.name ?? name)
+      .find((each) => each !== name);
+    const explains = (each: Finding): boolean =>
+      !isSymptom(each) && each.members.some((one) => one === name || one === leader);
+    if (leader === undefined || during(sorted, at, until).some(explains)) return [];
+    return { from: at, until: until + QUIET_MS, cut: { member: name, from: at, until } };
+  });
+  const again = [...groupBy(cuts, ({ cut }) => cut.member).values()]
+    .flatMap(overlapping)
+    .filter((own) => own.length > 1);
+  return overlapping(again.flat()).flatMap((run): readonly Joined[] => {
+    if (run.length < REPEATS) return [];
+    const times = run.map(({ cut }) => cut);
+    const [from, until] = [run[0].from, lastEnd(times)];
+    const members = [...new Set(times.map(({ member }) => member))];
+    const parts = during(sorted, from, until).filter(
+      (each) =>
+        isSymptom(each) &&
+        (each.kind === "unreachable"
+          ? (each.until ?? Infinity) <= until + REPEAT_MS &&
+            during(times, each.from, each.until).some((cut) => each.members.includes(cut.member))
+          : during(times, each.from).length > 0),
+    );
+    const [complaints = [], requests = []] = (["unreachable", "no-majority"] as const).map(
+      (kind) => {
+        const all = course.signs(kind);
+        return all
+          .slice(firstFrom(all, from), firstFrom(all, until))
+          .filter(({ by, peer = by }) => members.includes(by) || members.includes(peer));
+      },
+    );
+    const quoted = evidenceOf(complaints.length > 0 ? complaints : requests, course);
+    const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
+    // It is over once the next cut is well overdue.
+    const overdue = until + Math.min(QUIET_MS, (3 * (until - from)) / times.length);
+    const whole: Finding = {
+      kind: "unreachable",
+      effect: "risk",
+      members,
+      from,
+      began: changeBy(from),
+      until: course.now > overdue ? until : undefined,
+      times,
+      count: times.length,
+      confidence: "probable",
+      evidence: beside === undefined ? quoted : [...quoted.slice(0, 1), ...beside],
+    };
+    return [[whole, parts]];
+  });
+}

@@ -1,0 +1,229 @@
+/** Works out which links failed, and from when to when. Members go by their names. */
+import { entryOf, groupBy } from "../../base/index.ts";
+import { type When, changeBetween, changeBy } from "../../diagnosis/index.ts";
+import type { LinkFault } from "../../stream/protocol/index.ts";
+import { saidOf } from "../read/records/wording.ts";
+import { isProbable } from "../read/signs/sign.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
+import { hostOf } from "../place/members/addresses.ts";
+import type { Course } from "../diagnose/course.ts";
+import type { CourseEvent } from "../diagnose/course-events.ts";
+import { firstFrom } from "./fact-index.ts";
+import { NOTICED_MS } from "./lives.ts";
+import type { MemberEvent, TimedSign } from "./log-history.ts";
+
+export interface Period {
+  readonly from: number;
+  /** Infinite while it lasts. */
+  readonly until: number;
+}
+
+/** A time in which `by` could not reach `peer`. */
+export interface Link extends Period {
+  readonly by: string;
+  readonly peer: string;
+  readonly began: When;
+  /** Where no line shows the end. */
+  readonly ended: When | undefined;
+  /** The last error that says more than that a connection was closed. */
+  readonly fault: LinkFault | undefined;
+  readonly signs: readonly TimedSign[];
+}
+
+/** A higher term shows that the peer answers again, and is a problem of its own. */
+export const isAnswer = (timed?: TimedSign): boolean => timed?.sign.detail === "higher term";
+
+/** Nothing came back, as in a cut. The host of a process that has gone refuses or closes. */
+export function isSilent({ fault }: Pick<Link, "fault">): boolean {
+  return fault === "timed out" || fault === "no route";
+}
+
+export function lastEnd(periods: readonly Period[]): number {
+  return periods.reduce((last, { until }) => Math.max(last, until), -Infinity);
+}
+
+/** Those that overlap are one episode. Each episode is in the order of time. */
+export function overlapping<Each extends Period>(periods: readonly Each[]): [Each, ...Each[]][] {
+  const episodes: [Each, ...Each[]][] = [];
+  let until = -Infinity;
+  for (const period of periods.toSorted((a, b) => a.from - b.from)) {
+    if (period.from > until) episodes.push([period]);
+    else episodes.at(-1)?.push(period);
+    until = Math.max(until, period.until);
+  }
+  return episodes;
+}
+
+/** From then on, a member's links to so many others fail. `link` has made the difference. */
+interface Step {
+  readonly at: number;
+  count: number;
+  readonly link: Link;
+}
+
+/** For each member. A link counts for both of its ends, whichever has complained. */
+export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly Step[]> {
+  const steps = new Map<string, Step[]>();
+  const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
+  for (const episode of [...pairs.values()].flatMap(overlapping)) {
+    const [first, last] = [episode[0], episode.reduce((a, b) => (b.until > a.until ? b : a))];
+    for (const name of new Set([first.by, first.peer]))
+      entryOf(steps, name, () => []).push(
+        { at: first.from, count: 1, link: first },
+        { at: last.until, count: -1, link: last },
+      );
+  }
+  for (const own of steps.values()) {
+    own.sort((a, b) => a.at - b.at);
+    own.forEach((step, place) => (step.count += own[place - 1]?.count ?? 0));
+  }
+  return steps;
+}
+
+/** In the order of time. */
+export function linksIn(course: Course): readonly Link[] {
+  const removals = course.signs("removed").filter(({ peer }) => peer === undefined);
+  const removedAt = new Map(removals.map(({ by, at }) => [by, at]));
+  const closings = course.signs("unreachable").filter(({ sign }) => sign.detail === "closes");
+  const isOwnClosing = ({ by, peer, at }: TimedSign): boolean =>
+    closings
+      .slice(firstFrom(closings, at - CLOCK_ERROR_MS), firstFrom(closings, at + CLOCK_ERROR_MS))
+      .some((closing) => closing.by === by && closing.peer === peer);
+  // A member that shuts down, or was removed, loses all its connections.
+  const complaints = course
+    .signs("unreachable")
+    .filter(({ peer, by, at }) => peer !== undefined && course.statusAt(by, at)?.life !== "down")
+    .filter(({ by, at }) => Math.abs(at - (removedAt.get(by) ?? Infinity)) > CLOCK_ERROR_MS)
+    .filter(({ sign, by, at }) => !isProbable(sign) || course.statusAt(by, at)?.life !== "absent")
+    .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, course))
+    // A writer that has lost its leader too says nothing of who is cut off.
+    .filter(({ sign, by, at }) => sign.detail !== "disrupts" || !course.isAlone(by, at))
+    .filter(
+      ({ sign, peer, by, lastAt }) =>
+        !sign.lags || lastAt - course.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
+    );
+  const links = groupBy(complaints, (each) => `${each.by}\n${each.peer}\n${isAnswer(each)}`);
+  const found = [...links.values()].flatMap((all) => {
+    const [{ by, peer = "" }] = all;
+    const answers = isAnswer(all[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
+    if (all.every(({ sign }) => sign.basis === "supporting")) return [];
+    const own: Link[] = [];
+    let first = 0;
+    for (const [index, sign] of all.entries()) {
+      const answer = answers[firstFrom(answers, sign.lastAt)];
+      const until = Math.min(linkMended(sign, peer, course), answer?.at ?? Infinity);
+      if (until > (all[index + 1]?.at ?? Infinity)) continue;
+      own.push(linkOf(all[first] ?? sign, all.slice(first, index + 1), until, course));
+      first = index + 1;
+    }
+    return own;
+  });
+  return found.toSorted((a, b) => a.from - b.from);
+}
+
+function linkOf(
+  first: TimedSign,
+  signs: readonly TimedSign[],
+  until: number,
+  course: Course,
+): Link {
+  const { by, peer = "" } = first;
+  const from = silentSince(first, course);
+  // A timeout, a refused call and a retry all come some time after the failure.
+  const isEvent =
+    first.sign.fault === "closed" &&
+    course.system?.retry?.test(saidOf(first)) !== true &&
+    !course.beginsAmid(by, from);
+  const isEndLogged = [course.history.facts, course.history.signs].some(
+    (lines) => lines[firstFrom(lines, until)]?.at === until,
+  );
+  const began = changeBy(from, isEvent || isAnswer(first));
+  const ended = isEndLogged ? undefined : changeBetween(signs.at(-1)?.lastAt ?? from, until);
+  const faults = signs.flatMap(({ sign }) => sign.fault ?? []);
+  const fault = faults.findLast((each) => each !== "closed") ?? faults[0];
+  return { by, peer, from, until, began, ended, fault, signs };
+}
+
+/** Calls that were waiting for their turn still fail after their peer was removed. */
+function isLateRetry({ peer = "", at }: TimedSign, course: Course): boolean {
+  const isRemoval = ({ type, member, at: removedAt }: MemberEvent): boolean =>
+    type === "removed" && member.name === peer && removedAt <= at && at - removedAt < RETRY_MS;
+  return course.statusAt(peer, at)?.life === "absent" && course.history.events.some(isRemoval);
+}
+
+/**
+ * A timeout is logged late. The leader may have said before that replies are overdue, or the
+ * follower that it has lost its leader.
+ */
+function silentSince({ sign, at, by, peer }: TimedSign, course: Course): number {
+  if (sign.fault !== "timed out") return at;
+  const slow = course.signs("slow-network");
+  const since = Math.max(at - NOTICED_MS, course.last(`hears ${by} ${peer}`, at));
+  const before = slow.slice(firstFrom(slow, since), firstFrom(slow, at));
+  const waits = before.filter((each) => each.by === by && each.peer === peer);
+  // Where the wait is shorter than the one before, the peer has answered in between.
+  const renewed = waits.findLast(
+    (each, index) => (each.sign.amount ?? 0) < (waits[index - 1]?.sign.amount ?? 0),
+  );
+  const overdue = (renewed ?? waits[0])?.at ?? at;
+  const reign = course.reignsBefore(at).findLast(({ leader }) => leader.name === peer);
+  if (reign === undefined) return overdue;
+  const led = Math.min(at, reign.until ?? at);
+  const together = Math.max(
+    course.last(`joins ${by}`, led),
+    course.last(`hears ${by} ${peer}`, at),
+  );
+  const alone = course.next(
+    `alone ${by}`,
+    Math.max(together, reign.from, course.last(`start ${peer}`, at), at - RETRY_MS),
+  );
+  return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
+}
+
+/** When the link works again after this complaint, or stops mattering. */
+function linkMended(complaint: TimedSign, peer: string, course: Course): number {
+  const { by, lastAt, sign } = complaint;
+  const next = (event: CourseEvent): number => course.next(event, lastAt);
+  // The requests of a member that disrupts are the trouble, not its end.
+  const isAsking = sign.detail === "disrupts" && course.endOf(peer) === -Infinity;
+  const quiet = course.endOf(by) > lastAt + RETRY_MS ? lastAt + NOTICE_MS : Infinity;
+  if (isAsking) return Math.min(next(`joins ${by}`), quiet);
+  const ends = [
+    course.nextAfterLine(`hears ${by} ${peer}`, complaint),
+    next(`hears ${peer} ${by}`),
+  ];
+  if (course.isMember(peer))
+    ends.push(course.nextAbsence(peer, lastAt), course.nextAbsence(by, lastAt));
+  // Nothing ties a host's name to the address that it resolves to.
+  else
+    ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));
+  // Once the witness is gone, the word of the others counts.
+  const gone = Math.min(next(`start ${by}`), course.endOf(by));
+  ends.push(course.next(`heard ${peer}`, Math.max(gone, lastAt)), next(`joins ${peer}`));
+  // A port that was closed says nothing of a process that logs later.
+  if (sign.fault === "refused") ends.push(course.next(`writes ${peer}`, Math.max(gone, lastAt)));
+  // The witness is back with a leader, and would complain again of a peer that still runs.
+  const back = next(`joins ${by}`);
+  if (course.next(`writes ${peer}`, back) < course.next(`start ${peer}`, lastAt)) ends.push(back);
+  // No warning says that a peer is back, but it has logged since, and nobody misses it any more.
+  const wasGone = sign.fault === "refused" || sign.fault === "closed";
+  if (course.history.isInconclusive && wasGone && course.endOf(peer) > lastAt + NOTICE_MS)
+    ends.push(lastAt + NOTICE_MS);
+  const { complainsEveryMs } = course.system ?? {};
+  if (complainsEveryMs !== undefined) {
+    // Only a leader or a candidate connects to the others, and its last calls may fail late.
+    const isActive =
+      course.last(`follower ${by}`, lastAt) <=
+      Math.max(course.last(`alone ${by}`, lastAt), course.last(`joins ${by}`, lastAt));
+    ends.push((isActive ? next(`follower ${by}`) : lastAt) + NOTICE_MS);
+    if (!course.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
+    // The leader may take long to say that it replicates again, but the port is open.
+    if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
+    // Where no line shows a leader, a log that has ended doesn't say that the link works again.
+    const quietUntil = course.reigns.length === 0 ? course.endOf(by) : course.end;
+    if (quietUntil > lastAt + complainsEveryMs && !course.isExcerpt)
+      ends.push(Math.min(next(`start ${peer}`), lastAt + complainsEveryMs));
+  }
+  const until = Math.min(...ends);
+  return until > course.end ? Infinity : until;
+}
