@@ -7,6 +7,7 @@ import type { Finding, GroupNoun } from "../diagnosis/index.ts";
 import type { Evidence } from "../stream/protocol/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
+import { withReasons } from "./diagnose/elections/reasons.ts";
 import { historyIn } from "./history/history.ts";
 import { untriedWinIn } from "./history/groups/untried-win.ts";
 import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
@@ -20,6 +21,18 @@ import type { GroupChange, GroupComplaint } from "./history/groups/all-groups.ts
 import { groupChangesOf } from "./history/groups/group-changes.ts";
 import { withGroupFindings } from "./diagnose/group-findings.ts";
 import { silentServers } from "./history/groups/lost-leads.ts";
+
+/**
+ * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
+ * clock offsets that the user entered, by member name.
+ */
+export function historyOf(
+  logs: ReadLogs,
+  wanted?: string,
+  clocksByHand?: ReadonlyMap<string, number>,
+): LogHistory {
+  return withReasons(historyIn(logEvidenceOf(logs, wanted, clocksByHand), logs));
+}
 
 /** It has `allGroups` if the cluster has several groups; otherwise it is that of `historyOf`. */
 export function wholeHistoryOf(
@@ -45,13 +58,14 @@ export function analyse(
   const keys = new Set<string>();
   if (naming !== undefined)
     for (const { group } of evidence.facts) if (group !== undefined) keys.add(group);
-  if (naming === undefined || keys.size < 2) return historyIn(evidence, logs, unfetched);
+  if (naming === undefined || keys.size < 2)
+    return withReasons(historyIn(evidence, logs, unfetched));
   const key = naming.metadata.find((name) => keys.has(name));
   const kinds = kindsOf(
     [...keys].filter((name) => name !== key),
     naming,
   );
-  const servers = historyIn(ofServers({ ...evidence, key }), logs, unfetched);
+  const servers = withReasons(historyIn(ofServers({ ...evidence, key }), logs, unfetched));
   const hasMetadata = servers.facts.some(({ fact }) => ["role", "follows"].includes(fact.type));
   const { group: _, ...history }: LogHistory = {
     ...servers,

@@ -43,8 +43,8 @@ export {
   wavesIn,
 } from "./history/groups/all-groups.ts";
 export { changesWhere, firstChangeAfter } from "./history/status-changes.ts";
-export { hasRoles, wholeHistoryOf } from "./analyse.ts";
-export { historyOf, plainHistory } from "./history/history.ts";
+export { hasRoles, historyOf, wholeHistoryOf } from "./analyse.ts";
+export { plainHistory } from "./history/history.ts";
 export { recordingParts, recordingText } from "./recording/history-recording.ts";
 export { type TimedMessage, eachMessageOf, messagesOf } from "./recording/to-recording.ts";
 export {

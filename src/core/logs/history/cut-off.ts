@@ -30,7 +30,7 @@ export function cutsIn(history: LogHistory, sources: CutSources): readonly Membe
   const { lives } = sources;
   // A member that starts again was down, not cut off.
   const ran = ({ member, from, until }: Cut): boolean =>
-    lives.nextStart(member, from - STARTING_MS) >= until && !lives.downtimeAt(member, from);
+    lives.nextStart(member, from - STARTING_MS) >= until + 1 && !lives.downtimeAt(member, from);
   const said = withoutLeader(history, sources).filter(ran);
   // Its own word dates a cut best. Links tell of the same one late.
   const cuts = [
@@ -70,8 +70,8 @@ function withoutPeers(history: LogHistory, { voters }: CutSources): readonly Cut
 }
 
 /** A member lost a leader that stayed leader, or a leader could not reach a majority. */
-function withoutLeader({ facts, leaders }: LogHistory, { index, voters }: CutSources): Cut[] {
-  const wasLeftOut = ({ owner, at }: TimedFact, backAt: number): boolean => {
+function withoutLeader({ views, leaders }: LogHistory, { index, voters }: CutSources): Cut[] {
+  const wasLeftOut = (owner: LogMember, at: number, backAt: number): boolean => {
     if (backAt - at < STARTING_MS) return false;
     const { leader = owner, until = Infinity } = leaders[firstReignFrom(leaders, at) - 1] ?? {};
     // Otherwise it was only the first to notice that the leader had failed.
@@ -86,26 +86,20 @@ function withoutLeader({ facts, leaders }: LogHistory, { index, voters }: CutSou
     const reached = new Set(heardBy).size + 1;
     return leader !== owner && ledOn && 2 * reached <= Math.max(voters, LEAST_VOTERS);
   };
-  const alone = new Map<LogMember, TimedFact>();
-  const cuts: Cut[] = [];
-  facts.forEach((timed) => {
-    const { fact, owner: member, at } = timed;
-    const isLost =
-      (fact.type === "follows" && fact.leader === undefined) ||
-      (fact.type === "trouble" && fact.trouble === "lost-majority");
-    if (isLost && !alone.has(member)) alone.set(member, timed);
-    const wins = fact.type === "role" && fact.role === "leader";
-    const lost = wins || (fact.type === "follows" && !isLost) ? alone.get(member) : undefined;
-    if (lost === undefined) return;
-    alone.delete(member);
-    if (lost.fact.type !== "trouble" && !wasLeftOut(lost, at)) return;
+  return views.flatMap(({ member, from, until, isSeen }) => {
+    if (until === Infinity) return [];
+    const [gaveUp] = index.events(member, "lost-majority", from, from);
+    if (gaveUp === undefined && !(isSeen && wasLeftOut(member, from, until))) return [];
+    const lines = [
+      gaveUp ?? index.next(member, from) ?? [],
+      index.next(member, until) ?? [],
+    ].flat();
     // Some systems don't log whom they follow, so nothing shows when the member was back.
-    const isUnsaid =
-      wins && (leaders[firstReignFrom(leaders, at) - 1]?.leader ?? member) !== member;
-    const lines = isUnsaid ? [lost] : [lost, timed];
-    cuts.push({ member, from: lost.at, until: isUnsaid ? lost.at : at, lines });
+    const next = firstReignFrom(leaders, until);
+    const wins = leaders[next]?.leader === member && leaders[next].from === until;
+    const isUnsaid = wins && (leaders[next - 1]?.leader ?? member) !== member;
+    return { member, from, until: isUnsaid ? from : until, lines };
   });
-  return cuts;
 }
 
 function isLateHeartbeat({ fact }: TimedFact): boolean {

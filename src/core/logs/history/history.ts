@@ -1,5 +1,5 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
-import { only } from "../../base/index.ts";
+import { extended, only } from "../../base/index.ts";
 import { doubtOfFailedStart } from "./failed-start.ts";
 import { endsOf } from "../place/members/member-ends.ts";
 import { plainFact } from "../read/records/fact-record.ts";
@@ -12,8 +12,6 @@ import { FactIndex } from "./fact-index.ts";
 import { doubtOfComplaints, doubtOfSearch, hasOnlyComplaints } from "../read/filtered-lines.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
 import { type LogHistory, historyEnd } from "./log-history.ts";
-import { withProblemsAsCauses } from "../diagnose/election-causes.ts";
-import { withReasons } from "../diagnose/elections/reasons.ts";
 import { Lives } from "./lives.ts";
 import { reignsOf } from "./reigns.ts";
 import { Roster } from "./roster.ts";
@@ -21,7 +19,7 @@ import { statusesOf } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
 import { doubtOfEnd } from "./groups/untried-win.ts";
 import { plainSign } from "../read/records/sign-record.ts";
-import { type LogEvidence, isOfGroup, logEvidenceOf } from "../place/log-evidence.ts";
+import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { signsBeside } from "../place/timed-signs.ts";
 import { lackIn } from "../read/unread-lines.ts";
 import { coverageOf } from "../place/coverage.ts";
@@ -30,17 +28,13 @@ import { Course } from "../diagnose/course.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
 import { attemptsOf } from "./attempts.ts";
 
-/**
- * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
- * clock offsets that the user entered, by member name.
- */
-export function historyOf(
-  read: ReadLogs,
-  wanted?: string,
-  clocksByHand?: ReadonlyMap<string, number>,
-): LogHistory {
-  return historyIn(logEvidenceOf(read, wanted, clocksByHand), read);
+/** A history whose elections have no reasons yet, and what it takes to cite lines for them. */
+export interface IndexedHistory extends Pick<LogEvidence, "members" | "isTimeGuessed"> {
+  readonly history: LogHistory;
+  readonly index: FactIndex;
 }
+
+const NO_REASON = { reason: "", confidence: "unknown", evidence: [] } as const;
 
 /** Records lose their getters on the way to another thread. */
 export function plainHistory(history: LogHistory): LogHistory {
@@ -66,8 +60,8 @@ export function historyIn(
   evidence: LogEvidence,
   logs: ReadLogs,
   unfetchedFiles: ReadonlySet<string> = new Set(),
-): LogHistory {
-  const { members, clocks, clockJumps, isTimeGuessed, unowned } = evidence;
+): IndexedHistory {
+  const { members, clocks, isTimeGuessed, unowned } = evidence;
   const facts = tidyFacts(
     only(evidence.facts, (fact) => isOfGroup(fact, evidence)),
     members,
@@ -110,19 +104,7 @@ export function historyIn(
     leaders,
     attempts: attemptsOf({ facts, signs, leaders }, members.named),
     ...statusesOf(facts, leaders, members, { ...sources, roster }),
-    elections: withReasons(elections, {
-      ...sources,
-      facts,
-      leaders,
-      writers,
-      members,
-      events,
-      ends,
-      unfetched,
-      clockJumps,
-      isTimeGuessed,
-      missing,
-    }),
+    elections: elections.map((election) => extended(election, NO_REASON)),
     ...coverage,
     ends,
     gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),
@@ -136,7 +118,7 @@ export function historyIn(
     conditions: [],
     links: [],
   };
-  return withProblemsAsCauses(withFaults(history, { index, lives, voters }));
+  return { history: withFaults(history, { index, lives, voters }), index, members, isTimeGuessed };
 }
 
 /** How long a fault lasted depends on who led and who ran. */

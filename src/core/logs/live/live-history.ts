@@ -14,6 +14,7 @@ import { analyse, hasRoles } from "../analyse.ts";
 import { explanationsOf } from "../recording/explanations.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { logEvidenceOf } from "../place/log-evidence.ts";
+import { withReasons } from "../diagnose/elections/reasons.ts";
 import { historyIn } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
@@ -97,7 +98,7 @@ export class LiveHistory {
     // What can't be fetched is not known to be quiet.
     const now = unfetched?.size ? 0 : present;
     const whole = analyse(evidence, logs, now, unfetched);
-    const history = hasRoles(whole) ? whole : historyIn(evidence, logs, unfetched);
+    const history = hasRoles(whole) ? whole : withReasons(historyIn(evidence, logs, unfetched));
     const { problems: found = [], lastSigns = [] } = whole.facts[0] ? diagnosisOf(whole, now) : {};
     [this.recent, this.drawn, this.lastSigns] = [whole, history, lastSigns];
     const problems = replaced(this.problems, found, isOpen);

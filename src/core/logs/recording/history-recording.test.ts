@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseRecording } from "../../stream/recording/index.ts";
-import { historyOf } from "../history/history.ts";
+import { historyOf } from "../analyse.ts";
 import { recordingText } from "./history-recording.ts";
 import { LogReader } from "../read/log-reader.ts";
 

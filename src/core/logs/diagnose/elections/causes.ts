@@ -4,8 +4,9 @@ import { type FactIndex, justAfter } from "../../history/fact-index.ts";
 import type { Trouble } from "../../read/log-fact.ts";
 import type { CauseKind, TimedFact } from "../../history/log-history.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../../read/times.ts";
 import { timeOfDay } from "../../read/log-time.ts";
-import type { LogMember, Members } from "../../place/members/members.ts";
+import type { LogMember } from "../../place/members/members.ts";
 import { STARTING_MS } from "../../history/lives.ts";
 
 export interface Cause {
@@ -37,29 +38,14 @@ export interface LostLeader {
   readonly electionAt: number;
   readonly candidates: readonly LogMember[];
   readonly index: FactIndex;
-  /** How many members wrote logs. */
-  readonly writers: number;
 }
 
-/** Events up to this long before an election may have caused it. */
-export const BEFORE_MS = 15_000;
-/** A leadership transfer finishes within this time. */
-const TRANSFER_MS = 5_000;
-/** A stall is only logged once it is over, which may be this long after the election. */
-const STALL_MS = 120_000;
-/** A connection that stops responding is dropped within this time. */
-const NOTICED_MS = 10_000;
-/** A leader that is cut off steps down at about the time its followers time out. */
-const STEP_DOWN_MS = 2_000;
-const ANSWER_MS = 500;
 /** A shorter heartbeat delay does not cause an election. */
 const LATE_MS = 300;
-/** A leader that was silent for this long has certainly lost its followers. */
-const LONG_MS = 1_000;
 
 export const INFERRED = { isProven: false, isInferred: true } as const;
 
-export const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble[]): TimedFact[] =>
+const troubles = (facts: readonly TimedFact[], ...kinds: readonly Trouble[]): TimedFact[] =>
   facts.filter(({ fact }) => fact.type === "trouble" && kinds.includes(fact.trouble));
 
 const isWin = ({ fact }: TimedFact): boolean => fact.role === "leader";
@@ -69,17 +55,39 @@ function soonAfter({ leader, electionAt, index }: LostLeader, ms: number): numbe
   return index.find(leader, justAfter(electionAt), electionAt + ms, isWin)?.at ?? electionAt + ms;
 }
 
-/** Whether any line but those of elections may tell what became of the leader. */
-export function hasEventsNear({ leader, from, electionAt, index }: LostLeader): boolean {
+/** The most certain come first. */
+const FATES = [transferred, left, stopped, stalled, steppedDown];
+
+/** What lines say became of the leader. Minor problems of one that `ledOn` are not the cause. */
+export function fateOf(lost: LostLeader, ledOn: boolean): Cause | undefined {
+  const { leader, from, electionAt, index } = lost;
   const next = index.next(leader, electionAt)?.at ?? electionAt;
-  return index.hasEvents(Math.min(from, electionAt), Math.max(electionAt, next) + STALL_MS);
+  if (!index.hasEvents(Math.min(from, electionAt), next + QUIET_MS)) return undefined;
+  for (const find of FATES) {
+    const cause = find(lost);
+    if (cause !== undefined && (cause.isProven || !ledOn)) return cause;
+  }
+  return undefined;
 }
 
-export function transferred(lost: LostLeader): Cause | undefined {
+/** A cause that these lines state, if there are any. */
+export function stated(
+  cause: CauseKind,
+  culprit: LogMember,
+  what: string,
+  evidence: readonly TimedFact[],
+): Cause | undefined {
+  if (evidence.length === 0) return undefined;
+  const [why] = evidence.flatMap(({ fact }) => fact.why ?? []);
+  const detail = why !== undefined && { detail: displayText(why, 100) };
+  return { cause, culprit, what: `${culprit.name} ${what}`, ...detail, isProven: true, evidence };
+}
+
+function transferred(lost: LostLeader): Cause | undefined {
   const { leader, electionAt, candidates, index } = lost;
-  const from = Math.max(lost.from, electionAt - TRANSFER_MS);
+  const from = Math.max(lost.from, electionAt - NOTICE_MS / 2);
   const given = index
-    .events(leader, "transfer", from, soonAfter(lost, ANSWER_MS))
+    .events(leader, "transfer", from, soonAfter(lost, CLOCK_ERROR_MS))
     .filter(({ fact, at }) => {
       if (fact.type !== "transfer") return true;
       // A transfer to any other member must have failed.
@@ -90,7 +98,7 @@ export function transferred(lost: LostLeader): Cause | undefined {
   const taken = candidates.map((one) => index.events(one, "was-handed", from, electionAt + 1));
   const evidence = given.concat(...taken);
   if (evidence.length === 0) return undefined;
-  const stops = index.events(leader, "shutdown", from - TRANSFER_MS, electionAt);
+  const stops = index.events(leader, "shutdown", from - NOTICE_MS / 2, electionAt);
   const isProven = evidence.some(({ fact }) => !fact.isLikely);
   const common = { culprit: leader, isWhole: true, isProven, isInferred: !isProven } as const;
   const to = candidates.map(({ name }) => name).join(" and ");
@@ -109,30 +117,19 @@ export function removalsIn(facts: readonly TimedFact[]): readonly TimedFact[] {
   return facts.slice(added + 1).filter(({ fact }) => fact.type === "removed");
 }
 
-export function removed({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = removalsIn(index.events(leader, "membership", from, electionAt));
-  if (evidence.length === 0) return undefined;
-  const what = `${leader.name} was removed from the cluster`;
-  return { cause: "removed", culprit: leader, what, isProven: true, evidence };
-}
-
-export function shutDown({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = index.events(leader, "shutdown", from, electionAt);
-  if (evidence.length === 0) return undefined;
-  const what = `${leader.name} was shut down`;
-  return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
-}
-
-export function sealed({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = index.events(leader, "sealed", from, electionAt);
-  if (evidence.length === 0 || index.events(leader, "started", justAfter(from), electionAt)[0])
-    return undefined;
-  const what = `${leader.name} was sealed`;
-  return { cause: "shutdown", culprit: leader, what, isProven: true, evidence };
+function left({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
+  const said = (topic: Trouble | "membership"): readonly TimedFact[] =>
+    index.events(leader, topic, from, electionAt);
+  const isUnsealed = index.events(leader, "started", justAfter(from), electionAt).length > 0;
+  return (
+    stated("removed", leader, "was removed from the cluster", removalsIn(said("membership"))) ??
+    stated("shutdown", leader, "was shut down", said("shutdown")) ??
+    stated("shutdown", leader, "was sealed", isUnsealed ? [] : said("sealed"))
+  );
 }
 
 /** The leader's log goes silent and then shows a restart, or its port refused connections. */
-export function stopped({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
+function stopped({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
   const closed = index.events(leader, "closed", from, electionAt + STARTING_MS);
   const restart = restartOf(leader, { from, electionAt, index });
   const common = { cause: "stopped", culprit: leader } as const;
@@ -172,10 +169,10 @@ function restartOf(
   return last && { last, next };
 }
 
-/** A slow disk, late heartbeats or a frozen process. The log lines give the duration. */
-export function stalled({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
+/** A slow disk, late heartbeats or a frozen process. It is logged afterwards, with its duration. */
+function stalled({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
   const stalls = index
-    .events(leader, "stall", from, electionAt + STALL_MS)
+    .events(leader, "stall", from, electionAt + QUIET_MS)
     .filter(({ fact, at }) => {
       const forMs = fact.type === "trouble" ? (fact.forMs ?? 0) : 0;
       return forMs === 0 ? at <= electionAt : forMs >= LATE_MS && at - forMs <= electionAt;
@@ -185,7 +182,9 @@ export function stalled({ leader, from, electionAt, index }: LostLeader): Cause 
     Math.max(0, ...troubles(stalls, ...kinds).map(({ fact }) => fact.forMs ?? 0));
   const silentMs = longest("late-heartbeat", "stood-still");
   // If the stall outlasted the start of the election, the leader can't have sent heartbeats.
-  const isProven = stalls.some(({ fact, at }) => at >= electionAt && (fact.forMs ?? 0) >= LONG_MS);
+  const isProven = stalls.some(
+    ({ fact, at }) => at >= electionAt && (fact.forMs ?? 0) >= CLOCK_ERROR_MS,
+  );
   const common = { culprit: leader, isProven, evidence: stalls };
   const lasting = (ms: number): string => (ms > 0 ? ` for ${(ms / 1_000).toFixed(1)} s` : "");
   if (troubles(stalls, "stood-still").length > 0) {
@@ -201,33 +200,29 @@ export function stalled({ leader, from, electionAt, index }: LostLeader): Cause 
   return { ...common, cause: "late-heartbeats", what };
 }
 
-export function lostMajority(lost: LostLeader): Cause | undefined {
-  const { leader, from, index } = lost;
-  const evidence = index.events(leader, "lost-majority", from, soonAfter(lost, STEP_DOWN_MS));
-  if (evidence.length === 0) return undefined;
-  const what = `${leader.name} lost contact with the majority and stepped down`;
-  return { cause: "lost-majority", culprit: leader, what, isProven: true, evidence };
+/** A leader that is cut off steps down at about the time its followers time out. */
+function steppedDown(lost: LostLeader): Cause | undefined {
+  const { leader, from, electionAt, index } = lost;
+  const alone = index.events(leader, "lost-majority", from, soonAfter(lost, 2 * CLOCK_ERROR_MS));
+  return (
+    stated("lost-majority", leader, "lost contact with the majority and stepped down", alone) ??
+    stated(
+      "resigned",
+      leader,
+      "gave up the lead",
+      index.events(leader, "resigned", from, electionAt),
+    )
+  );
 }
 
-export function resigned({ leader, from, electionAt, index }: LostLeader): Cause | undefined {
-  const evidence = index.events(leader, "resigned", from, electionAt);
-  if (evidence.length === 0) return undefined;
-  const [why] = evidence.flatMap(({ fact }) => fact.why ?? []);
-  const detail = why !== undefined && { detail: displayText(why, 100) };
-  const what = `${leader.name} gave up the lead`;
-  return { cause: "resigned", culprit: leader, what, ...detail, isProven: true, evidence };
-}
-
-export function unreachable({
-  leader,
-  from,
-  electionAt,
-  index,
-  writers,
-}: LostLeader): Cause | undefined {
-  const evidence = index
-    .about(leader, from, electionAt + NOTICED_MS)
+/** `writers`: how many members wrote logs. */
+export function unreachable(lost: LostLeader, writers: number): Cause | undefined {
+  const { leader, from, electionAt, index } = lost;
+  const all = index
+    .about(leader, from, electionAt + NOTICE_MS)
     .filter(({ fact, owner }) => owner !== leader && fact.type === "trouble");
+  // Only a timeout is logged late. A connection that closes afterwards has worked until then.
+  const evidence = all.filter(({ fact, at }) => at <= electionAt || fact.loss !== "closed");
   if (evidence.length === 0) return undefined;
   const silent = evidence.filter(({ fact }) => fact.loss === "silent");
   const by = new Set(silent.map(({ owner }) => owner));
@@ -239,30 +234,10 @@ export function unreachable({
 /** The leader was running and received the vote request, so only its heartbeats were lost. */
 export function unheard({ leader, electionAt, index }: LostLeader): Cause | undefined {
   const evidence = index
-    .own(leader, electionAt, electionAt + ANSWER_MS)
+    .own(leader, electionAt, electionAt + CLOCK_ERROR_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));
   if (evidence.length === 0) return undefined;
   const what = `Heartbeats from ${leader.name} probably did not arrive`;
   const detail = "it was running and received the vote request";
   return extended(INFERRED, { cause: "unreachable", culprit: leader, what, detail, evidence });
-}
-
-/** The leader refused a member its vote, and then heard of that member's higher term. */
-export function disturbed(
-  { leader, from, electionAt, index }: LostLeader,
-  named: Members["named"],
-): Cause | undefined {
-  const refusals = new Map<LogMember, TimedFact>();
-  for (const timed of index.own(leader, from, electionAt)) {
-    const { fact, at } = timed;
-    if (fact.type === "voted" && !fact.granted) refusals.set(named(fact.other), timed);
-    if (fact.type !== "outdated" || at === electionAt) continue;
-    const culprit = named(fact.other);
-    const refusal = refusals.get(culprit);
-    if (refusal === undefined) continue;
-    const back = `${culprit.name} probably rejoined with a higher term`;
-    const what = `${back}, forcing ${leader.name} to step down`;
-    return { ...INFERRED, cause: "returned", culprit, what, evidence: [refusal, timed] };
-  }
-  return undefined;
 }

@@ -1,15 +1,11 @@
 /** Finds other events just before an election. They may explain it, but prove nothing. */
 import type { LogHistory } from "../../history/log-history.ts";
 import { timeOfDay } from "../../read/log-time.ts";
-import type { LogMember } from "../../place/members/members.ts";
+import { NOTICE_MS, REPEAT_MS } from "../../read/times.ts";
 import { type Cause, INFERRED, type LostLeader } from "./causes.ts";
 import { firstFrom, justAfter } from "../../history/fact-index.ts";
 import type { LeaderSources } from "../../history/lost-leaders.ts";
 
-/** A slow apply is only logged once it is over, which may be this long after the election. */
-const OVER_MS = 60_000;
-/** If a change triggers an election, it does so within this time. */
-const DISTURBS_MS = 5_000;
 /** Only so many of the facts before an election are searched. */
 const NEAR_LIMIT = 200;
 
@@ -19,9 +15,9 @@ export function circumstance(
   { leader, from, electionAt, candidates, index }: LostLeader,
   { events, clockJumps }: Pick<LogHistory, "events" | "clockJumps">,
 ): Cause | undefined {
-  const begin = Math.max(from, electionAt - DISTURBS_MS);
+  const begin = Math.max(from, electionAt - NOTICE_MS / 2);
   const slow = index
-    .events(leader, "slow-apply", begin, electionAt + OVER_MS)
+    .events(leader, "slow-apply", begin, electionAt + REPEAT_MS)
     .filter(({ fact, at }) => at - (fact.forMs ?? 0) <= electionAt);
   if (slow.length > 0) {
     const what = `${leader.name} was slow to apply entries`;
@@ -66,7 +62,7 @@ export function disconnected(
   }
   // The leader's node closes its connections soon after.
   const closed = facts
-    .slice(firstFrom(facts, first.at), firstFrom(facts, first.at + DISTURBS_MS))
+    .slice(firstFrom(facts, first.at), firstFrom(facts, first.at + NOTICE_MS / 2))
     .find(({ fact }) => fact.loss === "closed");
   const other = closed?.fact.other;
   const culprit = leader ?? (other === undefined ? undefined : members.named(other));
@@ -84,10 +80,10 @@ export function disconnected(
 /** No log says what happened to the leader, and its own log ends before the election. */
 export function fellSilent(
   { leader, electionAt, index }: LostLeader,
-  { ends, unfetched }: Pick<LogHistory, "ends"> & { readonly unfetched: ReadonlySet<LogMember> },
+  { ends, coverage }: Pick<LogHistory, "ends" | "coverage">,
 ): Cause | undefined {
   // A log that we can't fetch may well continue.
-  if (unfetched.has(leader)) return undefined;
+  if (coverage.get(leader.name)?.lacks === "unfetched") return undefined;
   const [end = Infinity, last] = [ends.get(leader), index.last(leader, electionAt)];
   if (end >= electionAt || last === undefined) return undefined;
   // It has stepped down, and a follower has nothing to log.

@@ -1,48 +1,25 @@
 /** Explains why each election began, as far as the logs show, and cites the lines. */
-import { extended, listOf } from "../../../base/index.ts";
+import { during, extended, listOf } from "../../../base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
-import { type Unread, lacksLines } from "../../read/unread-lines.ts";
-import {
-  BEFORE_MS,
-  type Cause,
-  INFERRED,
-  type LostLeader,
-  disturbed,
-  hasEventsNear,
-  lostMajority,
-  removed,
-  resigned,
-  sealed,
-  shutDown,
-  stalled,
-  stopped,
-  transferred,
-  unheard,
-  unreachable,
-} from "./causes.ts";
+import { lacksLines } from "../../read/unread-lines.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
+import type { Problem } from "../../../stream/protocol/index.ts";
+import type { IndexedHistory } from "../../history/history.ts";
+import { Course } from "../course.ts";
+import { diagnosisFrom, findingsIn } from "../diagnose.ts";
+import { type Cause, INFERRED, type LostLeader, fateOf, unheard, unreachable } from "./causes.ts";
 import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
-import { isCandidate, leadsOn, lonely, returnedOf } from "./returns.ts";
-import { AGAIN_MS, type PlainElection } from "../../history/elections.ts";
+import { disturbed, isCandidate, leadsOn, lonely, returnedOf } from "./returns.ts";
+import type { PlainElection } from "../../history/elections.ts";
 import { type FactIndex, firstFrom } from "../../history/fact-index.ts";
-import type {
-  LogElection,
-  LogHistory,
-  Reason,
-  Reign,
-  TimedFact,
-} from "../../history/log-history.ts";
+import type { LogHistory, Reason, Reign, TimedFact } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
-import { type LeaderSources, leadersBefore } from "../../history/lost-leaders.ts";
-import { STARTING_MS } from "../../history/lives.ts";
+import { leadersBefore } from "../../history/lost-leaders.ts";
+import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { latestEnd } from "../../history/log-history.ts";
 
-const TOGETHER_MS = 5_000;
-const WHOLE_SECOND_MS = 999;
 const EVIDENCE_LIMIT = 5;
-
-/** The most certain causes come first. */
-const KINDS = [transferred, removed, shutDown, sealed, stopped, stalled, lostMajority, resigned];
 
 const FIRST: Reason = {
   reason: "No earlier election was recognised in these logs.",
@@ -61,44 +38,71 @@ const UNKNOWN: Reason = {
   evidence: [],
 };
 
-export interface ReasonSources
-  extends LeaderSources, Pick<LogHistory, "events" | "clockJumps" | "ends"> {
-  /** The order of events is not certain, so it proves nothing. */
-  readonly isTimeGuessed: boolean;
-  readonly missing: Unread["missing"];
-  /** The members whose logs we have. */
-  readonly writers: readonly LogMember[];
-  /** The members whose logs can't be read at present. */
-  readonly unfetched: ReadonlySet<LogMember>;
-}
+type ReasonSources = Omit<LogHistory, "members"> & IndexedHistory;
 
-/** `all`: in the order of time. */
-export function withReasons(
-  all: readonly PlainElection[],
-  sources: ReasonSources,
-): readonly LogElection[] {
+/** Changes the history in place, so that the diagnosis finds what is known of it already. */
+export function withReasons(indexed: IndexedHistory): LogHistory {
+  const { history, index } = indexed;
+  const sources = { ...history, ...indexed };
   // A member that led its own one-member cluster replaced nobody.
-  const alone = sources.leaders.filter(({ isAlone }) => isAlone);
+  const alone = history.leaders.filter(({ isAlone }) => isAlone);
   const isAlone = ({ winner, at }: PlainElection): boolean =>
     alone.some(({ leader, from }) => leader === winner && from >= at && from - at < RETRY_MS);
-  const own = all.filter(isAlone).map((election) => ({ ...election, ...ALONE }));
-  const elections = all.filter((election) => !isAlone(election));
+  const elections = history.elections.filter((election) => !isAlone(election));
   const lostLeaders = leadersBefore(elections, sources);
-  const starts = besideElections(sources.facts).filter(({ fact }) => fact.type === "started");
+  const starts = besideElections(history.facts).filter(({ fact }) => fact.type === "started");
+  const { faults, crashes } = faultsIn(history);
   let previous: Explained | undefined;
-  const explained = elections.map((election, place) => {
+  elections.forEach((election, place) => {
+    const { at, winner, candidates } = election;
     const before = lostLeaders[place];
     const cause = causeOf({ election, before, previous, starts }, sources);
     previous = { election, before, cause };
-    const reason =
-      cause !== undefined
-        ? reasonOf(doubted(cause, election.at, sources), starters(election, sources.index))
-        : place === 0
-          ? unknown(election, before, sources)
-          : UNKNOWN;
-    return extended(election, reason);
+    if (cause !== undefined) {
+      const crash = cause.cause === "stopped" && byProblem(crashes, [cause.culprit], at);
+      const reason = reasonOf(doubted(cause, at, sources), starters(election, index));
+      Object.assign(election, reason, crash && { ...crash, confidence: reason.confidence });
+    } else if (place === 0) Object.assign(election, unknown(election, before, sources));
+    // A member with a problem asks in vain; a leader with one is replaced.
+    else
+      Object.assign(
+        election,
+        byProblem(faults, winner ? [before?.leader] : candidates, at) ?? UNKNOWN,
+      );
   });
-  return own.length === 0 ? explained : [...explained, ...own].toSorted((a, b) => a.at - b.at);
+  for (const election of history.elections.filter(isAlone)) Object.assign(election, ALONE);
+  return history;
+}
+
+/** The problems that keep a member from voting, and say why. */
+function faultsIn(history: LogHistory): Record<"faults" | "crashes", readonly Problem[]> {
+  if (history.conditions.length === 0) return { faults: [], crashes: [] };
+  const course = new Course(history, 0);
+  const found = findingsIn(course).filter(
+    ({ kind, effect }) => effect === "no-vote" && kind !== "unreachable",
+  );
+  // Later crashes have not caused the election.
+  const fatal = found.flatMap((finding) => (finding.isFatal ? { ...finding, count: 1 } : []));
+  const crashes = diagnosisFrom(fatal, course).problems.map((crash) => {
+    return { ...crash, title: `${crash.members[0]} ${crash.label}` };
+  });
+  return { faults: diagnosisFrom(found, course).problems, crashes };
+}
+
+function byProblem(
+  problems: readonly Problem[],
+  concerned: readonly (LogMember | undefined)[],
+  at: number,
+): Reason | undefined {
+  const problem = during(problems, at).find(
+    ({ members, until }) =>
+      until !== at && concerned.some((one) => one && members.includes(one.name)),
+  );
+  if (problem === undefined) return undefined;
+  const evidence = problem.evidence.flatMap(({ file, line }) =>
+    file && line ? { file, line } : [],
+  );
+  return { reason: problem.sentence, brief: problem.title, confidence: "probable", evidence };
 }
 
 /** A cause is proven only if no other one can hide in lines that were not read. */
@@ -121,7 +125,7 @@ interface Situation extends Omit<Explained, "cause"> {
 }
 
 function causeOf(situation: Situation, sources: ReasonSources): Cause | undefined {
-  const { index, writers } = sources;
+  const { index } = sources;
   const { election, before, previous, starts } = situation;
   const { at, candidates } = election;
   const hasLed = (sources.leaders[0]?.from ?? at) < at;
@@ -129,7 +133,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     hasLed && before === undefined ? undefined : allStarted(situation, starts, sources);
   if (started !== undefined) return started;
   if (before === undefined)
-    return disconnected({ from: at - BEFORE_MS, electionAt: at, candidates }, sources);
+    return disconnected({ from: at - NOTICED_MS, electionAt: at, candidates }, sources);
   const { leader } = before;
   const isSame = previous?.before === before && previous.election.winner === undefined;
   const wasAlone = isSame && previous.cause?.isAlone === true;
@@ -142,29 +146,24 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   }
   // Without a majority, the election may come long after the leader was lost.
   const lostAt = latestEnd(before) ?? before.until ?? at;
-  const from = Math.max(before.from, Math.min(at, lostAt) - BEFORE_MS);
+  const from = Math.max(before.from, Math.min(at, lostAt) - NOTICED_MS);
   const lost: LostLeader = {
     leader,
     from,
     electionAt: stoodAt(election, index),
     candidates,
     index,
-    writers: writers.length,
   };
   const isLed = leadsOn(before, election, index);
-  for (const find of hasEventsNear(lost) ? KINDS : []) {
-    const cause = find(lost);
-    // Minor problems of a leader that stayed leader are not the cause.
-    if (cause !== undefined && (cause.isProven || !isLed)) return cause;
-  }
-  if (isLed) return lonely(candidates, leader, { at, index });
+  const fate = fateOf(lost, isLed);
+  if (fate !== undefined || isLed) return fate ?? lonely(lost);
   const returned = wasAlone
-    ? returnedOf(previous.election, { leader, at, index })
+    ? returnedOf(previous.election, lost)
     : disturbed(lost, sources.members.named);
   // A leader that starts the next election itself was not lost.
   if (returned !== undefined || candidates[0] === leader) return returned;
   return (
-    unreachable(lost) ??
+    unreachable(lost, sources.ends.size) ??
     circumstance(lost, sources) ??
     unheard(lost) ??
     disconnected(lost, sources) ??
@@ -176,7 +175,7 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
 function stoodAt({ at, candidates }: PlainElection, index: FactIndex): number {
   let first = Infinity;
   for (const candidate of candidates) {
-    const own = index.find(candidate, at, at + WHOLE_SECOND_MS, isCandidate);
+    const own = index.find(candidate, at, at + CLOCK_ERROR_MS - 1, isCandidate);
     first = Math.min(first, own?.at ?? Infinity);
   }
   return first === Infinity ? at : first;
@@ -186,9 +185,9 @@ function stoodAt({ at, candidates }: PlainElection, index: FactIndex): number {
 function allStarted(
   { election, before }: Situation,
   starts: readonly TimedFact[],
-  { writers, index, members }: ReasonSources,
+  { ends, index, members }: ReasonSources,
 ): Cause | undefined {
-  const from = Math.max(before?.from ?? -Infinity, election.at - 4 * BEFORE_MS);
+  const from = Math.max(before?.from ?? -Infinity, election.at - REPEAT_MS);
   const recent = starts.slice(firstFrom(starts, from), firstFrom(starts, election.at + 1));
   if (recent.length === 0) return undefined;
   const evidence =
@@ -196,7 +195,7 @@ function allStarted(
       ? recent
       : recent.filter(({ owner, at }) => index.last(owner, at - STARTING_MS));
   const owners = new Set(evidence.map(({ owner }) => owner));
-  if (2 * owners.size <= writers.length) return undefined;
+  if (2 * owners.size <= ends.size) return undefined;
   const common = { cause: "cluster-started", isProven: true, evidence } as const;
   if (before === undefined) {
     if (2 * owners.size > members.all.length) return { ...common, what: "The cluster started" };
@@ -210,7 +209,7 @@ function allStarted(
   const stopOf = ({ owner, at }: TimedFact): number => index.last(owner, at - 1)?.at ?? at;
   const own = evidence.findLast(({ owner }) => owner === before.leader);
   const down = evidence.filter((start) => own && stopOf(start) < own.at && stopOf(own) < start.at);
-  if (2 * new Set(down.map(({ owner }) => owner)).size <= writers.length) return undefined;
+  if (2 * new Set(down.map(({ owner }) => owner)).size <= ends.size) return undefined;
   return { ...common, what: "A majority of the members restarted" };
 }
 
@@ -220,7 +219,7 @@ function starters({ candidates, at }: PlainElection, index: FactIndex): readonly
     (member, place) =>
       place === 0 ||
       member.files.length === 0 ||
-      index.find(member, at, at + TOGETHER_MS, isCandidate) !== undefined,
+      index.find(member, at, at + NOTICE_MS / 2, isCandidate) !== undefined,
   );
 }
 
@@ -254,8 +253,8 @@ function unknown(
   before: Reign | undefined,
   { facts, index }: ReasonSources,
 ): Reason {
-  if (before === undefined) return (facts[0]?.at ?? at) >= at - BEFORE_MS ? FIRST : UNKNOWN;
-  const near = candidate && index.own(candidate, at - WHOLE_SECOND_MS, at + WHOLE_SECOND_MS);
+  if (before === undefined) return (facts[0]?.at ?? at) >= at - NOTICED_MS ? FIRST : UNKNOWN;
+  const near = candidate && index.own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
   const loss = near?.find(
     ({ fact }) => fact.type === "follows" && before.leader.names.includes(fact.lost ?? ""),
   );
