@@ -23,7 +23,9 @@ describe("the problems in the logs of an outage", () => {
   });
 
   it("date a silent link from when the follower lost its leader", () => {
-    expect(problemsOf(outage("partial-cut-a"))[1]?.sentence).toContain("from 01:56:23 to");
+    expect(problemsOf(outage("partial-cut-a"))[1]?.sentence).toContain(
+      "from 01:56:23 or earlier to",
+    );
   });
 
   it("tell a replaced member from one that only restarts", () => {

@@ -70,7 +70,10 @@ function withoutPeers(history: LogHistory, { voters }: CutSources): readonly Cut
 }
 
 /** A member lost a leader that stayed leader, or a leader could not reach a majority. */
-function withoutLeader({ views, leaders }: LogHistory, { index, voters }: CutSources): Cut[] {
+function withoutLeader(
+  { views, leaders, habits }: LogHistory,
+  { index, voters }: CutSources,
+): Cut[] {
   const wasLeftOut = (owner: LogMember, at: number, backAt: number): boolean => {
     if (backAt - at < STARTING_MS) return false;
     const { leader = owner, until = Infinity } = leaders[firstReignFrom(leaders, at) - 1] ?? {};
@@ -86,6 +89,14 @@ function withoutLeader({ views, leaders }: LogHistory, { index, voters }: CutSou
     const reached = new Set(heardBy).size + 1;
     return leader !== owner && ledOn && 2 * reached <= Math.max(voters, LEAST_VOTERS);
   };
+  const isBack = (member: LogMember, at: number): boolean =>
+    index
+      .own(member, at, at)
+      .some(
+        ({ fact }) =>
+          fact.role === "follower" ||
+          (fact.leader !== undefined && !member.names.includes(fact.leader)),
+      );
   return views.flatMap(({ member, from, until, isSeen }) => {
     if (until === Infinity) return [];
     const [gaveUp] = index.events(member, "lost-majority", from, from);
@@ -95,9 +106,8 @@ function withoutLeader({ views, leaders }: LogHistory, { index, voters }: CutSou
       index.next(member, until) ?? [],
     ].flat();
     // Some systems don't log whom they follow, so nothing shows when the member was back.
-    const next = firstReignFrom(leaders, until);
-    const wins = leaders[next]?.leader === member && leaders[next].from === until;
-    const isUnsaid = wins && (leaders[next - 1]?.leader ?? member) !== member;
+    const isReplaced = (leaders[firstReignFrom(leaders, until) - 1]?.leader ?? member) !== member;
+    const isUnsaid = !habits.namesLeader && isReplaced && !isBack(member, until);
     return { member, from, until: isUnsaid ? from : until, lines };
   });
 }
