@@ -9,7 +9,7 @@ import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
 import { withReasons } from "./diagnose/elections/reasons.ts";
 import { historyIn } from "./history/history.ts";
-import { untriedWinIn } from "./history/groups/untried-win.ts";
+import { untriedWinIn } from "./history/health-doubts.ts";
 import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
 import type { LogHistory, StatusChanges, TimedFact } from "./history/log-history.ts";
 import type { ReadLogs } from "./read/log-reader.ts";

@@ -2,6 +2,7 @@
 import { groupBy } from "../../base/index.ts";
 import type { LogHistory, TimeSpan } from "../history/log-history.ts";
 import type { LinePlace } from "../read/log-reader.ts";
+import { NOTICE_MS, REPEAT_MS } from "../read/times.ts";
 import type { ShapeTally, WarningBurst } from "../read/warnings/warning-collector.ts";
 
 /** The place is that of its first line in the time asked for. */
@@ -23,13 +24,11 @@ export interface FrequentWarning extends LinePlace {
 }
 
 const SHOWN = 5;
-const BEFORE_MS = 60_000;
-const AFTER_MS = 10_000;
 const ALWAYS = { from: -Infinity, to: Infinity };
 
 /** The time whose warnings may explain trouble from `from` to `to`. */
 export function aroundTrouble(from: number, to: number): TimeSpan {
-  return { from: Math.floor((from - BEFORE_MS) / 1_000) * 1_000, to: to + AFTER_MS };
+  return { from: Math.floor((from - REPEAT_MS) / 1_000) * 1_000, to: to + NOTICE_MS };
 }
 
 /** Logs without a line about Raft have only their warnings. */

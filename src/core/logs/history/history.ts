@@ -1,6 +1,5 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
 import { extended, only } from "../../base/index.ts";
-import { doubtOfFailedStart } from "./failed-start.ts";
 import { endsOf } from "../place/members/member-ends.ts";
 import { plainFact } from "../read/records/fact-record.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
@@ -9,15 +8,15 @@ import { type CutSources, cutsIn } from "./cut-off.ts";
 import { linksIn } from "./links.ts";
 import { eventsOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
-import { doubtOfComplaints, doubtOfSearch, hasOnlyComplaints } from "../read/filtered-lines.ts";
+import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
-import { type LogHistory, historyEnd } from "./log-history.ts";
+import type { LogHistory } from "./log-history.ts";
 import { Lives } from "./lives.ts";
 import { reignsOf } from "./reigns.ts";
 import { Roster } from "./roster.ts";
 import { statusesOf } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
-import { doubtOfEnd } from "./groups/untried-win.ts";
+import { doubtOfHealth } from "./health-doubts.ts";
 import { plainSign } from "../read/records/sign-record.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { signsBeside } from "../place/timed-signs.ts";
@@ -89,12 +88,7 @@ export function historyIn(
   const events = eventsOf(facts, members, index, evidence.habits.renewsIds);
   const elections = findElections(facts, leaders, members.named);
   const signs = signsBeside(facts, evidence);
-  const end = historyEnd({ facts, ends });
-  const filter = isFiltered
-    ? doubtOfComplaints(logs.signs)
-    : leaders[0] && (doubtOfSearch(logs.subjects, facts) ?? doubtOfFailedStart(signs, end));
-  const doubt = doubtOfEnd(facts, leaders, roster.isWhole, end) ?? filter;
-  const { missing, caveat = doubt } = lackIn(logs, unowned, leaders.at(-1)?.from);
+  const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
   const history: LogHistory = {
     members: members.all,
     areAllMembersKnown,
@@ -114,11 +108,12 @@ export function historyIn(
     ...asRead(logs),
     isInconclusive: lack !== undefined,
     missing,
-    ...(caveat !== undefined && { caveat }),
     conditions: [],
     links: [],
   };
-  return { history: withFaults(history, { index, lives, voters }), index, members, isTimeGuessed };
+  const doubt = isFiltered ? doubtOfComplaints(logs.signs) : doubtOfHealth(history, logs);
+  const whole = withFaults({ ...history, caveat: caveat ?? doubt }, { index, lives, voters });
+  return { history: whole, index, members, isTimeGuessed };
 }
 
 /** How long a fault lasted depends on who led and who ran. */

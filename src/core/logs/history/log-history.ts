@@ -215,7 +215,7 @@ export interface LogHistory {
   readonly isInconclusive: boolean;
   readonly missing: ReadLogs["missing"];
   /** Why the last leader is in doubt: lines are unread or may be swapped, or the logs end soon. */
-  readonly caveat?: string;
+  readonly caveat?: string | undefined;
   readonly warnings: ReadLogs["warnings"];
   /** They are no member's, in any group. */
   readonly unusedFiles: readonly string[];

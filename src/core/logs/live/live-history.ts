@@ -18,14 +18,13 @@ import { withReasons } from "../diagnose/elections/reasons.ts";
 import { historyIn } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
+import { NOTICE_MS } from "../read/times.ts";
 import { diagnosisOf } from "../diagnose/diagnose.ts";
 import { type TimedMessage, messagesOf } from "../recording/to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";
 
 /** Up to twice this many facts are processed again for each new one. */
 const KEPT_FACTS = 800;
-/** Some problems end when they have not been logged for a while: it is checked this often. */
-const QUIET_CHECK_MS = 15_000;
 
 export interface HistoryChange {
   /** This many messages are unchanged; all later ones are new. */
@@ -75,10 +74,11 @@ export class LiveHistory {
   /** The next time after `after` at which a status changes even if no line arrives. */
   nextDue(after: number): number {
     const times = this.drawn?.statuses.times ?? [];
+    // Some problems end when they have not been logged for a while.
     const lasts = this.problems.some(({ until }) => until === undefined);
     const isLater = (index: number): boolean => (times[index] ?? 0) >= after + 0.001;
     const next = times[firstIndexWhere(0, times.length, isLater)] ?? Infinity;
-    return Math.min(next, lasts ? after + QUIET_CHECK_MS : Infinity);
+    return Math.min(next, lasts ? after + NOTICE_MS : Infinity);
   }
 
   /** `present`: by the clock of the logs. `unfetched`: files that can't be read at present. */

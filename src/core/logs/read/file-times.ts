@@ -10,6 +10,8 @@ export interface FileTimes {
   readonly begins: ReadonlyMap<string, number>;
   /** The timestamp of each writer's last line, as written; keyed by `writerOf`. */
   readonly ends: ReadonlyMap<string, number>;
+  /** The words in those last lines, understood or not, with which programs say that they end. */
+  readonly farewells: ReadonlyMap<string, string>;
   /** Where the times of a file go back. */
   readonly timeJumps: ReadonlyMap<string, readonly TimeJump[]>;
   /** The same, with the smaller steps among its last lines. No time is corrected by those. */
@@ -33,14 +35,19 @@ export interface TimedSection {
   readonly order: LineOrder;
 }
 
+const FAREWELL = new RegExp(
+  String.raw`\b(?:(?:server|node|process|daemon|agent) (?:has |is )?(?:stopped|exited|terminated)` +
+    String.raw`|shutting down|shutdown (?:complete|finished)|exiting|SIG(?:TERM|INT|KILL))\b`,
+  "i",
+);
+
 /** As plain data, which another thread can send. */
 export function timesOf({ file, header, edges, watch, order }: TimedSection, log: FactLog) {
   const { isUnordered, earliest } = order.steps;
-  const ends = Array.from(
-    edges.lastLines(order.steps),
-    ({ host = header, program, at }) =>
-      [writerOf({ source: log.sourceOf(file, host), program }), at] as const,
-  );
+  const ends = Array.from(edges.lastLines(order.steps), ({ host = header, program, at, message = "" }) => {
+    const writer = writerOf({ source: log.sourceOf(file, host), program });
+    return { writer, at, words: FAREWELL.exec(message)?.[0] };
+  });
   const small = edges.jumps.filter(({ line }) => watch.jumps.every((jump) => jump.line !== line));
   const named = (jumps: readonly TimeJump[]): readonly TimeJump[] =>
     isUnordered ? [] : jumps.map((jump) => ({ ...jump, host: jump.host ?? header }));
@@ -65,10 +72,12 @@ export function fileTimesOf(sections: readonly SectionTimes[]): FileTimes {
     files.map(([file, own]) => [file, own.flatMap(itemsOf)] as const);
   const where = (key: keyof SectionTimes): ReadonlySet<string> =>
     new Set(sections.flatMap((section) => (section[key] ? section.file : [])));
+  const ends = sections.flatMap((section) => section.ends);
   const begins = listed(({ begin }) => begin ?? []).filter(([, times]) => times.length > 0);
   return {
     begins: new Map(begins.map(([file, times]) => [file, times.reduce((a, b) => Math.min(a, b))])),
-    ends: new Map(sections.flatMap(({ ends }) => ends)),
+    ends: new Map(ends.map(({ writer, at }) => [writer, at])),
+    farewells: new Map(ends.flatMap(({ writer, words }) => (words ? [[writer, words]] : []))),
     timeJumps: new Map(listed(({ jumps }) => jumps)),
     stepsBack: new Map(listed(({ steps }) => steps)),
     unordered: where("isUnordered"),

@@ -93,7 +93,7 @@ export class LogEdges {
       const from = this.#lastLines.get(key)?.at ?? 0;
       const byMs = from - line.at;
       // The clock may have jumped back, so the last line counts rather than the latest time.
-      if (byMs < 0 || byMs > JUMP_MS) this.#lastLines.set(key, line);
+      if (byMs <= 0 || byMs > JUMP_MS) this.#lastLines.set(key, line);
       if (byMs > JUMP_MS + (line.time?.precisionMs ?? 0) && !this.isNewestFirst)
         jumps.push({ host: line.host, line: this.#lastNumber + 2 - line.fromEnd, byMs, from });
     }

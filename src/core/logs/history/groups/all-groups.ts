@@ -3,6 +3,7 @@ import { firstIndexWhere } from "../../../base/index.ts";
 import type { GroupNoun } from "../../../diagnosis/index.ts";
 import type { LastSign, Problem } from "../../../stream/protocol/index.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS } from "../../read/times.ts";
 
 /** A server's word that a group has no majority. */
 export interface GroupComplaint extends LinePlace {
@@ -48,18 +49,13 @@ export interface GroupTally {
   readonly unknown: readonly GroupChange[];
 }
 
-/** After a failure, all groups that can elect a leader do so within this time of each other. */
-const WAVE_MS = 15_000;
-/** A failure may be noticed this long after it has happened. */
-const JUST_BEFORE_MS = 1_000;
-
 /** Splits what is sorted by time wherever nothing happens for longer than an election takes. */
 export function wavesIn<Each extends { readonly at: number }>(
   all: readonly Each[],
 ): readonly (readonly Each[])[] {
   const waves: Each[][] = [];
   for (const [index, each] of all.entries()) {
-    if (each.at - (all[index - 1]?.at ?? -Infinity) > WAVE_MS) waves.push([]);
+    if (each.at - (all[index - 1]?.at ?? -Infinity) > NOTICE_MS) waves.push([]);
     waves.at(-1)?.push(each);
   }
   return waves;
@@ -96,11 +92,11 @@ export function beforeProblem({ problems, changes }: AllGroups, at: number): num
     kind === "no-majority" &&
     begun.some(
       (cause) =>
-        (cause.effect === "no-vote" || (cause.kind !== kind && from - cause.from < WAVE_MS)) &&
+        (cause.effect === "no-vote" || (cause.kind !== kind && from - cause.from < NOTICE_MS)) &&
         cause.from <= from &&
         from < (cause.until ?? Infinity),
     );
   const latest = begun.toSorted((a, b) => a.from - b.from).findLast((each) => !isEffect(each));
-  const before = (latest?.from ?? -Infinity) - JUST_BEFORE_MS;
+  const before = (latest?.from ?? -Infinity) - CLOCK_ERROR_MS;
   return before >= (changes[0]?.at ?? Infinity) ? before : undefined;
 }

@@ -6,15 +6,11 @@ import { NOTICED_MS, STARTING_MS } from "../lives.ts";
 import type { TimedFact } from "../log-history.ts";
 import type { Members } from "../../place/members/members.ts";
 import { type Course, mayOutvote } from "../../diagnose/course.ts";
-import { QUIET_MS, NOTICE_MS } from "../../read/times.ts";
+import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
 import type { GroupChange, GroupComplaint } from "./all-groups.ts";
 
-/** A server complains within this time of losing a group's leader. */
-const COMPLAINED_MS = 60_000;
 /** So many rounds without a winner are no ordinary election. */
 const ROUNDS = 3;
-/** A server that is shutting down may still win an election for this long. */
-const STOPPING_MS = 30_000;
 
 type Change = { -readonly [Key in keyof GroupChange]: GroupChange[Key] };
 
@@ -26,6 +22,8 @@ interface GroupState {
   /** Each server's tries to get elected since it had a leader. */
   tries?: Map<string, Readonly<Record<"since" | "at" | "count", number>>> | undefined;
   complainedAt?: number;
+  /** The leader that was replaced without a word of its own, and may not know it yet. */
+  deposed?: string | undefined;
 }
 
 /** `ends`: its process does. `leaves`, `returns`: it is out of reach, and back. */
@@ -148,6 +146,7 @@ class GroupReader {
         this.#set(group, { at, state: "unknown" });
       if (fact.type === "role" && fact.role !== "follower") this.#try(group, timed, fact.role);
     }
+    if (group.deposed === owner.name) group.deposed = undefined;
     if (group.last === undefined) this.#set(group, { at, state: "unknown" });
   }
 
@@ -156,7 +155,9 @@ class GroupReader {
     const isSound = ![...this.#out.keys()].some((server) => this.#isOut(server));
     for (const group of this.#groups.values()) {
       const at = Math.max(group.complainedAt ?? Infinity, ...this.#returnedAt.values()) + QUIET_MS;
-      if (group.last?.complaint !== undefined && isSound && at <= this.#course.end)
+      // As in rule 2, its last word stands until its own log has been silent for long enough.
+      const by = group.last?.complaint?.by;
+      if (by !== undefined && isSound && at <= this.#course.endOf(by))
         this.#set(group, { at: at - QUIET_MS + 1, state: "unknown" });
     }
     return this.#changes.toSorted((a, b) => a.at - b.at);
@@ -184,10 +185,12 @@ class GroupReader {
     this.#set(group, { at, state: "led", leader, ...(isNew && { place: { file, line } }) });
   }
 
-  /** The group's leader is not affected by what this other server has lost. */
-  #outlives({ last }: GroupState, { owner, at }: TimedFact): boolean {
+  /** As in rule 10, a leader's own log outranks what another server says that it has lost. */
+  #outlives({ last, deposed }: GroupState, { owner, at }: TimedFact): boolean {
     const { leader, at: since = at } = last ?? {};
     if (leader === undefined || leader === owner.name) return false;
+    // It tells of the end of its own reign.
+    if (deposed === owner.name) return true;
     const isJustBack = at - (this.#returnedAt.get(owner.name) ?? -Infinity) <= NOTICED_MS;
     if (this.#isOut(owner.name) || isJustBack || at - since <= NOTICED_MS / 3) return true;
     // Its own log goes on, and would say so.
@@ -202,7 +205,7 @@ class GroupReader {
     const { at, owner } = timed;
     const key = `${role} ${owner.name}`;
     const before = group.tries?.get(key);
-    const { since = at, count = 0 } = before && at - before.at <= COMPLAINED_MS ? before : {};
+    const { since = at, count = 0 } = before && at - before.at <= REPEAT_MS ? before : {};
     group.tries = (group.tries ?? new Map()).set(key, { since, at, count: count + 1 });
     if (count + 1 >= ROUNDS && at - since >= NOTICE_MS) this.#complain(group, timed);
   }
@@ -214,7 +217,7 @@ class GroupReader {
     const complaint: GroupComplaint = { by: owner.name, at, file, line };
     const state = this.#isPartial ? "unknown" : "none";
     // It has had no leader since it lost the last one.
-    const isSince = last?.state === "unknown" && at - last.at <= COMPLAINED_MS;
+    const isSince = last?.state === "unknown" && at - last.at <= REPEAT_MS;
     const isAfterGap = this.#course.history.uncovered.some(
       ({ to }) => to <= at && to > (last?.at ?? at),
     );
@@ -230,6 +233,8 @@ class GroupReader {
     if (what.leader !== undefined) {
       this.#led.set(what.leader, (this.#led.get(what.leader) ?? new Set()).add(group));
       group.tries = undefined;
+      const hasLeft = this.#course.statusAt(former?.name ?? "", what.at)?.why === "shutdown";
+      group.deposed = hasLeft || last?.complaint ? undefined : former?.name;
     }
     group.last = { group: group.name, ...what, ...(former && { former }) };
     this.#changes.push(group.last);
@@ -241,6 +246,6 @@ class GroupReader {
 
   #isStopping(server: string, at: number): boolean {
     const whyAt = (time: number): string | undefined => this.#course.statusAt(server, time)?.why;
-    return whyAt(at) === "shutdown" && whyAt(at - STOPPING_MS) !== "shutdown";
+    return whyAt(at) === "shutdown" && whyAt(at - RETRY_MS) !== "shutdown";
   }
 }

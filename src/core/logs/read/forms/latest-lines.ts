@@ -15,6 +15,7 @@ const DECODER = new TextDecoder();
 
 export interface LastLine extends Pick<UnwrappedLine, "host" | "program"> {
   readonly at: number;
+  readonly message?: string;
 }
 
 export const keyOf = ({ host, program }: LastLine): string => `${host}\n${program}`;

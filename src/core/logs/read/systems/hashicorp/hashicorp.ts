@@ -88,7 +88,7 @@ const FAILED =
 const SHUTDOWN = new RegExp(
   String.raw`^(?:[\w.]+: |==> )?(?:Caught:? signal[:= ]+(?:terminated|interrupt)|` +
     "Gracefully shutting down|[Rr]equesting shutdown|shutting down (?:server|raft sub-system)|" +
-    'server starting leave|received signal "\\w+", shutting down|' +
+    'server starting leave|received signal "(?:interrupt|terminated|\\w+", shutting down)|' +
     "(?:Vault|OpenBao) shutdown triggered)",
 );
 
