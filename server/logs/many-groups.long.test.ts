@@ -259,3 +259,18 @@ describe("TiKV, which logs no lost connections", () => {
     expect(sentencesOf({ ...logs, "a.log": own, "c.log": logs["c.log"].slice(0, 4) })).toEqual([]);
   });
 });
+
+it("a deposed leader that wakes up speaks only of its own reign, unless it goes on", () => {
+  const line = (time: string, text: string): string => `[7] 2026/01/05 10:${time}.000000 ${text}`;
+  const won = (time: string, name: string) =>
+    line(time, `[INF] JetStream cluster new stream leader for '$G > ${name}'`);
+  const stalled = (time: string) =>
+    line(time, "[WRN] JetStream cluster stream '$G > A' has NO quorum, stalled");
+  const logs = {
+    "n1.log": [won("00:00", "A"), stalled("02:00")],
+    "n2.log": [won("01:00", "A")],
+    "n3.log": [won("00:00", "B")],
+  };
+  expect(leadersOf(logs)).toEqual({ A: "n2", B: "n3" });
+  expect(leadersOf(followedBy(logs, { "n1.log": [stalled("02:20")] }))["A"]).not.toBe("n2");
+});

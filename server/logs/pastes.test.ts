@@ -5,6 +5,7 @@ import {
   accountOfLogs,
   accountOfRecording,
   answerOf,
+  statusToKeep,
 } from "../../src/core/answer/index.ts";
 import { readLogs } from "../../src/core/inputs/index.ts";
 import { historyOf, recordingText } from "../../src/core/logs/index.ts";
@@ -243,7 +244,9 @@ describe("a paste", () => {
   it("speaks for its writer under one name, and so does its recording", async () => {
     const { status, members, logs } = await answerTo(...paste("speaks-writer-under-one-name"));
     const recording = new RecordingHistory();
-    for (const entry of readRecording(recordingText(historyOf(logs), logs))) recording.add(entry);
+    const told = { status: statusToKeep(accountOfLogs(historyOf(logs), logs)) };
+    for (const entry of readRecording(recordingText(historyOf(logs), logs, told)))
+      recording.add(entry);
     expect(members.map(({ name }) => name)).toEqual(["this member"]);
     expect(status.sentence).toMatch(/^This member has had no leader since 09:00:02/);
     expect(answerOf(accountOfRecording(recording)).status.sentence).toBe(status.sentence);

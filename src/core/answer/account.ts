@@ -1,7 +1,5 @@
 /** What logs or a recording tell of a cluster, before it is put in words. */
-import type { GroupsStanding, LogHistory, MemberEvent } from "../logs/index.ts";
-import type { Standing } from "../stream/analysis/index.ts";
-import type { Cluster } from "../stream/cluster/index.ts";
+import type { LogHistory, LogStatus, MemberEvent } from "../logs/index.ts";
 import type { Explanation, LastSign, Problem, SourceStatus } from "../stream/protocol/index.ts";
 import type { AnswerClock } from "./answer-clock.ts";
 
@@ -40,8 +38,8 @@ export interface AccountLeader {
   readonly mayHaveLedOn?: boolean | undefined;
   /** After the term: “ (in its own one-member cluster)”. */
   readonly remark?: string;
-  /** “10:00:01.206 to the end of the logs”. */
-  readonly span: string;
+  /** “10:00:01.206 to the end of the logs”. There may be very many, so it is worded on demand. */
+  readonly span: () => string;
 }
 
 export interface AccountEvent {
@@ -54,16 +52,14 @@ export interface AccountEvent {
   readonly evidence: readonly Place[];
 }
 
-export interface Account {
+export interface Account extends Omit<LogStatus, "minorities"> {
   /** The system, as the source names it: “etcd”. */
   readonly system: string | undefined;
   readonly isOfLogs: boolean;
   readonly clock: AnswerClock;
-  /** The last time that the source speaks of, and the cluster then. */
+  /** The times that the source speaks of. The status is that of the end. */
+  readonly begin: number;
   readonly end: number;
-  readonly cluster: Cluster;
-  readonly standing: Standing;
-  readonly groups?: GroupsStanding | undefined;
   readonly nameOf: (uuid: string) => string;
   /** Members go by their uuids in these two. */
   readonly problems: readonly Problem[];

@@ -12,7 +12,6 @@ import { type AnswerMember, membersIn } from "./parts/members.ts";
 import { endingOf } from "./parts/ending.ts";
 import { type AnswerStatus, statusIn } from "./parts/status.ts";
 import { type Unexplained, unexplainedIn } from "./parts/unexplained.ts";
-import { missingLogs } from "./parts/witnesses.ts";
 
 /** Any of its texts may hold what a log or an exporter said: each form keeps that text. */
 export interface Answer {
@@ -44,7 +43,7 @@ export function answerOf(account: Account): Answer {
   const about = [system, listed > 0 && countOf(voters, "voter")].filter(Boolean).join(", ");
   const files = logs?.members.flatMap((member) => member.files) ?? [];
   // In any other state, the table of members says it.
-  const missing = account.standing.state === "healthy" ? missingLogs(account).join(", ") : "";
+  const missing = account.standing.state === "healthy" ? account.missing.join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
   const answer = {
     status,

@@ -18,7 +18,6 @@ export {
   mayHaveLedOn,
 } from "./history/log-history.ts";
 export { majorityAmong, votersAt } from "./history/majority.ts";
-export { viewsAt } from "./history/views.ts";
 export { stepsBackNotes } from "./place/clocks/steps-back.ts";
 export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";
@@ -52,11 +51,10 @@ export {
   aroundTrouble,
   frequentWarnings,
 } from "./diagnose/frequent-warnings.ts";
-export { natsPeerId, systemNamed } from "./read/systems/index.ts";
+export { natsPeerId } from "./read/systems/index.ts";
 export { unfolded } from "./read/forms/field-lines.ts";
 export { possibleWriters } from "./place/members/possible-writers.ts";
 export { isAddress } from "./place/members/addresses.ts";
-export { placeIn } from "./read/forms/turned-log.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
 export { firstFrom, firstReignFrom } from "./history/fact-index.ts";
 export { buffersOf } from "./read/records/packed-records.ts";
@@ -68,3 +66,4 @@ export {
   statusAt,
 } from "./diagnose/status.ts";
 export { NOTICE_MS } from "./read/times.ts";
+export { hasCauseNear, unexplainedLoss } from "./diagnose/unexplained.ts";

@@ -92,8 +92,11 @@ function more(count: number): string {
 
 /** A healthy cluster needs no table, and a large one only those of its members that stand out. */
 function membersOf(answer: Answer): Pick<Sections, "members" | "otherMembers"> {
-  const { members, status, groups } = answer;
-  if (status.state === "healthy" && groups === undefined) return { members: [], otherMembers: "" };
+  const { members, status, problems, groups } = answer;
+  // A table of one member would only repeat its problem.
+  const isTold = members.length === 1 && problems.some(({ label }) => label === members[0]?.state);
+  if ((isTold || status.state === "healthy") && groups === undefined)
+    return { members: [], otherMembers: "" };
   if (members.length <= MEMBERS_SHOWN) return { members, otherMembers: "" };
   const shown = members
     .filter(({ name, isWell }) => !isWell || status.leaders.includes(name))

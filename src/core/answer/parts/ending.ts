@@ -1,6 +1,6 @@
 /** The second line of an answer: when its source ends, so that old logs don't sound live. */
 import { displayText, duration } from "../../base/index.ts";
-import { isUndated, systemNamed } from "../../logs/index.ts";
+import { isUndated } from "../../logs/index.ts";
 import { formatWholeSeconds } from "../../stream/analysis/index.ts";
 import type { Account } from "../account.ts";
 import type { AnswerStatus } from "./status.ts";
@@ -22,7 +22,7 @@ export function endingOf(account: Account, status: AnswerStatus): string {
         : undefined;
   const span = named === undefined ? "" : formatWholeSeconds(duration(end - named));
   const later = span === "" ? "" : ` ${span.replace(/ 0 (?:s|min)$/, "")} later,`;
-  const metadata = systemNamed(logs?.facts[0]?.system)?.groups?.metadata;
+  const metadata = logs?.habits.groups?.metadata;
   const isOfData = !logs?.allGroups && metadata?.includes(logs?.group ?? "") === false;
   const recorded = isOfLogs && headline === undefined ? account.cluster.origin?.name : undefined;
   const name = isOfData || logs?.otherGroups.length ? logs?.group : recorded;

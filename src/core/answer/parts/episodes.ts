@@ -8,12 +8,12 @@ import {
   firstReignFrom,
   placesOf,
   isEpisode,
+  hasCauseNear,
   isInChurn,
 } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account, AccountElection, AccountEvent } from "../account.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
-import { hasCauseNear } from "./unexplained.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
 
 export interface Episode {

@@ -10,7 +10,7 @@ export function leaderLines(account: Account, { state, since }: AnswerStatus): I
   return {
     *[Symbol.iterator]() {
       for (const { name, term, remark = "", span } of leaders)
-        yield `${name}${term === undefined ? "" : `, term ${term}`}${remark}: ${span}`;
+        yield `${name}${term === undefined ? "" : `, term ${term}`}${remark}: ${span()}`;
       if (state !== "no-leader" || since === undefined || leaders.length === 0) return;
       const end = isOfLogs ? "the end of the logs" : "the last message";
       yield `nobody: ${clock.exact(since)} to ${end}`;

@@ -10,10 +10,9 @@ import {
   showsMetadata,
   statusOf,
 } from "../../stream/cluster/index.ts";
-import { isUndated, placeIn, possibleWriters } from "../../logs/index.ts";
+import { isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
-import { witnessesIn } from "./witnesses.ts";
 
 export interface AnswerMember {
   readonly name: string;
@@ -47,8 +46,7 @@ export function membersIn(account: Account, lasting: readonly Problem[]): readon
     signs.toSorted((a, b) => a.at - b.at).map((sign) => [sign.member, sign]),
   );
   const labels = problemsByMember(lasting);
-  const isLed = [...cluster.nodes.values()].some((node) => statusOf(node) === "leader");
-  const leaderless = isLed ? [] : (witnessesIn(account)?.names ?? []);
+  const isOfMetadata = logs?.allGroups?.hasMetadata ?? showsMetadata(cluster);
   // Lines may complain of a peer that no member list names. With more logs it may be a writer.
   const isOneLog = logs?.members.filter(({ files }) => files.length > 0).length === 1;
   const unlisted = [...labels].flatMap(([name, { kind, label }]): AnswerMember | [] => {
@@ -62,16 +60,19 @@ export function membersIn(account: Account, lasting: readonly Problem[]): readon
     .map((node): AnswerMember => {
       const [problem, sign] = [labels.get(node.uuid), lastSigns.get(node.uuid)];
       const seenBy = sign?.seenBy === undefined ? "" : `, seen by ${nameOf(sign.seenBy)}`;
-      const state = hasRestarted(node, problem, account)
-        ? "restarted after a crash"
-        : problem === undefined && !isLed && hasOnlyStarted(node, account)
-          ? "last seen running"
-          : memberState(
-              node,
-              problem,
-              logs?.allGroups?.hasMetadata ?? showsMetadata(cluster),
-              leaderless.includes(node.uuid),
-            );
+      const runsAgain = account.restarted?.includes(node.uuid) && isTakingPart(node) === "yes";
+      const isNew = account.justStarted?.includes(node.uuid) && statusOf(node) === "follower";
+      const state =
+        runsAgain && problem?.kind === "crash" && problem.effect === "no-vote"
+          ? "restarted after a crash"
+          : problem === undefined && isNew
+            ? "last seen running"
+            : memberState(
+                node,
+                problem,
+                isOfMetadata,
+                account.witnesses?.names.includes(node.uuid),
+              );
       const writers = logs && possibleWriters(logs).get(node.uuid);
       const files = logs && (logs.members.find(({ name }) => name === node.uuid)?.files ?? []);
       return {
@@ -87,31 +88,6 @@ export function membersIn(account: Account, lasting: readonly Problem[]): readon
     })
     .concat(unlisted)
     .toSorted((a, b) => compareNames(a.name, b.name));
-}
-
-/** Every member begins as a follower, but its Raft may not have come that far. */
-function hasOnlyStarted(node: ClusterNode, { logs }: Account): boolean {
-  const last = logs?.facts.findLast(
-    ({ owner, fact }) => owner.name === node.uuid && /^(?:role|follows|started)$/.test(fact.type),
-  );
-  return last?.fact.type === "started" && statusOf(node) === "follower";
-}
-
-/** A crash lasts until the member is back in the cluster, but its process may already run again. */
-function hasRestarted(node: ClusterNode, problem: Problem | undefined, { logs }: Account): boolean {
-  if (problem?.kind !== "crash" || problem.effect !== "no-vote" || isTakingPart(node) !== "yes")
-    return false;
-  const crash = logs?.signs.findLast(
-    ({ by, sign }) => by === node.uuid && (sign.kind === "crash" || sign.isFatal),
-  );
-  const start = logs?.facts.findLast(
-    ({ owner, fact }) => owner.name === node.uuid && fact.type === "started",
-  );
-  if (logs === undefined || crash === undefined || start === undefined) return false;
-  // The times of pasted lines may go back.
-  const isAbove =
-    start.file === crash.file && placeIn(logs.turned, start) < placeIn(logs.turned, crash);
-  return start.at > crash.lastAt && !isAbove;
 }
 
 /** The problem that describes each member: its part in a split, or else the first of its own. */

@@ -16,11 +16,10 @@ import {
   seesOnlyMinority,
 } from "../../stream/cluster/index.ts";
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
-import { NOTICE_MS, isUndated, possibleWriters, systemNamed } from "../../logs/index.ts";
+import { NOTICE_MS, isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem, SourceStatus } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
 import { groupsStatusOf } from "../groups/groups-status.ts";
-import { type Witnesses, missingLogs, witnessesIn } from "./witnesses.ts";
 import { leaderHint, leaderNamed } from "./leaders.ts";
 
 export interface AnswerStatus extends Pick<SourceStatus, "headline" | "trouble"> {
@@ -48,7 +47,7 @@ interface StatusCase extends Omit<Standing, "leaders"> {
 export function statusIn(account: Account): AnswerStatus {
   const { standing, groups, cluster, keptStatus, clock } = account;
   const lasting = causesFirst(account.problems.filter(({ until }) => until === undefined));
-  const at = account.logs?.facts.length === 0 ? undefined : account.end;
+  const at = account.isOfLogs && account.system === undefined ? undefined : account.end;
   if (groups !== undefined) {
     const { state, since, tally } = groups;
     const leaders = [...tally.led.keys()].toSorted(compareNames);
@@ -83,11 +82,10 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const when = sinceText(since, isSeen, account);
     // This is one of many groups, and the others have leaders of their own.
     const isOfGroup =
-      account.cluster.origin?.kind === "nats" ||
-      systemNamed(account.logs?.facts[0]?.system)?.groups !== undefined;
+      account.cluster.origin?.kind === "nats" || account.logs?.habits.groups !== undefined;
     // Members without a log that belong to another cluster may have a leader there.
     const isOfTwo =
-      lasting.some(({ kind }) => kind === "other-cluster") && missingLogs(account).length > 0;
+      lasting.some(({ kind }) => kind === "other-cluster") && account.missing.length > 0;
     const isGuessed = account.logs?.areAllMembersKnown === false && account.leaders.length === 0;
     const rest = isGuessed ? ", unless there are more members than these lines show" : "";
     const other = isOfTwo ? " to this cluster; the other one may work" : "";
@@ -139,7 +137,7 @@ function degraded(found: StatusCase): StatusWords {
   const isLost = lasting.some(
     ({ kind, members }) =>
       kind === "unreachable" &&
-      members.some((uuid) => leaders.includes(uuid) && missingLogs(account).includes(uuid)),
+      members.some((uuid) => leaders.includes(uuid) && account.missing.includes(uuid)),
   );
   const warning = account.isOfLogs && account.cluster.origin?.warning;
   const caveat = warning ? ` ${displayText(warning, 400)}` : "";
@@ -200,9 +198,8 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
     };
   // One of those that seem to lack a log has written this one.
   const isUnplaced = account.logs !== undefined && possibleWriters(account.logs).size > 0;
-  const missing =
-    isUnplaced && missingLogs(account).length === 0 ? undefined : missingLogs(account);
-  const witnesses = witnessesIn(account);
+  const missing = isUnplaced && account.missing.length === 0 ? undefined : account.missing;
+  const witnesses = account.witnesses;
   if (witnesses !== undefined) return ofWitnesses(witnesses, missing, account);
   const isMinority = seesOnlyMinority(cluster.counts);
   const viewer = [...cluster.nodes.values()].find((node) =>
@@ -221,7 +218,7 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
         ? ` The last one was ${last.name}.`
         : "";
   const lack =
-    account.logs === undefined || account.logs.facts.length === 0
+    account.logs === undefined || account.system === undefined
       ? ""
       : missing !== undefined && missing.length > 0
         ? ` Add the ${plural(missing.length, "log")} of ${listOf(missing)}.`
@@ -242,7 +239,7 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
 
 /** The members whose logs we lack could form a majority, so only the witnesses are spoken for. */
 function ofWitnesses(
-  witnesses: Witnesses,
+  witnesses: NonNullable<Account["witnesses"]>,
   missing: readonly string[] | undefined,
   account: Account,
 ): StatusWords {
@@ -253,12 +250,7 @@ function ofWitnesses(
     ? `had no leader${sinceText(since, true, account).replace("since", "at")}`
     : `${have} ${witnesses.isProbable ? "probably " : ""}had no leader${when}`;
   const own = `${listOf(names.map(account.nameOf))} ${had}.`;
-  const isSole = (name: string): boolean =>
-    account.logs?.signs.some(
-      ({ sign, by, lastAt }) => sign.detail === "sole voter" && by === name && lastAt >= since,
-    ) === true;
-  if (names.length === 1 && names.every(isSole))
-    return { sentence: `${own} Its member list has only one voter.`, since };
+  if (witnesses.isSole) return { sentence: `${own} Its member list has only one voter.`, since };
   const followed =
     account.leaders.length === 0 &&
     leaderNamed(account, "followed", account.end - NOTICE_MS, Infinity, names);

@@ -1,19 +1,20 @@
 /** When no cause is recognised: the warnings and errors near the trouble, and where to read on. */
-import { during, listOf, plural } from "../../base/index.ts";
+import { listOf, plural } from "../../base/index.ts";
 import {
   type FrequentWarning,
+  NOTICE_MS,
   type ReadLogs,
   aroundTrouble,
   frequentWarnings,
+  hasCauseNear,
   isUndated,
+  unexplainedLoss,
 } from "../../logs/index.ts";
-import type { Problem } from "../../stream/protocol/index.ts";
 import type { Account, Place } from "../account.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { tellingError } from "./error-checks.ts";
 import { fileText, placeText, timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
-import { missingLogs } from "./witnesses.ts";
 import { leaderNamed } from "./leaders.ts";
 
 export interface AnswerWarning {
@@ -45,14 +46,10 @@ const USUAL =
 const TOO_LITTLE =
   "Raftglass recognises no problem of Raft in these lines. If there is one, add every member's " +
   "lines from before and after it began.";
-/** An ordinary election may take this long. */
-const ELECTION_MS = 3_000;
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
-/** These say what happened to the cluster, not why. */
-const EFFECTS = new Set(["no-majority", "churn"]);
 
 export function unexplainedIn(account: Account, status: AnswerStatus): Unexplained | undefined {
-  const { logs, clock, end, problems, elections } = account;
+  const { logs, clock, begin, end, problems } = account;
   if (logs === undefined) return undefined;
   const trouble = troubleIn(account, status);
   if (trouble === undefined) {
@@ -76,7 +73,6 @@ export function unexplainedIn(account: Account, status: AnswerStatus): Unexplain
   // Any other problem has a next step of its own.
   const isBare = until === undefined && problems.every((problem) => problem.until !== undefined);
   const span = aroundTrouble(at, until ?? end);
-  const begin = Math.min(logs.facts[0]?.at ?? at, elections[0]?.at ?? at);
   const found = frequentWarnings(logs, span);
   const from = Math.max(span.from, Math.min(begin, ...found.map((each) => each.at ?? begin)));
   const [first, last] = [clock.time(from), clock.time(Math.min(end, span.to))];
@@ -87,7 +83,7 @@ export function unexplainedIn(account: Account, status: AnswerStatus): Unexplain
   const before = begin < span.from ? `also before ${first}` : undefined;
   // The lines that a problem quotes may be warnings, though routine ones elsewhere.
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
-  const missing = missingLogs(account);
+  const missing = account.missing;
   const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
   return {
     sentence,
@@ -96,10 +92,11 @@ export function unexplainedIn(account: Account, status: AnswerStatus): Unexplain
     warnings: found.map((warning) => worded(warning, clock, before)),
     check: [
       readOn(found, before !== undefined),
-      until === undefined && end - at < ELECTION_MS && !isUndated(end) && ENDS_EARLY,
-      missing.length > 0 && add,
+      until === undefined && end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
+      // Where the state is unknown, the first line asks for them.
+      missing.length > 0 && (status.state !== "unknown" || account.groups) && add,
       lostLeader && `Look at the load and the disk of ${lostLeader} then, and the network to it.`,
-      isBare && USUAL,
+      isBare && tellingError(found) === undefined && USUAL,
     ]
       .filter(Boolean)
       .join(" "),
@@ -118,12 +115,6 @@ function ofAll(found: readonly FrequentWarning[], clock: AnswerClock): Unexplain
   return { heading: "Most frequent warnings and errors:", warnings, check: readOn(found, false) };
 }
 
-/** A problem that may have caused the trouble between these times was recognised. */
-export function hasCauseNear(problems: readonly Problem[], begin: number, end: number): boolean {
-  const span = aroundTrouble(begin, end);
-  return during(problems, span.from, span.to).some(({ kind }) => !EFFECTS.has(kind));
-}
-
 interface UnexplainedTrouble {
   readonly sentence: string;
   readonly at: number;
@@ -135,9 +126,9 @@ interface UnexplainedTrouble {
 /** What is wrong at the end; or else the last change of leader without a known reason. */
 function troubleIn(account: Account, status: AnswerStatus): UnexplainedTrouble | undefined {
   const { problems, elections, leaders, clock } = account;
-  if (problems.some(({ kind, until }) => until === undefined && !EFFECTS.has(kind)))
-    return undefined;
-  const since = status.since ?? problems.find(({ until }) => until === undefined)?.from;
+  const lasting = problems.filter(({ until }) => until === undefined);
+  if (hasCauseNear(lasting, account.end, Infinity)) return undefined;
+  const since = status.since ?? lasting[0]?.from;
   if (status.state !== "healthy" && since !== undefined) return { sentence: NO_CAUSE, at: since };
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
   const open = last && leaderNamed(account, "announced", last.at) === undefined ? last : undefined;
@@ -145,29 +136,10 @@ function troubleIn(account: Account, status: AnswerStatus): UnexplainedTrouble |
     const sentence = `No line shows a winner of the election at ${clock.time(open.at)}.`;
     return { sentence, at: open.at };
   }
-  for (const { at, term, confidence, winner } of elections.toReversed()) {
-    if (confidence !== "unknown" || winner === undefined) continue;
-    const place = leaders.findLastIndex(
-      (each) => each.from < at && (term === undefined || each.term !== term),
-    );
-    const [before, after] = [leaders[place], leaders[place + 1]];
-    const name = before?.name ?? missedBefore(account, at);
-    if (name === undefined || (before === undefined && name === winner)) continue;
-    const lostAt = Math.min(at, before?.until ?? at);
-    const until = after?.from ?? at;
-    if (hasCauseNear(problems, lostAt, until)) continue;
-    const earlier = before === undefined ? " or earlier" : "";
-    const sentence = `${name} lost the lead at ${clock.time(lostAt)}${earlier}. ${NO_CAUSE}`;
-    return { sentence, at: lostAt, until, lostLeader: name };
-  }
-  return undefined;
-}
-
-/** The leader that a member missed just before an election, in lines that begin too late for it. */
-function missedBefore({ logs }: Account, at: number): string | undefined {
-  const first = logs?.facts.find((timed) => timed.fact.lost !== undefined || timed.at > at);
-  const lost = first && Math.abs(at - first.at) < ELECTION_MS && first.fact.lost;
-  return logs?.members.find(({ names }) => lost && names.includes(lost))?.name;
+  const loss = account.logs && unexplainedLoss(account.logs, problems);
+  if (loss === undefined) return undefined;
+  const when = `${clock.time(loss.at)}${loss.isSeen ? "" : " or earlier"}`;
+  return { ...loss, sentence: `${loss.lostLeader} lost the lead at ${when}. ${NO_CAUSE}` };
 }
 
 /** `before`: the note of a shape that is not new; undefined if earlier times are unknown. */

@@ -13,7 +13,7 @@ import {
   mayHaveLedOn,
   placesOf,
 } from "../../logs/index.ts";
-import type { Account, AccountElection, AccountEvent, AccountLeader } from "../account.ts";
+import type { Account, AccountElection, AccountEvent } from "../account.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { type UnreadLines, notesOn } from "./log-notes.ts";
 
@@ -29,9 +29,9 @@ export function accountOfLogs(
 ): Account {
   const { facts } = history;
   const end = historyEnd(history);
-  const hasZone = facts.every(({ time }) => time.hasZone);
-  const clock = clockOf(0, facts[0]?.at ?? end, end, hasZone);
   const { minorities, ...status } = statusAt(history, problems, Math.max(end, now));
+  const begin = facts[0]?.at ?? end;
+  const clock = clockOf(0, begin, end, !status.cluster.origin?.zoneAssumed);
   const { fact: last, owner } = facts.at(-1) ?? {};
   const diedLater = last?.type === "trouble" && last.mayBeLater ? owner : undefined;
   const spanOf = (reign: Reign): string =>
@@ -41,6 +41,7 @@ export function accountOfLogs(
     system: facts[0]?.system,
     isOfLogs: true,
     clock,
+    begin,
     end,
     ...status,
     nameOf: (name) => name,
@@ -48,7 +49,16 @@ export function accountOfLogs(
     lastSigns,
     elections: electionsOf(history),
     attempts: history.attempts,
-    leaders: history.leaders.map((reign) => new LogLeader(reign, spanOf)),
+    leaders: history.leaders.map((reign) => ({
+      name: reign.leader.name,
+      term: reign.term,
+      from: reign.from,
+      until: latestEnd(reign) ?? reign.until,
+      endedUnseen: latestEnd(reign) !== undefined,
+      mayHaveLedOn: mayHaveLedOn(reign),
+      remark: reign.isAlone ? " (in its own one-member cluster)" : "",
+      span: () => spanOf(reign),
+    })),
     events: history.events.map((event) => eventOf(event, history)),
     notes: notesOn(history, unread, clock),
     logs: history,
@@ -94,49 +104,6 @@ function eventOf(event: MemberEvent, history: LogHistory): AccountEvent {
   while (last >= 0 && kinds[last]?.member !== member) last -= 1;
   if (kinds[last]?.status.why !== "shutdown") return told;
   return { ...told, at: times[last] ?? at, wasShutDown: true };
-}
-
-/** There may be very many, so each is worded only when it is read. */
-class LogLeader implements AccountLeader {
-  readonly #reign: Reign;
-  readonly #spanOf: (reign: Reign) => string;
-
-  constructor(reign: Reign, spanOf: (reign: Reign) => string) {
-    this.#reign = reign;
-    this.#spanOf = spanOf;
-  }
-
-  get name(): string {
-    return this.#reign.leader.name;
-  }
-
-  get term(): number | undefined {
-    return this.#reign.term;
-  }
-
-  get from(): number {
-    return this.#reign.from;
-  }
-
-  get until(): number | undefined {
-    return latestEnd(this.#reign) ?? this.#reign.until;
-  }
-
-  get endedUnseen(): boolean {
-    return latestEnd(this.#reign) !== undefined;
-  }
-
-  get mayHaveLedOn(): boolean | undefined {
-    return mayHaveLedOn(this.#reign);
-  }
-
-  get remark(): string {
-    return this.#reign.isAlone ? " (in its own one-member cluster)" : "";
-  }
-
-  get span(): string {
-    return this.#spanOf(this.#reign);
-  }
 }
 
 function spanText(reign: Reign, minorities: readonly Minority[], { exact }: AnswerClock): string {

@@ -2,7 +2,7 @@
 import { displayText } from "../../base/index.ts";
 import { safeStep } from "../../diagnosis/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
-import { isTakingPart } from "../../stream/cluster/index.ts";
+import { isTakingPart, lacksLog } from "../../stream/cluster/index.ts";
 import { readStatus } from "../../stream/protocol/index.ts";
 import type { Account } from "../account.ts";
 import { clockOf } from "../answer-clock.ts";
@@ -32,7 +32,9 @@ export function accountOfRecording(recording: RecordingHistory): Account {
     system: cluster.origin?.kind,
     isOfLogs,
     clock,
+    begin: 0,
     end,
+    missing: [...cluster.nodes.values()].filter(lacksLog).map(({ uuid }) => uuid),
     cluster,
     standing: standingOf(cluster, lasting),
     nameOf,
@@ -53,7 +55,7 @@ export function accountOfRecording(recording: RecordingHistory): Account {
       const unsure = cutOff ? " or later" : endedUnseen ? " or earlier" : "";
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
       const to = until === undefined ? last : `${clock.exact(until)}${unsure}`;
-      const span = `${from} to ${to}`;
+      const span = (): string => `${from} to ${to}`;
       return {
         name: nameOf(uuid),
         term,

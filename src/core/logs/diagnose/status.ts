@@ -10,19 +10,39 @@ import type { Problem } from "../../stream/protocol/index.ts";
 import { type Census, censusAt } from "../history/census.ts";
 import { type AllGroups, type GroupTally, tallyAt } from "../history/groups/all-groups.ts";
 import type { LogHistory } from "../history/log-history.ts";
+import { possibleWriters } from "../place/members/possible-writers.ts";
+import { type Witnesses, hasOnlyStarted, hasRestarted, witnessesIn } from "./last-words.ts";
 
 export interface LogStatus extends Census {
   /** With many groups, that of the metadata group. */
   readonly standing: Standing;
-  readonly groups: GroupsStanding | undefined;
+  readonly groups?: GroupsStanding | undefined;
+  /** The present members that certainly have no log. */
+  readonly missing: readonly string[];
+  /** These two are known only while no member leads. */
+  readonly witnesses?: Witnesses | undefined;
+  readonly justStarted?: readonly string[];
+  /** Those that have started again since they crashed. */
+  readonly restarted?: readonly string[];
 }
 
 export function statusAt(history: LogHistory, problems: readonly Problem[], at: number): LogStatus {
   const [census, { allGroups }] = [censusAt(history, at), history];
   const lasting = problems.filter(({ until }) => until === undefined);
+  const standing = standingOfGroup(census.cluster, lasting);
+  const present = history.members.filter(({ name }) => census.cluster.nodes.has(name));
+  const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
   return {
     ...census,
-    standing: standingOfGroup(census.cluster, lasting),
+    standing,
+    missing: present.flatMap(({ name, files }) =>
+      files.length > 0 || possibleWriters(history).has(name) ? [] : name,
+    ),
+    restarted: writers.filter((name) => hasRestarted(name, history)),
+    ...(standing.leaders.length === 0 && {
+      witnesses: witnessesIn(history, census.cluster, lasting),
+      justStarted: writers.filter((name) => hasOnlyStarted(name, history)),
+    }),
     groups:
       allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), census.cluster, lasting),
   };

@@ -44,10 +44,13 @@ const FAREWELL = new RegExp(
 /** As plain data, which another thread can send. */
 export function timesOf({ file, header, edges, watch, order }: TimedSection, log: FactLog) {
   const { isUnordered, earliest } = order.steps;
-  const ends = Array.from(edges.lastLines(order.steps), ({ host = header, program, at, message = "" }) => {
-    const writer = writerOf({ source: log.sourceOf(file, host), program });
-    return { writer, at, words: FAREWELL.exec(message)?.[0] };
-  });
+  const ends = Array.from(
+    edges.lastLines(order.steps),
+    ({ host = header, program, at, message = "" }) => {
+      const writer = writerOf({ source: log.sourceOf(file, host), program });
+      return { writer, at, words: FAREWELL.exec(message)?.[0] };
+    },
+  );
   const small = edges.jumps.filter(({ line }) => watch.jumps.every((jump) => jump.line !== line));
   const named = (jumps: readonly TimeJump[]): readonly TimeJump[] =>
     isUnordered ? [] : jumps.map((jump) => ({ ...jump, host: jump.host ?? header }));

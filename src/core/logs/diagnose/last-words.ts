@@ -1,16 +1,9 @@
-/** Finds whose logs are missing, and who says in its own log that it has no leader. */
-import { type LogHistory, possibleWriters, viewsAt } from "../../logs/index.ts";
-import { isCandidate, isTakingPart, lacksLog, saysLeaderless } from "../../stream/cluster/index.ts";
-import type { Account } from "../account.ts";
-
-/** The names of the present members that certainly have no log. */
-export function missingLogs({ logs, cluster }: Account): readonly string[] {
-  if (logs === undefined)
-    return [...cluster.nodes.values()].filter(lacksLog).map(({ uuid }) => uuid);
-  return logs.members.flatMap(({ name, files }) =>
-    files.length === 0 && cluster.nodes.has(name) && !possibleWriters(logs).has(name) ? name : [],
-  );
-}
+/** What the members' own logs say of them at the end, beyond their roles. */
+import { type Cluster, isTakingPart } from "../../stream/cluster/index.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
+import { type LogHistory, historyEnd } from "../history/log-history.ts";
+import { viewsAt } from "../history/views.ts";
+import { placeIn } from "../read/forms/turned-log.ts";
 
 export interface Witnesses {
   readonly names: readonly string[];
@@ -22,16 +15,20 @@ export interface Witnesses {
   readonly isMoment?: boolean;
   /** Its lines only fit that, and don't say it. */
   readonly isProbable?: boolean;
+  /** It is the only voter of its member list. */
+  readonly isSole: boolean;
 }
 
 /** Undefined if no running member's last word is that it has no leader. */
-export function witnessesIn(account: Account): Witnesses | undefined {
-  const { logs, cluster, problems, isOfLogs } = account;
-  if (logs === undefined) return isOfLogs ? recordedWitnesses(account) : undefined;
-  const views = viewsAt(logs, account.end);
+export function witnessesIn(
+  logs: LogHistory,
+  cluster: Cluster,
+  lasting: readonly Problem[],
+): Witnesses | undefined {
+  const views = viewsAt(logs, historyEnd(logs));
   const leaderless = new Map(views.map(({ member, from }) => [member, from]));
   // Some systems log only that their elections fail.
-  const stuck = problems.find(({ kind, until }) => kind === "no-majority" && until === undefined);
+  const stuck = lasting.find(({ kind }) => kind === "no-majority");
   const isBySigns = stuck !== undefined && views.length + logs.leaders.length === 0;
   if (isBySigns)
     for (const member of logs.members)
@@ -52,6 +49,12 @@ export function witnessesIn(account: Account): Witnesses | undefined {
     isProbable:
       isBySigns && logs.signs.every((each) => each.sign.needsNoLeader || !saysSo(each, since)),
     isMoment: stuck === undefined && logs.facts.every(({ fact }) => fact.type !== "role"),
+    isSole: logs.signs.some(
+      ({ sign, by, lastAt }) =>
+        sign.detail === "sole voter" &&
+        lastAt >= since &&
+        running.every(([{ name }]) => name === by),
+    ),
     isSeen: views.some(({ from, isSeen }) => from === since && isSeen),
   };
 }
@@ -61,16 +64,23 @@ function saysSo({ sign, lastAt }: LogHistory["signs"][number], since: number): b
   return sign.kind === "no-majority" && sign.detail !== "stalls" && lastAt >= since;
 }
 
-/** A recording of logs has no lines, but keeps who has no leader, and since when. */
-function recordedWitnesses({ cluster, problems, leaders }: Account): Witnesses | undefined {
-  const stuck = problems.find(({ kind, until }) => kind === "no-majority" && until === undefined);
-  const running = [...cluster.nodes.values()].filter(
-    (node) => isTakingPart(node) === "yes" && !lacksLog(node),
+/** Every member begins as a follower, but its Raft may not have come that far. */
+export function hasOnlyStarted(name: string, { facts }: LogHistory): boolean {
+  const last = facts.findLast(
+    ({ owner, fact }) => owner.name === name && /^(?:role|follows|started)$/.test(fact.type),
   );
-  const witnesses = running.filter(
-    (node) => running.length === 1 || isCandidate(node) || saysLeaderless(node),
+  return last?.fact.type === "started";
+}
+
+/** A crash lasts until the member is back in the cluster, but its process may already run again. */
+export function hasRestarted(name: string, { signs, facts, turned }: LogHistory): boolean {
+  const crash = signs.findLast(
+    ({ by, sign }) => by === name && (sign.kind === "crash" || sign.isFatal),
   );
-  if (stuck === undefined || witnesses.length === 0) return undefined;
-  const isSeen = leaders.some(({ until }) => until === stuck.from);
-  return { names: witnesses.map(({ uuid }) => uuid), since: stuck.from, isSeen };
+  const start =
+    crash && facts.findLast(({ owner, fact }) => owner.name === name && fact.type === "started");
+  if (crash === undefined || start === undefined) return false;
+  // The times of pasted lines may go back.
+  const isAbove = start.file === crash.file && placeIn(turned, start) < placeIn(turned, crash);
+  return start.at > crash.lastAt && !isAbove;
 }
