@@ -193,13 +193,14 @@ describe("the clock of followed logs", () => {
     expect([viewer.present, viewer.reopenings]).toEqual([viewer.now, 0]);
   });
 
-  it.each([-5, 2])("takes times without a zone that are %i h off for local ones", (hours) => {
+  it.each([-5, 2])("shows times without a zone that are %i h off as written", (hours) => {
     const real = (at: number): number => at - hours * 3_600_000;
     const viewer = new Viewer(calm, real(calm.at(-1)!.at) + 300);
     viewer.add(next);
     viewer.update(real(next.at(-1)!.at) + 300);
-    expect(Math.abs(viewer.present - viewer.now)).toBeLessThan(1_000);
-    expect(viewer.messages[0]?.at).toBe(real(lines[0]!.at));
+    expect(Math.abs(real(viewer.present) - viewer.now)).toBeLessThan(1_000);
+    expect(viewer.messages[0]?.at).toBe(lines[0]!.at);
+    expect(viewer.messages.at(-1)?.message).toMatchObject({ origin: { zoneAssumed: true } });
   });
 
   it("tells each leader in turn, second by second, and never two at once", () => {

@@ -9,7 +9,6 @@ import {
   type TimedMessage,
   explained,
   mixedLinesNote,
-  nearestZone,
 } from "../../src/core/logs/index.ts";
 import { type Origin, type StateMessage, encode } from "../../src/core/stream/protocol/index.ts";
 import type { Past } from "../../src/core/stream/relay/index.ts";
@@ -78,7 +77,6 @@ export class LiveLogs implements LiveLines {
     const before = {
       start: this.#start,
       end: history.end,
-      zoneMs: this.#clock.zoneMs,
       warning: this.#origin.warning,
     };
     const logs = this.#reader.result;
@@ -87,7 +85,7 @@ export class LiveLogs implements LiveLines {
     const unfetched = new Set(lost.flatMap(([, { files }]) => files));
     const change = history.update(logs, present, unfetched);
     const isNew = !this.#isBacklog && newLines <= BACKLOG_LINES && history.end !== before.end;
-    const hasZone = logs.facts.at(-1)?.time.hasZone ?? true;
+    const hasZone = logs.facts[0]?.time.hasZone ?? true;
     if (history.end !== undefined) this.#clock.see(history.end, now, { isNew, hasZone });
     this.#read = { lines: this.lineCount, facts: this.#reader.factCount, at: now, present };
     this.#isBacklog = false;
@@ -101,8 +99,7 @@ export class LiveLogs implements LiveLines {
     const isEmpty = before.start === undefined && this.#start === undefined;
     if (isEmpty && this.#origin.warning === before.warning) return undefined;
     // A page can't move its clock or its beginning, so it has to reopen the history.
-    const isMoved = this.#start !== before.start || this.#clock.zoneMs !== before.zoneMs;
-    return isEarlier || isMoved
+    return isEarlier || this.#start !== before.start
       ? { ...this.#pastOf([]), revises: "all" }
       : this.#changeAsPast(change);
   }
@@ -205,7 +202,7 @@ export class LiveLogs implements LiveLines {
       at: instant(at - start),
       wire: encode(message),
     }));
-    return { start: start - this.#clock.zoneMs, now: instant(present - start), frames };
+    return { start, now: instant(present - start), frames };
   }
 }
 
@@ -227,7 +224,6 @@ function kindOf({ systems }: ReadLogs): string {
 const DELAY_MS = 5_000;
 /** A clock that is this close to a time zone's is in that zone. */
 const NEAR_MS = 120_000;
-const ZONE_LIMIT_MS = 14 * 3_600_000;
 
 /** Estimates the current time on the logs' clock, which may be in another zone, or far off. */
 class LogClock {
@@ -236,13 +232,6 @@ class LogClock {
   #hasZone = true;
   #isMeasured = false;
   #hasLines = false;
-
-  /** By how much the logs' times are local ones that were read as UTC. */
-  get zoneMs(): number {
-    const zoneMs = nearestZone(this.#aheadMs);
-    const isZone = Math.abs(zoneMs - this.#aheadMs) < NEAR_MS && Math.abs(zoneMs) <= ZONE_LIMIT_MS;
-    return isZone && !this.#hasZone ? zoneMs : 0;
-  }
 
   present(unixTime: number): number {
     return unixTime + this.#aheadMs;
@@ -255,6 +244,8 @@ class LogClock {
     { isNew, hasZone }: { isNew: boolean; hasZone: boolean },
   ): void {
     const aheadMs = end - unixTime;
+    // A line has told the zone, which moves all times.
+    if (hasZone && !this.#hasZone) [this.#aheadMs, this.#isMeasured] = [0, false];
     this.#hasZone = hasZone;
     if (!this.#hasLines && !hasZone) {
       // Times without a zone are UTC or those of this machine: whichever makes them the newest.

@@ -102,8 +102,12 @@ it("one page of an export says that there are more", () => {
   for (const page of [
     hits(first, 625),
     pretty({ events: first.map(event), NextToken: "eyJuZXh0" }),
+    pretty({ data: first.map(event), meta: { page: { after: "eyJuZXh0" } } }),
+    pretty({ results: first.map(event), statistics: { recordsMatched: 625 } }),
   ])
     expect(storyOf({ page }).at(-1)).toContain("all pages of the export");
+  const all = pretty({ results: first.map(event), statistics: { recordsMatched: 200 } });
+  expect(storyOf({ all }).join()).not.toContain("all pages");
 });
 
 it("an alarm without its fields counts as unread", () => {

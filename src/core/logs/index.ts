@@ -2,7 +2,7 @@ export { clockOffsetAt } from "./place/clocks/clocks.ts";
 export { explained, explanationsOf, placesOf } from "./recording/explanations.ts";
 export { cellsIn } from "./read/forms/table-cells.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
-export { isUndated, nearestZone, writeLogTime } from "./read/log-time.ts";
+export { isUndated, writeLogTime } from "./read/log-time.ts";
 export { logProbe } from "./read/members-logs.ts";
 export { looksLikeLog } from "./read/looks-like-log.ts";
 export { type LinePlace, LogReader, type PackedLog, type ReadLogs } from "./read/log-reader.ts";

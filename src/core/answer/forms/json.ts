@@ -10,6 +10,8 @@ export function answerJson({ status, problems, clock, groups, members }: Answer)
   const time = timeFields(clock);
   return {
     status: { state, leaders, ...time("since", since), ...time("at", at), sentence },
+    // Such times are as written, though they end in Z.
+    zoneAssumed: (clock.zone === undefined && clock.iso(at ?? 0) !== undefined) || undefined,
     problems: problems.map((problem) => ({
       kind: problem.kind,
       members: problem.members,

@@ -16,6 +16,7 @@ export function encodingOf(head: Uint8Array): TextEncodingName {
   const [a, b] = head;
   if (a === 0xff && b === 0xfe) return "utf-16le";
   if (a === 0xfe && b === 0xff) return "utf-16be";
+  if (!head.subarray(0, 256).includes(0)) return "utf-8";
   const pairs = Math.floor(Math.min(head.length, 256) / 2);
   const zeros = [...head.subarray(0, 2 * pairs).entries()].filter(([, byte]) => byte === 0);
   const even = zeros.filter(([at]) => at % 2 === 0).length;

@@ -4,7 +4,6 @@
  */
 import { groupBy } from "../../base/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
-import { JUMP_MS } from "../read/clock-watch.ts";
 import { clockOffsetAt } from "../place/clocks/clocks.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { timed } from "../place/clocks/one-clock.ts";
@@ -17,6 +16,7 @@ import { writerOf } from "../read/fact-log.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { anonymousSources } from "../place/members/anonymous-sources.ts";
 import { findMembers } from "../place/members/members.ts";
+import { JUMP_MS } from "../read/times.ts";
 
 /** During a long outage, up to this many times more facts are kept. */
 const OUTAGE_FACTOR = 4;

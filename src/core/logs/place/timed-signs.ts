@@ -4,7 +4,7 @@ import { KINDS, type MemberSettings } from "../../diagnosis/index.ts";
 import { writerOf } from "../read/fact-log.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
-import { addressBook, hostOf, isLoopback } from "./members/addresses.ts";
+import { addressBook, hostOf, isAddress, isLoopback } from "./members/addresses.ts";
 import type { Members, TimedFact } from "./members/members.ts";
 import type { Sign } from "../read/signs/sign.ts";
 import {
@@ -68,7 +68,12 @@ export function signsOf(
     if (sign.settings || (tried && settings.get(name)?.peerAddress === undefined))
       settings.set(name, { ...tried, ...settings.get(name), ...sign.settings });
   }
-  const memberAt = memberFinder(known, settings);
+  const memberNamed = memberFinder(known, settings);
+  // A server also calls itself. If it won with its own vote alone, no name is shown to be a peer's.
+  const isSole =
+    members.all.length === 1 && facts.findLast(({ fact }) => fact.isTally)?.fact.isSole;
+  const memberAt = (said: string): string | undefined =>
+    memberNamed(said) ?? (isSole && said && !isAddress(said) ? members.all[0]?.name : undefined);
   const signs = mapSome(written, (each): TimedSign | undefined => {
     const { kind, peer: said, address, needsMember } = each.sign;
     if (kind === "settings") return undefined;

@@ -4,9 +4,8 @@ import type { LineBlock } from "./search/line-block.ts";
 import { SAMPLE_BYTES, lineBefore, nextSample } from "./search/samples.ts";
 import { LINE_END } from "./search/word-search.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";
+import { JUMP_MS } from "./times.ts";
 
-/** Lines that are written at the same time may be out of order, and some lack fractions. */
-export const JUMP_MS = 2_000;
 /** Small logs are less dense, and need samples that are closer together. */
 const SMALL = { sampleBytes: 8_192, until: 4_000_000 } as const;
 /** A log with more jumps than this is sorted newest first, or mixes many clocks. */

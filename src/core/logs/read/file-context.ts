@@ -1,21 +1,22 @@
 /** What a line leaves open, and others in its file tell: year, zone, and the writer's label. */
-import { median } from "../../base/index.ts";
-import { type LogTime, ZONE_LIMIT_MS, writeLogTime } from "./log-time.ts";
+import { groupBy, median } from "../../base/index.ts";
+import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";
 import { type LineHabits, type UnwrappedLine, unwrap } from "./wrappers/unwrap.ts";
-import { PROMPT_MS } from "./wrappers/unwrapped-line.ts";
 import type { WriterKey } from "./wrappers/writer-labels.ts";
+import { CLOCK_ERROR_MS, QUIET_MS, REPEAT_MS } from "./times.ts";
 
 /** journald's first line. */
 const JOURNAL = /^-- (?:Logs begin|Journal begins) at \D*((\d{4})-.*)/;
 /** Of `systemctl status`. If that is months ago, the lines below it may be of any year. */
 const STATUS = /^\s*Active: .* since \D*((\d{4})-[^;]*);(.*(?:month|year))?/;
+/** At each start, pfsd logs the time of day a second time, with its offset. */
+const OWN_TIME = /^intercom: \d{4}-\d\d-\d\d /;
 /** The longest banner that a program prints at startup. */
 const BANNER_LINES = 40;
 /** With a store's labels on each of its lines. */
 const BANNER_LETTERS = 64_000;
 const NEAR_LETTERS = 8_000;
-const LATE_MS = 1_000;
 /** Enough to get past the banners of several members. */
 const LAG_SAMPLE = { lines: 150, letters: 64_000 } as const;
 const MOST_OF_A_YEAR_MS = 300 * 86_400_000;
@@ -28,6 +29,9 @@ type TimedLine = UnwrappedLine & { readonly at: number; readonly fromEnd: number
 
 type Habits = Pick<FileContext, "year" | "zoneMs" | "prefixWords"> & LineHabits;
 
+/** Of most of a file's first lines. */
+type UsualZone = { readonly hasZone: boolean; readonly offsetMs: number };
+
 const SAMPLES = { most: 100, letters: 4_000 } as const;
 let sampled: { habits?: Habits; lines: Map<string, UnwrappedLine> } = { lines: new Map() };
 
@@ -36,6 +40,8 @@ export class FileContext {
   year: number;
   /** How far times without a zone are ahead of UTC, once a line with both has shown it. */
   zoneMs: number | undefined;
+  /** A line has stated `zoneMs` for its machine. */
+  statesZone = false;
   /** A line has given the year. */
   hasYear = false;
   writerKey: WriterKey | undefined;
@@ -51,6 +57,7 @@ export class FileContext {
   #lagMs: number | undefined;
   /** The program's times have no zone either: `zoneMs` is only how far the journal's are ahead. */
   #isZoneUnknown = false;
+  #usual: UsualZone | undefined;
   /** How many lines came before the first time. */
   #undated = 0;
   #firstYear: number;
@@ -80,9 +87,23 @@ export class FileContext {
     const isOther = line.message === "" || (this.#hasDates && line.time?.lacks === "boot");
     const lagMs = this.#lagMs ?? 0;
     // A late stamp fits neither the lines around a banner, nor tells a zone.
-    if (isOther || (lagMs > LATE_MS && !line.own && !line.isInside && !line.program))
+    if (isOther || (lagMs > CLOCK_ERROR_MS && !line.own && !line.isInside && !line.program))
       return { ...line, time: undefined };
-    return lagMs > PROMPT_MS && line.own ? { ...line, time: line.own.time } : line;
+    if (lagMs > REPEAT_MS && line.own) return { ...line, time: line.own.time };
+    return this.#likeMost(line, text);
+  }
+
+  /**
+   * One logger of a program may write the zone, and another not. Both mean the same local time,
+   * unless the line is close to the one before it as it is.
+   */
+  #likeMost(line: UnwrappedLine, text: string): UnwrappedLine {
+    const [{ time }, usual] = [line, this.#usual];
+    if (!time || !usual || time.hasZone === usual.hasZone || time.lacks) return line;
+    const isClose = Math.abs(time.at - (this.#last?.at ?? 0)) < QUIET_MS;
+    const byMs = time.hasZone ? offsetIn(text) : -usual.offsetMs;
+    if (isClose || !byMs || (line.zoneMs ?? this.zoneMs) !== undefined) return line;
+    return { ...line, time: { ...time, at: time.at + byMs, hasZone: usual.hasZone } };
   }
 
   /** Like `unwrap`, for the samples of a block: several readers take the same ones. */
@@ -125,7 +146,10 @@ export class FileContext {
       ({ time }) => time !== undefined && time.lacks !== "boot",
     );
     this.#lagMs ??= this.#lagIn(around);
+    this.#usual ??= this.#usualZone(text, around);
     const line = this.#inItsYear(text, around);
+    if (line.time?.hasZone === false && OWN_TIME.test(line.message))
+      [this.zoneMs, this.statesZone] = [offsetIn(line.message), true];
     this.zoneMs = line.zoneMs ?? this.zoneMs;
     if (line.zoneMs !== undefined) this.#isZoneUnknown = line.time?.hasZone === false;
     const near = line.time === undefined ? this.#lineNear(line, around, isNewestFirst) : line;
@@ -211,7 +235,7 @@ export class FileContext {
     const before = around.earlier(NEAR_LETTERS).trimEnd();
     const isBanner = /^(?:==> |Node name: )/.test(message);
     if (isNewestFirst && isBanner) {
-      const above = before.split("\n").slice(-BANNER_LINES);
+      const above = before.split(/\n+/).slice(-BANNER_LINES);
       return above.map((text) => this.unwrap(text)).findLast(({ time }) => time);
     }
     const earlier = this.unwrap(before.slice(before.lastIndexOf("\n") + 1));
@@ -233,15 +257,22 @@ export class FileContext {
     return own ?? first ?? earlier;
   }
 
+  #usualZone(first: string, { later }: LinesAround): UsualZone {
+    const texts = [first, ...later(NEAR_LETTERS).split(/\n+/, BANNER_LINES)];
+    const lines = groupBy(texts, (text) => this.unwrap(text).time?.hasZone);
+    const [zoned = [], local = []] = [lines.get(true), lines.get(false)];
+    return { hasZone: zoned.length >= local.length, offsetMs: offsetIn(zoned[0] ?? "") ?? 0 };
+  }
+
   #lagIn({ later }: LinesAround): number {
-    const lines = later(LAG_SAMPLE.letters).split("\n", LAG_SAMPLE.lines).filter(Boolean);
+    const lines = later(LAG_SAMPLE.letters).split(/\n+/, LAG_SAMPLE.lines).filter(Boolean);
     const lags = lines.flatMap((text) => this.unwrap(text).own?.lagMs ?? []).map(Math.abs);
     if (3 * lags.length < lines.length) return 0;
     // In a backlog, some lines are late by just as much as a zone is ahead.
-    return lags.find((lag) => lag > PROMPT_MS) ?? median(lags) ?? 0;
+    return lags.find((lag) => lag > REPEAT_MS) ?? median(lags) ?? 0;
   }
 
   *#linesAfter({ later }: LinesAround, letters = NEAR_LETTERS): Iterable<UnwrappedLine> {
-    for (const text of later(letters).split("\n", BANNER_LINES)) yield this.unwrap(text);
+    for (const text of later(letters).split(/\n+/, BANNER_LINES)) yield this.unwrap(text);
   }
 }

@@ -1,12 +1,13 @@
 /** Finds when a log begins and when each of its writers last wrote, counting every line. */
 import { joinBytes } from "../../base/index.ts";
-import { JUMP_MS, type TimeJump, isNewestFirst } from "./clock-watch.ts";
+import { type TimeJump, isNewestFirst } from "./clock-watch.ts";
 import type { FileContext, LinesAround } from "./file-context.ts";
 import { type LastLine, LatestLines, keyOf } from "./forms/latest-lines.ts";
 import type { TimeSteps } from "./forms/time-steps.ts";
 import type { LineBlock } from "./search/line-block.ts";
 import { LINE_END, type MarkedLine } from "./search/word-search.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";
+import { JUMP_MS } from "./times.ts";
 
 /** The first or last line may have no timestamp, as in a stack trace, but a nearby one has. */
 const EDGE_BYTES = 32_000;
@@ -71,6 +72,12 @@ export class LogEdges {
     for (const [key, line] of this.#joined)
       if (line.at > (all.get(key)?.at ?? 0)) all.set(key, line);
     return all.values();
+  }
+
+  /** Their times mean something else now. */
+  forget(): void {
+    this.#lastLines.clear();
+    [this.#isHeadRead, this.#unread] = [false, this.#tail.length];
   }
 
   #read(): void {

@@ -62,6 +62,7 @@ export type LogFact =
       readonly type: "noticed";
       readonly leads: boolean;
       readonly isTally?: true;
+      readonly isSole?: true;
       readonly term?: number;
     }
   /** It has heard from the leader of that term. */

@@ -200,6 +200,7 @@ export class LogReader {
     const chosen = new Set(writers.map(({ file }) => file));
     const isChosen = (file: string): boolean =>
       chosen.size === 0 || chosen.has(file) || this.#unread.files.get(file)?.isOfRaft === true;
+    this.#shareZone(chosen);
     const sections = this.#sections.flatMap((each) =>
       isChosen(each.file) ? this.#summaryOf(each) : [],
     );
@@ -220,6 +221,28 @@ export class LogReader {
         isChosen(file),
       ),
     };
+  }
+
+  /** A log that lacks the line with its zone must not end up hours away from the others. */
+  #shareZone(files: ReadonlySet<string>): void {
+    const sections = this.#sections.filter((section) => "context" in section);
+    const zoneMs = sections.find(({ context }) => context.statesZone)?.context.zoneMs;
+    const local = sections.filter(({ file }) => files.has(file) && this.#unread.has("zone", file));
+    for (const section of zoneMs === undefined ? [] : local) {
+      section.context.zoneMs ??= zoneMs;
+      this.#moveToUtc(section);
+      this.#unread.assume("alike", section.file);
+    }
+  }
+
+  /** Its zone has become known. */
+  #moveToUtc({ file, context, edges, warnings }: Section): void {
+    this.#log.changeTimes(file, (time) => context.inUtc(time));
+    if (this.#unread.has("zone", file))
+      for (const each of new Set([warnings, this.#warnings]))
+        each.move(file, -(context.zoneMs ?? 0));
+    this.#unread.retract("zone", file);
+    edges.forget();
   }
 
   #summaryOf(section: Section | Summary): Summary {
@@ -288,10 +311,8 @@ export class LogReader {
       const around = aroundJoined(joined, at, edges.around(block, marked));
       const hadZone = context.zoneMs !== undefined;
       const read = context.read(text, around, order.steps.isNewestFirst);
-      if (!hadZone && context.zoneMs !== undefined) {
-        this.#log.changeTimes(file, (time) => context.inUtc(time));
-        this.#unread.retract("zone", file);
-      }
+      if (!hadZone && context.zoneMs !== undefined) this.#moveToUtc(section);
+      if (context.statesZone) this.#unread.retract("alike", file);
       if (read.time === undefined) order.texts.lookAround(text, around);
       if (joined === undefined) this.#alike.add(context, block, marked, text, read);
       else edges.addJoined(read);

@@ -48,6 +48,14 @@ export function nearestZone(ms: number): number {
   return Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS || 0;
 }
 
+/** The first offset from UTC that is written behind a time of day, in milliseconds. */
+export function offsetIn(text: string): number | undefined {
+  const found = /:\d\d:\d\d[.,\d]{0,10} ?(?:Z|([+-])([01]\d):?([0-5]\d))/.exec(text);
+  if (found === null) return undefined;
+  const [, sign, hours = 0, minutes = 0] = found;
+  return (sign === "-" ? -60_000 : 60_000) * (60 * Number(hours) + Number(minutes));
+}
+
 /** `10:00:08 UTC`; `10:00:08 log time` if the log gave no zone. */
 export function timeOfDay(at: number, { hasZone }: LogTime): string {
   return `${clockTime(at)} ${hasZone ? "UTC" : "log time"}`;

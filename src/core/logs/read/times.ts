@@ -1,5 +1,13 @@
 /** The durations that the rules for logs rely on. A system's habits may override them. */
 
+/** A member logs the lines about one event within this time. */
+export const ONE_EVENT_MS = 20;
+/** Members that are in contact log the same event within this time. */
+export const SAME_EVENT_MS = 250;
+/** A time that goes back by less is no jump: lines may be out of order, or lack fractions. */
+export const JUMP_MS = 2_000;
+/** Each peer of pfsd pings within this time: a minute, and some seconds for each dead address. */
+export const PING_ROUND_MS = 90_000;
 /** The clocks of two hosts may differ by this much, and many logs give whole seconds only. */
 export const CLOCK_ERROR_MS = 1_000;
 /** A process that dies writes its last lines within this time. */

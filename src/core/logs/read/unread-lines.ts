@@ -30,6 +30,7 @@ const FILES_NAMED = 3;
 const ASSUMPTIONS = {
   year: (files: string, year: string) => `The times in ${files} have no year: ${year} was assumed.`,
   zone: (files: string) => `The times in ${files} have no zone, and are taken as written.`,
+  alike: (files: string) => `The times in ${files} were taken to be in the zone of another log.`,
   order: (files: string) => `A date such as 1/2 in ${files} was read as January 2.`,
   boot: (files: string) =>
     `The times in ${files} count from the machine's start, and are shown as if that was in 1970.`,
@@ -135,6 +136,10 @@ export class UnreadLines {
   assume(kind: Assumption, file: string, detail = ""): void {
     if (kind === "cut" || kind === "unclosed") this.miss(file);
     this.#tallyOf(file).assumed.add(`${kind} ${detail}`);
+  }
+
+  has(kind: Assumption, file: string): boolean {
+    return this.files.get(file)?.assumed.has(`${kind} `) === true;
   }
 
   /** A later line has told it. */

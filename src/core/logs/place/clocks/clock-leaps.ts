@@ -6,9 +6,8 @@ import type { ClockRun } from "./clock-runs.ts";
 import { boundsOf } from "./clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
 import type { MemberFact, Members } from "../members/members.ts";
+import { CLOCK_ERROR_MS } from "../../read/times.ts";
 
-/** Clocks drift by less than this over the length of a log. */
-const LEAP_MS = 1_000;
 const LEAPS_LIMIT = 20;
 
 /** What one message says of two clocks. */
@@ -39,7 +38,7 @@ export function splitAtLeaps(
   runs: readonly ClockRun[],
 ): readonly ClockRun[] {
   const bounds = [...boundsOf(exchanges, runs).values()].flatMap((own) => [...own.values()]);
-  if (bounds.every(({ from, to }) => from - to <= LEAP_MS)) return runs;
+  if (bounds.every(({ from, to }) => from - to <= CLOCK_ERROR_MS)) return runs;
   let split = runs;
   for (let count = 0; count < LEAPS_LIMIT; count += 1) {
     const pairs = pairsOf(exchanges, split);
@@ -83,7 +82,7 @@ function contradictionIn(pair: Pair): Contradiction | undefined {
   for (const sign of pair.signs.toSorted((one, next) => one.place[0] - next.place[0])) {
     from = Math.max(from, sign.from);
     to = Math.min(to, sign.to);
-    if (agreed !== undefined && from - to > LEAP_MS) return { ...pair, agreed, other: sign };
+    if (agreed !== undefined && from - to > CLOCK_ERROR_MS) return { ...pair, agreed, other: sign };
     agreed = sign;
   }
   return undefined;

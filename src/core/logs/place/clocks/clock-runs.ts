@@ -3,7 +3,8 @@
  * between two jumps is a run, and has its own offset.
  */
 import { groupStretches } from "../../read/records/stretches.ts";
-import { JUMP_MS, type TimeJump, isAfterJump, isNewestFirst } from "../../read/clock-watch.ts";
+import { JUMP_MS } from "../../read/times.ts";
+import { type TimeJump, isAfterJump, isNewestFirst } from "../../read/clock-watch.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
 import type { LogMember, MemberFact } from "../members/members.ts";
 import type { StepBack } from "./steps-back.ts";

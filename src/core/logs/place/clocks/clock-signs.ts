@@ -8,9 +8,10 @@ import { PerMember } from "../members/per-member.ts";
 export interface ClockSign {
   /**
    * `together`: both logged one event, mostly at once. `drift`: a line says how far they are apart.
-   * `after`: the second logged something that happened later.
+   * `after`: the second logged something that happened later. `deposed`: the first won, and the
+   * second gave up, at once or some rounds earlier or later.
    */
-  readonly type: "together" | "drift" | "after";
+  readonly type: "together" | "deposed" | "drift" | "after";
   readonly first: ClockRun;
   readonly second: ClockRun;
   /** The second timestamp minus the first; several if a line may refer to several events. */
@@ -168,7 +169,7 @@ function addSuccessions(signs: Signs, facts: readonly RunFact[]): void {
     const least = won === undefined ? term : term + 1;
     const win =
       winners[firstIndexWhere(0, winners.length, (at) => (winners[at]?.term ?? 0) >= least)]?.won;
-    if (win !== undefined && ended !== undefined) signs.add("together", [win], ended);
+    if (win !== undefined && ended !== undefined) signs.add("deposed", [win], ended);
   });
 }
 

@@ -3,12 +3,12 @@
  * can't arrive before it was sent, nor its answer.
  */
 import type { ClockRun } from "./clock-runs.ts";
-import { JUMP_MS } from "../../read/clock-watch.ts";
 import { clockSignsOf } from "./clock-signs.ts";
 import type { MemberClock } from "./estimate-clock.ts";
 import { type ClockSet, joinClocks } from "./join-clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
 import type { LogMember, MemberFact, Members } from "../members/members.ts";
+import { JUMP_MS } from "../../read/times.ts";
 
 /** Each member's clock; if it jumped, the clock before the first jump. */
 export type Clocks = ReadonlyMap<LogMember, MemberClock>;

@@ -3,6 +3,7 @@
  */
 import { ZONE_LIMIT_MS, nearestZone } from "../../read/log-time.ts";
 import type { ClockSign } from "./clock-signs.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, SAME_EVENT_MS } from "../../read/times.ts";
 
 export interface MemberClock {
   /** How far it was ahead of the first member's clock, in milliseconds. */
@@ -13,28 +14,27 @@ export interface MemberClock {
 
 /** Evidence of a clock's offset from one that is already known. */
 export interface OffsetSign extends Pick<ClockSign, "at" | "precisionMs" | "mayBeLocal"> {
-  readonly type: "together" | "drift" | "at-least" | "at-most";
+  readonly type: "together" | "deposed" | "drift" | "at-least" | "at-most";
   readonly offsets: readonly number[];
 }
 
-/** Members log the same event within that time, unless one was away. */
-const TOGETHER_MS = 250;
-/** Systems don't log drift smaller than this. */
-const DRIFT_MS = 1_000;
-/** A member that was frozen logs everything it missed at once, all equally late. */
-const APART_MS = 5_000;
 const SIGNS_COMPARED = 50;
 const HOUR_MS = 3_600_000;
 
 /** Undefined if the signs tell nothing. */
 export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
-  const errorMs = TOGETHER_MS + (signs.some(({ precisionMs }) => precisionMs >= 1_000) ? 1_000 : 0);
+  const errorMs =
+    SAME_EVENT_MS + (signs.some(({ precisionMs }) => precisionMs >= 1_000) ? 1_000 : 0);
   const offsetsOf = (type: OffsetSign["type"]): readonly number[] =>
     signs.flatMap((sign) => (sign.type === type ? sign.offsets : [])).toSorted((a, b) => a - b);
   const low = offsetsOf("at-least").at(-1) ?? -Infinity;
   const high = offsetsOf("at-most")[0] ?? Infinity;
   const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
-  const together = signs.filter(({ type }) => type === "together");
+  const together = signs.filter(({ type, offsets: [ms = 0] }) => {
+    // An election takes seconds, which says nothing against a clock that may be right.
+    const isDelay = isPossible(0) && Math.abs(ms) > errorMs && Math.abs(ms) <= NOTICE_MS;
+    return type === "together" || (type === "deposed" && !isDelay);
+  });
   if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs)
     return { offsetMs: (low + high) / 2, errorMs };
   // If the clock can't be right, fewer signs must agree.
@@ -42,7 +42,7 @@ export function estimateClock(signs: readonly OffsetSign[]): MemberClock | undef
   if (agreed !== undefined) return { offsetMs: agreed, errorMs };
   const drifts = offsetsOf("drift").filter(isPossible);
   const drift = drifts[drifts.length >> 1];
-  if (drift !== undefined) return { offsetMs: drift, errorMs: DRIFT_MS };
+  if (drift !== undefined) return { offsetMs: drift, errorMs: CLOCK_ERROR_MS };
   if (isPossible(0) || low > high) return undefined;
   // Use the smallest offset that puts the events into a possible order.
   const least = low > 0 ? low + errorMs : high - errorMs;
@@ -66,7 +66,8 @@ function agreedOffsets(
       const isZone = mayBeLocal && Math.abs(nearestZone(ms) - ms) <= errorMs;
       const times = fitting(some, ms).map(({ at }) => at);
       const count = times.length;
-      const isRepeated = Math.max(...times) - Math.min(...times) > APART_MS;
+      // A member that was frozen logs everything it missed at once, all equally late.
+      const isRepeated = Math.max(...times) - Math.min(...times) > NOTICE_MS;
       const isAgreed = (isZone || isRepeated) && count >= share * some.length;
       return isAgreed ? [{ ms: isZone ? nearestZone(ms) : ms, count }] : [];
     }),

@@ -2,7 +2,7 @@
 import type { MemberFact, Members, TimedFact } from "../members/members.ts";
 import { PerMember } from "../members/per-member.ts";
 import { perClock } from "./clock-runs.ts";
-import { JUMP_MS as OUT_OF_ORDER_MS } from "../../read/clock-watch.ts";
+import { JUMP_MS } from "../../read/times.ts";
 
 /** So many sorted runs are merged, which is several times as fast as the engine's sort. */
 const RUNS_LIMIT = 12;
@@ -25,7 +25,7 @@ export function timed(
     const raw = fact.time.at - offsetOf(fact, index);
     const clock = clockOf(fact);
     const own = latest.of(fact.owner);
-    const at = clock.at - raw > OUT_OF_ORDER_MS ? raw : Math.max(raw, clock.at);
+    const at = clock.at - raw > JUMP_MS ? raw : Math.max(raw, clock.at);
     const stage = own.at === at ? Math.max(own.stage, stageOf(fact)) : stageOf(fact);
     if ((at - before.at || stage - before.stage) < 0) starts.push(index);
     fact.at = clock.at = own.at = before.at = at;

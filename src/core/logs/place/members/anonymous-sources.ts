@@ -1,21 +1,16 @@
 /** Finds files that mix the lines of several members without saying who wrote them. */
-import { JUMP_MS } from "../../read/clock-watch.ts";
 import { groupStretches } from "../../read/records/stretches.ts";
 import { type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
-import {
-  PING_ROUND_MS,
-  breaksItsCourse,
-  changesPeers,
-  hasThreeLogs,
-  runsOf,
-} from "./one-course.ts";
+import { breaksItsCourse, changesPeers, hasThreeLogs, runsOf } from "./one-course.ts";
 import { mapSome } from "../../../base/index.ts";
+import {
+  CLOCK_ERROR_MS,
+  JUMP_MS,
+  NOTICE_MS,
+  ONE_EVENT_MS,
+  PING_ROUND_MS,
+} from "../../read/times.ts";
 
-/** One member does not hear of one election twice within this time. */
-const AT_ONCE_MS = 20;
-/** Members log an event that they all notice within this time of each other. */
-const TOGETHER_MS = 1_000;
-const SOON_MS = 5_000;
 /** A process is compared with this many earlier ones. */
 const MEMBERS_LIMIT = 20;
 
@@ -147,18 +142,18 @@ function viewOf({ fact, term, system }: LoggedFact): View | undefined {
     return {
       key: isWin ? "won" : "follows",
       excludes: isWin ? ["follows"] : ["follows", "won"],
-      withinMs: AT_ONCE_MS,
+      withinMs: ONE_EVENT_MS,
     };
-  const once = (key: string): View => ({ key, excludes: [key], withinMs: AT_ONCE_MS });
+  const once = (key: string): View => ({ key, excludes: [key], withinMs: ONE_EVENT_MS });
   if (fact.type === "follows" && fact.leader !== undefined)
     return once(`follows ${fact.leader} ${term}`);
   if (term === undefined) return undefined;
   if (fact.type === "role" && fact.role === "candidate") return once(`candidate ${term}`);
   // The winner of a term has voted for nobody else.
   const [won, voted] = [`won ${term}`, `voted ${term}`];
-  if (isWin) return { key: won, excludes: [voted], withinMs: SOON_MS };
+  if (isWin) return { key: won, excludes: [voted], withinMs: NOTICE_MS };
   return fact.type === "voted" && fact.granted
-    ? { key: voted, excludes: [won], withinMs: SOON_MS }
+    ? { key: voted, excludes: [won], withinMs: NOTICE_MS }
     : undefined;
 }
 
@@ -179,8 +174,8 @@ function hasEchoes(facts: readonly LoggedFact[]): boolean {
     const last = latest.get(key);
     const apart = Math.abs(at - (last?.at ?? -Infinity));
     // A peer that crashes as soon as it starts pings all the time.
-    latest.set(key, { at, isFirst: apart > (isCandidacy ? TOGETHER_MS : SOON_MS) });
-    if (apart > TOGETHER_MS || last?.isFirst !== true) return false;
+    latest.set(key, { at, isFirst: apart > (isCandidacy ? CLOCK_ERROR_MS : NOTICE_MS) });
+    if (apart > CLOCK_ERROR_MS || last?.isFirst !== true) return false;
     const since = at - echo;
     echo = at;
     return since > JUMP_MS && since <= PING_ROUND_MS;
@@ -214,7 +209,7 @@ function namesTwoMembers(facts: readonly LoggedFact[]): boolean {
     }
     if (fact.type !== "named" || !fact.isSole) return false;
     const before = own ?? fact.name;
-    const isRenamed = before !== fact.name && isNear(at, namedAt.get(before), SOON_MS);
+    const isRenamed = before !== fact.name && isNear(at, namedAt.get(before), NOTICE_MS);
     own = fact.name;
     namedAt.set(own, at);
     // The name of a NATS server is in its configuration.

@@ -2,9 +2,7 @@
 import { groupBy } from "../../../base/index.ts";
 import type { LoggedFact } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
-
-/** A process that can't have its port exits within this time. */
-const FAILS_MS = 1_000;
+import { CLOCK_ERROR_MS } from "../../read/times.ts";
 
 export function withoutBystanders(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   return withoutFailedStarts(withoutClients(facts));
@@ -56,7 +54,9 @@ function withoutFailedStarts(facts: readonly LoggedFact[]): readonly LoggedFact[
   const kept = facts.filter((logged) => {
     const { fact, source, time } = logged;
     const endsIt = (failure: LoggedFact): boolean =>
-      !past.has(failure) && failure.time.at >= time.at && failure.time.at - time.at <= FAILS_MS;
+      !past.has(failure) &&
+      failure.time.at >= time.at &&
+      failure.time.at - time.at <= CLOCK_ERROR_MS;
     if (fact.type === "port-taken") failing.delete(source);
     // The shutdown before its start is that of the member itself.
     if (fact.type === "trouble") return fact.trouble !== "shutdown" || !failing.has(source);

@@ -2,15 +2,8 @@
  * Checks whether one pfsd member could have written these lines in this order. Where time goes back
  * its clock may have jumped, but the member would have continued in the same state.
  */
-import { JUMP_MS } from "../../read/clock-watch.ts";
 import type { LoggedFact } from "../../read/log-reader.ts";
-
-/** Within this time every peer sends a ping. */
-export const PING_ROUND_MS = 90_000;
-/** A shorter log need not have a ping from every peer. */
-const PING_MS = 60_000;
-/** A member that was told to stop is gone after this time. */
-const EXIT_MS = 10_000;
+import { JUMP_MS, NOTICE_MS, PING_ROUND_MS, REPEAT_MS } from "../../read/times.ts";
 
 type Run = readonly LoggedFact[];
 
@@ -29,7 +22,7 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
           if (at > stood + JUMP_MS) return true;
           stood = at;
         }
-        if (fact.type !== "role" || own === undefined) return at > stopped + EXIT_MS;
+        if (fact.type !== "role" || own === undefined) return at > stopped + NOTICE_MS;
         const isBroken = own < term || (leads && own > term);
         [leads, term, stood] = [true, own, Infinity];
         return isBroken;
@@ -43,7 +36,7 @@ export function changesPeers(facts: readonly LoggedFact[]): boolean {
   return coursesOf(facts).some((runs) =>
     runs.slice(1).some((later, index) => {
       const earlier = runs[index] ?? [];
-      if ([earlier, later].some((run) => endOf(run) - beginOf(run) < PING_MS)) return false;
+      if ([earlier, later].some((run) => endOf(run) - beginOf(run) < REPEAT_MS)) return false;
       // A member that starts again may have another port.
       const hosts = new Set([...earlier, ...later].flatMap(addressIn).map(hostOf));
       const peersIn = (run: Run): readonly string[] =>

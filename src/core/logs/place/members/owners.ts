@@ -1,12 +1,9 @@
 /** Finds out who wrote each line. Most lines don't say, and a file may mix several members. */
-import { JUMP_MS } from "../../read/clock-watch.ts";
 import { anonymousSources } from "./anonymous-sources.ts";
 import { areOfOneLine, startsUp } from "../../read/log-fact.ts";
 import type { LoggedFact } from "../../read/log-reader.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
-
-/** Lines about one event follow each other within this time. */
-const TOGETHER_MS = 10;
+import { JUMP_MS, ONE_EVENT_MS } from "../../read/times.ts";
 
 /**
  * For each fact a name of its writer, or its source. A line without a name belongs to the member
@@ -56,7 +53,7 @@ export function ownersOf(
     if (mixed.has(source) && (fact.type === "named" || isStop(logged))) owners[index] = undefined;
     else if (mixed.has(source) && isAboutWriter(logged))
       owners[index] =
-        next !== undefined && next.at - time.at <= TOGETHER_MS ? next.name : undefined;
+        next !== undefined && next.at - time.at <= ONE_EVENT_MS ? next.name : undefined;
     // A program says its name before Raft begins.
     else if (isStart || owners[index] === undefined)
       owners[index] = next?.name ?? owners[index] ?? source;
@@ -143,7 +140,7 @@ function sortedSources(
     const names = new Set(said.filter((name, index) => name && facts[index]?.source === source));
     // Two excerpts may well be pasted in the order of their times.
     return (
-      names.size > 2 && times.every((at, index) => at >= (times[index - 1] ?? at) - TOGETHER_MS)
+      names.size > 2 && times.every((at, index) => at >= (times[index - 1] ?? at) - ONE_EVENT_MS)
     );
   });
 }

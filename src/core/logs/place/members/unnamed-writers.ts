@@ -2,6 +2,7 @@
 import { groupBy } from "../../../base/index.ts";
 import type { KeptFact } from "../../read/log-fact.ts";
 import type { SameNames } from "./same-names.ts";
+import { CLOCK_ERROR_MS, REPEAT_MS, SAME_EVENT_MS } from "../../read/times.ts";
 
 export interface WrittenFact {
   readonly fact: KeptFact;
@@ -13,11 +14,6 @@ export interface WrittenFact {
   readonly time: { readonly at: number; readonly precisionMs: number };
 }
 
-/** A member that starts logs all its old configurations within this time. */
-const REPLAY_MS = 1_000;
-/** Logs this close in time come from the same set of members. */
-const NEAR_MS = 60_000;
-
 /** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
 export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames): void {
   const nodes = groupBy(names.all().flat(), (name) => /^[\w-]+@([\w-]+)[\w.-]*$/.exec(name)?.[1]);
@@ -26,8 +22,6 @@ export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames)
     if (only !== undefined && second === undefined) names.join(owner, only);
   }
 }
-
-const AT_ONCE_MS = 100;
 
 /** A term has one leader: the writer that won it is the member that the others follow in it. */
 export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
@@ -55,7 +49,7 @@ export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): voi
     if (said === undefined || isAmong(said.leader, writers) || isAmong(owner, leaders)) continue;
     // It has won that term alone, and then joined another cluster. A winner names itself at once.
     const apartMs = said.time.at - written.time.at - written.time.precisionMs;
-    if (said.owner !== owner || apartMs < AT_ONCE_MS) names.join(owner, said.leader);
+    if (said.owner !== owner || apartMs < SAME_EVENT_MS) names.join(owner, said.leader);
   }
 }
 
@@ -122,7 +116,7 @@ export function joinLateLogs(
   for (let before = Infinity; unnamed.size < before;) {
     before = unnamed.size;
     for (const log of unnamed) {
-      if (!whole.some((other) => meet(log, other, NEAR_MS))) continue;
+      if (!whole.some((other) => meet(log, other, REPEAT_MS))) continue;
       const peers = new Set(log.own.map(({ fact }) => peerIn(fact)));
       const [only, second] = [...ids].filter(
         (id) => !peers.has(id) && !logs.some((other) => isOf(other, id) && meet(log, other)),
@@ -140,7 +134,7 @@ function namesAll(own: readonly WrittenFact[], end: number): boolean {
   const list = own.findLast(({ fact }) => fact.type === "members");
   const isWhole =
     list?.fact.type === "members" && list.fact.learners !== undefined && list.fact.names.length > 0;
-  if (isWhole && list.time.at + REPLAY_MS < end) return true;
+  if (isWhole && list.time.at + CLOCK_ERROR_MS < end) return true;
   return own.some(({ fact }) => {
     if (fact.type === "role") stands = fact.role === "candidate";
     hasAsked ||= stands && fact.type === "requested";

@@ -1,9 +1,9 @@
 /** Counts the steps in time from each line of a host to its next, and finds what they amount to. */
-import { JUMP_MS } from "../clock-watch.ts";
 import type { LogTime } from "../log-time.ts";
 import type { LineBlock } from "../search/line-block.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
 import { type TextOrder, headOf } from "./text-order.ts";
+import { JUMP_MS } from "../times.ts";
 
 /** Fewer lines may be in any order by chance, and are read as excerpts anyway. */
 const LINES = 10;

@@ -2,6 +2,7 @@
 import { type LogTime, nearestZone } from "../log-time.ts";
 import { timestampAt } from "../wrappers/timestamps.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
+import { CLOCK_ERROR_MS } from "../times.ts";
 
 /** A time of day in a line: the program's, or a wrapper's. */
 export interface LineClock {
@@ -17,8 +18,6 @@ const CLOCK = /(?<!\d)\d\d?:\d\d:\d\d(?:[.,]\d+)?(?!\d)/g;
 /** With two digits for the hour, of 24. */
 const IN_FULL = /^\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?!\d|[.,]\d| [AP]M)/;
 const WHOLE = "00:00:00".length;
-/** A wrapper's clock that is further away may change which of the times counts. */
-const NEAR_MS = 1_000;
 
 /** Those around the message. Empty unless all show the line's time, and one of them exactly. */
 export function clocksIn(
@@ -35,7 +34,7 @@ export function clocksIn(
     const to = from + clock.length;
     const midnight = nearestZone(time.at - readClock(bytes, from, to, 0));
     const apartMs = Math.abs(readClock(bytes, from, to, midnight) - time.at);
-    if (apartMs > NEAR_MS || !IN_FULL.test(text.slice(from))) return [];
+    if (apartMs > CLOCK_ERROR_MS || !IN_FULL.test(text.slice(from))) return [];
     const precisionMs = Math.max(0.001, 1_000 / 10 ** Math.max(0, clock.length - WHOLE - 1));
     clocks.push({ from, to, midnight, isExact: apartMs === 0 && precisionMs === time.precisionMs });
   }
@@ -63,7 +62,7 @@ export function timeByClocks(
     least = Math.min(least, shown);
     most = Math.max(most, shown);
   }
-  if (most - least > NEAR_MS) return undefined;
+  if (most - least > CLOCK_ERROR_MS) return undefined;
   const { precisionMs, hasZone, lacks } = like;
   return lacks === undefined ? { at, precisionMs, hasZone } : { lacks, at, precisionMs, hasZone };
 }

@@ -58,6 +58,7 @@ export const PFSD: LogSystem = {
     "heartbeat",
     "configuration",
     "Peer address",
+    "intercom: #-",
     "RaftNetworkServer",
     "SIGTERM",
     "SIGHUP",

@@ -83,6 +83,13 @@ export class WarningCollector {
     }
   }
 
+  move(file: string, byMs: number): void {
+    const moved = (at?: number): number | undefined => at && at + byMs;
+    for (const tally of this.tallies.filter((each) => each.file === file))
+      tally.bursts = tally.bursts.map((b) => ({ ...b, from: moved(b.from), to: moved(b.to) }));
+    this.#known.clear();
+  }
+
   #addJoined(source: WarningSource, record: string, line: number): void {
     const { file, context } = source;
     let at: number | undefined;

@@ -3,6 +3,7 @@ import type { JsonObject } from "../../../base/index.ts";
 import type { Repeat, Statement } from "../search/statement.ts";
 import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
 import type { Label } from "./records.ts";
+import { REPEAT_MS } from "../times.ts";
 
 export interface UnwrappedLine {
   /** The message alone, without time, level and module. */
@@ -35,7 +36,6 @@ export interface UnwrappedLine {
   readonly repeat: Repeat | undefined;
 }
 
-export const PROMPT_MS = 60_000;
 export const NO_FIELDS: JsonObject = {};
 
 export type Unwrapping = { -readonly [Key in keyof UnwrappedLine]: UnwrappedLine[Key] };
@@ -71,7 +71,7 @@ export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
   const isLocal = outer.lacks === "year" && !inner.lacks && Math.abs(zoneMs) <= ZONE_LIMIT_MS;
   if (!outer.hasZone && (inner.hasZone || (isLocal && zoneMs !== 0))) state.zoneMs = zoneMs;
   // A wrapper that comes long after the line, as in a dump of logs, tells nothing of the zone.
-  const isPrompt = zoneMs === 0 || Math.abs(outer.at - inner.at - zoneMs) <= PROMPT_MS;
+  const isPrompt = zoneMs === 0 || Math.abs(outer.at - inner.at - zoneMs) <= REPEAT_MS;
   if (outer.hasZone && !inner.hasZone && Math.abs(zoneMs) <= ZONE_LIMIT_MS && isPrompt)
     state.time = { precisionMs: inner.precisionMs, at: inner.at + zoneMs, hasZone: true };
   else if (inner.lacks === "year" && outer.lacks === undefined) state.time = outer;

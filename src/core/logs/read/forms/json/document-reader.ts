@@ -29,6 +29,8 @@ export const TASK_RESULT = new RegExp(
 const LONG_ITEM = /^ok: \[\S{1,253}\] => \(item=\{'(?!.*\) => \{")/;
 /** So long a list without lines is a column of labels. */
 const COLUMN_LETTERS = 100_000;
+/** CloudWatch, Google and Datadog name it. Elasticsearch and Logs Insights count all hits. */
+const NEXT_PAGE = /^\.(?:next(?:Page)?Token|meta\.page\.after)$/i;
 const DEPTH_LIMIT = 100;
 /** These tell whether what is still open is a collection. */
 const LATEST_PARTS = 100;
@@ -131,9 +133,11 @@ export class DocumentReader {
     const isAside = !part?.message.rank || open?.key === "cmd";
     if (isAside && token.includes(" ") && RAFT_WORDS.test(token)) this.doubts.add("aside");
     if (isKey) return void (open.nextKey = typeof value === "string" ? value : token);
-    // CloudWatch and Google give a token for the next page, and Elasticsearch counts all hits.
-    if (this.#stack.length === 1 && /^next(?:Page)?Token$/i.test(key) && value)
-      this.doubts.add("page");
+    if (value && /^(?:next|after$|recordsM)/i.test(key)) {
+      const path = [...this.#stack.map((each) => each.key), key].join(".");
+      if (NEXT_PAGE.test(path)) this.doubts.add("page");
+      if (path === ".statistics.recordsMatched") this.#total = Number(token);
+    }
     if (part !== undefined) this.#add(part, token.length);
   }
 
@@ -141,7 +145,7 @@ export class DocumentReader {
     const open = this.#stack.at(-1);
     if (open === undefined) return writePart(part, this.#task, this.#take);
     open.nextKey = undefined;
-    if (open.kind === "list" && open.key === "hits") this.#hits += 1;
+    if (open.kind === "list" && (open.key === "hits" || open.key === "results")) this.#hits += 1;
     if (open.key === "hits" && part.key === "total")
       this.#total = Number(/\d+/.exec(part.json)?.[0]);
     open.parts.push(part);
@@ -158,7 +162,7 @@ export class DocumentReader {
     const isTask = this.#stack.length === 1 && this.#task.length > 0;
     if (open.level !== undefined || isTask) this.#release(this.#stack.length - 1);
     this.#stack.pop();
-    if (open.key === "hits" && this.#total > this.#hits) this.doubts.add("page");
+    if (this.#stack.length === 0 && this.#total > this.#hits) this.doubts.add("page");
     const part = closedPart(rowsIn(open, this.#stack) ?? open, this.#line);
     this.#add(part, part.parts === undefined ? part.json.length : open.letters);
   }

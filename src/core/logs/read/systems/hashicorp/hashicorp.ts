@@ -144,7 +144,14 @@ const LINES: readonly LinePattern[] = [
     { type: "noticed", leads: change === "acquired" },
   ]),
   line(/^stepping down as Leader before shutdown/, () => [{ type: "noticed", leads: false }]),
-  line(/^election won/i, () => [{ type: "noticed", leads: true, isTally: true }]),
+  line(/^election won(.*tally: 1$)?/i, ([, one], valueOf) => [
+    {
+      type: "noticed",
+      leads: true,
+      isTally: true,
+      ...((one || valueOf("tally") === "1") && { isSole: true }),
+    },
+  ]),
   line(/^voting for self/, (_, valueOf) =>
     about(valueOf("id"), (name) => ({ type: "named", name })),
   ),
