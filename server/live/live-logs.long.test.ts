@@ -195,7 +195,8 @@ describe("the clock of followed logs", () => {
 
   it.each([-5, 2])("shows times without a zone that are %i h off as written", (hours) => {
     const real = (at: number): number => at - hours * 3_600_000;
-    const viewer = new Viewer(calm, real(calm.at(-1)!.at) + 300);
+    const local = calm.filter(({ text }) => !text.includes("intercom: "));
+    const viewer = new Viewer(local, real(calm.at(-1)!.at) + 300);
     viewer.add(next);
     viewer.update(real(next.at(-1)!.at) + 300);
     expect(Math.abs(real(viewer.present) - viewer.now)).toBeLessThan(1_000);

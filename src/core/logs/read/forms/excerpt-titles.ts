@@ -42,7 +42,7 @@ function nameIn(text: string): string | undefined {
 export function titlesIn(lines: readonly string[]): ReadonlyMap<string, string> {
   const titles = new Map<string, string>();
   let title: readonly [text: string, name: string] | undefined;
-  for (const text of lines.length > TITLED_LINES ? [] : lines) {
+  for (const text of lines.filter(Boolean).length > TITLED_LINES ? [] : lines) {
     const name =
       text.length > 300 || TIME.test(text) ? undefined : nameIn(text.replaceAll(TAG, "").trim());
     if (name !== undefined) title = [text, name];
