@@ -17,7 +17,7 @@ import { possibleWriters } from "../place/members/possible-writers.ts";
 import { productBehind } from "../read/products.ts";
 import { Course } from "./course.ts";
 import { NOTICE_MS } from "../read/times.ts";
-import { lastSignOf } from "./last-sign.ts";
+import { lastSignOf } from "../history/last-sign.ts";
 import { findInReigns } from "./leadership.ts";
 import { findNoMajority } from "./no-majority.ts";
 import { findStated } from "./stated.ts";

@@ -5,7 +5,7 @@ import type { Condition } from "../history/conditions/conditions.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
-import type { Claim } from "./blame.ts";
+import type { Claim } from "../history/conditions/blame.ts";
 import { type Course, mayOutvote, unlessLasting } from "./course.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 

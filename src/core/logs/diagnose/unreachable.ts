@@ -91,7 +91,10 @@ function findingOf(absences: readonly Absence[], course: Course): readonly Findi
     (how === "sealed" &&
       course.last(`heard ${member}`, from) <= course.last(`start ${member}`, from));
   const since = addedAt ?? Math.max(from, isFirstStart ? course.last("start", until) : from);
-  const settled = since + (course.isPaste ? NOTICE_MS / 2 : NOTICE_MS);
+  // If no line shows the time before, only the end of it may be in the logs.
+  const isTail =
+    course.reignsBefore(until).length === 0 && course.last("start", until) === -Infinity;
+  const settled = since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
   if (until <= (how === "stopped" && addedAt === undefined ? from + CLOCK_ERROR_MS : settled))
     return [];
   const signs = absences.flatMap((absence) => absence.signs).toSorted((a, b) => a.at - b.at);

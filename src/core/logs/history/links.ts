@@ -4,7 +4,8 @@ import { type When, changeBetween, changeBy } from "../../diagnosis/index.ts";
 import type { LinkFault } from "../../stream/protocol/index.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/signs/sign.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, RETRY_MS } from "../read/times.ts";
+import { stretchAt } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import type { Course } from "../diagnose/course.ts";
 import type { CourseEvent } from "../diagnose/course-events.ts";
@@ -130,7 +131,9 @@ function linkOf(
   const { by, peer = "" } = first;
   const from = silentSince(first, course);
   // A timeout, a refused call and a retry all come some time after the failure.
+  // Where only a leader keeps calling, a candidate finds its old connection closed.
   const isEvent =
+    (course.system?.complainsEveryMs === undefined || !course.isAlone(by, from)) &&
     first.sign.fault === "closed" &&
     course.system?.retry?.test(saidOf(first)) !== true &&
     !course.beginsAmid(by, from);
@@ -221,7 +224,12 @@ function linkMended(complaint: TimedSign, peer: string, course: Course): number 
     if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
     // Where no line shows a leader, a log that has ended doesn't say that the link works again.
     const quietUntil = course.reigns.length === 0 ? course.endOf(by) : course.end;
-    if (quietUntil > lastAt + complainsEveryMs && !course.isExcerpt)
+    // Without a start or a leader, a pause between complaints may be lines that were left out.
+    const isWhole =
+      course.reigns.length > 0 ||
+      stretchAt(course.history.coverage.get(by), lastAt)?.beginsWithStart;
+    const lastSign = Math.max(lastAt, course.history.signs.at(-1)?.lastAt ?? 0);
+    if (quietUntil > (isWhole ? lastAt + complainsEveryMs : lastSign + QUIET_MS))
       ends.push(Math.min(next(`start ${peer}`), lastAt + complainsEveryMs));
   }
   const until = Math.min(...ends);

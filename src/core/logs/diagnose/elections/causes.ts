@@ -216,14 +216,23 @@ function steppedDown(lost: LostLeader): Cause | undefined {
 }
 
 /** `writers`: how many members wrote logs. */
-export function unreachable(lost: LostLeader, writers: number): Cause | undefined {
+export function unreachable(
+  lost: LostLeader,
+  writers: number,
+  isConfirmed: boolean,
+): Cause | undefined {
   const { leader, from, electionAt, index } = lost;
   const all = index
     .about(leader, from, electionAt + NOTICE_MS)
     .filter(({ fact, owner }) => owner !== leader && fact.type === "trouble");
   // Only a timeout is logged late. A connection that closes afterwards has worked until then.
   const evidence = all.filter(({ fact, at }) => at <= electionAt || fact.loss !== "closed");
-  if (evidence.length === 0) return undefined;
+  const witness = evidence[0]?.owner;
+  if (witness === undefined) return undefined;
+  if (!isConfirmed && evidence.every(({ owner }) => owner === witness)) {
+    const what = `${witness.name} probably lost contact with ${leader.name}`;
+    return { ...INFERRED, cause: "unreachable", what, evidence };
+  }
   const silent = evidence.filter(({ fact }) => fact.loss === "silent");
   const by = new Set(silent.map(({ owner }) => owner));
   const isProven = by.size > 1 && 2 * by.size >= writers;

@@ -11,7 +11,7 @@ import { type Cause, INFERRED, type LostLeader, fateOf, unheard, unreachable } f
 import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
 import { disturbed, isCandidate, leadsOn, lonely, returnedOf } from "./returns.ts";
 import type { PlainElection } from "../../history/elections.ts";
-import { type FactIndex, firstFrom } from "../../history/fact-index.ts";
+import { type FactIndex, firstFrom, firstReignFrom } from "../../history/fact-index.ts";
 import type { LogHistory, Reason, Reign, TimedFact } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { leadersBefore } from "../../history/lost-leaders.ts";
@@ -139,6 +139,10 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
   const wasAlone = isSame && previous.cause?.isAlone === true;
   const isSoon = previous !== undefined && at - previous.election.at < RETRY_MS;
   if (isSame && isSoon && !wasAlone && previous.cause !== undefined) {
+    // Candidates try again at once. A follower that names no leader may have had one meanwhile.
+    const mayHaveWon =
+      !sources.habits.namesLeader && sources.ends.size < sources.members.all.length;
+    if (mayHaveWon && at - previous.election.at > NOTICED_MS) return undefined;
     // A winner that the logs only hear of may have won that same term.
     const isHearsay = election.term === undefined && election.winner?.files.length === 0;
     if (isHearsay) return extended(previous.cause, { failedTerm: undefined });
@@ -162,12 +166,19 @@ function causeOf(situation: Situation, sources: ReasonSources): Cause | undefine
     : disturbed(lost, sources.members.named);
   // A leader that starts the next election itself was not lost.
   if (returned !== undefined || candidates[0] === leader) return returned;
+  // Unless another member misses the leader too, or replaces it, only a link is known to fail.
+  const next = sources.leaders[firstReignFrom(sources.leaders, at)];
+  const isReplaced = next !== undefined && next.leader !== leader && next.from - at < RETRY_MS;
+  const isConfirmed =
+    isReplaced ||
+    candidates.length > 1 ||
+    election.votes.some((vote) => vote.granted && vote.from !== vote.for);
   return (
-    unreachable(lost, sources.ends.size) ??
+    unreachable(lost, sources.ends.size, isConfirmed) ??
     circumstance(lost, sources) ??
     unheard(lost) ??
     disconnected(lost, sources) ??
-    fellSilent(lost, sources)
+    (isConfirmed ? fellSilent(lost, sources) : undefined)
   );
 }
 

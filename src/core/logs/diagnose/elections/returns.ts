@@ -9,10 +9,10 @@ import type { FactIndex } from "../../history/fact-index.ts";
 /** Nobody won and the leader stayed alive, so the candidate had lost contact with it. */
 export function leadsOn(
   { leader, until = Infinity, end }: Reign,
-  { at, winner }: PlainElection,
+  { at, winner, candidates }: PlainElection,
   index: FactIndex,
 ): boolean {
-  if (winner !== undefined || until <= at) return false;
+  if (winner !== undefined || until <= at || candidates[0] === leader) return false;
   const sign = index.next(leader, at);
   return sign === undefined
     ? until === Infinity

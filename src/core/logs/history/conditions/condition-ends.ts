@@ -1,6 +1,6 @@
 /** A condition lasts until a line, or a silence that tells, says otherwise. */
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import type { Claim } from "../../diagnose/blame.ts";
+import type { Claim } from "./blame.ts";
 import type { Course } from "../../diagnose/course.ts";
 import { silenceTells } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";

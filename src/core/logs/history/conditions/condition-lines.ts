@@ -1,9 +1,9 @@
 /** Picks the lines that tell of a condition, and finds whom each is about. */
 import { extended } from "../../../base/index.ts";
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import { type Claim, withBlame, withLockout } from "../../diagnose/blame.ts";
+import { type Claim, withBlame, withLockout } from "./blame.ts";
 import type { Course } from "../../diagnose/course.ts";
-import { isUnlisted, knowsNobody } from "../../diagnose/unlisted.ts";
+import { isUnlisted, knowsNobody } from "./unlisted.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../../read/times.ts";

@@ -8,7 +8,7 @@ import {
   changeBetween,
   changeBy,
 } from "../../../diagnosis/index.ts";
-import type { Claim } from "../../diagnose/blame.ts";
+import type { Claim } from "./blame.ts";
 import type { Course } from "../../diagnose/course.ts";
 import { silenceTells, stretchAt } from "../../place/coverage.ts";
 import { isHint } from "../../read/signs/sign.ts";

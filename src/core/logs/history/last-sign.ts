@@ -1,7 +1,7 @@
 /** Finds a member's last sign of life. */
 import { groupBy } from "../../base/index.ts";
 import type { LastSign } from "../../stream/protocol/index.ts";
-import type { Course } from "./course.ts";
+import type { Course } from "../diagnose/course.ts";
 import { NOTICE_MS } from "../read/times.ts";
 
 /** Its own last line, or the last time that another member was in touch with it. */

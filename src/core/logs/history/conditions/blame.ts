@@ -1,8 +1,8 @@
 /** Members that reject each other both log it. This decides which of them it has happened to. */
-import { extended, groupBy } from "../../base/index.ts";
-import type { TimedSign } from "../history/log-history.ts";
-import type { Course } from "./course.ts";
-import { NOTICE_MS } from "../read/times.ts";
+import { extended, groupBy } from "../../../base/index.ts";
+import type { TimedSign } from "../log-history.ts";
+import type { Course } from "../../diagnose/course.ts";
+import { NOTICE_MS } from "../../read/times.ts";
 
 /** A sign, with whom it happened to and who else is involved. */
 export interface Claim extends TimedSign {
@@ -74,7 +74,7 @@ export function withLockout(claims: readonly Claim[], course: Course): readonly 
 /** Beside a rejected member, a rejected address of nobody known is probably its own. */
 function withoutAliases(claims: readonly Claim[], course: Course): readonly Claim[] {
   const known = claims.filter(({ member }) => member !== undefined && course.isMember(member));
-  const isByAddress = claims[0]?.sign.kind === "certificate" || course.system?.name === "NATS";
+  const isByAddress = claims[0]?.sign.kind === "certificate" || course.system?.dialsItself === true;
   // A member of another cluster calls itself by another id than the one that it is dialled by.
   const isByOwnId = claims[0]?.sign.kind === "other-cluster" && countOf(claims, "by") === 1;
   return known.length > 0 && (isByAddress || isByOwnId) ? known : claims;

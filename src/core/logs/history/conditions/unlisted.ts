@@ -1,8 +1,8 @@
 /** Finds whether a member list really lacks a server. */
-import { firstFrom } from "../history/fact-index.ts";
-import type { TimedSign } from "../history/log-history.ts";
-import type { Course } from "./course.ts";
-import { NOTICE_MS } from "../read/times.ts";
+import { firstFrom } from "../fact-index.ts";
+import type { TimedSign } from "../log-history.ts";
+import type { Course } from "../../diagnose/course.ts";
+import { NOTICE_MS } from "../../read/times.ts";
 
 /** A host's name, or "any address", may stand for one of the list. */
 const NUMERIC = /^[1-9][\d.]+:\d+$/;
