@@ -6,6 +6,7 @@ import { gunzipSync } from "node:zlib";
 import type { Page, TestInfo } from "@playwright/test";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { logsText } from "../../src/app/logs/logs.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 
@@ -47,10 +48,10 @@ class Replay {
   #lines: readonly TimedLine[];
 
   /** What came before `present` is written at once. */
-  constructor(name: string, present: string, info: TestInfo) {
+  constructor(name: string, present: string, info: TestInfo, day?: string) {
     this.#lines = linesOf(name);
     this.#info = info;
-    this.#shiftMs = Math.floor(Date.now() / 1_000) * 1_000 - timeOf(present);
+    this.#shiftMs = Math.floor(Date.now() / 1_000) * 1_000 - timeOf(present, day);
     this.files = [...new Set(this.#lines.map(({ file }) => this.#pathOf(file)))];
     for (const file of this.files) {
       mkdirSync(dirname(file), { recursive: true });
@@ -85,7 +86,7 @@ class Replay {
   }
 }
 
-const timeOf = (time: string): number => Date.parse(`2026-12-26T${time}Z`);
+const timeOf = (time: string, day = "2026-12-26"): number => Date.parse(`${day}T${time}Z`);
 const cardsOf = (page: Page) =>
   page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
 
@@ -161,4 +162,24 @@ test("the header cuts off neither its pill nor a warning", async ({ page, plain 
       await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
   }
   await command.stop();
+});
+
+test("followed logs answer for all streams, as the same files do", async ({
+  page,
+  plain,
+}, info) => {
+  const replay = new Replay("nats-two-replicas", "11:04:10", info, "2026-12-26");
+  const command = await Command.start("-f", ...replay.files, "--port=0", "--export-port=0");
+  const expectAnswer = async (): Promise<void> => {
+    await expect(plain.health).toContainText(/\d of \d+ streams.* have no leader/);
+    await expect(page.locator(".first-card.now:visible")).toContainText("metadata leader");
+  };
+  await page.goto(command.page);
+  await expectAnswer();
+  const said = await plain.summary.locator("p").innerText();
+  await command.stop();
+  await plain.open();
+  await page.getByLabel(startText.recording.input).setInputFiles(replay.files);
+  await expectAnswer();
+  await expect(plain.summary).toContainText(said);
 });

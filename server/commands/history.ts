@@ -3,10 +3,10 @@ import { createWriteStream, existsSync } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import {
-  type Account,
+  type Report,
   RecordingHistory,
-  accountOfLogs,
-  accountOfRecording,
+  reportOfLogs,
+  reportOfRecording,
   answerJson,
   answerLines,
   answerMarkdown,
@@ -50,7 +50,7 @@ export interface HistoryFlags extends KubectlFlags {
 
 /** A history in each form that can be asked for. */
 interface HistoryForms {
-  readonly account: Account;
+  readonly report: Report;
   readonly json: () => object;
   readonly recording: () => Iterable<string>;
 }
@@ -148,17 +148,17 @@ function ofLogs(logs: ReadLogs, group: string | undefined): Result<HistoryForms,
   const found = group === undefined ? wholeHistoryOf(logs) : historyOf(logs, group);
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
-  const account = accountOfLogs(found, logs);
+  const report = reportOfLogs(found, logs);
   // The older fields of the JSON are about one group.
   const single = (): LogHistory => (found.allGroups ? historyOf(logs) : found);
   return ok({
-    account,
+    report,
     json: () => {
       const one = single();
-      return logsJson(one === found ? account : accountOfLogs(one, logs), one, logs);
+      return logsJson(one === found ? report : reportOfLogs(one, logs), one, logs);
     },
     recording: () => {
-      const told = { status: statusToKeep(account), problems: account.problems, isShared: true };
+      const told = { status: statusToKeep(report), problems: report.problems, isShared: true };
       return recordingParts(hasRoles(found) ? found : single(), logs, told);
     },
   });
@@ -185,10 +185,10 @@ async function ofRecording(
   if (stream.messages === 0) return fail("No message can be read. raftglass check says why.");
   if (stream.isFull)
     io.err("There is too much for one history: some elections or reasons are left out.");
-  const account = accountOfRecording(stream);
+  const report = reportOfRecording(stream);
   return ok({
-    account: { ...account, notes: [...account.notes, ...notes] },
-    json: () => ({ ...recordingJson(account, stream), ...(notes.length > 0 && { notes }) }),
+    report: { ...report, notes: [...report.notes, ...notes] },
+    json: () => ({ ...recordingJson(report, stream), ...(notes.length > 0 && { notes }) }),
     recording: () => redactedParts(stored),
   });
 }
@@ -216,7 +216,7 @@ async function print(
   { json = false, markdown = false }: HistoryFlags,
   io: Io,
 ): Promise<ExitCode> {
-  const answer = answerOf(found.account);
+  const answer = answerOf(found.report);
   if (json) {
     const parts = jsonParts({ ...answerJson(answer), ...found.json() });
     if (io.outInParts === undefined) io.out([...parts].join(""));

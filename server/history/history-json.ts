@@ -1,6 +1,6 @@
 /** The members, leaders and elections that `history --json` prints. Documented in docs/logs.md. */
 import {
-  type Account,
+  type Report,
   type RecordingHistory,
   placeJson,
   tenuresIn,
@@ -10,11 +10,11 @@ import { type LogHistory, type ReadLogs, placesOf } from "../../src/core/logs/in
 import { MappedList } from "./json-parts.ts";
 
 export function logsJson(
-  account: Account,
+  report: Report,
   history: LogHistory,
   { unreadCount, assumed, skipped = [], machines }: ReadLogs,
 ): object {
-  const time = account.clock.iso;
+  const time = report.clock.iso;
   const { members, clocks, clockJumps, leaders, events, group, otherGroups, unusedFiles } = history;
   const hosts = new Map<string, string>();
   for (const { owner, source } of history.facts) {
@@ -47,7 +47,7 @@ export function logsJson(
       mayHaveLedOn: end?.latest === Infinity || undefined,
       alone: isAlone,
     })),
-    elections: new MappedList(account.elections, (election) => ({
+    elections: new MappedList(report.elections, (election) => ({
       ...election,
       at: time(election.at),
       evidence: election.evidence.map(placeJson),
@@ -69,9 +69,9 @@ export function logsJson(
   };
 }
 
-export function recordingJson(account: Account, recording: RecordingHistory): object {
+export function recordingJson(report: Report, recording: RecordingHistory): object {
   const { nameOf, history, isOfLogs, unread } = recording;
-  const time = timeFields(account.clock);
+  const time = timeFields(report.clock);
   return {
     members: [...history.fold.tracks.nodes.values()].map(({ name }) => ({ name })),
     leaders: tenuresIn(recording).map(
@@ -85,7 +85,7 @@ export function recordingJson(account: Account, recording: RecordingHistory): ob
         lastSeen: cutOff ?? (isOfLogs ? wentDown : undefined),
       }),
     ),
-    elections: account.elections.map(({ at, ...election }) => ({
+    elections: report.elections.map(({ at, ...election }) => ({
       ...time("at", at),
       ...election,
       candidates: unlessEmpty(election.candidates),

@@ -1,5 +1,5 @@
 /** Turns logs that are still being written into frames: first the past, then what is new. */
-import { accountOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
+import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
 import { displayText, instant } from "../../src/core/base/index.ts";
 import {
   type HistoryChange,
@@ -141,10 +141,10 @@ export class LiveLogs implements LiveLines {
     const origin = { kind: kindOf(logs), ...(warning !== "" && { warning }) };
     if (recent === undefined || end === undefined) return origin;
     const history = warning === "" ? recent : { ...recent, caveat: warning.replace(/\.$/, "") };
-    const account = accountOfLogs(history, logs, this.#history, this.#read.present);
+    const report = reportOfLogs(history, logs, this.#history, this.#read.present);
     const name = drawn === recent ? undefined : drawn?.group;
-    const status = statusToKeep(account);
-    return { ...account.cluster.origin, ...origin, ...(name && { name }), status };
+    const status = statusToKeep(report);
+    return { ...report.cluster.origin, ...origin, ...(name && { name }), status };
   }
 
   #state(): StateMessage {

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import {
-  type Account,
+  type Report,
   RecordingHistory,
-  accountOfLogs,
-  accountOfRecording,
+  reportOfLogs,
+  reportOfRecording,
   answerJson,
   answerLines,
   answerMarkdown,
@@ -40,14 +40,14 @@ function writerTo(logs: { open(name: string): { add(part: string): void } }) {
   };
 }
 
-function played(text: string): Account {
+function played(text: string): Report {
   const recording = new RecordingHistory();
   for (const entry of readRecording(text)) recording.add(entry);
-  return accountOfRecording(recording);
+  return reportOfRecording(recording);
 }
 
-function said(account: Account) {
-  const { status, problems, clock } = answerOf(account);
+function said(report: Report) {
+  const { status, problems, clock } = answerOf(report);
   const { state, leaders, sentence, since } = status;
   const lasting = problems.filter(({ until }) => until === undefined).map((each) => each.sentence);
   return {
@@ -77,19 +77,19 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
     const logs = reader.result;
     const history = wholeHistoryOf(logs);
     fc.pre(history.facts.length > 0);
-    const account = accountOfLogs(history, logs);
-    const [answer, expected] = [answerOf(account), said(account)];
+    const report = reportOfLogs(history, logs);
+    const [answer, expected] = [answerOf(report), said(report)];
     const { state, leaders, sentence } = expected;
     expect(answerLines(answer).headline.join(" ")).toBe(sentence);
     expect(answerJson(answer)).toMatchObject({ status: { state, leaders, sentence } });
     expect(letters([...answerMarkdown(answer, "")][0])).toBe(letters(sentence));
 
-    const followed = new LiveLogs(() => account.end);
+    const followed = new LiveLogs(() => report.end);
     writerTo(followed)(lines);
     followed.news();
-    const header = headerLine({ source: "ws://localhost", start: account.end });
+    const header = headerLine({ source: "ws://localhost", start: report.end });
     for (const other of [
-      played(recordingText(history, logs, { status: statusToKeep(account) })),
+      played(recordingText(history, logs, { status: statusToKeep(report) })),
       played(header + createLineWriter()(START, LINE.frame, followed.state())),
     ]) {
       expect(said(other)).toEqual(expected);
@@ -158,8 +158,8 @@ it.each(Object.entries(SYSTEMS))(
         write(lines.map(([by, text]) => ({ file: `m${by}.log`, text, at })));
         const logs = reader.result;
         live.update(logs, 0);
-        const whole = accountOfLogs(wholeHistoryOf(logs), logs);
-        expect(said(accountOfLogs(live.recent!, logs, live))).toEqual(said(whole));
+        const whole = reportOfLogs(wholeHistoryOf(logs), logs);
+        expect(said(reportOfLogs(live.recent!, logs, live))).toEqual(said(whole));
       }
       expect(live.isShortened).toBe(true);
     });

@@ -1,6 +1,6 @@
 /** Who is named, and what is counted, in the answers to known outages. */
 import { expect, it } from "vitest";
-import { accountOfLogs } from "../../src/core/answer/index.ts";
+import { reportOfLogs } from "../../src/core/answer/index.ts";
 import { historyOf } from "../../src/core/logs/index.ts";
 import {
   type LogLines,
@@ -49,7 +49,7 @@ it.each([
 
 it("a rival's higher term doesn't interrupt the time without a leader", () => {
   const logs = readLines(until("10:23:20", "consul-other-datacenter"));
-  const { leaderlessSince = 0 } = accountOfLogs(historyOf(logs), logs).cluster;
+  const { leaderlessSince = 0 } = reportOfLogs(historyOf(logs), logs).cluster;
   expect(new Date(leaderlessSince).toISOString()).toContain("10:22:52");
 });
 

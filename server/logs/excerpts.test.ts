@@ -1,6 +1,6 @@
 /** Short, cut and unordered lines: the answer says no more than they show. */
 import { expect, test } from "vitest";
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 import { pastesOf } from "../../testing/server/pastes.ts";
 
@@ -12,7 +12,7 @@ function answerTo(...lines: readonly string[]) {
   file.add(`${lines.join("\n")}\n`);
   file.end();
   const history = historyOf(reader.result);
-  const answer = answerOf(accountOfLogs(history, reader.result));
+  const answer = answerOf(reportOfLogs(history, reader.result));
   return { ...answer, read: history, said: JSON.stringify(answer) };
 }
 

@@ -1,10 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  accountOfLogs,
-  answerJson,
-  answerMarkdown,
-  answerOf,
-} from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerJson, answerMarkdown, answerOf } from "../../src/core/answer/index.ts";
 import { safeStep } from "../../src/core/diagnosis/index.ts";
 import { tallyAt, wholeHistoryOf } from "../../src/core/logs/index.ts";
 import {
@@ -31,7 +26,7 @@ function followedBy(logs: LogLines, more: LogLines): LogLines {
 
 function answerFor(lines: LogLines) {
   const logs = readLines(lines);
-  return answerOf(accountOfLogs(wholeHistoryOf(logs), logs));
+  return answerOf(reportOfLogs(wholeHistoryOf(logs), logs));
 }
 
 const textOf = (lines: LogLines): string => terminalTextOf(readLines(lines));

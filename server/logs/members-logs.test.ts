@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { readLogs } from "../../src/core/inputs/index.ts";
 import { historyOf } from "../../src/core/logs/index.ts";
 
@@ -15,7 +15,7 @@ async function told(files: Files) {
   const texts = files.map(([name, text]) => ({ name, parts: partsOf(text) }));
   const { logs } = await readLogs({ texts, notes: [] }, 2026);
   const history = historyOf(logs);
-  const { status, members, problems, unexplained } = answerOf(accountOfLogs(history, logs));
+  const { status, members, problems, unexplained } = answerOf(reportOfLogs(history, logs));
   const { assumed, unread, warnings, systems, begins, ends } = logs;
   const read = { assumed, unread, warnings, systems, begins, ends };
   return { status, members, problems, unexplained, read, others: history.unusedFiles };

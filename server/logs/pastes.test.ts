@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import {
   RecordingHistory,
-  accountOfLogs,
-  accountOfRecording,
+  reportOfLogs,
+  reportOfRecording,
   answerOf,
   statusToKeep,
 } from "../../src/core/answer/index.ts";
@@ -23,7 +23,7 @@ function fileOf(name: string, lines: readonly string[]) {
 
 async function answerTo(...lines: readonly string[]) {
   const { logs, notes } = await readLogs({ texts: [fileOf("log.txt", lines)], notes: [] }, 2026);
-  return { ...answerOf(accountOfLogs(historyOf(logs), logs)), notes, logs };
+  return { ...answerOf(reportOfLogs(historyOf(logs), logs)), notes, logs };
 }
 
 describe("a paste", () => {
@@ -244,12 +244,12 @@ describe("a paste", () => {
   it("speaks for its writer under one name, and so does its recording", async () => {
     const { status, members, logs } = await answerTo(...paste("speaks-writer-under-one-name"));
     const recording = new RecordingHistory();
-    const told = { status: statusToKeep(accountOfLogs(historyOf(logs), logs)) };
+    const told = { status: statusToKeep(reportOfLogs(historyOf(logs), logs)) };
     for (const entry of readRecording(recordingText(historyOf(logs), logs, told)))
       recording.add(entry);
     expect(members.map(({ name }) => name)).toEqual(["this member"]);
     expect(status.sentence).toMatch(/^This member has had no leader since 09:00:02/);
-    expect(answerOf(accountOfRecording(recording)).status.sentence).toBe(status.sentence);
+    expect(answerOf(reportOfRecording(recording)).status.sentence).toBe(status.sentence);
   });
 
   const stands = (time: string, term: number): readonly string[] => [

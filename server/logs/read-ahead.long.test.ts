@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { accountOfLogs, answerJson, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerJson, answerOf } from "../../src/core/answer/index.ts";
 import {
   ReadAhead,
   type ThreadEvent,
@@ -63,7 +63,7 @@ async function read(
   const { logs, notes } = await readLogs(opened, 2026, { ahead: { take, add: () => {} } });
   ahead.close();
   const history = wholeHistoryOf(logs);
-  const answer = answerJson(answerOf(accountOfLogs(history, logs)));
+  const answer = answerJson(answerOf(reportOfLogs(history, logs)));
   const { unread, assumed, lines } = logs;
   const told = { answer, notes, unread, assumed, lines, ...plainHistory(history) };
   return { threads, told };

@@ -1,6 +1,6 @@
 /** Logs whose lines are not in the order in which they were written. */
 import { expect, it } from "vitest";
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { wholeHistoryOf } from "../../src/core/logs/index.ts";
 import { afterSort, afterTac, byLevel } from "../../testing/server/altered-logs.ts";
 import {
@@ -24,7 +24,7 @@ const leadersOf = (logs: LogLines) =>
   ]);
 const answerOfLines = (logs: LogLines) => {
   const read = readLines(logs);
-  return answerOf(accountOfLogs(wholeHistoryOf(read), read));
+  return answerOf(reportOfLogs(wholeHistoryOf(read), read));
 };
 const CERTIFICATE = sampleLogs("outages/peer-certificate-a");
 const asRecords = (logs: LogLines) =>

@@ -1,6 +1,6 @@
 /** Pastes of a few lines: whose they are, of which program, and what they don't show. */
 import { expect, test } from "vitest";
-import { accountOfLogs } from "../../src/core/answer/index.ts";
+import { reportOfLogs } from "../../src/core/answer/index.ts";
 import { noRaftText } from "../../src/core/inputs/index.ts";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 import { answerTo } from "../../testing/server/paste-answer.ts";
@@ -168,7 +168,7 @@ test.each([at(0, ""), ""])("an unused file is named where a member has no log: %
     file.add(`${name === "a.log" ? at(0, "") : time}${line}\n`);
     file.end();
   }
-  expect(accountOfLogs(historyOf(reader.result), reader.result).notes).toContain(
+  expect(reportOfLogs(historyOf(reader.result), reader.result).notes).toContain(
     "No line of b.log was used. A member without a log may have written it.",
   );
 });

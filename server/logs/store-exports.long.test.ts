@@ -1,6 +1,6 @@
 /** Real logs in the shapes in which log stores export them. */
 import { describe, expect, it } from "vitest";
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { wholeHistoryOf } from "../../src/core/logs/index.ts";
 import {
   type LogLines,
@@ -79,7 +79,7 @@ const STORES: Readonly<Record<string, (entries: readonly Entry[]) => readonly st
 
 function storyOf(files: LogLines) {
   const logs = readLines(files);
-  const { status, problems, notes } = answerOf(accountOfLogs(wholeHistoryOf(logs), logs));
+  const { status, problems, notes } = answerOf(reportOfLogs(wholeHistoryOf(logs), logs));
   return [
     status.sentence,
     ...problems.map(({ sentence }) => sentence),

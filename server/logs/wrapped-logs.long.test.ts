@@ -1,7 +1,7 @@
 /** Real logs in any wrappers give the answer of the clean ones, or say what could not be read. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { randomFrom } from "../../src/core/base/index.ts";
 import { readLogs } from "../../src/core/inputs/index.ts";
 import { wholeHistoryOf } from "../../src/core/logs/index.ts";
@@ -19,7 +19,7 @@ async function answerTo(files: Readonly<Record<string, string>>) {
   const texts = Object.entries(files).map(([name, text]) => ({ name, parts: partsOf(text) }));
   const { logs } = await readLogs({ texts, notes: [] }, 2026);
   const history = wholeHistoryOf(logs);
-  const { status, problems } = answerOf(accountOfLogs(history, logs));
+  const { status, problems } = answerOf(reportOfLogs(history, logs));
   const second = (at: number | undefined) => at && Math.round(at / 100) / 10;
   const isLone = history.members.filter(({ files }) => files.length > 0).length === 1;
   const story = {

@@ -1,4 +1,5 @@
 /** Opens files, folders and stdin as the page does: as logs, or as one recording of any size. */
+import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { relative } from "node:path";
@@ -12,7 +13,12 @@ import {
   openInputs,
   readLogs,
 } from "../../src/core/inputs/index.ts";
-import { type ReadLogs, historyOf, recordingParts } from "../../src/core/logs/index.ts";
+import {
+  type ReadLogs,
+  historyOf,
+  recordingParts,
+  wholeHistoryOf,
+} from "../../src/core/logs/index.ts";
 import {
   type FoundFile,
   STDIN,
@@ -145,7 +151,11 @@ export async function openBytes(
   let recording: StoredBytes | undefined;
   try {
     recording = createTemporary();
-    for (const part of recordingParts(historyOf(logs), logs)) recording.write(Buffer.from(part));
+    const whole = wholeHistoryOf(logs);
+    const report = reportOfLogs(whole, logs);
+    const told = { status: statusToKeep(report), problems: report.problems };
+    for (const part of recordingParts(whole.allGroups ? historyOf(logs) : whole, logs, told))
+      recording.write(Buffer.from(part));
     return ok({ recording, notes });
   } catch (error) {
     recording?.close();

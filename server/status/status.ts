@@ -38,8 +38,8 @@ export async function status(
         { status: { state: "unknown", leaders: [], sentence: headline }, problems: [] },
       );
     },
-    print({ account }, isLive) {
-      const answer = answerOf(account);
+    print({ report }, isLive) {
+      const answer = answerOf(report);
       return show(shortAnswerOf(answer, isLive), answerJson(answer));
     },
   });

@@ -1,5 +1,5 @@
 /** Opened logs, for tests. */
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 import type { HistoryChoice, OpenedLogs } from "../../src/app/logs/opened/opened-logs.ts";
 import { readerOf } from "../../src/app/logs/lines/line-file.ts";
@@ -21,7 +21,7 @@ export function openTexts(
   const { unread, unreadCount, assumed } = logs;
   const lines = readerOf(blobs);
   const reopen = (): Promise<void> => Promise.resolve();
-  const answer = answerOf(accountOfLogs(history, logs));
+  const answer = answerOf(reportOfLogs(history, logs));
   return { history, answer, unread, unreadCount, assumed, lines, choice, reopen };
 }
 

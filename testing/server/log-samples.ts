@@ -1,6 +1,6 @@
 /** Reads the sample logs, and tells the history of texts. */
 import { readFileSync, readdirSync } from "node:fs";
-import { accountOfLogs, answerLines, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerLines, answerOf } from "../../src/core/answer/index.ts";
 import { gunzipSync } from "node:zlib";
 import {
   type LogHistory,
@@ -61,6 +61,6 @@ export function historyOfLines(logs: LogLines, group?: string): LogHistory {
 
 /** What `raftglass history` prints of these logs. */
 export function terminalTextOf(logs: ReadLogs): string {
-  const { headline, lines } = answerLines(answerOf(accountOfLogs(wholeHistoryOf(logs), logs)));
+  const { headline, lines } = answerLines(answerOf(reportOfLogs(wholeHistoryOf(logs), logs)));
   return [...headline, ...lines].join("\n");
 }

@@ -1,5 +1,5 @@
 /** The answer to a few lines in one file. */
-import { accountOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
 import { LogReader, historyOf } from "../../src/core/logs/index.ts";
 
 export function answerTo(...lines: readonly string[]) {
@@ -8,7 +8,7 @@ export function answerTo(...lines: readonly string[]) {
   file.add(`${lines.join("\n")}\n`);
   file.end();
   reader.takeUndated();
-  const answer = answerOf(accountOfLogs(historyOf(reader.result), reader.result));
+  const answer = answerOf(reportOfLogs(historyOf(reader.result), reader.result));
   return {
     ...answer,
     states: Object.fromEntries(answer.members.map(({ name, state }) => [name, state])),

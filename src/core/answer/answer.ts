@@ -2,7 +2,7 @@
 import { countOf } from "../base/index.ts";
 import { inAnswerOrder } from "../diagnosis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
-import type { Account } from "./account.ts";
+import type { Report } from "./report.ts";
 import type { AnswerClock } from "./answer-clock.ts";
 import { type AnswerGroups, allGroupsParts } from "./groups/groups-answer.ts";
 import { doubleNameNotes } from "./parts/double-names.ts";
@@ -34,29 +34,29 @@ export interface Answer {
   readonly files: readonly string[];
 }
 
-export function answerOf(account: Account): Answer {
-  const { cluster, nameOf, clock, notes, system, logs, groups } = account;
-  const problems = inAnswerOrder(account.problems);
+export function answerOf(report: Report): Answer {
+  const { cluster, nameOf, clock, notes, system, logs, groups } = report;
+  const problems = inAnswerOrder(report.problems);
   const lasting = problems.filter(({ until }) => until === undefined);
-  const status = statusIn(account);
+  const status = statusIn(report);
   const { listed, voters } = cluster.counts;
   const about = [system, listed > 0 && countOf(voters, "voter")].filter(Boolean).join(", ");
   const files = logs?.members.flatMap((member) => member.files) ?? [];
   // In any other state, the table of members says it.
-  const missing = account.standing.state === "healthy" ? account.missing.join(", ") : "";
+  const missing = report.standing.state === "healthy" ? report.missing.join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
   const answer = {
     status,
     about: about === "" ? "" : `${about}.`,
-    ending: endingOf(account, status),
+    ending: endingOf(report, status),
     problems: problems.map((problem) => ({ ...problem, members: problem.members.map(nameOf) })),
-    unexplained: unexplainedIn(account, status),
-    members: membersIn(account, lasting),
-    history: historyIn(account),
-    leaders: leaderLines(account, status),
+    unexplained: unexplainedIn(report, status),
+    members: membersIn(report, lasting),
+    history: historyIn(report),
+    leaders: leaderLines(report, status),
     notes: [...unseen, ...(logs ? doubleNameNotes(logs) : []), ...notes],
     clock,
     files: [...new Set([...files, ...(logs?.mixedFiles ?? [])])],
   };
-  return { ...answer, ...(logs && groups && allGroupsParts(answer, account, logs, groups)) };
+  return { ...answer, ...(logs && groups && allGroupsParts(answer, report, logs, groups)) };
 }

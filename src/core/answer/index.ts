@@ -1,4 +1,4 @@
-export type { Account } from "./account.ts";
+export type { Report } from "./report.ts";
 export { type Answer, answerOf } from "./answer.ts";
 export { answerJson, placeJson, timeFields } from "./forms/json.ts";
 export { answerMarkdown, warningsMarkdown } from "./forms/markdown.ts";
@@ -7,8 +7,8 @@ export { groupsStatusOf } from "./groups/groups-status.ts";
 export { memberState, problemsByMember } from "./parts/members.ts";
 export { placeText } from "./parts/places.ts";
 export { warningsOf } from "./parts/unexplained.ts";
-export { accountOfLogs } from "./sources/log-account.ts";
-export { accountOfRecording } from "./sources/recording-account.ts";
+export { reportOfLogs } from "./sources/log-report.ts";
+export { reportOfRecording } from "./sources/recording-report.ts";
 export { tenuresIn } from "./sources/recording-elections.ts";
 export { RecordingHistory } from "./sources/recording-history.ts";
 export { statusToKeep } from "./parts/status.ts";

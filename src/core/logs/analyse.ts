@@ -17,10 +17,10 @@ import { Course } from "./diagnose/course.ts";
 import { diagnosisFrom, findingsIn } from "./diagnose/diagnose.ts";
 import { quotationOf } from "./diagnose/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
-import type { GroupChange, GroupComplaint } from "./history/groups/all-groups.ts";
-import { groupChangesOf } from "./history/groups/group-changes.ts";
-import { withGroupFindings } from "./diagnose/group-findings.ts";
-import { silentServers } from "./history/groups/lost-leads.ts";
+import type { GroupChange, GroupComplaint } from "./history/all-groups.ts";
+import { groupChangesOf } from "./diagnose/groups/group-changes.ts";
+import { withGroupFindings } from "./diagnose/groups/group-findings.ts";
+import { silentServers } from "./diagnose/groups/lost-leads.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:

@@ -40,7 +40,7 @@ export {
   tallyAfter,
   tallyAt,
   wavesIn,
-} from "./history/groups/all-groups.ts";
+} from "./history/all-groups.ts";
 export { changesWhere, firstChangeAfter } from "./history/status-changes.ts";
 export { hasRoles, historyOf, wholeHistoryOf } from "./analyse.ts";
 export { plainHistory } from "./history/history.ts";

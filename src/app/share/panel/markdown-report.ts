@@ -4,27 +4,27 @@ import { rewriteJson } from "../../../core/base/index.ts";
 import {
   type Answer,
   RecordingHistory,
-  accountOfLogs,
-  accountOfRecording,
+  reportOfLogs,
+  reportOfRecording,
   answerMarkdown,
   answerOf,
 } from "../../../core/answer/index.ts";
 import { readRecording } from "../../../core/stream/recording/index.ts";
 import type { ReadHistory } from "../../logs/opened/opened-logs.ts";
 
-export function reportOfLogs(logs: ReadHistory, hasLines: boolean): string {
-  if (hasLines) return markdownOf(answerOf(accountOfLogs(logs.history, logs)));
+export function markdownOfLogs(logs: ReadHistory, hasLines: boolean): string {
+  if (hasLines) return markdownOf(answerOf(reportOfLogs(logs.history, logs)));
   const unread = rewriteJson(logs.unread, LOG_LINES);
-  const answer = answerOf(accountOfLogs(logs.history, { ...logs, unread }));
+  const answer = answerOf(reportOfLogs(logs.history, { ...logs, unread }));
   const { status, problems, unexplained, members, history } = answer;
   const quoting = { status, problems, unexplained, members, history };
   return markdownOf({ ...answer, ...rewriteJson(quoting, LOG_LINES) });
 }
 
-export function reportOfRecording(text: string): string {
+export function markdownOfRecording(text: string): string {
   const recording = new RecordingHistory();
   for (const entry of readRecording(text)) recording.add(entry);
-  return markdownOf(answerOf(accountOfRecording(recording)));
+  return markdownOf(answerOf(reportOfRecording(recording)));
 }
 
 function markdownOf(answer: Answer): string {

@@ -92,7 +92,7 @@ export async function saveRecording(
 
 /** The report covers all that is open, whatever stretch is chosen. */
 export async function copyReport(shared: Shared, control: JobControl): Promise<string | undefined> {
-  const { reportOfLogs, reportOfRecording } = await import("./markdown-report.ts");
+  const { markdownOfLogs, markdownOfRecording } = await import("./markdown-report.ts");
   const logs = openedLogsOf(shared.session.name);
   const stretch = { from: START, to: shared.session.liveTime() };
   const recording = logs
@@ -100,8 +100,8 @@ export async function copyReport(shared: Shared, control: JobControl): Promise<s
     : await recordingOf({ ...shared, name: "all", stretch }, control, false);
   if (control.signal.aborted) return undefined;
   const report = logs
-    ? reportOfLogs(logs, shared.hasLines)
-    : reportOfRecording(recording?.text ?? "");
+    ? markdownOfLogs(logs, shared.hasLines)
+    : markdownOfRecording(recording?.text ?? "");
   // Some browsers allow copying only right after a click.
   if (await copyText(report)) return shareText.report.copied;
   return saveFile("raftglass-report.md", report, "text/markdown");

@@ -1,5 +1,5 @@
 /** The status and the problems of an answer, as `history --json` prints them: docs/logs.md. */
-import type { Place } from "../account.ts";
+import type { Place } from "../report.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
 import { groupsJson } from "../groups/groups-forms.ts";

@@ -9,7 +9,7 @@ import {
   beforeProblem,
   tallyAt,
 } from "../../logs/index.ts";
-import type { Account } from "../account.ts";
+import type { Report } from "../report.ts";
 import type { Answer } from "../answer.ts";
 import { unexplainedIn } from "../parts/unexplained.ts";
 import { groupsHistoryIn } from "./groups-history.ts";
@@ -30,25 +30,25 @@ const NAME_LIMIT = 40;
 /** The parts of an answer that differ. `answer`: that for the servers and their metadata group. */
 export function allGroupsParts(
   { status, notes }: Answer,
-  account: Account,
+  report: Report,
   logs: LogHistory,
   { groups, tally, state }: GroupsStanding,
 ): Partial<Answer> {
-  const [{ end, system }, { count, noun }] = [account, groups];
+  const [{ end, system }, { count, noun }] = [report, groups];
   const isQuiet = state === "unknown" && tally.unknown.every(({ complaint }) => !complaint);
   const beforeAt = beforeProblem(groups, end);
   const servers = countOf(logs.members.length, "server");
   return {
     about: `${system}, ${servers}, ${countOf(count, noun.one, noun.many)}.`,
     // A group that nobody complains of may have been deleted: no cause is missing then.
-    unexplained: unexplainedIn(account, isQuiet ? { ...status, since: undefined } : status),
+    unexplained: unexplainedIn(report, isQuiet ? { ...status, since: undefined } : status),
     groups: {
       title: `${capital(noun.many)} led`,
       beforeAt,
       before: beforeAt === undefined ? undefined : tallyAt(groups, beforeAt),
       after: tally,
     },
-    history: groupsHistoryIn(account, logs, groups),
+    history: groupsHistoryIn(report, logs, groups),
     leaders: [],
     notes: [...notes, ...notesOn(tally, groups)],
   };

@@ -7,7 +7,7 @@ import {
   placesOf,
   wavesIn,
 } from "../../logs/index.ts";
-import type { Account } from "../account.ts";
+import type { Report } from "../report.ts";
 import { type AnswerHistory, type Episode, historyIn } from "../parts/episodes.ts";
 import { placeRanges } from "../parts/places.ts";
 import { partText } from "./groups-status.ts";
@@ -15,12 +15,12 @@ import { partText } from "./groups-status.ts";
 const SERVERS_NAMED = 5;
 
 export function groupsHistoryIn(
-  account: Account,
+  report: Report,
   logs: LogHistory,
   groups: AllGroups,
 ): AnswerHistory {
   const wins = groups.changes.filter(({ place }) => place !== undefined);
-  const ofMetadata = historyIn({ ...account, events: [] }).episodes.map(
+  const ofMetadata = historyIn({ ...report, events: [] }).episodes.map(
     ({ sentences: [first, ...rest], ...episode }) => ({
       ...episode,
       sentences: [`Metadata group: ${first}`, ...rest],
@@ -28,10 +28,10 @@ export function groupsHistoryIn(
   );
   const episodes = [
     ...ofMetadata,
-    ...historyIn({ ...account, elections: [], attempts: [] }).episodes,
+    ...historyIn({ ...report, elections: [], attempts: [] }).episodes,
     ...[...groupBy(wins, ({ former }) => former === undefined).values()]
       .flatMap(wavesIn)
-      .map((wave) => ofWave(wave, account, logs, groups)),
+      .map((wave) => ofWave(wave, report, logs, groups)),
   ];
   const { count, noun } = groups;
   return {
@@ -42,7 +42,7 @@ export function groupsHistoryIn(
 
 function ofWave(
   wave: readonly GroupChange[],
-  { clock }: Account,
+  { clock }: Report,
   logs: LogHistory,
   groups: AllGroups,
 ): Episode {

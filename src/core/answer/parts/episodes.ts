@@ -12,7 +12,7 @@ import {
   isInChurn,
 } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
-import type { Account, AccountElection, AccountEvent } from "../account.ts";
+import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
 
@@ -32,52 +32,52 @@ export interface AnswerHistory {
   readonly summary: string;
 }
 
-export function historyIn(account: Account): AnswerHistory {
-  const elections = besideProblems(account.elections, account);
-  const churns = account.problems.filter(({ kind }) => kind === "churn");
+export function historyIn(report: Report): AnswerHistory {
+  const elections = besideProblems(report.elections, report);
+  const churns = report.problems.filter(({ kind }) => kind === "churn");
   const churnOf = (at: number): Problem | undefined => {
-    const won = nextWin(account, at) ?? Number.NaN;
+    const won = nextWin(report, at) ?? Number.NaN;
     return churns.find((churn) => isInChurn(won, churn));
   };
-  const all = failedRuns({ ...account, elections });
+  const all = failedRuns({ ...report, elections });
   const lastAttempts = new Map(all.map(({ win }) => [win?.election, win?.attempt]));
   const wins = elections
     .filter(({ winner }) => winner !== undefined)
     .map((win) => {
       const last = lastAttempts.get(win);
-      return last ? { ...win, at: last.at, reason: "", evidence: linesOf([last], account) } : win;
+      return last ? { ...win, at: last.at, reason: "", evidence: linesOf([last], report) } : win;
     });
   const runs = all.filter(({ at }) => at < (churnOf(at)?.from ?? Infinity));
-  const failures = runs.map((run) => ofFailures(run, account));
+  const failures = runs.map((run) => ofFailures(run, report));
   const episodes = [
     ...[...groupBy(wins, ({ at }) => churnOf(at))].flatMap(([churn, own]) =>
-      churn === undefined ? own.map((win) => ofWin(win, account)) : ofChurn(churn, own, account),
+      churn === undefined ? own.map((win) => ofWin(win, report)) : ofChurn(churn, own, report),
     ),
     ...failures,
-    ...ofNamedLeaders(account, failures),
-    ...account.events.flatMap((event) => ofEvent(event, account)),
-    ...account.problems.filter(isNewBeginning).map(ofProblem),
+    ...ofNamedLeaders(report, failures),
+    ...report.events.flatMap((event) => ofEvent(event, report)),
+    ...report.problems.filter(isNewBeginning).map(ofProblem),
   ].toSorted((a, b) => a.at - b.at);
-  const failed = failedCount({ ...account, elections: all.flatMap((run) => run.elections) });
+  const failed = failedCount({ ...report, elections: all.flatMap((run) => run.elections) });
   const counts = [
-    countOf(account.leaders.length, "leader"),
+    countOf(report.leaders.length, "leader"),
     ...(failed > 0 ? [countOf(failed, "failed election")] : []),
   ];
-  return { episodes: withRestartsJoined(episodes, account), summary: counts.join(", ") };
+  return { episodes: withRestartsJoined(episodes, report), summary: counts.join(", ") };
 }
 
 /** When the leader that follows this time began to lead. */
-function nextWin({ leaders }: Account, at: number): number | undefined {
+function nextWin({ leaders }: Report, at: number): number | undefined {
   return leaders[firstReignFrom(leaders, at)]?.from;
 }
 
-function linesOf(attempts: Account["attempts"], { logs }: Account): AccountElection["evidence"] {
+function linesOf(attempts: Report["attempts"], { logs }: Report): ReportElection["evidence"] {
   const places = attempts.map(({ place }) => place);
   return logs === undefined ? places : placesOf(places, logs);
 }
 
 /** Old versions of hashicorp/raft log no terms, so that their votes belong to no election. */
-function hasVoteIn({ at, lastAt }: { at: number; lastAt: number }, { logs }: Account): boolean {
+function hasVoteIn({ at, lastAt }: { at: number; lastAt: number }, { logs }: Report): boolean {
   const { facts = [] } = logs ?? {};
   const after = (time: number): number =>
     firstIndexWhere(0, facts.length, (index) => (facts[index]?.at ?? 0) >= time);
@@ -91,8 +91,8 @@ function hasVoteIn({ at, lastAt }: { at: number; lastAt: number }, { logs }: Acc
 }
 
 /** The failed elections before an announcement may tell of it already. */
-function ofNamedLeaders(account: Account, failures: readonly Episode[]): readonly Episode[] {
-  const news = (account.logs?.namedLeaders ?? []).filter(
+function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly Episode[] {
+  const news = (report.logs?.namedLeaders ?? []).filter(
     ({ how }) => how === "announced" || how === "stepped down",
   );
   return news.flatMap((named, place) => {
@@ -112,10 +112,10 @@ function isNewBeginning({ kind }: Problem): boolean {
 
 /** An election gives no reason of its own where a problem says it better. */
 function besideProblems(
-  elections: readonly AccountElection[],
-  account: Account,
-): readonly AccountElection[] {
-  const { problems } = account;
+  elections: readonly ReportElection[],
+  report: Report,
+): readonly ReportElection[] {
+  const { problems } = report;
   const beginnings = problems.filter(isNewBeginning);
   return elections.map((election, index) => {
     const { at, winner, confidence, candidates } = election;
@@ -125,7 +125,7 @@ function besideProblems(
     const isExplained = confidence === "unknown" && hasCauseNear(problems, at, at);
     if (!isExplained || election.reason === "" || candidates.length === 0) return election;
     // The lines may begin with the win.
-    const isSeen = winner === undefined || nextWin(account, at) !== at;
+    const isSeen = winner === undefined || nextWin(report, at) !== at;
     // The others may have joined in much later.
     return { ...election, reason: isSeen ? `${candidates[0]} started an election.` : "" };
   });
@@ -138,7 +138,7 @@ function ofProblem({ from, sentence, evidence: [first] }: Problem): Episode {
 }
 
 /** A member that crashes at each start would fill the history. */
-function withRestartsJoined(episodes: readonly Episode[], { clock }: Account): readonly Episode[] {
+function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): readonly Episode[] {
   const rows: [Episode, ...Episode[]][] = [];
   for (const episode of episodes) {
     const row = rows.at(-1);
@@ -156,7 +156,7 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Account): r
 }
 
 /** A member that starts or returns hears of a leader that may have been elected long before. */
-function ofWin(election: AccountElection, { logs }: Account): Episode {
+function ofWin(election: ReportElection, { logs }: Report): Episode {
   const { at, term, winner, votes, candidates, confidence, reason, evidence } = election;
   const reign = logs?.leaders[firstReignFrom(logs.leaders, at)];
   const isHearsay =
@@ -169,7 +169,7 @@ function ofWin(election: AccountElection, { logs }: Account): Episode {
 }
 
 /** `news`: what is heard of a winner that the election itself lacks. */
-function ofElection(election: AccountElection, news?: string): Episode {
+function ofElection(election: ReportElection, news?: string): Episode {
   const { at, term, candidates, votes, winner, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const voters = votes
@@ -185,8 +185,8 @@ function ofElection(election: AccountElection, news?: string): Episode {
   return { at, sentences: reason === "" ? [result] : [reason, result], places: evidence };
 }
 
-function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode {
-  const { clock, end, isOfLogs, problems } = account;
+function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
+  const { clock, end, isOfLogs, problems } = report;
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
   const names = [
@@ -195,8 +195,8 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
       ...attempts.map((each) => each.candidate),
     ]),
   ];
-  const next = account.attempts[firstFrom(account.attempts, lastAt + 1)]?.at;
-  const news = leaderNamed(account, "announced", at, next);
+  const next = report.attempts[firstFrom(report.attempts, lastAt + 1)]?.at;
+  const news = leaderNamed(report, "announced", at, next);
   if (first !== undefined && !isEpisode(run)) return ofElection(first, news);
   const count = attempts.length || elections.length;
   const terms = elections.flatMap(({ term }) => term ?? []).toSorted((a, b) => a - b);
@@ -208,7 +208,7 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
     (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
   const isOver =
-    nextWin(account, lastAt) !== undefined ||
+    nextWin(report, lastAt) !== undefined ||
     during(problems, lastAt).some(({ until = Infinity }) => lastAt < until && until <= end);
   const isLast =
     isOfLogs && !isOver && end - lastAt <= Math.max(1_000, (2 * (lastAt - at)) / count);
@@ -216,7 +216,7 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
   const tried = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
   const isAnswered =
     elections.some(({ votes }) => votes.some((vote) => vote.from !== vote.for)) ||
-    hasVoteIn(run, account);
+    hasVoteIn(run, report);
   // Replies to pre-votes are not read.
   const isSilent =
     attempts.length > 0 && !isAnswered && attempts.every(({ stage }) => stage === "vote");
@@ -227,13 +227,13 @@ function ofFailures(run: FailedRun<AccountElection>, account: Account): Episode 
   return {
     at,
     sentences: [...(why ? [why.reason] : []), `${tried} ${outcome}${undecided}`],
-    places: [...(why?.evidence ?? []), ...placeRanges(linesOf(attempts, account))],
+    places: [...(why?.evidence ?? []), ...placeRanges(linesOf(attempts, report))],
   };
 }
 
-function ofChurn(churn: Problem, wins: readonly AccountElection[], account: Account): Episode {
-  const counted: readonly Pick<AccountElection, "at" | "winner">[] =
-    account.leaderChanges?.filter(({ at }) => isInChurn(at, churn)) ?? wins;
+function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): Episode {
+  const counted: readonly Pick<ReportElection, "at" | "winner">[] =
+    report.leaderChanges?.filter(({ at }) => isInChurn(at, churn)) ?? wins;
   const [at, until] = [counted[0]?.at ?? 0, counted.at(-1)?.at ?? 0];
   const winners = [...groupBy(counted, ({ winner }) => winner)]
     .toSorted(([, a], [, b]) => b.length - a.length)
@@ -241,12 +241,12 @@ function ofChurn(churn: Problem, wins: readonly AccountElection[], account: Acco
   const changes = countOf(counted.length, "leader change");
   return {
     at,
-    sentences: [`${changes}, until ${account.clock.time(until)}. ${listOf(winners)}.`],
+    sentences: [`${changes}, until ${report.clock.time(until)}. ${listOf(winners)}.`],
     places: placeRanges(wins.flatMap(({ evidence }) => evidence)),
   };
 }
 
-function ofEvent(event: AccountEvent, { clock }: Account): readonly Episode[] {
+function ofEvent(event: ReportEvent, { clock }: Report): readonly Episode[] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
   const told = (from: number, what: string): readonly Episode[] => [
     { at: from, sentences: [`${name} ${what}.`], places },

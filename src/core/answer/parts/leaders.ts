@@ -1,12 +1,12 @@
 /** Who led when, a line each, and who leads at the end if nobody does. */
-import { type Account } from "../account.ts";
+import { type Report } from "../report.ts";
 import type { AnswerStatus } from "./status.ts";
 import { displayText, firstIndexWhere } from "../../base/index.ts";
 import { type LogHistory, isUndated } from "../../logs/index.ts";
 
 /** There may be very many, so each line is made when it is read. */
-export function leaderLines(account: Account, { state, since }: AnswerStatus): Iterable<string> {
-  const { leaders, clock, isOfLogs } = account;
+export function leaderLines(report: Report, { state, since }: AnswerStatus): Iterable<string> {
+  const { leaders, clock, isOfLogs } = report;
   return {
     *[Symbol.iterator]() {
       for (const { name, term, remark = "", span } of leaders)
@@ -30,7 +30,7 @@ export function namedLeaderText({ how, name, by }: NamedLeader, when = ""): stri
 
 /** Words the last such line of a time, if it still holds when that time ends. */
 export function leaderNamed(
-  { logs, clock, end }: Account,
+  { logs, clock, end }: Report,
   how: NamedLeader["how"],
   from = -Infinity,
   to = Infinity,
@@ -46,15 +46,15 @@ export function leaderNamed(
 }
 
 /** A sentence on who may lead when the lines end. */
-export function leaderHint(account: Account): string | undefined {
-  const { logs, problems } = account;
+export function leaderHint(report: Report): string | undefined {
+  const { logs, problems } = report;
   const doubt =
     logs?.signs.findLast(({ sign }) => sign.kind === "no-majority")?.lastAt ?? -Infinity;
   const out = problems.flatMap(({ effect, members }) => (effect === "no-vote" ? members : []));
   const isLost = problems.some(({ kind }) => kind === "no-majority");
   return (
-    (isLost ? undefined : leaderNamed(account, "works", -Infinity, Infinity, out)) ??
-    leaderNamed(account, "announced", doubt) ??
-    leaderNamed(account, "followed", doubt + 1)
+    (isLost ? undefined : leaderNamed(report, "works", -Infinity, Infinity, out)) ??
+    leaderNamed(report, "announced", doubt) ??
+    leaderNamed(report, "followed", doubt + 1)
   );
 }

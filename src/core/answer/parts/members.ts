@@ -12,7 +12,7 @@ import {
 } from "../../stream/cluster/index.ts";
 import { isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
-import type { Account } from "../account.ts";
+import type { Report } from "../report.ts";
 
 export interface AnswerMember {
   readonly name: string;
@@ -39,9 +39,9 @@ const ROLES: Readonly<Record<NodeStatus, string>> = {
 /** Only members are sent entries. */
 const OF_PEERS = new Set(["slow-network", "behind"]);
 
-export function membersIn(account: Account, lasting: readonly Problem[]): readonly AnswerMember[] {
-  const { cluster, nameOf, logs, clock, problems } = account;
-  const signs = [...account.lastSigns, ...problems.flatMap(({ lastSigns }) => lastSigns)];
+export function membersIn(report: Report, lasting: readonly Problem[]): readonly AnswerMember[] {
+  const { cluster, nameOf, logs, clock, problems } = report;
+  const signs = [...report.lastSigns, ...problems.flatMap(({ lastSigns }) => lastSigns)];
   const lastSigns = new Map(
     signs.toSorted((a, b) => a.at - b.at).map((sign) => [sign.member, sign]),
   );
@@ -60,19 +60,14 @@ export function membersIn(account: Account, lasting: readonly Problem[]): readon
     .map((node): AnswerMember => {
       const [problem, sign] = [labels.get(node.uuid), lastSigns.get(node.uuid)];
       const seenBy = sign?.seenBy === undefined ? "" : `, seen by ${nameOf(sign.seenBy)}`;
-      const runsAgain = account.restarted?.includes(node.uuid) && isTakingPart(node) === "yes";
-      const isNew = account.justStarted?.includes(node.uuid) && statusOf(node) === "follower";
+      const runsAgain = report.restarted?.includes(node.uuid) && isTakingPart(node) === "yes";
+      const isNew = report.justStarted?.includes(node.uuid) && statusOf(node) === "follower";
       const state =
         runsAgain && problem?.kind === "crash" && problem.effect === "no-vote"
           ? "restarted after a crash"
           : problem === undefined && isNew
             ? "last seen running"
-            : memberState(
-                node,
-                problem,
-                isOfMetadata,
-                account.witnesses?.names.includes(node.uuid),
-              );
+            : memberState(node, problem, isOfMetadata, report.witnesses?.names.includes(node.uuid));
       const writers = logs && possibleWriters(logs).get(node.uuid);
       const files = logs && (logs.members.find(({ name }) => name === node.uuid)?.files ?? []);
       return {

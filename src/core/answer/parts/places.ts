@@ -1,6 +1,6 @@
 /** Names lines of logs, and counts them. */
 import { groupBy } from "../../base/index.ts";
-import type { Place } from "../account.ts";
+import type { Place } from "../report.ts";
 
 export interface PlaceRange extends Place {
   readonly lastLine?: number;

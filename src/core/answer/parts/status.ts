@@ -18,7 +18,7 @@ import {
 import { THIS_MEMBER } from "../../diagnosis/index.ts";
 import { NOTICE_MS, isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem, SourceStatus } from "../../stream/protocol/index.ts";
-import type { Account } from "../account.ts";
+import type { Report } from "../report.ts";
 import { groupsStatusOf } from "../groups/groups-status.ts";
 import { leaderHint, leaderNamed } from "./leaders.ts";
 
@@ -38,34 +38,34 @@ interface StatusWords {
 }
 
 interface StatusCase extends Omit<Standing, "leaders"> {
-  readonly account: Account;
+  readonly report: Report;
   readonly leaders: readonly string[];
   /** Causes before their effects. */
   readonly lasting: readonly Problem[];
 }
 
-export function statusIn(account: Account): AnswerStatus {
-  const { standing, groups, cluster, keptStatus, clock } = account;
-  const lasting = causesFirst(account.problems.filter(({ until }) => until === undefined));
-  const at = account.isOfLogs && account.system === undefined ? undefined : account.end;
+export function statusIn(report: Report): AnswerStatus {
+  const { standing, groups, cluster, keptStatus, clock } = report;
+  const lasting = causesFirst(report.problems.filter(({ until }) => until === undefined));
+  const at = report.isOfLogs && report.system === undefined ? undefined : report.end;
   if (groups !== undefined) {
     const { state, since, tally } = groups;
     const leaders = [...tally.led.keys()].toSorted(compareNames);
     return { state, leaders, since, at, ...groupsStatusOf(groups, cluster, lasting, clock.time) };
   }
   const { state } = standing;
-  const leaders = standing.leaders.map(({ uuid }) => account.nameOf(uuid));
+  const leaders = standing.leaders.map(({ uuid }) => report.nameOf(uuid));
   if (keptStatus?.state === state) {
     const { lastSigns: _, since, ...kept } = keptStatus;
     return { ...kept, leaders: kept.leaders ?? leaders, since, at };
   }
-  const { sentence, since } = WORDS[state]({ ...standing, account, leaders, lasting });
+  const { sentence, since } = WORDS[state]({ ...standing, report, leaders, lasting });
   return { state, leaders, since, at, sentence: begun(sentence) };
 }
 
 /** For a recording of logs, and for the viewers of followed ones. */
-export function statusToKeep(account: Account): SourceStatus {
-  return { ...statusIn(account), lastSigns: account.lastSigns };
+export function statusToKeep(report: Report): SourceStatus {
+  return { ...statusIn(report), lastSigns: report.lastSigns };
 }
 
 /** A real name keeps its case. */
@@ -77,28 +77,28 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
     const sentence = `${leadersText(found.leaders)}. ${who} may be taking writes.`;
     return { sentence, since: reignOf(found)?.from };
   },
-  "no-leader": ({ account, lasting }) => {
-    const { since, isSeen } = leaderlessIn(account);
-    const when = sinceText(since, isSeen, account);
+  "no-leader": ({ report, lasting }) => {
+    const { since, isSeen } = leaderlessIn(report);
+    const when = sinceText(since, isSeen, report);
     // This is one of many groups, and the others have leaders of their own.
     const isOfGroup =
-      account.cluster.origin?.kind === "nats" || account.logs?.habits.groups !== undefined;
+      report.cluster.origin?.kind === "nats" || report.logs?.habits.groups !== undefined;
     // Members without a log that belong to another cluster may have a leader there.
     const isOfTwo =
-      lasting.some(({ kind }) => kind === "other-cluster") && account.missing.length > 0;
-    const isGuessed = account.logs?.areAllMembersKnown === false && account.leaders.length === 0;
+      lasting.some(({ kind }) => kind === "other-cluster") && report.missing.length > 0;
+    const isGuessed = report.logs?.areAllMembersKnown === false && report.leaders.length === 0;
     const rest = isGuessed ? ", unless there are more members than these lines show" : "";
     const other = isOfTwo ? " to this cluster; the other one may work" : "";
     const where = isOfGroup ? ` to this Raft group${rest}` : other || rest;
     return { sentence: `No leader${when}. Nothing can be written${where}.`, since };
   },
-  "no-writes": ({ account, leaders, lasting }) => {
+  "no-writes": ({ report, leaders, lasting }) => {
     const cause = lasting.find(({ effect }) => effect === "no-writes" || effect === "no-leader");
     const why = cause?.brief ?? "too few voters are left for a majority";
     const lost = lasting.filter(({ effect }) => effect === "no-vote").map(({ from }) => from);
     return {
       sentence: `${listOf(leaders)} leads, but writes fail: ${why}.`,
-      since: cause?.from ?? latest(lost) ?? account.leaders.at(-1)?.until,
+      since: cause?.from ?? latest(lost) ?? report.leaders.at(-1)?.until,
     };
   },
   degraded,
@@ -107,21 +107,21 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
 };
 
 function degraded(found: StatusCase): StatusWords {
-  const { account, leaders, lasting, working, spare, lost } = found;
+  const { report, leaders, lasting, working, spare, lost } = found;
   const {
     counts: { voters },
     nodes,
-  } = account.cluster;
+  } = report.cluster;
   const voteless = lasting.filter(({ effect }) => effect === "no-vote");
   const absent = lasting.filter(({ members }) => members.some((uuid) => nodes.get(uuid)?.absence));
   const worst = voteless[0] ?? absent[0] ?? lasting[0];
   const out = [...nodes.values()].filter((node) => isTakingPart(node) === "no");
   const how = out.every(({ isInactive }) => isInactive) ? "down" : "down or cut off";
   const who =
-    out.length > 3 ? `${out.length} members` : listOf(out.map(({ uuid }) => account.nameOf(uuid)));
-  const unheard = [...nodes.keys()].filter((uuid) => nodes.get(uuid)?.absence).map(account.nameOf);
+    out.length > 3 ? `${out.length} members` : listOf(out.map(({ uuid }) => report.nameOf(uuid)));
+  const unheard = [...nodes.keys()].filter((uuid) => nodes.get(uuid)?.absence).map(report.nameOf);
   const but =
-    clausesOf(voteless.length > 0 ? voteless : absent, account.cluster)[0] ??
+    clausesOf(voteless.length > 0 ? voteless : absent, report.cluster)[0] ??
     worst?.brief ??
     (out.length > 0
       ? `${who} ${plural(out.length, "is", "are")} ${how}`
@@ -137,9 +137,9 @@ function degraded(found: StatusCase): StatusWords {
   const isLost = lasting.some(
     ({ kind, members }) =>
       kind === "unreachable" &&
-      members.some((uuid) => leaders.includes(uuid) && account.missing.includes(uuid)),
+      members.some((uuid) => leaders.includes(uuid) && report.missing.includes(uuid)),
   );
-  const warning = account.isOfLogs && account.cluster.origin?.warning;
+  const warning = report.isOfLogs && report.cluster.origin?.warning;
   const caveat = warning ? ` ${displayText(warning, 400)}` : "";
   const leads = isLost ? "is the last known leader" : "leads";
   return {
@@ -149,32 +149,31 @@ function degraded(found: StatusCase): StatusWords {
 }
 
 function healthy(found: StatusCase): StatusWords {
-  const { account, leaders, working, lost } = found;
-  const { voters, listed } = account.cluster.counts;
+  const { report, leaders, working, lost } = found;
+  const { voters, listed } = report.cluster.counts;
   const reign = reignOf(found);
   const leads =
     reign === undefined
       ? "leads"
-      : `has led since ${timeOf(reign.from, !reign.beganUnseen, account)}`;
+      : `has led since ${timeOf(reign.from, !reign.beganUnseen, report)}`;
   const up = working + lost === voters ? "up" : "known to be up";
   const among = voters === 1 ? "as the only voter" : `with ${working} of ${voters} voters ${up}`;
   // Followers that are well may log nothing, and a minority would read as an outage.
   const count = listed === 0 || 2 * working <= voters ? "" : `, ${among}`;
   // It has been healthy only since its last problem ended.
-  const ends = account.problems.flatMap(({ until }) => until ?? []);
+  const ends = report.problems.flatMap(({ until }) => until ?? []);
   const since = reign && latest([reign.from, ...ends]);
   // What the source has not checked is part of the answer.
-  const warning = account.isOfLogs ? undefined : account.cluster.origin?.warning;
+  const warning = report.isOfLogs ? undefined : report.cluster.origin?.warning;
   const but = warning === undefined ? "" : ` But ${warning.replace(/\.$/, "")}.`;
   // A cluster's first leader has term 2.
-  const beginsLate =
-    account.logs?.facts[0]?.system === "etcd" && account.logs.leaders[0]?.term !== 2;
+  const beginsLate = report.logs?.facts[0]?.system === "etcd" && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
   return { sentence: `Healthy: ${listOf(leaders)} ${leads}${count}.${but}${unseen}`, since };
 }
 
-function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
-  const { cluster, nameOf, leaders: reigns } = account;
+function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
+  const { cluster, nameOf, leaders: reigns } = report;
   const warning = cluster.origin?.warning;
   if (cluster.origin?.inconclusive)
     return { sentence: `Leader not known. ${displayText(warning ?? "", 400)}`.trim() };
@@ -182,11 +181,11 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
   if (doubt !== "" && leaders.length > 0)
     return { sentence: `Health not confirmed: ${listOf(leaders)} leads, but ${doubt}.` };
   const more = cluster.nodes.size === 1 ? " Add the logs of any other members." : "";
-  if (leaders.length > 0 && account.isOfLogs && warning !== undefined)
+  if (leaders.length > 0 && report.isOfLogs && warning !== undefined)
     return {
       sentence: `${listOf(leaders)} leads, as far as is known. ${displayText(warning, 400)}${more}`,
     };
-  if (leaders.length > 0 && account.isOfLogs)
+  if (leaders.length > 0 && report.isOfLogs)
     return {
       sentence:
         `${listOf(leaders)} leads, as far as these lines show. They say too little ` +
@@ -197,10 +196,10 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
       sentence: `${listOf(leaders)} claims to lead, but no majority is known to follow it.`,
     };
   // One of those that seem to lack a log has written this one.
-  const isUnplaced = account.logs !== undefined && possibleWriters(account.logs).size > 0;
-  const missing = isUnplaced && account.missing.length === 0 ? undefined : account.missing;
-  const witnesses = account.witnesses;
-  if (witnesses !== undefined) return ofWitnesses(witnesses, missing, account);
+  const isUnplaced = report.logs !== undefined && possibleWriters(report.logs).size > 0;
+  const missing = isUnplaced && report.missing.length === 0 ? undefined : report.missing;
+  const witnesses = report.witnesses;
+  if (witnesses !== undefined) return ofWitnesses(witnesses, missing, report);
   const isMinority = seesOnlyMinority(cluster.counts);
   const viewer = [...cluster.nodes.values()].find((node) =>
     isMinority ? node.isExporter : isSingleExporter(node),
@@ -213,22 +212,22 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
   const last = reigns.at(-1);
   const led =
     last?.until !== undefined && last.mayHaveLedOn !== true
-      ? ` ${begun(last.name)} led until about ${timeOf(last.until, !last.endedUnseen, account)}.`
-      : last !== undefined && account.logs !== undefined
+      ? ` ${begun(last.name)} led until about ${timeOf(last.until, !last.endedUnseen, report)}.`
+      : last !== undefined && report.logs !== undefined
         ? ` The last one was ${last.name}.`
         : "";
   const lack =
-    account.logs === undefined || account.system === undefined
+    report.logs === undefined || report.system === undefined
       ? ""
       : missing !== undefined && missing.length > 0
         ? ` Add the ${plural(missing.length, "log")} of ${listOf(missing)}.`
         : missing === undefined ||
-            (!account.logs.areAllMembersKnown && account.logs.members.length <= 1)
+            (!report.logs.areAllMembersKnown && report.logs.members.length <= 1)
           ? " Add the logs of any other members."
-          : account.logs.areAllMembersKnown
+          : report.logs.areAllMembersKnown
             ? " Add logs that go back to the last election."
             : " Add logs that go on for longer, and those of any other members.";
-  const hint = last === undefined ? leaderHint(account) : undefined;
+  const hint = last === undefined ? leaderHint(report) : undefined;
   // What is known comes before what is not.
   const cause = briefsOf(causesOf("unknown", cluster, lasting), cluster);
   return {
@@ -239,23 +238,23 @@ function unknown({ account, leaders, lasting }: StatusCase): StatusWords {
 
 /** The members whose logs we lack could form a majority, so only the witnesses are spoken for. */
 function ofWitnesses(
-  witnesses: NonNullable<Account["witnesses"]>,
+  witnesses: NonNullable<Report["witnesses"]>,
   missing: readonly string[] | undefined,
-  account: Account,
+  report: Report,
 ): StatusWords {
   const { names, since, isSeen, isMoment } = witnesses;
   const have = plural(names.length, "has", "have");
-  const when = sinceText(since, isSeen, account);
+  const when = sinceText(since, isSeen, report);
   const had = isMoment
-    ? `had no leader${sinceText(since, true, account).replace("since", "at")}`
+    ? `had no leader${sinceText(since, true, report).replace("since", "at")}`
     : `${have} ${witnesses.isProbable ? "probably " : ""}had no leader${when}`;
-  const own = `${listOf(names.map(account.nameOf))} ${had}.`;
+  const own = `${listOf(names.map(report.nameOf))} ${had}.`;
   if (witnesses.isSole) return { sentence: `${own} Its member list has only one voter.`, since };
   const followed =
-    account.leaders.length === 0 &&
-    leaderNamed(account, "followed", account.end - NOTICE_MS, Infinity, names);
+    report.leaders.length === 0 &&
+    leaderNamed(report, "followed", report.end - NOTICE_MS, Infinity, names);
   if (followed) return { sentence: `${own} ${followed} Add the whole logs of all members.`, since };
-  const others = [...account.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
+  const others = [...report.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,
   );
   const [who, add] =
@@ -263,11 +262,11 @@ function ofWitnesses(
       ? [listOf(missing), plural(missing.length, "its log", "their logs")]
       : others.length > 0
         ? [
-            listOf(others.map(account.nameOf)),
+            listOf(others.map(report.nameOf)),
             `more of ${plural(others.length, "its log", "their logs")}`,
           ]
         : [
-            account.cluster.nodes.size > names.length ? "Others" : "Other members, if any,",
+            report.cluster.nodes.size > names.length ? "Others" : "Other members, if any,",
             "their logs",
           ];
   // Those that are named can't outvote the witnesses.
@@ -277,14 +276,14 @@ function ofWitnesses(
 }
 
 /** The newest reign of those who lead. */
-function reignOf({ account, leaders }: StatusCase): Account["leaders"][number] | undefined {
-  return account.leaders.findLast(
+function reignOf({ report, leaders }: StatusCase): Report["leaders"][number] | undefined {
+  return report.leaders.findLast(
     ({ name, until }) => until === undefined && leaders.includes(name),
   );
 }
 
 /** `isSeen`: the source shows the beginning, so that it was not earlier. */
-function leaderlessIn({ leaders, cluster, elections }: Account): {
+function leaderlessIn({ leaders, cluster, elections }: Report): {
   readonly since: number | undefined;
   readonly isSeen: boolean;
 } {
@@ -295,12 +294,12 @@ function leaderlessIn({ leaders, cluster, elections }: Account): {
   return { since, isSeen: last !== undefined && last.until === undefined };
 }
 
-function sinceText(at: number | undefined, isSeen: boolean, account: Account): string {
-  if (at === undefined || (account.logs !== undefined && isUndated(at))) return "";
-  return ` since ${timeOf(at, isSeen, account)}`;
+function sinceText(at: number | undefined, isSeen: boolean, report: Report): string {
+  if (at === undefined || (report.logs !== undefined && isUndated(at))) return "";
+  return ` since ${timeOf(at, isSeen, report)}`;
 }
 
-function timeOf(at: number, isSeen: boolean, { clock }: Account): string {
+function timeOf(at: number, isSeen: boolean, { clock }: Report): string {
   return `${clock.time(at)}${isSeen ? "" : " or earlier"}`;
 }
 

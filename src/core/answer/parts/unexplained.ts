@@ -10,7 +10,7 @@ import {
   isUndated,
   unexplainedLoss,
 } from "../../logs/index.ts";
-import type { Account, Place } from "../account.ts";
+import type { Report, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { tellingError } from "./error-checks.ts";
 import { fileText, placeText, timesText } from "./places.ts";
@@ -48,10 +48,10 @@ const TOO_LITTLE =
   "lines from before and after it began.";
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
 
-export function unexplainedIn(account: Account, status: AnswerStatus): Unexplained | undefined {
-  const { logs, clock, begin, end, problems } = account;
+export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained | undefined {
+  const { logs, clock, begin, end, problems } = report;
   if (logs === undefined) return undefined;
-  const trouble = troubleIn(account, status);
+  const trouble = troubleIn(report, status);
   if (trouble === undefined) {
     const isExplained =
       problems.length > 0 ||
@@ -65,7 +65,7 @@ export function unexplainedIn(account: Account, status: AnswerStatus): Unexplain
     if (isExplained && !isGuess) return undefined;
     const found = ofAll(frequentWarnings(logs), clock);
     if (status.state !== "unknown" || isGuess) return found;
-    const hasLostLeader = account.leaders.at(-1)?.until !== undefined;
+    const hasLostLeader = report.leaders.at(-1)?.until !== undefined;
     const check = [found?.check, TOO_LITTLE, hasLostLeader && USUAL].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
@@ -83,7 +83,7 @@ export function unexplainedIn(account: Account, status: AnswerStatus): Unexplain
   const before = begin < span.from ? `also before ${first}` : undefined;
   // The lines that a problem quotes may be warnings, though routine ones elsewhere.
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
-  const missing = account.missing;
+  const missing = report.missing;
   const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
   return {
     sentence,
@@ -94,7 +94,7 @@ export function unexplainedIn(account: Account, status: AnswerStatus): Unexplain
       readOn(found, before !== undefined),
       until === undefined && end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
       // Where the state is unknown, the first line asks for them.
-      missing.length > 0 && (status.state !== "unknown" || account.groups) && add,
+      missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
       lostLeader && `Look at the load and the disk of ${lostLeader} then, and the network to it.`,
       isBare && tellingError(found) === undefined && USUAL,
     ]
@@ -124,19 +124,19 @@ interface UnexplainedTrouble {
 }
 
 /** What is wrong at the end; or else the last change of leader without a known reason. */
-function troubleIn(account: Account, status: AnswerStatus): UnexplainedTrouble | undefined {
-  const { problems, elections, leaders, clock } = account;
+function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | undefined {
+  const { problems, elections, leaders, clock } = report;
   const lasting = problems.filter(({ until }) => until === undefined);
-  if (hasCauseNear(lasting, account.end, Infinity)) return undefined;
+  if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
   const since = status.since ?? lasting[0]?.from;
   if (status.state !== "healthy" && since !== undefined) return { sentence: NO_CAUSE, at: since };
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
-  const open = last && leaderNamed(account, "announced", last.at) === undefined ? last : undefined;
+  const open = last && leaderNamed(report, "announced", last.at) === undefined ? last : undefined;
   if (open !== undefined && open.winner === undefined && (leaders.at(-1)?.from ?? 0) < open.at) {
     const sentence = `No line shows a winner of the election at ${clock.time(open.at)}.`;
     return { sentence, at: open.at };
   }
-  const loss = account.logs && unexplainedLoss(account.logs, problems);
+  const loss = report.logs && unexplainedLoss(report.logs, problems);
   if (loss === undefined) return undefined;
   const when = `${clock.time(loss.at)}${loss.isSeen ? "" : " or earlier"}`;
   return { ...loss, sentence: `${loss.lostLeader} lost the lead at ${when}. ${NO_CAUSE}` };

@@ -2,13 +2,13 @@
 import { groupBy } from "../../base/index.ts";
 import { type Election, type Tenure, electionsOf } from "../../history/fold/index.ts";
 import { CAUSE_UNKNOWN, type NameOfUuid, groupSentence } from "../../history/incidents/index.ts";
-import type { AccountElection } from "../account.ts";
+import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { isFromMembers } from "../../stream/protocol/index.ts";
 
-export function electionsIn(recording: RecordingHistory): readonly AccountElection[] {
+export function electionsIn(recording: RecordingHistory): readonly ReportElection[] {
   const explained = explainedElections(recording);
-  const keyOf = ({ term, winner }: AccountElection): string => `${term} ${winner}`;
+  const keyOf = ({ term, winner }: ReportElection): string => `${term} ${winner}`;
   const keys = new Set(explained.map(keyOf));
   const observed = recording.isOfLogs ? [] : observedElections(recording);
   return [...explained, ...observed.filter((election) => !keys.has(keyOf(election)))].toSorted(
@@ -29,10 +29,7 @@ export function tenuresIn({ history }: RecordingHistory): readonly Tenure[] {
   );
 }
 
-function explainedElections({
-  explanations,
-  nameOf,
-}: RecordingHistory): readonly AccountElection[] {
+function explainedElections({ explanations, nameOf }: RecordingHistory): readonly ReportElection[] {
   return explanations.list
     .filter(({ type }) => type === "election")
     .map(({ at, term, node, candidates, voters, reason = CAUSE_UNKNOWN, confidence, evidence }) => {
@@ -54,7 +51,7 @@ function explainedElections({
     });
 }
 
-function observedElections(recording: RecordingHistory): readonly AccountElection[] {
+function observedElections(recording: RecordingHistory): readonly ReportElection[] {
   const { nameOf } = recording;
   const ongoing = recording.history.read().incidents.filter(({ end }) => end === undefined);
   const votesByTerm = groupBy(

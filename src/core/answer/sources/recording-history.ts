@@ -12,12 +12,12 @@ import {
   isVoteGranted,
 } from "../../stream/protocol/index.ts";
 import type { RecordingEntry } from "../../stream/recording/index.ts";
-import type { AccountElection } from "../account.ts";
+import type { ReportElection } from "../report.ts";
 import { RecordingLags } from "./recording-lags.ts";
 import { RecordingSplits } from "./recording-splits.ts";
 import { UnreachableMembers } from "./unreachable-members.ts";
 
-type TermVote = AccountElection["votes"][number] & { readonly term: number };
+type TermVote = ReportElection["votes"][number] & { readonly term: number };
 
 /** The most nodes and votes. Reading stops there, and at the limits of the history. */
 const NODES_LIMIT = 10_000;

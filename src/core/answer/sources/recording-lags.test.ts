@@ -4,7 +4,7 @@ import { instant } from "../../base/index.ts";
 import { healthOf } from "../../stream/analysis/index.ts";
 import { type Message, type NodeReport, encode } from "../../stream/protocol/index.ts";
 import { answerOf } from "../answer.ts";
-import { accountOfRecording } from "./recording-account.ts";
+import { reportOfRecording } from "./recording-report.ts";
 import { RecordingHistory } from "./recording-history.ts";
 
 const m1 = (matchIndex: number): NodeReport => ({
@@ -18,7 +18,7 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
   const after = (at: number, message: Message) => {
     recording.add({ type: "frame", at: instant(at), text: encode(message) });
     const { headline, quorum } = healthOf(recording.history.observer.cluster, instant(at));
-    return { ...answerOf(accountOfRecording(recording)), header: `${headline} · ${quorum}` };
+    return { ...answerOf(reportOfRecording(recording)), header: `${headline} · ${quorum}` };
   };
   const update = (node: NodeReport): Message => ({ type: "nodechange", action: "update", node });
   const leader = { uuid: "m2", state: "leader", raft: { commitIndex: 7_010 } };

@@ -2,12 +2,12 @@
 import { listOf, plural } from "../../base/index.ts";
 import { type Problem, lastsAt } from "../../stream/protocol/index.ts";
 import { isLearner, majorityOf } from "../../stream/cluster/index.ts";
-import type { Account } from "../account.ts";
+import type { Report } from "../report.ts";
 
 /** While the problem lasts, the state says so instead. */
 export function withStalls(
   problems: readonly Problem[],
-  { cluster, clock, nameOf }: Pick<Account, "cluster" | "clock" | "nameOf">,
+  { cluster, clock, nameOf }: Pick<Report, "cluster" | "clock" | "nameOf">,
 ): readonly Problem[] {
   const { counts, nodes } = cluster;
   const isVoter = (uuid: string): boolean => {

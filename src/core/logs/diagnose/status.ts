@@ -8,7 +8,7 @@ import {
 import { type Cluster, lacksLog } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { type Census, censusAt } from "../history/census.ts";
-import { type AllGroups, type GroupTally, tallyAt } from "../history/groups/all-groups.ts";
+import { type AllGroups, type GroupTally, tallyAt } from "../history/all-groups.ts";
 import type { LogHistory } from "../history/log-history.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { type Witnesses, hasOnlyStarted, hasRestarted, witnessesIn } from "./last-words.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { statusAt } from "../diagnose/status.ts";
 import { LogReader } from "../read/log-reader.ts";
-import { historyOf } from "./history.ts";
+import { historyOf } from "../analyse.ts";
 import { historyEnd } from "./log-history.ts";
 
 const NAMES = ["r1", "r2", "r3"];

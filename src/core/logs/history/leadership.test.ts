@@ -1,6 +1,7 @@
 /** The tables of rules 2, 5, 7 and 10, on etcd's lines. */
 import { expect, test } from "vitest";
-import { type LogHistory, LogReader, historyEnd, historyOf, viewsAt } from "../index.ts";
+import { type LogHistory, LogReader, historyEnd, historyOf } from "../index.ts";
+import { viewsAt } from "./views.ts";
 
 const START = Date.UTC(2026, 0, 5, 10);
 const id = (letter = ""): string => letter.repeat(16);

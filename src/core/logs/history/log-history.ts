@@ -3,7 +3,7 @@ import type { MemberSettings } from "../../diagnosis/index.ts";
 import type { Clocks } from "../place/clocks/clocks.ts";
 import type { StepBack } from "../place/clocks/steps-back.ts";
 import type { Link } from "./links.ts";
-import type { AllGroups } from "./groups/all-groups.ts";
+import type { AllGroups } from "./all-groups.ts";
 import type { LogRole } from "../read/log-fact.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";

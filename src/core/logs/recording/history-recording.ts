@@ -41,7 +41,8 @@ export function* recordingParts(
 ): Generator<string> {
   const names = isShared && shortNames([...logs.begins.keys()]);
   const kind = `${logs.systems.join(" and ")} logs`;
-  const name = isShared && history.otherGroups.length > 0 ? history.group : undefined;
+  const name =
+    (isShared || status?.headline) && history.otherGroups.length > 0 ? history.group : undefined;
   const drawn = isShared && history.allGroups ? "the metadata group" : name;
   const notes = [
     ...(drawn === undefined ? [] : [`The roles and elections are those of ${drawn}.`]),

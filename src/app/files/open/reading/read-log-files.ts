@@ -1,5 +1,5 @@
 /** Reads logs and their history, and keeps the texts that mention Raft, to show their lines. */
-import { accountOfLogs, answerOf, warningsOf } from "../../../../core/answer/index.ts";
+import { reportOfLogs, answerOf, warningsOf } from "../../../../core/answer/index.ts";
 import { displayText } from "../../../../core/base/index.ts";
 import {
   InputError,
@@ -96,9 +96,9 @@ function refusalOf(name: string, logs: ReadLogs): InputError {
 function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHistory {
   const history =
     group === undefined ? wholeHistoryOf(logs, clocks) : historyOf(logs, group, clocks);
-  const account = accountOfLogs(history, logs);
-  const { status, members, unexplained } = answerOf(account);
-  const { problems, lastSigns } = account;
+  const report = reportOfLogs(history, logs);
+  const { status, members, unexplained } = answerOf(report);
+  const { problems, lastSigns } = report;
   const recording = recordingText(history, logs, { status: { ...status, lastSigns }, problems });
   return {
     type: "history",

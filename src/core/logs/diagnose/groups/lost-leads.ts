@@ -2,10 +2,10 @@
 import { duration, during, groupBy } from "../../../base/index.ts";
 import { type Finding, type GroupNoun, changeBy } from "../../../diagnosis/index.ts";
 import { formatWholeSeconds } from "../../../stream/analysis/index.ts";
-import { firstFrom } from "../fact-index.ts";
-import { NOTICED_MS, STARTING_MS } from "../lives.ts";
-import { type Course, unlessLasting } from "../../diagnose/course.ts";
-import { type GroupChange, wavesIn } from "./all-groups.ts";
+import { firstFrom } from "../../history/fact-index.ts";
+import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
+import { type Course, unlessLasting } from "../course.ts";
+import { type GroupChange, wavesIn } from "../../history/all-groups.ts";
 
 /** Fewer groups that change their leader together say nothing about a server. */
 const TELLING_GROUPS = 3;

@@ -1,4 +1,4 @@
-/** The account that logs give. */
+/** The report that logs give. */
 import { firstIndexWhere } from "../../base/index.ts";
 import {
   type LogElection,
@@ -13,7 +13,7 @@ import {
   mayHaveLedOn,
   placesOf,
 } from "../../logs/index.ts";
-import type { Account, AccountElection, AccountEvent } from "../account.ts";
+import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { type UnreadLines, notesOn } from "./log-notes.ts";
 
@@ -21,12 +21,12 @@ type Reign = LogHistory["leaders"][number];
 type Minority = LogStatus["minorities"][number];
 
 /** Followed logs bring their own diagnosis, and `now`: the time up to which they are quiet. */
-export function accountOfLogs(
+export function reportOfLogs(
   history: LogHistory,
   unread: UnreadLines,
   { problems, lastSigns } = diagnosisOf(history),
   now = 0,
-): Account {
+): Report {
   const { facts } = history;
   const end = historyEnd(history);
   const { minorities, ...status } = statusAt(history, problems, Math.max(end, now));
@@ -65,9 +65,9 @@ export function accountOfLogs(
   };
 }
 
-function electionsOf(history: LogHistory): readonly AccountElection[] {
+function electionsOf(history: LogHistory): readonly ReportElection[] {
   // Elections share their lists of votes and of candidates.
-  const named = new Map<LogElection["votes"], AccountElection["votes"]>();
+  const named = new Map<LogElection["votes"], ReportElection["votes"]>();
   for (const { votes } of history.elections)
     if (!named.has(votes))
       named.set(
@@ -95,7 +95,7 @@ function electionsOf(history: LogHistory): readonly AccountElection[] {
   }));
 }
 
-function eventOf(event: MemberEvent, history: LogHistory): AccountEvent {
+function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
   const { type, member, at, until = at } = event;
   const told = { type, name: member.name, at, until, evidence: placesOf(event.evidence, history) };
   if (type !== "restarted") return told;

@@ -1,10 +1,10 @@
-/** The account that a recording or an exporter gives. Its times are instants. */
+/** The report that a recording or an exporter gives. Its times are instants. */
 import { displayText } from "../../base/index.ts";
 import { safeStep } from "../../diagnosis/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
 import { isTakingPart, lacksLog } from "../../stream/cluster/index.ts";
 import { readStatus } from "../../stream/protocol/index.ts";
-import type { Account } from "../account.ts";
+import type { Report } from "../report.ts";
 import { clockOf } from "../answer-clock.ts";
 import { leaderChangesIn, observedProblems } from "./observed-problems.ts";
 import { electionsIn, tenuresIn } from "./recording-elections.ts";
@@ -15,7 +15,7 @@ const UNREAD = "Some lines or messages can't be read: raftglass check lists them
 const LOST = "The connection was lost after the last message. What happened then is not known.";
 const NO_ZONE = "The times in the logs had no zone, and are taken as written.";
 
-export function accountOfRecording(recording: RecordingHistory): Account {
+export function reportOfRecording(recording: RecordingHistory): Report {
   const { start, isOfLogs, nameOf, end, explanations } = recording;
   const { cluster, status } = recording.history.observer;
   const hasZone = cluster.origin?.zoneAssumed !== true;
@@ -82,7 +82,7 @@ export function accountOfRecording(recording: RecordingHistory): Account {
 }
 
 /** That of the header holds only if the recording ends where its logs did. */
-function keptStatusOf({ status, history, start = 0, end }: RecordingHistory): Partial<Account> {
+function keptStatusOf({ status, history, start = 0, end }: RecordingHistory): Partial<Report> {
   const ofHeader = readStatus(status);
   const isWhole = Math.abs((ofHeader?.at ?? Infinity) - start - end) < 1;
   const kept = isWhole ? ofHeader : history.observer.cluster.origin?.status;

@@ -1,10 +1,10 @@
 /** What happened to many groups is one problem: of the server that failed, or of their majority. */
-import { type Finding, changeBy } from "../../diagnosis/index.ts";
-import type { Evidence } from "../../stream/protocol/index.ts";
-import { unlessLasting } from "./course.ts";
-import { NOTICE_MS } from "../read/times.ts";
-import type { AllGroups, GroupChange, GroupComplaint } from "../history/groups/all-groups.ts";
-import { failover, lossesIn } from "../history/groups/lost-leads.ts";
+import { type Finding, changeBy } from "../../../diagnosis/index.ts";
+import type { Evidence } from "../../../stream/protocol/index.ts";
+import { unlessLasting } from "../course.ts";
+import { NOTICE_MS } from "../../read/times.ts";
+import type { AllGroups, GroupChange, GroupComplaint } from "../../history/all-groups.ts";
+import { failover, lossesIn } from "./lost-leads.ts";
 
 type Groups = Pick<AllGroups, "changes" | "noun" | "hasMetadata">;
 

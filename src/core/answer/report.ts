@@ -7,7 +7,7 @@ import type { AnswerClock } from "./answer-clock.ts";
 export type Place = Explanation["evidence"][number];
 
 /** Members go by their names. */
-export interface AccountElection {
+export interface ReportElection {
   readonly at: number;
   readonly term?: number | undefined;
   readonly candidates: readonly string[];
@@ -24,7 +24,7 @@ export interface AccountElection {
   readonly evidence: readonly Place[];
 }
 
-export interface AccountLeader {
+export interface ReportLeader {
   readonly name: string;
   readonly term?: number | undefined;
   readonly from: number;
@@ -42,7 +42,7 @@ export interface AccountLeader {
   readonly span: () => string;
 }
 
-export interface AccountEvent {
+export interface ReportEvent {
   readonly type: MemberEvent["type"];
   readonly name: string;
   readonly at: number;
@@ -52,7 +52,7 @@ export interface AccountEvent {
   readonly evidence: readonly Place[];
 }
 
-export interface Account extends Omit<LogStatus, "minorities"> {
+export interface Report extends Omit<LogStatus, "minorities"> {
   /** The system, as the source names it: “etcd”. */
   readonly system: string | undefined;
   readonly isOfLogs: boolean;
@@ -65,12 +65,12 @@ export interface Account extends Omit<LogStatus, "minorities"> {
   readonly problems: readonly Problem[];
   readonly lastSigns: readonly LastSign[];
   /** These are sorted by time. */
-  readonly elections: readonly AccountElection[];
+  readonly elections: readonly ReportElection[];
   readonly attempts: LogHistory["attempts"];
-  readonly leaders: readonly AccountLeader[];
+  readonly leaders: readonly ReportLeader[];
   /** The changes that a problem of churn counts, unless the source counted them itself. */
   readonly leaderChanges?: readonly { readonly at: number; readonly winner: string }[];
-  readonly events: readonly AccountEvent[];
+  readonly events: readonly ReportEvent[];
   /** What a reader should know about the input. */
   readonly notes: readonly string[];
   /** In a recording of logs, their last status, with instants for times. */

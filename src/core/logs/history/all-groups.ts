@@ -1,9 +1,9 @@
 /** Who leads each of a cluster's many Raft groups over time, and how that is counted. */
-import { firstIndexWhere } from "../../../base/index.ts";
-import type { GroupNoun } from "../../../diagnosis/index.ts";
-import type { LastSign, Problem } from "../../../stream/protocol/index.ts";
-import type { LinePlace } from "../../read/log-reader.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS } from "../../read/times.ts";
+import { firstIndexWhere } from "../../base/index.ts";
+import type { GroupNoun } from "../../diagnosis/index.ts";
+import type { LastSign, Problem } from "../../stream/protocol/index.ts";
+import type { LinePlace } from "../read/log-reader.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 
 /** A server's word that a group has no majority. */
 export interface GroupComplaint extends LinePlace {
