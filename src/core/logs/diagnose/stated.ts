@@ -36,11 +36,11 @@ function isRoutine(condition: Condition, course: Course): boolean {
       course.history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
     return until - from < NOTICE_MS || (isOnce && isNew);
   }
-  if (KINDS[kind].ends === "quiet" && basis !== "stated")
-    return (
-      lastAt - course.last("start", lastAt) < NOTICE_MS ||
-      (telling.length < SUGGESTIONS && wouldStateTrouble(leaders.length > 0, coverage))
-    );
+  if (KINDS[kind].ends === "quiet" && basis !== "stated") {
+    const hasPassed = course.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
+    const isFew = telling.length < SUGGESTIONS && leaders.length > 0 && hasPassed;
+    return isFew || lastAt - course.last("start", lastAt) < NOTICE_MS;
+  }
   if (kind === "not-a-member") {
     // Members that start, stop or catch up don't know each other for a moment.
     if (lines.every(({ isTurned }) => isTurned) || course.statusAt(member, from)?.isLearner)

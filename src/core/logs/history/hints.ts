@@ -17,7 +17,7 @@ export function tellingSigns(
 ): readonly TimedSign[] {
   const all = only(signs, ({ sign }) => !(sign.needsNoLeader && showsLeader));
   if (!all.some(({ sign }) => isHint(sign))) return all;
-  const wouldTell = wouldStateTrouble(showsLeader, coverage);
+  const wouldTell = showsLeader && wouldStateTrouble(coverage);
   const troubles = all.map(({ sign }) => sign).filter(isTrouble);
   const hasMore = troubles.some(({ basis }) => basis !== "symptom");
   // That a member has stopped, or has no leader, is what needs explaining.
@@ -39,12 +39,9 @@ export function tellingSigns(
   });
 }
 
-/** Logs that show a leader, and a start or some minutes, would have more than a hint of trouble. */
-export function wouldStateTrouble(
-  showsLeader: boolean,
-  coverage: ReadonlyMap<string, Coverage>,
-): boolean {
-  const all = showsLeader ? [...coverage.values()].flatMap(({ stretches }) => stretches) : [];
+/** Logs that show a start, or some minutes, would have more than a hint of any trouble. */
+export function wouldStateTrouble(coverage: ReadonlyMap<string, Coverage>): boolean {
+  const all = [...coverage.values()].flatMap(({ stretches }) => stretches);
   return all.some(({ from, to, beginsWithStart }) => beginsWithStart || to - from > QUIET_MS);
 }
 

@@ -29,7 +29,7 @@ export function overAt(kind: ProblemKind, line: Claim, lasts: boolean, course: C
     endsWithProcess && member ? course.next(`start ${member}`, lastAt) : Infinity,
   );
   const fading = fadingMs(kind, line);
-  if (fading < QUIET_MS)
+  if (fading < QUIET_MS || sign.detail === "unanswered")
     return Math.min(gone, quiet(fading), course.next(`hears ${other} ${member}`, lastAt - 1));
   if (fading < Infinity || ends === "said") return Math.min(gone, quiet(fading));
   const back = Math.min(gone, rejoinedAt(kind, line, lasts, course));

@@ -2,18 +2,20 @@
 import { firstFrom } from "../fact-index.ts";
 import type { TimedSign } from "../log-history.ts";
 import type { Course } from "../../diagnose/course.ts";
-import { NOTICE_MS } from "../../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS } from "../../read/times.ts";
 
 /** A host's name, or "any address", may stand for one of the list. */
 const NUMERIC = /^[1-9][\d.]+:\d+$/;
 
 /** A writer knows the others only once it has read its log, and until its Raft stops. */
-export function knowsNobody({ by, at, lastAt }: TimedSign, course: Course): boolean {
+export function knowsNobody({ by, peer, at, lastAt }: TimedSign, course: Course): boolean {
   if (lastAt - course.last(`start ${by}`, at) < NOTICE_MS / 2) return true;
-  const all = course.signs("unreachable");
+  const all = course.history.signs;
   return all
-    .slice(firstFrom(all, at - 1_000), firstFrom(all, at + 1_000))
-    .some((each) => each.by === by && each.sign.detail === "closes" && each.peer === undefined);
+    .slice(firstFrom(all, at - CLOCK_ERROR_MS), firstFrom(all, at + CLOCK_ERROR_MS))
+    .some(
+      (each) => each.by === by && each.sign.detail === "closes" && (each.peer ?? peer) === peer,
+    );
 }
 
 /** It has started at an address that its own list lacks. */
