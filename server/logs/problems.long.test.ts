@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { diagnosisOf, historyEnd } from "../../src/core/logs/index.ts";
+import { LiveHistory, diagnosisOf, historyEnd } from "../../src/core/logs/index.ts";
 import type { Problem } from "../../src/core/stream/protocol/index.ts";
 import {
   type LogLines,
   changeLines,
   historyOfLines,
+  readLines,
   sampleLogs,
 } from "../../testing/server/log-samples.ts";
 
@@ -54,7 +55,11 @@ describe("the problems in the logs of an outage", () => {
 
   it("don't end because followed logs have all fallen silent", () => {
     const history = historyOfLines(outage("cluster-token-a"));
-    const { problems } = diagnosisOf(history, historyEnd(history) + 3_600_000);
+    const logs = readLines(outage("cluster-token-a"));
+    const now = historyEnd(history) + 3_600_000;
+    const live = new LiveHistory(() => ({ kind: "logs" }));
+    live.update(logs, now);
+    const { problems } = live;
     expect(problems.map(({ kind, until }) => [kind, until])).toEqual([
       ["other-cluster", undefined],
     ]);

@@ -7,20 +7,21 @@ import type { Finding, GroupNoun } from "../diagnosis/index.ts";
 import type { Evidence } from "../stream/protocol/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
-import { withReasons } from "./diagnose/elections/reasons.ts";
-import { historyIn } from "./history/history.ts";
+import { addReasons } from "./diagnose/elections/reasons.ts";
+import { type IndexedHistory, historyIn } from "./history/history.ts";
 import { untriedWinIn } from "./history/health-doubts.ts";
 import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
 import type { LogHistory, StatusChanges, TimedFact } from "./history/log-history.ts";
 import type { ReadLogs } from "./read/log-reader.ts";
-import { Course } from "./diagnose/course.ts";
-import { diagnosisFrom, findingsIn } from "./diagnose/diagnose.ts";
+import { troublesIn, withCrashLoops } from "./diagnose/diagnose.ts";
 import { quotationOf } from "./diagnose/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
 import type { GroupChange, GroupComplaint } from "./history/all-groups.ts";
 import { groupChangesOf } from "./diagnose/groups/group-changes.ts";
 import { withGroupFindings } from "./diagnose/groups/group-findings.ts";
 import { silentServers } from "./diagnose/groups/lost-leads.ts";
+import { findInReigns } from "./diagnose/leadership.ts";
+import { diagnosisFrom, faultsAmong } from "./log-problems.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
@@ -31,7 +32,20 @@ export function historyOf(
   wanted?: string,
   clocksByHand?: ReadonlyMap<string, number>,
 ): LogHistory {
-  return withReasons(historyIn(logEvidenceOf(logs, wanted, clocksByHand), logs));
+  return diagnosed(historyIn(logEvidenceOf(logs, wanted, clocksByHand), logs));
+}
+
+export function diagnosed(indexed: IndexedHistory): LogHistory {
+  const findings = withCrashLoops(findingsIn(indexed));
+  return { ...indexed.history, diagnosis: diagnosisFrom(findings, indexed.lookup) };
+}
+
+/** Faults explain elections, and the elections' causes tell churn from handovers. */
+function findingsIn(indexed: IndexedHistory): readonly Finding[] {
+  const { lookup } = indexed;
+  const { causes, outages } = troublesIn(lookup);
+  addReasons(indexed, faultsAmong(causes, lookup));
+  return [...causes, ...outages, ...findInReigns(lookup, causes)];
 }
 
 /** It has `allGroups` if the cluster has several groups; otherwise it is that of `historyOf`. */
@@ -59,36 +73,36 @@ export function analyse(
   if (naming !== undefined)
     for (const { group } of evidence.facts) if (group !== undefined) keys.add(group);
   if (naming === undefined || keys.size < 2)
-    return withReasons(historyIn(evidence, logs, unfetched));
+    return diagnosed(historyIn(evidence, logs, now, unfetched));
   const key = naming.metadata.find((name) => keys.has(name));
   const kinds = kindsOf(
     [...keys].filter((name) => name !== key),
     naming,
   );
-  const servers = withReasons(historyIn(ofServers({ ...evidence, key }), logs, unfetched));
+  const indexed = historyIn(ofServers({ ...evidence, key }), logs, now, unfetched);
+  const { history: servers, lookup } = indexed;
   const hasMetadata = servers.facts.some(({ fact }) => ["role", "follows"].includes(fact.type));
   const { group: _, ...history }: LogHistory = {
     ...servers,
     statuses: hasMetadata ? servers.statuses : withoutRoles(servers.statuses),
     otherGroups: evidence.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
   };
-  const course = new Course(history, now);
   const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
   const changesWith = (findings: readonly Finding[]): readonly GroupChange[] =>
-    groupChangesOf(facts, evidence.members.named, course, findings);
-  const stated = findingsIn(course);
+    groupChangesOf(facts, evidence.members.named, lookup, findings);
+  const stated = findingsIn(indexed);
   const changes = changesWith(stated);
-  const silent = silentServers(changes, course, stated, naming.logsStepDown);
+  const silent = silentServers(changes, lookup, stated, naming.logsStepDown);
   const found = [...stated, ...silent];
   const groups = {
     noun: nounOf([...new Set(kinds.values())]),
     count: kinds.size,
     hasMetadata,
     changes: silent.length === 0 ? changes : changesWith(found),
-    untriedFrom: untriedWinIn(evidence.facts, course.end),
+    untriedFrom: untriedWinIn(evidence.facts, lookup.end),
   };
   const findings = withGroupFindings(found, groups, quoter(logs));
-  return { ...history, allGroups: { ...groups, ...diagnosisFrom(findings, course) } };
+  return { ...history, allGroups: { ...groups, ...diagnosisFrom(findings, lookup) } };
 }
 
 /** What each group is. A second name of a group counts only where the logs have no other. */

@@ -23,7 +23,8 @@ export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";
 export { unreadSentence } from "./read/unread-lines.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";
-export { type LogDiagnosis, diagnosisOf } from "./diagnose/diagnose.ts";
+export type { LogDiagnosis } from "./history/log-history.ts";
+export { diagnosisOf } from "./log-problems.ts";
 export {
   type FailedRun,
   failedCount,

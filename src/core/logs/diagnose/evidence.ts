@@ -5,7 +5,7 @@ import type { TimedSign } from "../history/log-history.ts";
 import { isUndated } from "../read/log-time.ts";
 import { shortened } from "../read/signs/sign-log.ts";
 import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wording.ts";
-import type { Course } from "./course.ts";
+import type { Lookup } from "../history/lookup.ts";
 
 const QUOTE_LIMIT = 300;
 
@@ -14,7 +14,7 @@ export function countIn(signs: readonly TimedSign[]): number {
 }
 
 /** One line for each of the two most telling kinds of line among these signs. */
-export function evidenceOf(signs: readonly TimedSign[], course: Course): readonly Evidence[] {
+export function evidenceOf(signs: readonly TimedSign[], lookup: Lookup): readonly Evidence[] {
   const shapes = groupBy(signs, (sign) =>
     saidOf(sign)
       .replaceAll(/(?<![\w.:-])[\w.:-]*\d[\w.:-]*/g, "")
@@ -33,11 +33,11 @@ export function evidenceOf(signs: readonly TimedSign[], course: Course): readonl
       // A run of another shape may hold more of these.
       const isAll = !signs.some((other) => other.isMixed && other.by === longest.by);
       const isLongest = signs.every(({ sign }) => (sign.forMs ?? 0) <= (longest.sign.forMs ?? 0));
-      const note = noteOf(longest, same, { isAll, isLongest }, course);
+      const note = noteOf(longest, same, { isAll, isLongest }, lookup);
       return {
         file,
         line,
-        ...(course.history.objectFiles.has(file) && { isObject: true as const }),
+        ...(lookup.history.objectFiles.has(file) && { isObject: true as const }),
         ...quotationOf(longest),
         ...(!isUndated(at) && { at }),
         ...(note !== undefined && { note }),
@@ -60,7 +60,7 @@ function noteOf(
   shown: TimedSign,
   same: readonly TimedSign[],
   { isAll, isLongest }: Readonly<Record<"isAll" | "isLongest", boolean>>,
-  course: Course,
+  lookup: Lookup,
 ): string | undefined {
   const all = countIn(same);
   const logs = new Set(same.map(({ source }) => source)).size;
@@ -71,7 +71,7 @@ function noteOf(
     return `one of ${all.toLocaleString("en")} related lines${logs > 1 ? ` in ${logs} logs` : ""}`;
   if (all === 1 && shown.sign.isUndated && !isUndated(shown.at)) return "or later";
   // Without fractions of a second, later lines may have the same time.
-  const isLast = shown.at >= course.endOf(shown.by) && shown.at % 1_000 > 0 && !isUndated(shown.at);
+  const isLast = shown.at >= lookup.endOf(shown.by) && shown.at % 1_000 > 0 && !isUndated(shown.at);
   if (all === 1) return shown.sign.isFatal && isLast ? "its last line" : undefined;
   const times = all.toLocaleString("en");
   if (shown.sign.forMs !== undefined)

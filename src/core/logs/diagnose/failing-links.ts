@@ -4,7 +4,7 @@ import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
 import { type Link, type Period, lostPeers } from "../history/links.ts";
 import type { HowDown, TimedSign } from "../history/log-history.ts";
-import type { Course } from "./course.ts";
+import type { Lookup } from "../history/lookup.ts";
 
 /** A time in which a member was down, or at the wrong end of a failing link. */
 export interface Absence extends Period {
@@ -36,54 +36,54 @@ export function endToBlame(witness: LinkEnd, peer: LinkEnd): "witness" | "peer" 
 }
 
 /** If it has happened to `member`, it is over when that member has a leader again. */
-export function absenceOf(member: string, link: Link, course: Course): Absence {
+export function absenceOf(member: string, link: Link, lookup: Lookup): Absence {
   const { from, signs } = link;
-  const until = Math.min(link.until, course.next(`joins ${member}`, signs.at(-1)?.lastAt ?? from));
+  const until = Math.min(link.until, lookup.next(`joins ${member}`, signs.at(-1)?.lastAt ?? from));
   return { member, from, until, signs, link };
 }
 
 /** `links`: in the order of time. */
-export function blamedFor(links: readonly Link[], course: Course): readonly Absence[] {
+export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Absence[] {
   const early = links.map((link) => ({ ...link, from: link.from - CLOCK_ERROR_MS }));
   const [steps, towards] = [lostPeers(early), groupBy(links, ({ peer }) => peer)];
   return links.map((link) => {
     const { by, peer, from } = link;
-    const own = absenceOf(by, link, course);
-    const late = course.lastMoment(own.until);
+    const own = absenceOf(by, link, lookup);
+    const late = lookup.lastMoment(own.until);
     const lost = (name: string): number => {
       const all = steps.get(name) ?? [];
       return all[firstFrom(all, justAfter(late)) - 1]?.count ?? 0;
     };
-    const peerLeads = course.leads(peer, late);
+    const peerLeads = lookup.leads(peer, late);
     // The leader's own connections carry the messages both ways, unless it complains too.
     const isHeard = (): boolean =>
-      course.system?.namesLeader === true &&
-      course.endOf(peer) > from + CLOCK_ERROR_MS &&
+      lookup.history.habits.namesLeader === true &&
+      lookup.endOf(peer) > from + CLOCK_ERROR_MS &&
       !during(towards.get(by) ?? [], from, late).some(({ until }) => until > from);
     // A leader that has just been lost may be about to fall.
     const soon = late + NOTICE_MS / 2;
-    const stays = late - from > NOTICE_MS / 2 || (course.leads(peer, soon) && course.end > soon);
+    const stays = late - from > NOTICE_MS / 2 || (lookup.leads(peer, soon) && lookup.end > soon);
     const isWithLeader =
-      course.leads(by, late) ||
-      ((course.reignsAt(late).length > 1 || (peerLeads && isHeard())) &&
-        course.isWithLeader(by, late));
-    const runs = (stays || !peerLeads) && peerRuns(link, late, course);
+      lookup.leads(by, late) ||
+      ((lookup.reignsAt(late).length > 1 || (peerLeads && isHeard())) &&
+        lookup.isWithLeader(by, late));
+    const runs = (stays || !peerLeads) && peerRuns(link, late, lookup);
     const end = endToBlame(
       { runs: true, isWithLeader, lost: lost(by) },
       { runs, isWithLeader: peerLeads, lost: lost(peer) },
     );
-    return end === "witness" ? own : absenceOf(peer, link, course);
+    return end === "witness" ? own : absenceOf(peer, link, lookup);
   });
 }
 
-function peerRuns({ peer, from, until }: Link, late: number, course: Course): boolean {
+function peerRuns({ peer, from, until }: Link, late: number, lookup: Lookup): boolean {
   const early = from + CLOCK_ERROR_MS;
-  if ([early, late].some((at) => course.statusAt(peer, at)?.life === "down")) return false;
+  if ([early, late].some((at) => lookup.statusAt(peer, at)?.life === "down")) return false;
   const logs = Math.min(
-    course.next(`writes ${peer}`, early),
-    course.next(`complains ${peer}`, early),
+    lookup.next(`writes ${peer}`, early),
+    lookup.next(`complains ${peer}`, early),
   );
   // A follower may be quiet. Any other member would complain too, unless it is frozen.
-  const mayFollow = course.reignAt(late) !== undefined && !course.leads(peer, late);
-  return logs < until - CLOCK_ERROR_MS || (mayFollow && course.endOf(peer) > late - NOTICE_MS);
+  const mayFollow = lookup.reignAt(late) !== undefined && !lookup.leads(peer, late);
+  return logs < until - CLOCK_ERROR_MS || (mayFollow && lookup.endOf(peer) > late - NOTICE_MS);
 }

@@ -5,7 +5,7 @@ import { firstFrom } from "../history/fact-index.ts";
 import { NOTICED_MS, STARTING_MS } from "../history/lives.ts";
 import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
-import { type Course, unlessLasting } from "./course.ts";
+import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import { evidenceOf } from "./evidence.ts";
 
@@ -19,12 +19,12 @@ const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
 ]);
 
 /** `causes`: the problems of single members. */
-export function findInReigns(course: Course, causes: readonly Finding[]): readonly Finding[] {
-  return [...splits(course, causes), ...restores(course, causes), ...churns(course, causes)];
+export function findInReigns(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
+  return [...splits(lookup, causes), ...restores(lookup, causes), ...churns(lookup, causes)];
 }
 
-function winsOf(reigns: readonly Reign[], course: Course): readonly TimedSign[] {
-  const wins = course.signs("leads");
+function winsOf(reigns: readonly Reign[], lookup: Lookup): readonly TimedSign[] {
+  const wins = lookup.signs("leads");
   return mapSome(reigns, ({ leader, from }) => {
     const near = wins.slice(
       firstFrom(wins, from - CLOCK_ERROR_MS),
@@ -35,10 +35,10 @@ function winsOf(reigns: readonly Reign[], course: Course): readonly TimedSign[] 
 }
 
 /** A deposed leader that hasn't noticed yet has an older term, and soon steps down. */
-function splits(course: Course, causes: readonly Finding[]): readonly Finding[] {
-  return course.reigns.flatMap((reign, index): readonly Finding[] => {
+function splits(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
+  return lookup.reigns.flatMap((reign, index): readonly Finding[] => {
     const { leader, term, from } = reign;
-    const rival = course.reigns
+    const rival = lookup.reigns
       .slice(Math.max(0, index - 2), index)
       .findLast((other) => other.leader !== leader && (other.until ?? Infinity) > from);
     if (rival === undefined) return [];
@@ -61,17 +61,17 @@ function splits(course: Course, causes: readonly Finding[]): readonly Finding[] 
         until: unlessLasting(until),
         count: 2,
         confidence: isSameTerm ? "proven" : "probable",
-        evidence: winsOf([rival, reign], course).flatMap((win) => evidenceOf([win], course)),
+        evidence: winsOf([rival, reign], lookup).flatMap((win) => evidenceOf([win], lookup)),
       },
     ];
   });
 }
 
 /** Members that start with data, and yet in an earlier term. */
-function restores(course: Course, causes: readonly Finding[]): readonly Finding[] {
-  const starts = course.signs("restored");
-  return course.reigns.flatMap((reign, index): readonly Finding[] => {
-    const before = course.reigns[index - 1];
+function restores(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
+  const starts = lookup.signs("restored");
+  return lookup.reigns.flatMap((reign, index): readonly Finding[] => {
+    const before = lookup.reigns[index - 1];
     if (before?.until === undefined || before.until > reign.from || reign.isResumed) return [];
     if ((reign.term ?? Infinity) > (before.term ?? -1)) return [];
     const own = starts.slice(firstFrom(starts, before.until), firstFrom(starts, reign.from));
@@ -80,8 +80,8 @@ function restores(course: Course, causes: readonly Finding[]): readonly Finding[
       ({ kind, from }) => kind === "forced-cluster" && from > before.from && from < reign.from,
     );
     if (from === undefined || isForced) return [];
-    const evidence = [own, winsOf([reign], course)].flatMap((signs) =>
-      evidenceOf(signs, course).slice(0, 1),
+    const evidence = [own, winsOf([reign], lookup)].flatMap((signs) =>
+      evidenceOf(signs, lookup).slice(0, 1),
     );
     return [
       {
@@ -99,22 +99,22 @@ function restores(course: Course, causes: readonly Finding[]): readonly Finding[
 }
 
 /** Rule 11: a handover, a shutdown, a restart or a removal is history, not instability. */
-function isOperated({ leader, from }: Reign, next: Reign, course: Course): boolean {
-  const { elections } = course.history;
+function isOperated({ leader, from }: Reign, next: Reign, lookup: Lookup): boolean {
+  const { elections } = lookup.history;
   const own = elections.slice(firstFrom(elections, from + 1), firstFrom(elections, next.from + 1));
   return (
     own.some(({ cause }) => HANDOVERS.has(cause)) ||
-    course.statusAt(leader.name, next.from)?.life === "down" ||
-    course.next(`start ${leader.name}`, from + STARTING_MS) < next.from
+    lookup.statusAt(leader.name, next.from)?.life === "down" ||
+    lookup.next(`start ${leader.name}`, from + STARTING_MS) < next.from
   );
 }
 
-function churns(course: Course, causes: readonly Finding[]): readonly Finding[] {
-  const changes = course.reigns.filter((reign, index) => {
-    const before = course.reigns[index - 1];
+function churns(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
+  const changes = lookup.reigns.filter((reign, index) => {
+    const before = lookup.reigns[index - 1];
     if (before === undefined || reign.isResumed || (reign.term ?? Infinity) <= (before.term ?? -1))
       return false;
-    return !isOperated(before, reign, course);
+    return !isOperated(before, reign, lookup);
   });
   return churnRuns(changes, ({ from }) => from).map((run) => {
     const [from, lastAt] = [run[0]?.from ?? 0, run.at(-1)?.from ?? 0];
@@ -122,8 +122,9 @@ function churns(course: Course, causes: readonly Finding[]): readonly Finding[] 
     const middle = run[Math.floor((run.length - 1) / 2)]?.from ?? from;
     const near = during(causes, middle - NOTICE_MS, middle + NOTICE_MS);
     const cuts = near.filter(({ times }) => times !== undefined);
-    const behind = cuts.length > 0 ? cuts : near.filter(({ kind }) => kind === "slow-disk");
-    const first = course.reignsBefore(from)[0]?.leader;
+    const behind =
+      cuts.length > 0 ? cuts : near.filter(({ kind, detail }) => kind === "slow-disk" && !detail);
+    const first = lookup.reignsBefore(from)[0]?.leader;
     return {
       kind: "churn",
       members: [],
@@ -131,12 +132,12 @@ function churns(course: Course, causes: readonly Finding[]): readonly Finding[] 
       detail: cuts.length > 0 ? "cuts" : undefined,
       lostLeader: run.every(({ leader }) => leader === first) ? first?.name : undefined,
       from,
-      until: course.now >= lastAt + QUIET_MS ? lastAt : undefined,
+      until: lookup.now >= lastAt + QUIET_MS ? lastAt : undefined,
       count: run.length,
       forMs: lastAt - from,
       // A missing line may tell of a handover.
-      confidence: lacksLines(course.history, from, lastAt) ? "probable" : "proven",
-      evidence: evidenceOf(winsOf(run, course), course),
+      confidence: lacksLines(lookup.history, from, lastAt) ? "probable" : "proven",
+      evidence: evidenceOf(winsOf(run, lookup), lookup),
     };
   });
 }

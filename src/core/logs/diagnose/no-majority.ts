@@ -9,7 +9,7 @@ import { viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
-import { type Course, unlessLasting } from "./course.ts";
+import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
 
 /** So many attempts without a winner are no ordinary election. */
@@ -27,11 +27,11 @@ interface Outage {
 }
 
 /** `causes`: the problems of single members. */
-export function findNoMajority(course: Course, causes: readonly Finding[]): readonly Finding[] {
+export function findNoMajority(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
   // Members that have come back unseen would add up.
-  const counted = course.history.isInconclusive ? [] : tooFewVoters(course, causes);
+  const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
   const outages: Outage[] = [];
-  for (const next of [...counted, ...unanswered(course, causes)].toSorted(
+  for (const next of [...counted, ...unanswered(lookup, causes)].toSorted(
     (a, b) => a.from - b.from,
   )) {
     const { from, until, isCounted } =
@@ -42,7 +42,7 @@ export function findNoMajority(course: Course, causes: readonly Finding[]): read
       : isCounted && (until === Infinity || next.until < Infinity);
     outages.push({ from, until: Math.max(until, next.until), isCounted: counts });
   }
-  return outages.map((outage) => findingOf(outage, causes, course));
+  return outages.map((outage) => findingOf(outage, causes, lookup));
 }
 
 function lastingAt(causes: readonly Finding[], at: number): readonly Finding[] {
@@ -50,46 +50,46 @@ function lastingAt(causes: readonly Finding[], at: number): readonly Finding[] {
 }
 
 /** Those that can't vote. Under a leader, a failing link counts only if it is the leader's. */
-function outAt(causes: readonly Finding[], at: number, course: Course): readonly string[] {
-  const leader = course.reignAt(at)?.leader.name;
+function outAt(causes: readonly Finding[], at: number, lookup: Lookup): readonly string[] {
+  const leader = lookup.reignAt(at)?.leader.name;
   return lastingAt(causes, at).flatMap(({ kind, effect, members, others = [] }) => {
     if (effect !== "no-vote") return [];
     if (kind !== "unreachable" || leader === undefined || others.includes(leader)) return members;
-    return members.filter((name) => course.statusAt(name, at)?.life === "down");
+    return members.filter((name) => lookup.statusAt(name, at)?.life === "down");
   });
 }
 
-function leavesTooFew(names: readonly string[], at: number, course: Course): boolean {
-  const voters = votersAt(course.history, at);
+function leavesTooFew(names: readonly string[], at: number, lookup: Lookup): boolean {
+  const voters = votersAt(lookup.history, at);
   const out = voters.names.filter((name) => names.includes(name)).length;
   return out > 0 && majorityAmong(voters, { out }) === "no";
 }
 
-function tooFewVoters(course: Course, all: readonly Finding[]): readonly Outage[] {
+function tooFewVoters(lookup: Lookup, all: readonly Finding[]): readonly Outage[] {
   const causes = all
     .filter(({ effect }) => effect === "no-vote")
     .toSorted((a, b) => a.from - b.from);
   const outages: Outage[] = [];
   for (const { from } of causes) {
-    const isTooFew = (at: number): boolean => leavesTooFew(outAt(causes, at, course), from, course);
+    const isTooFew = (at: number): boolean => leavesTooFew(outAt(causes, at, lookup), from, lookup);
     if (from < (outages.at(-1)?.until ?? -Infinity) || !isTooFew(from)) continue;
-    const [open, elected] = [lastingAt(causes, from), course.nextWin(justAfter(from))];
+    const [open, elected] = [lastingAt(causes, from), lookup.nextWin(justAfter(from))];
     const ends = during(causes, from, elected).flatMap(({ until }) => until ?? []);
     const back = ends.toSorted((a, b) => a - b).find((at) => !isTooFew(at));
     const until = Math.min(elected, back ?? Infinity);
-    const [late, { count, isWhole }] = [course.lastMoment(until), votersAt(course.history, from)];
+    const [late, { count, isWhole }] = [lookup.lastMoment(until), votersAt(lookup.history, from)];
     // A leader that stays one has members that these logs don't name.
     const mustStepDown =
-      course.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
+      lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
     const limitMs = mustStepDown ? NOTICE_MS : isWhole ? Infinity : REPEAT_MS;
-    const leader = course.reignAt(late)?.leader.name;
-    if (late - from > limitMs && leader && !outAt(open, from, course).includes(leader)) continue;
+    const leader = lookup.reignAt(late)?.leader.name;
+    if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
     // A cluster that is shut down or restarted as a whole lacks nothing.
     const settled = from + EXIT_MS;
     const isShutDown = open.every(({ detail }) => detail === "shutdown");
-    const ranOn = count > 1 && runningAt(settled, settled, course).length > 0;
+    const ranOn = count > 1 && runningAt(settled, settled, lookup).length > 0;
     const isFelt = isShutDown
-      ? ranOn && runningAt(late, from, course).length > 0
+      ? ranOn && runningAt(late, from, lookup).length > 0
       : ranOn || until === Infinity;
     if (isFelt && late >= settled) outages.push({ from, until, isCounted: true });
   }
@@ -97,69 +97,69 @@ function tooFewVoters(course: Course, all: readonly Finding[]): readonly Outage[
 }
 
 /** The members that are not down at that time, and whose logs go on until `since` at least. */
-function runningAt(at: number, since: number, course: Course): readonly string[] {
-  return course.history.members.flatMap(({ name }) => {
-    const life = course.statusAt(name, at)?.life;
-    return life !== "down" && life !== "absent" && course.endOf(name) >= since ? name : [];
+function runningAt(at: number, since: number, lookup: Lookup): readonly string[] {
+  return lookup.history.members.flatMap(({ name }) => {
+    const life = lookup.statusAt(name, at)?.life;
+    return life !== "down" && life !== "absent" && lookup.endOf(name) >= since ? name : [];
   });
 }
 
 /** Without a known leader, members that have no problem of their own keep saying so. */
-function unanswered(course: Course, causes: readonly Finding[]): readonly Outage[] {
+function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage[] {
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
-  const isSlow = lastingAt(causes, course.end).some(({ kind }) => STALLING.has(kind));
-  const signs = course.signs("no-majority").filter(
+  const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
+  const signs = lookup.signs("no-majority").filter(
     ({ at, by, sign }) =>
       sign.basis !== "supporting" &&
       !(isSlow && sign.detail === "stalls") &&
-      course.reignAt(at) === undefined &&
+      lookup.reignAt(at) === undefined &&
       // A member that is leaving hears from no leader.
-      course.statusAt(by, at)?.why !== "shutdown" &&
+      lookup.statusAt(by, at)?.why !== "shutdown" &&
       !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
   );
   // These tell of a leader without naming it. Only its entries show a member that it lacks some.
-  const news = course.history.signs.filter(({ sign }) =>
+  const news = lookup.history.signs.filter(({ sign }) =>
     sign.kind === "leads"
-      ? sign.needsNoLeader && course.reigns.length === 0
+      ? sign.needsNoLeader && lookup.reigns.length === 0
       : sign.kind === "behind" && !("peer" in sign),
   );
   const outages: Outage[] = [];
   let first = 0;
   for (const [index, { lastAt, at, by }] of signs.entries()) {
-    const elected = course.nextWin(at);
-    const found = course.history.habits.namesLeader
+    const elected = lookup.nextWin(at);
+    const found = lookup.history.habits.namesLeader
       ? Infinity
       : Math.min(
-          course.next(`follower ${by}`, lastAt),
+          lookup.next(`follower ${by}`, lastAt),
           news[firstFrom(news, lastAt)]?.at ?? Infinity,
         );
     const again = Math.min(elected, lastAt + REPEAT_MS, found + NOTICE_MS);
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
     const run = signs.slice(first, (first = index + 1));
-    const isOver = elected > lastAt + REPEAT_MS && isOverUnsaid(by, lastAt, course);
+    const isOver = elected > lastAt + REPEAT_MS && isOverUnsaid(by, lastAt, lookup);
     const outage = {
       from: run[0]?.at ?? 0,
       until: Math.min(elected, found, isOver ? lastAt : Infinity),
     };
-    if (!isOrdinary(outage, run, causes, course))
-      outages.push({ ...outage, from: lossBefore(outage.from, course) });
+    if (!isOrdinary(outage, run, causes, lookup))
+      outages.push({ ...outage, from: lossBefore(outage.from, lookup) });
   }
   return outages;
 }
 
 /** A member loses its leader a while before it first complains. */
-function lossBefore(at: number, course: Course): number {
-  const { from = at } = viewsAt(course.history, at)[0] ?? {};
-  return Math.min(at, Math.max(from, course.reignsBefore(at).at(-1)?.end?.latest ?? at));
+function lossBefore(at: number, lookup: Lookup): number {
+  const { from = at } = viewsAt(lookup.history, at)[0] ?? {};
+  return Math.min(at, Math.max(from, lookup.reignsBefore(at).at(-1)?.end?.latest ?? at));
 }
 
 /** The member stopped complaining, or somebody has led since without a line about its election. */
-function isOverUnsaid(by: string, lastAt: number, course: Course): boolean {
+function isOverUnsaid(by: string, lastAt: number, lookup: Lookup): boolean {
   // Among warnings, no win shows.
-  const later = lastAt + (course.history.isInconclusive ? RETRY_MS : REPEAT_MS);
+  const later = lastAt + (lookup.history.isInconclusive ? RETRY_MS : REPEAT_MS);
   return (
-    course.endOf(by) > later ||
-    course.history.views.some(({ from, hasSteppedDown }) => hasSteppedDown && from > later)
+    lookup.endOf(by) > later ||
+    lookup.history.views.some(({ from, hasSteppedDown }) => hasSteppedDown && from > later)
   );
 }
 
@@ -168,42 +168,42 @@ function isOrdinary(
   outage: Outage,
   run: readonly TimedSign[],
   causes: readonly Finding[],
-  course: Course,
+  lookup: Lookup,
 ): boolean {
   const { from, until } = outage;
   const lastAt = run.at(-1)?.lastAt ?? from;
   if (until < Infinity && lastAt - from < NOTICE_MS) return true;
   // The members of a new cluster wait for the last one to start.
-  const [wasLed, started] = [course.reignsBefore(from).length > 0, course.last("start", lastAt)];
-  const isStarting = !wasLed && course.last("start", from) > -Infinity;
+  const [wasLed, started] = [lookup.reignsBefore(from).length > 0, lookup.last("start", lastAt)];
+  const isStarting = !wasLed && lookup.last("start", from) > -Infinity;
   if (run.length > 1 && lastAt - Math.max(from, isStarting ? started : from) >= NOTICE_MS)
     return false;
-  if (until < Infinity || staleTerms(outage, course) !== undefined) return until < Infinity;
-  const gone = lastingAt(causes, course.end).filter(({ kind }) => kind === "unreachable").length;
-  const isLossSeen = viewsAt(course.history, course.end).some(({ lostLeader }) => lostLeader);
-  if (gone === 1 && isLossSeen && course.end - from < CLOCK_ERROR_MS) return true;
+  if (until < Infinity || staleTerms(outage, lookup) !== undefined) return until < Infinity;
+  const gone = lastingAt(causes, lookup.end).filter(({ kind }) => kind === "unreachable").length;
+  const isLossSeen = viewsAt(lookup.history, lookup.end).some(({ lostLeader }) => lostLeader);
+  if (gone === 1 && isLossSeen && lookup.end - from < CLOCK_ERROR_MS) return true;
   const isStated = run.some(({ sign }) => sign.detail === undefined && !isProbable(sign));
-  const isVain = attemptsIn(outage, course).length >= (gone > 0 && !wasLed ? 2 : ATTEMPTS);
+  const isVain = attemptsIn(outage, lookup).length >= (gone > 0 && !wasLed ? 2 : ATTEMPTS);
   return !isStated && !isVain && (wasLed || started > -Infinity);
 }
 
-function signsIn({ from, until }: Outage, course: Course): readonly TimedSign[] {
-  const all = course.signs("no-majority");
+function signsIn({ from, until }: Outage, lookup: Lookup): readonly TimedSign[] {
+  const all = lookup.signs("no-majority");
   return all.slice(firstFrom(all, from), firstFrom(all, until));
 }
 
 /** The attempt that first shows members to be gone begins just before. */
-function attemptsIn({ from, until }: Outage, course: Course): readonly Attempt[] {
-  const { attempts } = course.history;
-  const first = Math.max(from - NOTICE_MS, course.reignsBefore(from).at(-1)?.from ?? -Infinity);
+function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[] {
+  const { attempts } = lookup.history;
+  const first = Math.max(from - NOTICE_MS, lookup.reignsBefore(from).at(-1)?.from ?? -Infinity);
   return attempts
     .slice(firstFrom(attempts, first), firstFrom(attempts, justAfter(until)))
     .filter(({ outcome }) => outcome === "failed" || outcome === "open");
 }
 
 /** How old the last entry of the first candidate is, if that is remarkable. */
-function staleTerms(outage: Outage, course: Course): number | undefined {
-  const amount = signsIn(outage, course).find(({ sign }) => sign.amount)?.sign.amount ?? 0;
+function staleTerms(outage: Outage, lookup: Lookup): number | undefined {
+  const amount = signsIn(outage, lookup).find(({ sign }) => sign.amount)?.sign.amount ?? 0;
   return amount >= STALE_TERMS ? amount : undefined;
 }
 
@@ -223,19 +223,19 @@ function shownBy(signs: readonly TimedSign[], attempts: number, hasSteppedDown: 
   return signs.every(({ sign }) => sign.detail === "stalls") ? "stalls" : "no leader";
 }
 
-function findingOf(outage: Outage, causes: readonly Finding[], course: Course): Finding {
-  const [{ from, until, isCounted }, { history }] = [outage, course];
-  const [signs, late] = [signsIn(outage, course), course.lastMoment(until)];
-  const [lasting, out] = [lastingAt(causes, late), outAt(causes, late, course)];
+function findingOf(outage: Outage, causes: readonly Finding[], lookup: Lookup): Finding {
+  const [{ from, until, isCounted }, { history }] = [outage, lookup];
+  const [signs, late] = [signsIn(outage, lookup), lookup.lastMoment(until)];
+  const [lasting, out] = [lastingAt(causes, late), outAt(causes, late, lookup)];
   const [writers, voters] = [[...new Set(signs.map(({ by }) => by))], votersAt(history, from)];
   // Those who say nothing may have a leader, or may not hold this one of many groups.
   const mustSay = (!isCounted || history.groups.length > 1) && signs.length > 0;
-  const running = runningAt(late, from, course).filter(
+  const running = runningAt(late, from, lookup).filter(
     (name) => writers.includes(name) || !(mustSay || out.includes(name)),
   );
   const blocked = blocking(lasting, writers).flatMap(({ members }) => members).length;
   const isBlocked = isCounted || blocked > 0;
-  const attempts = attemptsIn(outage, course);
+  const attempts = attemptsIn(outage, lookup);
   const own = attempts.filter(({ candidate }) => writers.includes(candidate));
   const askers = writers.filter((name) => own.some(({ candidate }) => candidate === name));
   const view = viewsAt(history, from).find(({ member }) => writers.includes(member.name));
@@ -247,15 +247,15 @@ function findingOf(outage: Outage, causes: readonly Finding[], course: Course): 
     (blocked > (shown === "stalls" ? 1 : 0) && majorityAmong(voters, { out: blocked }) === "no");
   // Candidates try again at once. Where they seem not to, lines were left out.
   const hasGaps = !isBlocked && own.length > 0 && (late - from) / own.length > NOTICE_MS;
-  const isOfAll = isCounted || (!hasGaps && leavesTooFew([...writers, ...out], from, course));
+  const isOfAll = isCounted || (!hasGaps && leavesTooFew([...writers, ...out], from, lookup));
   const isProven = isCounted && voters.isWhole && !lacksLines(history, from, until);
   const lags =
     isCounted && lasting.some(({ kind, effect }) => kind === "behind" && effect === "no-vote");
   const refusing = lasting.flatMap(({ detail, members }) => (detail === "refused" ? members : []));
   const down = out.filter(
-    (name) => course.statusAt(name, late)?.life === "down" || refusing.includes(name),
+    (name) => lookup.statusAt(name, late)?.life === "down" || refusing.includes(name),
   );
-  const evidence = evidenceOf(signs, course);
+  const evidence = evidenceOf(signs, lookup);
   return {
     kind: "no-majority",
     members: [],
@@ -264,12 +264,12 @@ function findingOf(outage: Outage, causes: readonly Finding[], course: Course): 
       : ([askers, running].find(({ length }) => length > 0) ?? writers).toSorted(),
     from,
     until: unlessLasting(until),
-    began: changeBy(from, isBeginningSeen(from, signs[0], course)),
+    began: changeBy(from, isBeginningSeen(from, signs[0], lookup)),
     count: isCutOff || asked === 0 ? failedAmong(attempts) : own.length,
     confidence: isProven ? "proven" : "probable",
-    isMajorityGone: isProven && leavesTooFew(down, from, course),
+    isMajorityGone: isProven && leavesTooFew(down, from, lookup),
     detail: lags ? "behind" : isCutOff ? undefined : shown,
-    amount: staleTerms(outage, course),
+    amount: staleTerms(outage, lookup),
     lostLeader: isBlocked ? undefined : view?.lostLeader?.name,
     steppedDown: !isBlocked && view?.hasSteppedDown ? view.member.name : undefined,
     effect: isOfAll ? undefined : "risk",
@@ -278,10 +278,10 @@ function findingOf(outage: Outage, causes: readonly Finding[], course: Course): 
   };
 }
 
-function isBeginningSeen(from: number, first: TimedSign | undefined, course: Course): boolean {
+function isBeginningSeen(from: number, first: TimedSign | undefined, lookup: Lookup): boolean {
   if (first === undefined || (first.sign.detail === undefined && !isProbable(first.sign)))
     return true;
-  const before = course.reignsBefore(from).at(-1);
+  const before = lookup.reignsBefore(from).at(-1);
   if (before !== undefined) return before.end?.isInGap !== true;
-  return course.last("start", from) > -Infinity && !course.beginsAmid(first.by, from);
+  return lookup.last("start", from) > -Infinity && !lookup.beginsAmid(first.by, from);
 }

@@ -4,7 +4,7 @@ import { sidesOf } from "../../diagnosis/index.ts";
 import type { Sides } from "../../stream/protocol/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { type Link, isAnswer, lastEnd, overlapping } from "../history/links.ts";
-import type { Course } from "./course.ts";
+import type { Lookup } from "../history/lookup.ts";
 import { type Absence, absenceOf } from "./failing-links.ts";
 
 export interface Partition {
@@ -14,13 +14,13 @@ export interface Partition {
 }
 
 /** Those with more than one member apart. A single one is found by blaming its links. */
-export function partitionsIn(course: Course): readonly Partition[] {
-  const isDown = (name: string, at: number): boolean => course.statusAt(name, at)?.life === "down";
-  const links = course.history.links.filter(
+export function partitionsIn(lookup: Lookup): readonly Partition[] {
+  const isDown = (name: string, at: number): boolean => lookup.statusAt(name, at)?.life === "down";
+  const links = lookup.history.links.filter(
     ({ peer, from, fault, signs }) =>
       fault !== "closed" &&
       !isAnswer(signs[0]) &&
-      course.isMember(peer) &&
+      lookup.isMember(peer) &&
       !isDown(peer, from + CLOCK_ERROR_MS),
   );
   const onsets = links.map((link) => {
@@ -30,19 +30,19 @@ export function partitionsIn(course: Course): readonly Partition[] {
   return overlapping(onsets).flatMap((burst) => {
     const together = mostAtOnce(burst.flatMap(({ link }) => (taken.has(link) ? [] : link)));
     const at = together.at(-1)?.from ?? 0;
-    const sides = sidesAt(together, at, course);
+    const sides = sidesAt(together, at, lookup);
     if (sides.slice(0, -1).flat().length < 2) return [];
     const places = new Map(sides.flatMap((side, place) => side.map((name) => [name, place])));
     const across = (link: Link): Absence | readonly [] => {
       const order = (places.get(link.by) ?? NaN) - (places.get(link.peer) ?? NaN);
       return order && !taken.has(link)
-        ? absenceOf(order < 0 ? link.by : link.peer, link, course)
+        ? absenceOf(order < 0 ? link.by : link.peer, link, lookup)
         : [];
     };
     // The links of a member that dies meanwhile say nothing of the end.
     const until = lastEnd(
       together.flatMap((link) => {
-        const deaths = [link.by, link.peer].flatMap((name) => course.downtimesOf(name));
+        const deaths = [link.by, link.peer].flatMap((name) => lookup.downtimesOf(name));
         const ends = deaths.flatMap((death) => (death.at > at ? death.at : []));
         return across({ ...link, until: Math.min(link.until, ...ends) });
       }),
@@ -67,10 +67,10 @@ function mostAtOnce(links: readonly Link[]): readonly Link[] {
 }
 
 /** The largest is last, or the one with the leader. One that does not complain may be down. */
-export function sidesAt(links: readonly Link[], at: number, course: Course): Sides {
+export function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
   const members = [...new Set(links.flatMap(({ by, peer }) => [by, peer]))];
   const witnesses = new Set(links.map(({ by }) => by));
-  const leader = course.reignAt(Math.min(at + RETRY_MS, course.lastMoment(lastEnd(links))))?.leader;
+  const leader = lookup.reignAt(Math.min(at + RETRY_MS, lookup.lastMoment(lastEnd(links))))?.leader;
   const leads = (side: readonly string[]): number => Number(side.includes(leader?.name ?? ""));
   return (
     sidesOf(

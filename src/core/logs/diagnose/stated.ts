@@ -5,27 +5,28 @@ import type { Condition } from "../history/conditions/conditions.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
-import type { Claim } from "../history/conditions/blame.ts";
-import { type Course, mayOutvote, unlessLasting } from "./course.ts";
+import type { BlamedSign } from "../history/conditions/blame.ts";
+import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
+import { during } from "../../base/index.ts";
 
 /** A line that only suggests slowness must come in so many different seconds. */
 const SUGGESTIONS = 3;
 
-export function findStated(course: Course): readonly Finding[] {
+export function findStated(lookup: Lookup): readonly Finding[] {
   const hasFaded = ({ until, fadesAt }: Condition): boolean =>
-    until === Infinity && course.now > course.end && course.now >= fadesAt;
-  return course.history.conditions
+    until === Infinity && lookup.now > lookup.end && lookup.now >= fadesAt;
+  return lookup.history.conditions
     .map((each) => (hasFaded(each) ? { ...each, until: each.lastAt } : each))
-    .filter((each) => !isRoutine(each, course) && !isReplayed(each, course))
-    .map((each) => findingOf(each, course));
+    .filter((each) => !isRoutine(each, lookup) && !isReplayed(each, lookup))
+    .map((each) => findingOf(each, lookup));
 }
 
 /** Healthy clusters log as much when a member starts, catches up or is removed. */
-function isRoutine(condition: Condition, course: Course): boolean {
+function isRoutine(condition: Condition, lookup: Lookup): boolean {
   const { kind, member = "", from, until, lastAt, basis, lines } = condition;
-  const { leaders, coverage } = course.history;
-  if (kind === "removed") return hasLeftAsTold(condition, course);
+  const { leaders, coverage } = lookup.history;
+  if (kind === "removed") return hasLeftAsTold(condition, lookup);
   if (lines.some(({ sign }) => sign.isFatal || sign.isLasting)) return false;
   const telling = lines.filter(({ sign }) => sign.basis !== "supporting");
   // A new leader finds out by a rejected append where a follower's log ends. Both may log that.
@@ -33,41 +34,49 @@ function isRoutine(condition: Condition, course: Course): boolean {
     const isOnce = countIn(telling) <= 2 && telling.every(({ sign }) => sign.basis === "symptom");
     const isNew =
       leaders.length > 0 ||
-      course.history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
+      lookup.history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
     return until - from < NOTICE_MS || (isOnce && isNew);
   }
   if (KINDS[kind].ends === "quiet" && basis !== "stated") {
-    const hasPassed = course.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
+    const hasPassed = lookup.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
     const isFew = telling.length < SUGGESTIONS && leaders.length > 0 && hasPassed;
-    return isFew || lastAt - course.last("start", lastAt) < NOTICE_MS;
+    // A failing link delays heartbeats too, and is the stronger evidence.
+    const isEffect = ({ sign, at }: BlamedSign): boolean =>
+      sign.detail === "heartbeat" &&
+      during(lookup.history.links, at - NOTICE_MS, at + NOTICE_MS).length > 0;
+    return (
+      isFew ||
+      (leaders.length > 0 && telling.every(isEffect)) ||
+      lastAt - lookup.last("start", lastAt) < NOTICE_MS
+    );
   }
   if (kind === "not-a-member") {
     // Members that start, stop or catch up don't know each other for a moment.
-    if (lines.every(({ isTurned }) => isTurned) || course.statusAt(member, from)?.isLearner)
+    if (lines.every(({ isTurned }) => isTurned) || lookup.statusAt(member, from)?.isLearner)
       return true;
-    if (lastAt - from < NOTICE_MS / 2 && course.isWithLeader(member, Math.min(until, course.end)))
+    if (lastAt - from < NOTICE_MS / 2 && lookup.isWithLeader(member, Math.min(until, lookup.end)))
       return true;
   }
   // A certificate may have been rejected since long before the log begins.
   if (kind === "certificate" && condition.began.earliest === -Infinity) return false;
   if (KINDS[kind].fault !== undefined) return until <= from + NOTICE_MS;
   const isEarly = (at: number): boolean =>
-    at <= Math.max(from, course.last("start", at)) + NOTICE_MS;
+    at <= Math.max(from, lookup.last("start", at)) + NOTICE_MS;
   return (
     KINDS[kind].mayPass === true && isEarly(until) && lines.every((line) => isEarly(line.lastAt))
   );
 }
 
 /** The others have removed it, and it has exited for good. */
-function hasLeftAsTold({ member, from, lastAt, lines }: Condition, course: Course): boolean {
-  const { events, coverage } = course.history;
+function hasLeftAsTold({ member, from, lastAt, lines }: Condition, lookup: Lookup): boolean {
+  const { events, coverage } = lookup.history;
   const removal = events.findLast(
     (each) => each.type === "removed" && each.member.name === member && each.at < from + NOTICE_MS,
   );
   return (
     removal !== undefined &&
-    Math.max(lastAt, course.endOf(member ?? "")) < removal.at + NOTICE_MS &&
-    course.next(`start ${member}`, removal.at) > lastAt &&
+    Math.max(lastAt, lookup.endOf(member ?? "")) < removal.at + NOTICE_MS &&
+    lookup.next(`start ${member}`, removal.at) > lastAt &&
     lines.every(({ sign }) => sign.detail !== "unaware") &&
     [...coverage.keys()].some((name) => name !== member)
   );
@@ -77,14 +86,14 @@ function hasLeftAsTold({ member, from, lastAt, lines }: Condition, course: Cours
  * A member that catches up applies old alarms. It clears them faster than anybody could, and one
  * that has cleared them before says nothing.
  */
-function isReplayed({ kind, from, until, lines }: Condition, course: Course): boolean {
-  const { habits, coverage } = course.history;
+function isReplayed({ kind, from, until, lines }: Condition, lookup: Lookup): boolean {
+  const { habits, coverage } = lookup.history;
   if (!habits.sharesAlarms || (kind !== "quota" && lines[0].sign.detail !== "alarm")) return false;
   const isSilent = (name: string): boolean =>
     lines.every(({ by }) => by !== name) &&
-    course.isWithLeader(name, from) &&
+    lookup.isWithLeader(name, from) &&
     silenceTells(coverage.get(name), from, from + CLOCK_ERROR_MS);
-  return course
+  return lookup
     .signs(kind)
     .some(
       ({ sign, by, at }) =>
@@ -92,7 +101,7 @@ function isReplayed({ kind, from, until, lines }: Condition, course: Course): bo
     );
 }
 
-function findingOf(condition: Condition, course: Course): Finding {
+function findingOf(condition: Condition, lookup: Lookup): Finding {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");
@@ -109,18 +118,18 @@ function findingOf(condition: Condition, course: Course): Finding {
     .filter(
       ({ at }, index, all) =>
         at - (all[index - 1]?.at ?? -Infinity) > EXIT_MS ||
-        course.last(`start ${member}`, at) > (all[index - 1]?.at ?? 0),
+        lookup.last(`start ${member}`, at) > (all[index - 1]?.at ?? 0),
     );
   const isDistrust = kind === "certificate" && lines.every(({ isTurned }) => isTurned);
-  const measured: readonly Claim[] = stated.length > 0 ? stated : lines;
-  const dropped = kind === "forced-cluster" ? droppedBy(lines[0], course) : [];
+  const measured: readonly BlamedSign[] = stated.length > 0 ? stated : lines;
+  const dropped = kind === "forced-cluster" ? droppedBy(lines[0], lookup) : [];
   const isAlarm = detail === "alarm";
   // Those whom a lone member rejects may get on well with each other, and a sole voter needs nobody.
   const mayWork =
     KINDS[kind].fault !== undefined &&
-    (course.reigns.length === 0
-      ? course.endOf(member ?? "") === -Infinity && mayOutvote(course)
-      : course.history.members.length === 1 && crashes.length === 0);
+    (lookup.reigns.length === 0
+      ? lookup.endOf(member ?? "") === -Infinity && mayOutvote(lookup)
+      : lookup.history.members.length === 1 && crashes.length === 0);
   return {
     kind,
     members: member === undefined ? [] : [member],
@@ -140,17 +149,17 @@ function findingOf(condition: Condition, course: Course): Finding {
     forMs: measured.reduce((most, { sign }) => Math.max(most, sign.forMs ?? 0), 0) || undefined,
     isFatal: crashes.length > 0,
     crashedAt: crashes[0]?.at,
-    wasLeader: member !== undefined && course.leads(member, lines[0].at - 1),
+    wasLeader: member !== undefined && lookup.leads(member, lines[0].at - 1),
     // A hint is too little to count a voter out.
     effect: isAlarm ? "no-writes" : basis === "hinted" || mayWork ? "risk" : undefined,
-    evidence: evidenceOf(lines, course),
+    evidence: evidenceOf(lines, lookup),
     links: linksOf(condition),
   };
 }
 
 /** The members that the forced one had before, and has no more. */
-function droppedBy({ by, at }: Claim, course: Course): readonly string[] {
-  const { facts, members } = course.history;
+function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
+  const { facts, members } = lookup.history;
   const list = facts.findLast(
     (each) =>
       each.owner.name === by &&
@@ -160,7 +169,7 @@ function droppedBy({ by, at }: Claim, course: Course): readonly string[] {
   )?.fact;
   const kept = list?.type === "members" ? list.names : undefined;
   return members.flatMap(({ name, names }) => {
-    const wasMember = name !== by && course.statusAt(name, at - 1)?.life !== "absent";
+    const wasMember = name !== by && lookup.statusAt(name, at - 1)?.life !== "absent";
     return wasMember && kept?.some((each) => names.includes(each)) === false ? name : [];
   });
 }

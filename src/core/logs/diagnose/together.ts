@@ -4,7 +4,7 @@ import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import { isSilent, lastEnd, overlapping } from "../history/links.ts";
-import type { Course } from "./course.ts";
+import type { Lookup } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
 
 /** So many short cuts are no accident. */
@@ -17,26 +17,26 @@ type Joined = readonly [whole: Finding, parts: readonly Finding[]];
  * Rule 12: links that fail together are one problem, and so is a cut that keeps coming back. What
  * only fits the trouble, and began with it, is no cause beside it. `partitionsIn` finds the sides.
  */
-export function together(findings: readonly Finding[], course: Course): readonly Finding[] {
+export function together(findings: readonly Finding[], lookup: Lookup): readonly Finding[] {
   return [lostEverybody, repeatedCuts].reduce((all, join) => {
-    const joined = join(all, course);
+    const joined = join(all, lookup);
     const replaced = new Set(joined.flatMap(([, parts]) => parts));
     return [...all.filter((each) => !replaced.has(each)), ...joined.map(([whole]) => whole)];
   }, findings);
 }
 
 /** A member that had a leader hears from nobody, and no other log says who is at fault. */
-function lostEverybody(findings: readonly Finding[], course: Course): readonly Joined[] {
+function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly Joined[] {
   const unconfirmed = findings.filter(
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
       others.length === 1 &&
       peer !== undefined &&
-      course.endOf(peer) === -Infinity &&
+      lookup.endOf(peer) === -Infinity &&
       (kind === "slow-network"
         ? detail === "unanswered"
         : kind === "unreachable" &&
           links.some(({ fault }) => isSilent({ fault })) &&
-          [RETRY_MS, NOTICE_MS, 1].some((ms) => course.reignAt(from - ms) !== undefined)),
+          [RETRY_MS, NOTICE_MS, 1].some((ms) => lookup.reignAt(from - ms) !== undefined)),
   );
   return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
     overlapping(own.map((part) => ({ from: part.from, until: part.from + NOTICE_MS / 2, part })))
@@ -48,9 +48,9 @@ function lostEverybody(findings: readonly Finding[], course: Course): readonly J
         const isLeft = ({ name }: { readonly name: string }): boolean =>
           name !== member &&
           !lost.has(name) &&
-          course.statusAt(name, first.from)?.life !== "absent";
+          lookup.statusAt(name, first.from)?.life !== "absent";
         const ends = parts.flatMap(({ until }) => until ?? []);
-        if (course.history.members.some(isLeft) || ends.length % parts.length > 0) return [];
+        if (lookup.history.members.some(isLeft) || ends.length % parts.length > 0) return [];
         const whole: Finding = {
           ...first,
           kind: "unreachable",
@@ -68,17 +68,17 @@ function lostEverybody(findings: readonly Finding[], course: Course): readonly J
   );
 }
 
-function repeatedCuts(findings: readonly Finding[], course: Course): readonly Joined[] {
+function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Joined[] {
   const sorted = findings.toSorted((a, b) => a.from - b.from);
   const isSymptom = ({ kind, confidence, detail }: Finding): boolean =>
     kind === "unreachable"
       ? detail !== "stopped" && detail !== "shutdown"
       : kind === "slow-network" || (kind === "slow-disk" && confidence === "probable");
-  const cuts = course.history.events.flatMap(({ type, member: { name }, at, until = Infinity }) => {
+  const cuts = lookup.history.events.flatMap(({ type, member: { name }, at, until = Infinity }) => {
     if (type !== "lost-contact" || until - at > REPEAT_MS) return [];
     // The others went on without it, and nothing else was wrong with it or with their leader.
     const leader = [at, until - 1]
-      .map((time) => course.reignAt(time)?.leader.name ?? name)
+      .map((time) => lookup.reignAt(time)?.leader.name ?? name)
       .find((each) => each !== name);
     const explains = (each: Finding): boolean =>
       !isSymptom(each) && each.members.some((one) => one === name || one === leader);
@@ -103,13 +103,13 @@ function repeatedCuts(findings: readonly Finding[], course: Course): readonly Jo
     );
     const [complaints = [], requests = []] = (["unreachable", "no-majority"] as const).map(
       (kind) => {
-        const all = course.signs(kind);
+        const all = lookup.signs(kind);
         return all
           .slice(firstFrom(all, from), firstFrom(all, until))
           .filter(({ by, peer = by }) => members.includes(by) || members.includes(peer));
       },
     );
-    const quoted = evidenceOf(complaints.length > 0 ? complaints : requests, course);
+    const quoted = evidenceOf(complaints.length > 0 ? complaints : requests, lookup);
     const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
     // It is over once the next cut is well overdue.
     const overdue = until + Math.min(QUIET_MS, (3 * (until - from)) / times.length);
@@ -119,7 +119,7 @@ function repeatedCuts(findings: readonly Finding[], course: Course): readonly Jo
       members,
       from,
       began: changeBy(from),
-      until: course.now > overdue ? until : undefined,
+      until: lookup.now > overdue ? until : undefined,
       times,
       count: times.length,
       confidence: "probable",

@@ -4,7 +4,7 @@ import { type Finding, changeBetween, changeBy } from "../../diagnosis/index.ts"
 import type { FailingLink } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
-import { type Course, mayOutvote, unlessLasting } from "./course.ts";
+import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
 import { isProbable } from "../read/signs/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
@@ -12,19 +12,19 @@ import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import { type Absence, blamedFor } from "./failing-links.ts";
 import { partitionsIn } from "./partitions.ts";
 
-export function findUnreachable(course: Course): readonly Finding[] {
-  const partitions = partitionsIn(course);
+export function findUnreachable(lookup: Lookup): readonly Finding[] {
+  const partitions = partitionsIn(lookup);
   const across = new Set(partitions.flatMap(({ absences }) => absences.map(({ link }) => link)));
-  const rest = course.history.links.filter((link) => !across.has(link));
-  const all = [...downtimes(course), ...blamedFor(rest, course)];
+  const rest = lookup.history.links.filter((link) => !across.has(link));
+  const all = [...downtimes(lookup), ...blamedFor(rest, lookup)];
   const single = [
     ...groupBy(all, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values(),
   ]
     .flatMap(overlapping)
     .flatMap(splitAtDowntime)
-    .flatMap((episode) => findingOf(episode, course));
+    .flatMap((episode) => findingOf(episode, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
-    findingOf(absences, course).map((finding): Finding => {
+    findingOf(absences, lookup).map((finding): Finding => {
       const [members, others = []] = [sides.slice(0, -1).flat(), sides.at(-1)];
       const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
       return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
@@ -33,23 +33,23 @@ export function findUnreachable(course: Course): readonly Finding[] {
   return [...single, ...split];
 }
 
-function downtimes(course: Course): readonly Absence[] {
-  const farewells = [...course.signs("sealed"), ...course.signs("unreachable")]
+function downtimes(lookup: Lookup): readonly Absence[] {
+  const farewells = [...lookup.signs("sealed"), ...lookup.signs("unreachable")]
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
-  return course.history.members.flatMap(({ name: member }) => {
+  return lookup.history.members.flatMap(({ name: member }) => {
     const own = farewells.filter(({ by }) => by === member);
-    return course.downtimesOf(member).flatMap(({ at: from, until, how }) => {
-      if (from > course.end) return [];
+    return lookup.downtimesOf(member).flatMap(({ at: from, until, how }) => {
+      if (from > lookup.end) return [];
       const sign = own[firstFrom(own, from - CLOCK_ERROR_MS)];
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
       // A server that is leaving may still win an election.
       const isLeaving =
-        how === "shutdown" && course.end < from + NOTICE_MS && course.leads(member, until);
+        how === "shutdown" && lookup.end < from + NOTICE_MS && lookup.leads(member, until);
       return {
         member,
         from,
-        until: isLeaving ? course.next(`start ${member}`, from) : until,
+        until: isLeaving ? lookup.next(`start ${member}`, from) : until,
         signs,
         how,
       };
@@ -75,7 +75,7 @@ function splitAtDowntime(absences: readonly Absence[]): readonly (readonly Absen
   return [part(-Infinity, at), part(at, Infinity)];
 }
 
-function findingOf(absences: readonly Absence[], course: Course): readonly Finding[] {
+function findingOf(absences: readonly Absence[], lookup: Lookup): readonly Finding[] {
   const { member = "", from = 0 } = absences[0] ?? {};
   const until = lastEnd(absences);
   const current = absences.filter((absence) => until < Infinity || absence.until === until);
@@ -84,16 +84,16 @@ function findingOf(absences: readonly Absence[], course: Course): readonly Findi
     until < Infinity ? downs.toSorted((a, b) => a.until - a.from - (b.until - b.from)) : downs
   ).at(-1)?.how;
   // One that is down from the moment it is added has not stopped: it has yet to start.
-  const isNew = how === undefined || course.statusAt(member, from - 1)?.life === "absent";
-  const addedAt = isNew ? additionOf(member, from, course) : undefined;
+  const isNew = how === undefined || lookup.statusAt(member, from - 1)?.life === "absent";
+  const addedAt = isNew ? additionOf(member, from, lookup) : undefined;
   const isFirstStart =
-    course.last(`writes ${member}`, from) === -Infinity ||
+    lookup.last(`writes ${member}`, from) === -Infinity ||
     (how === "sealed" &&
-      course.last(`heard ${member}`, from) <= course.last(`start ${member}`, from));
-  const since = addedAt ?? Math.max(from, isFirstStart ? course.last("start", until) : from);
+      lookup.last(`heard ${member}`, from) <= lookup.last(`start ${member}`, from));
+  const since = addedAt ?? Math.max(from, isFirstStart ? lookup.last("start", until) : from);
   // If no line shows the time before, only the end of it may be in the logs.
   const isTail =
-    course.reignsBefore(until).length === 0 && course.last("start", until) === -Infinity;
+    lookup.reignsBefore(until).length === 0 && lookup.last("start", until) === -Infinity;
   const settled = since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
   if (until <= (how === "stopped" && addedAt === undefined ? from + CLOCK_ERROR_MS : settled))
     return [];
@@ -105,7 +105,7 @@ function findingOf(absences: readonly Absence[], course: Course): readonly Findi
   const isSeen = absences.some(
     ({ link }) => link !== undefined && Math.abs(link.began.earliest - from) < CLOCK_ERROR_MS,
   );
-  const unsure = course.history.isInconclusive ? changeBetween(from, until) : undefined;
+  const unsure = lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
   const last = absences.findLast(({ link }) => link?.until === until)?.link;
   const finding: Finding = {
     kind: how === "sealed" ? "sealed" : "unreachable",
@@ -122,67 +122,67 @@ function findingOf(absences: readonly Absence[], course: Course): readonly Findi
         : "proven",
     detail: how ?? (told === undefined ? "cut off" : (told.sign.fault ?? told.sign.detail)),
     address: own.findLast(({ sign }) => sign.address)?.sign.address,
-    hasLeft: until < Infinity && course.statusAt(member, until)?.life === "absent",
-    forMs: until === Infinity ? silenceOf(member, from, course) : undefined,
-    wasLeader: course.leads(member, from - CLOCK_ERROR_MS),
+    hasLeft: until < Infinity && lookup.statusAt(member, until)?.life === "absent",
+    forMs: until === Infinity ? silenceOf(member, from, lookup) : undefined,
+    wasLeader: lookup.leads(member, from - CLOCK_ERROR_MS),
     effect:
-      how !== undefined || losesVote({ member, from, until, signs }, others, course)
+      how !== undefined || losesVote({ member, from, until, signs }, others, lookup)
         ? "no-vote"
         : "risk",
-    evidence: evidenceOf(signs, course),
-    links: current.flatMap((absence) => linkOf(absence, course)),
+    evidence: evidenceOf(signs, lookup),
+    links: current.flatMap((absence) => linkOf(absence, lookup)),
   };
-  return [addedAt === undefined ? finding : notJoined(finding, addedAt, course)];
+  return [addedAt === undefined ? finding : notJoined(finding, addedAt, lookup)];
 }
 
 /** A leader may say for how long it has had no answer. */
-function silenceOf(member: string, from: number, course: Course): number | undefined {
+function silenceOf(member: string, from: number, lookup: Lookup): number | undefined {
   const tells = ({ sign, at }: TimedSign): boolean =>
     sign.kind === "unreachable" && sign.amount !== undefined && at >= from;
-  return course.signsAbout(member).findLast(tells)?.sign.amount;
+  return lookup.signsAbout(member).findLast(tells)?.sign.amount;
 }
 
 /** Whether a member that may be running is out of reach for the cluster, not just for `others`. */
 function losesVote(
   { member, from, until, signs }: Absence,
   others: readonly string[],
-  course: Course,
+  lookup: Lookup,
 ): boolean {
-  const late = course.lastMoment(until);
-  const leader = course.reignAt(late)?.leader.name;
+  const late = lookup.lastMoment(until);
+  const leader = lookup.reignAt(late)?.leader.name;
   // Running members replace a closed connection at once, and a lone witness may be the one cut off.
   const mayPass =
     (leader === undefined && others.length === 1) ||
-    (course.history.habits.paceMs === undefined &&
+    (lookup.history.habits.paceMs === undefined &&
       signs.every(({ sign }) => (sign.fault ?? "closed") === "closed"));
   if (mayPass && late - from < NOTICE_MS / 2) return false;
   if (leader !== undefined) return others.includes(leader);
   // Logs that were copied earlier end like those of hosts that have died.
   const since = signs.some(({ sign }) => sign.fault === "refused") ? -Infinity : from;
-  return course.endOf(member) > since || !mayOutvote(course, since);
+  return lookup.endOf(member) > since || !mayOutvote(lookup, since);
 }
 
 /** When it was added, if nobody has heard from it between then and `from`. */
-function additionOf(member: string, from: number, course: Course): number | undefined {
-  const added = course.history.events.find(
+function additionOf(member: string, from: number, lookup: Lookup): number | undefined {
+  const added = lookup.history.events.find(
     ({ type, member: { name }, at }) =>
       type === "added" && name === member && Math.abs(from - at) <= REPEAT_MS,
   );
-  return added && course.next(`heard ${member}`, added.at) > from ? added.at : undefined;
+  return added && lookup.next(`heard ${member}`, added.at) > from ? added.at : undefined;
 }
 
-function notJoined(finding: Finding, from: number, course: Course): Finding {
-  const lines = course
+function notJoined(finding: Finding, from: number, lookup: Lookup): Finding {
+  const lines = lookup
     .signs("added")
     .filter(({ peer, at }) => peer === finding.members[0] && at >= from - CLOCK_ERROR_MS);
-  const evidence = [...evidenceOf(lines.slice(0, 1), course), ...finding.evidence];
+  const evidence = [...evidenceOf(lines.slice(0, 1), lookup), ...finding.evidence];
   return { ...finding, kind: "not-joined", detail: "added", from, began: undefined, evidence };
 }
 
 /** Only what a running member reports. */
-function linkOf({ link, signs, until }: Absence, course: Course): readonly FailingLink[] {
+function linkOf({ link, signs, until }: Absence, lookup: Lookup): readonly FailingLink[] {
   if (link === undefined || signs.every(({ sign }) => isProbable(sign))) return [];
-  const late = course.lastMoment(until);
-  if (course.statusAt(link.by, late)?.life === "down") return [];
+  const late = lookup.lastMoment(until);
+  if (lookup.statusAt(link.by, late)?.life === "down") return [];
   return [{ from: link.by, to: link.peer, ...(link.fault && { fault: link.fault }) }];
 }

@@ -111,7 +111,7 @@ function between(facts: readonly TimedFact[], from: number, to: number): readonl
 }
 
 /**
- * Questions follow the course of time, so a search begins where the last one ended. Lists are told
+ * Questions follow the lookup of time, so a search begins where the last one ended. Lists are told
  * apart by their lengths; a wrong guess only costs time.
  */
 const lastFound = new Int32Array(1_021);

@@ -23,13 +23,14 @@ import { signsBeside } from "../place/timed-signs.ts";
 import { lackIn } from "../read/unread-lines.ts";
 import { coverageOf } from "../place/coverage.ts";
 import { conditionsIn } from "./conditions/conditions.ts";
-import { Course } from "../diagnose/course.ts";
+import { Lookup } from "./lookup.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
 import { attemptsOf } from "./attempts.ts";
 
 /** A history whose elections have no reasons yet, and what it takes to cite lines for them. */
 export interface IndexedHistory extends Pick<LogEvidence, "members" | "isTimeGuessed"> {
   readonly history: LogHistory;
+  readonly lookup: Lookup;
   readonly index: FactIndex;
 }
 
@@ -58,6 +59,7 @@ export function plainHistory(history: LogHistory): LogHistory {
 export function historyIn(
   evidence: LogEvidence,
   logs: ReadLogs,
+  now = 0,
   unfetchedFiles: ReadonlySet<string> = new Set(),
 ): IndexedHistory {
   const { members, clocks, isTimeGuessed, unowned } = evidence;
@@ -74,7 +76,7 @@ export function historyIn(
   );
   const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
   const lack = isFiltered ? "filtered" : logs.isOrderAssumed ? "order" : undefined;
-  const covered = coverageOf(evidence, ends, logs, (of) =>
+  const covered = coverageOf(evidence, facts, ends, logs, (of) =>
     unfetched.has(of) ? "unfetched" : lack,
   );
   const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
@@ -110,18 +112,20 @@ export function historyIn(
     missing,
     conditions: [],
     links: [],
+    diagnosis: { problems: [], lastSigns: [] },
   };
   const doubt = isFiltered ? doubtOfComplaints(logs.signs) : doubtOfHealth(history, logs);
-  const whole = withFaults({ ...history, caveat: caveat ?? doubt }, { index, lives, voters });
-  return { history: whole, index, members, isTimeGuessed };
+  const lookup = addFaults({ ...history, caveat: caveat ?? doubt }, now, { index, lives, voters });
+  return { history: lookup.history, lookup, index, members, isTimeGuessed };
 }
 
 /** How long a fault lasted depends on who led and who ran. */
-function withFaults(rest: LogHistory, sources: CutSources): LogHistory {
-  const course = new Course(rest, 0);
-  const history = { ...rest, conditions: conditionsIn(course), links: linksIn(course) };
+function addFaults(history: LogHistory, now: number, sources: CutSources): Lookup {
+  const lookup = new Lookup(history, now);
+  Object.assign(history, { conditions: conditionsIn(lookup), links: linksIn(lookup) });
   const events = [...history.events, ...cutsIn(history, sources)];
-  return { ...history, events: events.toSorted((a, b) => a.at - b.at) };
+  Object.assign(history, { events: events.toSorted((a, b) => a.at - b.at) });
+  return lookup;
 }
 
 type AsSet = Exclude<keyof LogEvidence & keyof LogHistory, "members" | "facts" | "signs">;

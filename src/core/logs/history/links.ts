@@ -4,14 +4,13 @@ import { type When, changeBetween, changeBy } from "../../diagnosis/index.ts";
 import type { LinkFault } from "../../stream/protocol/index.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/signs/sign.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, RETRY_MS } from "../read/times.ts";
-import { stretchAt } from "../place/coverage.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, QUIET_MS } from "../read/times.ts";
 import { hostOf } from "../place/members/addresses.ts";
-import type { Course } from "../diagnose/course.ts";
-import type { CourseEvent } from "../diagnose/course-events.ts";
+import { type Lookup, type Happening } from "./lookup.ts";
 import { firstFrom } from "./fact-index.ts";
 import { NOTICED_MS } from "./lives.ts";
 import type { MemberEvent, TimedSign } from "./log-history.ts";
+import { silenceTells } from "../place/coverage.ts";
 
 export interface Period {
   readonly from: number;
@@ -82,26 +81,26 @@ export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly 
 }
 
 /** In the order of time. */
-export function linksIn(course: Course): readonly Link[] {
-  const removals = course.signs("removed").filter(({ peer }) => peer === undefined);
+export function linksIn(lookup: Lookup): readonly Link[] {
+  const removals = lookup.signs("removed").filter(({ peer }) => peer === undefined);
   const removedAt = new Map(removals.map(({ by, at }) => [by, at]));
-  const closings = course.signs("unreachable").filter(({ sign }) => sign.detail === "closes");
+  const closings = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "closes");
   const isOwnClosing = ({ by, peer, at }: TimedSign): boolean =>
     closings
       .slice(firstFrom(closings, at - CLOCK_ERROR_MS), firstFrom(closings, at + CLOCK_ERROR_MS))
       .some((closing) => closing.by === by && closing.peer === peer);
   // A member that shuts down, or was removed, loses all its connections.
-  const complaints = course
+  const complaints = lookup
     .signs("unreachable")
-    .filter(({ peer, by, at }) => peer !== undefined && course.statusAt(by, at)?.life !== "down")
+    .filter(({ peer, by, at }) => peer !== undefined && lookup.statusAt(by, at)?.life !== "down")
     .filter(({ by, at }) => Math.abs(at - (removedAt.get(by) ?? Infinity)) > CLOCK_ERROR_MS)
-    .filter(({ sign, by, at }) => !isProbable(sign) || course.statusAt(by, at)?.life !== "absent")
-    .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, course))
+    .filter(({ sign, by, at }) => !isProbable(sign) || lookup.statusAt(by, at)?.life !== "absent")
+    .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, lookup))
     // A writer that has lost its leader too says nothing of who is cut off.
-    .filter(({ sign, by, at }) => sign.detail !== "disrupts" || !course.isAlone(by, at))
+    .filter(({ sign, by, at }) => sign.detail !== "disrupts" || !lookup.isAlone(by, at))
     .filter(
       ({ sign, peer, by, lastAt }) =>
-        !sign.lags || lastAt - course.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
+        !sign.lags || lastAt - lookup.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
     );
   const links = groupBy(complaints, (each) => `${each.by}\n${each.peer}\n${isAnswer(each)}`);
   const found = [...links.values()].flatMap((all) => {
@@ -112,9 +111,9 @@ export function linksIn(course: Course): readonly Link[] {
     let first = 0;
     for (const [index, sign] of all.entries()) {
       const answer = answers[firstFrom(answers, sign.lastAt)];
-      const until = Math.min(linkMended(sign, peer, course), answer?.at ?? Infinity);
+      const until = Math.min(linkMended(sign, peer, lookup), answer?.at ?? Infinity);
       if (until > (all[index + 1]?.at ?? Infinity)) continue;
-      own.push(linkOf(all[first] ?? sign, all.slice(first, index + 1), until, course));
+      own.push(linkOf(all[first] ?? sign, all.slice(first, index + 1), until, lookup));
       first = index + 1;
     }
     return own;
@@ -126,18 +125,18 @@ function linkOf(
   first: TimedSign,
   signs: readonly TimedSign[],
   until: number,
-  course: Course,
+  lookup: Lookup,
 ): Link {
   const { by, peer = "" } = first;
-  const from = silentSince(first, course);
+  const from = silentSince(first, lookup);
   // A timeout, a refused call and a retry all come some time after the failure.
   // Where only a leader keeps calling, a candidate finds its old connection closed.
   const isEvent =
-    (course.system?.complainsEveryMs === undefined || !course.isAlone(by, from)) &&
+    (lookup.history.habits.complainsEveryMs === undefined || !lookup.isAlone(by, from)) &&
     first.sign.fault === "closed" &&
-    course.system?.retry?.test(saidOf(first)) !== true &&
-    !course.beginsAmid(by, from);
-  const isEndLogged = [course.history.facts, course.history.signs].some(
+    lookup.history.habits.retry?.test(saidOf(first)) !== true &&
+    !lookup.beginsAmid(by, from);
+  const isEndLogged = [lookup.history.facts, lookup.history.signs].some(
     (lines) => lines[firstFrom(lines, until)]?.at === until,
   );
   const began = changeBy(from, isEvent || isAnswer(first));
@@ -148,20 +147,20 @@ function linkOf(
 }
 
 /** Calls that were waiting for their turn still fail after their peer was removed. */
-function isLateRetry({ peer = "", at }: TimedSign, course: Course): boolean {
+function isLateRetry({ peer = "", at }: TimedSign, lookup: Lookup): boolean {
   const isRemoval = ({ type, member, at: removedAt }: MemberEvent): boolean =>
     type === "removed" && member.name === peer && removedAt <= at && at - removedAt < RETRY_MS;
-  return course.statusAt(peer, at)?.life === "absent" && course.history.events.some(isRemoval);
+  return lookup.statusAt(peer, at)?.life === "absent" && lookup.history.events.some(isRemoval);
 }
 
 /**
  * A timeout is logged late. The leader may have said before that replies are overdue, or the
  * follower that it has lost its leader.
  */
-function silentSince({ sign, at, by, peer }: TimedSign, course: Course): number {
+function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number {
   if (sign.fault !== "timed out") return at;
-  const slow = course.signs("slow-network");
-  const since = Math.max(at - NOTICED_MS, course.last(`hears ${by} ${peer}`, at));
+  const slow = lookup.signs("slow-network");
+  const since = Math.max(at - NOTICED_MS, lookup.last(`hears ${by} ${peer}`, at));
   const before = slow.slice(firstFrom(slow, since), firstFrom(slow, at));
   const waits = before.filter((each) => each.by === by && each.peer === peer);
   // Where the wait is shorter than the one before, the peer has answered in between.
@@ -169,69 +168,70 @@ function silentSince({ sign, at, by, peer }: TimedSign, course: Course): number 
     (each, index) => (each.sign.amount ?? 0) < (waits[index - 1]?.sign.amount ?? 0),
   );
   const overdue = (renewed ?? waits[0])?.at ?? at;
-  const reign = course.reignsBefore(at).findLast(({ leader }) => leader.name === peer);
+  const reign = lookup.reignsBefore(at).findLast(({ leader }) => leader.name === peer);
   if (reign === undefined) return overdue;
   const led = Math.min(at, reign.until ?? at);
   const together = Math.max(
-    course.last(`joins ${by}`, led),
-    course.last(`hears ${by} ${peer}`, at),
+    lookup.last(`joins ${by}`, led),
+    lookup.last(`hears ${by} ${peer}`, at),
   );
-  const alone = course.next(
+  const alone = lookup.next(
     `alone ${by}`,
-    Math.max(together, reign.from, course.last(`start ${peer}`, at), at - RETRY_MS),
+    Math.max(together, reign.from, lookup.last(`start ${peer}`, at), at - RETRY_MS),
   );
   return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
 }
 
 /** When the link works again after this complaint, or stops mattering. */
-function linkMended(complaint: TimedSign, peer: string, course: Course): number {
+function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number {
   const { by, lastAt, sign } = complaint;
-  const next = (event: CourseEvent): number => course.next(event, lastAt);
+  const next = (event: Happening): number => lookup.next(event, lastAt);
   // The requests of a member that disrupts are the trouble, not its end.
-  const isAsking = sign.detail === "disrupts" && course.endOf(peer) === -Infinity;
-  const quiet = course.endOf(by) > lastAt + RETRY_MS ? lastAt + NOTICE_MS : Infinity;
+  const isAsking = sign.detail === "disrupts" && lookup.endOf(peer) === -Infinity;
+  const quiet = lookup.endOf(by) > lastAt + RETRY_MS ? lastAt + NOTICE_MS : Infinity;
   if (isAsking) return Math.min(next(`joins ${by}`), quiet);
   const ends = [
-    course.nextAfterLine(`hears ${by} ${peer}`, complaint),
+    lookup.nextAfterLine(`hears ${by} ${peer}`, complaint),
     next(`hears ${peer} ${by}`),
   ];
-  if (course.isMember(peer))
-    ends.push(course.nextAbsence(peer, lastAt), course.nextAbsence(by, lastAt));
+  if (lookup.isMember(peer))
+    ends.push(lookup.nextAbsence(peer, lastAt), lookup.nextAbsence(by, lastAt));
   // Nothing ties a host's name to the address that it resolves to.
   else
     ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));
   // Once the witness is gone, the word of the others counts.
-  const gone = Math.min(next(`start ${by}`), course.endOf(by));
-  ends.push(course.next(`heard ${peer}`, Math.max(gone, lastAt)), next(`joins ${peer}`));
+  const gone = Math.min(next(`start ${by}`), lookup.endOf(by));
+  ends.push(lookup.next(`heard ${peer}`, Math.max(gone, lastAt)), next(`joins ${peer}`));
   // A port that was closed says nothing of a process that logs later.
-  if (sign.fault === "refused") ends.push(course.next(`writes ${peer}`, Math.max(gone, lastAt)));
+  if (sign.fault === "refused") ends.push(lookup.next(`writes ${peer}`, Math.max(gone, lastAt)));
   // The witness is back with a leader, and would complain again of a peer that still runs.
   const back = next(`joins ${by}`);
-  if (course.next(`writes ${peer}`, back) < course.next(`start ${peer}`, lastAt)) ends.push(back);
+  if (lookup.next(`writes ${peer}`, back) < lookup.next(`start ${peer}`, lastAt)) ends.push(back);
   // No warning says that a peer is back, but it has logged since, and nobody misses it any more.
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
-  if (course.history.isInconclusive && wasGone && course.endOf(peer) > lastAt + NOTICE_MS)
+  if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS)
     ends.push(lastAt + NOTICE_MS);
-  const { complainsEveryMs } = course.system ?? {};
+  const { complainsEveryMs } = lookup.history.habits;
   if (complainsEveryMs !== undefined) {
     // Only a leader or a candidate connects to the others, and its last calls may fail late.
     const isActive =
-      course.last(`follower ${by}`, lastAt) <=
-      Math.max(course.last(`alone ${by}`, lastAt), course.last(`joins ${by}`, lastAt));
+      lookup.last(`follower ${by}`, lastAt) <=
+      Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
     ends.push((isActive ? next(`follower ${by}`) : lastAt) + NOTICE_MS);
-    if (!course.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
+    if (!lookup.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
     // The leader may take long to say that it replicates again, but the port is open.
     if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
-    // Where no line shows a leader, a log that has ended doesn't say that the link works again.
-    const quietUntil = course.reigns.length === 0 ? course.endOf(by) : course.end;
-    // Without a start or a leader, a pause between complaints may be lines that were left out.
-    const isWhole =
-      course.reigns.length > 0 ||
-      stretchAt(course.history.coverage.get(by), lastAt)?.beginsWithStart;
-    const lastSign = Math.max(lastAt, course.history.signs.at(-1)?.lastAt ?? 0);
-    if (quietUntil > (isWhole ? lastAt + complainsEveryMs : lastSign + QUIET_MS))
+    // Without a leader or a start, a pause between complaints may be lines that were left out.
+    const { coverage, signs } = lookup.history;
+    const isWhole = lookup.last("start", lastAt) > -Infinity;
+    const due = isWhole ? lastAt + complainsEveryMs : (signs.at(-1)?.lastAt ?? lastAt) + QUIET_MS;
+    if (
+      lookup.reigns.length > 0
+        ? lookup.end > lastAt + complainsEveryMs
+        : silenceTells(coverage.get(by), lastAt, due)
+    )
       ends.push(Math.min(next(`start ${peer}`), lastAt + complainsEveryMs));
   }
   const until = Math.min(...ends);
-  return until > course.end ? Infinity : until;
+  return until > lookup.end ? Infinity : until;
 }

@@ -16,6 +16,7 @@ import type { LeaderlessView } from "./views.ts";
 import type { Condition } from "./conditions/conditions.ts";
 import type { NamedLeader } from "./named-leaders.ts";
 import type { Attempt } from "./attempts.ts";
+import type { LastSign, Problem } from "../../stream/protocol/index.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -160,7 +161,16 @@ export interface LogElection extends Reason {
   readonly winner?: LogMember;
 }
 
+export interface LogDiagnosis {
+  /** In the order of an answer. Members go by their names. */
+  readonly problems: readonly Problem[];
+  /** Of every member that has given one. */
+  readonly lastSigns: readonly LastSign[];
+}
+
 export interface LogHistory {
+  /** Empty until `analyse` has run the later stages. */
+  readonly diagnosis: LogDiagnosis;
   readonly habits: LogEvidence["habits"];
   readonly members: readonly LogMember[];
   readonly clocks: Clocks;

@@ -10,16 +10,15 @@ import type {
   Origin,
   Problem,
 } from "../../stream/protocol/index.ts";
-import { analyse, hasRoles } from "../analyse.ts";
+import { analyse, hasRoles, diagnosed } from "../analyse.ts";
 import { explanationsOf } from "../recording/explanations.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { logEvidenceOf } from "../place/log-evidence.ts";
-import { withReasons } from "../diagnose/elections/reasons.ts";
 import { historyIn } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { NOTICE_MS } from "../read/times.ts";
-import { diagnosisOf } from "../diagnose/diagnose.ts";
+import { diagnosisOf } from "../log-problems.ts";
 import { type TimedMessage, messagesOf } from "../recording/to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";
 
@@ -98,8 +97,8 @@ export class LiveHistory {
     // What can't be fetched is not known to be quiet.
     const now = unfetched?.size ? 0 : present;
     const whole = analyse(evidence, logs, now, unfetched);
-    const history = hasRoles(whole) ? whole : withReasons(historyIn(evidence, logs, unfetched));
-    const { problems: found = [], lastSigns = [] } = whole.facts[0] ? diagnosisOf(whole, now) : {};
+    const history = hasRoles(whole) ? whole : diagnosed(historyIn(evidence, logs, now, unfetched));
+    const { problems: found = [], lastSigns = [] } = whole.facts[0] ? diagnosisOf(whole) : {};
     [this.recent, this.drawn, this.lastSigns] = [whole, history, lastSigns];
     const problems = replaced(this.problems, found, isOpen);
     this.problems = problems.all;

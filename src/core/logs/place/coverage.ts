@@ -48,9 +48,10 @@ interface Written {
   readonly at: number;
 }
 
-/** By the names of the members that have a log. `ends`: the last line of each, of any kind. */
+/** By members' names. `tidied` has one fact for each start; `ends`, each one's last line. */
 export function coverageOf(
   { facts, clocks }: { readonly facts: readonly Written[]; readonly clocks: Clocks },
+  tidied: readonly Written[],
   ends: ReadonlyMap<LogMember, number>,
   { begins }: Pick<ReadLogs, "begins">,
   lackOf: (member: LogMember) => Coverage["lacks"],
@@ -65,25 +66,23 @@ export function coverageOf(
       ? Math.min(...member.files.map((file) => begins.get(file) ?? Infinity)) -
         (clocks.get(member)?.offsetMs ?? 0)
       : Infinity;
+  const byOwner = groupBy(tidied, ({ owner }) => owner);
   return new Map(
-    Array.from(
-      groupBy(facts, ({ owner }) => owner),
-      ([member, own]) => {
-        const stretches: Stretch[] = [];
-        let from = Math.min(own[0].at, beginOf(member));
-        let [to, beginsWithStart] = [from, false];
-        for (const { fact, at } of own) {
-          // A process logs a few lines before the one that announces its start.
-          if (fact.type === "started" && (beginsWithStart || at - from > NOTICE_MS / 2)) {
-            stretches.push({ from, to, beginsWithStart });
-            from = at;
-          }
-          beginsWithStart ||= fact.type === "started";
-          to = at;
+    Array.from(ends, ([member, end]) => {
+      const stretches: Stretch[] = [];
+      let from = Math.min(facts.find(({ owner }) => owner === member)?.at ?? end, beginOf(member));
+      let [to, beginsWithStart] = [from, false];
+      for (const { fact, at } of byOwner.get(member) ?? []) {
+        // A process logs a few lines before the one that announces its start.
+        if (fact.type === "started" && (beginsWithStart || at - from > NOTICE_MS / 2)) {
+          stretches.push({ from, to, beginsWithStart });
+          from = at;
         }
-        stretches.push({ from, to: ends.get(member) ?? to, beginsWithStart });
-        return [member.name, { stretches, lacks: lackOf(member) }];
-      },
-    ),
+        beginsWithStart ||= fact.type === "started";
+        to = at;
+      }
+      stretches.push({ from, to: end, beginsWithStart });
+      return [member.name, { stretches, lacks: lackOf(member) }];
+    }),
   );
 }

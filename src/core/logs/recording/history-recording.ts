@@ -15,7 +15,7 @@ import { justAfter } from "../history/fact-index.ts";
 import { failedCount, failedRuns, isEpisode, isInChurn } from "../history/election-runs.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
-import { diagnosisOf } from "../diagnose/diagnose.ts";
+import { diagnosisOf } from "../log-problems.ts";
 import { type TimedMessage, eachMessageOf, mapChanges } from "./to-recording.ts";
 import { notesFor } from "../read/unread-lines.ts";
 

@@ -5,8 +5,6 @@ import { lacksLines } from "../../read/unread-lines.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
 import type { Problem } from "../../../stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import { Course } from "../course.ts";
-import { diagnosisFrom, findingsIn } from "../diagnose.ts";
 import { type Cause, INFERRED, type LostLeader, fateOf, unheard, unreachable } from "./causes.ts";
 import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
 import { disturbed, isCandidate, leadsOn, lonely, returnedOf } from "./returns.ts";
@@ -40,8 +38,11 @@ const UNKNOWN: Reason = {
 
 type ReasonSources = Omit<LogHistory, "members"> & IndexedHistory;
 
-/** Changes the history in place, so that the diagnosis finds what is known of it already. */
-export function withReasons(indexed: IndexedHistory): LogHistory {
+/** `faults` keep a member from voting, and say why; `crashes` are the first of each. */
+export type Faults = Record<"faults" | "crashes", readonly Problem[]>;
+
+/** Changes the history's elections in place. */
+export function addReasons(indexed: IndexedHistory, { faults, crashes }: Faults): void {
   const { history, index } = indexed;
   const sources = { ...history, ...indexed };
   // A member that led its own one-member cluster replaced nobody.
@@ -51,7 +52,6 @@ export function withReasons(indexed: IndexedHistory): LogHistory {
   const elections = history.elections.filter((election) => !isAlone(election));
   const lostLeaders = leadersBefore(elections, sources);
   const starts = besideElections(history.facts).filter(({ fact }) => fact.type === "started");
-  const { faults, crashes } = faultsIn(history);
   let previous: Explained | undefined;
   elections.forEach((election, place) => {
     const { at, winner, candidates } = election;
@@ -71,22 +71,6 @@ export function withReasons(indexed: IndexedHistory): LogHistory {
       );
   });
   for (const election of history.elections.filter(isAlone)) Object.assign(election, ALONE);
-  return history;
-}
-
-/** The problems that keep a member from voting, and say why. */
-function faultsIn(history: LogHistory): Record<"faults" | "crashes", readonly Problem[]> {
-  if (history.conditions.length === 0) return { faults: [], crashes: [] };
-  const course = new Course(history, 0);
-  const found = findingsIn(course).filter(
-    ({ kind, effect }) => effect === "no-vote" && kind !== "unreachable",
-  );
-  // Later crashes have not caused the election.
-  const fatal = found.flatMap((finding) => (finding.isFatal ? { ...finding, count: 1 } : []));
-  const crashes = diagnosisFrom(fatal, course).problems.map((crash) => {
-    return { ...crash, title: `${crash.members[0]} ${crash.label}` };
-  });
-  return { faults: diagnosisFrom(found, course).problems, crashes };
 }
 
 function byProblem(

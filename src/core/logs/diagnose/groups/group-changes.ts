@@ -5,7 +5,7 @@ import { justAfter } from "../../history/fact-index.ts";
 import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
 import type { TimedFact } from "../../history/log-history.ts";
 import type { Members } from "../../place/members/members.ts";
-import { type Course, mayOutvote } from "../course.ts";
+import { type Lookup, mayOutvote } from "../../history/lookup.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
 import type { GroupChange, GroupComplaint } from "../../history/all-groups.ts";
 
@@ -34,17 +34,17 @@ interface ServerEvent {
 }
 
 /**
- * `facts`: of the groups, sorted by time. `course` and `findings` tell of the servers, and of their
+ * `facts`: of the groups, sorted by time. `lookup` and `findings` tell of the servers, and of their
  * metadata group if they have one.
  */
 export function groupChangesOf(
   facts: readonly TimedFact[],
   named: Members["named"],
-  course: Course,
+  lookup: Lookup,
   findings: readonly Finding[],
 ): readonly GroupChange[] {
-  const reader = new GroupReader(named, course);
-  const events = serverEventsOf(course, findings);
+  const reader = new GroupReader(named, lookup);
+  const events = serverEventsOf(lookup, findings);
   let next = 0;
   const advance = (until: number): void => {
     for (let event = events[next]; event !== undefined && event.at <= until; event = events[++next])
@@ -54,12 +54,12 @@ export function groupChangesOf(
     advance(timed.at);
     reader.add(timed);
   }
-  advance(course.end);
+  advance(lookup.end);
   return reader.end();
 }
 
-function serverEventsOf(course: Course, findings: readonly Finding[]): readonly ServerEvent[] {
-  const { facts, statuses, members, uncovered } = course.history;
+function serverEventsOf(lookup: Lookup, findings: readonly Finding[]): readonly ServerEvent[] {
+  const { facts, statuses, members, uncovered } = lookup.history;
   const ends = [
     ...facts.flatMap(({ fact, owner, at }) => (fact.type === "started" ? { owner, at } : [])),
     ...changesWhere(statuses, ({ status }) => status.life === "down").map(({ member, at }) => ({
@@ -73,7 +73,7 @@ function serverEventsOf(course: Course, findings: readonly Finding[]): readonly 
   );
   const absences = findings.flatMap(({ kind, effect, members: own, from, until = Infinity }) => {
     // Without a metadata group, the leaders that are left don't say that they have no majority.
-    const isOfAll = kind === "no-majority" && course.reigns.length === 0 && effect === undefined;
+    const isOfAll = kind === "no-majority" && lookup.reigns.length === 0 && effect === undefined;
     const servers = isOfAll ? members.map(({ name }) => name) : effect === "no-vote" ? own : [];
     return servers.flatMap((server): readonly ServerEvent[] => [
       { type: "leaves", server, at: from },
@@ -97,14 +97,14 @@ class GroupReader {
   readonly #out = new Map<string, number>();
   readonly #returnedAt = new Map<string, number>();
   readonly #named: Members["named"];
-  readonly #course: Course;
+  readonly #lookup: Lookup;
   /** The servers without a log may have leaders that these logs don't show. */
   readonly #isPartial: boolean;
 
-  constructor(named: Members["named"], course: Course) {
+  constructor(named: Members["named"], lookup: Lookup) {
     this.#named = named;
-    this.#course = course;
-    this.#isPartial = mayOutvote(course);
+    this.#lookup = lookup;
+    this.#isPartial = mayOutvote(lookup);
   }
 
   befall({ type, server, at }: ServerEvent): void {
@@ -124,7 +124,7 @@ class GroupReader {
       left.set(group, group.last);
     }
     if (type === "leaves") this.#out.set(server, (this.#out.get(server) ?? 0) + 1);
-    if (type === "ends" || this.#course.statusAt(server, at)?.life === "down") left.clear();
+    if (type === "ends" || this.#lookup.statusAt(server, at)?.life === "down") left.clear();
   }
 
   add(timed: TimedFact): void {
@@ -157,7 +157,7 @@ class GroupReader {
       const at = Math.max(group.complainedAt ?? Infinity, ...this.#returnedAt.values()) + QUIET_MS;
       // As in rule 2, its last word stands until its own log has been silent for long enough.
       const by = group.last?.complaint?.by;
-      if (by !== undefined && isSound && at <= this.#course.endOf(by))
+      if (by !== undefined && isSound && at <= this.#lookup.endOf(by))
         this.#set(group, { at: at - QUIET_MS + 1, state: "unknown" });
     }
     return this.#changes.toSorted((a, b) => a.at - b.at);
@@ -179,7 +179,7 @@ class GroupReader {
     const { last } = group;
     const isNew = (term ?? Infinity) > (group.term ?? -1);
     const isBack = term === group.term && last?.state !== "led" && last?.former?.name === leader;
-    const isDown = this.#course.statusAt(leader, at)?.life === "down";
+    const isDown = this.#lookup.statusAt(leader, at)?.life === "down";
     if (isDown || !(isNew || isBack)) return;
     group.term = term;
     this.#set(group, { at, state: "led", leader, ...(isNew && { place: { file, line } }) });
@@ -194,10 +194,10 @@ class GroupReader {
     const isJustBack = at - (this.#returnedAt.get(owner.name) ?? -Infinity) <= NOTICED_MS;
     if (this.#isOut(owner.name) || isJustBack || at - since <= NOTICED_MS / 3) return true;
     // Its own log goes on, and would say so.
-    const restart = this.#course.next(`start ${leader}`, at);
+    const restart = this.#lookup.next(`start ${leader}`, at);
     return restart < Infinity
-      ? this.#course.next(`writes ${leader}`, at + STARTING_MS) < restart
-      : this.#course.endOf(leader) > at + STARTING_MS;
+      ? this.#lookup.next(`writes ${leader}`, at + STARTING_MS) < restart
+      : this.#lookup.endOf(leader) > at + STARTING_MS;
   }
 
   #try(group: GroupState, timed: TimedFact, role: string): void {
@@ -218,7 +218,7 @@ class GroupReader {
     const state = this.#isPartial ? "unknown" : "none";
     // It has had no leader since it lost the last one.
     const isSince = last?.state === "unknown" && at - last.at <= REPEAT_MS;
-    const isAfterGap = this.#course.history.uncovered.some(
+    const isAfterGap = this.#lookup.history.uncovered.some(
       ({ to }) => to <= at && to > (last?.at ?? at),
     );
     if (isSince && !isAfterGap) Object.assign(last, { state, complaint });
@@ -233,7 +233,7 @@ class GroupReader {
     if (what.leader !== undefined) {
       this.#led.set(what.leader, (this.#led.get(what.leader) ?? new Set()).add(group));
       group.tries = undefined;
-      const hasLeft = this.#course.statusAt(former?.name ?? "", what.at)?.why === "shutdown";
+      const hasLeft = this.#lookup.statusAt(former?.name ?? "", what.at)?.why === "shutdown";
       group.deposed = hasLeft || last?.complaint ? undefined : former?.name;
     }
     group.last = { group: group.name, ...what, ...(former && { former }) };
@@ -245,7 +245,7 @@ class GroupReader {
   }
 
   #isStopping(server: string, at: number): boolean {
-    const whyAt = (time: number): string | undefined => this.#course.statusAt(server, time)?.why;
+    const whyAt = (time: number): string | undefined => this.#lookup.statusAt(server, time)?.why;
     return whyAt(at) === "shutdown" && whyAt(at - RETRY_MS) !== "shutdown";
   }
 }

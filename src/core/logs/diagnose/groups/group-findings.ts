@@ -1,7 +1,7 @@
 /** What happened to many groups is one problem: of the server that failed, or of their majority. */
 import { type Finding, changeBy } from "../../../diagnosis/index.ts";
 import type { Evidence } from "../../../stream/protocol/index.ts";
-import { unlessLasting } from "../course.ts";
+import { unlessLasting } from "../../history/lookup.ts";
 import { NOTICE_MS } from "../../read/times.ts";
 import type { AllGroups, GroupChange, GroupComplaint } from "../../history/all-groups.ts";
 import { failover, lossesIn } from "./lost-leads.ts";

@@ -4,7 +4,7 @@ import { type Finding, type GroupNoun, changeBy } from "../../../diagnosis/index
 import { formatWholeSeconds } from "../../../stream/analysis/index.ts";
 import { firstFrom } from "../../history/fact-index.ts";
 import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
-import { type Course, unlessLasting } from "../course.ts";
+import { type Lookup, unlessLasting } from "../../history/lookup.ts";
 import { type GroupChange, wavesIn } from "../../history/all-groups.ts";
 
 /** Fewer groups that change their leader together say nothing about a server. */
@@ -53,23 +53,23 @@ export function lossesIn(changes: readonly GroupChange[]): LostLeads {
  */
 export function silentServers(
   changes: readonly GroupChange[],
-  course: Course,
+  lookup: Lookup,
   found: readonly Finding[],
   logsStepDown = false,
 ): readonly Finding[] {
   const stalls = changes.filter(({ state }) => state === "none");
   return [...lossesIn(changes).values()].flatMap(wavesIn).flatMap((wave): readonly Finding[] => {
     const { server = "", at: from = 0, led = 0 } = wave[0] ?? {};
-    const until = course.next(`writes ${server}`, from - STARTING_MS);
+    const until = lookup.next(`writes ${server}`, from - STARTING_MS);
     const lost = wave.filter(({ at }) => at < until - STARTING_MS).length;
     const isSilent =
-      until < Infinity || (course.endOf(server) > -Infinity && course.endOf(server) < from);
+      until < Infinity || (lookup.endOf(server) > -Infinity && lookup.endOf(server) < from);
     const isKnown = during(found, from, until).some(
       ({ effect, members }) => effect === "no-vote" && members.includes(server),
     );
     const stalledAt = stalls[firstFrom(stalls, from - STARTING_MS)]?.at ?? Infinity;
     if (!logsStepDown && stalledAt > Math.min(until, from + 2 * NOTICED_MS)) return [];
-    const isGap = course.history.uncovered.some((gap) => gap.from <= from && from < gap.to);
+    const isGap = lookup.history.uncovered.some((gap) => gap.from <= from && from < gap.to);
     if (!isSilent || isKnown || isGap || lost < TELLING_GROUPS || 2 * lost <= led) return [];
     const about = { members: [server], from, until: unlessLasting(until), began: changeBy(from) };
     const how = { confidence: "probable", detail: "stopped", effect: "no-vote" } as const;

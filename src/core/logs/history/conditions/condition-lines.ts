@@ -1,67 +1,67 @@
 /** Picks the lines that tell of a condition, and finds whom each is about. */
 import { extended } from "../../../base/index.ts";
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import { type Claim, withBlame, withLockout } from "./blame.ts";
-import type { Course } from "../../diagnose/course.ts";
+import { type BlamedSign, withBlame, withLockout } from "./blame.ts";
+import type { Lookup } from "../lookup.ts";
 import { isUnlisted, knowsNobody } from "./unlisted.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../../read/times.ts";
 import { firstFrom } from "../fact-index.ts";
 
-export function linesOf(kind: ProblemKind, course: Course): readonly Claim[] {
+export function linesOf(kind: ProblemKind, lookup: Lookup): readonly BlamedSign[] {
   const { blames } = KINDS[kind];
   if (blames === undefined) return [];
-  const lines = [...course.signs(kind), ...(kind === "removed" ? unawareOfRemoval(course) : [])]
+  const lines = [...lookup.signs(kind), ...(kind === "removed" ? unawareOfRemoval(lookup) : [])]
     .toSorted((a, b) => a.at - b.at)
-    .map((timed) => dated(timed, course))
-    .filter((timed) => !isRefuted(kind, timed, course))
-    .map((timed) => extended(plainSign(timed), partiesOf(kind, timed, course)));
-  if (blames === "odd end") return withBlame(lines, course);
-  return blames === "locked out" ? withLockout(lines, course) : lines;
+    .map((timed) => dated(timed, lookup))
+    .filter((timed) => !isRefuted(kind, timed, lookup))
+    .map((timed) => extended(plainSign(timed), partiesOf(kind, timed, lookup)));
+  if (blames === "odd end") return withBlame(lines, lookup);
+  return blames === "locked out" ? withLockout(lines, lookup) : lines;
 }
 
 function partiesOf(
   kind: ProblemKind,
   timed: TimedSign,
-  course: Course,
-): Pick<Claim, "member" | "other"> {
+  lookup: Lookup,
+): Pick<BlamedSign, "member" | "other"> {
   const { sign, by, peer } = timed;
   if (KINDS[kind].blames === "cluster") return { member: undefined, other: undefined };
   // Every member logs an alarm, also the one that it is about.
   if (kind === "quota")
     return {
-      member: course.history.habits.sharesAlarms ? undefined : (peer ?? by),
+      member: lookup.history.habits.sharesAlarms ? undefined : (peer ?? by),
       other: undefined,
     };
   if (sign.peer === undefined || sign.isOwn) return { member: by, other: peer };
-  return callsItself(timed, course)
+  return callsItself(timed, lookup)
     ? { member: by, other: undefined }
     : { member: peer, other: by };
 }
 
 /** Its log has the other end of that handshake too, from its own host. */
-function callsItself({ sign, by, peer = "", at }: TimedSign, course: Course): boolean {
-  if (sign.kind !== "certificate" || sign.basis || course.isMember(peer)) return false;
-  const all = course.signs(sign.kind);
+function callsItself({ sign, by, peer = "", at }: TimedSign, lookup: Lookup): boolean {
+  if (sign.kind !== "certificate" || sign.basis || lookup.isMember(peer)) return false;
+  const all = lookup.signs(sign.kind);
   return all
     .slice(firstFrom(all, at - CLOCK_ERROR_MS), firstFrom(all, at + CLOCK_ERROR_MS))
     .some((each) => each.by === by && each.sign.isOwn && each.sign.peer && !each.peer);
 }
 
 /** A server that was removed may never learn of it, and only say that it has no leader. */
-function unawareOfRemoval(course: Course): readonly TimedSign[] {
-  const removals = course.history.events.filter(({ type }) => type === "removed");
+function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
+  const removals = lookup.history.events.filter(({ type }) => type === "removed");
   if (removals.length === 0) return [];
-  const shutdowns = course.signs("unreachable").filter(({ sign }) => sign.detail === "shutdown");
-  return course.signs("no-majority").flatMap((timed) => {
+  const shutdowns = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "shutdown");
+  return lookup.signs("no-majority").flatMap((timed) => {
     const { by, at, sign } = timed;
     if (sign.detail !== undefined || sign.basis === "supporting") return [];
-    const started = course.last(`start ${by}`, at);
+    const started = lookup.last(`start ${by}`, at);
     const isInRun = (each: { readonly at: number }): boolean => started < each.at && each.at <= at;
     const isOut =
-      course.statusAt(by, at)?.life === "absent" &&
-      course.reignAt(at) !== undefined &&
+      lookup.statusAt(by, at)?.life === "absent" &&
+      lookup.reignAt(at) !== undefined &&
       removals.some((each) => each.member.name === by && isInRun(each)) &&
       !shutdowns.some((each) => each.by === by && isInRun(each));
     return isOut ? { ...plainSign(timed), sign: { kind: "removed", detail: "unaware" } } : [];
@@ -69,40 +69,40 @@ function unawareOfRemoval(course: Course): readonly TimedSign[] {
 }
 
 /** A crash without a time of its own happened when the others lost the member, if they say so. */
-function dated(timed: TimedSign, course: Course): TimedSign {
+function dated(timed: TimedSign, lookup: Lookup): TimedSign {
   const { sign, by, at } = timed;
-  if (!sign.isUndated || course.statusAt(by, at)?.life === "down") return timed;
-  const restart = course.nextAfterLine(`start ${by}`, timed, at);
-  const down = course.downtimesOf(by).find((downtime) => downtime.at > at && downtime.at < restart);
+  if (!sign.isUndated || lookup.statusAt(by, at)?.life === "down") return timed;
+  const restart = lookup.nextAfterLine(`start ${by}`, timed, at);
+  const down = lookup.downtimesOf(by).find((downtime) => downtime.at > at && downtime.at < restart);
   return down === undefined
     ? timed
     : { ...plainSign(timed), at: down.at, lastAt: down.at, sign: { ...sign, isUndated: false } };
 }
 
 /** The rest of its writer's log shows that the line is harmless. */
-function isRefuted(kind: ProblemKind, timed: TimedSign, course: Course): boolean {
+function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean {
   const { sign, by, at, lastAt } = timed;
   if (sign.isFatal || sign.needsDowntime) {
-    const restart = course.nextAfterLine(`start ${by}`, timed, at);
+    const restart = lookup.nextAfterLine(`start ${by}`, timed, at);
     // A process that goes on has not crashed.
-    if (sign.isFatal && course.next(`writes ${by}`, lastAt + EXIT_MS) < restart) return true;
-    const isDown = course.statusAt(by, restart === at ? at - 1 : at)?.life === "down";
+    if (sign.isFatal && lookup.next(`writes ${by}`, lastAt + EXIT_MS) < restart) return true;
+    const isDown = lookup.statusAt(by, restart === at ? at - 1 : at)?.life === "down";
     const isLastWord =
-      course.reigns.length === 0 && (isHint(sign) || course.endOf(by) <= lastAt + EXIT_MS);
+      lookup.reigns.length === 0 && (isHint(sign) || lookup.endOf(by) <= lastAt + EXIT_MS);
     if (sign.needsDowntime && !isDown && !isLastWord) return true;
   }
-  if (sign.unlessAt !== undefined) return !isUnlisted(timed, course);
-  if (sign.detail === "sole voter") return course.next(`alone ${by}`, at) === Infinity;
+  if (sign.unlessAt !== undefined) return !isUnlisted(timed, lookup);
+  if (sign.detail === "sole voter") return lookup.next(`alone ${by}`, at) === Infinity;
   // Without a leader every request is late.
-  if (kind === "slow-disk") return isProbable(sign) && course.isAlone(by, at);
+  if (kind === "slow-disk") return isProbable(sign) && lookup.isAlone(by, at);
   // A recovery that fails has changed nothing.
   if (KINDS[kind].ends === "moment")
-    return course
+    return lookup
       .signs(kind)
       .some((end) => end.sign.isOver && end.by === by && end.at >= at && end.at <= at + NOTICE_MS);
   if (KINDS[kind].fault === undefined || sign.peer === undefined || sign.isOwn) return false;
   return (
-    course.statusAt(by, at)?.life === "down" ||
-    (kind === "not-a-member" && knowsNobody(timed, course))
+    lookup.statusAt(by, at)?.life === "down" ||
+    (kind === "not-a-member" && knowsNobody(timed, lookup))
   );
 }

@@ -8,8 +8,8 @@ import {
   changeBetween,
   changeBy,
 } from "../../../diagnosis/index.ts";
-import type { Claim } from "./blame.ts";
-import type { Course } from "../../diagnose/course.ts";
+import type { BlamedSign } from "./blame.ts";
+import type { Lookup } from "../lookup.ts";
 import { silenceTells, stretchAt } from "../../place/coverage.ts";
 import { isHint } from "../../read/signs/sign.ts";
 import { NOTICE_MS, QUIET_MS, RETRY_MS } from "../../read/times.ts";
@@ -30,21 +30,25 @@ export interface Condition {
   readonly fadesAt: number;
   /** That of its strongest line. */
   readonly basis: Basis;
-  readonly lines: readonly [Claim, ...Claim[]];
+  readonly lines: readonly [BlamedSign, ...BlamedSign[]];
 }
 
 /** If it comes back within this time, it was not over. */
 const RELAPSE = { rejoined: RETRY_MS, moment: NOTICE_MS, said: QUIET_MS, quiet: QUIET_MS };
 
-export function conditionsIn(course: Course): readonly Condition[] {
+export function conditionsIn(lookup: Lookup): readonly Condition[] {
   return (Object.keys(KINDS) as ProblemKind[]).flatMap((kind) =>
-    [...groupBy(linesOf(kind, course), ({ member }) => member).values()].flatMap((own) =>
-      spansOf(kind, own, course),
+    [...groupBy(linesOf(kind, lookup), ({ member }) => member).values()].flatMap((own) =>
+      spansOf(kind, own, lookup),
     ),
   );
 }
 
-function spansOf(kind: ProblemKind, all: readonly Claim[], course: Course): readonly Condition[] {
+function spansOf(
+  kind: ProblemKind,
+  all: readonly BlamedSign[],
+  lookup: Lookup,
+): readonly Condition[] {
   const spans: Condition[] = [];
   const relapseMs = RELAPSE[KINDS[kind].ends];
   let [first, lasts] = [0, false];
@@ -53,13 +57,13 @@ function spansOf(kind: ProblemKind, all: readonly Claim[], course: Course): read
     lasts ||= isLasting === true || isFatal === true;
     const nextAt = all[index + 1]?.at ?? Infinity;
     if (!isOver && nextAt <= line.at + relapseMs) continue;
-    const until = isOver ? line.at : overAt(kind, line, lasts, course);
+    const until = isOver ? line.at : overAt(kind, line, lasts, lookup);
     // Where no leader shows, a pause between two complaints is no sign that the member had joined.
     const isPause =
-      until === line.lastAt && KINDS[kind].ends === "rejoined" && course.reigns.length === 0;
+      until === line.lastAt && KINDS[kind].ends === "rejoined" && lookup.reigns.length === 0;
     if (!isOver && nextAt < Infinity && (isPause || nextAt <= until + relapseMs)) continue;
     const [head, ...rest] = all.slice(first, isOver ? index : index + 1);
-    if (head !== undefined) spans.push(...spanOf(kind, [head, ...rest], until, course));
+    if (head !== undefined) spans.push(...spanOf(kind, [head, ...rest], until, lookup));
     [first, lasts] = [index + 1, false];
   }
   return spans;
@@ -69,7 +73,7 @@ function spanOf(
   kind: ProblemKind,
   lines: Condition["lines"],
   until: number,
-  course: Course,
+  lookup: Lookup,
 ): readonly Condition[] {
   const signs = lines.map(({ sign }) => sign).filter(({ basis }) => basis !== "supporting");
   if (signs.length === 0) return [];
@@ -81,18 +85,18 @@ function spanOf(
     (first, line) => Math.min(first, line.at - (line.sign.forMs ?? 0)),
     at,
   );
-  const from = Math.max(earliest, course.begin);
-  const log = course.history.coverage.get(by);
+  const from = Math.max(earliest, lookup.begin);
+  const log = lookup.history.coverage.get(by);
   // The start that the log shows may not be the first that has failed.
   const isFirst =
     !(kind === "not-joined" && (sign.needsNoLeader || sign.detail === "alone")) &&
     (stretchAt(log, at)?.beginsWithStart === true ||
-      silenceTells(log, from - (course.reigns.length > 0 ? NOTICE_MS : QUIET_MS), at));
+      silenceTells(log, from - (lookup.reigns.length > 0 ? NOTICE_MS : QUIET_MS), at));
   const isEvent = !KINDS[kind].repeats && (isStated || KINDS[kind].ends !== "said");
   const isExact =
     signs.some(({ isFatal }) => isFatal) || (from === earliest && (isEvent || isFirst));
   const began = sign.isUndated
-    ? changeBetween(at > course.begin ? at : -Infinity, Infinity)
+    ? changeBetween(at > lookup.begin ? at : -Infinity, Infinity)
     : changeBy(from, isExact);
   const basis = isStated ? "stated" : signs.every(isHint) ? "hinted" : "inferred";
   const fadesAt = last.lastAt + fadingMs(kind, last);

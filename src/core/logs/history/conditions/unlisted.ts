@@ -1,16 +1,16 @@
 /** Finds whether a member list really lacks a server. */
 import { firstFrom } from "../fact-index.ts";
 import type { TimedSign } from "../log-history.ts";
-import type { Course } from "../../diagnose/course.ts";
+import type { Lookup } from "../lookup.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../../read/times.ts";
 
 /** A host's name, or "any address", may stand for one of the list. */
 const NUMERIC = /^[1-9][\d.]+:\d+$/;
 
 /** A writer knows the others only once it has read its log, and until its Raft stops. */
-export function knowsNobody({ by, peer, at, lastAt }: TimedSign, course: Course): boolean {
-  if (lastAt - course.last(`start ${by}`, at) < NOTICE_MS / 2) return true;
-  const all = course.history.signs;
+export function knowsNobody({ by, peer, at, lastAt }: TimedSign, lookup: Lookup): boolean {
+  if (lastAt - lookup.last(`start ${by}`, at) < NOTICE_MS / 2) return true;
+  const all = lookup.history.signs;
   return all
     .slice(firstFrom(all, at - CLOCK_ERROR_MS), firstFrom(all, at + CLOCK_ERROR_MS))
     .some(
@@ -19,9 +19,9 @@ export function knowsNobody({ by, peer, at, lastAt }: TimedSign, course: Course)
 }
 
 /** It has started at an address that its own list lacks. */
-export function isUnlisted({ sign, by, at }: TimedSign, course: Course): boolean {
+export function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
   const listed = sign.unlessAt?.split(" ") ?? [];
-  const later = course.history.facts.filter((each) => each.owner.name === by && each.at >= at);
+  const later = lookup.history.facts.filter((each) => each.owner.name === by && each.at >= at);
   const named = later.find(({ fact }) => fact.type === "named" && fact.isSole);
   if (named?.fact.type !== "named" || named.at > at + NOTICE_MS) return false;
   const { name } = named.fact;

@@ -1,10 +1,10 @@
-/** Answers what the search for problems asks of a history: who led then, who was down or back. */
+/** Looks up in a history who led at a time, and when a member next started or was heard. */
 import { entryOf, firstIndexWhere, groupBy, only } from "../../base/index.ts";
-import { firstFrom, firstReignFrom, justAfter } from "../history/fact-index.ts";
+import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
-import type { Downtime } from "../history/lives.ts";
-import { changesWhere } from "../history/status-changes.ts";
-import type { LogSystem } from "../read/log-fact.ts";
+import type { Downtime } from "./lives.ts";
+import { changesWhere } from "./status-changes.ts";
+import type { KeptFact } from "../read/log-fact.ts";
 import {
   type HowDown,
   type LogHistory,
@@ -13,37 +13,44 @@ import {
   type TimedFact,
   type TimedSign,
   historyEnd,
-} from "../history/log-history.ts";
+} from "./log-history.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
-import { systemNamed } from "../read/systems/index.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
-import { type CourseEvent, contactIn, eventOf } from "./course-events.ts";
-import { NOTICE_MS, QUIET_MS } from "../read/times.ts";
-import { tellingSigns } from "../history/hints.ts";
-import { majorityAmong } from "../history/majority.ts";
+import { NOTICE_MS } from "../read/times.ts";
+import { tellingSigns } from "./hints.ts";
+import { majorityAmong } from "./majority.ts";
+import { stretchAt } from "../place/coverage.ts";
+
+/** Lines that only a member which is in touch with the other one can write. */
+const CONTACTS = new Set(["reconnected", "pinged", "received-vote", "was-requested", "outdated"]);
+
+/**
+ * `start M`: its process starts. `joins M`: it leads or names its leader. `alone M`: it has no
+ * leader. `follower M`: it takes that role. `heard M`: another member is in touch with it;
+ * `hears W M`: W is. `connects W`: W has a new connection. `writes M`: it logs a fact;
+ * `complains M`: a sign. `start`: any member starts.
+ */
+export type Happening =
+  | "start"
+  | `${"start" | "joins" | "alone" | "follower" | "heard" | "connects"} ${string}`
+  | `${"writes" | "complains"} ${string}`
+  | `hears ${string} ${string}`;
 
 interface Moment {
   readonly at: number;
 }
 
 /** Members go by their names. Times that never come are infinite. */
-export class Course {
+export class Lookup {
   readonly history: LogHistory;
-  readonly system: LogSystem | undefined;
   readonly begin: number;
   readonly end: number;
   /** Up to this time nothing more was logged: the end, unless the logs are followed. */
   readonly now: number;
   /** Without those of a member that led only itself before it joined. */
   readonly reigns: readonly Reign[];
-  /** The lines show no leader and no start: somebody has pasted them for what they say. */
-  readonly isPaste: boolean;
-  /** They are also few, and end soon after a complaint. A pause may be lines that were left out. */
-  readonly isExcerpt: boolean;
-  /** The lines are few and show no start, whether or not they show a leader. */
-  readonly isBrief: boolean;
   /** The indexes of each member's changes in the history's statuses. */
   readonly #statuses: ReadonlyMap<string, readonly number[]>;
   readonly #absences: ReadonlyMap<string, readonly Moment[]>;
@@ -58,7 +65,6 @@ export class Course {
   constructor(history: LogHistory, present: number) {
     const { facts, leaders, statuses, signs, ends } = history;
     this.history = history;
-    this.system = systemNamed(facts[0]?.system);
     this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
     this.now = Math.max(this.end, present);
@@ -72,10 +78,6 @@ export class Course {
     const telling = tellingSigns(signs, leaders.length > 0, history.coverage);
     this.#signs = groupBy(telling, ({ sign }) => sign.kind);
     this.#ends = new Map(Array.from(ends, ([{ name }, at]) => [name, at]));
-    const hasStart = this.next("start", -Infinity) < Infinity;
-    this.isPaste = this.reigns.length === 0 && !hasStart;
-    this.isBrief = !hasStart;
-    this.isExcerpt = this.isPaste && signs.some(({ lastAt }) => this.end - lastAt < QUIET_MS);
   }
 
   signs(kind: TimedSign["sign"]["kind"]): readonly TimedSign[] {
@@ -109,19 +111,10 @@ export class Course {
     return this.#statuses.has(name);
   }
 
-  /** When its own log first says something. */
-  beginOf(name: string): number {
-    return Math.min(
-      this.next(`writes ${name}`, -Infinity),
-      this.next(`complains ${name}`, -Infinity),
-    );
-  }
-
   /** Its log begins just before that time, and not with its start. */
   beginsAmid(name: string, at: number): boolean {
-    const [, begin = -Infinity] =
-      [...this.history.begins].find(([each]) => each.name === name) ?? [];
-    return at - begin < NOTICE_MS && this.last(`start ${name}`, at) === -Infinity;
+    const stretch = stretchAt(this.history.coverage.get(name), at);
+    return stretch?.beginsWithStart === false && at - stretch.from < NOTICE_MS;
   }
 
   /** When its own log ends; minus infinity without one. */
@@ -188,13 +181,13 @@ export class Course {
   }
 
   /** The first such event after that time. */
-  next(event: CourseEvent, after: number): number {
+  next(event: Happening, after: number): number {
     const all = this.#momentsOf(event);
     return all[firstFrom(all, justAfter(after))]?.at ?? Infinity;
   }
 
   /** Like `next`, for an event in the sign's own log. Of lines with one time, the order counts. */
-  nextAfterLine(event: CourseEvent, sign: TimedSign, after = sign.lastAt): number {
+  nextAfterLine(event: Happening, sign: TimedSign, after = sign.lastAt): number {
     const [all, { turned }] = [this.#momentsOf(event) as readonly TimedFact[], this.history];
     const same = all[firstFrom(all, justAfter(after)) - 1];
     const isLater =
@@ -204,7 +197,7 @@ export class Course {
     return isLater ? after : this.next(event, after);
   }
 
-  last(event: CourseEvent, upTo: number): number {
+  last(event: Happening, upTo: number): number {
     const all = this.#momentsOf(event);
     return all[firstFrom(all, justAfter(upTo)) - 1]?.at ?? -Infinity;
   }
@@ -258,14 +251,14 @@ export class Course {
 }
 
 /** The members of which nothing is known at that time, or at all, could have their own leader. */
-export function mayOutvote(course: Course, at = -Infinity): boolean {
-  const { history } = course;
+export function mayOutvote(lookup: Lookup, at = -Infinity): boolean {
+  const { history } = lookup;
   // A writer that may be one of them would count twice.
   const unplaced = new Set([...possibleWriters(history).values()].flat());
   const members = history.members.filter(({ name }) => !unplaced.has(name));
   const known = members.filter(
     ({ name, files }) =>
-      files.length > 0 && (course.endOf(name) >= at || course.statusAt(name, at)?.life === "down"),
+      files.length > 0 && (lookup.endOf(name) >= at || lookup.statusAt(name, at)?.life === "down"),
   );
   const voters = { count: members.length, isWhole: members.length > 2 };
   return majorityAmong(voters, { out: known.length }) !== "no";
@@ -274,4 +267,19 @@ export function mayOutvote(course: Course, at = -Infinity): boolean {
 /** For a finding, whose `until` is absent while it lasts. */
 export function unlessLasting(until: number): number | undefined {
   return until === Infinity ? undefined : until;
+}
+
+/** The kind of event that it is for its writer. */
+function eventOf(fact: KeptFact): string | undefined {
+  if (fact.type === "role")
+    return fact.role === "leader" ? "joins" : fact.role === "follower" ? fact.role : "alone";
+  if (fact.type === "follows") return fact.leader === undefined ? "alone" : "joins";
+  if (fact.type === "reconnected") return "connects";
+  return fact.type === "started" ? "start" : undefined;
+}
+
+/** Whom its writer is in touch with. */
+function contactIn(fact: KeptFact): string | undefined {
+  if (fact.type === "follows") return fact.leader;
+  return CONTACTS.has(fact.type) ? fact.other : undefined;
 }
