@@ -8,6 +8,7 @@ import { EtcdCluster } from "./testing/etcd.ts";
 import { watchThroughBridge } from "./testing/picture.ts";
 import { freeFolder, freePorts } from "./testing/servers.ts";
 import { countStatusRequests } from "./testing/short-questions.ts";
+import { expectAnswer } from "./testing/status.ts";
 
 /** So often that the long answers pass what they may take, and the short ones stand in. */
 const OFTEN = ["--every", "20"];
@@ -36,6 +37,8 @@ describe("etcd is watched", () => {
     await expect.poll(() => picture.node(id)).toMatchObject({ role: "leader", isInactive: false });
     const refused = (...words: readonly string[]): Promise<unknown> =>
       expect(watchThroughBridge(["etcd", ...words])).rejects.toThrow(/ended with 1/);
+    await expectAnswer([clientUrl, ...proof], 0, /^Healthy/);
+    await expectAnswer([clientUrl], 3, /--cacert/);
     await refused(clientUrl);
     await refused(clientUrl, "--cacert", ca);
     await refused(clientUrl.replace("https", "http"));
@@ -59,6 +62,7 @@ describe("etcd is watched", () => {
     ]);
     await expect.poll(() => picture.node(id)).toMatchObject({ role: "leader", isInactive: false });
     await short.overGrpc(clientUrl);
+    await expectAnswer([clientUrl, "--password-file", file], 0, /^Healthy/);
     await expect.poll(() => picture.node(id)).toMatchObject({ role: "leader", isInactive: false });
   });
 

@@ -5,6 +5,7 @@ import { healthOf } from "../src/core/stream/analysis/index.ts";
 import { leadersOf } from "../src/core/stream/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./testing/etcd.ts";
 import { type Holds, type Picture, watchThroughBridge } from "./testing/picture.ts";
+import { expectAnswer } from "./testing/status.ts";
 
 interface Watched {
   readonly etcd: EtcdCluster;
@@ -104,6 +105,12 @@ it("a follower that nobody hears is isolated, and counts as lost", async () => {
   await picture.until("the leader as before", reads(leader, /^leader$/));
   const voters = "2 of 3 voters connected · tolerates no more failures";
   await expect.poll(() => healthIn(picture)).toBe(`${leader.name} leads, ${voters}`);
+  etcd.divide([unheard]);
+  await expectAnswer(
+    [leader.clientUrl],
+    4,
+    new RegExp(`${unheard.name} is cut off from n. and n.`),
+  );
 });
 
 it("a member that hears nothing and refuses us does not count as up", async () => {

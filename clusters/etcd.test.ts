@@ -12,6 +12,7 @@ import {
 } from "./testing/picture.ts";
 import { sleep } from "./testing/servers.ts";
 import { type WatchedEtcd, expectTruth, recordAnswers } from "./testing/etcd-truth.ts";
+import { expectAnswer } from "./testing/status.ts";
 
 interface Led extends WatchedEtcd {
   readonly leader: EtcdNode;
@@ -80,6 +81,7 @@ describe("the picture of an etcd cluster", () => {
     }
     expect(origin?.kind).toBe("etcd");
     expect(origin?.version).toMatch(/^3\.\d+\.\d+/);
+    await expectAnswer([leader.clientUrl], 0, /^Healthy: n\d .* 3 of 3 voters up/);
   });
 
   it("loses its leader to kill -9, elects another, and gets the first one back", async () => {
@@ -108,6 +110,8 @@ describe("the picture of an etcd cluster", () => {
     // Its connections stay open. In 3.4 the others give it up after 5 s, from 3.5 on they don't.
     const isGivenUp = reads(leader, /^(inactive|unreachable)\|no answer in time$/);
     await picture.until("their word", isGivenUp, frozenAt);
+    const urls = etcd.nodes.map(({ clientUrl }) => clientUrl);
+    await expectAnswer(urls, 4, new RegExp(`leads, but ${leader.name} is unreachable`));
     const thawedAt = etcd.thaw(leader);
     expectSeenWithin(await picture.until("active", active(leader), thawedAt), WITHIN_MS);
     await picture.until("a follower", ({ nodes }) => nodes.get(leader.id)?.role === "follower");
@@ -126,6 +130,12 @@ describe("the picture of an etcd cluster", () => {
       if (alone?.role === "pre-candidate") return true;
       return alone?.role === "candidate" && (alone.raft?.term ?? 0) >= term + 3;
     });
+    await expectAnswer([leader.clientUrl], 4, /No leader.* connection refused/);
+    await expectAnswer(
+      followers.map(({ clientUrl }) => clientUrl),
+      3,
+      /^Can't tell/,
+    );
     const [first, second] = followers;
     await Promise.all(
       [first, second].map((node) => etcd.restart(requireValue(node, "two followers"))),
@@ -218,5 +228,10 @@ describe("the picture of an etcd cluster", () => {
       ),
     );
     for (const { event } of picture.events) expect(event.payload).toMatchObject({ derived: true });
+
+    const body = JSON.stringify({ action: "ACTIVATE", memberID: "1", alarm: "NOSPACE" });
+    await fetch(`${leader.clientUrl}/v3/maintenance/alarm`, { method: "POST", body });
+    await expect.poll(() => etcd.ctl("alarm", "list")).toContain("NOSPACE");
+    await expectAnswer([leader.clientUrl], 4, /writes fail.* alarm:NOSPACE/);
   });
 });

@@ -14,6 +14,7 @@ import { NatsCluster, type NatsNode } from "./testing/nats.ts";
 import { expectSeenWithin, watchThroughBridge } from "./testing/picture.ts";
 import { createRouteProxy } from "./testing/route-proxy.ts";
 import { freePorts } from "./testing/servers.ts";
+import { expectAnswer } from "./testing/status.ts";
 
 const namesOf = (nodes: readonly NatsNode[]): string => nodes.map(({ name }) => name).join();
 
@@ -42,6 +43,7 @@ describe("five servers, of which three are killed", () => {
       0,
     );
     await expect.poll(() => assess(picture.now()).spare).toBe(2);
+    await expectAnswer(urls, 0, /^Healthy: .* 5 of 5 voters up/);
 
     const others = nats.nodes.filter((node) => node !== leader);
     const killed = nats.nodes.filter((node) => [leader, others[0], others[1]].includes(node));
@@ -62,6 +64,7 @@ describe("five servers, of which three are killed", () => {
     await later.until("two that run", (cluster) => membersBy(cluster, "yes") === namesOf(alive), 0);
     expect(later.now().counts.voters).toBe(5);
     expect(assess(later.now()).majority).not.toBe("yes");
+    await expectAnswer(urls, 4, /No leader/);
   });
 });
 
@@ -90,6 +93,7 @@ describe("a server that is cut off from the others and runs", () => {
     expectSeenWithin(known, 6_500);
     expect(leadersIn(picture.now())).toBe(leader.name);
     expect(membersBy(picture.now(), "no")).toBe(follower.name);
+    await expectAnswer(urls, 4, new RegExp(`${follower.name} is cut off from n. and n.`));
     proxy.reconnect();
     await picture.until(
       "all take part",

@@ -6,6 +6,7 @@ import { type Picture, watchThroughBridge } from "./testing/picture.ts";
 import { allActive, isCutOff, ledBy, runs, untilNewLeader } from "./testing/rabbitmq-picture.ts";
 import type { RabbitNode } from "./testing/rabbitmq-node.ts";
 import { RabbitCluster, passwordFile } from "./testing/rabbitmq.ts";
+import { expectAnswer } from "./testing/status.ts";
 
 const DIVIDED = "the cluster was partitioned, and its records may differ";
 
@@ -34,6 +35,8 @@ describe("a node that is cut off from the others and runs", () => {
       ),
     );
     for (const picture of pictures) await untilAllReport(picture, leader);
+    const asked = [...rabbit.nodes.map(({ url }) => url), ...words];
+    await expectAnswer(asked, 0, /^Healthy: .* 3 of 3 voters up/);
     const cutAt = Date.now();
     await rabbit.cutOff(leader);
     for (const picture of pictures) {
@@ -44,6 +47,7 @@ describe("a node that is cut off from the others and runs", () => {
       expect(assess(picture.now()).leadership).not.toBe("none");
       expect(assess(picture.now()).majority).toBe("yes");
     }
+    await expectAnswer(asked, 4, new RegExp(`${leader.name} (is|has been) cut off from`));
 
     await rabbit.reconnect(leader);
     const picture = requireValue(pictures[0], "the bridge that asks the old leader");

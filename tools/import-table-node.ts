@@ -93,7 +93,7 @@ export const AROUND_THE_PAGE: Table = {
   },
   "server/status": {
     folders: rooms(
-      "core base answer",
+      "core base diagnosis answer",
       "stream protocol",
       "server http shared recording history commands bridge",
     ),

@@ -72,7 +72,8 @@ export function notFoundText(
   const advice = Object.entries({ ...ACCESS_ADVICE, ...search.advice }).find(([kind]) =>
     failures.some((failure) => failure.kind === kind),
   );
-  const outage = failures.every((failure) => faultOf(failure) !== undefined) ? [ALL_DOWN] : [];
+  const outage =
+    !advice && failures.every((failure) => faultOf(failure) !== undefined) ? [ALL_DOWN] : [];
   const next = advice?.[1] ?? search.checkAddress;
   return [search.notFound, ...failures.map(complaintOf), next, ...outage].join(" ");
 }

@@ -9,7 +9,7 @@ export interface Part {
   readonly lines: readonly [least: number, most: number];
 }
 
-export const MOST_LINES = 12;
+const MOST_LINES = 12;
 const NARROW = 80;
 const WIDE = 100;
 const TEXT_LIMIT = 2_000;
@@ -29,9 +29,24 @@ export function fittedLines(parts: readonly Part[], columns?: number): readonly 
     return fitting;
   });
   // What goes into a pipe may yet be shown in a narrow terminal.
-  const wide = cut.map((part) => linesOf(part, Math.max(narrow, Math.min(WIDE, columns ?? WIDE))));
+  const wide = compactLines(cut, Math.max(narrow, Math.min(WIDE, columns ?? WIDE)));
   const fits = rowsOf(wide.flat(), columns ?? NARROW) <= MOST_LINES;
-  return fits ? wide : cut.map((part) => linesOf(part, narrow));
+  return fits ? wide : compactLines(cut, narrow);
+}
+
+/** A command joins the line before it, and a quote loses some words, where that saves a line. */
+function compactLines(parts: readonly Part[], columns: number): readonly string[][] {
+  const all: string[][] = [];
+  for (const part of parts) {
+    const isNearly = part.form === "quote" && widthOf(part.text) < 1.25 * columns;
+    const lines = linesOf(isNearly ? cutTo(part, 1, columns) : part, columns);
+    const before = part.form === "command" && lines.length > 0 ? (all.at(-1) ?? []) : [];
+    const joined = `${before[0]?.replace(/\.$/, ":")}${lines[0]}`;
+    const joins = before.length === 1 && !joined.includes(". ") && widthOf(joined) <= columns;
+    if (joins) before[0] = joined;
+    all.push(joins ? [] : lines);
+  }
+  return all;
 }
 
 function cleanText(text: string): string {

@@ -1,6 +1,7 @@
 /** Picks from an answer what is wrong, the line that shows it, one step, and what is not known. */
 import { type Answer, placeText } from "../../src/core/answer/index.ts";
-import { countOf } from "../../src/core/base/index.ts";
+import { countOf, listOf } from "../../src/core/base/index.ts";
+import { addLogText } from "../../src/core/diagnosis/index.ts";
 import type { Evidence, NextStep, Problem } from "../../src/core/stream/protocol/index.ts";
 import type { Part } from "./fitted-lines.ts";
 
@@ -24,23 +25,52 @@ const PATH_LIMIT = 40;
 
 /** `isLive`: the source ends now, which needs no saying. */
 export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
-  const { status, problems, unexplained, ending } = answer;
+  const { status, problems, unexplained, members } = answer;
   const lasting = problems.filter(({ until }) => until === undefined);
   const verdict = verdictOf(answer, lasting);
-  const common = { verdict, headline: status.sentence, limits: isLive ? [] : [ending] };
-  const [first, ...rest] = lasting;
+  const unlogged = members.flatMap(({ name, files }) => (files?.length === 0 ? name : []));
+  const limits = [
+    // In that state the sentence asks for them.
+    status.state === "unknown" ? "" : unloggedText(unlogged),
+    ...(isLive ? answer.notes : [answer.ending]),
+  ];
+  const open = unexplained?.lasts === true ? (unexplained.sentence ?? "") : "";
+  const first = lasting.find((each) => isCause(each) && tells(status.sentence, each)) ?? lasting[0];
   if (first === undefined) {
-    const cause = unexplained?.lasts === true ? unexplained.sentence : undefined;
     const lead = verdict === "healthy" ? {} : leadIn(unexplained);
-    return { ...common, ...lead, cause, others: earlierText(problems) };
+    const others = open === "" ? earlierText(problems) : "";
+    return { verdict, headline: status.sentence, cause: open, ...lead, others, limits };
+  }
+  const rest = lasting.filter((each) => each !== first);
+  const addLog = addLogText(listOf(first.members.filter((name) => unlogged.includes(name))));
+  const next = { ...first.next, check: first.next.check.replace(addLog, "") };
+  const common = { verdict, evidence: first.evidence[0], next };
+  if (status.state === "unknown" && isCause(first)) {
+    // The cause is what is known, and the rest of the status is what isn't.
+    const unknown = status.sentence.split(/(?<=\.) /).filter((each) => !tells(each, first));
+    const others = alsoText(rest, unknown.join(" "));
+    return { ...common, headline: first.sentence, others, limits: [...unknown, ...limits] };
   }
   return {
     ...common,
-    cause: status.sentence.includes(first.sentence) ? undefined : first.sentence,
-    evidence: first.evidence[0] ?? rest.flatMap(({ evidence }) => evidence)[0],
-    next: first.next,
-    others: alsoText(rest, answer),
+    headline: status.sentence,
+    cause: status.sentence.includes(first.sentence) ? "" : first.sentence,
+    others: alsoText(rest, status.sentence),
+    limits: [open, ...limits],
   };
+}
+
+function isCause({ kind }: Problem): boolean {
+  return kind !== "no-majority" && kind !== "churn";
+}
+
+function tells(text: string, { brief }: Problem): boolean {
+  return text.toLowerCase().includes(brief.toLowerCase());
+}
+
+function unloggedText(names: readonly string[]): string {
+  if (names.length === 0) return "";
+  return `No log from ${names.length > 3 ? `${names.length} members` : listOf(names)}.`;
 }
 
 /** A problem that lasts is wrong whoever leads, unless it is that nobody answers Raftglass. */
@@ -65,10 +95,10 @@ export function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidenc
   };
 }
 
-function alsoText(problems: readonly Problem[], { status }: Answer): string {
-  const isTold = ({ kind, brief }: Problem): boolean =>
-    status.sentence.includes(brief) || (kind === "no-majority" && status.state === "no-leader");
-  const briefs = [...new Set(problems.filter((each) => !isTold(each)).map(({ brief }) => brief))];
+/** The status speaks for the majority. */
+function alsoText(problems: readonly Problem[], told: string): string {
+  const untold = problems.filter((each) => each.kind !== "no-majority" && !tells(told, each));
+  const briefs = [...new Set(untold.map(({ brief }) => brief))];
   const more = briefs.length - OTHERS_NAMED;
   const rest = more > 0 ? ` raftglass history lists ${countOf(more, "more problem")}.` : "";
   return briefs.length === 0 ? "" : `Also: ${briefs.slice(0, OTHERS_NAMED).join("; ")}.${rest}`;
@@ -88,10 +118,10 @@ export function partsOf(answer: ShortAnswer): readonly Part[] {
     { form: "sentences", text: headline, lines: [2, 6] },
     { form: "sentences", text: cause, lines: [2, 3] },
     { form: "quote", text: evidence === undefined ? "" : quoteOf(evidence), lines: [2, 2] },
-    { form: "sentences", text: next?.check ? `Next: ${next.check}` : "", lines: [2, 3] },
+    { form: "sentences", text: next?.check ? `Next: ${next.check}` : "", lines: [2, 2] },
     { form: "command", text: next?.command ?? "", lines: [2, 4] },
     { form: "sentences", text: others, lines: [1, 2] },
-    { form: "sentences", text: limits.join(" "), lines: [1, 3] },
+    { form: "sentences", text: limits.filter(Boolean).join(" "), lines: [1, 3] },
   ];
 }
 

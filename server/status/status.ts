@@ -25,7 +25,7 @@ export async function status(
   // What `history` says on stderr belongs to the twelve lines here.
   const notes: string[] = [];
   const show = (answer: ShortAnswer, json: object): ExitCode => {
-    print({ ...answer, limits: [...answer.limits, ...notes] }, json, flags, io);
+    print({ ...answer, limits: [...new Set([...answer.limits, ...notes])] }, json, flags, io);
     return CODES[answer.verdict];
   };
   return withHistory(targets, { ...flags, for: flags.for ?? LISTEN_S }, io, {

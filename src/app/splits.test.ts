@@ -13,6 +13,24 @@ import { readRun } from "../../testing/server/exporter-runs.ts";
 
 const partition = (...groups: number[][]): Action => ({ type: "partition", groups });
 
+it("the sides that a problem names are shown while it lasts", () => {
+  const page = writtenPage();
+  const sides = [
+    ["4", "5"],
+    ["1", "2", "3"],
+  ];
+  const report = (ts: number, until?: number): string => {
+    const problems = [
+      { id: "p", kind: "unreachable", sentence: "Cut.", from: 1_000, until, sides },
+    ];
+    const data = { action: "update", node: { uuid: "1" }, problems, ts };
+    page.advance(ts, JSON.stringify({ type: "nodechange", data }));
+    return page.text();
+  };
+  expect(report(2_000)).toBe("1 2 3: 3 majority | 4 5: 2 minority");
+  expect(report(3_000, 2_500)).toBe("");
+});
+
 describe("a simulated partition", () => {
   it("shows once both sides have tried, counts on, and ends with the cut", () => {
     const page = simulatedPage();

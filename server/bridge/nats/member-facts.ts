@@ -35,9 +35,13 @@ export function memberFacts(member: NatsMember): MemberFacts {
   if (first === undefined)
     return Object.assign(common, definedFields({ fault: member.fault }), factsFromOthers(member));
   const addr = addressOf(first.server.url, first.status);
+  const { routePort } = first.status.identity;
+  const route = routePort !== undefined && {
+    peerAddress: `${new URL(first.server.url).hostname}:${routePort}`,
+  };
   return Object.assign(
     common,
-    { addr, settings: { clientUrl: first.server.url } },
+    { addr, settings: { clientUrl: first.server.url, ...route } },
     definedFields({ fault: faultOf(first.silent), leaderless: leaderlessText(first, member) }),
     (isAnswering(first) ? ownFacts : silentFacts)(first, member),
   );

@@ -23,6 +23,8 @@ export interface ServerIdentity {
   /** Its address for clients. */
   readonly host: string;
   readonly port: number | undefined;
+  /** Where the other servers connect. */
+  readonly routePort?: number | undefined;
   /** It belongs to several clusters that are connected by gateways, not by routes. */
   readonly hasGateways: boolean;
 }
@@ -113,6 +115,7 @@ const VARZ = objectWith({
   version: NAME,
   host: NAME,
   port: ifValid(WHOLE_NUMBER),
+  cluster: ifValid(objectWith({ cluster_port: WHOLE_NUMBER })),
   gateway: ifValid(objectWith({ name: REQUIRED_NAME })),
 });
 
@@ -120,7 +123,8 @@ export function readVarz(text: string): Result<ServerIdentity, RequestFailure> {
   const varz = validate(VARZ, parseJson(text));
   if (varz === undefined) return fail(NOT_NATS);
   const { server_id: serverId, server_name: name, version, host, port, gateway } = varz;
-  return ok({ serverId, name, version, host, port, hasGateways: gateway !== undefined });
+  const routePort = varz.cluster?.cluster_port;
+  return ok({ serverId, name, version, host, port, routePort, hasGateways: gateway !== undefined });
 }
 
 const REPLICA = objectWith({

@@ -37,7 +37,7 @@ export async function openRabbit(
     ask: async ({ api }) => (await inTime(askNode(api, name, clock), options)) ?? fail(NO_ANSWER),
     conflictOf: (a, b) => (isOtherQueue(a.status, b.status) ? DIFFERENT_CLUSTERS : undefined),
     notFound: "No quorum queue was found.",
-    advice: { "unusable-queue": "Check --queue and --vhost." },
+    advice: { "unusable-queue": "Check --queue and --vhost.", timeout: HANGS },
     checkAddress:
       "Check the address. It must be a management URL, usually on port 15672, of a node with " +
       "the rabbitmq_management plugin enabled.",
@@ -81,6 +81,10 @@ export async function openRabbit(
 
 /** How long the start waits for the members' own figures. */
 const FIRST_FIGURES_MS = 1_000;
+
+const HANGS =
+  "The API also hangs while any other node is frozen, for about a minute. If the address is " +
+  "right, run on each node: rabbitmq-diagnostics ping";
 
 const STATISTICS_OFF =
   "has statistics disabled, so terms and indexes are not shown. Set " +

@@ -13,6 +13,8 @@ export interface Finding extends Occurrence {
 /** The writer of a few lines that don't say who wrote them. */
 export const THIS_MEMBER = "this member";
 
+export const addLogText = (names: string): string => `Add the log of ${names}, if you can get it. `;
+
 export function problemOf(finding: Finding, setup: Setup): Problem {
   const { kind, members, from, count, confidence, evidence } = finding;
   const found = caseOf(finding, setup);
@@ -20,8 +22,7 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
   const next = KINDS[kind].next(found);
   const missing = listOf(members.filter(setup.lacksLog).map(setup.nameOf));
   const mayBeClient = kind === "certificate" && confidence === "probable";
-  const addLog =
-    missing === "" || mayBeClient ? "" : `Add the log of ${missing}, if you can get it. `;
+  const addLog = missing === "" || mayBeClient ? "" : addLogText(missing);
   const begun = (text: string): string => (startsWithName(text, found) ? text : capital(text));
   return {
     id: `${kind} ${members.join(" ")} ${Math.round(from)}`,

@@ -1,6 +1,13 @@
 /** The problems that roles alone show, for a source that reports none: pfsd, an old recording. */
 import { groupBy } from "../../base/index.ts";
-import { type Finding, type Setup, churnRuns, problemOf, changeBy } from "../../diagnosis/index.ts";
+import {
+  type Finding,
+  type Setup,
+  churnRuns,
+  problemOf,
+  safeStep,
+  changeBy,
+} from "../../diagnosis/index.ts";
 import {
   CUT_OFF,
   type NodeTrack,
@@ -9,7 +16,7 @@ import {
 } from "../../history/fold/index.ts";
 import { type Incident, kindOf } from "../../history/incidents/index.ts";
 import { isLearner, isSingleExporter } from "../../stream/cluster/index.ts";
-import { type Problem, originTraits } from "../../stream/protocol/index.ts";
+import { type Problem, lastsAt, originTraits } from "../../stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { tenuresIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
@@ -22,24 +29,48 @@ const QUIET_MS = 5 * 60_000;
 const HANDOVER_MS = 500;
 const SEEN = { confidence: "proven", evidence: [] } as const;
 
-export function observedProblems(
-  recording: RecordingHistory,
-  { time }: AnswerClock,
-): readonly Problem[] {
+/** Earlier bridges called a restart a cut, and told a partition member by member. */
+export function problemsIn(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
+  if (!recording.reportsProblems) return observedProblems(recording, clock);
+  const reported = recording.problems.list.map((each) => ({ ...each, next: safeStep(each.next) }));
+  const isBridge = PROGRAMS.some(
+    (kind) => kind === recording.history.observer.cluster.origin?.kind,
+  );
+  if (!isBridge || reported.some(({ sides }) => sides)) return reported;
+  const better = observedProblems(recording, clock).filter(
+    ({ label, sides, members }) => label === "down" || (sides && members.length > 1),
+  );
+  const corrected = reported.map((problem) => {
+    const {
+      label,
+      members: [uuid = ""],
+      from,
+      until = recording.end,
+    } = problem;
+    const covers = (each: Problem) =>
+      each.members.includes(uuid) && lastsAt(each, (from + until) / 2);
+    return (label === "cut off" && better.find(covers)) || problem;
+  });
+  return [...new Set(corrected)];
+}
+
+function observedProblems(recording: RecordingHistory, { time }: AnswerClock): readonly Problem[] {
   const { history, nameOf, end } = recording;
   const { nodes, counts, origin } = history.observer.cluster;
   const { incidents, tracks } = history.read();
   const viewer = [...nodes.values()].find(isSingleExporter)?.uuid;
   const tenures = tenuresIn(recording);
+  // A bridge gives the addresses for clients, not those for peers.
+  const program = PROGRAMS.find((kind) => kind === origin?.kind.toLowerCase());
   const setup: Setup = {
-    program: PROGRAMS.find((program) => program === origin?.kind.toLowerCase()),
+    program,
     ...(origin?.kind === "pfsd" && { process: "pfsd" }),
     members: [...nodes.keys()],
     voters: counts.listed > 0 ? counts.voters : undefined,
     nameOf,
     isLearner: (uuid) => isLearner(nodes.get(uuid) ?? { flags: [] }),
     lacksLog: () => false,
-    settingsOf: (uuid) => ({ peerAddress: nodes.get(uuid)?.addr ?? "" }),
+    settingsOf: (uuid) => (program ? {} : { peerAddress: nodes.get(uuid)?.addr ?? "" }),
     time,
   };
   const downfalls = new Set(tenures.map((tenure) => `${tenure.end} ${tenure.uuid}`));

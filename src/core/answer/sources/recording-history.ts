@@ -98,8 +98,8 @@ export class RecordingHistory {
     this.explanations.add(message, this.#at);
     this.problems.add(message, this.#at);
     this.reportsProblems ||= message.type !== "event" && message.problems !== undefined;
-    if (!this.reportsProblems) {
-      this.lags.add(message, this.history.observer, this.#at);
+    if (!this.reportsProblems) this.lags.add(message, this.history.observer, this.#at);
+    if (!this.isOfLogs) {
       if (message.type === "event") this.splits.timeline.appendEvent(this.#at, message);
       const isNextSecond = Math.floor(this.#at / 1_000) > Math.floor(this.end / 1_000);
       if (isNextSecond) this.splits.look(this.history.observer.cluster, this.#at);

@@ -1,12 +1,11 @@
 /** The report that a recording or an exporter gives. Its times are instants. */
 import { displayText } from "../../base/index.ts";
-import { safeStep } from "../../diagnosis/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
 import { isTakingPart, lacksLog } from "../../stream/cluster/index.ts";
 import { readStatus } from "../../stream/protocol/index.ts";
 import type { Report } from "../report.ts";
 import { clockOf } from "../answer-clock.ts";
-import { leaderChangesIn, observedProblems } from "./observed-problems.ts";
+import { leaderChangesIn, problemsIn } from "./observed-problems.ts";
 import { electionsIn, tenuresIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { withStalls } from "./stalls.ts";
@@ -22,9 +21,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
   const clock = clockOf(start, 0, end, hasZone);
   const last = isOfLogs ? "the end of the logs" : "the last message";
   const running = [...cluster.nodes.values()].filter((node) => isTakingPart(node) === "yes");
-  const found = recording.reportsProblems
-    ? recording.problems.list.map((problem) => ({ ...problem, next: safeStep(problem.next) }))
-    : observedProblems(recording, clock);
+  const found = problemsIn(recording, clock);
   // Logs don't show exactly when a member has caught up.
   const problems = isOfLogs ? found : withStalls(found, { cluster, clock, nameOf });
   const lasting = problems.filter(({ until }) => until === undefined);

@@ -1,7 +1,7 @@
 /** Collects the partitions that the graph would show, as findings. */
 import type { Instant } from "../../base/index.ts";
 import { type Finding, changeBy } from "../../diagnosis/index.ts";
-import type { Cluster } from "../../stream/cluster/index.ts";
+import { type Cluster, type ClusterNode, isTakingPart } from "../../stream/cluster/index.ts";
 import { splitAt } from "../../stream/splits/index.ts";
 import { createTimeline } from "../../stream/timeline/index.ts";
 
@@ -14,8 +14,13 @@ export class RecordingSplits {
 
   look(cluster: Cluster, at: Instant): void {
     const [split, open] = [splitAt(this.timeline, cluster, at), this.#open];
+    // It ends on evidence: when a member that was apart takes part again, or stops.
+    const apart = open?.members.flatMap((uuid) => cluster.nodes.get(uuid) ?? []) ?? [];
+    const isOut = (node: ClusterNode): boolean => !node.isInactive && isTakingPart(node) !== "yes";
+    if (split === undefined && apart.length > 0 && apart.every(isOut)) return;
     const sorted = split?.sides.toSorted((a, b) => a.voters - b.voters) ?? [];
-    const sides = sorted.map(({ members }) => members);
+    const listed = split ? [...cluster.nodes.keys()] : [];
+    const sides = sorted.map(({ members }) => listed.filter((uuid) => members.includes(uuid)));
     const members = sides.slice(0, -1).flat();
     const goesOn = open?.members.some((uuid) => members.includes(uuid)) === true;
     if (open !== undefined && !goesOn) {

@@ -42,7 +42,12 @@ export function electionsOf(
     return [{ at, tenure, candidates: [], incident: overlap, isCauseKnown }];
   });
   const undecided = [...unmatched.values()].filter(({ candidacies }) => candidacies.length > 0);
-  return [...won, ...undecided.map(electionIn)];
+  // A node that is cut off may have asked for votes long before the leader was lost.
+  const open = undecided.map((each) => {
+    const election = electionIn(each);
+    return election.at < each.begin ? { ...election, at: each.begin } : election;
+  });
+  return [...won, ...open];
 }
 
 /** A leader that is only seen for the first time, or seen again, has won nothing then. */

@@ -1,0 +1,100 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { fileURLToPath } from "node:url";
+import { describe, expect, it } from "vitest";
+import { answerAs } from "../../testing/bridge/fake-nats.ts";
+import { fakeServer } from "../../testing/bridge/fake-server.ts";
+import { NAMES, fakes } from "../../testing/bridge/nats-group-fixture.ts";
+import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { folderOf } from "../../testing/server/temporary.ts";
+
+const CASES = fileURLToPath(new URL("../../tests/scoreboard/corpus/inference", import.meta.url));
+const piped = (text: string, ...words: string[]) =>
+  runCommand(["status", "-", ...words], { input: Readable.from([Buffer.from(text)]) });
+const fatal = (error: string): string =>
+  JSON.stringify({
+    level: "fatal",
+    ts: "2026-03-09T10:00:45.000Z",
+    caller: "etcdserver/raft.go:243",
+    msg: "failed to save Raft hard state and entries",
+    error,
+  });
+
+describe("the status of logs", () => {
+  it("has the cause, its line, one step and what is not known", async () => {
+    const { code, out, err } = await piped(fatal("input/output error"));
+    expect([code, err]).toEqual([4, ""]);
+    expect(out).toMatch(/^This member crashed.*\n {2}stdin:1 .*\nNext: .* dmesg -T\n.*not known/s);
+  });
+
+  it.each([[[]], [["--json"]], [["--markdown"]]])("has no secret or escape: %j", async (words) => {
+    const { out } = await piped(fatal("\u001b[2J https://me:hunter22@host"), ...words);
+    expect(out).toContain("crashed");
+    for (const text of ["hunter22", "\u001b"]) expect(out).not.toContain(text);
+  });
+
+  it("can't be told without a line of Raft, also in JSON", async () => {
+    const { code, out } = await piped("hello\n", "--json");
+    expect(code).toBe(3);
+    expect(JSON.parse(out)).toMatchObject({ verdict: "unknown", status: { state: "unknown" } });
+  });
+
+  it.for(readdirSync(CASES))(
+    "is that of history, and short: %s",
+    { tags: "long" },
+    async (name) => {
+      const run = (command: string, ...words: string[]) =>
+        runCommand([command, join(CASES, name), ...words]);
+      const history = await run("history", "--json");
+      const { status, problems } = JSON.parse(history.out) as Record<string, { state?: string }>;
+      expect(JSON.parse((await run("status", "--json")).out)).toMatchObject({ status, problems });
+      const { code, out, err } = await run("status");
+      expect([code === 0, err]).toEqual([status?.state === "healthy", ""]);
+      expect(out.match(/.{1,80}/g)?.length).toBeLessThanOrEqual(12);
+    },
+  );
+});
+
+describe("the status of an address", () => {
+  it("is that of the system that answers there", { tags: "long" }, async () => {
+    const hosts = (await fakes()).map(({ url }) => new URL(url).host);
+    const { code, out } = await runCommand(["status", ...hosts]);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^Healthy: n1 .* 3 of 3/)]);
+  });
+
+  it("has a problem that a bridge would still hold back", async () => {
+    const servers = await fakes();
+    answerAs(servers[0], { leader: "n1", names: NAMES, ago: 60_000, heard: ["n2"] });
+    const { code, out } = await runCommand([
+      "status",
+      ...servers.map(({ url }) => url),
+      "--for=0.1",
+    ]);
+    expect([code, out]).toEqual([4, expect.stringContaining("n3 is cut off from n1 and n2")]);
+  });
+
+  it("is not healthy while a member is unseen, nor is its recording", async () => {
+    const file = join(await folderOf({}), "look.ndjson");
+    const [, follower] = await fakes();
+    const { code, out } = await runCommand(["status", follower.url, "--for=0.1", "-o", file]);
+    expect([code, out]).toEqual([3, expect.stringContaining("Found only 2 of 3 members")]);
+    expect((await runCommand(["history", file])).out).toMatch(/^Health not confirmed: n1 leads/);
+  });
+
+  it("can't be told of another server, and repeats no password", async () => {
+    const { url } = await fakeServer();
+    const other = await runCommand(["status", url]);
+    expect([other.code, other.out]).toEqual([3, expect.stringContaining("another kind")]);
+    const { out, err } = await runCommand(["status", url.replace("//", "//me:hunter22@")]);
+    expect(out + err).not.toContain("hunter22");
+  });
+
+  it("is that of an exporter at any port", async () => {
+    const state = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
+    const file = join(await folderOf({ "a.ndjson": `[0,${state}]\n[100,[]]\n` }), "a.ndjson");
+    const playing = startCommand(["play", file, "--export-port", "0", "--loop"]);
+    const { host } = new URL(addressIn(await playing.firstOutput, "ws"));
+    expect(await runCommand(["status", host])).toMatchObject({ code: 0, err: "" });
+  });
+});
