@@ -23,7 +23,7 @@ it("lost messages make one problem with its sides, which ends with the losses", 
         return encode({ type: "event", source, target, details: "request-vote", outcome });
       }),
     );
-    lines.push(...events.map((event, index) => `[${index === 0 ? 1_000 : 0},${event}]`));
+    lines.push(...events.map((event) => `[${second * 1_000},${event}]`));
   }
   const { problems } = await historyOf(lines.join("\n"));
   const sides = [

@@ -90,11 +90,11 @@ describe("the status of an address", () => {
     expect(out + err).not.toContain("hunter22");
   });
 
-  it("is that of an exporter at any port", async () => {
+  it("is that of an exporter at any port", { tags: "long" }, async () => {
     const state = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
     const file = join(await folderOf({ "a.ndjson": `[0,${state}]\n[100,[]]\n` }), "a.ndjson");
     const playing = startCommand(["play", file, "--export-port", "0", "--loop"]);
     const { host } = new URL(addressIn(await playing.firstOutput, "ws"));
-    expect(await runCommand(["status", host])).toMatchObject({ code: 0, err: "" });
+    expect(await runCommand(["status", host, "--for=2"])).toMatchObject({ code: 0, err: "" });
   });
 });

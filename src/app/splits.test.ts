@@ -23,8 +23,8 @@ it("the sides that a problem names are shown while it lasts", () => {
     const problems = [
       { id: "p", kind: "unreachable", sentence: "Cut.", from: 1_000, until, sides },
     ];
-    const data = { action: "update", node: { uuid: "1" }, problems, ts };
-    page.advance(ts, JSON.stringify({ type: "nodechange", data }));
+    const data = { action: "update", node: { uuid: "1" } };
+    page.advance(ts, JSON.stringify({ type: "nodechange", data, problems, ts }));
     return page.text();
   };
   expect(report(2_000)).toBe("1 2 3: 3 majority | 4 5: 2 minority");

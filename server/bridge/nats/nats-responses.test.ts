@@ -13,6 +13,7 @@ describe("/varz", () => {
         version: "2.9.10",
         host: "127.0.0.1",
         port: 4241,
+        routePort: 6241,
         hasGateways: false,
       },
     });

@@ -28,13 +28,23 @@ export function createPartitionWatch(): (facts: ClusterFacts) => readonly Sympto
       );
       if (apart.length > 0 && !(hasMore && isLed)) {
         if (apart.length === before.length) held.seenAt = at;
-        return [held.symptom];
+        return [withSilentLast(held.symptom, members)];
       }
     }
     if (found === undefined) return [];
     const since = held && hasAll && at - held.since < TOGETHER_MS ? held.since : at;
     held = { symptom: { ...found, key: `partition ${since}` }, since, seenAt: at };
     return [held.symptom];
+  };
+}
+
+/** The next step is to try the first member of a side. */
+function withSilentLast(symptom: Symptom, members: readonly MemberFacts[]): Symptom {
+  const rank = (id: string): number =>
+    Number(members.some((each) => each.id === id && !answers(each)));
+  return {
+    ...symptom,
+    sides: symptom.sides?.map((side) => side.toSorted((a, b) => rank(a) - rank(b))),
   };
 }
 

@@ -110,7 +110,7 @@ describe("a partition", () => {
   it("lasts when the leader dies, and then nobody leads", () => {
     const { pass, lasting, standing } = watching([APART, APART, ...WELL]);
     pass(20, [UNCLEAR, UNCLEAR, SILENT, UNCLEAR, UNCLEAR]);
-    expect(sidesIn(lasting())).toEqual(["ab|cde"]);
+    expect(sidesIn(lasting())).toEqual(["ab|dec"]);
     expect(standing().state).toBe("no-leader");
     pass(1, [{ ...UNCLEAR, hears: ["d"] }, { ...UNCLEAR, hears: ["e"] }, SILENT, UNCLEAR, UNCLEAR]);
     expect(sidesIn(lasting())).toEqual([]);

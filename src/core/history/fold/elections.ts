@@ -41,7 +41,11 @@ export function electionsOf(
     const isCauseKnown = overlap?.transferredTo === uuid;
     return [{ at, tenure, candidates: [], incident: overlap, isCauseKnown }];
   });
-  const undecided = [...unmatched.values()].filter(({ candidacies }) => candidacies.length > 0);
+  const undecided = [...unmatched.values()].filter(
+    // A leader that was missed for a moment faced no election, unless one began then.
+    ({ candidacies, winner, begin }) =>
+      candidacies.some(({ at }) => winner === undefined || at >= begin),
+  );
   // A node that is cut off may have asked for votes long before the leader was lost.
   const open = undecided.map((each) => {
     const election = electionIn(each);
