@@ -38,7 +38,7 @@ export function fittedLines(parts: readonly Part[], columns?: number): readonly 
 function compactLines(parts: readonly Part[], columns: number): readonly string[][] {
   const all: string[][] = [];
   for (const part of parts) {
-    const isNearly = part.form === "quote" && widthOf(part.text) < 1.25 * columns;
+    const isNearly = part.form === "quote" && widthOf(part.text) < 1.3 * columns;
     const lines = linesOf(isNearly ? cutTo(part, 1, columns) : part, columns);
     const before = part.form === "command" && lines.length > 0 ? (all.at(-1) ?? []) : [];
     const joined = `${before[0]?.replace(/\.$/, ":")}${lines[0]}`;
@@ -64,14 +64,15 @@ function cutTo(part: Part, rows: number, columns: number): Part {
 
 /** The best first. */
 function* shorterTexts({ text, form }: Part, most: number): Generator<string> {
-  if (form === "sentences")
-    for (const { index } of [...text.matchAll(/\. /g)].toReversed()) yield text.slice(0, index + 1);
+  for (const end of form === "sentences" ? [/\. /g, /(?<=.{60}): /g] : [])
+    for (const { index } of [...text.matchAll(end)].toReversed()) yield `${text.slice(0, index)}.`;
   const letters = Array.from(text);
   for (let length = Math.min(most, letters.length); length > 20; length -= 4) {
     // An error stands at the end of its line.
     const tail = form === "quote" ? letters.slice(-Math.round(length / 3)) : [];
     const head = letters.slice(0, length - tail.length).join("");
-    yield `${head.replace(/ \S{0,15}$/, "")} … ${tail.join("").replace(/^\S{0,15} /, "")}`.trim();
+    const ends = [head.replace(/ \S{0,30}$/, ""), tail.join("").replace(/^\S{0,30} /, "")];
+    yield ends.join(" … ").replaceAll("… …", "…").trim();
   }
 }
 

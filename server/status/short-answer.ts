@@ -21,6 +21,8 @@ export interface ShortAnswer {
 }
 
 const OTHERS_NAMED = 2;
+/** It would take the place of the error, at the end of a quote that is cut. */
+const JAVA_LOGGER = / \((?:\w+\.){2,9}[A-Z][\w$]*\)$/;
 const PATH_LIMIT = 40;
 
 /** `isLive`: the source ends now, which needs no saying. */
@@ -44,12 +46,16 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const rest = lasting.filter((each) => each !== first);
   const addLog = addLogText(listOf(first.members.filter((name) => unlogged.includes(name))));
   const next = { ...first.next, check: first.next.check.replace(addLog, "") };
-  const common = { verdict, evidence: first.evidence[0], next };
+  const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
+  const common = { verdict, evidence, next };
   if (status.state === "unknown" && isCause(first)) {
     // The cause is what is known, and the rest of the status is what isn't.
     const unknown = status.sentence.split(/(?<=\.) /).filter((each) => !tells(each, first));
     const others = alsoText(rest, unknown.join(" "));
-    return { ...common, headline: first.sentence, others, limits: [...unknown, ...limits] };
+    // Except that some members have no leader, with which a dated status then begins.
+    const isKnown = status.since !== undefined && !tells(status.sentence, first);
+    const headline = [first.sentence, ...unknown.splice(0, Number(isKnown))].join(" ");
+    return { ...common, headline, others, limits: [...unknown, ...limits] };
   }
   return {
     ...common,
@@ -128,7 +134,7 @@ export function partsOf(answer: ShortAnswer): readonly Part[] {
 function quoteOf(evidence: Evidence): string {
   const { file, line, note = "", text, quote = text } = evidence;
   if (file === undefined || line === undefined) return `${note}  ${quote}`;
-  return `${placeText({ ...evidence, file: shortPath(file), line })}  ${quote}`;
+  return `${placeText({ ...evidence, file: shortPath(file), line })}  ${quote.replace(JAVA_LOGGER, "")}`;
 }
 
 /** The last folders of a long path. */

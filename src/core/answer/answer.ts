@@ -49,7 +49,11 @@ export function answerOf(report: Report): Answer {
     status,
     about: about === "" ? "" : `${about}.`,
     ending: endingOf(report, status),
-    problems: problems.map((problem) => ({ ...problem, members: problem.members.map(nameOf) })),
+    problems: problems.map((problem) => ({
+      ...problem,
+      members: problem.members.map(nameOf),
+      ...(problem.sides && { sides: problem.sides.map((side) => side.map(nameOf)) }),
+    })),
     unexplained: unexplainedIn(report, status),
     members: membersIn(report, lasting),
     history: historyIn(report),

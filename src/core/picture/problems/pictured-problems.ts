@@ -17,7 +17,10 @@ export function picturedProblems(lasting: readonly Problem[]): PicturedProblems 
 
 function pictureOf(lasting: readonly Problem[]): PicturedProblems {
   const problems = worstFirst(lasting);
-  const links = problems.flatMap((problem) => problem.links);
+  // The line between two sides stands for the many links that would cross it.
+  const links = problems.flatMap((each) =>
+    each.sides && each.members.length > 1 ? [] : each.links,
+  );
   // Of several entries for one member a map keeps the last.
   const lines = problems.toReversed().flatMap((problem) => {
     const explainsDown = problem.effect === "no-vote";
