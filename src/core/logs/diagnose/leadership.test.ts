@@ -23,3 +23,13 @@ test.each<[string, string, (at: number, leader: string) => StoryLine[], string[]
   const { problems } = diagnosisOf(historyOfStory("abc", [start(0, "abc"), ...story]));
   expect(problems.flatMap(({ kind, brief }) => (kind === "churn" ? brief : []))).toEqual(expected);
 });
+
+test("a leader whose log begins with its next start was being restarted, not lost", () => {
+  const { follow } = etcdLines;
+  const closed = "E | rafthttp: failed to read a1a1a1a1a1a1a1a1 on stream Message (unexpected EOF)";
+  const change = [win(60, "bc", "b", 3), say(60.4, "b", closed)];
+  const story = [start(0, "bc"), follow(1, "bc", "a", 2), ...change, start(68, "a")];
+  expect(historyOfStory("abc", story).elections.at(-1)?.reason).toMatch(
+    /^a was probably being restarted/,
+  );
+});

@@ -1,5 +1,5 @@
 /** Finds the links that failed together, between members that ran on both sides. */
-import { during } from "../../base/index.ts";
+import { during, groupBy } from "../../base/index.ts";
 import { sidesOf } from "../../diagnosis/index.ts";
 import type { Sides } from "../../stream/protocol/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
@@ -67,17 +67,24 @@ function mostAtOnce(links: readonly Link[]): readonly Link[] {
 }
 
 /** The largest is last, or the one with the leader. One that does not complain may be down. */
-export function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
+function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
   const members = [...new Set(links.flatMap(({ by, peer }) => [by, peer]))];
-  const witnesses = new Set(links.map(({ by }) => by));
+  const hasLog = (name: string): boolean => lookup.endOf(name) > -Infinity;
+  const [witnesses, towards] = [
+    new Set(links.map(({ by }) => by)),
+    groupBy(links, ({ peer }) => peer),
+  ];
+  const pairs = links.map(({ by, peer }) => ({ from: by, to: peer }));
+  const sides = (sidesOf(members.filter(hasLog), pairs) ?? [])
+    .filter((side) => side.some((name) => witnesses.has(name)))
+    .map((side) => [...side]);
+  // A member without a log is on the one side that does not miss it.
+  for (const name of members.filter((each) => !hasLog(each))) {
+    const missedBy = new Set(towards.get(name)?.map(({ by }) => by));
+    const near = sides.filter((side) => !side.some((each) => missedBy.has(each)));
+    if (near.length === 1) near[0]?.push(name);
+  }
   const leader = lookup.reignAt(Math.min(at + RETRY_MS, lookup.lastMoment(lastEnd(links))))?.leader;
   const leads = (side: readonly string[]): number => Number(side.includes(leader?.name ?? ""));
-  return (
-    sidesOf(
-      members,
-      links.map(({ by, peer }) => ({ from: by, to: peer })),
-    ) ?? []
-  )
-    .filter((side) => side.some((name) => witnesses.has(name)))
-    .toSorted((a, b) => a.length - b.length || leads(a) - leads(b));
+  return sides.toSorted((a, b) => a.length - b.length || leads(a) - leads(b));
 }

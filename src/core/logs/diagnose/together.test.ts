@@ -17,6 +17,12 @@ const cuts = (...times: number[]) => [
 const SPLIT = [...led("abcde"), ...apart("abc", "de")];
 
 test.each([
+  [
+    "two logs of one side, one of the other",
+    "abd",
+    SPLIT,
+    ["d and e1e1e1e1e1e1e1e1 are cut off from a, b and c1c1c1c1c1c1c1c1"],
+  ],
   ["two against three", "abcde", SPLIT, ["d and e are cut off from a, b and c"]],
   [
     "three sides",

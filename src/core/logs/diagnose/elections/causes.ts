@@ -147,8 +147,16 @@ function stopped({ leader, from, electionAt, index }: LostLeader): Cause | undef
     const evidence = [last, ...closed.slice(0, 2), next];
     return { ...common, what, detail, isProven, isInferred: !isProven, evidence };
   }
-  // If its log continues, the process was still running.
-  if (closed.length === 0 || index.next(leader, electionAt) !== undefined) return undefined;
+  if (closed.length === 0) return undefined;
+  const next = index.next(leader, electionAt);
+  if (next !== undefined) {
+    // If its log continues without a start, the process was still running.
+    const [start] = index.events(leader, "started", next.at, next.at + STARTING_MS);
+    const what = `${leader.name} was probably being restarted`;
+    const detail = `its connections closed, and it started at ${timeOfDay(next.at, next.time)}`;
+    const evidence = [...closed.slice(0, 2), next];
+    return start && { ...common, ...INFERRED, what, detail, isWhole: true, evidence };
+  }
   const what = `${leader.name} probably stopped`;
   const detail = "it closed or refused connections";
   return { ...common, ...INFERRED, what, detail, evidence: closed };
