@@ -1,15 +1,16 @@
 /** Measures `raftglass history` on large logs, beside a log viewer and grep. */
 import { spawnSync } from "node:child_process";
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { sized } from "./form.ts";
-import { MEMBERS, electionLines, logOf } from "./log-files.ts";
+import { MEMBERS, bundleFiles, electionLines, logOf } from "./log-files.ts";
 import { median, seconds, table, verdict, whole } from "./table.ts";
 
 export const FILE_BYTES = sized({ tiny: 1e6, full: 100e6 });
 export const RUNS = sized({ tiny: 1, short: 1, full: 3 });
 const ELECTIONS = sized({ tiny: 100, full: 50_000 });
+const PODS = sized({ tiny: 10, full: 1_300 });
 const LIMITS = { timesGrep: 5, electionsMs: 5_000, electionsMb: 300 };
 /** What a person would search for. */
 const WORDS =
@@ -92,6 +93,33 @@ function viewer(files: readonly string[]): readonly Words[] {
 
 type Row = readonly [what: string, ours: string, target: string, isMet?: boolean];
 
+function ratioRows(name: string, ours: Cost, lnav: Cost | undefined): readonly Row[] {
+  if (lnav === undefined) return [];
+  const times = (key: keyof Cost): string => (ours[key] / Math.max(TICK_MS, lnav[key])).toFixed(2);
+  return [
+    [`${name}: ratio to lnav`, `wall ${times("wallMs")}, processor ${times("cpuMs")}`, "< 1"],
+  ];
+}
+
+function bundleRow(folder: string): Row {
+  for (const [name, text] of bundleFiles(PODS)) {
+    const path = join(folder, "bundle", name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
+  const archive = join(folder, "bundle.tar.xz");
+  run(["tar", "-I", "xz -1", "-cvf", archive, "-C", folder, "bundle"], folder);
+  const pipe: Words = ["sh", "-c", 'tar -xOf "$0" | grep -cE "$1"', archive, WORDS];
+  const [ours = 0, peer = 0] = costsOf([history(archive), pipe], folder).map(({ cpuMs }) => cpuMs);
+  const times = ours / Math.max(TICK_MS, peer);
+  return [
+    `a support bundle of ${whole(PODS)} pods: processor time`,
+    `${seconds(ours)}, ${times.toFixed(1)} times`,
+    `≤ ${LIMITS.timesGrep} times the ${seconds(peer)} of tar and grep`,
+    times <= LIMITS.timesGrep,
+  ];
+}
+
 function besidePeers(name: string, files: readonly string[], home: string): [Cost, Row[]] {
   const commands: Words[] = [history(...files), ["grep", "-cE", WORDS, ...files]];
   const [ours, grep, lnav] = costsOf([...commands, ...viewer(files)], home);
@@ -107,6 +135,7 @@ function besidePeers(name: string, files: readonly string[], home: string): [Cos
       `≤ ${LIMITS.timesGrep} times grep's ${seconds(grep.cpuMs)}`,
       times <= LIMITS.timesGrep,
     ],
+    ...ratioRows(name, ours, lnav),
   ];
   return [ours, rows];
 }
@@ -116,12 +145,13 @@ function electionRows(folder: string): readonly Row[] {
   const { electionsMs: ms, electionsMb: mb } = LIMITS;
   const costs = costsOf([history(...files), history("--json", ...files), ...viewer(files)], folder);
   const [lnav] = costs.slice(2);
-  return costs.slice(0, 2).flatMap(({ wallMs, memoryMb }, at): readonly Row[] => {
+  return costs.slice(0, 2).flatMap((cost, at): readonly Row[] => {
+    const { wallMs, memoryMb } = cost;
     const name = `${whole(ELECTIONS)} elections${at === 0 ? "" : ", --json"}`;
-    const ratio = lnav ? `, ${(wallMs / lnav.wallMs).toFixed(1)} times lnav's` : "";
     return [
-      [`${name}: wall time`, seconds(wallMs) + ratio, `≤ ${seconds(ms)}`, wallMs <= ms],
+      [`${name}: wall time`, seconds(wallMs), `≤ ${seconds(ms)}`, wallMs <= ms],
       [`${name}: peak memory`, `${whole(memoryMb)} MB`, `< ${mb} MB`, memoryMb < mb],
+      ...ratioRows(name, cost, lnav),
     ];
   });
 }
@@ -140,6 +170,7 @@ export function benchLogCommands(folder: string): {
     ...plain,
     ...warned.map(([what, ours, peer]): Row => [what, ours, `none (${peer})`]),
     ...elections,
+    bundleRow(folder),
   ];
   const cells = rows.map(([what, ours, target, isMet]) => [
     what,

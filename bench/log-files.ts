@@ -97,6 +97,36 @@ export function electionLines(member: number, turn: number, at: number): readonl
   ];
 }
 
+/** Like a must-gather: for each pod two manifests and a log, 60 kB in all, and etcd's three logs. */
+export function* bundleFiles(pods: number): Generator<readonly [name: string, text: string]> {
+  for (let pod = 0; pod < pods; pod += 1) {
+    const folder = `namespaces/app-${pod % 60}/pods/app-${pod}`;
+    const repeat = (count: number, write: (name: string, time: string, n: number) => string) =>
+      Array.from({ length: count }, (_, n) => {
+        const name = `app-${(Math.imul(pod * 7 + (n % 7), 2_654_435_761) >>> 0).toString(36)}`;
+        return write(name, new Date(START + n * 7_919 + pod).toISOString(), n);
+      }).join("");
+    const items = repeat(
+      100,
+      (name, time, n) =>
+        `- apiVersion: v1\n  lastTimestamp: "${time}"\n  kind: Event\n  name: ${name}\n` +
+        `  message: ${name} ${n % 5 === 0 ? "became leader" : "pulled its image"}\n`,
+    );
+    for (const kind of ["events", "pod"]) yield [`${folder}/${kind}.yaml`, `---\nitems:\n${items}`];
+    const lines = repeat(
+      200,
+      (name, time, n) =>
+        `${time} W0105 ${time.slice(11, -1)}000       1 ` +
+        (n % 8 === 0
+          ? `leaderelection.go:325] error retrieving resource lock ${name}: connection refused\n`
+          : `reflector.go:436] watch of *v1.ConfigMap ${name} ended with: too old version ${n}\n`),
+    );
+    yield [`${folder}/logs/current.log`, lines];
+  }
+  for (const [member, name] of MEMBERS.entries())
+    yield [`namespaces/etcd/pods/${name}/logs/current.log`, [...logOf(member, 1)].join("")];
+}
+
 const PFSD_PEERS = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
 
 function pfsdLine(at: number, text: string): string {
