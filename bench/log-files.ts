@@ -97,7 +97,7 @@ export function electionLines(member: number, turn: number, at: number): readonl
   ];
 }
 
-/** Like a must-gather: for each pod two manifests and a log, 60 kB in all, and etcd's three logs. */
+/** Like a must-gather: two manifests and a log for each pod, and etcd's three logs. */
 export function* bundleFiles(pods: number): Generator<readonly [name: string, text: string]> {
   for (let pod = 0; pod < pods; pod += 1) {
     const folder = `namespaces/app-${pod % 60}/pods/app-${pod}`;

@@ -1,4 +1,5 @@
 /** Finds the files that a user names, and says why one can't be read. */
+import { realpathSync, statSync } from "node:fs";
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, sep } from "node:path";
 import { getHeapStatistics } from "node:v8";
@@ -46,10 +47,11 @@ async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> 
   const skip = (path: string, message: string, fault: InputError["fault"]): void =>
     void found.push({ path, refusal: { message, fault } });
   const visit = async (path: string, isLink: boolean): Promise<void> => {
-    const real = await realpath(path);
+    // Waiting for another thread takes longer than these calls, and a bundle has thousands.
+    const real = realpathSync.native(path);
     if (seen.has(real)) return;
     seen.add(real);
-    const status = await stat(real);
+    const status = statSync(real);
     if (status.isDirectory() && isLink && top.startsWith(join(real, sep)))
       skip(path, "It is a link to a folder around this one.", "no-log");
     else if (status.isDirectory()) {

@@ -50,6 +50,15 @@ describe("rule 9: other files are counted, and change nothing", () => {
     }
   });
 
+  test.each([
+    ["pods/web/0.log", "received terminated signal, shutting down", ["m1"]],
+    ["m2/etcd.log", "received terminated signal, shutting down", ["m1", "m2"]],
+    ["daemon.log", "Running: systemctl start crio", ["m1"]],
+  ])("%s with only '%s' leaves the members %j", async (file, text, names) => {
+    const { members } = await told([...LEADER, [file, `${AT} ${text}`]]);
+    expect(members.map(({ name }) => name)).toEqual(names);
+  });
+
   it("but a member's log in an unknown form counts as unread", async () => {
     const { read } = await told([...LEADER, ...BUNDLE, ["m2", "b2b2b2b2 became leader at term 3"]]);
     expect(read.unread).toMatchObject([{ file: "m2", line: 1 }]);
@@ -59,4 +68,17 @@ describe("rule 9: other files are counted, and change nothing", () => {
 it("the name of a program does not make one member of several hosts", async () => {
   const { members } = await told([...CRASHES.slice(1), ["m1.log", CRASHES[0]?.[1] ?? ""]]);
   expect(members.map(({ name }) => name)).toEqual(["host-2", "host-3", "m1"]);
+});
+
+test.each([
+  [1, 1],
+  [2, 2],
+])("a server that times out and has won with %i votes shows %i members", async (tally, count) => {
+  const lines = [
+    '[WARN]  agent: error getting server health from server: server=s1 error="deadline exceeded"',
+    `[INFO]  agent.server.raft: election won: term=2 tally=${tally}`,
+    '[INFO]  agent.server.raft: entering leader state: leader="Node at 127.0.0.1:8300 [Leader]"',
+  ];
+  const text = lines.map((line, at) => `2026-03-09T10:00:0${at}.500Z ${line}\n`).join("");
+  expect((await told([["paste.log", text]])).members).toHaveLength(count);
 });

@@ -1,7 +1,6 @@
 /** Opens files, folders and stdin as the page does: as logs, or as one recording of any size. */
 import { reportOfLogs, statusToKeep } from "../../src/core/answer/index.ts";
-import { createReadStream } from "node:fs";
-import { stat } from "node:fs/promises";
+import { createReadStream, statSync } from "node:fs";
 import { relative } from "node:path";
 import { type Readable, addAbortSignal } from "node:stream";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
@@ -187,7 +186,7 @@ async function sourceOf(
   input: Readable | undefined,
   stop: AbortSignal,
 ): Promise<InputSource> {
-  const status = file === STDIN ? undefined : await stat(file);
+  const status = file === STDIN ? undefined : statSync(file);
   if (status?.isFile()) return { file, size: status.size };
   const copy = createTemporary();
   try {

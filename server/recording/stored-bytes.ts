@@ -11,11 +11,14 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 
 const BLOCK_BYTES = 1_048_576;
 /** After so much, blocks that are read ahead are this large: each costs more than its lines do. */
 const LARGE_BYTES = 4 * BLOCK_BYTES;
+/** For a smaller file, asking another thread takes longer than reading it. */
+const SMALL_BYTES = BLOCK_BYTES / 4;
 const readLater = promisify(read);
 
 /** An open file. */
@@ -43,6 +46,13 @@ export class StoredBytes {
 
   /** The same, while another thread reads the next block. `spare`: memory to read into. */
   async *blocksAhead(spare: ArrayBufferLike[]): AsyncGenerator<Buffer> {
+    const { size } = this;
+    if (size > 0 && size < SMALL_BYTES && this.#file !== undefined) {
+      const all = Buffer.allocUnsafeSlow(size);
+      const length = readSync(this.#file, all, 0, size, 0);
+      // Signals and timers get their turn between the files of a folder.
+      return yield await setImmediate(all.subarray(0, length));
+    }
     let next = this.#blockAt(0, spare.pop());
     try {
       for (let at = 0, block = await next; block.length > 0; block = await next) {

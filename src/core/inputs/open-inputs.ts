@@ -11,7 +11,7 @@ import {
 } from "./input-types.ts";
 import { Notes } from "./notes.ts";
 import { type FoundRecording, openRecordings } from "./open-recordings.ts";
-import { textsIn } from "./texts-in.ts";
+import { textsIn, weightOf } from "./texts-in.ts";
 
 /** How many texts of an archive are searched for a log or a recording. */
 const TEXTS_LOOKED_AT = 1_000;
@@ -82,15 +82,13 @@ async function survey(file: NamedBytes, hasLogs: boolean): Promise<Survey> {
   let count = 0;
   try {
     for await (const { name, kind, isInArchive } of textsIn(file, others.skipInArchive)) {
-      count += 1;
-      // A bundle has thousands, and a look at each takes long.
-      const isManifest = isInArchive && name.endsWith(".yaml");
+      count += weightOf(name);
       if (kind.type === "messages") {
         recordings.push({ file, name, kind });
         if (!isInArchive) break;
       } else if (
         recordings.length === 0 &&
-        (hasLogs || count >= TEXTS_LOOKED_AT || (!isManifest && kind.isLog()))
+        (hasLogs || count >= TEXTS_LOOKED_AT || (weightOf(name) === 1 && kind.isLog()))
       )
         return { file, type: "logs", recordings, others };
       else others.skipOther(name);

@@ -11,7 +11,7 @@ import { InputError, type NamedBytes } from "./input-types.ts";
 import { Notes } from "./notes.ts";
 import type { ReadAhead, SizedFile, ThreadEvent } from "./read-ahead.ts";
 import { type TextSink, sieve } from "./sieve.ts";
-import { textsIn } from "./texts-in.ts";
+import { textsIn, weightOf } from "./texts-in.ts";
 
 interface NamedText {
   readonly name: string;
@@ -81,7 +81,7 @@ export async function readLogs(
       if (error.fault === "limit") limit ??= error;
     }
     if (reader.weight > mostFacts) throw new InputError(name, tooManyText(mostFacts), "limit");
-    if (reader.factsFound === before) others += 1;
+    if (reader.factsFound === before) others += weightOf(name);
     onRead?.(name, reader.factsFound > before);
   }
   const isUndated = reader.takeUndated();

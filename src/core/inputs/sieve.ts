@@ -19,8 +19,9 @@ export function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSin
   let sink: TextSink | undefined;
   const shows = (part: Uint8Array): boolean => {
     for (let at = 0; at < part.length; at += PROBED_BYTES) {
-      const bytes = joinBytes([rest, part.subarray(at, at + PROBED_BYTES)]);
-      rest = bytes.slice(bytes.lastIndexOf(LINE_END) + 1);
+      const piece = part.subarray(at, at + PROBED_BYTES);
+      const bytes = rest.length > 0 ? joinBytes([rest, piece]) : piece;
+      rest = new Uint8Array(bytes.subarray(bytes.lastIndexOf(LINE_END) + 1));
       // An export may be one line.
       if (rest.length > PROBED_BYTES || probe(bytes)) return true;
     }

@@ -55,6 +55,11 @@ async function readBeginning(found: UnpackedFile): Promise<FoundText> {
   };
 }
 
+/** How strongly a text suggests a bundle, which has thousands of manifests, each slow to read. */
+export function weightOf(name: string): number {
+  return name.endsWith(".yaml") ? 5 : 1;
+}
+
 /** The text in parts of any length. */
 export async function* decoded(
   bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,

@@ -2,13 +2,14 @@
 import { groupBy } from "../../base/index.ts";
 import { oldestFirst } from "../read/forms/oldest-first.ts";
 import { groupStretches, stretchesOf } from "../read/records/stretches.ts";
-import { isOfRaft } from "../read/log-fact.ts";
+import { MembersLogs } from "../read/members-logs.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { type MemberFact, type Members, findMembers, othersIn } from "./members/members.ts";
 import { SameNames } from "./members/same-names.ts";
 import { productOf } from "../read/products.ts";
 import { besideElections, distinctFacts } from "../read/records/fact-kinds.ts";
+import { systemNamed } from "../read/systems/index.ts";
 
 export interface RaftGroup {
   /** Absent if there is only one group and the lines don't name it. */
@@ -26,12 +27,12 @@ export interface RaftGroup {
 export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   const { facts, begins } = logs;
   const files = [...begins.keys()];
-  const kept = withoutStaleLeaders(oldestFirst(withoutObservers(ofRaftPrograms(facts)), logs));
+  const kept = withoutStaleLeaders(oldestFirst(withoutObservers(ofMembers(facts)), logs));
   const programs = new Set(stretchesOf(kept).map(({ program }) => program));
   const products = new Set([...Array.from(programs, productOf), ...logs.products.values()]);
   products.delete(undefined);
   const systems = groupStretches(kept, ({ system, program, source }) => {
-    const isShared = products.size > 1 && system === "hashicorp/raft";
+    const isShared = products.size > 1 && systemNamed(system)?.sharesHosts;
     return (isShared ? (productOf(program) ?? logs.products.get(source)) : undefined) ?? system;
   });
   // Any program may say its name.
@@ -52,7 +53,9 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
         // Only named groups are listed or compared.
         elections: (key ?? cluster) === undefined ? 0 : electionsIn(own),
         get members() {
-          return system === "TiKV" ? withPeersOf(own, members) : members;
+          return systemNamed(system)?.knowsMembersBy === "peer ids"
+            ? withPeersOf(own, members)
+            : members;
         },
       }));
     })
@@ -66,24 +69,11 @@ function withPeersOf(region: readonly MemberFact[], members: Members): Members {
   return { ...members, all };
 }
 
-/** Any program may log a shutdown. It counts only if the program also logs roles or votes. */
-function ofRaftPrograms(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  const [first] = facts;
-  const areAlike = stretchesOf(facts).every(
-    ({ system, program }) => system === first?.system && program === first.program,
-  );
-  if (areAlike) return facts;
-  const programs = new Map<string, Set<string | undefined>>();
-  const isKnown = ({ system, program }: LoggedFact): boolean =>
-    programs.get(system)?.has(program) === true;
-  const doubtful = facts.filter((logged) => {
-    if (isKnown(logged)) return false;
-    const { fact, system, program } = logged;
-    if (!isOfRaft(fact)) return true;
-    programs.set(system, (programs.get(system) ?? new Set([undefined])).add(program));
-    return false;
-  });
-  return programs.size === 0 || doubtful.every(isKnown) ? facts : facts.filter(isKnown);
+function ofMembers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
+  const keyOf = ({ file, system, program }: Partial<LoggedFact>) => `${file} ${system} ${program}`;
+  const chosen = new Set(new MembersLogs().choose(facts).map(keyOf));
+  const isChosen = (logged: Partial<LoggedFact>): boolean => chosen.has(keyOf(logged));
+  return stretchesOf(facts).every(isChosen) ? facts : facts.filter(isChosen);
 }
 
 /** Kafka's brokers only watch. They stay, as learners, while most voters' logs are missing. */
@@ -106,14 +96,14 @@ function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
  * term, or with the old one, and then it finds at once that this leader is still gone.
  */
 function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[] {
-  if (!stretchesOf(facts).some(({ system }) => system === "RabbitMQ")) return facts;
+  if (!stretchesOf(facts).some(({ system }) => systemNamed(system)?.namesStaleLeader)) return facts;
   const latest = new Map<string, readonly [leader: string, logged: LoggedFact]>();
   /** Each writer's last line, if that names the leader of its term once more. */
   const repeats = new Map<string, LoggedFact>();
   const stale = new Set<LoggedFact>();
   for (const logged of facts) {
     const { fact, system, source, group } = logged;
-    if (system !== "RabbitMQ" || fact.type !== "follows") continue;
+    if (fact.type !== "follows" || !systemNamed(system)?.namesStaleLeader) continue;
     const writer = `${source}\n${group}`;
     const repeat = repeats.get(writer);
     repeats.delete(writer);

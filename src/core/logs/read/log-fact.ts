@@ -261,6 +261,12 @@ export interface LogSystem {
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */
   readonly paceMs?: number;
+  /** How its lines name members. `peer ids`: a server has another id in each group. */
+  readonly knowsMembersBy?: "ids" | "peer ids" | "addresses" | "names";
+  /** Several products that use it may run on one host, each with its own cluster. */
+  readonly sharesHosts?: true;
+  /** A follower that is asked for its vote may name its old leader again. */
+  readonly namesStaleLeader?: true;
   /** A member has a new port at each start. */
   readonly changesPort?: true;
   /** A candidate that does not campaign again within this time has silently found a leader. */
@@ -288,11 +294,6 @@ export interface LineSigns {
   readonly system: LogSystem | undefined;
   /** The message, and the error or alarm that its fields give. */
   readonly said: string;
-}
-
-/** Only a member of a cluster logs this. */
-export function isOfRaft({ type }: KeptFact): boolean {
-  return type === "role" || type === "follows" || type === "voted" || type === "pinged";
 }
 
 type Stamped = Pick<LoggedFact, "line" | "source" | "time">;

@@ -10,6 +10,7 @@ import {
   ONE_EVENT_MS,
   PING_ROUND_MS,
 } from "../../read/times.ts";
+import { systemNamed } from "../../read/systems/index.ts";
 
 /** A process is compared with this many earlier ones. */
 const MEMBERS_LIMIT = 20;
@@ -102,7 +103,7 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
 /** NATS names a new leader only if it is another server. */
 function followsItself(facts: readonly LoggedFact[]): boolean {
   const named = facts.flatMap(({ fact, system }) =>
-    system === "NATS" && fact.type === "named" ? fact : [],
+    systemNamed(system)?.knowsMembersBy === "names" && fact.type === "named" ? fact : [],
   );
   const names = new Set(named.map(({ name }) => name));
   return (
@@ -138,7 +139,10 @@ interface View {
 
 function viewOf({ fact, term, system }: LoggedFact): View | undefined {
   const isWin = fact.type === "role" && fact.role === "leader";
-  if (system === "NATS" && (isWin || (fact.type === "follows" && fact.leader !== undefined)))
+  if (
+    systemNamed(system)?.knowsMembersBy === "names" &&
+    (isWin || (fact.type === "follows" && fact.leader !== undefined))
+  )
     return {
       key: isWin ? "won" : "follows",
       excludes: isWin ? ["follows"] : ["follows", "won"],
@@ -213,6 +217,8 @@ function namesTwoMembers(facts: readonly LoggedFact[]): boolean {
     own = fact.name;
     namedAt.set(own, at);
     // The name of a NATS server is in its configuration.
-    return system === "NATS" ? isRenamed : isNear(at, pingedAt.get(own));
+    return systemNamed(system)?.knowsMembersBy === "names"
+      ? isRenamed
+      : isNear(at, pingedAt.get(own));
   });
 }

@@ -4,6 +4,7 @@ import type { ReadLogs } from "../../read/log-reader.ts";
 import { hostOf } from "./addresses.ts";
 import { othersIn } from "./members.ts";
 import { raftGroupsOf } from "../raft-groups.ts";
+import { systemNamed } from "../../read/systems/index.ts";
 
 const CLUSTER_LIMITS = { members: 2_000, links: 100_000 };
 
@@ -25,8 +26,9 @@ export function exceededLimit(logs: ReadLogs): string | undefined {
 function namesIn({ facts }: ReadLogs): number {
   const names = new Set<string>();
   for (const { fact, source, member, system } of facts) {
-    names.add(system === "TiKV" ? source : (member ?? source));
-    if (system !== "TiKV") for (const name of othersIn(fact)) names.add(name);
+    const hasPeers = systemNamed(system)?.knowsMembersBy === "peer ids";
+    names.add(hasPeers ? source : (member ?? source));
+    if (!hasPeers) for (const name of othersIn(fact)) names.add(name);
   }
   return names.size;
 }

@@ -144,12 +144,13 @@ function joinUnnamed(
   distinct: readonly NamedFact[],
   groups: SameNames,
 ): void {
-  if (facts[0]?.system === "hashicorp/raft") {
+  const { knowsMembersBy } = systemNamed(facts[0]?.system) ?? {};
+  if (knowsMembersBy === "addresses") {
     joinByDomain(distinct, groups);
     joinByOwnVote(facts, groups);
   }
   if (distinct.some(({ owner, source }) => owner === source)) joinByTerm(facts, groups);
-  if (facts[0]?.system === "etcd") joinLateLogs(facts, distinct, groups, othersIn);
+  if (knowsMembersBy === "ids") joinLateLogs(facts, distinct, groups, othersIn);
   else joinByElimination(distinct, groups);
 }
 

@@ -3,6 +3,7 @@ import type { TimedSign } from "../../read/records/sign-record.ts";
 import { hostOf, isAddress } from "./addresses.ts";
 import type { LogMember, TimedFact } from "./members.ts";
 import { peerIn } from "./unnamed-writers.ts";
+import { systemNamed } from "../../read/systems/index.ts";
 
 const ETCD_ID = /^[0-9a-f]{12,16}$/;
 
@@ -60,7 +61,7 @@ function isElsewhere(host: string, address: string): boolean {
 /** They never say who they are, though they list all members, or others use ids or addresses. */
 function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[] {
   const writers = members.filter(({ files }) => files.length > 0);
-  const system = facts[0]?.system;
+  const { knowsMembersBy } = systemNamed(facts[0]?.system) ?? {};
   const isNamed = (name: string): boolean =>
     isAddress(name) ||
     signs.some(({ peer }) => peer === name) ||
@@ -68,9 +69,9 @@ function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[]
       ({ fact }) => peerIn(fact) === name || (fact.type === "follows" && fact.leader === name),
     );
   const isNameless = ({ names }: LogMember): boolean =>
-    system === "etcd"
+    knowsMembersBy === "ids"
       ? !names.some((name) => ETCD_ID.test(name))
-      : writers.length > 1 && !names.some(system === "hashicorp/raft" ? isAddress : isNamed);
+      : writers.length > 1 && !names.some(knowsMembersBy === "addresses" ? isAddress : isNamed);
   const [open, placed] = [new Set(writers.filter(isNameless)), new Set<LogMember>()];
   for (const { fact, owner, member } of facts) {
     if (placed.size === writers.length) break;

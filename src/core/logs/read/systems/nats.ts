@@ -160,6 +160,7 @@ const LINES: readonly LinePattern[] = [
 
 export const NATS: LogSystem = {
   name: "NATS",
+  knowsMembersBy: "names",
   product: "nats",
   dialsItself: true,
   rejoinsSilently: true,

@@ -86,6 +86,7 @@ const LINES: readonly LinePattern[] = [
 
 export const RABBITMQ: LogSystem = {
   name: "RabbitMQ",
+  namesStaleLeader: true,
   product: "rabbitmq",
   words: [
     ..."leader,Leader,term ,term:,vote,election,Starting,SIGTERM,asked to stop".split(","),

@@ -156,6 +156,7 @@ const STORE_WORDS = ["receive signal", "put store to", "connection established"]
 
 export const TIKV: LogSystem = {
   name: "TiKV",
+  knowsMembersBy: "peer ids",
   product: "tikv",
   words: ["term ", "term:", "vote", "quorum", "switched to", "Welcome to", ...STORE_WORDS],
   lines: [...LINES, ...OLD_LINES],

@@ -31,7 +31,8 @@ const SERVER: readonly LinePattern[] = [
   {
     // Match the earliest startup line, so that no line of a new process confirms old state.
     pattern: line(
-      "(?:recognized and used environment|Running:|Running http and grpc server|etcd Version: |" +
+      "(?:recognized and used environment|Running:(?! [a-z/])|Running http and grpc server|" +
+        "etcd Version: |" +
         "Welcome to Placement Driver)",
     ),
     read: () => by(undefined, { type: "started" }),
@@ -167,6 +168,7 @@ function withLocalMember({ pattern, read }: LinePattern): LinePattern {
 
 export const ETCD: LogSystem = {
   name: "etcd",
+  knowsMembersBy: "ids",
   product: productWithEtcd,
   words: [
     "leader",

@@ -258,6 +258,8 @@ const LOGGERS = [
 
 export const HASHICORP: LogSystem = {
   name: "hashicorp/raft",
+  knowsMembersBy: "addresses",
+  sharesHosts: true,
   product: (lines, [first]) => ({
     program: LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0],
     ...(/^(?:open)?bao\b/.test(first?.program ?? "") && { process: "bao" }),
