@@ -1,5 +1,5 @@
 import { expect, it, test } from "vitest";
-import { accountOfLogs, answerJson, answerOf } from "../../src/core/answer/index.ts";
+import { reportOfLogs, answerJson, answerOf } from "../../src/core/answer/index.ts";
 import { LogReader, historyEnd, historyOf } from "../../src/core/logs/index.ts";
 
 function read(...files: readonly (readonly string[])[]) {
@@ -10,7 +10,7 @@ function read(...files: readonly (readonly string[])[]) {
     file.end();
   }
   const [logs, history] = [reader.result, historyOf(reader.result)];
-  const answer = answerOf(accountOfLogs(history, logs));
+  const answer = answerOf(reportOfLogs(history, logs));
   return { logs, history, json: answerJson(answer), end: answer.clock.dated(historyEnd(history)) };
 }
 
