@@ -39,10 +39,10 @@ export async function kindAt(
   written: readonly string[],
   flags: ClusterFlags,
 ): Promise<Result<BridgeKind, string>> {
-  const ports = written.map((text) => Number(/:(\d+)(?:\/|$)/.exec(text)?.[1]));
+  const ports = new Set(written.map((text) => Number(/:(\d+)(?:\/|$)/.exec(text)?.[1])));
   const known =
     KINDS.find(({ name }) => name === flags.bridge) ??
-    KINDS.find(({ marks }) => ports.includes(marks.port)) ??
+    KINDS.find(({ marks }) => ports.has(marks.port)) ??
     KINDS.find(({ marks }) => marks.option !== undefined && marks.option in flags);
   if (known !== undefined) return ok(known);
   const urls = parseEndpoints(written, flags, ANY_SERVER);

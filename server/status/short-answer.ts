@@ -54,7 +54,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
     const others = alsoText(rest, unknown.join(" "));
     // Except that some members have no leader, with which a dated status then begins.
     const isKnown = status.since !== undefined && !tells(status.sentence, first);
-    const headline = [first.sentence, ...unknown.splice(0, Number(isKnown))].join(" ");
+    const headline = [first.sentence, ...(isKnown ? unknown.splice(0) : [])].join(" ");
     return { ...common, headline, others, limits: [...unknown, ...limits] };
   }
   return {
@@ -134,7 +134,8 @@ export function partsOf(answer: ShortAnswer): readonly Part[] {
 function quoteOf(evidence: Evidence): string {
   const { file, line, note = "", text, quote = text } = evidence;
   if (file === undefined || line === undefined) return `${note}  ${quote}`;
-  return `${placeText({ ...evidence, file: shortPath(file), line })}  ${quote.replace(JAVA_LOGGER, "")}`;
+  const place = placeText({ ...evidence, file: shortPath(file), line });
+  return `${place}  ${quote.replace(JAVA_LOGGER, "")}`;
 }
 
 /** The last folders of a long path. */

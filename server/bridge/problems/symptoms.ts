@@ -18,13 +18,13 @@ export function symptomsOf(
   const { members, symptoms: own = [] } = facts;
   if (isBlind(facts)) return [...own, noAnswer(members)];
   const explained = explainedIn(facts);
-  const apart = partitions.flatMap((each) => each.members);
+  const apart = new Set(partitions.flatMap((each) => each.members));
   const isSplit = own.some(({ kind }) => kind === "split-brain");
   const split = isSplit ? [] : splitBrain(facts);
   const sides = split.flatMap((each) => each.members);
   const ofMembers = members
     .filter(({ id }) => !explained.has(id) && !sides.includes(id))
-    .filter((member) => !apart.includes(member.id) || !answers(member))
+    .filter((member) => !apart.has(member.id) || !answers(member))
     .flatMap((member) => troubleOf(member, members, answered.has(member.id)) ?? []);
   return [
     ...own,
