@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { type Answer, verdictOf } from "./testing/judge.ts";
+import type { Answer } from "./testing/answer.ts";
+import { verdictOf } from "./testing/judge.ts";
 import { type Cause, type Moment, stateAt } from "./testing/truth.ts";
 
 const FULL: Cause = { kinds: ["disk-full"], members: ["c"], apiShows: ["unreachable"] };

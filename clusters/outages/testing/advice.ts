@@ -1,9 +1,9 @@
-/** Runs the commands that Raftglass advises, in a shell, against the broken cluster and no other. */
+/** Runs the commands that Raftglass advises against the broken cluster and no other. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { safeStep } from "../../../src/core/diagnosis/index.ts";
 import { type Member, type OutageCluster, run } from "./cluster.ts";
-import { answerOf } from "./judge.ts";
+import { answerOf } from "./answer.ts";
 import { RECORDING, type TriedStep } from "./truth.ts";
 
 /** These ask the machine's own services, which know nothing of a test's servers. */
@@ -78,7 +78,11 @@ async function tryCommand(
     ...Object.fromEntries(addresses.map((name) => [name, up.url])),
   };
   try {
-    const { stdout } = await run("timeout", ["20", "bash", "-o", "pipefail", "-c", line], { env });
+    const { stdout } = await run(
+      "timeout",
+      ["20", "bash", "--norc", "-o", "pipefail", "-c", line],
+      { env },
+    );
     // The lists of processes and sockets are those of the whole machine.
     const output = /^(?:pgrep|top|ss|ip) /.test(command) ? "" : stdout.slice(0, 2_000);
     return { command, result: "worked", output };

@@ -1,26 +1,11 @@
 /** Compares what `raftglass history --json` says of a saved outage with the truth. */
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DATA_LOSS } from "../../../src/core/diagnosis/index.ts";
-import { runCommand } from "../../../testing/server/run-command.ts";
 import { freeFolder } from "../../testing/servers.ts";
+import { type Answer, type AnswerProblem, type Source, answerOf } from "./answer.ts";
 import type { OutageRun } from "./systems.ts";
-import { type Cause, type Moment, type OutageTruth, RECORDING, stateAt } from "./truth.ts";
-
-export type Source = "logs" | "bridge";
-
-/** The part of the JSON that is judged. */
-export interface Answer {
-  readonly state: string;
-  readonly problems: readonly AnswerProblem[];
-}
-
-interface AnswerProblem {
-  readonly kind: string;
-  readonly members: readonly string[];
-  readonly until?: string;
-  readonly next?: { readonly check?: string; readonly command?: string };
-}
+import { type Cause, type Moment, type OutageTruth, stateAt } from "./truth.ts";
 
 export interface Verdict {
   /** Empty if it is right. */
@@ -121,16 +106,6 @@ function fits({ kind, members }: AnswerProblem, cause: Cause): boolean {
   if (cause.members === undefined) return true;
   // A split brain names the leaders of both sides.
   return members.some(isVictim) && (kind === "split-brain" || members.every(isVictim));
-}
-
-export async function answerOf(folder: string, source: Source): Promise<Answer> {
-  const files = readdirSync(folder)
-    .filter((name) => (source === "logs" ? name.endsWith(".log") : name === RECORDING))
-    .map((name) => join(folder, name));
-  const { code, out, err } = await runCommand(["history", ...files, "--json"]);
-  if (code !== 0) return { state: `failed: ${err}`, problems: [] };
-  const json = JSON.parse(out) as { status?: Pick<Answer, "state"> } & Partial<Answer>;
-  return { state: json.status?.state ?? "none", problems: json.problems ?? [] };
 }
 
 /** The files as they were when they had these sizes. */

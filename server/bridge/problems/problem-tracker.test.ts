@@ -278,6 +278,8 @@ it("a member stays cut off when the leader falls silent too", () => {
   const alone: Facts = { ...STANDS, condition: "isolated" };
   pass(5, [LEADS, FOLLOWS, alone]);
   pass(5, [SILENT, STANDS, alone]);
+  // In NATS only the leader could tell that it is cut off.
+  pass(5, [SILENT, STANDS, STANDS]);
   expect(lasting()).toContainEqual(expect.objectContaining({ members: ["c"], from: 10_100 }));
 });
 

@@ -143,8 +143,10 @@ function mayLast({ symptom, seenAt }: Tracked, facts: ClusterFacts): boolean {
   if (symptom.topic === "all") return false;
   if (isBlind(facts)) return true;
   if (symptom.sides !== undefined) return false;
-  const isStillCutOff = ({ id, condition }: MemberFacts): boolean =>
-    symptom.detail === "cut off" && symptom.members.includes(id) && condition === "isolated";
+  const isStillCutOff = ({ id, condition, leaderless }: MemberFacts): boolean =>
+    symptom.detail === "cut off" &&
+    symptom.members.includes(id) &&
+    (condition === "isolated" || leaderless !== undefined);
   if (facts.members.some(isStillCutOff) && !facts.members.every(answers)) return true;
   const isUnheard = (member: MemberFacts): boolean =>
     symptom.members.includes(member.id) && !answers(member) && member.condition !== "running";

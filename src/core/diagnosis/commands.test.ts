@@ -68,6 +68,7 @@ test("only a majority that is known to be gone gets a procedure that can lose da
 test.each([
   ["certificate", "usage", "-ext extendedKeyUsage"],
   ["certificate", "distrusts", "openssl verify"],
+  ["certificate", "authority", "openssl verify"],
   ["crash", "invalid downgrade", "etcd --version"],
   ["other-cluster", undefined, "http://a:2/members http://c:2/members -i"],
 ] as const)("the command for %s (%s) can show the cause", (kind, detail, words) => {

@@ -22,7 +22,7 @@ const FORMS = [
   `${ETCDCTL} (?:endpoint status|endpoint hashkv|member list|alarm list)(?: -w (?:table|json))?`,
   `(?:df -h|ls -ld|findmnt -T) ${PATH}`,
   `openssl x509 -noout(?: -issuer -dates)?(?: -ext [a-zA-Z,]+)? -in ${PATH}`,
-  "openssl verify -CAfile CA_FILE FILE",
+  `openssl verify -CAfile CA_FILE ${PATH}`,
   "(?:etcd|k3s|rke2|consul|nomad|vault|bao|redpanda|(?:nats|pd|tikv|ovsdb)-server) --version",
   String.raw`(?:cat|ls -l) DATA/(?:meta\.properties|__cluster_metadata-0(?:/quorum-state)?)`,
   String.raw`grep (?:'initial configuration' LOG|controller\.quorum CONFIG)`,

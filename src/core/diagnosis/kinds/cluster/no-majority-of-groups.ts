@@ -77,7 +77,7 @@ function leaderlessWords(
 export function groupStep(found: Case, { names, noun }: AffectedGroups): NextStep {
   const count = found.until === undefined ? names.length : (found.amount ?? names.length);
   const which = count === 1 ? `the ${noun.one}` : `these ${noun.many}`;
-  const check = `See which servers hold ${which}. It takes 2 replicas of 2, or 2 of 3.`;
+  const check = `See which servers hold ${which}. It takes 2 replicas of 2, 2 of 3, or 3 of 5.`;
   const { them, others = [], until, confidence } = found;
   const isPolled = found.detail === "no leader";
   const inputs = isPolled ? "URLs" : "logs";

@@ -13,12 +13,16 @@ const WHY = new Map<string | undefined, string>([
   ["usage", " It isn't issued for both server and client use."],
 ]);
 
-/** The part of a certificate that shows the fault, and openssl's options for it. */
-const SHOWN = new Map<string | undefined, readonly [string, string]>([
-  ["authority", ["issuer and dates", "-issuer -dates"]],
-  ["expired", ["issuer and dates", "-issuer -dates"]],
-  ["name", ["names", "-ext subjectAltName"]],
-  ["usage", ["key usage", "-ext extendedKeyUsage"]],
+/** An authority that was created anew has the old one's name, so the issuer looks right. */
+const VERIFY = "openssl verify -CAfile CA_FILE";
+const show = (options: string): string => `openssl x509 -noout ${options} -in`;
+const ALL = ["the certificate", show("-issuer -dates -ext subjectAltName,extendedKeyUsage")];
+/** What to check, and the command that shows it. */
+const SHOWN = new Map<string | undefined, readonly string[]>([
+  ["authority", ["the certificate against the others' CA", VERIFY]],
+  ["expired", ["the certificate's issuer and dates", show("-issuer -dates")]],
+  ["name", ["the certificate's names", show("-ext subjectAltName")]],
+  ["usage", ["the certificate's key usage", show("-ext extendedKeyUsage")]],
 ]);
 
 export const CERTIFICATE: KindOfProblem = {
@@ -81,20 +85,10 @@ export const CERTIFICATE: KindOfProblem = {
         page,
       );
     if (detail === "distrusts")
-      return step(
-        `Check another member's certificate against the authority that ${who} trusts.`,
-        "openssl verify -CAfile CA_FILE FILE",
-        page,
-      );
-    const [what, shown] = SHOWN.get(detail) ?? [
-      "issuer, dates, names and key usage",
-      "-issuer -dates -ext subjectAltName,extendedKeyUsage",
-    ];
+      return step(`Verify another member's certificate with ${who}'s CA.`, `${VERIFY} FILE`, page);
+    const [what, command] = SHOWN.get(detail) ?? ALL;
     const wait = found.probably ? "" : " Don't restart the others until this is fixed.";
-    return step(
-      `On ${who}, check the certificate's ${what}.${wait}`,
-      `openssl x509 -noout ${shown} -in ${path(settings.peerCertificate, "FILE")}`,
-      page,
-    );
+    const file = path(settings.peerCertificate, "FILE");
+    return step(`On ${who}, check ${what}.${wait}`, `${command} ${file}`, page);
   },
 };
