@@ -167,7 +167,7 @@ function healthy(found: StatusCase): StatusWords {
   const warning = report.isOfLogs ? undefined : report.cluster.origin?.warning;
   const but = warning === undefined ? "" : ` But ${warning.replace(/\.$/, "")}.`;
   // A cluster's first leader has term 2.
-  const beginsLate = report.logs?.facts[0]?.system === "etcd" && report.logs.leaders[0]?.term !== 2;
+  const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
   return { sentence: `Healthy: ${listOf(leaders)} ${leads}${count}.${but}${unseen}`, since };
 }

@@ -33,8 +33,9 @@ export function notesOn(
     ...joinedFilesNotes(history),
     ...sharedIdNotes(history),
   );
-  if (history.facts.some(({ system, fact }) => fact.type === "client" && system === "Kafka"))
-    notes.push("This Kafka uses ZooKeeper, not Raft. Its controller's elections are not read.");
+  const { withoutRaft } = history.habits;
+  if (withoutRaft && history.facts.some(({ fact }) => fact.type === "client"))
+    notes.push(withoutRaft);
   if (otherGroups.length > 0) {
     const some = otherGroups.slice(0, GROUPS_SHOWN).join(", ");
     notes.push(`Other groups (${otherGroups.length}): ${some}. Choose one with --group.`);
@@ -59,8 +60,8 @@ function joinedFilesNotes({ members, facts, mixedFiles }: LogHistory): readonly 
 }
 
 /** etcd makes an id of the peer address, so servers that take turns on one port share theirs. */
-function sharedIdNotes({ facts }: LogHistory): readonly string[] {
-  const named = facts.filter(({ fact, system }) => fact.type === "named" && system === "etcd");
+function sharedIdNotes({ facts, habits }: LogHistory): readonly string[] {
+  const named = facts.filter(({ fact }) => fact.type === "named" && habits.callsPeersBy === "hash");
   return [...groupBy(named, ({ owner }) => owner).values()].flatMap((own) => {
     const names = new Set(own.map(({ fact }) => displayText(fact.name ?? "", 100)));
     return names.size < 2

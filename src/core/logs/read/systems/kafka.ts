@@ -141,6 +141,7 @@ function withWriter(telling: TellingLine): TellingLine {
 
 export const KAFKA: LogSystem = {
   name: "Kafka",
+  withoutRaft: "This Kafka uses ZooKeeper, not Raft. Its controller's elections are not read.",
   product: "kafka",
   words: ["RaftManager", "controller at epoch", "Renouncing", "KafkaServer id"],
   lines: LINES,
