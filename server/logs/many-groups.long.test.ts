@@ -98,6 +98,7 @@ describe("streams with two replicas, when a server is killed", () => {
     expect(problems[1]?.sentence).toContain('no majority without n3: "$G > AUDIT3", ');
     const { next = { check: "" } } = problems[1] ?? {};
     expect(next.command).toContain("/jsz?streams=true&config=true'");
+    expect(next.check).toContain("If n3 is gone for good");
     expect(safeStep(next)).toEqual(next);
   });
 

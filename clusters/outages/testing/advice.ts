@@ -50,13 +50,13 @@ function filledIn(command: string, about: Member, up: Member): string {
 }
 
 function staysWithin({ members }: OutageCluster, line: string): boolean {
-  const own = members.flatMap(({ ports }) =>
-    Object.values(ports).map((port) => `127.0.0.1:${port}`),
+  const own = new Set(
+    members.flatMap(({ ports }) => Object.values(ports).map((port) => `127.0.0.1:${port}`)),
   );
   const addresses = line.startsWith("nc ")
     ? [line.split(" ").slice(-2).join(":")]
     : (line.match(/(?<=:\/\/)[^\s/,']+/g) ?? []);
-  return addresses.every((address) => own.includes(address));
+  return addresses.every((address) => own.has(address));
 }
 
 async function tryCommand(

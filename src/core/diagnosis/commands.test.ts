@@ -48,8 +48,8 @@ test.each([
 
 test.each(["etcd", "nats"] as const)("a member of %s that is out isn't asked", (program) => {
   // In these the member runs, and only its own answer shows the problem.
-  const own = ["other-cluster", "split-brain", "quota"];
-  for (const kind of ALL.filter((each) => !own.includes(each)))
+  const own = new Set(["other-cluster", "split-brain", "quota"]);
+  for (const kind of ALL.filter((each) => !own.has(each)))
     expect(stepOf(kind, { program })).not.toMatch(/\/\/[ab]:/);
 });
 

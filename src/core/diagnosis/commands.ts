@@ -206,15 +206,9 @@ export function etcdPage({ setup }: Case, page: string): string | undefined {
 }
 
 /** These procedures can lose data, so a majority must be known to be gone, not just leaderless. */
-export function recoveryPage({
-  setup,
-  confidence,
-  groups,
-  them,
-  isMajorityGone,
-}: Case): string | undefined {
+export function recoveryPage({ setup, confidence, isMajorityGone }: Case): string | undefined {
   const out = setup.members.filter((uuid) => setup.isOut?.(uuid) && !setup.isLearner(uuid));
-  const isGone = groups ? them !== "" : 2 * out.length >= (setup.voters ?? Infinity);
+  const isGone = 2 * out.length >= (setup.voters ?? Infinity);
   if (!(isMajorityGone ?? isGone) || confidence !== "proven") return undefined;
   return RECOVERY[setup.embedder ?? setup.process ?? setup.program ?? ""];
 }

@@ -14,7 +14,7 @@ export function doubleNameNotes(logs: LogHistory): readonly string[] {
     );
     return [`Raftglass can't tell which ${which} ${listOf(writers)}. ${TWICE}`];
   }
-  if (logs.habits.callsPeersBy !== "id or address") return [];
+  if (logs.habits.knowsMembersBy !== "addresses") return [];
   const others = logs.members.filter(({ files }) => files.length === 0);
   const hasBoth =
     others.some(({ names }) => names.every(isAddress)) &&

@@ -61,7 +61,9 @@ function joinedFilesNotes({ members, facts, mixedFiles }: LogHistory): readonly 
 
 /** etcd makes an id of the peer address, so servers that take turns on one port share theirs. */
 function sharedIdNotes({ facts, habits }: LogHistory): readonly string[] {
-  const named = facts.filter(({ fact }) => fact.type === "named" && habits.callsPeersBy === "hash");
+  const named = facts.filter(
+    ({ fact }) => fact.type === "named" && habits.knowsMembersBy === "ids",
+  );
   return [...groupBy(named, ({ owner }) => owner).values()].flatMap((own) => {
     const names = new Set(own.map(({ fact }) => displayText(fact.name ?? "", 100)));
     return names.size < 2

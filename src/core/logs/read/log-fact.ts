@@ -257,8 +257,6 @@ export interface LogSystem {
   readonly namesPeersOnExit?: true;
   /** It logs its member list again for each member that it adds, or at each change of role. */
   readonly listsMembers?: "one by one" | "always";
-  /** A `hash` is made of the address. */
-  readonly callsPeersBy?: "hash" | "id or address";
   /** The note for a server that runs without Raft. */
   readonly withoutRaft?: string;
   /** Every follower logs each new leader. */

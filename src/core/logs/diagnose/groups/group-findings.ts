@@ -44,6 +44,7 @@ export function withGroupFindings(
       until: unlessLasting(Math.max(until, ...same.map((each) => each.until ?? Infinity))),
       began: changeBy(first, changes[0]?.former?.until === from),
       count: names.length,
+      isMajorityGone: out.length > 0 && out.every(isDown),
       confidence: isCertain ? "proven" : "probable",
       effect: isCertain ? undefined : same[0] === undefined ? "risk" : same[0].effect,
       groups: {
@@ -67,6 +68,11 @@ export function withGroupFindings(
     return [{ ...finding, wasLeader: false, remark: own && failover(finding, own, groups.noun) }];
   });
   return [...rest, ...stalls];
+}
+
+/** A server that is only shut out or cut off still has its replicas. */
+function isDown({ isFatal, detail }: Finding): boolean {
+  return isFatal === true || detail === "stopped" || detail === "shutdown";
 }
 
 /** A time in which some group complained. While it lasts, `changes` has those that still do. */

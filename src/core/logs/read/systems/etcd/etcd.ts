@@ -169,7 +169,6 @@ function withLocalMember({ pattern, read }: LinePattern): LinePattern {
 export const ETCD: LogSystem = {
   name: "etcd",
   knowsMembersBy: "ids",
-  callsPeersBy: "hash",
   product: productWithEtcd,
   words: [
     "leader",

@@ -260,7 +260,6 @@ export const HASHICORP: LogSystem = {
   name: "hashicorp/raft",
   knowsMembersBy: "addresses",
   sharesHosts: true,
-  callsPeersBy: "id or address",
   product: (lines, [first]) => ({
     program: LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0],
     ...(/^(?:open)?bao\b/.test(first?.program ?? "") && { process: "bao" }),
