@@ -27,7 +27,7 @@ export const AROUND_THE_PAGE: Table = {
   },
   "server/recording": {
     folders: rooms(
-      "core base logs inputs",
+      "core base logs inputs answer",
       "stream protocol cluster observer recording",
       "server http shared exporter logs",
     ),
@@ -44,7 +44,7 @@ export const AROUND_THE_PAGE: Table = {
   },
   "server/live": {
     folders: rooms(
-      "core base logs inputs",
+      "core base logs inputs answer",
       "stream protocol printed cluster relay",
       "server http shared exporter",
     ),

@@ -23,7 +23,9 @@ function Incidents({ session }: { session: Session }) {
         <CardList session={session} />
         {logs !== undefined && <GapNotes logs={logs} />}
       </div>
-      {!logs?.overview && <LeaderFigures session={session} />}
+      {!logs?.overview && !session.journal.observer.cluster.origin?.status?.headline && (
+        <LeaderFigures session={session} />
+      )}
     </>
   );
 }

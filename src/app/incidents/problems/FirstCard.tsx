@@ -87,12 +87,11 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
       ? { title: card.title, sentence: cardSentence(session, card, nameOf) }
       : incidentRow(first, { now, nameOf });
   const isLastKnown = confirmedTime(session, now) < now;
-  const look = isOutageState(state) ? "now" : "at-risk";
   const since = main?.begin ?? card.begin;
   return (
     <article
       ref={element}
-      className={`card first-card ${isLastKnown ? "" : look}`}
+      className={`card first-card ${isLastKnown ? "" : isOutageState(state) ? "now" : "at-risk"}`}
       aria-labelledby={id}
     >
       <h2 className="hidden">{text.name}</h2>

@@ -10,7 +10,7 @@ import {
   tallyAt,
 } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
-import type { Answer } from "../answer.ts";
+import type { AnswerStatus } from "../parts/status.ts";
 import { unexplainedIn } from "../parts/unexplained.ts";
 import { groupsHistoryIn } from "./groups-history.ts";
 
@@ -29,11 +29,11 @@ const NAME_LIMIT = 40;
 
 /** The parts of an answer that differ. `answer`: that for the servers and their metadata group. */
 export function allGroupsParts(
-  { status, notes }: Answer,
+  { status, notes }: { readonly status: AnswerStatus; readonly notes: readonly string[] },
   report: Report,
   logs: LogHistory,
   { groups, tally, state }: GroupsStanding,
-): Partial<Answer> {
+) {
   const [{ end, system }, { count, noun }] = [report, groups];
   const isQuiet = state === "unknown" && tally.unknown.every(({ complaint }) => !complaint);
   const beforeAt = beforeProblem(groups, end);

@@ -1,11 +1,14 @@
 /** Who led when, a line each, and who leads at the end if nobody does. */
 import { type Report } from "../report.ts";
-import type { AnswerStatus } from "./status.ts";
+import type { SourceStatus } from "../../stream/protocol/index.ts";
 import { displayText, firstIndexWhere } from "../../base/index.ts";
 import { type LogHistory, isUndated } from "../../logs/index.ts";
 
 /** There may be very many, so each line is made when it is read. */
-export function leaderLines(report: Report, { state, since }: AnswerStatus): Iterable<string> {
+export function leaderLines(
+  report: Report,
+  { state, since }: Pick<SourceStatus, "state" | "since">,
+): Iterable<string> {
   const { leaders, clock, isOfLogs } = report;
   return {
     *[Symbol.iterator]() {

@@ -183,13 +183,15 @@ function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
   const more = cluster.nodes.size === 1 ? " Add the logs of any other members." : "";
   if (leaders.length > 0 && report.isOfLogs && warning !== undefined)
     return {
-      sentence: `${listOf(leaders)} leads, as far as is known. ${displayText(warning, 400)}${more}`,
+      sentence:
+        `${listOf(leaders)} leads, as far as is known. ${displayText(warning, 400)} ` +
+        `No problem was recognised.${more}`,
     };
   if (leaders.length > 0 && report.isOfLogs)
     return {
       sentence:
-        `${listOf(leaders)} leads, as far as these lines show. They say too little ` +
-        `about other members; add their logs, if there are any.`,
+        `${listOf(leaders)} leads, as far as these lines show, and no problem was recognised. ` +
+        `They say too little about other members; add their logs, if there are any.`,
     };
   if (leaders.length > 0)
     return {

@@ -27,7 +27,10 @@ export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | und
     return "These lines end just after their writer heard of it";
   const final = signs.slice(firstFrom(signs, end - CLOCK_ERROR_MS));
   if (final.some(({ sign }) => sign.needsDowntime && sign.detail?.includes("in use")))
-    return "The logs end with a start that failed because its port was in use: see which process has it";
+    return (
+      "The logs end with a start that failed because its port was in use: " +
+      "see which process has it"
+    );
   for (const member of logs.farewells.size > 0 ? ends.keys() : []) {
     const life = statuses.kinds.findLast((each) => each.member === member)?.status.life;
     const own = facts.findLast(({ owner }) => owner === member);

@@ -8,7 +8,7 @@ import { clockOffsetAt } from "../place/clocks/clocks.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { timed } from "../place/clocks/one-clock.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
-import { QUIET_MS } from "../read/times.ts";
+import { JUMP_MS, QUIET_MS } from "../read/times.ts";
 import { signsOf } from "../place/timed-signs.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { Reign, TimedFact } from "../history/log-history.ts";
@@ -16,7 +16,6 @@ import { writerOf } from "../read/fact-log.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { anonymousSources } from "../place/members/anonymous-sources.ts";
 import { findMembers } from "../place/members/members.ts";
-import { JUMP_MS } from "../read/times.ts";
 
 /** During a long outage, up to this many times more facts are kept. */
 const OUTAGE_FACTOR = 4;

@@ -123,8 +123,10 @@ export function apply(
   };
   const lastLeader = message.type === "event" ? undefined : lastLeaderOf(draft);
   if (describesNodes(message)) draft.isDescribed = true;
-  if (message.type === "nodechange" && draft.origin?.status !== undefined)
-    draft.origin = { ...draft.origin, status: undefined };
+  if (message.type === "nodechange" && draft.origin?.status !== undefined) {
+    const { status: _, ...origin } = draft.origin;
+    draft.origin = origin;
+  }
   if (message.type === "event") {
     revise(draft, revisedBy(draft, message, at), onChange);
     addGhost(draft, message.source, at, onChange);

@@ -45,7 +45,16 @@ export function readStatus(json: unknown): SourceStatus | undefined {
     const time = finite(own(sign, "at"));
     return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
   });
-  return { state, sentence, leaders, since, at, lastSigns, headline, trouble };
+  return {
+    state,
+    sentence,
+    lastSigns,
+    ...(leaders && { leaders }),
+    ...(since !== undefined && { since }),
+    ...(at !== undefined && { at }),
+    ...(headline && { headline }),
+    ...(trouble && { trouble }),
+  };
 }
 
 function safe(value: unknown): string | undefined {
