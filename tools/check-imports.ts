@@ -125,9 +125,9 @@ function stageProblem(
   file: string,
   target: string,
   folder: string,
-  { stages = [], exceptions = [] }: Partial<Row> = {},
+  { stages = [] }: Partial<Row> = {},
 ): Problem | undefined {
-  if (TEST_FILE.test(file) || exceptions.includes(posix.relative(folder, file))) return undefined;
+  if (TEST_FILE.test(file)) return undefined;
   const [own = -1, other = -1] = [file, target].map((path) =>
     stages.findIndex((stage) => path.startsWith(`${folder}/${stage}/`)),
   );

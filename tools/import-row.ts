@@ -11,8 +11,6 @@ export interface Row {
   readonly packages?: readonly string[];
   /** Its subfolders in order. Each imports only earlier ones; its other files come after all. */
   readonly stages?: readonly string[];
-  /** Files that still import from a later stage. */
-  readonly exceptions?: readonly string[];
   /** The row is for the files directly in the folder: every folder below has a row of its own. */
   readonly filesOnly?: true;
 }

@@ -34,14 +34,6 @@ export const TABLE: Table = {
     folders: rooms("core base diagnosis", "stream protocol cluster analysis recording"),
     packages: ["@noble/hashes"],
     stages: ["read", "place", "history", "diagnose"],
-    exceptions: [
-      "history/cut-off.ts",
-      "history/election-runs.ts",
-      "history/groups/group-changes.ts",
-      "history/groups/lost-leads.ts",
-      "history/history.ts",
-      "history/lost-contact.ts",
-    ],
   },
   // What files hold, however they are packed, encoded and written.
   "src/core/inputs": {
