@@ -40,7 +40,7 @@ it.each<[string, LogLines, readonly string[]]>([
   expect(told).toEqual(expected);
 });
 
-it.each([
+it.each<[RegExp, ...string[]]>([
   [
     /has been behind .* snapshot failed/,
     '[ERROR] raft: failed to send snapshot to: peer="{Voter c c:4002}" error="no such file"',

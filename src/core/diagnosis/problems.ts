@@ -101,8 +101,12 @@ function caseOf(finding: Finding, setup: Setup): Case {
 export function inAnswerOrder(problems: readonly Problem[]): readonly Problem[] {
   const lasting = problems.filter(({ until }) => until === undefined);
   const ended = problems.filter(({ until }) => until !== undefined);
-  return [
-    ...causesFirst(lasting),
-    ...ended.toSorted((a, b) => a.from - b.from || kindRank(a) - kindRank(b)),
-  ];
+  ended.sort((a, b) => a.from - b.from || kindRank(a) - kindRank(b));
+  // A cause that was noticed late still comes before its effect.
+  for (const [index, cause] of ended.entries()) {
+    const before = ended[index - 1];
+    if (before?.kind !== "no-majority" || cause.from >= (before.until ?? 0)) continue;
+    if (cause.beganUnseen && cause.effect === "no-vote") ended.splice(index - 1, 2, cause, before);
+  }
+  return [...causesFirst(lasting), ...ended];
 }

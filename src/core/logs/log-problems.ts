@@ -55,12 +55,13 @@ function mayBeOwnRoute(name: string, lookup: Lookup): boolean {
 
 function whomToAsk(all: readonly Finding[], lookup: Lookup): Pick<Setup, "leaders" | "isOut"> {
   const lasting = all.filter(({ until, kind }) => until === undefined && kind !== "behind");
-  const out = lasting.flatMap(({ effect, members, sides }) =>
-    effect === "no-vote" && !sides ? members : [],
+  const out = new Set(
+    lasting.flatMap(({ effect, members, sides }) =>
+      effect === "no-vote" && !sides ? members : [],
+    ),
   );
   const isOut = (name: string): boolean =>
-    out.includes(name) ||
-    ["down", "absent"].includes(lookup.statusAt(name, lookup.end)?.life ?? "");
+    out.has(name) || ["down", "absent"].includes(lookup.statusAt(name, lookup.end)?.life ?? "");
   const isLed = lasting.every(({ kind }) => kind !== "no-majority");
   const leaders = lookup.reignsAt(lookup.end).map(({ leader }) => leader.name);
   return { isOut, leaders: leaders.filter((name) => isLed && !isOut(name)) };

@@ -1,5 +1,5 @@
 /** Who led when, a line each, and who leads at the end if nobody does. */
-import { type Report } from "../report.ts";
+import type { Report } from "../report.ts";
 import type { SourceStatus } from "../../stream/protocol/index.ts";
 import { displayText, firstIndexWhere } from "../../base/index.ts";
 import { type LogHistory, isUndated } from "../../logs/index.ts";

@@ -1,7 +1,7 @@
 /** Finds when too few voters were left, or when members went on asking for votes in vain. */
 import { during } from "../../base/index.ts";
 import { type Finding, changeBy } from "../../diagnosis/index.ts";
-import { type Attempt, failedAmong } from "../history/attempts.ts";
+import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
@@ -11,6 +11,7 @@ import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
+import type { Attempt } from "../history/spans.ts";
 
 /** So many attempts without a winner are no ordinary election. */
 const ATTEMPTS = 3;

@@ -3,9 +3,10 @@ import { during, groupBy } from "../../base/index.ts";
 import { sidesOf } from "../../diagnosis/index.ts";
 import type { Sides } from "../../stream/protocol/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
-import { type Link, isAnswer, lastEnd, overlapping } from "../history/links.ts";
+import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { type Absence, absenceOf } from "./failing-links.ts";
+import type { Link } from "../history/spans.ts";
 
 export interface Partition {
   readonly sides: Sides;

@@ -1,14 +1,13 @@
 /** Finds which of the history's conditions are problems, and how bad. */
 import { type Finding, KINDS } from "../../diagnosis/index.ts";
 import type { FailingLink } from "../../stream/protocol/index.ts";
-import type { Condition } from "../history/conditions/conditions.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
-import type { BlamedSign } from "../history/conditions/blame.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { during } from "../../base/index.ts";
+import type { BlamedSign, Condition } from "../history/spans.ts";
 
 /** A line that only suggests slowness must come in so many different seconds. */
 const SUGGESTIONS = 3;
@@ -124,7 +123,7 @@ function findingOf(condition: Condition, lookup: Lookup): Finding {
   const measured: readonly BlamedSign[] = stated.length > 0 ? stated : lines;
   const dropped = kind === "forced-cluster" ? droppedBy(lines[0], lookup) : [];
   const isAlarm = detail === "alarm";
-  // Those whom a lone member rejects may get on well with each other, and a sole voter needs nobody.
+  // Those whom a lone member rejects may get on with each other. A sole voter needs nobody.
   const mayWork =
     KINDS[kind].fault !== undefined &&
     (lookup.reigns.length === 0

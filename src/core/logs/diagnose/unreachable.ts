@@ -6,7 +6,7 @@ import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
-import { isProbable } from "../read/signs/sign.ts";
+import { isProbable, isHint } from "../read/signs/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import { type Absence, blamedFor } from "./failing-links.ts";
@@ -148,6 +148,7 @@ function losesVote(
   others: readonly string[],
   lookup: Lookup,
 ): boolean {
+  if (signs.length > 0 && signs.every(({ sign }) => isHint(sign))) return false;
   const late = lookup.lastMoment(until);
   const leader = lookup.reignAt(late)?.leader.name;
   // Running members replace a closed connection at once, and a lone witness may be the one cut off.

@@ -1,23 +1,11 @@
 /** Lists every attempt to get elected, with its outcome. */
 import type { LogMember, Members } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
-import type { LinePlace } from "../read/log-reader.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import { firstReignFrom } from "./fact-index.ts";
 import type { LogHistory, Reign, TimedFact } from "./log-history.ts";
-
-export interface Attempt {
-  readonly at: number;
-  readonly candidate: string;
-  term: number | undefined;
-  /** How far its candidate's own lines show that it got. `hearsay`: only ballots show it. */
-  stage: "pre-vote" | "vote" | "hearsay";
-  /** `lost`: it failed, but its election did not, because a rival won it. */
-  outcome: "won" | "lost" | "failed" | "open";
-  /** Its fields may be getters. */
-  readonly place: LinePlace;
-}
+import type { Attempt } from "./spans.ts";
 
 /** Every count of failed elections is this one. */
 export function failedAmong(attempts: readonly Attempt[]): number {

@@ -1,9 +1,10 @@
 /** Runs of elections, failed or in churn, which the answer tells and the timeline marks once. */
 import type { Problem } from "../../stream/protocol/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
-import { type Attempt, failedAmong } from "./attempts.ts";
+import { failedAmong } from "./attempts.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
 import type { MemberEvent } from "./log-history.ts";
+import type { Attempt } from "./spans.ts";
 
 interface Contest {
   readonly at: number;

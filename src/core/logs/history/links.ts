@@ -1,34 +1,16 @@
 /** Works out which links failed, and from when to when. Members go by their names. */
 import { entryOf, groupBy } from "../../base/index.ts";
-import { type When, changeBetween, changeBy } from "../../diagnosis/index.ts";
-import type { LinkFault } from "../../stream/protocol/index.ts";
+import { changeBetween, changeBy } from "../../diagnosis/index.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, QUIET_MS } from "../read/times.ts";
 import { hostOf } from "../place/members/addresses.ts";
-import { type Lookup, type Happening } from "./lookup.ts";
+import type { Lookup, Happening } from "./lookup.ts";
 import { firstFrom } from "./fact-index.ts";
 import { NOTICED_MS } from "./lives.ts";
 import type { MemberEvent, TimedSign } from "./log-history.ts";
 import { silenceTells } from "../place/coverage.ts";
-
-export interface Period {
-  readonly from: number;
-  /** Infinite while it lasts. */
-  readonly until: number;
-}
-
-/** A time in which `by` could not reach `peer`. */
-export interface Link extends Period {
-  readonly by: string;
-  readonly peer: string;
-  readonly began: When;
-  /** Where no line shows the end. */
-  readonly ended: When | undefined;
-  /** The last error that says more than that a connection was closed. */
-  readonly fault: LinkFault | undefined;
-  readonly signs: readonly TimedSign[];
-}
+import type { Period, Link } from "./spans.ts";
 
 /** A higher term shows that the peer answers again, and is a problem of its own. */
 export const isAnswer = (timed?: TimedSign): boolean => timed?.sign.detail === "higher term";

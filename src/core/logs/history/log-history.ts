@@ -1,8 +1,7 @@
 /** The history in a cluster's logs: who led when, and how each leader was elected. */
-import type { MemberSettings } from "../../diagnosis/index.ts";
+import type { MemberSettings, When } from "../../diagnosis/index.ts";
 import type { Clocks } from "../place/clocks/clocks.ts";
 import type { StepBack } from "../place/clocks/steps-back.ts";
-import type { Link } from "./links.ts";
 import type { AllGroups } from "./all-groups.ts";
 import type { LogRole } from "../read/log-fact.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
@@ -10,13 +9,8 @@ import type { TimedSign } from "../read/records/sign-record.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import type { Coverage } from "../place/coverage.ts";
-import type { When } from "../../diagnosis/index.ts";
-import type { Voters } from "./majority.ts";
-import type { LeaderlessView } from "./views.ts";
-import type { Condition } from "./conditions/conditions.ts";
-import type { NamedLeader } from "./named-leaders.ts";
-import type { Attempt } from "./attempts.ts";
 import type { LastSign, Problem } from "../../stream/protocol/index.ts";
+import type { Link, Condition, Voters, LeaderlessView, Attempt, NamedLeader } from "./spans.ts";
 
 export type { TimedFact, TimedSign };
 

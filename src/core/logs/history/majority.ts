@@ -2,15 +2,7 @@
 import { PerMember } from "../place/members/per-member.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
 import type { LogHistory, MemberStatus, StatusChanges } from "./log-history.ts";
-
-/** The voters from `at` on. */
-export interface Voters {
-  readonly at: number;
-  readonly names: readonly string[];
-  readonly count: number;
-  /** Otherwise there may be more, and whatever follows from their number is only inferred. */
-  readonly isWhole: boolean;
-}
+import type { Voters } from "./spans.ts";
 
 /**
  * Rule 6: whether a majority works, if `working` voters are known to and `out` are known not to.

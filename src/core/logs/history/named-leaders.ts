@@ -1,20 +1,9 @@
 /** The leaders that lines name in passing, where no election shows. */
 import { groupBy } from "../../base/index.ts";
-import type { LinePlace } from "../read/log-reader.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { firstFrom, firstReignFrom } from "./fact-index.ts";
 import { type LogHistory, type TimedFact, type TimedSign, latestEnd } from "./log-history.ts";
-
-export interface NamedLeader extends LinePlace {
-  /** `announced`: by gossip, without a term. `works`: only a leader writes such a line. */
-  readonly how: "announced" | "followed" | "works" | "stepped down";
-  /** As the line has it, so it may be hostile. */
-  readonly name: string;
-  readonly by: string;
-  readonly at: number;
-  /** From then on, the line says nothing of who leads. */
-  readonly until: number;
-}
+import type { NamedLeader } from "./spans.ts";
 
 type Lines = Pick<LogHistory, "facts" | "signs" | "leaders" | "members">;
 

@@ -7,21 +7,7 @@ import { justAfter } from "./fact-index.ts";
 import type { LogHistory, TimedFact } from "./log-history.ts";
 import { isStepDown } from "./lost-leaders.ts";
 import type { ReignSources } from "./open-reign.ts";
-
-export interface LeaderlessView {
-  readonly member: LogMember;
-  readonly from: number;
-  /** Its log shows that it had a leader until `from`. Otherwise this may have begun earlier. */
-  isSeen: boolean;
-  /** When it last said so. */
-  lastAt: number;
-  /** Infinite while it lasts. */
-  until: number;
-  /** The leader whose heartbeats it stopped getting. */
-  lostLeader: LogMember | undefined;
-  /** It led, and gave up because too few answered. */
-  readonly hasSteppedDown: boolean;
-}
+import type { LeaderlessView } from "./spans.ts";
 
 /** The members whose last word by that time is that they have no leader. */
 export function viewsAt({ views }: Pick<LogHistory, "views">, at: number): LogHistory["views"] {

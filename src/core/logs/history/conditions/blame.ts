@@ -1,16 +1,8 @@
 /** Members that reject each other both log it. This decides which of them it has happened to. */
 import { extended, groupBy } from "../../../base/index.ts";
-import type { TimedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
 import { NOTICE_MS } from "../../read/times.ts";
-
-/** A sign, with whom it happened to and who else is involved. */
-export interface BlamedSign extends TimedSign {
-  readonly member: string | undefined;
-  readonly other: string | undefined;
-  /** The member is the one that rejects the other. */
-  readonly isTurned?: boolean;
-}
+import type { BlamedSign } from "../spans.ts";
 
 /** `lines`: of one kind. */
 export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {

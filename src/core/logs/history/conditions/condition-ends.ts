@@ -1,11 +1,11 @@
 /** A condition lasts until a line, or a silence that tells, says otherwise. */
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import type { BlamedSign } from "./blame.ts";
 import type { Lookup } from "../lookup.ts";
 import { silenceTells } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../../read/times.ts";
 import { firstFrom } from "../fact-index.ts";
+import type { BlamedSign } from "../spans.ts";
 
 const NEAR_SIGNS = 20;
 

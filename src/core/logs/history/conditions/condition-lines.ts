@@ -1,13 +1,14 @@
 /** Picks the lines that tell of a condition, and finds whom each is about. */
 import { extended } from "../../../base/index.ts";
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import { type BlamedSign, withBlame, withLockout } from "./blame.ts";
+import { withBlame, withLockout } from "./blame.ts";
 import type { Lookup } from "../lookup.ts";
 import { isUnlisted, knowsNobody } from "./unlisted.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../../read/times.ts";
 import { firstFrom } from "../fact-index.ts";
+import type { BlamedSign } from "../spans.ts";
 
 export function linesOf(kind: ProblemKind, lookup: Lookup): readonly BlamedSign[] {
   const { blames } = KINDS[kind];

@@ -1,37 +1,13 @@
 /** What lines say was so with a member, and from when to when: a full disk, a wrong address. */
 import { groupBy } from "../../../base/index.ts";
-import {
-  type Basis,
-  KINDS,
-  type ProblemKind,
-  type When,
-  changeBetween,
-  changeBy,
-} from "../../../diagnosis/index.ts";
-import type { BlamedSign } from "./blame.ts";
+import { KINDS, type ProblemKind, changeBetween, changeBy } from "../../../diagnosis/index.ts";
 import type { Lookup } from "../lookup.ts";
 import { silenceTells, stretchAt } from "../../place/coverage.ts";
 import { isHint } from "../../read/signs/sign.ts";
 import { NOTICE_MS, QUIET_MS, RETRY_MS } from "../../read/times.ts";
 import { fadingMs, overAt } from "./condition-ends.ts";
 import { linesOf } from "./condition-lines.ts";
-
-export interface Condition {
-  readonly kind: ProblemKind;
-  /** Absent if it is the whole cluster's, or no line says whose. */
-  readonly member: string | undefined;
-  readonly from: number;
-  readonly began: When;
-  /** Infinite while it lasts. */
-  readonly until: number;
-  /** Of its last line. */
-  readonly lastAt: number;
-  /** If followed logs say no more until then, it has ended with its last line. */
-  readonly fadesAt: number;
-  /** That of its strongest line. */
-  readonly basis: Basis;
-  readonly lines: readonly [BlamedSign, ...BlamedSign[]];
-}
+import type { BlamedSign, Condition } from "../spans.ts";
 
 /** If it comes back within this time, it was not over. */
 const RELAPSE = { rejoined: RETRY_MS, moment: NOTICE_MS, said: QUIET_MS, quiet: QUIET_MS };
