@@ -51,7 +51,8 @@ export class StoredBytes {
       const all = Buffer.allocUnsafeSlow(size);
       const length = readSync(this.#file, all, 0, size, 0);
       // Signals and timers get their turn between the files of a folder.
-      return yield await setImmediate(all.subarray(0, length));
+      yield await setImmediate(all.subarray(0, length));
+      return;
     }
     let next = this.#blockAt(0, spare.pop());
     try {

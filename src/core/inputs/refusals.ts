@@ -68,8 +68,8 @@ const CONTROLS_SHARE = 0.02;
 /** Undefined if it may be a text. `head`: its first bytes. */
 export function binaryRefusal(head: Uint8Array): FileRefusal | undefined {
   if (head.length === 0) return { sentence: EMPTY };
-  // A spread takes ten times as long.
-  const text: string = Reflect.apply(String.fromCharCode, undefined, head.subarray(0, 512));
+  // A spread is much slower.
+  const text = String(Reflect.apply(String.fromCharCode, undefined, head.subarray(0, 512)));
   const known = BINARY.find(({ begins }) => begins.test(text));
   if (known !== undefined) return known;
   const controls = text.match(CONTROLS)?.length ?? 0;
