@@ -51,9 +51,8 @@ function describeTrouble(view: View, line: ExplainedLine): SummarySentence | und
   const told = view.cluster.origin?.status;
   if (problem === headline) {
     // The header has all that is wrong, so this adds what is not known.
-    const whole = told?.sentence ?? sentences(problem, text.leaderNotKnown);
-    const [lead = "", ...rest] = whole.split(/(?<=\.) /);
-    return { lead, rest: rest.join(" ") };
+    const [lead, whole] = [sentences(problem), told?.sentence ?? text.leaderNotKnown];
+    return { lead, rest: whole.replace(`${lead} `, "") };
   }
   if (problem !== "") return { lead: sentences(problem), rest: "" };
   const isWorking = !line.isBad && (trouble === "quorum-at-risk" || outlook === "") && cause === "";
