@@ -10,12 +10,17 @@ import { circumstance, disconnected, fellSilent } from "./circumstances.ts";
 import { disturbed, isCandidate, leadsOn, lonely, returnedOf } from "./returns.ts";
 import type { PlainElection } from "../../history/elections.ts";
 import { type FactIndex, firstFrom, firstReignFrom } from "../../history/fact-index.ts";
-import type { LogHistory, Reason, Reign, TimedFact } from "../../history/log-history.ts";
+import {
+  type LogHistory,
+  type Reason,
+  type Reign,
+  type TimedFact,
+  latestEnd,
+} from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { leadersBefore } from "../../history/lost-leaders.ts";
 import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
-import { latestEnd } from "../../history/log-history.ts";
 
 const EVIDENCE_LIMIT = 5;
 
