@@ -230,9 +230,11 @@ describe("where some logs end", () => {
 });
 
 it("a leader that has lost its majority is not said to have led as usual", () => {
-  expect(textOf(byFile(linesOf("etcd-3.5.30-cuts")))).toContain(
-    "to 04:11:37.203; no majority from 04:11:35.216\n",
+  expect(textOf(byFile(linesOf("quorum-lost-leader-lives-etcd")))).toMatch(
+    /to 02:01:10\.\d+; no majority from 02:01:0\d/,
   );
+  // Here all members were shut down together.
+  expect(textOf(byFile(linesOf("etcd-3.5.30-cuts")))).toContain("to 04:11:37.203\n");
 });
 
 it("a node that won term 1 alone is not the leader whose cluster it then joins", () => {

@@ -52,7 +52,7 @@ export interface ReportEvent {
   readonly evidence: readonly Place[];
 }
 
-export interface Report extends Omit<LogStatus, "minorities"> {
+export interface Report extends LogStatus {
   /** The system, as the source names it: “etcd”. */
   readonly system: string | undefined;
   readonly isOfLogs: boolean;

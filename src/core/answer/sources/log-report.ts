@@ -3,7 +3,6 @@ import { firstIndexWhere } from "../../base/index.ts";
 import {
   type LogElection,
   type LogHistory,
-  type LogStatus,
   type MemberEvent,
   diagnosisOf,
   firstChangeAfter,
@@ -18,7 +17,7 @@ import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { type UnreadLines, notesOn } from "./log-notes.ts";
 
 type Reign = LogHistory["leaders"][number];
-type Minority = LogStatus["minorities"][number];
+type Minority = Report["problems"][number];
 
 /** Followed logs bring their own diagnosis, and `now`: the time up to which they are quiet. */
 export function reportOfLogs(
@@ -29,7 +28,10 @@ export function reportOfLogs(
 ): Report {
   const { facts } = history;
   const end = historyEnd(history);
-  const { minorities, ...status } = statusAt(history, problems, Math.max(end, now));
+  const minorities = problems
+    .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
+    .toSorted((a, b) => a.from - b.from);
+  const status = statusAt(history, problems, Math.max(end, now));
   const begin = facts[0]?.at ?? end;
   const clock = clockOf(0, begin, end, !status.cluster.origin?.zoneAssumed);
   const { fact: last, owner } = facts.at(-1) ?? {};
@@ -118,7 +120,7 @@ function minorityText(
   const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
   const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
   if (lost === undefined || lost.from >= until) return "";
-  const { from: begin, to: end } = lost;
+  const { from: begin, until: end = Infinity } = lost;
   return `; no majority from ${time(begin)}${end < until ? ` to ${time(end)}` : ""}`;
 }
 

@@ -85,6 +85,10 @@ function tooFewVoters(lookup: Lookup, all: readonly Finding[]): readonly Outage[
     const limitMs = mustStepDown ? NOTICE_MS : isWhole ? Infinity : REPEAT_MS;
     const leader = lookup.reignAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
+    // A member that forms a cluster of its own drops the others, but they go on with their leader.
+    const isDropped = ({ kind, others }: Finding): boolean =>
+      kind === "forced-cluster" && others?.includes(leader ?? "") === true;
+    if (during(all, lookup.reignAt(late)?.from ?? from, late).some(isDropped)) continue;
     // A cluster that is shut down or restarted as a whole lacks nothing.
     const settled = from + EXIT_MS;
     const isShutDown = open.every(({ detail }) => detail === "shutdown");
@@ -132,6 +136,9 @@ function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage
       ? Infinity
       : Math.min(
           lookup.next(`follower ${by}`, lastAt),
+          during(lookup.history.views, lastAt).find(
+            ({ member, until }) => member.name === by && until === lastAt,
+          )?.until ?? Infinity,
           news[firstFrom(news, lastAt)]?.at ?? Infinity,
         );
     const again = Math.min(elected, lastAt + REPEAT_MS, found + NOTICE_MS);
@@ -252,9 +259,11 @@ function findingOf(outage: Outage, causes: readonly Finding[], lookup: Lookup): 
   const isProven = isCounted && voters.isWhole && !lacksLines(history, from, until);
   const lags =
     isCounted && lasting.some(({ kind, effect }) => kind === "behind" && effect === "no-vote");
-  const refusing = lasting.flatMap(({ detail, members }) => (detail === "refused" ? members : []));
+  const refusing = new Set(
+    lasting.flatMap(({ detail, members }) => (detail === "refused" ? members : [])),
+  );
   const down = out.filter(
-    (name) => lookup.statusAt(name, late)?.life === "down" || refusing.includes(name),
+    (name) => lookup.statusAt(name, late)?.life === "down" || refusing.has(name),
   );
   const evidence = evidenceOf(signs, lookup);
   return {

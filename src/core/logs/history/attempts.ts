@@ -43,7 +43,11 @@ export function attemptsOf(
         const goesOn = last?.stage === "hearsay" ? last.term === term : last?.stage === "pre-vote";
         if (goesOn && last?.outcome === "open") Object.assign(last, { stage: "vote", term });
         else begin(owner, "vote", timed);
-      } else if (last?.outcome === "open" && fact.role === "leader") last.outcome = "won";
+      } else if (
+        last?.outcome === "open" &&
+        (fact.leader ? named(fact.leader) === owner : fact.role === "leader")
+      )
+        last.outcome = "won";
       else if (last !== undefined && last.stage !== "hearsay") settle(last, leaders, Infinity);
     }
   });
@@ -63,13 +67,14 @@ export function attemptsOf(
 
 /** `overAt`: it is known to be over by then. */
 function settle(attempt: Attempt, leaders: readonly Reign[], overAt?: number): void {
-  const { at, term, candidate, outcome } = attempt;
+  const { at, term, candidate, stage, outcome } = attempt;
   if (outcome !== "open") return;
   const index = firstReignFrom(leaders, at);
   // By another member's clock, the win may come first.
   const win = leaders[term !== undefined && leaders[index - 1]?.term === term ? index - 1 : index];
   const isOfWin =
     win !== undefined &&
+    (win.leader.name !== candidate || stage === "hearsay" || overAt === undefined) &&
     (term !== undefined && win.term !== undefined
       ? win.term === term && win.from - at <= NOTICE_MS
       : win.from - at <= CLOCK_ERROR_MS && win.from < (overAt ?? Infinity));

@@ -6,12 +6,11 @@ import {
   EMPTY_CLUSTER,
   NO_VOTERS,
   countNode,
-  hasMajority,
   isLeaderless,
   reduce,
 } from "../../stream/cluster/index.ts";
 import type { NodeChangeMessage, Origin } from "../../stream/protocol/index.ts";
-import type { LogHistory, MemberStatus, StatusChanges, TimeSpan } from "./log-history.ts";
+import type { LogHistory, MemberStatus, StatusChanges } from "./log-history.ts";
 import { firstChangeAfter } from "./status-changes.ts";
 
 type Kind = StatusChanges["kinds"][number];
@@ -19,8 +18,6 @@ type Kind = StatusChanges["kinds"][number];
 export interface Census {
   /** Members go by their names, and instants are Unix times. */
   readonly cluster: Cluster;
-  /** The times in which too many voters were down for a majority. The last may be endless. */
-  readonly minorities: readonly TimeSpan[];
 }
 
 export function censusAt(history: LogHistory, time: number): Census {
@@ -37,7 +34,6 @@ export function censusAt(history: LogHistory, time: number): Census {
     if (node !== undefined) countNode(counts, node, by);
   };
   const latest = new Map<Kind["member"], number>();
-  const minorities: { from: number; to: number }[] = [];
   let leaderlessSince: Instant | undefined;
   for (let index = 0, end = firstChangeAfter(statuses, time); index < end; index += 1) {
     const [{ member }, at] = [statuses.kinds[index] as Kind, statuses.times[index] as number];
@@ -47,14 +43,11 @@ export function censusAt(history: LogHistory, time: number): Census {
     latest.set(member, index);
     if (statuses.times[index + 1] === at) continue;
     leaderlessSince = isLeaderless(counts) === "yes" ? (leaderlessSince ?? instant(at)) : undefined;
-    const [last, isLost] = [minorities.at(-1), hasMajority(counts) === "no"];
-    if (isLost && last?.to !== Infinity) minorities.push({ from: at, to: Infinity });
-    else if (!isLost && last?.to === Infinity) last.to = at;
   }
   const present = [...latest.values()].flatMap((index) => nodeAt(index) ?? []);
   const nodes = new Map(present.map((node) => [node.uuid, node]));
   const since = leaderlessSince !== undefined && { leaderlessSince };
-  return { cluster: { ...empty, nodes, counts, ...since }, minorities };
+  return { cluster: { ...empty, nodes, counts, ...since } };
 }
 
 /** What the logs leave open. */

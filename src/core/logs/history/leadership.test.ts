@@ -64,6 +64,7 @@ test.each([
   ["1 a candidate 3", "open"],
   ["1 a pre-candidate 2, 1 a candidate 3", "open"],
   ["1 a pre-candidate 2, 3 a pre-candidate 2, 3 a candidate 3, 3 a leader 3", "failed won"],
+  ["1 a candidate 3, 2 a follower 3, 3 a candidate 3, 3 a leader 3", "failed won"],
   ["1 a candidate 3, 3 a candidate 4", "failed open"],
   ["1 a candidate 3, 2 a follower 4", "failed"],
   ["1 a candidate 3, 3 b candidate 4", "open open"],

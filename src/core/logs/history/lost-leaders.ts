@@ -1,7 +1,7 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
 import { type Reign, type TimedFact, latestEnd } from "./log-history.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
-import { systemNamed } from "../read/systems/index.ts";
+import type { Habits } from "../read/log-fact.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
 import { STARTING_MS } from "./lives.ts";
@@ -12,6 +12,7 @@ export interface LeaderSources {
   readonly index: FactIndex;
   readonly leaders: readonly Reign[];
   readonly members: Members;
+  readonly habits: Habits;
 }
 
 const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
@@ -53,9 +54,8 @@ export function leadersBefore(
 }
 
 /** A leader gives up for lack of a majority. In NATS a follower logs the same line. */
-export function isStepDown({ fact, system }: TimedFact): boolean {
+export function isStepDown({ fact }: TimedFact, { groups }: Habits): boolean {
   if (fact.type !== "trouble" || fact.trouble !== "lost-majority") return false;
-  const groups = systemNamed(system)?.groups;
   return groups === undefined || groups.logsStepDown === true;
 }
 
@@ -64,12 +64,16 @@ function isLoss({ fact }: TimedFact): boolean {
 }
 
 /** Whom a line shows to have led until it was written. */
-export function formerLeaderIn(timed: TimedFact, members: Members): LogMember | undefined {
+export function formerLeaderIn(
+  timed: TimedFact,
+  members: Members,
+  habits: Habits,
+): LogMember | undefined {
   const { fact, owner } = timed;
   const leads =
     fact.type === "transfer" ||
     fact.type === "transferred" ||
-    isStepDown(timed) ||
+    isStepDown(timed, habits) ||
     (fact.type === "trouble" && LEADERS_ONLY.has(fact.trouble));
   const lost =
     fact.type === "follows" ? fact.lost : fact.type === "was-handed" ? fact.other : undefined;
@@ -77,12 +81,12 @@ export function formerLeaderIn(timed: TimedFact, members: Members): LogMember | 
 }
 
 /** Logs usually begin after their first leader was elected. A member names it on losing it. */
-function earlierReign({ facts, leaders, members }: LeaderSources): readonly Reign[] {
+function earlierReign({ facts, leaders, members, habits }: LeaderSources): readonly Reign[] {
   const [first] = leaders;
   for (const timed of facts) {
     const { at } = timed;
     if (first !== undefined && at > first.from + STARTING_MS) break;
-    const leader = formerLeaderIn(timed, members);
+    const leader = formerLeaderIn(timed, members, habits);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
     return [{ leader, from: -Infinity, until: first?.from ?? at }];
   }

@@ -1,7 +1,7 @@
 /**
  * A leadership in progress, and the ways it can end. It lasts only while a live member confirms it.
  */
-import type { LogSystem } from "../read/log-fact.ts";
+import type { Habits } from "../read/log-fact.ts";
 import type { Reign, TimeSpan } from "./log-history.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { Doubts } from "./doubts.ts";
@@ -18,7 +18,7 @@ export interface ReignSources {
   readonly lives: Lives;
   readonly roster: Roster;
   readonly uncovered: readonly TimeSpan[];
-  readonly system: Pick<LogSystem, "namesLeader" | "candidacyMs">;
+  readonly system: Habits;
 }
 
 export class OpenReign {
@@ -62,8 +62,11 @@ export class OpenReign {
     const { leader, from } = this.reign;
     const down = lives.nextDowntime(leader, from);
     if (down !== undefined && down.at <= at) {
-      const from = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
-      this.#end(Math.min(down.at, this.doubts.first(from)));
+      // A new process may begin sealed, long after the one that led has died.
+      const started = lives.nextStart(leader, from);
+      if (started <= down.at) return this.restart(started);
+      const first = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
+      this.#end(Math.min(down.at, this.doubts.first(first)));
       return;
     }
     const since = at - NOTICED_MS;
@@ -183,7 +186,9 @@ export class OpenReign {
     const since = at - NOTICED_MS;
     const isOut = (member: LogMember): boolean =>
       (lives.downtimeAt(member, since)?.until ?? since) >= at;
-    if (!roster.leavesNoMajority(isOut, leader)) return false;
+    // A voter that is only assumed to exist is no witness.
+    const isWhole = roster.isWhole || roster.present.size > 2;
+    if (!roster.leavesNoMajority(isOut, leader, isWhole)) return false;
     const lostAt = Math.max(
       ...[...roster.present].map((member) => lives.downtimeAt(member, since)?.at ?? from),
     );

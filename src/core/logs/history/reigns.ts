@@ -72,7 +72,7 @@ class ReignReader {
     else if (fact.type === "follows" && fact.leader !== undefined)
       this.#follow(timed, this.#members.named(fact.leader), timed.term);
     else {
-      const named = formerLeaderIn(timed, this.#members);
+      const named = formerLeaderIn(timed, this.#members, this.#sources.system);
       for (const open of this.#open) {
         if (open.reign.leader === named) open.confirm(at);
         if (open.reign.leader === owner) this.#hearLeader(open, timed);

@@ -32,6 +32,9 @@ export class Roster {
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false && later.some((list) => list.has(member));
     this.present = new Set(all.filter((member) => !joins(member)));
+    // A voter is hardly ever demoted, so the first list's learners had no vote before it either.
+    const [firstLine] = this.#lists.keys();
+    for (const name of firstLine?.fact.learners ?? []) this.learners.add(named(name));
     // A node that no list names may have another list, and ask these members for votes.
     if (first === undefined || habits.listsMembers !== "always") return;
     const known = new Set(
@@ -93,8 +96,15 @@ export class Roster {
     return list?.size === 1 && list.has(member);
   }
 
-  /** Whether the voters for which `isOut` holds leave too few for a majority, as `by` sees it. */
-  leavesNoMajority(isOut: (member: LogMember) => boolean, by?: LogMember): boolean {
+  /**
+   * Whether the voters for which `isOut` holds leave too few for a majority, as `by` sees it.
+   * `isWhole`: whether to take the known voters for all.
+   */
+  leavesNoMajority(
+    isOut: (member: LogMember) => boolean,
+    by?: LogMember,
+    isWhole = this.isWhole,
+  ): boolean {
     let all = 0;
     let allOut = 0;
     let voters = 0;
@@ -108,11 +118,10 @@ export class Roster {
       votersOut += out;
     }
     // The log that shows a learner's promotion may be missing.
-    return this.#areTooFew(voters, votersOut) && this.#areTooFew(all, allOut);
-  }
-
-  #areTooFew(count: number, out: number): boolean {
-    return majorityAmong({ count, isWhole: this.isWhole }, { out }) === "no";
+    return (
+      majorityAmong({ count: voters, isWhole }, { out: votersOut }) === "no" &&
+      majorityAmong({ count: all, isWhole }, { out: allOut }) === "no"
+    );
   }
 }
 

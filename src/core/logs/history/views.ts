@@ -47,7 +47,7 @@ export class Views {
     if (!isLed && fact.type !== "started" && fact.role !== "follower") this.#lose(own, timed);
     else if (fact.role !== "follower" || this.#mayHaveFound(own, timed)) this.end(timed.owner, at);
     own.hadLeader ||= isLed;
-    own.role = fact.role ?? (isStepDown(timed) ? "leader" : own.role);
+    own.role = fact.role ?? (isStepDown(timed, this.#sources.system) ? "leader" : own.role);
     own.term = timed.term ?? own.term;
   }
 
@@ -68,11 +68,14 @@ export class Views {
 
   #lose(own: Speaker, timed: TimedFact): void {
     const { fact, owner, at, term = 0 } = timed;
+    const hasSteppedDown = isStepDown(timed, this.#sources.system);
     const skips = fact.type === "role" && term > own.term + 1;
     // It had a leader in between if it skips terms, misses heartbeats as a follower, or led.
     const wasLed = skips || (fact.type === "follows" && own.role === "candidate");
     const { lastAt = at } = own.view ?? {};
-    if ((wasLed || isStepDown(timed)) && at - lastAt > RETRY_MS) this.end(owner, lastAt);
+    const losesAnother = fact.lost !== undefined && own.view?.hasSteppedDown === true;
+    const pauseMs = losesAnother ? CLOCK_ERROR_MS : wasLed || hasSteppedDown ? RETRY_MS : Infinity;
+    if (at - lastAt > pauseMs) this.end(owner, lastAt);
     const view = (own.view ??= {
       member: owner,
       from: at,
@@ -80,7 +83,7 @@ export class Views {
       lastAt: at,
       until: Infinity,
       lostLeader: undefined,
-      hasSteppedDown: isStepDown(timed),
+      hasSteppedDown,
     });
     view.lastAt = at;
     if (fact.lost === undefined || at - view.from > CLOCK_ERROR_MS) return;

@@ -62,10 +62,11 @@ export const NO_MAJORITY: KindOfProblem = {
     const why = isQuoted
       ? displayText(detail, 300)
       : `a leader needs ${needs}, and ${(them !== "" && lack) || reach}`;
-    const past = tense("", `there was ${probably}no majority ${when}: `);
     const lost = beginningOf(found);
     // The members without a log may have a majority among themselves.
     const isOwn = found.effect === "risk" && them !== "";
+    const had = isOwn ? `${them} ${probably}lacked a` : `there was ${probably}no`;
+    const past = tense("", `${had} majority ${when}: `);
     const own = `${them} ${probably}${others.length === 1 ? "lacks" : "lack"} a majority`;
     return {
       brief: isOwn ? own : `there is ${probably}no majority`,
