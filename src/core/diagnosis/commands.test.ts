@@ -58,6 +58,14 @@ test.each(["k3s", "rke2", "pd"] as const)("%s gets its own tools and procedure",
   expect(stepOf("no-majority", { embedder })).toMatch(new RegExp(`https://docs.*${embedder}`));
 });
 
+test.each(["etcd", "consul", "nomad", "vault", "nats"] as const)(
+  "%s always has a page",
+  (program) => {
+    for (const kind of ALL)
+      expect(stepOf(kind, { program }, { confidence: "probable" })).toContain("https://");
+  },
+);
+
 test("only a majority that is known to be gone gets a procedure that can lose data", () => {
   expect(ALL.filter((kind) => /lose data|recovery/.test(stepOf(kind)))).toEqual(["no-majority"]);
   expect(stepOf("no-majority", {}, { confidence: "probable" })).not.toContain(DATA_LOSS);

@@ -199,6 +199,15 @@ const RECOVERY: Partial<Record<string, string>> = {
   nats: "https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery",
 };
 
+/** How each system copes with failures, for a step without a page of its own. */
+export const BACKGROUND: Partial<Record<string, string>> = {
+  etcd: `${ETCD_DOCS}faq/`,
+  consul: "https://developer.hashicorp.com/consul/docs/concept/consensus",
+  nomad: "https://developer.hashicorp.com/nomad/docs/architecture/cluster/consensus",
+  vault: "https://developer.hashicorp.com/vault/docs/internals/integrated-storage",
+  nats: "https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering",
+};
+
 /** A product that embeds etcd manages its members and certificates in its own way. */
 export function etcdPage({ setup }: Case, page: string): string | undefined {
   const applies = setup.embedder === undefined || page.startsWith("tuning/");

@@ -2,6 +2,7 @@
 import { capital, listOf } from "../base/index.ts";
 import { causesFirst, kindRank } from "../stream/analysis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
+import { BACKGROUND } from "./commands.ts";
 import type { Case, Occurrence, Setup } from "./finding.ts";
 import { KINDS, type ProblemKind } from "./kinds.ts";
 import { changeBetween, changeBy, whenText } from "./when.ts";
@@ -19,7 +20,7 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
   const { kind, members, from, count, confidence, evidence } = finding;
   const found = caseOf(finding, setup);
   const { brief, title = brief, label, sentence } = KINDS[kind].words(found);
-  const next = KINDS[kind].next(found);
+  const { url = BACKGROUND[setup.program ?? ""], ...next } = KINDS[kind].next(found);
   const missing = listOf(members.filter(setup.lacksLog).map(setup.nameOf));
   const mayBeClient = kind === "certificate" && confidence === "probable";
   const addLog = missing === "" || mayBeClient ? "" : addLogText(missing);
@@ -36,7 +37,7 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
     brief,
     label,
     sentence: [begun(withoutGaps(sentence)), finding.remark].filter(Boolean).join(" "),
-    next: { ...next, check: withoutGaps(`${addLog}${next.check}`) },
+    next: { ...next, check: withoutGaps(`${addLog}${next.check}`), ...(url && { url }) },
     evidence: evidence.slice(0, 2),
     links: finding.links ?? [],
     ...(finding.sides !== undefined && { sides: finding.sides }),
