@@ -1,8 +1,14 @@
 /** The report that a recording or an exporter gives. Its times are instants. */
 import { displayText } from "../../base/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
-import { isTakingPart, lacksLog } from "../../stream/cluster/index.ts";
-import { readStatus } from "../../stream/protocol/index.ts";
+import {
+  type Cluster,
+  isCandidate,
+  isTakingPart,
+  lacksLog,
+  saysLeaderless,
+} from "../../stream/cluster/index.ts";
+import { type Problem, readStatus } from "../../stream/protocol/index.ts";
 import type { Report } from "../report.ts";
 import { clockOf } from "../answer-clock.ts";
 import { leaderChangesIn, problemsIn } from "./observed-problems.ts";
@@ -25,6 +31,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
   // Logs don't show exactly when a member has caught up.
   const problems = isOfLogs ? found : withStalls(found, { cluster, clock, nameOf });
   const lasting = problems.filter(({ until }) => until === undefined);
+  const tenures = tenuresIn(recording);
   return {
     system: cluster.origin?.kind,
     isOfLogs,
@@ -38,6 +45,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     problems,
     // A member may be up in logs, and have been quiet for long.
     lastSigns: isOfLogs ? [] : running.map(({ uuid }) => ({ member: uuid, at: end })),
+    witnesses: isOfLogs ? witnessesIn(cluster, lasting, tenures) : undefined,
     ...(isOfLogs && keptStatusOf(recording)),
     elections: electionsIn(recording),
     ...(!recording.reportsProblems && {
@@ -47,7 +55,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       })),
     }),
     attempts: [],
-    leaders: tenuresIn(recording).map((tenure) => {
+    leaders: tenures.map((tenure) => {
       const { uuid, term, begin, end: until, beganUnseen, cutOff, endedUnseen } = tenure;
       const unsure = cutOff ? " or later" : endedUnseen ? " or earlier" : "";
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
@@ -76,6 +84,21 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       ...(cluster.origin?.notes ?? []).map((note) => displayText(note, 300)),
     ],
   };
+}
+
+/** A recording that is old or cut short has no status, but shows who lacks a leader. */
+function witnessesIn(
+  cluster: Cluster,
+  lasting: readonly Problem[],
+  tenures: ReturnType<typeof tenuresIn>,
+): Report["witnesses"] {
+  const since = lasting.find(({ kind }) => kind === "no-majority")?.from;
+  const names = [...cluster.nodes.values()]
+    .filter((node) => isTakingPart(node) === "yes" && !lacksLog(node))
+    .filter((node, _, all) => all.length === 1 || isCandidate(node) || saysLeaderless(node))
+    .map(({ uuid }) => uuid);
+  if (since === undefined || names.length === 0) return undefined;
+  return { names, since, isSeen: tenures.some(({ end }) => end === since), isSole: false };
 }
 
 /** That of the header holds only if the recording ends where its logs did. */
