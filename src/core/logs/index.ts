@@ -8,11 +8,14 @@ export { looksLikeLog } from "./read/looks-like-log.ts";
 export { type LinePlace, LogReader, type PackedLog, type ReadLogs } from "./read/log-reader.ts";
 export {
   type CauseKind,
+  type LogDiagnosis,
   type LogElection,
   type LogHistory,
   type MemberEvent,
   type MemberGap,
   type TimedFact,
+  changesWhere,
+  firstChangeAfter,
   historyEnd,
   latestEnd,
   mayHaveLedOn,
@@ -23,7 +26,6 @@ export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";
 export { unreadSentence } from "./read/unread-lines.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";
-export type { LogDiagnosis } from "./history/log-history.ts";
 export { diagnosisOf } from "./log-problems.ts";
 export {
   type FailedRun,
@@ -31,7 +33,7 @@ export {
   failedRuns,
   isEpisode,
   isInChurn,
-} from "./history/election-runs.ts";
+} from "./history/attempts.ts";
 export {
   type AllGroups,
   type GroupChange,
@@ -42,7 +44,6 @@ export {
   tallyAt,
   wavesIn,
 } from "./history/all-groups.ts";
-export { changesWhere, firstChangeAfter } from "./history/status-changes.ts";
 export { hasRoles, historyOf, wholeHistoryOf } from "./analyse.ts";
 export { plainHistory } from "./history/history.ts";
 export { recordingParts, recordingText } from "./recording/history-recording.ts";

@@ -3,9 +3,8 @@ import { during, groupBy } from "../../base/index.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
 import { lostPeers } from "../history/links.ts";
-import type { HowDown, TimedSign } from "../history/log-history.ts";
+import type { HowDown, Link, Period, TimedSign } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import type { Period, Link } from "../history/spans.ts";
 
 /** A time in which a member was down, or at the wrong end of a failing link. */
 export interface Absence extends Period {

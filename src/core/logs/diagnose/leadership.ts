@@ -2,11 +2,10 @@
 import { during, mapSome } from "../../base/index.ts";
 import { type Finding, churnRuns } from "../../diagnosis/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
-import { NOTICED_MS, STARTING_MS } from "../history/lives.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, QUIET_MS, STARTING_MS } from "../read/times.ts";
 import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import { evidenceOf } from "./evidence.ts";
 
 /** Somebody wanted these changes, or the leader's process ended: that is told by itself. */

@@ -3,7 +3,7 @@ import { during } from "../../base/index.ts";
 import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
-import type { TimedSign } from "../history/log-history.ts";
+import type { Attempt, TimedSign } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/signs/sign.ts";
@@ -11,7 +11,6 @@ import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
-import type { Attempt } from "../history/spans.ts";
 
 /** So many attempts without a winner are no ordinary election. */
 const ATTEMPTS = 3;

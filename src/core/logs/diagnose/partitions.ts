@@ -6,7 +6,7 @@ import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { type Absence, absenceOf } from "./failing-links.ts";
-import type { Link } from "../history/spans.ts";
+import type { Link } from "../history/log-history.ts";
 
 export interface Partition {
   readonly sides: Sides;

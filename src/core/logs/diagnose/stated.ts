@@ -7,7 +7,7 @@ import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { during } from "../../base/index.ts";
-import type { BlamedSign, Condition } from "../history/spans.ts";
+import type { BlamedSign, Condition } from "../history/log-history.ts";
 
 /** A line that only suggests slowness must come in so many different seconds. */
 const SUGGESTIONS = 3;

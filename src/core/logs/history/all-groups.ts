@@ -1,9 +1,9 @@
 /** Who leads each of a cluster's many Raft groups over time, and how that is counted. */
-import { firstIndexWhere } from "../../base/index.ts";
+import { firstIndexWhere, groupBy } from "../../base/index.ts";
 import type { GroupNoun } from "../../diagnosis/index.ts";
-import type { LastSign, Problem } from "../../stream/protocol/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
+import type { LastSign, Problem } from "../../stream/protocol/index.ts";
 
 /** A server's word that a group has no majority. */
 export interface GroupComplaint extends LinePlace {
@@ -70,14 +70,9 @@ export function changesUpTo({ changes }: AllGroups, at: number): number {
 export function tallyAfter({ changes }: AllGroups, count: number): GroupTally {
   const latest = new Map<string, GroupChange>();
   for (const change of changes.slice(0, count)) latest.set(change.group, change);
-  const led = new Map<string, GroupChange[]>();
-  const rest = { none: [] as GroupChange[], unknown: [] as GroupChange[] };
-  for (const change of latest.values()) {
-    const { state, leader = "" } = change;
-    if (state !== "led") rest[state].push(change);
-    else if (led.get(leader)?.push(change) === undefined) led.set(leader, [change]);
-  }
-  return { total: latest.size, led, ...rest };
+  const byState = groupBy(latest.values(), ({ state }) => state);
+  const { led = [], none = [], unknown = [] } = Object.fromEntries(byState);
+  return { total: latest.size, led: groupBy(led, ({ leader = "" }) => leader), none, unknown };
 }
 
 export function tallyAt(groups: AllGroups, at: number): GroupTally {

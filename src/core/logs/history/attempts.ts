@@ -1,11 +1,12 @@
-/** Lists every attempt to get elected, with its outcome. */
+/** Lists every attempt to get elected, with its outcome, and the runs of those that failed. */
 import type { LogMember, Members } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
-import { firstReignFrom } from "./fact-index.ts";
-import type { LogHistory, Reign, TimedFact } from "./log-history.ts";
-import type { Attempt } from "./spans.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
+import { candidateIn } from "./elections.ts";
+import { firstReignFrom, timeAfter } from "./fact-index.ts";
+import type { Attempt, LogHistory, MemberEvent, Reign, TimedFact } from "./log-history.ts";
 
 /** Every count of failed elections is this one. */
 export function failedAmong(attempts: readonly Attempt[]): number {
@@ -31,8 +32,7 @@ export function attemptsOf(
   facts.forEach((timed) => {
     const { fact, owner, term, at } = timed;
     if (isBallot(fact) && term !== undefined) {
-      const asker =
-        fact.type === "voted" || fact.type === "was-requested" ? named(fact.other) : owner;
+      const asker = candidateIn(timed, named);
       const last = latest.of(asker).attempt;
       const lastTerm = last?.term ?? (at - (last?.at ?? -Infinity) <= NOTICE_MS ? term : -1);
       if (term > lastTerm) begin(asker, "hearsay", timed);
@@ -80,4 +80,74 @@ function settle(attempt: Attempt, leaders: readonly Reign[], overAt?: number): v
       : win.from - at <= CLOCK_ERROR_MS && win.from < (overAt ?? Infinity));
   if (isOfWin) attempt.outcome = win.leader.name === candidate ? "won" : "lost";
   else if (win !== undefined || overAt !== undefined) attempt.outcome = "failed";
+}
+
+interface Contest {
+  readonly at: number;
+  readonly winner?: unknown;
+}
+
+/** Attempts that nobody won, with no win or restart between them, and their elections. */
+export interface FailedRun<Election extends Contest = Contest> {
+  readonly at: number;
+  lastAt: number;
+  readonly elections: Election[];
+  readonly attempts: Attempt[];
+  /** Where terms don't grow with each attempt, the election that it ends in holds all of them. */
+  win?: { readonly election: Election; readonly attempt: Attempt };
+}
+
+/** All lists are sorted by time. */
+export function failedRuns<Election extends Contest>(history: {
+  readonly elections: readonly Election[];
+  readonly attempts: readonly Attempt[];
+  readonly events: readonly (Pick<MemberEvent, "type" | "at"> & { until?: number | undefined })[];
+}): readonly FailedRun<Election>[] {
+  const { elections, attempts, events } = history;
+  const starts = events
+    .flatMap(({ type, at, until = at }) => (type === "restarted" ? { at: until } : []))
+    .toSorted((a, b) => a.at - b.at);
+  // A recording keeps only the first and the last of many.
+  const gapMs = attempts.length === 0 ? Infinity : RETRY_MS;
+  const runs: FailedRun<Election>[] = [];
+  let open: FailedRun<Election> | undefined;
+  let won: Election | undefined;
+  for (const each of [...elections, ...attempts].toSorted((a, b) => a.at - b.at)) {
+    const { at } = each;
+    if (!("outcome" in each)) won = each.winner === undefined ? undefined : each;
+    else if (each.outcome === "lost") continue;
+    else if (each.outcome === "won") {
+      if (open !== undefined && open.at === won?.at) open.win = { election: won, attempt: each };
+      open = undefined;
+      continue;
+    }
+    if (each === won) open = undefined;
+    if (each === won) continue;
+    const restart = timeAfter(starts, open?.lastAt ?? at);
+    if (open === undefined || restart <= at || at - open.lastAt > gapMs)
+      runs.push((open = { at, lastAt: at, elections: [], attempts: [] }));
+    open.lastAt = at;
+    if ("outcome" in each) open.attempts.push(each);
+    else open.elections.push(each);
+  }
+  return runs.filter((run) => run.elections.length > 0 || isEpisode(run));
+}
+
+/** A recording has elections, but no attempts. */
+export function failedCount({
+  attempts,
+  elections,
+}: Pick<FailedRun, "elections"> & { readonly attempts: readonly Attempt[] }): number {
+  return attempts.length === 0 ? elections.length : failedAmong(attempts);
+}
+
+/** It is more than one election in which each candidate tried once. */
+export function isEpisode({ elections, attempts }: FailedRun): boolean {
+  const candidates = new Set(attempts.map(({ candidate }) => candidate));
+  return elections.length > 1 || attempts.length > candidates.size;
+}
+
+/** A problem's times are those of wins; an election begins a little earlier. */
+export function isInChurn(at: number, { from, until = Infinity }: Problem): boolean {
+  return at >= from - CLOCK_ERROR_MS && at <= until;
 }

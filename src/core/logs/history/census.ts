@@ -10,10 +10,13 @@ import {
   reduce,
 } from "../../stream/cluster/index.ts";
 import type { NodeChangeMessage, Origin } from "../../stream/protocol/index.ts";
-import type { LogHistory, MemberStatus, StatusChanges } from "./log-history.ts";
-import { firstChangeAfter } from "./status-changes.ts";
-
-type Kind = StatusChanges["kinds"][number];
+import {
+  type LogHistory,
+  type MemberStatus,
+  type StatusChanges,
+  type StatusKind,
+  firstChangeAfter,
+} from "./log-history.ts";
 
 export interface Census {
   /** Members go by their names, and instants are Unix times. */
@@ -28,15 +31,15 @@ export function censusAt(history: LogHistory, time: number): Census {
     return node && { ...node, isListed, changedAt: instant(statuses.times[index] ?? 0) };
   };
   const counts = { ...NO_VOTERS };
-  const alike = new Map<Kind | undefined, ClusterNode | undefined>();
+  const alike = new Map<StatusKind | undefined, ClusterNode | undefined>();
   const count = (index: number, by: 1 | -1): void => {
     const node = entryOf(alike, statuses.kinds[index], () => nodeAt(index));
     if (node !== undefined) countNode(counts, node, by);
   };
-  const latest = new Map<Kind["member"], number>();
+  const latest = new Map<StatusKind["member"], number>();
   let leaderlessSince: Instant | undefined;
   for (let index = 0, end = firstChangeAfter(statuses, time); index < end; index += 1) {
-    const [{ member }, at] = [statuses.kinds[index] as Kind, statuses.times[index] as number];
+    const [{ member }, at] = [statuses.kinds[index] as StatusKind, statuses.times[index] as number];
     const before = latest.get(member);
     if (before !== undefined) count(before, -1);
     count(index, 1);
@@ -71,25 +74,24 @@ const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
   abandoned: "the others no longer follow it",
 };
 
-const states = new WeakMap<Kind, string>();
+const states = new WeakMap<StatusKind, string>();
 
 export function changeOf({ times, kinds, terms }: StatusChanges, index: number): NodeChangeMessage {
   const [ts, term] = [times[index] as number, terms[index] as number];
-  const kind = kinds[index] as Kind;
-  const { member, status } = kind;
-  const { name, files } = member;
-  if (status.life === "absent")
+  const kind = kinds[index] as StatusKind;
+  const { name } = kind.member;
+  if (kind.status.life === "absent")
     return { type: "nodechange", action: "delete", node: { uuid: name }, ts };
-  let state = states.get(kind);
-  if (state === undefined)
-    states.set(kind, (state = stateOf(files.length === 0 ? { why: "no log", ...status } : status)));
+  const state = entryOf(states, kind, () => stateOf(kind));
   const node = Number.isNaN(term)
     ? { uuid: name, commonName: name, state }
     : { uuid: name, commonName: name, state, raft: { term } };
   return { type: "nodechange", action: "update", node, ts };
 }
 
-function stateOf({ life, role, why, isLearner, isLeaderless }: MemberStatus): string {
+function stateOf({ member, status }: StatusKind): string {
+  const { life, role, isLearner, isLeaderless } = status;
+  const why = status.why ?? (member.files.length === 0 && "no log");
   const words = [
     life === "down" ? "inactive" : (role ?? (life === "up" && "running")),
     life === "unknown" && "unreachable",

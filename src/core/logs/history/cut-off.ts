@@ -1,32 +1,23 @@
 /** Finds when members had no contact with a majority, because they were cut off or frozen. */
 import { during, groupBy } from "../../base/index.ts";
-import type { LinePlace } from "../read/log-reader.ts";
-import { NOTICE_MS } from "../read/times.ts";
 import type { LogMember } from "../place/members/members.ts";
-import { type FactIndex, firstReignFrom } from "./fact-index.ts";
+import type { LinePlace } from "../read/log-reader.ts";
+import { NOTICE_MS, STARTING_MS } from "../read/times.ts";
+import { placeOf } from "./events.ts";
+import { firstReignFrom } from "./fact-index.ts";
 import { isSilent, lostPeers } from "./links.ts";
-import { type Lives, STARTING_MS } from "./lives.ts";
-import type { LogHistory, MemberEvent, TimedFact } from "./log-history.ts";
+import type { LogHistory, MemberEvent, Period, Voters } from "./log-history.ts";
+import { majorityAmong, votersAt } from "./majority.ts";
+import type { ReignSources } from "./open-reign.ts";
 
-/** Assume at least this many voters, so that a single peer never counts as a majority. */
-const LEAST_VOTERS = 3;
 const EVIDENCE_LIMIT = 5;
 
-export interface CutSources {
-  readonly index: FactIndex;
-  readonly lives: Lives;
-  /** How many have a vote at the end. */
-  readonly voters: number;
-}
-
-interface Cut {
+interface Cut extends Period {
   readonly member: LogMember;
-  readonly from: number;
-  readonly until: number;
   readonly lines: readonly LinePlace[];
 }
 
-export function cutsIn(history: LogHistory, sources: CutSources): readonly MemberEvent[] {
+export function cutsIn(history: LogHistory, sources: ReignSources): readonly MemberEvent[] {
   const { lives } = sources;
   // A member that starts again was down, not cut off.
   const ran = ({ member, from, until }: Cut): boolean =>
@@ -35,7 +26,7 @@ export function cutsIn(history: LogHistory, sources: CutSources): readonly Membe
   // Its own word dates a cut best. Links tell of the same one late.
   const cuts = [
     said.filter(({ from, until }) => until > from),
-    withoutPeers(history, sources).filter(ran),
+    withoutPeers(history).filter(ran),
     said.filter(({ from, until }) => until === from),
   ].reduce((known, more) => {
     const byMember = groupBy(known, ({ member }) => member);
@@ -44,36 +35,34 @@ export function cutsIn(history: LogHistory, sources: CutSources): readonly Membe
     return known.concat(more.filter(isNew));
   });
   return cuts.map(({ member, from: at, until, lines }) => {
-    const evidence = lines.slice(0, EVIDENCE_LIMIT).map(({ file, line }) => ({ file, line }));
+    const evidence = lines.slice(0, EVIDENCE_LIMIT).map(placeOf);
     const isOver = until > at && until < Infinity;
     return { type: "lost-contact", member, at, ...(isOver && { until }), evidence };
   });
 }
 
 /** So many of its links were silent at once that the rest made no majority. */
-function withoutPeers(history: LogHistory, { voters }: CutSources): readonly Cut[] {
+function withoutPeers(history: LogHistory): readonly Cut[] {
   const { members, links, ends, areAllMembersKnown } = history;
   // One log may know a peer by two names, and two peers are no majority of five.
   if ((ends.size < 2 && !areAllMembersKnown) || history.isInconclusive) return [];
-  const least = Math.ceil(Math.max(voters, LEAST_VOTERS) / 2);
   const steps = lostPeers(links.filter(isSilent));
   return members.flatMap((member) => {
     const cuts: (Cut & { until: number })[] = [];
     for (const { at, count, link } of steps.get(member.name) ?? []) {
+      const isCut = majorityAmong(sizeAt(history, at), { out: count }) === "no";
       const open = cuts.at(-1);
       if (open?.until !== Infinity) {
-        if (count >= least) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
-      } else if (count < least && at < Infinity) open.until = link.ended?.earliest ?? at;
+        if (isCut) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
+      } else if (!isCut && at < Infinity) open.until = link.ended?.earliest ?? at;
     }
     return cuts;
   });
 }
 
 /** A member lost a leader that stayed leader, or a leader could not reach a majority. */
-function withoutLeader(
-  { views, leaders, habits }: LogHistory,
-  { index, voters }: CutSources,
-): Cut[] {
+function withoutLeader(history: LogHistory, { index }: ReignSources): Cut[] {
+  const { views, leaders, habits } = history;
   const wasLeftOut = (owner: LogMember, at: number, backAt: number): boolean => {
     if (backAt - at < STARTING_MS) return false;
     const { leader = owner, until = Infinity } = leaders[firstReignFrom(leaders, at) - 1] ?? {};
@@ -81,22 +70,20 @@ function withoutLeader(
     const ledOn =
       until > backAt ||
       ((index.next(leader, at + STARTING_MS)?.at ?? Infinity) <= until &&
-        index.events(leader, "stall", at, backAt).every(isLateHeartbeat));
+        index
+          .events(leader, "stall", at, backAt)
+          .every(({ fact }) => fact.trouble === "late-heartbeat"));
     // If its requests reached a majority all the time, only the link to the leader has failed.
     const heardBy = index
       .about(owner, at + STARTING_MS, backAt - STARTING_MS)
       .flatMap((answer) => (answer.fact.type === "pre-voted" ? answer.owner : []));
-    const reached = new Set(heardBy).size + 1;
-    return leader !== owner && ledOn && 2 * reached <= Math.max(voters, LEAST_VOTERS);
+    const reached = majorityAmong(sizeAt(history, at), { working: new Set(heardBy).size + 1 });
+    return leader !== owner && ledOn && reached !== "yes";
   };
   const isBack = (member: LogMember, at: number): boolean =>
-    index
-      .own(member, at, at)
-      .some(
-        ({ fact }) =>
-          fact.role === "follower" ||
-          (fact.leader !== undefined && !member.names.includes(fact.leader)),
-      );
+    index.own(member, at, at).some(({ fact: { role, leader } }) => {
+      return role === "follower" || (leader !== undefined && !member.names.includes(leader));
+    });
   return views.flatMap(({ member, from, until, isSeen }) => {
     if (until === Infinity) return [];
     const [gaveUp] = index.events(member, "lost-majority", from, from);
@@ -112,6 +99,8 @@ function withoutLeader(
   });
 }
 
-function isLateHeartbeat({ fact }: TimedFact): boolean {
-  return fact.type === "trouble" && fact.trouble === "late-heartbeat";
+/** A single peer never counts as a majority. */
+function sizeAt(history: LogHistory, at: number): Pick<Voters, "count" | "isWhole"> {
+  const { count } = votersAt(history, at);
+  return { count, isWhole: count > 2 };
 }

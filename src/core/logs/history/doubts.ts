@@ -1,8 +1,8 @@
 /** Tracks which members have lost a leader. Such a member may just be cut off itself. */
-import type { LogSystem } from "../read/log-fact.ts";
+import { hostOf } from "../place/members/addresses.ts";
 import type { LogMember } from "../place/members/members.ts";
-import { NOTICED_MS } from "./lives.ts";
-import { CLOCK_ERROR_MS } from "../read/times.ts";
+import type { Habits } from "../read/log-fact.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS } from "../read/times.ts";
 
 interface Doubt {
   readonly at: number;
@@ -17,10 +17,10 @@ interface Doubt {
 
 export class Doubts {
   readonly #doubts = new Map<LogMember, Doubt>();
-  readonly #system: Pick<LogSystem, "namesLeader" | "candidacyMs">;
+  readonly #habits: Habits;
 
-  constructor(system: Pick<LogSystem, "namesLeader" | "candidacyMs">) {
-    this.#system = system;
+  constructor(habits: Habits) {
+    this.#habits = habits;
   }
 
   get isEmpty(): boolean {
@@ -61,7 +61,7 @@ export class Doubts {
 
   /** A candidate that gives up at once was out of date. If it is not, it soon stands again. */
   stepBack(member: LogMember, at: number): void {
-    if (this.#system.candidacyMs === undefined) return;
+    if (this.#habits.candidacyMs === undefined) return;
     if (at - (this.#doubts.get(member)?.at ?? at) <= CLOCK_ERROR_MS) this.withdraw(member);
   }
 
@@ -92,11 +92,7 @@ export class Doubts {
    * If a system doesn't log finding a leader again, a doubt lasts only while candidacies repeat.
    */
   #lasts({ lastAt }: Doubt, at: number): boolean {
-    const { namesLeader, candidacyMs = namesLeader ? Infinity : NOTICED_MS } = this.#system;
+    const { namesLeader, candidacyMs = namesLeader ? Infinity : NOTICED_MS } = this.#habits;
     return at - lastAt <= candidacyMs;
   }
-}
-
-function hostOf(address: string): string {
-  return address.replace(/:\d+$/, "");
 }

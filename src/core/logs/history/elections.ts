@@ -1,10 +1,11 @@
 /** Finds the elections in logs: by term, or by the leader that each one produced. */
-import { groupBy, only } from "../../base/index.ts";
-import type { LogElection, LogVote, Reason, Reign, TimedFact } from "./log-history.ts";
+import { entryOf, groupBy, only } from "../../base/index.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
-import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
+import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
+import type { LogElection, LogVote, Reason, Reign, TimedFact } from "./log-history.ts";
+import type { ReignSources } from "./open-reign.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
@@ -13,12 +14,11 @@ const SHARED_LISTS = 100;
 type Named = Members["named"];
 
 export function findElections(
-  facts: readonly TimedFact[],
   all: readonly Reign[],
-  named: Named,
+  sources: ReignSources,
 ): readonly PlainElection[] {
   const leaders = all.filter(({ isResumed }) => isResumed !== true);
-  const resets = termResets(facts);
+  const [{ facts }, { named }, { resets }] = [sources, sources.members, sources.roster];
   const keyOf = (term: number | undefined, at: number): unknown =>
     resets.length === 0 ? term : `${firstFrom(resets, justAfter(at))} ${term}`;
   const reigns = groupBy(leaders, ({ term, from }) => keyOf(term, from));
@@ -40,7 +40,7 @@ export function findElections(
       won ? { at, term, candidates, votes, winner: won.leader } : { at, term, candidates, votes },
     );
   };
-  eachTerm(facts, named, keyOf, (key, term, own) => {
+  byTerm(sources, keyOf).forEach(({ term, own }, key) => {
     const winners = reigns.get(key) ?? [reignWithoutTerm(own, leaders, named)];
     for (const [reign, part] of byWinner(own, winners)) {
       const begin = lastAttemptIn(part, reign);
@@ -131,51 +131,22 @@ function wonBy({ leader, from, term }: Reign): PlainElection {
   return { at: from, ...inTerm, candidates: [leader], votes: [], winner: leader };
 }
 
-/** Finds where a member's term goes down. After that, the same number means a different term. */
-function termResets(facts: readonly TimedFact[]): readonly TimedFact[] {
-  const terms = new Map<LogMember, number>();
-  return facts.filter(({ fact, term, owner }) => {
-    if (fact.type !== "role" || term === undefined) return false;
-    const before = terms.get(owner) ?? 0;
-    terms.set(owner, term);
-    return term < before;
-  });
-}
-
-/** Hands over the facts of each election whose term is known. Their lists are made one by one. */
-function eachTerm(
-  facts: readonly TimedFact[],
-  named: Named,
-  keyOf: (term: number, at: number) => unknown,
-  take: (key: unknown, term: number, own: readonly TimedFact[]) => void,
-): void {
+/** The candidacies and ballots of each election whose term is known. */
+function byTerm({ facts, members }: ReignSources, keyOf: (term: number, at: number) => unknown) {
   const candidacies = new Map<LogMember, TimedFact>();
-  /** The indexes of each term's first and last fact, and of the one that follows each fact. */
-  const terms = new Map<unknown, { readonly term: number; readonly first: number; last: number }>();
-  const next = new Int32Array(facts.length);
-  /** A vote without a term answers the request that the candidate has just sent. */
-  const answeredTerm = ({ fact, owner, at }: TimedFact): number | undefined => {
-    const candidate =
-      fact.type === "voted" ? named(fact.other) : fact.type === "received-vote" ? owner : undefined;
-    const asked = candidate && candidacies.get(candidate);
-    return asked && at - asked.at <= CLOCK_ERROR_MS ? electionTermOf(asked) : undefined;
-  };
-  let known: ReturnType<typeof terms.get>;
-  facts.forEach((timed, index) => {
+  const terms = new Map<unknown, { readonly term: number; readonly own: TimedFact[] }>();
+  facts.forEach((timed) => {
     const { fact, owner, at } = timed;
     if (fact.role === "candidate") candidacies.set(owner, timed);
-    const term = electionTermOf(timed) ?? answeredTerm(timed);
-    if (term === undefined) return;
-    const key = keyOf(term, at);
-    if (key !== known?.term) known = terms.get(key);
-    if (known === undefined) terms.set(key, (known = { term, first: index, last: index }));
-    else known.last = next[known.last] = index;
+    else if (!isBallot(fact)) return;
+    // A vote without a term answers the request that the candidate has just sent.
+    const isAnswer = timed.term === undefined && fact.granted !== undefined;
+    const asked = isAnswer ? candidacies.get(candidateIn(timed, members.named)) : timed;
+    if (asked?.term === undefined || at - asked.at > CLOCK_ERROR_MS) return;
+    const { term } = asked;
+    entryOf(terms, keyOf(term, at), () => ({ term, own: [] })).own.push(timed);
   });
-  terms.forEach(({ term, first }, key) => {
-    const own = [facts[first] as TimedFact];
-    for (let index = next[first]; index; index = next[index]) own.push(facts[index] as TimedFact);
-    take(key, term, own);
-  });
+  return terms;
 }
 
 /** A term has several winners if a cluster was forced apart. */
@@ -224,19 +195,13 @@ function lastAttemptIn(facts: readonly TimedFact[], won: Reign | undefined): num
   );
 }
 
-function electionTermOf({ fact, term }: TimedFact): number | undefined {
-  if (fact.type === "role") return fact.role === "candidate" ? term : undefined;
-  return isBallot(fact) ? term : undefined;
+/** Whose candidacy a role or a ballot is about. */
+export function candidateIn({ fact, owner }: TimedFact, named: Named): LogMember {
+  return fact.type === "voted" || fact.type === "was-requested" ? named(fact.other) : owner;
 }
 
-function candidatesIn(facts: readonly TimedFact[], named: Members["named"]): readonly LogMember[] {
-  const candidates: LogMember[] = [];
-  for (const { fact, owner } of facts) {
-    const isAsked = fact.type === "voted" || fact.type === "was-requested";
-    const candidate = isAsked ? named(fact.other) : owner;
-    if (!candidates.includes(candidate)) candidates.push(candidate);
-  }
-  return candidates;
+function candidatesIn(facts: readonly TimedFact[], named: Named): readonly LogMember[] {
+  return [...new Set(facts.map((timed) => candidateIn(timed, named)))];
 }
 
 /** Lists each vote once, even if both ends logged it. */

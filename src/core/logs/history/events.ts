@@ -1,39 +1,31 @@
 /** Finds which members were started, restarted, added or removed. */
-import type { FactIndex } from "./fact-index.ts";
-import type { MemberEvent, TimedFact } from "./log-history.ts";
-import type { LogMember, Members } from "../place/members/members.ts";
-import { STARTING_MS } from "./lives.ts";
+import type { LogMember } from "../place/members/members.ts";
+import type { LinePlace } from "../read/log-reader.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
+import { STARTING_MS } from "../read/times.ts";
+import type { LifeSources } from "./lives.ts";
+import type { MemberEvent } from "./log-history.ts";
 
-export function eventsOf(
-  facts: readonly TimedFact[],
-  { named }: Members,
-  index: FactIndex,
-  renewsIds = false,
-): readonly MemberEvent[] {
-  const starts = startsIn(facts, index);
-  const changes = changesIn(facts, named, starts, renewsIds);
+export function eventsOf(sources: LifeSources): readonly MemberEvent[] {
+  const starts = startsIn(sources);
+  const changes = changesIn(sources, starts);
+  const additions = changes.filter(({ type }) => type === "added" && sources.habits.renewsIds);
   // A member that was added while its log was silent is a new one under the old name.
   const renewed = starts.map((start): MemberEvent => {
     const { member, until: at = start.at, evidence } = start;
-    const isNew =
-      renewsIds &&
-      changes.some(
-        (each) =>
-          each.type === "added" && each.member === member && each.at > start.at && each.at < at,
-      );
+    const isNew = additions.some(
+      (one) => one.member === member && one.at > start.at && one.at < at,
+    );
     return isNew ? { type: "started", member, at, evidence: evidence.slice(-1) } : start;
   });
   return [...renewed, ...changes].toSorted((a, b) => a.at - b.at);
 }
 
-const placeOf = ({ file, line }: TimedFact): { readonly file: string; readonly line: number } => ({
-  file,
-  line,
-});
+/** Without the rest of a record, whose fields may be getters. */
+export const placeOf = ({ file, line }: LinePlace): LinePlace => ({ file, line });
 
 /** A start is logged on several lines; the first one counts. */
-function startsIn(facts: readonly TimedFact[], index: FactIndex): readonly MemberEvent[] {
+function startsIn({ facts, index }: LifeSources): readonly MemberEvent[] {
   const latest = new Map<LogMember, number>();
   const starts = besideElections(facts).filter(({ fact }) => fact.type === "started");
   return starts.flatMap((timed): readonly MemberEvent[] => {
@@ -50,22 +42,15 @@ function startsIn(facts: readonly TimedFact[], index: FactIndex): readonly Membe
 }
 
 /** Counts each addition and removal once, because a restarting member logs them again. */
-function changesIn(
-  facts: readonly TimedFact[],
-  named: Members["named"],
-  starts: readonly MemberEvent[],
-  renewsIds: boolean,
-): readonly MemberEvent[] {
+function changesIn(sources: LifeSources, starts: readonly MemberEvent[]): readonly MemberEvent[] {
+  const { facts, members, habits } = sources;
   const known = new Set<string>();
   const hasLed = facts.find(({ fact }) => fact.type === "role" && fact.role === "leader")?.at;
-  const changes = besideElections(facts).filter(
-    ({ fact }) => fact.type === "added" || fact.type === "removed",
-  );
-  return changes.flatMap((timed): readonly MemberEvent[] => {
+  return besideElections(facts).flatMap((timed): readonly MemberEvent[] => {
     const { fact, owner, at } = timed;
     if (fact.type !== "added" && fact.type !== "removed") return [];
-    const member = named(fact.other);
-    const key = `${fact.type}\n${renewsIds ? fact.other : member.name}`;
+    const member = members.named(fact.other);
+    const key = `${fact.type}\n${habits.renewsIds ? fact.other : member.name}`;
     if (known.has(key)) return [];
     known.add(key);
     // Ignore the founding members, and the changes that a member replays at startup.

@@ -1,10 +1,11 @@
 /** Finds facts by member and time, however many there are. */
 import { entryOf, firstIndexWhere, groupBy } from "../../base/index.ts";
-import type { TimedFact } from "./log-history.ts";
 import type { LogMember } from "../place/members/members.ts";
-import { besideElections } from "../read/records/fact-kinds.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import type { KeptFact, Trouble } from "../read/log-fact.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
+import { CLOCK_ERROR_MS } from "../read/times.ts";
+import type { TimedFact } from "./log-history.ts";
 
 /** More facts than this add nothing to the explanation of one election. */
 const LIMIT = 200;
@@ -16,6 +17,10 @@ export function justAfter(at: number): number {
 
 /** A member's own lines, except for `closed` and `membership`, which any member logs of it. */
 type Topic = KeptFact["type"] | Trouble | "stall" | "closed" | "membership";
+
+export interface Moment {
+  readonly at: number;
+}
 
 const NONE: readonly TimedFact[] = [];
 
@@ -75,8 +80,11 @@ export class FactIndex {
 
   /** Like `own`, for one topic: a flood of other lines hides none. Not for those of elections. */
   events(member: LogMember, topic: Topic, from: number, to: number): readonly TimedFact[] {
-    const all = this.#events.of(member).get(topic);
-    return all === undefined ? NONE : between(all, from, to);
+    return between(this.all(member, topic), from, to);
+  }
+
+  all(member: LogMember, topic: Topic): readonly TimedFact[] {
+    return this.#events.of(member).get(topic) ?? NONE;
   }
 
   /** In any log. */
@@ -103,6 +111,7 @@ export class FactIndex {
 }
 
 function between(facts: readonly TimedFact[], from: number, to: number): readonly TimedFact[] {
+  if (facts.length === 0) return NONE;
   const end = firstFrom(facts, justAfter(to));
   const least = Math.max(0, end - LIMIT);
   let begin = end;
@@ -111,13 +120,13 @@ function between(facts: readonly TimedFact[], from: number, to: number): readonl
 }
 
 /**
- * Questions follow the lookup of time, so a search begins where the last one ended. Lists are told
+ * Questions follow the course of time, so a search begins where the last one ended. Lists are told
  * apart by their lengths; a wrong guess only costs time.
  */
 const lastFound = new Int32Array(1_021);
 
 /** The index of the first item at or after `time`, in a list sorted by time. */
-export function firstFrom(sorted: readonly { readonly at: number }[], time: number): number {
+export function firstFrom(sorted: readonly Moment[], time: number): number {
   const { length } = sorted;
   const guess = Math.min(length, lastFound[length % lastFound.length] as number);
   let from = guess;
@@ -145,4 +154,20 @@ export function firstReignFrom(reigns: readonly { readonly from: number }[], tim
   const low = lastReign > 2 && (reigns[lastReign - 2]?.from ?? time) < time ? lastReign - 1 : 0;
   const isLater = (index: number): boolean => (reigns[index]?.from ?? time) >= time;
   return (lastReign = firstIndexWhere(low, reigns.length, isLater));
+}
+
+/** The last item at or before that time. */
+export function lastBy<Item extends Moment>(sorted: readonly Item[], at: number): Item | undefined {
+  return sorted.length === 0 ? undefined : sorted[firstFrom(sorted, justAfter(at)) - 1];
+}
+
+/** The first time after that one; infinite if there is none. */
+export function timeAfter(sorted: readonly Moment[], at: number): number {
+  return sorted[firstFrom(sorted, justAfter(at))]?.at ?? Infinity;
+}
+
+/** The items that may be of that instant, given the error of clocks. */
+export function around<Item extends Moment>(sorted: readonly Item[], at: number): readonly Item[] {
+  const first = firstFrom(sorted, at - CLOCK_ERROR_MS);
+  return sorted.slice(first, firstFrom(sorted, at + CLOCK_ERROR_MS));
 }

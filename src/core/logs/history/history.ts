@@ -1,31 +1,32 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
 import { extended, only } from "../../base/index.ts";
+import { coverageOf } from "../place/coverage.ts";
+import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { endsOf } from "../place/members/member-ends.ts";
-import { plainFact } from "../read/records/fact-record.ts";
-import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
-import { findElections } from "./elections.ts";
-import { type CutSources, cutsIn } from "./cut-off.ts";
-import { linksIn } from "./links.ts";
-import { eventsOf } from "./events.ts";
-import { FactIndex } from "./fact-index.ts";
+import { signsBeside } from "../place/timed-signs.ts";
 import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
+import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
+import { plainFact } from "../read/records/fact-record.ts";
+import { plainSign } from "../read/records/sign-record.ts";
+import { lackIn } from "../read/unread-lines.ts";
+import { attemptsOf } from "./attempts.ts";
+import { conditionsIn } from "./conditions/conditions.ts";
+import { cutsIn } from "./cut-off.ts";
+import { findElections } from "./elections.ts";
+import { eventsOf, placeOf } from "./events.ts";
+import { FactIndex } from "./fact-index.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
-import type { LogHistory } from "./log-history.ts";
+import { doubtOfHealth } from "./health-doubts.ts";
+import { linksIn } from "./links.ts";
 import { Lives } from "./lives.ts";
+import type { LogHistory } from "./log-history.ts";
+import { Lookup } from "./lookup.ts";
+import { namedLeadersIn } from "./named-leaders.ts";
+import type { ReignSources } from "./open-reign.ts";
 import { reignsOf } from "./reigns.ts";
 import { Roster } from "./roster.ts";
 import { statusesOf } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
-import { doubtOfHealth } from "./health-doubts.ts";
-import { plainSign } from "../read/records/sign-record.ts";
-import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
-import { signsBeside } from "../place/timed-signs.ts";
-import { lackIn } from "../read/unread-lines.ts";
-import { coverageOf } from "../place/coverage.ts";
-import { conditionsIn } from "./conditions/conditions.ts";
-import { Lookup } from "./lookup.ts";
-import { namedLeadersIn } from "./named-leaders.ts";
-import { attemptsOf } from "./attempts.ts";
 
 /** A history whose elections have no reasons yet, and what it takes to cite lines for them. */
 export interface IndexedHistory extends Pick<LogEvidence, "members" | "isTimeGuessed"> {
@@ -43,15 +44,9 @@ export function plainHistory(history: LogHistory): LogHistory {
     ...history,
     facts: facts.map(plainFact),
     signs: signs.map(plainSign),
-    attempts: history.attempts.map(({ place: { file, line }, ...rest }) => ({
-      ...rest,
-      place: { file, line },
-    })),
+    attempts: history.attempts.map((each) => ({ ...each, place: placeOf(each.place) })),
     links: history.links.map((link) => ({ ...link, signs: link.signs.map(plainSign) })),
-    elections: elections.map((election) => ({
-      ...election,
-      evidence: election.evidence.map(({ file, line }) => ({ file, line })),
-    })),
+    elections: elections.map((each) => ({ ...each, evidence: each.evidence.map(placeOf) })),
   };
 }
 
@@ -62,12 +57,9 @@ export function historyIn(
   now = 0,
   unfetchedFiles: ReadonlySet<string> = new Set(),
 ): IndexedHistory {
-  const { members, clocks, isTimeGuessed, unowned } = evidence;
-  const facts = tidyFacts(
-    only(evidence.facts, (fact) => isOfGroup(fact, evidence)),
-    members,
-    evidence.habits,
-  );
+  const { members, clocks, habits, group, groups, isTimeGuessed, unowned } = evidence;
+  const ofGroup = only(evidence.facts, (fact) => isOfGroup(fact, evidence));
+  const facts = tidyFacts(ofGroup, members, habits);
   const index = new FactIndex(facts, members.named);
   const writers = members.all.filter(({ files }) => files.length > 0);
   const ends = endsOf(evidence.facts, clocks, logs);
@@ -76,38 +68,37 @@ export function historyIn(
   );
   const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
   const lack = isFiltered ? "filtered" : logs.isOrderAssumed ? "order" : undefined;
-  const covered = coverageOf(evidence, facts, ends, logs, (of) =>
+  const coverage = coverageOf(evidence, facts, ends, logs, (of) =>
     unfetched.has(of) ? "unfetched" : lack,
   );
-  const lives = new Lives({ facts, members, index, ends, unfetched, lacksStarts: isFiltered });
-  const coverage = uncoveredIn(writers, covered, lives);
-  const sources = { index, lives, ...coverage, system: evidence.habits };
-  const last = new Roster(facts, evidence);
-  const leaders = reignsOf(facts, members, { ...sources, roster: last });
-  const voters = [...last.present].filter((member) => !last.learners.has(member)).length;
-  const roster = new Roster(facts, evidence);
-  const areAllMembersKnown = roster.isWhole;
-  const events = eventsOf(facts, members, index, evidence.habits.renewsIds);
-  const elections = findElections(facts, leaders, members.named);
+  const begins = new Map(
+    writers.map((member) => [member, coverage.get(member.name)?.stretches[0]?.from ?? Infinity]),
+  );
+  const lines = { facts, members, habits, index, ends, unfetched, lacksStarts: isFiltered };
+  const lives = new Lives(lines);
+  const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
+  const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence) };
+  const leaders = reignsOf(sources);
   const signs = signsBeside(facts, evidence);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
   const history: LogHistory = {
     members: members.all,
-    areAllMembersKnown,
-    ...leftOutOf(logs, evidence, signs, unowned),
+    areAllMembersKnown: sources.roster.isWhole,
+    ...leftOutOf(logs, evidence, signs),
     facts,
     signs,
     leaders,
     attempts: attemptsOf({ facts, signs, leaders }, members.named),
-    ...statusesOf(facts, leaders, members, { ...sources, roster }),
-    elections: elections.map((election) => extended(election, NO_REASON)),
-    ...coverage,
-    ends,
-    gaps: gapsOf({ members: members.all, facts, clocks, ends }, logs),
-    events,
-    ...asSet(evidence),
+    ...statusesOf(leaders, { ...sources, roster: new Roster(facts, evidence) }),
+    elections: findElections(leaders, sources).map((election) => extended(election, NO_REASON)),
+    ...covered,
+    gaps: gapsOf(sources),
+    events: eventsOf(sources),
+    ...pick(evidence, "habits", "clocks", "clockJumps", "stepsBack", "settings", "unusedHosts"),
+    ...pick(evidence, "group", "groups"),
+    otherGroups: groups.map(({ name }) => name).filter((name) => name !== group),
     namedLeaders: namedLeadersIn({ facts, signs, leaders, members: members.all }, evidence.facts),
-    ...asRead(logs),
+    ...pick(logs, "objectFiles", "newestFirst", "turned", "warnings"),
     isInconclusive: lack !== undefined,
     missing,
     conditions: [],
@@ -115,12 +106,12 @@ export function historyIn(
     diagnosis: { problems: [], lastSigns: [] },
   };
   const doubt = isFiltered ? doubtOfComplaints(logs.signs) : doubtOfHealth(history, logs);
-  const lookup = addFaults({ ...history, caveat: caveat ?? doubt }, now, { index, lives, voters });
+  const lookup = addFaults({ ...history, caveat: caveat ?? doubt }, now, sources);
   return { history: lookup.history, lookup, index, members, isTimeGuessed };
 }
 
 /** How long a fault lasted depends on who led and who ran. */
-function addFaults(history: LogHistory, now: number, sources: CutSources): Lookup {
+function addFaults(history: LogHistory, now: number, sources: ReignSources): Lookup {
   const lookup = new Lookup(history, now);
   Object.assign(history, { conditions: conditionsIn(lookup), links: linksIn(lookup) });
   const events = [...history.events, ...cutsIn(history, sources)];
@@ -128,37 +119,14 @@ function addFaults(history: LogHistory, now: number, sources: CutSources): Looku
   return lookup;
 }
 
-type AsSet = Exclude<keyof LogEvidence & keyof LogHistory, "members" | "facts" | "signs">;
-
-function asSet(evidence: LogEvidence): Pick<LogHistory, AsSet | "otherGroups"> {
-  const { clocks, clockJumps, stepsBack, group, groups, unusedHosts, habits, settings } = evidence;
-  const otherGroups = groups.map(({ name }) => name).filter((name) => name !== group);
-  return {
-    clocks,
-    clockJumps,
-    stepsBack,
-    groups,
-    otherGroups,
-    unusedHosts,
-    habits,
-    settings,
-    ...(group !== undefined && { group }),
-  };
+function pick<Whole, Key extends keyof Whole>(whole: Whole, ...keys: Key[]): Pick<Whole, Key> {
+  return Object.fromEntries(keys.map((key) => [key, whole[key]])) as Pick<Whole, Key>;
 }
 
-type AsRead = "objectFiles" | "newestFirst" | "turned" | "warnings";
-
-function asRead(logs: ReadLogs): Pick<LogHistory, AsRead> {
-  const { objectFiles, newestFirst, turned, warnings } = logs;
-  return { objectFiles, newestFirst, turned, warnings };
-}
-
-/** `unowned`: the signs whose writers are not known. */
 function leftOutOf(
   logs: ReadLogs,
-  { members, usedFiles }: LogEvidence,
+  { members, usedFiles, unowned }: LogEvidence,
   signs: readonly LinePlace[],
-  unowned: readonly LinePlace[],
 ): Pick<LogHistory, "mixedFiles" | "unusedFiles"> {
   const facts = members.unowned.filter(
     ({ fact }) => fact.type === "role" || members.all.length === 0,

@@ -52,6 +52,9 @@ test.each([
 test.each([
   ["0 b follows 2 a", undefined],
   ["9 a follower 2", [9, 9]],
+  ["30 a candidate 3", [0, 30]],
+  ["30 a follower 3, 30 a yields 3 b", [0, 30]],
+  ["30 a follower 3, 30 a loses 3 a", [30, 30]],
   ["0 b follows 2 a, 9 b candidate 3, 10 b leader 3", [9, 9]],
   ["0 b follows 2 a, 9 b candidate 3", [9, Infinity]],
   ["9 b candidate 3, 10 c candidate 3", [0, 9]],
@@ -88,4 +91,10 @@ test.each([
   ["5 a yields 3 b, 9 b follower 4", [2, 3]],
 ])("rule 10: after %s, terms %j had a leader", (steps, terms) => {
   expect(historyAfter(`0 a leader 2, ${steps}`).leaders.map(({ term }) => term)).toEqual(terms);
+});
+
+test("a reign has no exact end in a time that its leader's log does not cover", () => {
+  const { leaders } = historyAfter("0 b follows 2 a, 20 a candidate 3, 22 b candidate 3");
+  expect(leaders[0]?.end).toMatchObject({ latest: START + 20_000, isInGap: true });
+  expect(leaders[0]?.until).toBeCloseTo(START);
 });

@@ -1,16 +1,14 @@
 /** Works out which links failed, and from when to when. Members go by their names. */
 import { entryOf, groupBy } from "../../base/index.ts";
 import { changeBetween, changeBy } from "../../diagnosis/index.ts";
+import { silenceTells } from "../place/coverage.ts";
+import { hostOf } from "../place/members/addresses.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/signs/sign.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, QUIET_MS } from "../read/times.ts";
-import { hostOf } from "../place/members/addresses.ts";
-import type { Lookup, Happening } from "./lookup.ts";
-import { firstFrom } from "./fact-index.ts";
-import { NOTICED_MS } from "./lives.ts";
-import type { MemberEvent, TimedSign } from "./log-history.ts";
-import { silenceTells } from "../place/coverage.ts";
-import type { Period, Link } from "./spans.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, QUIET_MS, RETRY_MS } from "../read/times.ts";
+import { around, firstFrom } from "./fact-index.ts";
+import type { Link, MemberEvent, Period, TimedSign } from "./log-history.ts";
+import type { Happening, Lookup } from "./lookup.ts";
 
 /** A higher term shows that the peer answers again, and is a problem of its own. */
 export const isAnswer = (timed?: TimedSign): boolean => timed?.sign.detail === "higher term";
@@ -68,9 +66,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
   const removedAt = new Map(removals.map(({ by, at }) => [by, at]));
   const closings = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "closes");
   const isOwnClosing = ({ by, peer, at }: TimedSign): boolean =>
-    closings
-      .slice(firstFrom(closings, at - CLOCK_ERROR_MS), firstFrom(closings, at + CLOCK_ERROR_MS))
-      .some((closing) => closing.by === by && closing.peer === peer);
+    around(closings, at).some((closing) => closing.by === by && closing.peer === peer);
   // A member that shuts down, or was removed, loses all its connections.
   const complaints = lookup
     .signs("unreachable")
@@ -176,8 +172,7 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
     lookup.nextAfterLine(`hears ${by} ${peer}`, complaint),
     next(`hears ${peer} ${by}`),
   ];
-  if (lookup.isMember(peer))
-    ends.push(lookup.nextAbsence(peer, lastAt), lookup.nextAbsence(by, lastAt));
+  if (lookup.isMember(peer)) ends.push(next(`absent ${peer}`), next(`absent ${by}`));
   // Nothing ties a host's name to the address that it resolves to.
   else
     ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));

@@ -2,27 +2,13 @@
  * Works out when each member was running and when it was down. A member's own lines show that it
  * runs; after they end, only what others log about it counts.
  */
-import { groupBy } from "../../base/index.ts";
-import { startsUp } from "../read/log-fact.ts";
-import type { HowDown, TimedFact } from "./log-history.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
-import { systemNamed } from "../read/systems/index.ts";
-import { type FactIndex, firstFrom, justAfter } from "./fact-index.ts";
-import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { PerMember } from "../place/members/per-member.ts";
-
-/** A process may log for this long before the line that announces its start. */
-export const STARTING_MS = 2_000;
-/** Followers notice a lost leader within this time. */
-export const NOTICED_MS = 15_000;
-/** A sign of life is valid for this long, unless the system has its own `paceMs`. */
-const FRESH_MS = 10_000;
-/** A process that is shutting down may log and keep connections for this long. */
-const STOPPING_MS = 30_000;
-/** Members that die together may still log each other's failure. */
-const TOGETHER_MS = 500;
-/** Two running members replace a closed connection within this time. */
-const RECONNECT_MS = 5_000;
+import { type KeptFact, startsUp } from "../read/log-fact.ts";
+import { isBallot } from "../read/records/fact-kinds.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
+import { type FactIndex, firstFrom, lastBy, timeAfter } from "./fact-index.ts";
+import { type HowDown, type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
 
 export interface Downtime {
   readonly at: number;
@@ -31,12 +17,9 @@ export interface Downtime {
   how: HowDown;
 }
 
-export interface LifeSources {
-  readonly facts: readonly TimedFact[];
+export interface LifeSources extends Pick<LogHistory, "facts" | "ends" | "habits"> {
   readonly members: Members;
   readonly index: FactIndex;
-  /** When each member's own logs end. */
-  readonly ends: ReadonlyMap<LogMember, number>;
   /** Members whose logs can't be fetched, so the end of their logs means nothing. */
   readonly unfetched: ReadonlySet<LogMember>;
   /** Only warnings were kept, so a line well after a shutdown is all that shows of a restart. */
@@ -45,7 +28,6 @@ export interface LifeSources {
 
 interface Life {
   readonly starts: readonly TimedFact[];
-  readonly lastStart: number;
   /** Of its logs. */
   readonly end: number;
   readonly downtimes: Downtime[];
@@ -54,27 +36,21 @@ interface Life {
 export class Lives {
   /** When the last of the logs ends. */
   readonly end: number;
+  /** A sign of life is valid for this long. */
   readonly freshMs: number;
-  readonly lacksStarts: boolean;
   readonly #sources: LifeSources;
-  readonly #paceMs: number | undefined;
   readonly #lives: PerMember<Life>;
   /** The downtimes during which the member's connections were closed. */
   readonly #exits = new Set<Downtime>();
   readonly #removed = new Set<LogMember>();
 
   constructor(sources: LifeSources) {
-    const { facts, ends } = sources;
+    const { facts, ends, index, habits } = sources;
     this.#sources = sources;
-    this.lacksStarts = sources.lacksStarts;
-    this.end = Math.max(facts.at(-1)?.at ?? 0, ...ends.values());
-    this.#paceMs = systemNamed(facts[0]?.system)?.paceMs;
-    this.freshMs = this.#paceMs ?? FRESH_MS;
-    const starts = besideElections(facts).filter(({ fact }) => fact.type === "started");
-    const byMember = groupBy(starts, ({ owner }) => owner);
+    this.end = historyEnd(sources);
+    this.freshMs = habits.paceMs ?? NOTICE_MS;
     this.#lives = new PerMember((member): Life => ({
-      starts: byMember.get(member) ?? [],
-      lastStart: byMember.get(member)?.at(-1)?.at ?? -Infinity,
+      starts: index.all(member, "started"),
       end: ends.get(member) ?? -Infinity,
       downtimes: [],
     }));
@@ -84,8 +60,8 @@ export class Lives {
 
   /** The time of the last line from the process that was running, or had last run, at that time. */
   lastLine(member: LogMember, at: number): number {
-    const { lastStart, end } = this.#lives.of(member);
-    if (lastStart < justAfter(at) || lastStart === -Infinity) return end;
+    const { starts, end } = this.#lives.of(member);
+    if ((starts.at(-1)?.at ?? -Infinity) <= at) return end;
     return this.#sources.index.last(member, this.nextStart(member, at))?.at ?? -Infinity;
   }
 
@@ -96,9 +72,9 @@ export class Lives {
     return this.nextStart(member, at) < Infinity || this.nextDowntime(member, last) !== undefined;
   }
 
-  /** Its process wrote a line after that time. */
+  /** Its process wrote a line well after that time: two that die together still log each other. */
   livesOn(member: LogMember, at: number): boolean {
-    return this.lastLine(member, at) > at + TOGETHER_MS;
+    return this.lastLine(member, at) > at + CLOCK_ERROR_MS / 2;
   }
 
   /** Its logs can't be fetched, and end before that time. */
@@ -112,8 +88,7 @@ export class Lives {
   }
 
   downtimeAt(member: LogMember, at: number): Downtime | undefined {
-    const all = this.downtimes(member);
-    const last = all.length === 0 ? undefined : all[firstFrom(all, justAfter(at)) - 1];
+    const last = lastBy(this.downtimes(member), at);
     return last !== undefined && at < last.until ? last : undefined;
   }
 
@@ -140,10 +115,11 @@ export class Lives {
     } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
       if (down === undefined) this.#begin(owner, at, fact.trouble);
       // Its ports may close a moment before it says why.
-      else if (down.how === "stopped" && at - down.at <= TOGETHER_MS) down.how = fact.trouble;
+      else if (down.how === "stopped" && at - down.at <= CLOCK_ERROR_MS / 2)
+        down.how = fact.trouble;
     } else if (fact.trouble === "crashed") {
       // Without a time, it is only known to be down where all logs end.
-      const isPlaced = fact.mayBeLater !== true || this.end <= at + TOGETHER_MS;
+      const isPlaced = fact.mayBeLater !== true || this.end <= at + CLOCK_ERROR_MS / 2;
       if (down === undefined && isPlaced && !this.livesOn(owner, at + STARTING_MS))
         this.#begin(owner, at, "stopped");
     } else if (fact.trouble === "lost-connection" && other !== undefined) {
@@ -161,30 +137,29 @@ export class Lives {
     const last = this.lastLine(member, at);
     if (last === -Infinity || this.#lasting(member) !== undefined) return false;
     if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
-    const isOverdue = at - last > (this.#paceMs ?? Infinity);
+    const isOverdue = at - last > (this.#sources.habits.paceMs ?? Infinity);
     return isOverdue || fact.loss === "closed";
   }
 
   #logsAgain(member: LogMember, at: number): void {
-    const down = this.lacksStarts ? this.#lasting(member) : undefined;
-    if (down?.how === "shutdown" && at > down.at + FRESH_MS) down.until = at;
+    const down = this.#sources.lacksStarts ? this.#lasting(member) : undefined;
+    if (down?.how === "shutdown" && at > down.at + NOTICE_MS) down.until = at;
   }
 
   #runs(member: LogMember, at: number, isConnected = false): void {
     const down = this.#lasting(member);
     if (down === undefined) return;
-    const isSameProcess = this.nextStart(member, down.at) > at + STOPPING_MS;
-    if (down.how === "stopped" && isConnected && isSameProcess && at - down.at <= RECONNECT_MS) {
+    const isSameProcess = this.nextStart(member, down.at) > at + RETRY_MS;
+    if (down.how === "stopped" && isConnected && isSameProcess && at - down.at <= SETTLE_MS) {
       this.#lives.of(member).downtimes.pop();
       return;
     }
     const hasExited = down.how === "stopped" || (isConnected && this.#exits.has(down));
-    if (at - down.at > (hasExited ? TOGETHER_MS : STOPPING_MS)) down.until = at;
+    if (at - down.at > (hasExited ? CLOCK_ERROR_MS / 2 : RETRY_MS)) down.until = at;
   }
 
   nextStart(member: LogMember, after: number): number {
-    const { starts } = this.#lives.of(member);
-    return starts[firstFrom(starts, justAfter(after))]?.at ?? Infinity;
+    return timeAfter(this.#lives.of(member).starts, after);
   }
 
   #lasting(member: LogMember): Downtime | undefined {
@@ -195,4 +170,11 @@ export class Lives {
   #begin(member: LogMember, at: number, how: HowDown): void {
     this.#lives.of(member).downtimes.push({ at, until: Infinity, how });
   }
+}
+
+/** The member that its writer is in touch with. Only one that runs causes these lines. */
+export function heardIn({ type, leader, other }: KeptFact): string | undefined {
+  if (type === "follows") return leader;
+  const isOfRaft = type === "received-vote" || type === "was-requested" || type === "outdated";
+  return isOfRaft || type === "reconnected" || type === "pinged" ? other : undefined;
 }

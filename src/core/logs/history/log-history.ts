@@ -1,16 +1,14 @@
 /** The history in a cluster's logs: who led when, and how each leader was elected. */
-import type { MemberSettings, When } from "../../diagnosis/index.ts";
-import type { Clocks } from "../place/clocks/clocks.ts";
-import type { StepBack } from "../place/clocks/steps-back.ts";
-import type { AllGroups } from "./all-groups.ts";
+import { firstIndexWhere, mapSome } from "../../base/index.ts";
+import type { Basis, ProblemKind, When } from "../../diagnosis/index.ts";
+import type { Coverage } from "../place/coverage.ts";
+import type { LogEvidence } from "../place/log-evidence.ts";
+import type { LogMember, TimedFact } from "../place/members/members.ts";
 import type { LogRole } from "../read/log-fact.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
-import type { LogMember, TimedFact } from "../place/members/members.ts";
-import type { LogEvidence } from "../place/log-evidence.ts";
-import type { Coverage } from "../place/coverage.ts";
-import type { LastSign, Problem } from "../../stream/protocol/index.ts";
-import type { Link, Condition, Voters, LeaderlessView, Attempt, NamedLeader } from "./spans.ts";
+import type { LastSign, LinkFault, Problem } from "../../stream/protocol/index.ts";
+import type { AllGroups } from "./all-groups.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -117,26 +115,25 @@ export type HowDown = "shutdown" | "sealed" | "stopped";
 /** What the logs say of a member at some time. */
 export interface MemberStatus {
   /** Absent if it is not known. */
-  readonly role?: LogRole;
+  readonly role?: LogRole | undefined;
   /** `up`: there is a recent sign of life. `absent`: it is not a member of the cluster. */
   readonly life: "up" | "down" | "unknown" | "absent";
   /** Why it is down, or why that is not known. */
-  readonly why?: HowDown | "silent" | "no log" | "unfetched" | "lost" | "abandoned";
-  readonly isLearner?: true;
+  readonly why?: HowDown | "silent" | "no log" | "unfetched" | "lost" | "abandoned" | undefined;
+  readonly isLearner?: true | undefined;
   /** It runs, and it is known that nobody leads. */
-  readonly isLeaderless?: true;
+  readonly isLeaderless?: true | undefined;
 }
 
-export interface StatusChange {
-  readonly at: number;
+export interface StatusKind {
   readonly member: LogMember;
   readonly status: MemberStatus;
 }
 
-/** Sorted by time. The three lists have an item for each change. */
+/** Sorted by time. An election has seven or more changes, so they are kept in columns. */
 export interface StatusChanges {
   readonly times: readonly number[];
-  readonly kinds: readonly Omit<StatusChange, "at">[];
+  readonly kinds: readonly StatusKind[];
   /** The member's term from then on; NaN if it is not known. */
   readonly terms: readonly number[];
 }
@@ -155,6 +152,93 @@ export interface LogElection extends Reason {
   readonly winner?: LogMember;
 }
 
+export interface Period {
+  readonly from: number;
+  /** Infinite while it lasts. */
+  readonly until: number;
+}
+
+/** A time in which `by` could not reach `peer`. */
+export interface Link extends Period {
+  readonly by: string;
+  readonly peer: string;
+  readonly began: When;
+  /** Where no line shows the end. */
+  readonly ended: When | undefined;
+  /** The last error that says more than that a connection was closed. */
+  readonly fault: LinkFault | undefined;
+  readonly signs: readonly TimedSign[];
+}
+
+/** A sign, with whom it happened to and who else is involved. */
+export interface BlamedSign extends TimedSign {
+  readonly member: string | undefined;
+  readonly other: string | undefined;
+  /** The member is the one that rejects the other. */
+  readonly isTurned?: boolean;
+}
+
+export interface Condition extends Period {
+  readonly kind: ProblemKind;
+  /** Absent if it is the whole cluster's, or no line says whose. */
+  readonly member: string | undefined;
+  readonly began: When;
+  /** Of its last line. */
+  readonly lastAt: number;
+  /** If followed logs say no more until then, it has ended with its last line. */
+  readonly fadesAt: number;
+  /** That of its strongest line. */
+  readonly basis: Basis;
+  readonly lines: readonly [BlamedSign, ...BlamedSign[]];
+}
+
+/** The voters from `at` on. */
+export interface Voters {
+  readonly at: number;
+  readonly names: readonly string[];
+  readonly count: number;
+  /** Otherwise there may be more, and whatever follows from their number is only inferred. */
+  readonly isWhole: boolean;
+}
+
+export interface LeaderlessView {
+  readonly member: LogMember;
+  readonly from: number;
+  /** Its log shows that it had a leader until `from`. Otherwise this may have begun earlier. */
+  isSeen: boolean;
+  /** When it last said so. */
+  lastAt: number;
+  /** Infinite while it lasts. */
+  until: number;
+  /** The leader whose heartbeats it stopped getting. */
+  lostLeader: LogMember | undefined;
+  /** It led, and gave up because too few answered. */
+  readonly hasSteppedDown: boolean;
+}
+
+export interface Attempt {
+  readonly at: number;
+  readonly candidate: string;
+  term: number | undefined;
+  /** How far its candidate's own lines show that it got. `hearsay`: only ballots show it. */
+  stage: "pre-vote" | "vote" | "hearsay";
+  /** `lost`: it failed, but its election did not, because a rival won it. */
+  outcome: "won" | "lost" | "failed" | "open";
+  /** Its fields may be getters. */
+  readonly place: LinePlace;
+}
+
+export interface NamedLeader extends LinePlace {
+  /** `announced`: by gossip, without a term. `works`: only a leader writes such a line. */
+  readonly how: "announced" | "followed" | "works" | "stepped down";
+  /** As the line has it, so it may be hostile. */
+  readonly name: string;
+  readonly by: string;
+  readonly at: number;
+  /** From then on, the line says nothing of who leads. */
+  readonly until: number;
+}
+
 export interface LogDiagnosis {
   /** In the order of an answer. Members go by their names. */
   readonly problems: readonly Problem[];
@@ -162,21 +246,18 @@ export interface LogDiagnosis {
   readonly lastSigns: readonly LastSign[];
 }
 
-export interface LogHistory {
+/** What the earlier stages have found, and a history hands on. */
+type AsPlaced = "habits" | "clocks" | "clockJumps" | "stepsBack" | "settings" | "group" | "groups";
+type AsRead = "objectFiles" | "newestFirst" | "turned" | "missing" | "warnings";
+
+export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, AsRead> {
   /** Empty until `analyse` has run the later stages. */
   readonly diagnosis: LogDiagnosis;
-  readonly habits: LogEvidence["habits"];
   readonly members: readonly LogMember[];
-  readonly clocks: Clocks;
-  readonly clockJumps: LogEvidence["clockJumps"];
-  /** Where a log's time goes back, and was not corrected. */
-  readonly stepsBack: readonly StepBack[];
   /** In the order of time. */
   readonly facts: readonly TimedFact[];
   /** In the order of time. */
   readonly signs: readonly TimedSign[];
-  /** Paths and addresses, by the names of the members. */
-  readonly settings: ReadonlyMap<string, MemberSettings>;
   readonly leaders: readonly Reign[];
   readonly elections: readonly LogElection[];
   /** The last ones may lie after the end of the logs, and take effect then. */
@@ -204,23 +285,14 @@ export interface LogHistory {
   /** Which links failed, in the order of time. */
   readonly links: readonly Link[];
   readonly gaps: readonly MemberGap[];
-  /** The Raft group that this is about, and the others, those with most elections first. */
-  readonly group?: string;
+  /** The Raft groups that this is not about, those with most elections first. */
   readonly otherGroups: readonly string[];
-  /** All groups, those with most elections first. */
-  readonly groups: LogEvidence["groups"];
   /** Present if this is about all groups of a cluster. `otherGroups` are of other clusters then. */
   readonly allGroups?: AllGroups;
-  /** Files in which JSON objects follow each other without line ends, and count as lines. */
-  readonly objectFiles: ReadLogs["objectFiles"];
-  readonly newestFirst: ReadLogs["newestFirst"];
-  readonly turned: ReadLogs["turned"];
   /** The lines can't show the state, and the `caveat` says why. */
   readonly isInconclusive: boolean;
-  readonly missing: ReadLogs["missing"];
   /** Why the last leader is in doubt: lines are unread or may be swapped, or the logs end soon. */
   readonly caveat?: string | undefined;
-  readonly warnings: ReadLogs["warnings"];
   /** They are no member's, in any group. */
   readonly unusedFiles: readonly string[];
   /** The same for hosts within the other files, if their names are like those of members. */
@@ -228,15 +300,22 @@ export interface LogHistory {
   readonly namedLeaders: readonly NamedLeader[];
 }
 
-/** Logs that were collected together do not end together. */
-const TOLERANCE = { ms: 1_000, part: 0.01 };
-
-/** Whether `at` is so far before `other` that a log is incomplete. `span`: the history's length. */
-export function isEarlier(at: number, other: number, span: number): boolean {
-  return at < other - Math.max(TOLERANCE.ms, TOLERANCE.part * span);
-}
-
 /** The last log's end: its last line about Raft may be much older. */
 export function historyEnd({ facts, ends }: Pick<LogHistory, "facts" | "ends">): number {
   return Math.max(facts.at(-1)?.at ?? 0, ...[...ends.values()].filter(Number.isFinite));
+}
+
+/** The changes whose member and status are wanted, without their terms. */
+export function changesWhere(
+  { times, kinds }: StatusChanges,
+  isWanted: (kind: StatusKind) => boolean,
+): readonly (StatusKind & { readonly at: number })[] {
+  return mapSome(kinds, (kind, at) =>
+    isWanted(kind) ? { at: times[at] ?? 0, ...kind } : undefined,
+  );
+}
+
+/** The index of the first change after that time. */
+export function firstChangeAfter({ times }: StatusChanges, at: number): number {
+  return firstIndexWhere(0, times.length, (index) => (times[index] ?? 0) > at);
 }

@@ -1,10 +1,16 @@
 /** Looks up in a history who led at a time, and when a member next started or was heard. */
 import { entryOf, firstIndexWhere, groupBy, only } from "../../base/index.ts";
-import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
+import { stretchAt } from "../place/coverage.ts";
+import { hostOf } from "../place/members/addresses.ts";
+import { PerMember } from "../place/members/per-member.ts";
+import { possibleWriters } from "../place/members/possible-writers.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
-import type { Downtime } from "./lives.ts";
-import { changesWhere } from "./status-changes.ts";
 import type { KeptFact } from "../read/log-fact.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
+import { NOTICE_MS } from "../read/times.ts";
+import { type Moment, firstReignFrom, justAfter, lastBy, timeAfter } from "./fact-index.ts";
+import { tellingSigns } from "./hints.ts";
+import { type Downtime, heardIn } from "./lives.ts";
 import {
   type HowDown,
   type LogHistory,
@@ -12,35 +18,22 @@ import {
   type Reign,
   type TimedFact,
   type TimedSign,
+  changesWhere,
   historyEnd,
 } from "./log-history.ts";
-import { hostOf } from "../place/members/addresses.ts";
-import type { LogMember } from "../place/members/members.ts";
-import { possibleWriters } from "../place/members/possible-writers.ts";
-import { besideElections } from "../read/records/fact-kinds.ts";
-import { NOTICE_MS } from "../read/times.ts";
-import { tellingSigns } from "./hints.ts";
 import { majorityAmong } from "./majority.ts";
-import { stretchAt } from "../place/coverage.ts";
-
-/** Lines that only a member which is in touch with the other one can write. */
-const CONTACTS = new Set(["reconnected", "pinged", "received-vote", "was-requested", "outdated"]);
 
 /**
  * `start M`: its process starts. `joins M`: it leads or names its leader. `alone M`: it has no
  * leader. `follower M`: it takes that role. `heard M`: another member is in touch with it;
  * `hears W M`: W is. `connects W`: W has a new connection. `writes M`: it logs a fact;
- * `complains M`: a sign. `start`: any member starts.
+ * `complains M`: a sign. `start`: any member starts. `absent M`: it is dropped from the list.
  */
 export type Happening =
   | "start"
   | `${"start" | "joins" | "alone" | "follower" | "heard" | "connects"} ${string}`
-  | `${"writes" | "complains"} ${string}`
+  | `${"writes" | "complains" | "absent"} ${string}`
   | `hears ${string} ${string}`;
-
-interface Moment {
-  readonly at: number;
-}
 
 /** Members go by their names. Times that never come are infinite. */
 export class Lookup {
@@ -53,9 +46,7 @@ export class Lookup {
   readonly reigns: readonly Reign[];
   /** The indexes of each member's changes in the history's statuses. */
   readonly #statuses: ReadonlyMap<string, readonly number[]>;
-  readonly #absences: ReadonlyMap<string, readonly Moment[]>;
   readonly #signs: ReadonlyMap<string, readonly TimedSign[]>;
-  readonly #ends: ReadonlyMap<string, number>;
   /** The times of each kind of event that was asked for, by its kind, then by its members. */
   readonly #moments = new Map<string, ReadonlyMap<string, readonly Moment[]>>();
   readonly #asked = new Map<string, readonly Moment[]>();
@@ -63,21 +54,15 @@ export class Lookup {
   #complaints?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
 
   constructor(history: LogHistory, present: number) {
-    const { facts, leaders, statuses, signs, ends } = history;
+    const { facts, leaders, statuses, signs } = history;
     this.history = history;
     this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
     this.now = Math.max(this.end, present);
     this.reigns = only(leaders, ({ isAlone }) => !isAlone);
-    this.#statuses = groupBy(
-      statuses.kinds.map((_, index) => index),
-      (index) => statuses.kinds[index]?.member.name ?? "",
-    );
-    const absences = changesWhere(statuses, ({ status }) => status.life === "absent");
-    this.#absences = groupBy(absences, ({ member }) => member.name);
+    this.#statuses = groupBy(statuses.kinds.keys(), (at) => statuses.kinds[at]?.member.name ?? "");
     const telling = tellingSigns(signs, leaders.length > 0, history.coverage);
     this.#signs = groupBy(telling, ({ sign }) => sign.kind);
-    this.#ends = new Map(Array.from(ends, ([{ name }, at]) => [name, at]));
   }
 
   signs(kind: TimedSign["sign"]["kind"]): readonly TimedSign[] {
@@ -119,7 +104,7 @@ export class Lookup {
 
   /** When its own log ends; minus infinity without one. */
   endOf(name: string): number {
-    return this.#ends.get(name) ?? -Infinity;
+    return this.history.coverage.get(name)?.stretches.at(-1)?.to ?? -Infinity;
   }
 
   statusAt(name: string, at: number): MemberStatus | undefined {
@@ -182,14 +167,13 @@ export class Lookup {
 
   /** The first such event after that time. */
   next(event: Happening, after: number): number {
-    const all = this.#momentsOf(event);
-    return all[firstFrom(all, justAfter(after))]?.at ?? Infinity;
+    return timeAfter(this.#momentsOf(event), after);
   }
 
   /** Like `next`, for an event in the sign's own log. Of lines with one time, the order counts. */
   nextAfterLine(event: Happening, sign: TimedSign, after = sign.lastAt): number {
     const [all, { turned }] = [this.#momentsOf(event) as readonly TimedFact[], this.history];
-    const same = all[firstFrom(all, justAfter(after)) - 1];
+    const same = lastBy(all, after);
     const isLater =
       same?.at === after &&
       same.file === sign.file &&
@@ -198,14 +182,7 @@ export class Lookup {
   }
 
   last(event: Happening, upTo: number): number {
-    const all = this.#momentsOf(event);
-    return all[firstFrom(all, justAfter(upTo)) - 1]?.at ?? -Infinity;
-  }
-
-  /** When it is next dropped from the member list. */
-  nextAbsence(name: string, after: number): number {
-    const all = this.#absences.get(name) ?? [];
-    return all[firstFrom(all, justAfter(after))]?.at ?? Infinity;
+    return lastBy(this.#momentsOf(event), upTo)?.at ?? -Infinity;
   }
 
   #momentsOf(event: string): readonly Moment[] {
@@ -216,7 +193,11 @@ export class Lookup {
   }
 
   #find(kind: string): ReadonlyMap<string, readonly Moment[]> {
-    const { facts, signs } = this.history;
+    const { facts, signs, statuses } = this.history;
+    if (kind === "absent") {
+      const absences = changesWhere(statuses, ({ status }) => status.life === kind);
+      return groupBy(absences, ({ member }) => member.name);
+    }
     if (kind === "complains") return groupBy(signs, ({ by }) => by);
     if (kind === "heard" || kind === "hears") return this.#contacts(kind);
     const among = kind === "start" || kind === "connects" ? besideElections(facts) : facts;
@@ -229,21 +210,17 @@ export class Lookup {
     const { facts, members } = this.history;
     const names = new Map(members.flatMap(({ name, names }) => names.map((each) => [each, name])));
     const byWho = new Map<string, Moment[]>();
-    const momentsOf = (who: string): Moment[] => entryOf(byWho, who, () => []);
     /** For each writer and each name that it has used, the lists that such a line belongs to. */
-    const known = new Map<LogMember, Map<string, readonly Moment[][]>>();
+    const known = new PerMember(() => new Map<string, readonly Moment[][]>());
     facts.forEach((timed) => {
-      const { fact, owner } = timed;
-      const said = contactIn(fact);
+      const said = heardIn(timed.fact);
       if (said === undefined) return;
-      let lists = known.get(owner)?.get(said);
-      if (lists === undefined) {
-        const [{ name }, other] = [owner, names.get(said) ?? said];
+      const lists = entryOf(known.of(timed.owner), said, () => {
+        const [{ name }, other] = [timed.owner, names.get(said) ?? said];
         const keys = other === name ? [] : [kind === "heard" ? other : `${name} ${other}`];
         if (kind === "hears" && !this.isMember(other)) keys.push(`${name} ${hostOf(other)}`);
-        lists = keys.map(momentsOf);
-        known.set(owner, (known.get(owner) ?? new Map<string, Moment[][]>()).set(said, lists));
-      }
+        return keys.map((who) => entryOf(byWho, who, () => []));
+      });
       for (const list of lists) list.push(timed);
     });
     return byWho;
@@ -276,10 +253,4 @@ function eventOf(fact: KeptFact): string | undefined {
   if (fact.type === "follows") return fact.leader === undefined ? "alone" : "joins";
   if (fact.type === "reconnected") return "connects";
   return fact.type === "started" ? "start" : undefined;
-}
-
-/** Whom its writer is in touch with. */
-function contactIn(fact: KeptFact): string | undefined {
-  if (fact.type === "follows") return fact.leader;
-  return CONTACTS.has(fact.type) ? fact.other : undefined;
 }

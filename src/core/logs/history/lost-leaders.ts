@@ -1,18 +1,14 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
-import { type Reign, type TimedFact, latestEnd } from "./log-history.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import type { Habits } from "../read/log-fact.ts";
+import { AT_ONCE_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
-import { STARTING_MS } from "./lives.ts";
-import { AT_ONCE_MS, RETRY_MS } from "../read/times.ts";
+import { type LogHistory, type Reign, type TimedFact, latestEnd } from "./log-history.ts";
 
-export interface LeaderSources {
-  readonly facts: readonly TimedFact[];
+export interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits"> {
   readonly index: FactIndex;
-  readonly leaders: readonly Reign[];
   readonly members: Members;
-  readonly habits: Habits;
 }
 
 const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
@@ -66,8 +62,7 @@ function isLoss({ fact }: TimedFact): boolean {
 /** Whom a line shows to have led until it was written. */
 export function formerLeaderIn(
   timed: TimedFact,
-  members: Members,
-  habits: Habits,
+  { members, habits }: Pick<LeaderSources, "members" | "habits">,
 ): LogMember | undefined {
   const { fact, owner } = timed;
   const leads =
@@ -86,7 +81,7 @@ function earlierReign({ facts, leaders, members, habits }: LeaderSources): reado
   for (const timed of facts) {
     const { at } = timed;
     if (first !== undefined && at > first.from + STARTING_MS) break;
-    const leader = formerLeaderIn(timed, members, habits);
+    const leader = formerLeaderIn(timed, { members, habits });
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
     return [{ leader, from: -Infinity, until: first?.from ?? at }];
   }

@@ -2,8 +2,13 @@
 import { groupBy } from "../../base/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { firstFrom, firstReignFrom } from "./fact-index.ts";
-import { type LogHistory, type TimedFact, type TimedSign, latestEnd } from "./log-history.ts";
-import type { NamedLeader } from "./spans.ts";
+import {
+  type LogHistory,
+  type NamedLeader,
+  type TimedFact,
+  type TimedSign,
+  latestEnd,
+} from "./log-history.ts";
 
 type Lines = Pick<LogHistory, "facts" | "signs" | "leaders" | "members">;
 

@@ -1,24 +1,27 @@
 /**
  * A leadership in progress, and the ways it can end. It lasts only while a live member confirms it.
  */
-import type { Habits } from "../read/log-fact.ts";
-import type { Reign, TimeSpan } from "./log-history.ts";
 import type { LogMember } from "../place/members/members.ts";
+import { isBallot } from "../read/records/fact-kinds.ts";
+import {
+  CLOCK_ERROR_MS,
+  NOTICED_MS,
+  SETTLE_MS,
+  STARTING_MS,
+  UNWITNESSED_MS,
+} from "../read/times.ts";
 import { Doubts } from "./doubts.ts";
-import { type FactIndex, justAfter } from "./fact-index.ts";
-import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
+import { justAfter } from "./fact-index.ts";
+import type { LifeSources, Lives } from "./lives.ts";
+import type { LogHistory, Reign, TimedFact } from "./log-history.ts";
 import type { Roster } from "./roster.ts";
-import { UNWITNESSED_MS } from "../read/times.ts";
 
 /** If more terms than this pass without a line about their elections, lines are missing. */
 const SKIPPED_TERMS = 2;
 
-export interface ReignSources {
-  readonly index: FactIndex;
+export interface ReignSources extends LifeSources, Pick<LogHistory, "begins" | "uncovered"> {
   readonly lives: Lives;
   readonly roster: Roster;
-  readonly uncovered: readonly TimeSpan[];
-  readonly system: Habits;
 }
 
 export class OpenReign {
@@ -39,12 +42,12 @@ export class OpenReign {
 
   constructor(reign: Reign, sources: ReignSources) {
     this.reign = reign;
-    this.doubts = new Doubts(sources.system);
+    this.doubts = new Doubts(sources.habits);
     this.#sources = sources;
     this.#witnessedAt = this.#confirmedAt = reign.from;
-    const { system, roster } = sources;
+    const { habits, roster } = sources;
     // If followers don't name their leader, their silence only shows that they have one.
-    if (system.namesLeader || reign.leader.files.length === 0) return;
+    if (habits.namesLeader || reign.leader.files.length === 0) return;
     for (const member of roster.present)
       if (!roster.learners.has(member)) this.#witnesses.add(member);
   }
@@ -66,7 +69,7 @@ export class OpenReign {
       const started = lives.nextStart(leader, from);
       if (started <= down.at) return this.restart(started);
       const first = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
-      this.#end(Math.min(down.at, this.doubts.first(first)));
+      this.end(Math.min(down.at, this.doubts.first(first)));
       return;
     }
     const since = at - NOTICED_MS;
@@ -82,21 +85,37 @@ export class OpenReign {
     const isOut = (member: LogMember): boolean =>
       this.doubts.opposes(member, at) || lives.downtimeAt(member, at) !== undefined;
     if (roster.present.has(leader) && !roster.leavesNoMajority(isOut, leader)) return;
-    const doubtedAt = this.doubts.first();
-    this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
+    this.end(this.#closedBy(this.doubts.first()));
     this.isAbandoned = true;
   }
 
-  stepDown(at: number): void {
-    this.#end(at);
+  /**
+   * The leader's own line shows that it leads no more. If it `stands` for election, or finds a
+   * successor that it has not voted for, that line is not the event: it may have stepped down
+   * before its log begins, or have been frozen. Rules 1 and 3 then give only the latest time.
+   */
+  giveUp(at: number, stands: boolean): void {
+    const { index, lives, begins, members } = this.#sources;
+    const { leader } = this.reign;
+    const isInGap = (begins.get(leader) ?? at) > this.#confirmedAt;
+    const wrote = isInGap ? undefined : index.last(leader, at - CLOCK_ERROR_MS);
+    const since = Math.max(this.#confirmedAt, wrote?.at ?? -Infinity);
+    if (at - since <= SETTLE_MS || this.doubts.first() < at) return this.replace(at);
+    const wouldTell = (other: LogMember): boolean =>
+      other !== leader && (begins.get(other) ?? at) <= since && lives.lastLine(other, since) >= at;
+    if (!(isInGap && stands) && members.all.some(wouldTell)) return this.replace(at);
+    const isNews = ({ fact }: TimedFact): boolean => isBallot(fact) || fact.type === "follows";
+    const news = index.find(leader, at, at + CLOCK_ERROR_MS, isNews)?.fact;
+    if (stands || news?.leader !== undefined) this.end(justAfter(since), at, isInGap);
+    else this.replace(at);
   }
 
   /** The leader's process restarted without logging a shutdown. */
   restart(at: number): void {
     const last = Math.max(this.reign.from, this.#sources.lives.lastLine(this.reign.leader, at - 1));
     const doubtedAt = this.doubts.first(last);
-    if (doubtedAt < at) this.#end(doubtedAt);
-    else this.#end(last, at);
+    if (doubtedAt < at) this.end(doubtedAt);
+    else this.end(last, at);
   }
 
   /** It has stepped down, or a member has won a later election, in that term. */
@@ -107,10 +126,10 @@ export class OpenReign {
     const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
     if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
     if (this.doubts.isEmpty && term > (this.reign.term ?? term) + SKIPPED_TERMS)
-      return this.#end(justAfter(this.#confirmedAt), at, true);
+      return this.end(justAfter(this.#confirmedAt), at, true);
     // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
-    this.#end(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
+    this.end(this.#closedBy(doubtedAt));
   }
 
   /** A second leader appeared that can't have replaced this one, which now needs a witness. */
@@ -119,12 +138,12 @@ export class OpenReign {
     const last = this.#lastWitnessed(at);
     const isSole = this.#sources.roster.isSoleVoter(this.reign.leader);
     if (last < at - (isSole ? UNWITNESSED_MS : 0))
-      this.#end(Math.min(last, this.doubts.first()), at);
+      this.end(Math.min(last, this.doubts.first()), at);
   }
 
   /** A member that restarts has missed whatever happened while it was down. */
   loseWitness(member: LogMember, at: number): void {
-    const { index, lives, system } = this.#sources;
+    const { index, lives, habits } = this.#sources;
     if (!this.#witnesses.has(member)) return;
     this.#dismiss(member, at);
     const last = this.#lastWitnessed(at);
@@ -135,7 +154,7 @@ export class OpenReign {
       .slice(-2);
     const wasSeenBack = gone?.fact.type === "trouble" && back?.fact.type === "reconnected";
     if (last >= at - (wasSeenBack ? UNWITNESSED_MS : NOTICED_MS)) {
-      if (!system.namesLeader) this.#witnesses.add(member);
+      if (!habits.namesLeader) this.#witnesses.add(member);
       return;
     }
     this.#loseSight(Math.min(justAfter(last), this.doubts.first(-Infinity, true)));
@@ -167,13 +186,13 @@ export class OpenReign {
 
   /** Ends the known part of the reign if no witness outlives a doubt raised before `before`. */
   #lapse(at: number, before: number): boolean {
-    const { system } = this.#sources;
+    const { habits } = this.#sources;
     const last = this.#lastWitnessed(at);
     // A follower that logs its leaders would have logged this one's loss by then.
-    if (system.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
+    if (habits.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
     const doubtedAt = this.doubts.first(-Infinity, true);
     const believedMs = this.doubts.isEmpty ? UNWITNESSED_MS : NOTICED_MS;
-    if (doubtedAt < before) this.#loseSight(Math.min(doubtedAt, this.#closedAt(doubtedAt)));
+    if (doubtedAt < before) this.#loseSight(this.#closedBy(doubtedAt));
     else if (at - last > believedMs) this.#loseSight(justAfter(last));
     else return false;
     return true;
@@ -211,7 +230,7 @@ export class OpenReign {
   }
 
   /** A process's connections close when it exits, before any election timer expires. */
-  #closedAt(before: number): number {
+  #closedBy(before: number): number {
     const { index, lives } = this.#sources;
     const { leader, from } = this.reign;
     const alive = Math.max(from, lives.lastLine(leader, before), before - NOTICED_MS);
@@ -219,15 +238,15 @@ export class OpenReign {
     const closed = about
       .slice(about.findLastIndex(({ fact }) => fact.type === "reconnected") + 1)
       .find(({ fact }) => fact.loss === "closed");
-    return closed?.at ?? Infinity;
+    return closed?.at ?? before;
   }
 
   /** Nobody confirms it after that time. */
   #loseSight(at: number): void {
-    this.#end(at, Infinity);
+    this.end(at, Infinity);
   }
 
-  #end(at: number, latest = at, lacksLines = false): void {
+  end(at: number, latest = at, lacksLines = false): void {
     const uncovered = this.#uncoveredBefore(at);
     const earliest = (this.reign.until = Math.max(this.reign.from, uncovered ?? at));
     const end = { earliest, latest: Math.max(earliest, latest) };

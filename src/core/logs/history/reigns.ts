@@ -2,42 +2,34 @@
  * Works out who led from when to when, from the leaders' own logs and those of the others. It does
  * not rely on Raft's guarantees: terms can be reset, and a forced cluster has its own leader.
  */
+import { type LogMember, othersIn } from "../place/members/members.ts";
+import { PerMember } from "../place/members/per-member.ts";
 import { startsUp } from "../read/log-fact.ts";
+import { isBallot } from "../read/records/fact-kinds.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, STARTING_MS } from "../read/times.ts";
 import type { Reign, TimedFact } from "./log-history.ts";
-import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
-import { NOTICED_MS, STARTING_MS } from "./lives.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenReign, type ReignSources } from "./open-reign.ts";
-import { isBallot } from "../read/records/fact-kinds.ts";
-import { PerMember } from "../place/members/per-member.ts";
-import { CLOCK_ERROR_MS } from "../read/times.ts";
 
 /** A member may hear late of any of this many recent leaders. */
 const REMEMBERED = 50;
 
-/** `facts`: in the order of time. The reigns are in the order of their beginnings. */
-export function reignsOf(
-  facts: readonly TimedFact[],
-  members: Members,
-  sources: ReignSources,
-): readonly Reign[] {
-  const reader = new ReignReader(members, sources);
-  facts.forEach((fact) => reader.add(fact));
+/** In the order of their beginnings. */
+export function reignsOf(sources: ReignSources): readonly Reign[] {
+  const reader = new ReignReader(sources);
+  sources.facts.forEach((fact) => reader.add(fact));
   return reader.end();
 }
 
 /** What is known of a member from its own lines. */
-interface MemberState {
-  term?: number;
-  /** When its term last went back: its data was restored or wiped. */
-  resetAt: number;
-  /** Members of different sides don't replace each other's leaders. */
-  side: object;
+class MemberState {
+  /** Members of different sides don't replace each other's leaders. All begin without one. */
+  side: object | undefined;
   /** It began as a one-member cluster and has not joined the others yet. */
-  isAlone: boolean;
-  hasLed: boolean;
+  isAlone = false;
+  hasLed = false;
   /** Since its start it has had a leader, so it hears of the next one at once. */
-  hasFollowed: boolean;
+  hasFollowed = false;
 }
 
 class ReignReader {
@@ -45,20 +37,14 @@ class ReignReader {
   /** The last of them, with all that was known while they lasted. */
   readonly #recent: OpenReign[] = [];
   #open: OpenReign[] = [];
-  readonly #firstSide = {};
-  readonly #states = new PerMember((): MemberState => {
-    const side = this.#firstSide;
-    return { resetAt: -Infinity, side, isAlone: false, hasLed: false, hasFollowed: false };
-  });
+  readonly #states = new PerMember(() => new MemberState());
   /** Those that have named no other member so far, and that no other has named. */
   readonly #isolated: Set<LogMember>;
   #checkedAt = -Infinity;
-  readonly #members: Members;
   readonly #sources: ReignSources;
 
-  constructor(members: Members, sources: ReignSources) {
-    this.#members = members;
-    this.#isolated = new Set(members.all);
+  constructor(sources: ReignSources) {
+    this.#isolated = new Set(sources.members.all);
     this.#sources = sources;
   }
 
@@ -70,9 +56,9 @@ class ReignReader {
     if (!isBallot(fact) || at !== this.#checkedAt) this.#check(at);
     if (fact.type === "role" && fact.role === "leader") this.#win(owner, at, timed.term);
     else if (fact.type === "follows" && fact.leader !== undefined)
-      this.#follow(timed, this.#members.named(fact.leader), timed.term);
+      this.#follow(timed, this.#sources.members.named(fact.leader));
     else {
-      const named = formerLeaderIn(timed, this.#members, this.#sources.system);
+      const named = formerLeaderIn(timed, this.#sources);
       for (const open of this.#open) {
         if (open.reign.leader === named) open.confirm(at);
         if (open.reign.leader === owner) this.#hearLeader(open, timed);
@@ -89,17 +75,13 @@ class ReignReader {
     return this.#reigns;
   }
 
-  #note({ fact, term, owner, at }: TimedFact): void {
+  #note({ fact, owner }: TimedFact): void {
     const state = this.#states.of(owner);
-    if (fact.type === "role" && term !== undefined) {
-      if (term < (state.term ?? 0)) state.resetAt = at;
-      state.term = term;
-    }
     if (fact.type === "started") state.hasFollowed = false;
     else if (fact.type === "follows" && fact.leader === undefined) state.hasFollowed = true;
     if (this.#isolated.size === 0) return;
     for (const name of othersIn(fact)) {
-      const other = this.#members.named(name);
+      const other = this.#sources.members.named(name);
       if (other !== owner) for (const member of [owner, other]) this.#isolated.delete(member);
     }
   }
@@ -117,10 +99,10 @@ class ReignReader {
 
   /** A member's own claim to lead is never dropped. */
   #win(leader: LogMember, at: number, said: number | undefined): void {
-    const state = this.#states.of(leader);
+    const state = this.#sources.roster.terms.of(leader);
     // hashicorp/raft names the term only when somebody starts an election.
     const term = said ?? state.term;
-    state.hasLed = true;
+    this.#states.of(leader).hasLed = true;
     const own = this.#open.find(({ reign }) => reign.leader === leader);
     const isSame = own !== undefined && own.reign.term === term && state.resetAt < own.reign.from;
     if (own !== undefined && (isSame || (!own.isOwnWord && own.reign.term === undefined))) {
@@ -140,41 +122,38 @@ class ReignReader {
     if (isMistaken && term !== undefined && mistaken.reign.term === term) {
       if (at - mistaken.reign.from <= NOTICED_MS) {
         this.#reigns.pop();
-        this.#recent.pop()?.stepDown(at);
+        this.#recent.pop()?.end(at);
       }
     }
     const reign = term === undefined ? { leader, from: at } : { leader, term, from: at };
     this.#begin(reign).isOwnWord = true;
   }
 
-  #follow({ owner, at }: TimedFact, leader: LogMember, term: number | undefined): void {
+  #follow(timed: TimedFact, leader: LogMember): void {
+    const { owner, at, term } = timed;
     const state = this.#states.of(owner);
     const isIt = ({ reign }: OpenReign): boolean =>
       reign.leader === leader && (term === undefined || term === (reign.term ?? term));
-    const open = this.#open.find(isIt) ?? this.#newsOf({ owner, at }, leader, term);
+    const open = this.#open.find(isIt) ?? this.#newsOf(timed, leader);
     if (open?.reign.from === at && !open.isOwnWord && owner !== leader)
       open.reign.isHearsay ??= !state.hasFollowed;
     state.hasFollowed = true;
     if (open === undefined || owner === leader) return;
-    for (const other of this.#open) if (other.reign.leader === owner) other.stepDown(at);
+    for (const other of this.#open) if (other.reign.leader === owner) other.end(at);
     open.follow(owner, at);
     state.side = this.#states.of(leader).side;
     state.isAlone = this.#states.of(leader).isAlone = false;
   }
 
   /** Undefined if the member is only hearing late of a former leader. */
-  #newsOf(
-    { owner, at }: Pick<TimedFact, "owner" | "at">,
-    leader: LogMember,
-    term: number | undefined,
-  ): OpenReign | undefined {
+  #newsOf({ owner, at, term }: TimedFact, leader: LogMember): OpenReign | undefined {
     const last = this.#recent.at(-1);
     if (term === undefined) {
       const isBack = last?.isAbandoned === true && last.reign.leader === leader;
       if (this.#speaksForItself(leader, at, isBack)) return undefined;
       return this.#begin({ leader, from: at, ...(isBack && { isResumed: true }) });
     }
-    const { resetAt } = this.#states.of(owner);
+    const { resetAt } = this.#sources.roster.terms.of(owner);
     const before = this.#recent.findLast(
       ({ reign }, index, { length }) =>
         index >= length - REMEMBERED && reign.isAlone !== true && reign.term !== undefined,
@@ -228,7 +207,7 @@ class ReignReader {
     const { lives } = this.#sources;
     const goesOn = (other: LogMember): boolean =>
       lives.lastLine(other, Infinity) + lives.freshMs > at;
-    return this.#members.all.some((other) => other !== member && goesOn(other));
+    return this.#sources.members.all.some((other) => other !== member && goesOn(other));
   }
 
   /** Handles a line from the leader: a new role, a restart, or just a sign of life. */
@@ -247,7 +226,7 @@ class ReignReader {
       // A leader votes for nobody in its own term.
       (fact.type === "voted" && fact.granted && (own ?? 0) > (term ?? Infinity));
     // A frozen leader logs this late; its reign ended when the others timed out.
-    if (isOver) open.replace(at);
+    if (isOver) open.giveUp(at, fact.role === "candidate" || fact.role === "pre-candidate");
     else if (fact.type !== "named") open.doubts.refute(at);
   }
 
@@ -258,12 +237,12 @@ class ReignReader {
     const stepsDown = fact.type === "role" || fact.type === "transferred";
     if (stepsDown || fact.type === "started") last.isAbandoned = false;
     const down = this.#sources.lives.downtimeAt(owner, at);
-    if (stepsDown && down?.how === "shutdown" && down.at === last.reign.until) last.stepDown(at);
+    if (stepsDown && down?.how === "shutdown" && down.at === last.reign.until) last.end(at);
   }
 
   #hearOther(open: OpenReign, { fact, term, owner, at }: TimedFact): void {
     const { doubts, reign } = open;
-    const { named, all } = this.#members;
+    const { named, all } = this.#sources.members;
     if (this.#states.of(owner).side !== this.#states.of(reign.leader).side) return;
     // A member that was removed, or forced to be a cluster of one, hears no more of the leader.
     const { roster } = this.#sources;

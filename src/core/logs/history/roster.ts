@@ -1,12 +1,12 @@
 /** Tracks who is a member of the cluster, and who has a vote. */
-import type { TimedFact, TimedSign } from "./log-history.ts";
-import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
-import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { PerMember } from "../place/members/per-member.ts";
-import { groupBy } from "../../base/index.ts";
-import { CLOCK_ERROR_MS } from "../read/times.ts";
-import { majorityAmong } from "./majority.ts";
+import { groupBy, only } from "../../base/index.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
+import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
+import { PerMember } from "../place/members/per-member.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
+import { CLOCK_ERROR_MS } from "../read/times.ts";
+import type { TimedFact, TimedSign } from "./log-history.ts";
+import { majorityAmong } from "./majority.ts";
 
 export class Roster {
   /** Some line names all members, each once. Otherwise there may be more, or fewer. */
@@ -17,7 +17,12 @@ export class Roster {
   /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
-  readonly #terms = new PerMember(() => ({ term: 0 }));
+  /** Each member's last term, and when that last went back: its data was restored or wiped. */
+  readonly terms = new PerMember((): { term?: number; resetAt: number } => ({
+    resetAt: -Infinity,
+  }));
+  /** After each of these, the same number means a different term. */
+  readonly resets: TimedFact[] = [];
 
   constructor(facts: readonly TimedFact[], { members, signs, habits }: LogEvidence) {
     const { all, named } = members;
@@ -27,7 +32,7 @@ export class Roster {
       [...this.#lists.keys()].some(
         (list) => habits.listsMembers !== "one by one" || isFinal(list, facts),
       ) || hasWholeRound(facts);
-    this.isWhole = (namesAll && !mayCountTwice(facts, { all, named })) || wereAllAsked(all, signs);
+    this.isWhole = (namesAll && !mayCountTwice(facts, members)) || wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false && later.some((list) => list.has(member));
@@ -48,10 +53,14 @@ export class Roster {
   add(timed: TimedFact): void {
     const { fact, term, owner } = timed;
     if (fact.type === "role") {
-      const last = this.#terms.of(owner);
+      const last = this.terms.of(owner);
       // If terms were reset, the cluster was set up again.
-      if (term !== undefined && term < last.term) this.learners.clear();
-      last.term = term ?? last.term;
+      if (term !== undefined && term < (last.term ?? 0)) {
+        this.learners.clear();
+        this.resets.push(timed);
+        last.resetAt = timed.at;
+      }
+      if (term !== undefined) last.term = term;
       // Not every system logs that a learner has got its vote.
       if (fact.role !== "follower") this.learners.delete(owner);
       if (fact.role === "leader") this.present.add(owner);
@@ -105,23 +114,11 @@ export class Roster {
     by?: LogMember,
     isWhole = this.isWhole,
   ): boolean {
-    let all = 0;
-    let allOut = 0;
-    let voters = 0;
-    let votersOut = 0;
-    for (const member of (by && this.#configurations.get(by)) ?? this.present) {
-      const out = isOut(member) ? 1 : 0;
-      all += 1;
-      allOut += out;
-      if (this.isLearner(member)) continue;
-      voters += 1;
-      votersOut += out;
-    }
+    const all = [...((by && this.#configurations.get(by)) ?? this.present)];
+    const lacks = (some: readonly LogMember[]): boolean =>
+      majorityAmong({ count: some.length, isWhole }, { out: some.filter(isOut).length }) === "no";
     // The log that shows a learner's promotion may be missing.
-    return (
-      majorityAmong({ count: voters, isWhole }, { out: votersOut }) === "no" &&
-      majorityAmong({ count: all, isWhole }, { out: allOut }) === "no"
-    );
+    return lacks(all) && lacks(only(all, (member) => !this.isLearner(member)));
   }
 }
 
@@ -157,10 +154,7 @@ function wereAllAsked(all: readonly LogMember[], signs: readonly TimedSign[]): b
 }
 
 /** A log that begins late may never give its writer's id, which the other logs use for it. */
-function mayCountTwice(
-  facts: readonly TimedFact[],
-  { all, named }: Pick<Members, "all" | "named">,
-): boolean {
+function mayCountTwice(facts: readonly TimedFact[], { all, named }: Members): boolean {
   if (all.every(({ files }) => files.length > 0)) return false;
   const unnamed = new Set(all.filter(({ files }) => files.length > 0));
   for (const { fact, owner } of facts) {

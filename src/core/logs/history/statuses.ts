@@ -2,20 +2,44 @@
  * Works out each member's status over time. A member is up only if it recently logged something or
  * another member heard from it. Activity in the other logs alone says nothing about it.
  */
-import { startsUp } from "../read/log-fact.ts";
-import type { LogHistory, MemberStatus, Reign, TimedFact } from "./log-history.ts";
-import type { LogMember, Members } from "../place/members/members.ts";
-import { votersIn } from "./majority.ts";
-import { Views } from "./views.ts";
-import { type Lives, NOTICED_MS, STARTING_MS } from "./lives.ts";
-import type { ReignSources } from "./open-reign.ts";
-import { type MemberState, StatusLog, stateOf } from "./status-changes.ts";
-import { instantsOf, isSignOfLife } from "./status-instants.ts";
+import { groupBy } from "../../base/index.ts";
+import type { LogMember } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
-import { REPEAT_MS, SETTLE_MS } from "../read/times.ts";
+import { type LogRole, startsUp } from "../read/log-fact.ts";
+import { NOTICED_MS, REPEAT_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
+import { heardIn } from "./lives.ts";
+import type {
+  LogHistory,
+  MemberStatus,
+  Reign,
+  StatusKind,
+  TimedFact,
+  Voters,
+} from "./log-history.ts";
+import type { ReignSources } from "./open-reign.ts";
+import { Views } from "./views.ts";
+
+/** A member's status at an instant, with its term. */
+type State = { -readonly [Key in keyof MemberStatus]: MemberStatus[Key] } & {
+  readonly term: number | undefined;
+};
+
+/** All have the same fields, which makes them quick to read. */
+function stateOf(life: State["life"], why?: State["why"], role?: LogRole, term?: number): State {
+  return { life, why, role, term, isLearner: undefined, isLeaderless: undefined };
+}
+
+function isAlike(a: MemberStatus, b: MemberStatus): boolean {
+  const hasSameMarks = a.isLearner === b.isLearner && a.isLeaderless === b.isLeaderless;
+  return hasSameMarks && a.life === b.life && a.role === b.role && a.why === b.why;
+}
 
 /** What the lines so far say of a member. */
 class Witnessed {
+  state = stateOf("absent");
+  /** The last state that was recorded, and the few statuses that it has had. */
+  told: State | undefined;
+  readonly kinds: StatusKind[] = [];
   /** The role it last logged, or the one implied by another member's election. */
   role?: MemberStatus["role"];
   term?: number | undefined;
@@ -28,13 +52,12 @@ class Witnessed {
 }
 
 export function statusesOf(
-  facts: readonly TimedFact[],
   leaders: readonly Reign[],
-  members: Members,
   sources: ReignSources,
 ): Pick<LogHistory, "statuses" | "voters" | "views"> {
-  const reader = new StatusReader(leaders, members, sources);
-  const instants = instantsOf(facts, leaders, members, sources);
+  const { facts } = sources;
+  const reader = new StatusReader(leaders, sources);
+  const instants = instantsOf(leaders, sources);
   let next = 0;
   facts.forEach((timed, index) => {
     reader.add(timed);
@@ -43,21 +66,44 @@ export function statusesOf(
     if (until === at) return;
     if (at > 0) reader.tell(at);
     for (; next < instants.length && (instants[next] as number) < until; next += 1)
-      if (instants[next] !== at) reader.tell((at = instants[next] as number));
+      if ((instants[next] as number) > at) reader.tell((at = instants[next] as number));
   });
-  const statuses = reader.log.changes;
-  return { statuses, voters: votersIn(statuses, sources.roster.isWhole), views: reader.views.all };
+  return { statuses: reader.statuses, voters: reader.voters, views: reader.views.all };
+}
+
+/** When a status may change without a line. Signs of life expire only while some log continues. */
+function instantsOf(leaders: readonly Reign[], sources: ReignSources): Float64Array {
+  const { facts, members, lives, habits } = sources;
+  const instants: number[] = [];
+  const add = (at: number): unknown => at <= lives.end && at > 0 && instants.push(at);
+  const begins = new PerMember((member) => sources.index.next(member, -Infinity)?.at ?? Infinity);
+  facts.forEach(({ fact, owner, at }) => {
+    if (fact.type === "started") add(lives.lastLine(owner, at - 1) + lives.freshMs);
+    if (fact.type === "trouble" && fact.other !== undefined) add(at + REPEAT_MS);
+    if (fact.type === "role" && habits.candidacyMs) instants.push(at + habits.candidacyMs);
+    const name = heardIn(fact);
+    if (name === undefined) return;
+    const [heard, stale] = [members.named(name), at + lives.freshMs];
+    // While a member's own log goes on, it does not matter who has heard from it.
+    if (begins.of(heard) >= at || lives.lastLine(heard, stale) <= stale) add(stale);
+  });
+  for (const member of members.all) {
+    const last = lives.lastLine(member, lives.end);
+    add(last + lives.freshMs);
+    if (lives.isUnfetched(member, last)) add(last);
+    add(lives.downtimes(member).at(-1)?.until ?? Infinity);
+  }
+  for (const { until = Infinity } of leaders) for (const at of [until, until + NOTICED_MS]) add(at);
+  return new Float64Array(instants).toSorted();
 }
 
 class StatusReader {
-  readonly log = new StatusLog();
+  readonly statuses = { times: [] as number[], kinds: [] as StatusKind[], terms: [] as number[] };
+  readonly voters: Voters[] = [];
   readonly views: Views;
   readonly #leaders: readonly Reign[];
-  readonly #members: Members;
   readonly #sources: ReignSources;
-  readonly #lives: Lives;
-  readonly #known: PerMember<Witnessed | undefined>;
-  readonly #places: ReadonlyMap<LogMember, number>;
+  readonly #known = new PerMember(() => new Witnessed());
   #open: Reign[] = [];
   #nextReign = 0;
   /** The reign that ended last. */
@@ -65,24 +111,17 @@ class StatusReader {
   /** Members that lead or led their own one-member cluster and have not joined yet. */
   readonly #alone = new Set<LogMember>();
 
-  constructor(leaders: readonly Reign[], members: Members, sources: ReignSources) {
-    this.views = new Views(members, sources);
+  constructor(leaders: readonly Reign[], sources: ReignSources) {
+    this.views = new Views(sources);
     this.#leaders = leaders;
-    this.#members = members;
     this.#sources = sources;
-    this.#lives = sources.lives;
-    this.#places = new Map(members.all.map((member, place) => [member, place]));
-    this.#known = new PerMember((member) =>
-      this.#places.has(member) ? new Witnessed() : undefined,
-    );
     for (const { leader, isAlone } of leaders) if (isAlone === true) this.#alone.add(leader);
   }
 
   add(timed: TimedFact): void {
     const { fact, owner, at } = timed;
-    const { named } = this.#members;
+    const { named, all } = this.#sources.members;
     const own = this.#known.of(owner);
-    if (own === undefined) return;
     this.#sources.roster.add(timed);
     this.views.add(timed);
     own.hasWritten = true;
@@ -92,53 +131,75 @@ class StatusReader {
     else if (fact.type === "follows" && fact.leader === undefined) {
       if (own.role === "leader") own.role = "follower";
     } else if (fact.type === "follows" && fact.leader !== undefined) {
-      const leader = named(fact.leader);
-      if (leader !== owner) this.#become(own, "follower", timed.term);
+      if (named(fact.leader) !== owner) this.#become(own, "follower", timed.term);
       this.#alone.delete(owner);
-      if (leader !== owner) this.#hear(leader, at);
     } else if (fact.type === "trouble" && fact.trouble === "lost-connection") {
       const other = named(fact.other ?? "");
       // If the route's owner is unknown, it may be any member that is silent.
-      const isUnknown = fact.isRoute === true && this.#known.of(other) === undefined;
-      for (const member of isUnknown ? this.#members.all : [other])
+      const isUnknown = fact.isRoute === true && !all.includes(other);
+      for (const member of isUnknown ? all : [other])
         if (member !== owner) this.#lose(member, timed, isUnknown);
-    } else if (isSignOfLife(fact)) {
-      const other = named(fact.other ?? "");
-      if (other !== owner) this.#hear(other, at);
+    }
+    const name = heardIn(fact);
+    const heard = name === undefined ? own : this.#known.of(named(name));
+    if (heard !== own) {
+      heard.heardAt = at;
+      heard.lost = undefined;
     }
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
-    const rival = isRival ? this.#known.of(named(fact.other)) : undefined;
-    if (rival !== undefined) rival.stoodAt = at;
+    if (isRival) this.#known.of(named(fact.other)).stoodAt = at;
     if (fact.type === "started") own.lost = undefined;
   }
 
   /** Adds the changes of that instant. */
   tell(at: number): void {
     this.#advance(at);
-    const { all } = this.#members;
-    const states = all.map((member) => this.#stateOf(member, at));
-    const isLeaderless = this.#open.length === 0 && this.#isLeaderless(states, at);
+    const { members, roster } = this.#sources;
+    let haveSeatsChanged = false;
+    for (const member of members.all) {
+      const known = this.#known.of(member);
+      known.state = this.#stateOf(member, known, at);
+      known.state.isLearner = roster.isLearner(member) || undefined;
+      haveSeatsChanged ||= known.told === undefined || seatOf(known.told) !== seatOf(known.state);
+    }
+    if (haveSeatsChanged) this.#countVoters(at);
+    const isLeaderless = this.#open.length === 0 && this.#isLeaderless(at);
     // Leaders come last, so that applying the changes in order never shows an extra leader.
-    for (const state of states) if (state.role !== "leader") this.#add(at, state, isLeaderless);
-    for (const state of states) if (state.role === "leader") this.#add(at, state, isLeaderless);
+    for (const member of members.all) this.#record(member, at, isLeaderless, false);
+    for (const member of members.all) this.#record(member, at, isLeaderless, true);
   }
 
-  #add(at: number, state: MemberState, isLeaderless: boolean): void {
-    const isLearner = this.#sources.roster.isLearner(state.member);
-    this.log.add(at, state, isLearner, isLeaderless && state.life === "up");
+  /** Most states are as before, and add nothing. */
+  #record(member: LogMember, at: number, isLeaderless: boolean, ifLeader: boolean): void {
+    const known = this.#known.of(member);
+    const { state, told, kinds } = known;
+    if ((state.role === "leader") !== ifLeader) return;
+    if (isLeaderless && state.life === "up") state.isLeaderless = true;
+    if (told !== undefined && told.term === state.term && isAlike(told, state)) return;
+    known.told = state;
+    let kind = kinds.find(({ status }) => isAlike(status, state));
+    if (kind === undefined) {
+      const { term: _, ...status } = state;
+      kinds.push((kind = { member, status }));
+    }
+    this.statuses.times.push(at);
+    this.statuses.kinds.push(kind);
+    this.statuses.terms.push(state.term ?? Number.NaN);
+  }
+
+  #countVoters(at: number): void {
+    const { members, roster } = this.#sources;
+    const seats = groupBy(members.all, (member) => seatOf(this.#known.of(member).state));
+    const names = seats.get("voter")?.map(({ name }) => name) ?? [];
+    // A follower logs the member list only when it starts, so one without a log may have joined.
+    const mayBeOld = seats.get("none")?.some(({ files }) => files.length === 0);
+    this.voters.push({ at, names, count: names.length, isWhole: roster.isWhole && !mayBeOld });
   }
 
   #become(known: Witnessed, role: MemberStatus["role"], term?: number): void {
     // hashicorp/raft names a leader's term only while it is a candidate.
     if (term !== undefined || role !== "leader") known.term = term;
     known.role = role;
-  }
-
-  #hear(member: LogMember, at: number): void {
-    const known = this.#known.of(member);
-    if (known === undefined) return;
-    known.heardAt = at;
-    known.lost = undefined;
   }
 
   /** A member that is logging at that time counts as lost only if its leader says so. */
@@ -159,10 +220,10 @@ class StatusReader {
       if (next.isAlone === true) continue;
       this.#open.push(next);
       this.#alone.delete(next.leader);
-      if (this.#sources.system.namesLeader) continue;
+      if (this.#sources.habits.namesLeader) continue;
       // The candidates that have lost may never say so.
       for (const [member, known] of this.#known.all) {
-        if (known === undefined || this.views.of(member) === undefined) continue;
+        if (this.views.of(member) === undefined) continue;
         this.#become(known, "follower");
         this.views.end(member, at);
       }
@@ -173,52 +234,46 @@ class StatusReader {
     this.#open = this.#open.filter((reign) => !isOver(reign));
   }
 
-  #stateOf(member: LogMember, at: number): MemberState {
-    const known = this.#known.of(member);
+  #stateOf(member: LogMember, known: Witnessed, at: number): State {
     const reign = this.#open.find(({ leader }) => leader === member);
     const isAlone = this.#alone.size > 0 && this.#alone.has(member);
     const isMember = this.#sources.roster.present.has(member) && !isAlone;
-    if (known === undefined || (!isMember && reign === undefined)) return stateOf(member, "absent");
-    const lives = this.#lives;
+    if (!isMember && reign === undefined) return stateOf("absent");
+    const { lives } = this.#sources;
     const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
     const isUnfetched = lives.isUnfetched(member, at);
     const writes = !isUnfetched && Math.min(at, lives.end) < last + lives.freshMs;
     const isHeard = Math.min(at, lives.end) < known.heardAt + lives.freshMs;
     const why = isUnfetched ? "unfetched" : member.files.length > 0 ? "silent" : "no log";
-    if (reign !== undefined) {
-      return writes
-        ? stateOf(member, "up", undefined, "leader", reign.term)
-        : stateOf(member, "unknown", why, "leader", reign.term);
-    }
+    if (reign !== undefined)
+      return stateOf(writes ? "up" : "unknown", writes ? undefined : why, "leader", reign.term);
     const down = lives.downtimeAt(member, at);
     // It may have restarted while we can't read its log.
-    if (down !== undefined && !isUnfetched) return stateOf(member, "down", down.how);
+    if (down !== undefined && !isUnfetched) return stateOf("down", down.how);
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
-    if (!writes && !isHeard) return stateOf(member, "unknown", why);
+    if (!writes && !isHeard) return stateOf("unknown", why);
     const role = writes ? this.#roleOf(member, known, at) : undefined;
-    if (role === "leader") return stateOf(member, "unknown", "abandoned");
-    const isCandidate = isCampaigning(role);
-    if (isLost && !isCandidate) {
-      // Its own log would say so if it led.
-      return stateOf(member, "unknown", "lost", role);
-    }
+    if (role === "leader") return stateOf("unknown", "abandoned");
+    const isCandidate = role === "candidate" || role === "pre-candidate";
+    // Its own log would say so if it led.
+    if (isLost && !isCandidate) return stateOf("unknown", "lost", role);
     const term = role === undefined ? undefined : known.term;
     const led = this.#open[0];
-    if (led === undefined) return stateOf(member, "up", undefined, role, term);
+    if (led === undefined) return stateOf("up", undefined, role, term);
     // It is campaigning against a leader that stays leader, so it is not taking part.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
     if (isCandidate && leadsOn && (this.views.of(member)?.lastAt ?? 0) > led.from + STARTING_MS)
-      return stateOf(member, "unknown", "lost", role, term);
+      return stateOf("unknown", "lost", role, term);
     // Its last sign may be that it stood against this leader.
     const { stoodAt, heardAt } = known;
     const isRival = stoodAt > led.from - (stoodAt >= heardAt ? SETTLE_MS : 0);
     const mayFollow = !isRival || member.files.length > 0;
-    return stateOf(member, "up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
+    return stateOf("up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
   }
 
   #roleOf(member: LogMember, known: Witnessed, at: number): MemberStatus["role"] {
-    const { candidacyMs = Infinity } = this.#sources.system;
+    const { candidacyMs = Infinity } = this.#sources.habits;
     if (at >= (this.views.of(member)?.lastAt ?? Infinity) + candidacyMs) {
       this.views.end(member, at);
       known.role = undefined;
@@ -230,26 +285,26 @@ class StatusReader {
    * Whether it is certain that nobody leads: every member's role is known, or too few are left to
    * elect a leader.
    */
-  #isLeaderless(states: readonly MemberState[], at: number): boolean {
-    const { roster } = this.#sources;
+  #isLeaderless(at: number): boolean {
+    const { roster, lives, lacksStarts, members } = this.#sources;
     const isOut = (member: LogMember): boolean => {
-      const { life } = states[this.#places.get(member) ?? -1] ?? {};
+      const { life } = this.#known.of(member).state;
       return life === "down" || (life === "up" && this.views.of(member) !== undefined);
     };
     const ended = this.#ended;
-    if (ended?.end?.latest === Infinity || this.#lives.lacksStarts) return false;
+    if (ended?.end?.latest === Infinity || lacksStarts) return false;
     if (roster.leavesNoMajority(isOut)) return true;
     const isJustOver =
       ended !== undefined &&
       ended.end?.latest === ended.until &&
       at < (ended.until ?? 0) + NOTICED_MS;
-    const mayLead = ({ member, life, role }: MemberState): boolean =>
-      role === undefined &&
-      (life === "unknown" || (life === "up" && !isOut(member))) &&
-      !(isJustOver && member === ended.leader) &&
-      !this.#lives.hasBrokenOff(member, at);
-    const isLone = states.length < 3 && states.filter(({ member }) => member.files[0]).length < 2;
-    if (!states.some(mayLead)) return roster.isWhole || (isJustOver && !isLone);
+    const mayLead = (member: LogMember): boolean => {
+      const { life, role } = this.#known.of(member).state;
+      if (role !== undefined || life === "absent" || isOut(member)) return false;
+      return !(isJustOver && member === ended.leader) && !lives.hasBrokenOff(member, at);
+    };
+    const isLone = members.all.length < 3 && members.all.filter(({ files }) => files[0]).length < 2;
+    if (!members.all.some(mayLead)) return roster.isWhole || (isJustOver && !isLone);
     // The logs that show the next leader would also have shown one in between.
     const next = this.#leaders[this.#nextReign];
     if (!isJustOver || next === undefined) return false;
@@ -258,6 +313,7 @@ class StatusReader {
   }
 }
 
-function isCampaigning(role: MemberStatus["role"]): boolean {
-  return role === "candidate" || role === "pre-candidate";
+function seatOf({ life, isLearner }: MemberStatus): "voter" | "learner" | "none" {
+  if (life === "absent") return "none";
+  return isLearner ? "learner" : "voter";
 }

@@ -1,14 +1,13 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
-import { factRecord } from "../read/records/fact-record.ts";
-import { type Habits, startsUp } from "../read/log-fact.ts";
-import type { TimedFact } from "./log-history.ts";
+import { mapSome } from "../../base/index.ts";
 import { addressBook } from "../place/members/addresses.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
-import { STARTING_MS } from "./lives.ts";
-import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { mapSome } from "../../base/index.ts";
 import { PerMember } from "../place/members/per-member.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, SETTLE_MS } from "../read/times.ts";
+import { type Habits, startsUp } from "../read/log-fact.ts";
+import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
+import { factRecord } from "../read/records/fact-record.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
+import type { TimedFact } from "./log-history.ts";
 
 const ADDRESS = /^(.+):\d+$/;
 
@@ -29,18 +28,14 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
   const [withRoles, followers] = [new Set<LogMember>(), new Set<LogMember>()];
   for (const { fact, owner } of facts) {
     if (fact.type === "role") withRoles.add(owner);
-    if (fact.type === "role" && fact.role === "follower") followers.add(owner);
+    if (fact.role === "follower") followers.add(owner);
   }
   const lastRole = facts.findLast(({ fact }) => fact.type === "role");
   return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, term } = timed;
     if (fact.type !== "noticed") return timed;
     // Pasted lines may end between the two.
-    const isLast =
-      fact.isTally === true &&
-      (lastRole?.at ?? 0) <= timed.at &&
-      lastRole?.fact.type === "role" &&
-      lastRole.fact.role === "candidate";
+    const isLast = fact.isTally && lastRole?.fact.role === "candidate" && lastRole.at <= timed.at;
     if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner)))
       return undefined;
     const role = fact.leads ? "leader" : "follower";
@@ -51,16 +46,14 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
 /** Pasted lines may end after a leader says that it steps down, and before it logs its role. */
 function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
   const last = besideElections(facts).findLast(
-    ({ fact }) =>
-      fact.type === "transferred" || (fact.type === "trouble" && fact.trouble === "lost-majority"),
+    ({ fact }) => fact.type === "transferred" || fact.trouble === "lost-majority",
   );
   if (last === undefined) return facts;
   const place = facts.lastIndexOf(last);
   const own = facts.findLastIndex(
     ({ fact, owner }) => fact.type === "role" && owner === last.owner,
   );
-  const role = facts[own]?.fact;
-  if (own > place || role?.type !== "role" || role.role !== "leader") return facts;
+  if (own > place || facts[own]?.fact.role !== "leader") return facts;
   const follows = factRecord(last, last.owner, { type: "role", role: "follower" });
   return facts.toSpliced(place + 1, 0, follows);
 }
@@ -111,17 +104,10 @@ function withoutFalseLeaders(
   });
   if (refuted.size === 0) return facts;
   return facts.map((timed) => {
-    const {
-      fact: { lost },
-      owner,
-      term,
-    } = timed;
     if (!refuted.has(timed)) return timed;
-    return factRecord(timed, owner, {
-      type: "follows",
-      ...(lost && { lost }),
-      ...(term && { term }),
-    });
+    const { fact, owner, term } = timed;
+    const kept = { ...(fact.lost && { lost: fact.lost }), ...(term && { term }) };
+    return factRecord(timed, owner, { type: "follows", ...kept });
   });
 }
 
@@ -161,9 +147,8 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
     }
     if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
       waiting.delete(owner);
-    if (fact.type === "started" || (fact.type === "trouble" && fact.trouble === "sealed"))
-      waiting.add(owner);
-    if (fact.type === "trouble" && fact.trouble === "shutdown") startedAt.delete(owner);
+    if (fact.type === "started" || fact.trouble === "sealed") waiting.add(owner);
+    if (fact.trouble === "shutdown") startedAt.delete(owner);
     if (fact.type === "started" || isOfNewProcess) {
       const first = firstOfStart(all, length, timed, isLate ? bootMsOf(timed, facts) : undefined);
       const started = factRecord(timed, owner, { type: "started" });
@@ -199,7 +184,7 @@ function firstOfStart(
   for (let index = first - 1; at - (before[index]?.at ?? -Infinity) <= withinMs; index -= 1) {
     const { fact, owner: writer } = before[index] ?? {};
     if (fact === undefined || writer !== owner) continue;
-    const isFollower = fact.type === "role" && fact.role === "follower";
+    const isFollower = fact.role === "follower";
     isSole ||= fact.role === "leader" && fact.isSole === true;
     const isInRaft = (isLate || isSole) && (fact.type === "role" || fact.type === "follows");
     if (!isFollower && !isInRaft && fact.type !== "named" && fact.type !== "members") break;

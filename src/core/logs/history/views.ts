@@ -1,13 +1,12 @@
 /** Tracks when each member had no leader, by its own word. Whom it follows is in its status. */
-import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
+import { during } from "../../base/index.ts";
+import { type LogMember, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
-import { during } from "../../base/index.ts";
 import { justAfter } from "./fact-index.ts";
-import type { LogHistory, TimedFact } from "./log-history.ts";
+import type { LeaderlessView, LogHistory, TimedFact } from "./log-history.ts";
 import { isStepDown } from "./lost-leaders.ts";
 import type { ReignSources } from "./open-reign.ts";
-import type { LeaderlessView } from "./spans.ts";
 
 /** The members whose last word by that time is that they have no leader. */
 export function viewsAt({ views }: Pick<LogHistory, "views">, at: number): LogHistory["views"] {
@@ -24,11 +23,9 @@ class Speaker {
 export class Views {
   readonly #past: LeaderlessView[] = [];
   readonly #speakers = new PerMember(() => new Speaker());
-  readonly #named: Members["named"];
   readonly #sources: ReignSources;
 
-  constructor({ named }: Members, sources: ReignSources) {
-    this.#named = named;
+  constructor(sources: ReignSources) {
     this.#sources = sources;
   }
 
@@ -47,7 +44,7 @@ export class Views {
     if (!isLed && fact.type !== "started" && fact.role !== "follower") this.#lose(own, timed);
     else if (fact.role !== "follower" || this.#mayHaveFound(own, timed)) this.end(timed.owner, at);
     own.hadLeader ||= isLed;
-    own.role = fact.role ?? (isStepDown(timed, this.#sources.system) ? "leader" : own.role);
+    own.role = fact.role ?? (isStepDown(timed, this.#sources.habits) ? "leader" : own.role);
     own.term = timed.term ?? own.term;
   }
 
@@ -68,7 +65,7 @@ export class Views {
 
   #lose(own: Speaker, timed: TimedFact): void {
     const { fact, owner, at, term = 0 } = timed;
-    const hasSteppedDown = isStepDown(timed, this.#sources.system);
+    const hasSteppedDown = isStepDown(timed, this.#sources.habits);
     const skips = fact.type === "role" && term > own.term + 1;
     // It had a leader in between if it skips terms, misses heartbeats as a follower, or led.
     const wasLed = skips || (fact.type === "follows" && own.role === "candidate");
@@ -87,15 +84,15 @@ export class Views {
     });
     view.lastAt = at;
     if (fact.lost === undefined || at - view.from > CLOCK_ERROR_MS) return;
-    const lost = this.#named(fact.lost);
+    const lost = this.#sources.members.named(fact.lost);
     view.isSeen = true;
     if (lost !== owner && !fact.isShutDown) view.lostLeader = lost;
   }
 
   /** A rival's higher term also makes it a follower. Then it soon times out without a leader. */
   #mayHaveFound({ view, role }: Speaker, { owner, at }: TimedFact): boolean {
-    const { system, index } = this.#sources;
-    if (view === undefined || system.namesLeader || role === "leader") return false;
+    const { habits, index } = this.#sources;
+    if (view === undefined || habits.namesLeader || role === "leader") return false;
     const isView = ({ fact }: TimedFact): boolean => fact.type === "follows";
     const next = index.find(owner, justAfter(at), at + NOTICE_MS, isView)?.fact;
     return next === undefined || othersIn(next).length > 0;

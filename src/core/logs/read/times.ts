@@ -26,3 +26,7 @@ export const AT_ONCE_MS = 100;
 export const SETTLE_MS = 5_000;
 /** An unchallenged leader is believed for this long after the last line from any witness. */
 export const UNWITNESSED_MS = 120_000;
+/** A process may log for this long before the line that announces its start. */
+export const STARTING_MS = 2_000;
+/** Followers with the longest usual election timeouts have missed their leader by this time. */
+export const NOTICED_MS = 15_000;

@@ -12,7 +12,7 @@ import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
 import { censusAt } from "../history/census.ts";
 import { justAfter } from "../history/fact-index.ts";
-import { failedCount, failedRuns, isEpisode, isInChurn } from "../history/election-runs.ts";
+import { failedCount, failedRuns, isEpisode, isInChurn } from "../history/attempts.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { diagnosisOf } from "../log-problems.ts";

@@ -1,8 +1,12 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
 import type { EventMessage, Message, Origin } from "../../stream/protocol/index.ts";
-import { type LogHistory, type TimedFact, historyEnd } from "../history/log-history.ts";
+import {
+  type LogHistory,
+  type TimedFact,
+  firstChangeAfter,
+  historyEnd,
+} from "../history/log-history.ts";
 import { changeOf, doubtsOf } from "../history/census.ts";
-import { firstChangeAfter } from "../history/status-changes.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 
 export interface TimedMessage {

@@ -4,10 +4,9 @@ import { type FactIndex, justAfter } from "../../history/fact-index.ts";
 import type { Trouble } from "../../read/log-fact.ts";
 import type { CauseKind, TimedFact } from "../../history/log-history.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS, STARTING_MS } from "../../read/times.ts";
 import { timeOfDay } from "../../read/log-time.ts";
 import type { LogMember } from "../../place/members/members.ts";
-import { STARTING_MS } from "../../history/lives.ts";
 
 export interface Cause {
   readonly cause: CauseKind;

@@ -2,7 +2,14 @@
 import { during, extended, listOf } from "../../../base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
 import { lacksLines } from "../../read/unread-lines.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
+import {
+  CLOCK_ERROR_MS,
+  NOTICED_MS,
+  NOTICE_MS,
+  REPEAT_MS,
+  RETRY_MS,
+  STARTING_MS,
+} from "../../read/times.ts";
 import type { Problem } from "../../../stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
 import { type Cause, INFERRED, type LostLeader, fateOf, unheard, unreachable } from "./causes.ts";
@@ -19,7 +26,6 @@ import {
 } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { leadersBefore } from "../../history/lost-leaders.ts";
-import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 
 const EVIDENCE_LIMIT = 5;

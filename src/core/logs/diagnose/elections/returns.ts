@@ -1,7 +1,7 @@
 /** Explains the elections of a member that was cut off: while it is away, and when it returns. */
 import type { Reign, TimedFact } from "../../history/log-history.ts";
 import type { LogMember, Members } from "../../place/members/members.ts";
-import { NOTICED_MS } from "../../history/lives.ts";
+import { NOTICED_MS } from "../../read/times.ts";
 import { type Cause, INFERRED, type LostLeader, removalsIn, stated } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
 import type { FactIndex } from "../../history/fact-index.ts";

@@ -1,12 +1,17 @@
 /** Follows the leaders of all Raft groups in one pass over the facts. */
-import { changesWhere } from "../../history/status-changes.ts";
+import { type TimedFact, changesWhere } from "../../history/log-history.ts";
 import type { Finding } from "../../../diagnosis/index.ts";
 import { justAfter } from "../../history/fact-index.ts";
-import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
-import type { TimedFact } from "../../history/log-history.ts";
+import {
+  NOTICED_MS,
+  NOTICE_MS,
+  QUIET_MS,
+  REPEAT_MS,
+  RETRY_MS,
+  STARTING_MS,
+} from "../../read/times.ts";
 import type { Members } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
-import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
 import type { GroupChange, GroupComplaint } from "../../history/all-groups.ts";
 
 /** So many rounds without a winner are no ordinary election. */

@@ -3,7 +3,7 @@ import { duration, during, groupBy } from "../../../base/index.ts";
 import { type Finding, type GroupNoun, changeBy } from "../../../diagnosis/index.ts";
 import { formatWholeSeconds } from "../../../stream/analysis/index.ts";
 import { firstFrom } from "../../history/fact-index.ts";
-import { NOTICED_MS, STARTING_MS } from "../../history/lives.ts";
+import { NOTICED_MS, STARTING_MS } from "../../read/times.ts";
 import { type Lookup, unlessLasting } from "../../history/lookup.ts";
 import { type GroupChange, wavesIn } from "../../history/all-groups.ts";
 

@@ -1,8 +1,8 @@
 /** Members that reject each other both log it. This decides which of them it has happened to. */
 import { extended, groupBy } from "../../../base/index.ts";
-import type { Lookup } from "../lookup.ts";
 import { NOTICE_MS } from "../../read/times.ts";
-import type { BlamedSign } from "../spans.ts";
+import type { BlamedSign } from "../log-history.ts";
+import type { Lookup } from "../lookup.ts";
 
 /** `lines`: of one kind. */
 export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {

@@ -1,11 +1,11 @@
 /** A condition lasts until a line, or a silence that tells, says otherwise. */
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import type { Lookup } from "../lookup.ts";
 import { silenceTells } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../../read/times.ts";
 import { firstFrom } from "../fact-index.ts";
-import type { BlamedSign } from "../spans.ts";
+import type { BlamedSign } from "../log-history.ts";
+import type { Lookup } from "../lookup.ts";
 
 const NEAR_SIGNS = 20;
 
@@ -30,7 +30,7 @@ export function overAt(
   // A removed member that has left the others alone for a while is gone.
   const left = lookup.end >= lastAt + QUIET_MS ? lastAt : Infinity;
   const gone = Math.min(
-    kind === "removed" ? left : lookup.nextAbsence(member, lastAt),
+    kind === "removed" ? left : lookup.next(`absent ${member}`, lastAt),
     endsWithProcess && member ? lookup.next(`start ${member}`, lastAt) : Infinity,
   );
   const fading = fadingMs(kind, line);

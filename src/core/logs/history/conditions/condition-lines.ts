@@ -1,14 +1,13 @@
 /** Picks the lines that tell of a condition, and finds whom each is about. */
 import { extended } from "../../../base/index.ts";
 import { KINDS, type ProblemKind } from "../../../diagnosis/index.ts";
-import { withBlame, withLockout } from "./blame.ts";
-import type { Lookup } from "../lookup.ts";
-import { isUnlisted, knowsNobody } from "./unlisted.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/signs/sign.ts";
-import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../../read/times.ts";
-import { firstFrom } from "../fact-index.ts";
-import type { BlamedSign } from "../spans.ts";
+import { EXIT_MS, NOTICE_MS } from "../../read/times.ts";
+import { withBlame, withLockout } from "./blame.ts";
+import { around } from "../fact-index.ts";
+import type { BlamedSign } from "../log-history.ts";
+import type { Lookup } from "../lookup.ts";
 
 export function linesOf(kind: ProblemKind, lookup: Lookup): readonly BlamedSign[] {
   const { blames } = KINDS[kind];
@@ -44,10 +43,8 @@ function partiesOf(
 /** Its log has the other end of that handshake too, from its own host. */
 function callsItself({ sign, by, peer = "", at }: TimedSign, lookup: Lookup): boolean {
   if (sign.kind !== "certificate" || sign.basis || lookup.isMember(peer)) return false;
-  const all = lookup.signs(sign.kind);
-  return all
-    .slice(firstFrom(all, at - CLOCK_ERROR_MS), firstFrom(all, at + CLOCK_ERROR_MS))
-    .some((each) => each.by === by && each.sign.isOwn && each.sign.peer && !each.peer);
+  const near = around(lookup.signs(sign.kind), at);
+  return near.some((each) => each.by === by && each.sign.isOwn && each.sign.peer && !each.peer);
 }
 
 /** A server that was removed may never learn of it, and only say that it has no leader. */
@@ -106,4 +103,33 @@ function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean
     lookup.statusAt(by, at)?.life === "down" ||
     (kind === "not-a-member" && knowsNobody(timed, lookup))
   );
+}
+
+/** A host's name, or "any address", may stand for one of the list. */
+const NUMERIC = /^[1-9][\d.]+:\d+$/;
+
+/** A writer knows the others only once it has read its log, and until its Raft stops. */
+function knowsNobody({ by, peer, at, lastAt }: TimedSign, lookup: Lookup): boolean {
+  if (lastAt - lookup.last(`start ${by}`, at) < NOTICE_MS / 2) return true;
+  return around(lookup.history.signs, at).some(
+    (each) => each.by === by && each.sign.detail === "closes" && (each.peer ?? peer) === peer,
+  );
+}
+
+/** It has started at an address that its own list lacks. */
+function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
+  const listed = sign.unlessAt?.split(" ") ?? [];
+  const later = lookup.history.facts.filter((each) => each.owner.name === by && each.at >= at);
+  const named = later.find(({ fact }) => fact.type === "named" && fact.isSole);
+  if (named?.fact.type !== "named" || named.at > at + NOTICE_MS) return false;
+  const { name } = named.fact;
+  const isComparable = [name, ...listed].every((each) => NUMERIC.test(each));
+  // A leader may have sent it a newer list, and behind address translation it works as it is.
+  const takesPart = later.some(
+    ({ fact }) =>
+      (fact.type === "members" && fact.also?.includes(name)) ||
+      (fact.type === "follows" && (fact.leader ?? fact.lost) !== undefined) ||
+      (fact.type === "role" && fact.role === "leader"),
+  );
+  return isComparable && !listed.includes(name) && !takesPart;
 }

@@ -1,13 +1,13 @@
 /** What lines say was so with a member, and from when to when: a full disk, a wrong address. */
 import { groupBy } from "../../../base/index.ts";
 import { KINDS, type ProblemKind, changeBetween, changeBy } from "../../../diagnosis/index.ts";
-import type { Lookup } from "../lookup.ts";
 import { silenceTells, stretchAt } from "../../place/coverage.ts";
 import { isHint } from "../../read/signs/sign.ts";
 import { NOTICE_MS, QUIET_MS, RETRY_MS } from "../../read/times.ts";
 import { fadingMs, overAt } from "./condition-ends.ts";
 import { linesOf } from "./condition-lines.ts";
-import type { BlamedSign, Condition } from "../spans.ts";
+import type { BlamedSign, Condition } from "../log-history.ts";
+import type { Lookup } from "../lookup.ts";
 
 /** If it comes back within this time, it was not over. */
 const RELAPSE = { rejoined: RETRY_MS, moment: NOTICE_MS, said: QUIET_MS, quiet: QUIET_MS };
