@@ -148,7 +148,7 @@ function losesVote(
   others: readonly string[],
   lookup: Lookup,
 ): boolean {
-  if (signs.length > 0 && signs.every(({ sign }) => isHint(sign))) return false;
+  if (signs.length > 0 && signs.every((each) => isHint(each.sign) || isAnswer(each))) return false;
   const late = lookup.lastMoment(until);
   const leader = lookup.reignAt(late)?.leader.name;
   // Running members replace a closed connection at once, and a lone witness may be the one cut off.
