@@ -34,7 +34,8 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const limits = [
     // In that state the sentence asks for them.
     status.state === "unknown" ? "" : unloggedText(unlogged),
-    ...(isLive ? answer.notes : [answer.ending]),
+    // Here other times stand between the headline and the “later” that refers to it.
+    ...(isLive ? answer.notes : [answer.ending.replace(/ \d[\w ]* later,/, "")]),
   ];
   const open = unexplained?.lasts === true ? (unexplained.sentence ?? "") : "";
   const first = lasting.find((each) => isCause(each) && tells(status.sentence, each)) ?? lasting[0];
