@@ -100,6 +100,17 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
   fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(15, 500) });
 });
 
+it("a recording without a status says who has no leader", () => {
+  const reader = new LogReader(2026);
+  const log = reader.open("m1.log");
+  for (const term of [2, 3, 4, 5])
+    log.add(`2026-01-05T10:00:${term}0.000Z ${idOf(1)} became candidate at term ${term}\n`);
+  const text = recordingText(wholeHistoryOf(reader.result), reader.result, {});
+  const { sentence, since } = said(played(text));
+  expect(sentence).toContain("has had no leader since 10:00:20");
+  expect(since).toContain("10:00:20");
+});
+
 const START_AT = Date.UTC(2026, 0, 5, 10);
 const idOf = (member: number): string => `a${member}0000000000000${member}`;
 
