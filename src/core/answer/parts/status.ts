@@ -79,7 +79,10 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
   },
   "no-leader": ({ report, lasting }) => {
     const { since, isSeen } = leaderlessIn(report);
-    const when = sinceText(since, isSeen, report);
+    // A timeout gives only the latest time at which the leader was lost.
+    const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
+      beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;
+    const when = sinceText(since, isSeen && !(report.isOfLogs && lasting.some(isLate)), report);
     // This is one of many groups, and the others have leaders of their own.
     const isOfGroup =
       report.cluster.origin?.kind === "nats" || report.logs?.habits.groups !== undefined;
