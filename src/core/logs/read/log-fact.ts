@@ -1,4 +1,5 @@
 /** The facts about Raft in one line of a log. Members are named as the line names them. */
+import type { JsonObject } from "../../base/index.ts";
 import type { Program, Setup } from "../../diagnosis/index.ts";
 import type { LogTime } from "./log-time.ts";
 import type { Sign, TellingLine } from "./signs/sign.ts";
@@ -130,8 +131,8 @@ export type LogFact =
       readonly type: "trouble";
       readonly trouble: Trouble;
       readonly other?: string;
-      readonly loss?: Loss;
-      readonly forMs?: number;
+      readonly loss?: Loss | undefined;
+      readonly forMs?: number | undefined;
       /** It stood still because it was computing. */
       readonly isBusy?: true;
       /** Why it resigned, as a clause or in the words of the line. */
@@ -171,9 +172,9 @@ export function startsUp({ type }: KeptFact): boolean {
 /** A fact, and the member that logged it if the line says so. */
 export interface OwnedFact {
   readonly fact: LogFact;
-  readonly member?: string;
+  readonly member?: string | undefined;
   /** The Raft group, in logs that have many: a stream, a queue. */
-  readonly group?: string;
+  readonly group?: string | undefined;
 }
 
 /** A line's file and number, counting from 1. */
@@ -205,10 +206,7 @@ export interface LinePattern {
   /** Commands print the same words, as `kubectl describe` and `docker info` do. */
   readonly needsTime?: true;
   /** `found` has the whole message, followed by the pattern's capture groups. */
-  readonly read: (
-    found: readonly string[],
-    fields: Readonly<Record<string, unknown>>,
-  ) => readonly OwnedFact[];
+  readonly read: (found: readonly string[], fields: JsonObject) => readonly OwnedFact[];
 }
 
 /** How a system with many Raft groups names them. */
@@ -285,9 +283,9 @@ const CLOSED = /EOF|refused|reset by peer|broken pipe|closed by peer/i;
 const SILENT = /timed? ?out|no route to host|unreachable|deadline exceeded|inactivity probe/i;
 
 /** What an error says of the other end of a connection. */
-export function lossIn(error: string): { readonly loss?: Loss } {
-  if (CLOSED.test(error)) return { loss: "closed" };
-  return SILENT.test(error) ? { loss: "silent" } : {};
+export function lossIn(error: string): Loss | undefined {
+  if (CLOSED.test(error)) return "closed";
+  return SILENT.test(error) ? "silent" : undefined;
 }
 
 export interface LineSigns {

@@ -74,7 +74,24 @@ export interface TellingLine {
   /** For the message. If there is a field `error`, `err` or `alarm`, it follows after a colon. */
   readonly pattern: RegExp;
   /** `found`: that whole text, then the pattern's groups. */
-  readonly read: (found: readonly string[], valueOf: ValueOf) => Sign | readonly Sign[];
+  readonly read: (found: readonly string[], valueOf: ValueOf) => readonly Sign[];
+}
+
+interface Row extends Pick<TellingLine, "words" | "pattern"> {
+  readonly sample: string;
+  /** What it says beyond its kind, as a new object; or all of its signs, which may be none. */
+  readonly read?: (found: readonly string[], valueOf: ValueOf) => Partial<Sign> | readonly Sign[];
+}
+
+/** A row of a system's table. Its sign is of this kind, unless `read` names another. */
+export function tellsOf(kind: Sign["kind"], { sample, words, pattern, read }: Row): TellingLine {
+  const signsOf: TellingLine["read"] = (found, valueOf) => {
+    const told = read?.(found, valueOf) ?? {};
+    if (Array.isArray(told)) return told as readonly Sign[];
+    (told as { kind?: string }).kind ??= kind;
+    return [told as Sign];
+  };
+  return { sample: [kind, sample], words, pattern, read: signsOf };
 }
 
 const FAULTS: readonly (readonly [LinkFault, RegExp])[] = [
@@ -146,6 +163,17 @@ export function setting(
   return value === undefined ? [] : [{ kind: "settings", settings: { [key]: value }, ...about }];
 }
 
+/** In a file that mixes several members, only the line itself says who wrote it. */
+export function withWriter(writerOf: (said: string, valueOf: ValueOf) => string | undefined) {
+  return (line: TellingLine): TellingLine => ({
+    ...line,
+    read: (found, valueOf) =>
+      line.read(found, valueOf).map((sign) => {
+        return Object.assign(sign, { writer: sign.writer ?? writerOf(found[0] ?? "", valueOf) });
+      }),
+  });
+}
+
 /** A crash, if the line is fatal. */
 export function lastWords(detail: string): Sign {
   const isPortTaken = detail.includes("address already in use");
@@ -155,12 +183,12 @@ export function lastWords(detail: string): Sign {
 /** systemd's word that a server has died. `units`: a pattern; `unit`: one of them, as a sample. */
 export function exitOf(units: string, unit: string): TellingLine {
   const how = String.raw`code=(?:exited, status=[1-9]|dumped|killed, status=9)\S*`;
-  return {
-    sample: ["crash", `${unit}.service: Main process exited, code=exited, status=1/FAILURE`],
+  return tellsOf("crash", {
+    sample: `${unit}.service: Main process exited, code=exited, status=1/FAILURE`,
     words: ["ain process exited"],
     pattern: new RegExp(
       String.raw`(?:^|\]: )(?:${units})\.service: [Mm]ain process exited, (${how})`,
     ),
-    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true, basis: "hinted" }),
-  };
+    read: ([, detail]) => ({ detail, isFatal: true, basis: "hinted" }),
+  });
 }

@@ -111,8 +111,7 @@ function toldIn(
 ): Omit<LineSigns, "said"> | undefined {
   const readBy = (lines?: readonly TellingLine[]): readonly Sign[] | undefined => {
     const match = lines && firstMatch(lines, said, alike);
-    const read = match?.line.read(match.found, valuesOf(said, fields));
-    return read !== undefined && "kind" in read ? [read] : read;
+    return match?.line.read(match.found, valuesOf(said, fields));
   };
   for (const system of systems) {
     const signs = readBy(system.signs);

@@ -1,25 +1,24 @@
 /** Telling lines that the operating system or Go's runtime gives to any program. */
-import { type TellingLine, lastWords } from "../signs/sign.ts";
+import { type TellingLine, lastWords, tellsOf } from "../signs/sign.ts";
 
 export const ANY_SYSTEM: readonly TellingLine[] = [
-  {
-    sample: ["disk-full", 'failed to commit logs: error="write raft.db: no space left on device"'],
+  tellsOf("disk-full", {
+    sample: 'failed to commit logs: error="write raft.db: no space left on device"',
     words: ["o space left", "enough space on the"],
     // Linux says the same when it runs out of file watches.
     pattern:
       /^(?!.*(?:inotify|watch)).*(?:[Nn]o space left on device|not enough space on the disk)/,
-    read: () => ({ kind: "disk-full" }),
-  },
-  {
+  }),
+  tellsOf("crash", {
     // Go's runtime writes this, and exits.
-    sample: ["crash", "SIGSEGV: segmentation violation"],
+    sample: "SIGSEGV: segmentation violation",
     words: ["SIGSEGV: ", "SIGBUS: ", "SIGILL: ", "SIGFPE: ", "SIGABRT: "],
     pattern: /^SIG(?:SEGV|BUS|ILL|FPE|ABRT): .+/,
-    read: ([detail]) => ({ kind: "crash", detail, isFatal: true }),
-  },
-  {
+    read: ([detail]) => ({ detail, isFatal: true }),
+  }),
+  tellsOf("crash", {
     // Counts only if the line is fatal.
-    sample: ["crash", "panic: runtime error: index out of range [3] with length 3"],
+    sample: "panic: runtime error: index out of range [3] with length 3",
     words: [
       ..."panic fatal FATAL FTL PANIC EMER".split(" "),
       "C | ",
@@ -29,5 +28,5 @@ export const ANY_SYSTEM: readonly TellingLine[] = [
     ],
     pattern: /^(?:panic: |fatal error: |==> )?(.+)/,
     read: ([, detail = ""]) => lastWords(detail),
-  },
+  }),
 ];

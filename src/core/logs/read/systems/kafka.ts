@@ -1,33 +1,34 @@
 /** The lines of Kafka's controllers (KRaft) from 3.0 to 4.0. Members have numbers. */
-import type { LinePattern, LogFact, LogRole, LogSystem, Loss, OwnedFact } from "../log-fact.ts";
-import type { TellingLine } from "../signs/sign.ts";
-import { KAFKA_PASTE_SIGNS } from "./kafka-paste-signs.ts";
-import { KAFKA_SIGNS, MANAGER, node } from "./kafka-signs.ts";
+import type { LinePattern, LogFact, LogRole, LogSystem } from "../log-fact.ts";
+import { withWriter } from "../signs/sign.ts";
+import {
+  type Facts,
+  LOST_MAJORITY,
+  SHUTDOWN,
+  STARTED,
+  line,
+  lostLink,
+  node,
+  owned,
+} from "./facts.ts";
+import { KAFKA_SIGNS, MANAGER } from "./kafka-signs.ts";
 
 /** Before the lines of `controller.log`, which has none of Raft's own. */
 const CONTROLLER = String.raw`\[(?:QuorumController id=|Controller )(\d+)\] `;
 
 /** `self`: the member that logs it. */
-function line(
+function raftLine(
   rest: string,
-  factsOf: (words: readonly string[], self: string) => readonly LogFact[],
+  factsOf: (words: readonly string[], self: string) => Facts,
   prefix = MANAGER,
 ): LinePattern {
   return {
     pattern: new RegExp(prefix + rest),
-    read: ([, id, ...words]) =>
-      factsOf(words, node(id)).map((fact): OwnedFact => ({ fact, member: node(id) })),
+    read: ([, id, ...words]) => owned(factsOf(words, node(id)), node(id)),
   };
 }
 
-const trouble = (kind: "lost-majority" | "shutdown" | "resigned"): LogFact => ({
-  type: "trouble",
-  trouble: kind,
-});
-
-function lost(id: string | undefined, loss?: Loss): readonly LogFact[] {
-  return [{ type: "trouble", trouble: "lost-connection", other: node(id), ...(loss && { loss }) }];
-}
+const RESIGNED: LogFact = { type: "trouble", trouble: "resigned" };
 
 /** A node that isn't among the voters only observes: a broker, or a controller to be added. */
 function voters(text: string, id: RegExp, self: string): readonly LogFact[] {
@@ -53,10 +54,10 @@ function transition([state = "", values = "", from, fromTerm]: readonly string[]
   const id = state === "Follower" ? LEADER.exec(values)?.[1] : undefined;
   const expected: LogFact[] = id === undefined ? [] : [{ type: "expects", leader: node(id), term }];
   // It has read this state from its disk.
-  if (from === "null") return [{ type: "started" }, follower, ...expected];
+  if (from === "null") return [STARTED, follower, ...expected];
   const role = ROLES[state];
   if (role !== undefined) return [{ type: "role", role, term }];
-  if (state === "Resigned") return [trouble("resigned"), follower];
+  if (state === "Resigned") return [RESIGNED, follower];
   const isSameTerm = Number(fromTerm) === term;
   // After a failed pre-vote it goes back to the leader that it has lost, and hears nothing.
   if (from === "Prospective" && isSameTerm) return id === undefined ? [follower] : expected;
@@ -68,7 +69,7 @@ function transition([state = "", values = "", from, fromTerm]: readonly string[]
 }
 
 const LINES: readonly LinePattern[] = [
-  line(
+  raftLine(
     String.raw`Completed transition to ([A-Z][a-z]+)(?:State)?\((.*?)\) ` +
       String.raw`(?:from ?(null|[A-Z][a-z]+)?(?:.*?epoch=(\d+))?|\()`,
     (words, self) => {
@@ -76,12 +77,12 @@ const LINES: readonly LinePattern[] = [
       return [...transition(words), ...voters(list, /(?:^| )(\d+)/g, self)];
     },
   ),
-  line(
+  raftLine(
     String.raw`High watermark set to .* for the first time for epoch (\d+)(?! based|\d)`,
     (w) => [{ type: "replicates", term: Number(w[0]) }],
   ),
-  line("Vote request .*preVote=true", () => []),
-  line(
+  raftLine("Vote request .*preVote=true", () => []),
+  raftLine(
     String.raw`Vote request .*(?:candidate|replica)Id=(\d+)` +
       String.raw`.* with epoch (\d+) is (granted|rejected)`,
     ([other, term, answer]) => [
@@ -89,37 +90,41 @@ const LINES: readonly LinePattern[] = [
       { type: "voted", other: node(other), term: Number(term), granted: answer === "granted" },
     ],
   ),
-  line("(?:Become candidate|Transitioning to Prospective state) due to fetch timeout", () => [
+  raftLine("(?:Become candidate|Transitioning to Prospective state) due to fetch timeout", () => [
     { type: "follows" },
   ]),
-  line("Did not receive fetch request from the majority", () => [trouble("lost-majority")]),
-  line("(?:(?:Beginning g|G)raceful shutdown|Shutting down)", () => [trouble("shutdown")]),
-  line("Received user request to resign", () => [trouble("resigned")]),
-  line("Leader is not in the committed voter set", (_, other) => [{ type: "removed", other }]),
-  line("Starting request manager with(.*)", ([list = ""], self) => [
-    { type: "started" },
+  raftLine("Did not receive fetch request from the majority", () => LOST_MAJORITY),
+  raftLine("(?:(?:Beginning g|G)raceful shutdown|Shutting down)", () => SHUTDOWN),
+  raftLine("Received user request to resign", () => RESIGNED),
+  raftLine("Leader is not in the committed voter set", (_, other) => [{ type: "removed", other }]),
+  raftLine("Starting request manager with(.*)", ([list = ""], self) => [
+    STARTED,
     ...voters(list, /\(id: (\d+)/g, self),
   ]),
-  line("Latest set of voters is(.*)", ([list = ""], self) => voters(list, /\(id=(\d+)/g, self)),
-  line(String.raw`Node (\d+) disconnected`, ([id]) => lost(id)),
-  line(String.raw`Connection to node (\d+) .* could not be est`, ([id]) => lost(id, "closed")),
-  line(String.raw`Disconnecting from node (\d+) due to`, ([id]) => lost(id, "silent")),
-  line(String.raw`Error connecting to node (\S+):\d+ \(id: (\d+)`, ([host = "", id]) => [
+  raftLine("Latest set of voters is(.*)", ([list = ""], self) => voters(list, /\(id=(\d+)/g, self)),
+  raftLine(String.raw`Node (\d+) disconnected`, ([id]) => lostLink(node(id))),
+  raftLine(String.raw`Connection to node (\d+) .* could not be est`, ([id]) =>
+    lostLink(node(id), "closed"),
+  ),
+  raftLine(String.raw`Disconnecting from node (\d+) due to`, ([id]) =>
+    lostLink(node(id), "silent"),
+  ),
+  raftLine(String.raw`Error connecting to node (\S+):\d+ \(id: (\d+)`, ([host = "", id]) => [
     { type: "members", names: [node(id)], also: [host] },
   ]),
-  line(
+  raftLine(
     String.raw`Becoming the active controller at epoch (\d+)`,
     ([term]) => [{ type: "noticed", leads: true, term: Number(term) }],
     CONTROLLER,
   ),
-  line("Renouncing the leadership", () => [{ type: "noticed", leads: false }], CONTROLLER),
+  raftLine("Renouncing the leadership", () => [{ type: "noticed", leads: false }], CONTROLLER),
   // Only a broker that uses ZooKeeper has this name. It is no member, but its start ends a crash.
-  {
-    pattern: /\[KafkaServer id=\d+\] started/,
-    read: () => [{ fact: { type: "started", isLate: true } }, { fact: { type: "client" } }],
-  },
+  line(/\[KafkaServer id=\d+\] started/, () => [
+    { type: "started", isLate: true },
+    { type: "client" },
+  ]),
   // The next transition says what came of these.
-  line(
+  raftLine(
     "(?:Attempting durable transition|Election (?:has timed|timed out|was not)|Re-elect|" +
       "Insufficient|Starting voters|Transitioning to|High watermark|Truncated to|Fully trunc|" +
       "Fetching snapshot|Cancelled in-flight|Client requested|(?:Unr|R)egistered the listener)",
@@ -129,14 +134,9 @@ const LINES: readonly LinePattern[] = [
 
 const WRITER = new RegExp(MANAGER);
 
-/** A paste may mix the lines of several nodes. */
-function withWriter(telling: TellingLine): TellingLine {
-  const read: TellingLine["read"] = (found, valueOf) => {
-    const id = WRITER.exec(found[0] ?? "")?.[1];
-    const signs = [telling.read(found, valueOf)].flat();
-    return id === undefined ? signs : signs.map((sign) => ({ writer: node(id), ...sign }));
-  };
-  return { ...telling, read };
+function writerIn(said: string): string | undefined {
+  const id = WRITER.exec(said)?.[1];
+  return id && node(id);
 }
 
 export const KAFKA: LogSystem = {
@@ -145,7 +145,7 @@ export const KAFKA: LogSystem = {
   product: "kafka",
   words: ["RaftManager", "controller at epoch", "Renouncing", "KafkaServer id"],
   lines: LINES,
-  signs: [...KAFKA_SIGNS, ...KAFKA_PASTE_SIGNS].map(withWriter),
+  signs: KAFKA_SIGNS.map(withWriter(writerIn)),
   logger: /\[RaftManager |kafka\.raft|__cluster_metadata/,
   complainsEveryMs: 15_000,
   looksLikeRaft: /\[RaftManager .*(?:transition|[vV]ote|\b[eE]lect|[cC]andidate|[lL]eader|resign)/,

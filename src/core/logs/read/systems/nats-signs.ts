@@ -1,6 +1,6 @@
 /** The lines in which nats-server tells of a problem. */
 import { readDuration } from "../log-time.ts";
-import { type TellingLine, failedConnection, setting } from "../signs/sign.ts";
+import { type TellingLine, failedConnection, setting, tellsOf } from "../signs/sign.ts";
 
 /** The Raft group of JetStream's metadata. */
 export const META = "_meta_";
@@ -13,188 +13,161 @@ export const CLOSED_ROUTE = new RegExp(
 );
 
 export const NATS_SIGNS: readonly TellingLine[] = [
-  {
+  tellsOf("unreachable", {
     // The route that replaces it is logged without a name, so nothing would end the problem.
-    sample: [
-      "unreachable",
-      "[INF] 10.0.0.2:6222 - rid:8 - Router connection closed: Read Error - Remote: b",
-    ],
+    sample: "[INF] 10.0.0.2:6222 - rid:8 - Router connection closed: Read Error - Remote: b",
     words: [" - Remote: "],
     pattern: CLOSED_ROUTE,
     read: ([whole = "", address, , name]) => [
       failedConnection(address, whole),
       ...(name ? [{ ...failedConnection(name, whole), basis: "supporting" } as const] : []),
     ],
-  },
-  {
-    sample: ["not-joined", "[ERR] 10.0.0.2:6222 - rid:8 - Route Error 'Authorization Violation'"],
+  }),
+  tellsOf("not-joined", {
+    sample: "[ERR] 10.0.0.2:6222 - rid:8 - Route Error 'Authorization Violation'",
     words: ["Route Error 'A"],
     pattern: /^(?:(\S+:\d+) - )?.*(Route Error 'Authorization Violation')/,
-    read: ([, peer, detail]) => ({ kind: "not-joined", detail, peer, address: peer, isOwn: true }),
-  },
-  {
-    sample: ["not-joined", '[ERR] 10.0.0.2:6222 - rid:8 - Remote server has a duplicate name: "a"'],
+    read: ([, peer, detail]) => ({ detail, peer, address: peer, isOwn: true }),
+  }),
+  tellsOf("not-joined", {
+    sample: '[ERR] 10.0.0.2:6222 - rid:8 - Remote server has a duplicate name: "a"',
     words: ["a duplicate name"],
     pattern: /(Remote server has a duplicate name.*)/,
     // Either server may be the one that has the name twice.
-    read: ([, detail]) => ({ kind: "not-joined", detail, peer: "", needsNoLeader: true }),
-  },
-  {
+    read: ([, detail]) => ({ detail, peer: "", needsNoLeader: true }),
+  }),
+  tellsOf("behind", {
     // Each is routine for a while after a start.
-    sample: ["behind", `[WRN] Healthcheck failed: "JetStream stream 'a > S' is not current"`],
+    sample: `[WRN] Healthcheck failed: "JetStream stream 'a > S' is not current"`,
     words: ["is not current", "Falling behind in", "' stalled"],
     pattern: /JetStream .*is not current|Falling behind in health|^Catchup for stream .* stalled/,
-    read: () => ({ kind: "behind", basis: "inferred", needsNoLeader: true, fades: true }),
-  },
-  {
-    sample: [
-      "behind",
-      "[ERR] RAFT [yrzKKRBu - _meta_] Error sending snapshot to follower [a]: EOF",
-    ],
+    read: () => ({ basis: "inferred", needsNoLeader: true, fades: true }),
+  }),
+  tellsOf("behind", {
+    sample: "[ERR] RAFT [yrzKKRBu - _meta_] Error sending snapshot to follower [a]: EOF",
     words: ["snapshot to follower"],
     pattern: /^RAFT \[.*\] Error sending snapshot to follower \[(\w+)\]/,
-    read: ([, id]) => ({
-      kind: "behind",
-      peer: `peer:${id}`,
-      detail: "failing",
-      basis: "inferred",
-      fades: true,
-    }),
-  },
-  {
-    sample: ["overloaded", '[WRN] Internal subscription on "$JS.API.INFO" took too long: 3.5s'],
+    read: ([, id]) => ({ peer: `peer:${id}`, detail: "failing", basis: "inferred", fades: true }),
+  }),
+  tellsOf("overloaded", {
+    sample: '[WRN] Internal subscription on "$JS.API.INFO" took too long: 3.5s',
     words: ["Internal subscription", "Readloop proc"],
     pattern: /(?:^Internal subscription on .* took too long|Readloop processing time): (\S+)$/,
     read: ([whole = "", time]) => ({
-      kind: "overloaded",
       forMs: readDuration(time),
       basis: "inferred",
       // A client is also held up by the slow consumers of what it publishes.
       ...(/ - (?!rid)\w+id:\d/.test(whole) && { basis: "symptom" }),
     }),
-  },
-  {
-    sample: ["overloaded", "[WRN] JetStream API queue limit reached, dropping 10000 requests"],
+  }),
+  tellsOf("overloaded", {
+    sample: "[WRN] JetStream API queue limit reached, dropping 10000 requests",
     words: ["reached, dropping"],
     pattern: /^JetStream .*limit reached, dropping \d+ requests/,
-    read: () => ({ kind: "overloaded", detail: "drops", fades: true }),
-  },
-  {
-    sample: ["overloaded", "[WRN] RAFT [yrzKKRBu - _meta_] 20000 append entries pending"],
+    read: () => ({ detail: "drops", fades: true }),
+  }),
+  tellsOf("overloaded", {
+    sample: "[WRN] RAFT [yrzKKRBu - _meta_] 20000 append entries pending",
     words: ["entries pending", "falling behind"],
     pattern: /^RAFT \[.*\] (?:\d+ append entries pending|(?:Leader|Quorum paused,) falling behind)/,
-    read: () => ({ kind: "overloaded", basis: "inferred" }),
-  },
-  {
-    sample: [
-      "unreachable",
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("unreachable", {
+    sample:
       '[ERR] Error trying to connect to route (attempt 1): lookup for host "n3.nats": ' +
-        "lookup n3.nats on 10.96.0.10:53: no such host",
-    ],
+      "lookup n3.nats on 10.96.0.10:53: no such host",
     words: ["to route"],
     pattern: /^Error trying to connect to route.* lookup for host "([^"]+)"/,
     read: ([whole = "", host]) => ({ ...failedConnection(host, whole), address: host }),
-  },
-  {
-    sample: [
-      "certificate",
+  }),
+  tellsOf("certificate", {
+    sample:
       "[ERR] 10.0.0.3:6222 - rid:8 - TLS route handshake error: x509: certificate signed by " +
-        "unknown authority",
-    ],
+      "unknown authority",
     words: ["route handshake"],
     pattern: new RegExp(`${ROUTE}TLS route handshake error`),
     read([whole = "", peer]) {
       const sign = failedConnection(peer, whole);
       return sign.kind === "certificate" ? sign : [];
     },
-  },
-  {
-    sample: [
-      "other-cluster",
+  }),
+  tellsOf("other-cluster", {
+    sample:
       '[ERR] 10.0.0.3:6222 - rid:8 - Rejecting connection, cluster name "b" does not match "a"',
-    ],
     words: ["cluster name"],
     pattern: /^(?:(\S+:\d+) - .*)?Rejecting connection, cluster name/,
-    read: ([, peer]) => ({ kind: "other-cluster", peer }),
-  },
-  {
-    sample: [
-      "slow-network",
+    read: ([, peer]) => ({ peer }),
+  }),
+  tellsOf("slow-network", {
+    sample:
       "[INF] 10.0.0.3:6222 - rid:8 - Slow Consumer Detected: WriteDeadline of 10s exceeded " +
-        "with 2 chunks of 4096 total bytes.",
-    ],
+      "with 2 chunks of 4096 total bytes.",
     words: ["Slow Consumer"],
     pattern: new RegExp(`${ROUTE}Slow Consumer (?:Detected|State)`),
-    read: ([, peer]) => ({ kind: "slow-network", peer, basis: "inferred" }),
-  },
-  {
-    sample: ["no-majority", "[INF] JetStream cluster no metadata leader"],
+    read: ([, peer]) => ({ peer, basis: "inferred" }),
+  }),
+  tellsOf("no-majority", {
+    sample: "[INF] JetStream cluster no metadata leader",
     words: ["meta leader", "metadata leader", "for routing to"],
     pattern: /cluster no metadata leader|not established contact with a meta|^Waiting for routing/,
-    read: () => ({ kind: "no-majority", group: META, basis: "inferred" }),
-  },
-  {
-    sample: ["removed", "[ERR] JetStream being DISABLED, our server was removed from the cluster"],
+    read: () => ({ group: META, basis: "inferred" }),
+  }),
+  tellsOf("removed", {
+    sample: "[ERR] JetStream being DISABLED, our server was removed from the cluster",
     words: ["server was removed"],
     pattern: /our server was removed from the cluster/,
-    read: () => ({ kind: "removed", isLasting: true }),
-  },
-  {
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("crash", {
     // Any error in writing has this effect: only another line can say that the disk is full.
-    sample: ["crash", "[ERR] JetStream out of File resources, will be DISABLED"],
+    sample: "[ERR] JetStream out of File resources, will be DISABLED",
     words: ["JetStream out of", "disabling JetStream"],
     pattern: /^JetStream out of .*DISABLED|^File system permission denied.*/,
     read: ([detail]) => [
       { kind: "crash", detail, isLasting: true },
       { kind: "disk-full", isLasting: true, basis: "supporting" },
     ],
-  },
-  {
-    sample: [
-      "corrupt",
-      "[ERR] RAFT [yrzKKRBu - _meta_] Critical write error: malformed or corrupt message",
-    ],
+  }),
+  tellsOf("corrupt", {
+    sample: "[ERR] RAFT [yrzKKRBu - _meta_] Critical write error: malformed or corrupt message",
     words: ["orrupt"],
     pattern: /^RAFT \[.*(?:Critical write error: .*corrupt|(Corrupt WAL|Snapshot corrupt))/,
     // It tries to mend its log from the leader's.
-    read: ([, mends]) => ({ kind: "corrupt", ...(mends ? { fades: true } : { isLasting: true }) }),
-  },
-  {
+    read: ([, mends]) => ({ ...(mends ? { fades: true } : { isLasting: true }) }),
+  }),
+  tellsOf("crash", {
     // It may be the Raft of only one stream.
-    sample: ["crash", "[ERR] RAFT [yrzKKRBu - _meta_] Critical write error: input/output error"],
+    sample: "[ERR] RAFT [yrzKKRBu - _meta_] Critical write error: input/output error",
     words: ["Critical write"],
     pattern: /^RAFT \[\S+ - (\S+)\] (Critical write error: (?!.*no space left).*)/,
     read: ([, group, detail]) => ({
-      kind: "crash",
       detail,
       isLasting: true,
       ...(group !== META && { needsNoLeader: true }),
     }),
-  },
-  {
-    sample: [
-      "lost-data",
+  }),
+  tellsOf("lost-data", {
+    sample:
       "[ERR] RAFT [yrzKKRBu - _meta_] Resource not found: open /data/tav.idx: no such file " +
-        "or directory",
-    ],
+      "or directory",
     words: ["Resource not found", "Error writing"],
     pattern: /^RAFT \[.*(?:Resource not found:|Error writing .* file for) .*no such file or dir/,
-    read: () => ({ kind: "lost-data", detail: "running", basis: "inferred" }),
-  },
-  {
-    sample: ["quota", '[WRN] JetStream resource limits exceeded for account: "$G"'],
+    read: () => ({ detail: "running", basis: "inferred" }),
+  }),
+  tellsOf("quota", {
+    sample: '[WRN] JetStream resource limits exceeded for account: "$G"',
     words: ["limits exceeded"],
     pattern: /^JetStream (?:\w+ )*limits exceeded for (?:account: "|')([^"']*)/,
-    read: ([, sender]) => ({ kind: "quota", detail: "account", sender, fades: true }),
-  },
-  {
-    sample: ["quota", "[WRN] JetStream resource limits exceeded for server"],
+    read: ([, sender]) => ({ detail: "account", sender, fades: true }),
+  }),
+  tellsOf("quota", {
+    sample: "[WRN] JetStream resource limits exceeded for server",
     words: ["limits exceeded", ", no resources", "server resources"],
     pattern: /^JetStream (?:\w+ )?resource limits exceeded|^RAFT \[.*, no resources$|', server res/,
-    read: () => ({ kind: "quota", detail: "server", fades: true }),
-  },
-  {
-    sample: ["settings", "[INF] Starting http monitor on 10.0.0.1:8222"],
+    read: () => ({ detail: "server", fades: true }),
+  }),
+  tellsOf("settings", {
+    sample: "[INF] Starting http monitor on 10.0.0.1:8222",
     words: ["monitor on", "Store Directory"],
     pattern: /^ *(?:Starting (https?) monitor on (\S+)|Store Directory: +"?([^"]+))/,
     read: ([, scheme, address, folder]) => [
@@ -204,24 +177,24 @@ export const NATS_SIGNS: readonly TellingLine[] = [
       ),
       ...setting("dataDir", folder),
     ],
-  },
-  {
-    sample: ["behind", "[WRN] RAFT [yrzKKRBu - _meta_] Expected first catchup entry to be a snap"],
+  }),
+  tellsOf("behind", {
+    sample: "[WRN] RAFT [yrzKKRBu - _meta_] Expected first catchup entry to be a snap",
     words: ["first catchup", "Catchup for"],
     pattern:
       /^RAFT \[.*\] Expected first catchup entry|^Catchup for stream .* errored(?!.*o space)/,
-    read: () => ({ kind: "behind", basis: "inferred", needsNoLeader: true, fades: true }),
-  },
-  {
-    sample: ["corrupt", '[WRN]   Stream metafile "/data/meta.inf": checksums do not match'],
+    read: () => ({ basis: "inferred", needsNoLeader: true, fades: true }),
+  }),
+  tellsOf("corrupt", {
+    sample: '[WRN]   Stream metafile "/data/meta.inf": checksums do not match',
     words: ["checksums do not"],
     pattern: /Stream metafile .* checksums do not match/,
-    read: () => ({ kind: "corrupt", basis: "hinted" }),
-  },
-  {
-    sample: ["crash", "nats-server: jetstream cluster requires `server_name` to be set"],
+    read: () => ({ basis: "hinted" }),
+  }),
+  tellsOf("crash", {
+    sample: "nats-server: jetstream cluster requires `server_name` to be set",
     words: ["cluster requires"],
     pattern: /(jetstream cluster requires `.*)/,
-    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true }),
-  },
+    read: ([, detail]) => ({ detail, isFatal: true }),
+  }),
 ];

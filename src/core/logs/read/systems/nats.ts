@@ -6,12 +6,10 @@ import {
   type LogFact,
   type LogRole,
   type LogSystem,
-  type OwnedFact,
   lossIn,
 } from "../log-fact.ts";
+import { type FactsOf, LOST_MAJORITY, SHUTDOWN, STARTED, became, owned } from "./facts.ts";
 import { CLOSED_ROUTE, META, NATS_SIGNS, ROUTE } from "./nats-signs.ts";
-
-const one = (fact: LogFact, group = META): readonly OwnedFact[] => [{ fact, group }];
 
 const DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
@@ -23,14 +21,19 @@ export function natsPeerId(name: string): string {
 
 const peer = (id: string | undefined): string => `peer:${id}`;
 
+function metaLine(pattern: RegExp | string, factsOf: FactsOf): LinePattern {
+  return {
+    pattern: new RegExp(pattern),
+    read: (found, fields) => owned(factsOf(found, fields), undefined, META),
+  };
+}
+
 /** A line of debug output, which begins with the server's id in Raft, and the group. */
 function debug(rest: string, factOf: (words: readonly string[]) => LogFact): LinePattern {
   return {
     pattern: new RegExp(String.raw`^RAFT \[(\S+) - (\S+)\] ${rest}`),
-    read: ([, id, group, ...words]) => [
-      ...one({ type: "named", name: peer(id), isSole: true }, group),
-      ...one(factOf(words), group),
-    ],
+    read: ([, id, group, ...words]) =>
+      owned([{ type: "named", name: peer(id), isSole: true }, factOf(words)], undefined, group),
   };
 }
 
@@ -45,80 +48,59 @@ const ROUTINE = [
 ].join("|");
 
 const LINES: readonly LinePattern[] = [
-  { pattern: /^Starting nats-server/, read: () => one({ type: "started" }) },
+  metaLine(/^Starting nats-server/, () => STARTED),
+  metaLine(/^(?:Can't start monitoring|Error listening on).*address already in use/, () => ({
+    type: "port-taken",
+  })),
   {
-    pattern: /^(?:Can't start monitoring|Error listening on).*address already in use/,
-    read: () => one({ type: "port-taken" }),
-  },
-  {
-    pattern: /^ *(?:Server )?Name: +(\S+)/,
+    ...metaLine(/^ *(?:Server )?Name: +(\S+)/, ([, name = ""]) => [
+      { type: "named", name: peer(natsPeerId(name)), isSole: true },
+      { type: "named", name },
+    ]),
     needsTime: true,
-    read: ([, name = ""]) => [
-      ...one({ type: "named", name: peer(natsPeerId(name)), isSole: true }),
-      ...one({ type: "named", name }),
-    ],
   },
-  {
-    pattern: /^Self is new JetStream cluster metadata leader/,
-    read: () => one({ type: "role", role: "leader" }),
-  },
-  {
-    // `name/cluster`. Without the slash the name may be cut off, so the line counts as unread.
-    pattern: /^JetStream cluster new metadata leader: ([^/\s]+)\//,
-    read: ([, leader = ""]) => [
-      ...one({ type: "members", names: [leader], also: [peer(natsPeerId(leader))] }),
-      ...one({ type: "follows", leader }),
-    ],
-  },
-  {
-    pattern: /^Listening for route connections on (?!0\.0\.0\.0|\[::\]|:)(\S+)/,
-    read: ([, name = ""]) => one({ type: "named", name }),
-  },
-  {
-    pattern: new RegExp(`${ROUTE}Route connection created`),
-    read: ([, other = ""]) => one({ type: "reconnected", other, isAddress: true }),
-  },
-  {
-    pattern: CLOSED_ROUTE,
-    read: ([, address = "", how, name]) => {
-      const loss = how === "Client Closed" ? "closed" : "silent";
-      return one({ ...LOST, other: name ?? address, isRoute: true, loss });
-    },
-  },
-  {
-    pattern: /^Error trying to connect to route.*: dial tcp (\S+:\d+): (.*)/,
-    read: ([, other = "", error = ""]) => one({ ...LOST, other, ...lossIn(error) }),
-  },
-  { pattern: /^JetStream cluster no metadata leader/, read: () => one({ type: "follows" }) },
-  {
-    pattern: /^JetStream cluster new remote metadata leader/,
-    read: () => one({ type: "role", role: "follower" }),
-  },
-  {
-    // A telling line counts only in a group that the history knows.
-    pattern: /JetStream has not established contact with a meta|^Waiting for routing to be/,
-    read: () => one({ type: "mentions" }),
-  },
-  {
-    pattern: /^RAFT \[\S+ - _meta_\] (?:(Leader falling behind)|Detected another leader)/,
-    read: ([, isBehind]) => [
-      ...(isBehind ? one({ type: "trouble", trouble: "resigned", why: "it fell behind" }) : []),
-      ...one({ type: "role", role: "follower" }),
-    ],
-  },
+  metaLine(/^Self is new JetStream cluster metadata leader/, () => became("leader")),
+  // `name/cluster`. Without the slash the name may be cut off, so the line counts as unread.
+  metaLine(/^JetStream cluster new metadata leader: ([^/\s]+)\//, ([, leader = ""]) => [
+    { type: "members", names: [leader], also: [peer(natsPeerId(leader))] },
+    { type: "follows", leader },
+  ]),
+  metaLine(/^Listening for route connections on (?!0\.0\.0\.0|\[::\]|:)(\S+)/, ([, name = ""]) => ({
+    type: "named",
+    name,
+  })),
+  metaLine(`${ROUTE}Route connection created`, ([, other = ""]) => ({
+    type: "reconnected",
+    other,
+    isAddress: true,
+  })),
+  metaLine(CLOSED_ROUTE, ([, address = "", how, name]) => {
+    const loss = how === "Client Closed" ? "closed" : "silent";
+    return { ...LOST, other: name ?? address, isRoute: true, loss };
+  }),
+  metaLine(
+    /^Error trying to connect to route.*: dial tcp (\S+:\d+): (.*)/,
+    ([, other = "", error = ""]) => ({ ...LOST, other, loss: lossIn(error) }),
+  ),
+  metaLine(/^JetStream cluster no metadata leader/, () => ({ type: "follows" })),
+  metaLine(/^JetStream cluster new remote metadata leader/, () => became("follower")),
+  // A telling line counts only in a group that the history knows.
+  metaLine(/JetStream has not established contact with a meta|^Waiting for routing to be/, () => ({
+    type: "mentions",
+  })),
+  metaLine(
+    /^RAFT \[\S+ - _meta_\] (?:(Leader falling behind)|Detected another leader)/,
+    ([, isBehind]) =>
+      isBehind
+        ? [{ type: "trouble", trouble: "resigned", why: "it fell behind" }, became("follower")]
+        : became("follower"),
+  ),
   {
     pattern: /^Transfer of (?:stream|consumer) leader for '([^']+)' to '([^']+)'/,
-    read: ([, group, to = ""]) => one({ type: "transfer", to }, group),
+    read: ([, group, to = ""]) => owned({ type: "transfer", to }, undefined, group),
   },
-  debug("Switching to (follower|candidate|leader)", ([role]) => ({
-    type: "role",
-    role: role as LogRole,
-  })),
-  debug(String.raw`Sending out voteRequest \{term:(\d+)`, ([term]) => ({
-    type: "role",
-    role: "candidate",
-    term: Number(term),
-  })),
+  debug("Switching to (follower|candidate|leader)", ([role]) => became(role as LogRole)),
+  debug(String.raw`Sending out voteRequest \{term:(\d+)`, ([term]) => became("candidate", term)),
   debug(String.raw`Received a voteRequest &\{term:(\d+) .*candidate:(\w+)`, ([term, id]) => ({
     type: "was-requested",
     other: peer(id),
@@ -137,25 +119,21 @@ const LINES: readonly LinePattern[] = [
   {
     // The leader itself logs this.
     pattern: /^JetStream cluster new (?:stream|consumer) leader for '([^']+)'/,
-    read: ([, group]) => one({ type: "role", role: "leader" }, group),
+    read: ([, group]) => owned(became("leader"), undefined, group),
   },
   {
     pattern: /^JetStream cluster (?:stream|consumer) '([^']+)' has NO quorum, stalled/,
-    read: ([, group]) => one({ type: "trouble", trouble: "lost-majority" }, group),
+    read: ([, group]) => owned(LOST_MAJORITY, undefined, group),
   },
-  {
-    pattern:
-      /^(?:Initiating Shutdown|Entering lame duck mode|Trapped "(?:interrupt|terminated)" signal)/,
-    read: () => one({ type: "trouble", trouble: "shutdown" }),
-  },
-  {
-    // The server goes on, but all its Raft groups stop.
-    pattern: /^JetStream out of .*DISABLED|^Initiating JetStream Shutdown/,
-    read: () => one({ type: "trouble", trouble: "shutdown" }),
-  },
-  { pattern: /^Starting JetStream$/, read: () => one({ type: "raft-started" }) },
-  { pattern: /^Restarting JetStream$/, read: () => one({ type: "started" }) },
-  { pattern: new RegExp(String.raw`^RAFT \[.*?\] (?:${ROUTINE})`), read: () => [] },
+  metaLine(
+    /^(?:Initiating Shutdown|Entering lame duck mode|Trapped "(?:interrupt|terminated)" signal)/,
+    () => SHUTDOWN,
+  ),
+  // The server goes on, but all its Raft groups stop.
+  metaLine(/^JetStream out of .*DISABLED|^Initiating JetStream Shutdown/, () => SHUTDOWN),
+  metaLine(/^Starting JetStream$/, () => ({ type: "raft-started" })),
+  metaLine(/^Restarting JetStream$/, () => STARTED),
+  metaLine(String.raw`^RAFT \[.*?\] (?:${ROUTINE})`, () => []),
 ];
 
 export const NATS: LogSystem = {

@@ -1,5 +1,5 @@
 /** The lines in which ovsdb-server tells of a problem. */
-import { type TellingLine, failedConnection } from "../signs/sign.ts";
+import { type TellingLine, failedConnection, tellsOf } from "../signs/sign.ts";
 
 const ANY_ADDRESS = String.raw`((?:tcp|ssl):\S+)`;
 /** Of a peer. Only clients, such as ovn-northd, connect to the ports 6640 to 6642. */
@@ -12,123 +12,108 @@ export function wasBusy([, forMs, userMs, systemMs]: readonly string[]): boolean
 }
 
 export const OVSDB_SIGNS: readonly TellingLine[] = [
-  {
-    sample: ["removed", "nb.db: record 7 shows that the server left the cluster"],
+  tellsOf("removed", {
+    sample: "nb.db: record 7 shows that the server left the cluster",
     words: ["left the cluster", "not belong to cluster"],
     pattern: /record \d+ .*server (?:has )?left the cluster|server does not belong to cluster/,
-    read: () => ({ kind: "removed", isLasting: true }),
-  },
-  {
-    sample: ["overloaded", "Unreasonably long 4200ms poll interval (4100ms user, 20ms system)"],
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("overloaded", {
+    sample: "Unreasonably long 4200ms poll interval (4100ms user, 20ms system)",
     words: ["poll interval ("],
     pattern: POLL,
-    read: (found) => (wasBusy(found) ? { kind: "overloaded", forMs: Number(found[1]) } : []),
-  },
-  {
-    sample: ["not-joined", "adding c3c3 (c3c3 at tcp:c:6644) to cluster ef37 failed (timeout)"],
+    read: (found) => (wasBusy(found) ? { forMs: Number(found[1]) } : []),
+  }),
+  tellsOf("not-joined", {
+    sample: "adding c3c3 (c3c3 at tcp:c:6644) to cluster ef37 failed (timeout)",
     words: [") to cluster "],
     // A request that is repeated, or sent to a follower, fails too.
     pattern: /^adding (\w+) \(.*\) to cluster \w+ (?:succeeded|failed \((timeout|lost l.*)\))/,
     read: ([, peer, why]) => ({
-      kind: "not-joined",
       peer,
       ...(why === undefined ? { isOver: true } : { detail: `adding it failed (${why})` }),
     }),
-  },
-  {
+  }),
+  tellsOf("not-joined", {
     // A client logs this.
-    sample: ["not-joined", "tcp:c:6641: clustered database server is disconnected from cluster"],
+    sample: "tcp:c:6641: clustered database server is disconnected from cluster",
     words: ["disconnected from cluster"],
     pattern: new RegExp(
       `^${ANY_ADDRESS}: clustered database (server is disconnected from cluster)`,
     ),
-    read: ([, peer, detail]) => ({ kind: "not-joined", peer, detail, needsNoLeader: true }),
-  },
-  {
-    sample: ["certificate", "SSL_connect: error:0A000086:SSL routines::certificate verify failed"],
+    read: ([, peer, detail]) => ({ peer, detail, needsNoLeader: true }),
+  }),
+  tellsOf("certificate", {
+    sample: "SSL_connect: error:0A000086:SSL routines::certificate verify failed",
     words: ["SSL_connect: ", "SSL_accept: "],
     pattern:
       /^SSL_(connect|accept): .*?(?:(alert) .*(?:certificate|unknown ca)|certificate verify)/,
     // An alert is the other side's answer. What connects to it may be a client.
     read: ([whole = "", side, alert]) => ({
-      kind: "certificate",
       detail: failedConnection("", `x509: ${whole}`).detail,
       ...(alert === undefined && { peer: "" }),
       ...(side === "accept" && { basis: "inferred", needsNoLeader: true }),
     }),
-  },
-  {
-    sample: [
-      "wrong-address",
-      "ptcp:6644:10.0.0.9: listen failed (Cannot assign requested address)",
-    ],
+  }),
+  tellsOf("wrong-address", {
+    sample: "ptcp:6644:10.0.0.9: listen failed (Cannot assign requested address)",
     words: ["listen failed (C"],
     pattern: /: listen failed \(Cannot assign/,
-    read: () => ({ kind: "wrong-address", detail: "foreign", basis: "inferred" }),
-  },
-  {
-    sample: [
-      "wrong-address",
-      "tcp:c:6644: ignoring message with unexpected server ID d4d4 (expected c3c3)",
-    ],
+    read: () => ({ detail: "foreign", basis: "inferred" }),
+  }),
+  tellsOf("wrong-address", {
+    sample: "tcp:c:6644: ignoring message with unexpected server ID d4d4 (expected c3c3)",
     words: ["unexpected server ID"],
     pattern: /with unexpected server ID \w+ \(expected (\w+)/,
-    read: ([, peer]) => ({ kind: "wrong-address", detail: "answers", peer }),
-  },
-  {
-    sample: [
-      "corrupt",
+    read: ([, peer]) => ({ detail: "answers", peer }),
+  }),
+  tellsOf("corrupt", {
+    sample:
       "ovsdb-server: ovsdb error: error reading record 7 from OVN_Northbound log: record 7 " +
-        "advances commit index to 9 but last log index is 8",
-    ],
+      "advances commit index to 9 but last log index is 8",
     words: ["record # from", "record # att", "SHA-1 hash", "parse error at"],
     pattern: /record \d+ (?:from \S+ log|attempts to truncate)|have SHA-1 hash|db: parse error at/,
-    read: () => ({ kind: "corrupt", isLasting: true }),
-  },
-  {
-    sample: [
-      "other-cluster",
-      "Parsing raft hello_request RPC failed: wrong cluster 7c1d (expected ef37)",
-    ],
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("other-cluster", {
+    sample: "Parsing raft hello_request RPC failed: wrong cluster 7c1d (expected ef37)",
     words: ["wrong cluster"],
     pattern: /RPC failed: wrong cluster \w+ \(expected/,
-    read: () => ({ kind: "other-cluster", peer: "" }),
-  },
-  {
-    sample: ["crash", "OVN_Southbound: entering failure mode due to I/O error (write failed)"],
+    read: () => ({ peer: "" }),
+  }),
+  tellsOf("crash", {
+    sample: "OVN_Southbound: entering failure mode due to I/O error (write failed)",
     words: ["failure mode"],
     pattern: /entering failure mode due to I\/O error(?!.*o space left).*/,
-    read: ([detail]) => ({ kind: "crash", detail, isLasting: true }),
-  },
-  {
-    sample: ["unreachable", "tcp:10.0.0.3:6644: connection attempt failed (Connection refused)"],
+    read: ([detail]) => ({ detail, isLasting: true }),
+  }),
+  tellsOf("unreachable", {
+    sample: "tcp:10.0.0.3:6644: connection attempt failed (Connection refused)",
     words: ["connection attempt"],
     pattern: new RegExp(`^${ADDRESS}: connection attempt`),
     read: ([whole = "", peer]) => ({ ...failedConnection(peer, whole), address: peer?.slice(4) }),
-  },
-  {
-    sample: [
-      "wrong-address",
+  }),
+  tellsOf("wrong-address", {
+    sample:
       "Parsing raft vote_request RPC failed: misrouted message (addressed to c3c3 but we're d4d4)",
-    ],
     words: ["misrouted"],
     pattern: /misrouted message \(addressed to (\w+) but we're (\w+)\)/,
     read: ([whole = "", peer, writer]) => {
       // OVSDB calls a server by the first four digits of its id.
       const sender = /"from":"([0-9a-f]{4})/.exec(whole)?.[1];
-      return { kind: "wrong-address", detail: "taken", peer, writer, sender };
+      return { detail: "taken", peer, writer, sender };
     },
-  },
-  {
-    sample: ["behind", "rejecting append_request because previous entry 5,99 not in local log"],
+  }),
+  tellsOf("behind", {
+    sample: "rejecting append_request because previous entry 5,99 not in local log",
     words: ["not in local log"],
     pattern: /^rejecting append_request because previous entry \S+ not in local log/,
-    read: () => ({ kind: "behind", fades: true, basis: "symptom" }),
-  },
-  {
-    sample: ["corrupt", "ovsdb-server: ovsdb error: /etc/ovn/nb.db: cannot identify file type"],
+    read: () => ({ fades: true, basis: "symptom" }),
+  }),
+  tellsOf("corrupt", {
+    sample: "ovsdb-server: ovsdb error: /etc/ovn/nb.db: cannot identify file type",
     words: ["identify file type", "not valid JSON", "unexpected file f"],
     pattern: /ovsdb.*(?:cannot identify file type|offset \d+ are not valid JSON|ted file format)/,
-    read: () => ({ kind: "corrupt", isLasting: true, needsNoLeader: true }),
-  },
+    read: () => ({ isLasting: true, needsNoLeader: true }),
+  }),
 ];

@@ -1,12 +1,6 @@
 /** The lines of pfsd's own Raft (master of 2017). Only a leader logs its term, and who leads. */
 import type { LinePattern, LogFact, LogSystem } from "../log-fact.ts";
-
-function line(
-  pattern: RegExp,
-  factsOf: (words: readonly string[]) => readonly LogFact[] = () => [],
-): LinePattern {
-  return { pattern, read: ([, ...words]) => factsOf(words).map((fact) => ({ fact })) };
-}
+import { SHUTDOWN, STARTED, became, line } from "./facts.ts";
 
 const NODE = /nodes:<ip:"([^"]*)" port:"(\d+)"[^>]*? node_id:"([^"]+)"/g;
 
@@ -17,28 +11,27 @@ function membersIn(text: string): readonly LogFact[] {
 }
 
 const LINES: readonly LinePattern[] = [
-  line(/^main: Peer address: (\S+)/, ([name = ""]) => [
-    { type: "started" },
+  line(/^main: Peer address: (\S+)/, ([, name = ""]) => [
+    STARTED,
     { type: "named", name, isSole: true },
   ]),
   line(/^RaftNetworkServer started/, () => [{ type: "raft-started" }]),
   // With `type:FutureConfiguration` in front it is only the first half of a change.
-  line(/^New configuration applied: (nodes:.*)/, ([nodes = ""]) => membersIn(nodes)),
-  line(/^Starting new election$/, () => [{ type: "role", role: "candidate" }]),
-  line(/^Started leading for term +(\d+)/, ([term]) => [
-    { type: "role", role: "leader", term: Number(term) },
-  ]),
-  line(/^(?:Stopped leading$|Stopping election, higher term|Node not included in current)/, () => [
-    { type: "role", role: "follower" },
-  ]),
-  line(/^(?:main: SIG(?:TERM|HUP) received\.|Exiting (?:election timeout|heartbeat) loop$)/, () => [
-    { type: "trouble", trouble: "shutdown" },
-  ]),
+  line(/^New configuration applied: (nodes:.*)/, ([, nodes = ""]) => membersIn(nodes)),
+  line(/^Starting new election$/, () => became("candidate")),
+  line(/^Started leading for term +(\d+)/, ([, term]) => became("leader", term)),
+  line(/^(?:Stopped leading$|Stopping election, higher term|Node not included in current)/, () =>
+    became("follower"),
+  ),
+  line(
+    /^(?:main: SIG(?:TERM|HUP) received\.|Exiting (?:election timeout|heartbeat) loop$)/,
+    () => SHUTDOWN,
+  ),
   // "Got response from" is no sign of life: it is also written when the call has failed.
-  line(/^pnetserver: Got Ping from Node:.*globals\.Node=([^)\s]+)/, ([other = ""]) => [
+  line(/^pnetserver: Got Ping from Node:.*globals\.Node=([^)\s]+)/, ([, other = ""]) => [
     { type: "pinged", other, isAddress: true },
   ]),
-  line(/^pnetclient: Can't ping (\S+)/, ([other = ""]) => [
+  line(/^pnetclient: Can't ping (\S+)/, ([, other = ""]) => [
     { type: "trouble", trouble: "lost-connection", other, isAddress: true },
   ]),
   line(/^(?:Node elected leader with|Sending RequestVote RPCs|Vote granted\. Current votes)/),

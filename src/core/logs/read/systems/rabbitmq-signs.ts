@@ -1,5 +1,5 @@
 /** The lines in which RabbitMQ tells of a problem. */
-import type { Sign, TellingLine } from "../signs/sign.ts";
+import { type Sign, type TellingLine, tellsOf } from "../signs/sign.ts";
 
 /** Erlang's process, and before it a level that 3.9 cuts to four letters. */
 export const PROCESS = String.raw`^(?:\[\w{4}\] )?(?:<[\d.]+> )?`;
@@ -15,13 +15,10 @@ export function groupName(queue?: string, vhost?: string, other = ""): string {
   return queue === undefined ? other : `${queue} in ${vhost}`;
 }
 
-function inGroup(
-  rest: string,
-  signOf: (word: string | undefined) => Sign,
-): Pick<TellingLine, "pattern" | "read"> {
+function inGroup(rest: string, signOf: (word?: string) => Partial<Sign> = () => ({})) {
   return {
     pattern: new RegExp(GROUP + rest),
-    read: ([, queue, vhost, other, word]) => ({
+    read: ([, queue, vhost, other, word]: readonly string[]) => ({
       ...signOf(word),
       group: groupName(queue, vhost, other),
     }),
@@ -29,168 +26,142 @@ function inGroup(
 }
 
 export const RABBITMQ_SIGNS: readonly TellingLine[] = [
-  {
-    sample: ["unreachable", "[info] <0.9.0> node 'rabbit@b' down: net_tick_timeout"],
+  tellsOf("unreachable", {
+    sample: "[info] <0.9.0> node 'rabbit@b' down: net_tick_timeout",
     words: ["down: net_tick", "down: conn", "down: disc"],
     pattern: new RegExp(String.raw`${PROCESS}node ${NODE} down: (\w+)`),
     read: ([, peer, how]) => ({
-      kind: "unreachable",
       peer,
       address: peer?.split("@")[1],
       fault: how === "net_tick_timeout" ? "timed out" : "closed",
     }),
-  },
-  {
-    sample: ["corrupt", "[error] <0.9.0> exception exit: wal_checksum_validation_failure"],
+  }),
+  tellsOf("corrupt", {
+    sample: "[error] <0.9.0> exception exit: wal_checksum_validation_failure",
     words: ["wal_checksum_v", "crc_check_f", "CRC check d", "unknown_wal_f", "not_a_dets_f"],
     pattern:
       /wal_checksum_valid|segment_crc_check_f|Unable to recover WAL|unknown_wal_f|not_a_dets/,
-    read: () => ({ kind: "corrupt", isLasting: true }),
-  },
-  {
-    sample: ["disk-full", "[error] <0.9.0> exception exit: {badmatch,{error,enospc}}"],
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("disk-full", {
+    sample: "[error] <0.9.0> exception exit: {badmatch,{error,enospc}}",
     words: ["enospc"],
     pattern: /\benospc\b/,
-    read: () => ({ kind: "disk-full" }),
-  },
-  {
+  }),
+  tellsOf("corrupt", {
     // Ra's start fails while it reads its write-ahead log. An error of the system has its name.
-    sample: ["corrupt", "[error] <0.9.0> {{case_clause,{ok,<<0>>}},[{ra_log_wal,open_existing,1"],
+    sample: "[error] <0.9.0> {{case_clause,{ok,<<0>>}},[{ra_log_wal,open_existing,1",
     words: ["ra_log_wal,open_ex"],
     pattern: /(?:case_clause|badmatch),(?!\{error,e).*ra_log_wal,open_existing/,
-    read: () => ({ kind: "corrupt", basis: "inferred", isLasting: true }),
-  },
-  {
-    sample: ["quota", "[warning] <0.9.0> disk resource limit alarm set on node 'rabbit@b'."],
+    read: () => ({ basis: "inferred", isLasting: true }),
+  }),
+  tellsOf("quota", {
+    sample: "[warning] <0.9.0> disk resource limit alarm set on node 'rabbit@b'.",
     words: ["limit alarm"],
     pattern: new RegExp(`(disk|memory) resource limit alarm (set|cleared) .*node ${NODE}`),
     read: ([, what, change, peer]) => ({
-      kind: "quota",
       peer,
       detail: what,
       ...(change === "cleared" && { isOver: true }),
     }),
-  },
-  {
+  }),
+  tellsOf("quota", {
     // A node doesn't log that its alarms end with its process.
-    sample: ["quota", "[info] <0.9.0>  Starting RabbitMQ 4.2.5 on Erlang 27.3.4"],
+    sample: "[info] <0.9.0>  Starting RabbitMQ 4.2.5 on Erlang 27.3.4",
     words: ["Starting RabbitMQ"],
     pattern: /Starting RabbitMQ \d/,
-    read: () => ({ kind: "quota", isOver: true, basis: "supporting" }),
-  },
-  {
+    read: () => ({ isOver: true, basis: "supporting" }),
+  }),
+  tellsOf("behind", {
     // Once is routine. A follower that is stuck asks again every 30 s.
-    sample: ["behind", "[info] <0.9.0> queue 'q' in vhost '/': follower did not have entry at 7"],
+    sample: "[info] <0.9.0> queue 'q' in vhost '/': follower did not have entry at 7",
     words: ["term mismatch", "not have entry"],
     ...inGroup(
       "(?:term mismatch - follower|follower did not have entry)(?:.* leader \\{[^,]*,'?([^'}]+))?",
-      (leader) => ({
-        kind: "behind",
-        leader,
-        detail: "resend",
-        basis: "inferred",
-        fades: true,
-      }),
+      (leader) => ({ leader, detail: "resend", basis: "inferred", fades: true }),
     ),
-  },
-  {
-    sample: [
-      "not-a-member",
-      "[warning] <0.9.0> q: leader saw pre_vote_rpc for unknown peer {q,'rabbit@d'}",
-    ],
+  }),
+  tellsOf("not-a-member", {
+    sample: "[warning] <0.9.0> q: leader saw pre_vote_rpc for unknown peer {q,'rabbit@d'}",
     words: ["for unknown peer"],
     ...inGroup(`leader saw \\w+ for unknown peer ${MEMBER}`, (peer) => ({
-      kind: "not-a-member",
       peer,
       basis: "inferred",
       fades: true,
     })),
-  },
-  {
-    sample: [
-      "not-a-member",
+  }),
+  tellsOf("not-a-member", {
+    sample:
       "[error] <0.9.0> Node 'rabbit@a' thinks it's clustered with node 'rabbit@b', but " +
-        "'rabbit@b' disagrees",
-    ],
+      "'rabbit@b' disagrees",
     words: ["s clustered with"],
     pattern: new RegExp(String.raw`thinks it\\?'s clustered with node ${NODE}`),
-    read: ([, peer]) => ({ kind: "not-a-member", peer, isOwn: true, isLasting: true }),
-  },
-  {
-    sample: [
-      "not-joined",
+    read: ([, peer]) => ({ peer, isOwn: true, isLasting: true }),
+  }),
+  tellsOf("not-joined", {
+    sample:
       "[error] <0.9.0> ** Connection attempt from node 'rabbit@d' rejected. Invalid challenge " +
-        "reply. **",
-    ],
+      "reply. **",
     words: ["Invalid challenge"],
     // Command-line tools connect as nodes too.
     pattern: new RegExp(`from node (?!'?rabbitmqcli)${NODE} rejected. Invalid challenge`),
-    read: ([, peer]) => ({ kind: "not-joined", peer, detail: "cookie", basis: "inferred" }),
-  },
-  {
+    read: ([, peer]) => ({ peer, detail: "cookie", basis: "inferred" }),
+  }),
+  tellsOf("lost-data", {
     // So does a node that was down when the queue was declared.
-    sample: [
-      "lost-data",
+    sample:
       "[warning] <0.9.0> Quorum queue recovery: configured member of queue 'q' in vhost '/' " +
-        "was not found on this node. Starting member as a new one.",
-    ],
+      "was not found on this node. Starting member as a new one.",
     words: ["member as a new one"],
     pattern: /Starting member as a new one/,
-    read: () => ({ kind: "lost-data", basis: "inferred", needsNoLeader: true }),
-  },
-  {
-    sample: ["forced-cluster", "[warning] <0.9.0> q: Forcing cluster change. New cluster #{}"],
+    read: () => ({ basis: "inferred", needsNoLeader: true }),
+  }),
+  tellsOf("forced-cluster", {
+    sample: "[warning] <0.9.0> q: Forcing cluster change. New cluster #{}",
     words: ["Forcing cluster"],
-    ...inGroup("Forcing cluster change", () => ({ kind: "forced-cluster" })),
-  },
-  {
-    sample: ["no-majority", "[error] <0.9.0>     exit:timeout_waiting_for_leader"],
+    ...inGroup("Forcing cluster change"),
+  }),
+  tellsOf("no-majority", {
+    sample: "[error] <0.9.0>     exit:timeout_waiting_for_leader",
     words: ["timeout_waiting_for_l", "timeout_waiting_for_k"],
     pattern: /timeout_waiting_for_(?:leader|khepri)/,
-    read: () => ({ kind: "no-majority", basis: "inferred" }),
-  },
-  {
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("crash", {
     // Only one queue's member, which is then restarted.
-    sample: ["crash", "[error] <0.9.0> ** State machine '%2F_q' terminating"],
+    sample: "[error] <0.9.0> ** State machine '%2F_q' terminating",
     words: ["State machine '%2F"],
     pattern: /State machine '%2F\S+ terminating/,
     read: ([whole = ""]) => ({
-      kind: "crash",
       detail: whole.slice(whole.indexOf("State")),
       isLasting: true,
       needsNoLeader: true,
     }),
-  },
-  {
+  }),
+  tellsOf("crash", {
     // The line that says why, some lines after `BOOT FAILED`.
-    sample: [
-      "crash",
-      "[error] <0.9.0> Error during startup: {error,failed_to_prepare_configuration}",
-    ],
+    sample: "[error] <0.9.0> Error during startup: {error,failed_to_prepare_configuration}",
     words: ["#> exit:", "#> error:", "#> throw:", "Error during startup"],
     pattern: /^(?:\[\w{4}\] )?<[\d.]+> ((?:Error during startup: |exit:|error:|throw:)\S.*)/,
-    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true }),
-  },
-  {
-    sample: ["unreachable", "[error] <0.9.0> ** Node 'rabbit@b' not responding **"],
+    read: ([, detail]) => ({ detail, isFatal: true }),
+  }),
+  tellsOf("unreachable", {
+    sample: "[error] <0.9.0> ** Node 'rabbit@b' not responding **",
     words: ["not responding *"],
     pattern: new RegExp(String.raw`\*\* Node ${NODE} not responding`),
     read: ([, peer]) => ({
-      kind: "unreachable",
       peer,
       address: peer?.split("@")[1],
       fault: "timed out",
       basis: "hinted",
     }),
-  },
-  {
-    sample: [
-      "not-joined",
+  }),
+  tellsOf("not-joined", {
+    sample:
       "[error] <0.9.0> Peer discovery: could not discover and join another node; proceeding as " +
-        "a standalone node",
-    ],
+      "a standalone node",
     words: ["discovery: could", "while waiting for Mn"],
     pattern: /(Peer discovery: could not (?:discover|auto-cl).*|Error while waiting for Mnesia.*)/,
-    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
-  },
+    read: ([, detail]) => ({ detail, basis: "hinted" }),
+  }),
 ];

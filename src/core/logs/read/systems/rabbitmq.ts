@@ -1,5 +1,6 @@
 /** The lines of RabbitMQ's Raft (Ra): a group for each quorum queue, and one for its metadata. */
-import type { LinePattern, LogFact, LogRole, LogSystem, OwnedFact } from "../log-fact.ts";
+import type { LinePattern, LogFact, LogRole, LogSystem } from "../log-fact.ts";
+import { type Facts, SHUTDOWN, became, follows, line, lostLink, owned } from "./facts.ts";
 import { GROUP, MEMBER, NODE, PROCESS, RABBITMQ_SIGNS, groupName } from "./rabbitmq-signs.ts";
 
 const ROLES: Readonly<Record<string, LogRole>> = {
@@ -9,23 +10,17 @@ const ROLES: Readonly<Record<string, LogRole>> = {
   leader: "leader",
 };
 
-function line(
-  rest: string,
-  factsOf: (words: readonly string[]) => readonly LogFact[],
-): LinePattern {
+function groupLine(rest: string, factsOf: (words: readonly string[]) => Facts): LinePattern {
   return {
     pattern: new RegExp(GROUP + rest),
     read: ([, queue, vhost, other, ...words]) =>
-      factsOf(words).map((fact): OwnedFact => ({ fact, group: groupName(queue, vhost, other) })),
+      owned(factsOf(words), undefined, groupName(queue, vhost, other)),
   };
 }
 
 /** Lines of the node, which concern all its queues. */
 function nodeLine(rest: string, read: (words: readonly string[]) => LogFact): LinePattern {
-  return {
-    pattern: new RegExp(String.raw`${PROCESS}\s*${rest}`),
-    read: ([, ...words]) => [{ fact: read(words) }],
-  };
+  return line(String.raw`${PROCESS}\s*${rest}`, ([, ...words]) => read(words));
 }
 
 /** Other programs also put a word and a colon first. */
@@ -42,46 +37,42 @@ const LINES: readonly LinePattern[] = [
   // A start may fail before it is announced.
   nodeLine("(?:Starting RabbitMQ|BOOT FAILED)", () => ({ type: "started", isLate: true })),
   nodeLine(String.raw`node {2,}: ${NODE}$`, ([name = ""]) => ({ type: "named", name })),
-  nodeLine("(?:SIGTERM received|RabbitMQ is asked to stop)", () => ({
-    type: "trouble",
-    trouble: "shutdown",
-  })),
-  nodeLine(String.raw`node ${NODE} down: (\w+)`, ([other = "", how]) => {
-    const loss = how === "net_tick_timeout" ? "silent" : "closed";
-    return { type: "trouble", trouble: "lost-connection", other, loss };
-  }),
+  nodeLine("(?:SIGTERM received|RabbitMQ is asked to stop)", () => SHUTDOWN),
+  nodeLine(String.raw`node ${NODE} down: (\w+)`, ([other = "", how]) =>
+    lostLink(other, how === "net_tick_timeout" ? "silent" : "closed"),
+  ),
   nodeLine(`(?:rabbit on )?node ${NODE} up$`, ([other = ""]) => ({ type: "reconnected", other })),
   // It waits until another one leads, or for its write-ahead log.
-  line("leader -> await_condition", () => [{ type: "transfer", isLikely: true }]),
-  line(String.raw`\w+ -> (\w+) in term: (\d+)`, ([state = "", term]) => {
+  groupLine("leader -> await_condition", () => [{ type: "transfer", isLikely: true }]),
+  groupLine(String.raw`\w+ -> (\w+) in term: (\d+)`, ([state = "", term]) => {
     const role = ROLES[state];
-    return role === undefined ? [] : [{ type: "role", role, term: Number(term) }];
+    return role === undefined ? [] : [became(role, term)];
   }),
-  line(`detected a new leader ${MEMBER} in term (\\d+)`, ([leader = "", term]) => [
-    { type: "follows", leader, term: Number(term) },
-  ]),
-  line(`granting vote for ${MEMBER} .* for term (\\d+)`, ([other = "", term]) => [
+  groupLine(`detected a new leader ${MEMBER} in term (\\d+)`, ([leader = "", term]) =>
+    follows(leader, term),
+  ),
+  groupLine(`granting vote for ${MEMBER} .* for term (\\d+)`, ([other = "", term]) => [
     { type: "was-requested", other, term: Number(term) },
     { type: "voted", other, term: Number(term), granted: true },
   ]),
-  line(`declining vote (?:for|to) ${MEMBER} .*?term (\\d+)`, ([other = "", term]) => [
+  groupLine(`declining vote (?:for|to) ${MEMBER} .*?term (\\d+)`, ([other = "", term]) => [
     { type: "voted", other, term: Number(term), granted: false },
   ]),
-  line(`leader saw \\w+ from ${MEMBER} for term \\d+,? abdicates`, ([other = ""]) => [
+  groupLine(`leader saw \\w+ from ${MEMBER} for term \\d+,? abdicates`, ([other = ""]) => [
     { type: "outdated", other },
   ]),
-  line("leader not in new cluster", () => [
+  groupLine("leader not in new cluster", () => [
     { type: "trouble", trouble: "resigned", why: "it was removed from the group" },
-    { type: "role", role: "follower" },
+    became("follower"),
   ]),
-  line(String.raw`(?:\w+ - )?Leader monitor down(?: with (\w+))?`, ([how]) => [
+  groupLine(String.raw`(?:\w+ - )?Leader monitor down(?: with (\w+))?`, ([how]) => [
     { type: "follows", isDisconnected: true, ...(how === "shutdown" && { isShutDown: true }) },
   ]),
   // A telling line counts only in a group that the history knows.
-  line("(?:term mismatch|follower did not have|.* unknown peer|terminating with [{r])", () => [
+  groupLine("(?:term mismatch|follower did not have|.* unknown peer|terminating with [{r])", () => [
     { type: "mentions" },
   ]),
-  { pattern: new RegExp(`${OURS}(?:${ROUTINE})`), read: () => [] },
+  line(`${OURS}(?:${ROUTINE})`, () => []),
 ];
 
 export const RABBITMQ: LogSystem = {

@@ -1,5 +1,6 @@
 /** The lines in which Redpanda tells of a problem. */
-import type { TellingLine } from "../signs/sign.ts";
+import { type TellingLine, tellsOf } from "../signs/sign.ts";
+import { node } from "./facts.ts";
 
 /** The number is padded on machines with more than ten cores. */
 export const SHARD = String.raw`^\[shard +\d+[^\]]*\] `;
@@ -8,127 +9,105 @@ export const RAFT = String.raw`${SHARD}raft - \[group_id: ?\d+, \{([^}]*)\}\] \S
 /** Numbers may have braces around them: `{id: {2}, revision: {441}}`. */
 export const NODE = String.raw`\{id: \{?(\d+)\}?, revision: \{?-?\d+\}?\}`;
 
-export const node = (id: string | undefined): string => `node ${id}`;
-
 const after = (words: string): RegExp => new RegExp(`${SHARD}.*?${words}`);
 const MAIN = "[shard 0] main - application.cc:1 - ";
 const CLUSTER = "[shard 0] cluster - members_manager.cc:1 - ";
 const GROUP = "[shard 0] raft - [group_id:0, {redpanda/controller/0}] consensus.cc:1 - ";
 
 export const REDPANDA_SIGNS: readonly TellingLine[] = [
-  {
-    sample: ["lost-data", `${MAIN}Cluster UUID mismatch. Controller log value: {a}`],
+  tellsOf("lost-data", {
+    sample: `${MAIN}Cluster UUID mismatch. Controller log value: {a}`,
     words: ["UUID mismatch"],
     pattern: after("Cluster UUID mismatch"),
-    read: () => ({ kind: "lost-data", detail: "mixed", isLasting: true, basis: "inferred" }),
-  },
-  {
-    sample: ["not-a-member", `${MAIN}Configured node ID 2 doesn't match stored node ID 1`],
+    read: () => ({ detail: "mixed", isLasting: true, basis: "inferred" }),
+  }),
+  tellsOf("not-a-member", {
+    sample: `${MAIN}Configured node ID 2 doesn't match stored node ID 1`,
     words: ["stored node ID"],
     pattern: after("doesn't match stored node ID"),
-    read: () => ({ kind: "not-a-member", detail: "id", isLasting: true }),
-  },
-  {
-    sample: ["lost-data", `${GROUP}Inconsistency detected between KVStore last_applied offset(9)`],
+    read: () => ({ detail: "id", isLasting: true }),
+  }),
+  tellsOf("lost-data", {
+    sample: `${GROUP}Inconsistency detected between KVStore last_applied offset(9)`,
     words: ["between KVStore"],
     pattern: after("Inconsistency detected between KVStore"),
-    read: () => ({ kind: "lost-data", basis: "inferred" }),
-  },
-  {
-    sample: ["removed", `${CLUSTER}Preventing decommissioned node 3 with UUID a from joining`],
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("removed", {
+    sample: `${CLUSTER}Preventing decommissioned node 3 with UUID a from joining`,
     words: ["Preventing decomm"],
     pattern: after(String.raw`Preventing decommissioned node \{?(\d+)`),
-    read: ([, id]) => ({ kind: "removed", peer: node(id) }),
-  },
-  {
-    sample: [
-      "wrong-address",
-      `${GROUP}got heartbeat reply from a different node id 4 (expected 2)`,
-    ],
+    read: ([, id]) => ({ peer: node(id) }),
+  }),
+  tellsOf("wrong-address", {
+    sample: `${GROUP}got heartbeat reply from a different node id 4 (expected 2)`,
     words: ["different node id"],
     pattern: after(String.raw`reply from a different node id .*\(expected \{?(\d+)`),
-    read: ([, id]) => ({ kind: "wrong-address", detail: "answers", peer: node(id), fades: true }),
-  },
-  {
-    sample: ["not-joined", `${CLUSTER}Error joining cluster using {host: a} seed server - timeout`],
+    read: ([, id]) => ({ detail: "answers", peer: node(id), fades: true }),
+  }),
+  tellsOf("not-joined", {
+    sample: `${CLUSTER}Error joining cluster using {host: a} seed server - timeout`,
     words: ["Error joining c", "Error registering", "bootstrap info", "list mismatch, "],
     pattern: after(
       " - ((?:Error (?:joining cluster|registering (?:node )?UUID|requesting cluster boot)|" +
         "Cluster bootstrap info failed|seed server list mismatch).*)",
     ),
-    read: ([, detail]) => ({ kind: "not-joined", detail }),
-  },
-  {
+    read: ([, detail]) => ({ detail }),
+  }),
+  tellsOf("not-joined", {
     // It may pass on the request of another node.
-    sample: [
-      "not-joined",
-      `${CLUSTER}Error while dispatching join request to leader node - timeout`,
-    ],
+    sample: `${CLUSTER}Error while dispatching join request to leader node - timeout`,
     words: ["dispatching join"],
     pattern: after(" - (Error while dispatching join request to leader node.*)"),
-    read: ([, detail]) => ({ kind: "not-joined", peer: "", detail, basis: "hinted" }),
-  },
-  {
-    sample: ["not-joined", `${CLUSTER}Next cluster join attempt in 5367 milliseconds`],
+    read: ([, detail]) => ({ peer: "", detail, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    sample: `${CLUSTER}Next cluster join attempt in 5367 milliseconds`,
     words: ["cluster join attempt"],
     pattern: after(" - (Next cluster join attempt in .*)"),
-    read: ([, detail]) => ({ kind: "not-joined", detail, basis: "hinted" }),
-  },
-  {
+    read: ([, detail]) => ({ detail, basis: "hinted" }),
+  }),
+  tellsOf("quota", {
     // It logs this once an hour at most, and never that the alert is over.
-    sample: [
-      "quota",
+    sample:
       `${CLUSTER}storage space alert: free space at 0.1% on /data. Please adjust retention ` +
-        "policies as needed to allow writing again",
-    ],
+      "policies as needed to allow writing again",
     words: ["allow writing again"],
     pattern: after("storage space alert.* allow writing again"),
-    read: () => ({ kind: "quota", detail: "disk", basis: "inferred" }),
-  },
-  {
-    sample: ["quota", `${MAIN}Redpanda v24.3.2 - 4c0a1f`],
+    read: () => ({ detail: "disk", basis: "inferred" }),
+  }),
+  tellsOf("quota", {
+    sample: `${MAIN}Redpanda v24.3.2 - 4c0a1f`,
     words: ["Redpanda v#"],
     pattern: after(String.raw` - Redpanda v\d`),
-    read: () => ({ kind: "quota", isOver: true, basis: "supporting" }),
-  },
-  {
-    sample: ["behind", `${GROUP}Node {id: 2, revision: 0} recovery failed - timeout`],
+    read: () => ({ isOver: true, basis: "supporting" }),
+  }),
+  tellsOf("behind", {
+    sample: `${GROUP}Node {id: 2, revision: 0} recovery failed - timeout`,
     words: ["recovery failed"],
     pattern: new RegExp(`${RAFT}Node ${NODE} recovery failed`),
-    read: ([, group, id]) => ({
-      kind: "behind",
-      group,
-      peer: node(id),
-      basis: "inferred",
-      fades: true,
-    }),
-  },
-  {
-    sample: ["no-majority", `${CLUSTER}unable to refresh health metadata, no leader controller`],
+    read: ([, group, id]) => ({ group, peer: node(id), basis: "inferred", fades: true }),
+  }),
+  tellsOf("no-majority", {
+    sample: `${CLUSTER}unable to refresh health metadata, no leader controller`,
     words: ["no leader controller"],
     pattern: after("no leader controller"),
-    read: () => ({ kind: "no-majority", basis: "inferred", needsNoLeader: true }),
-  },
-  {
+    read: () => ({ basis: "inferred", needsNoLeader: true }),
+  }),
+  tellsOf("crash", {
     // What follows the first sentence may advise deleting a file.
-    sample: ["crash", `${MAIN}Crash loop detected. Too many consecutive crashes 6`],
+    sample: `${MAIN}Crash loop detected. Too many consecutive crashes 6`,
     words: ["Crash loop det", "Assert failure", "during startup:", "Failed to allocate #"],
     pattern: after(
       "(Crash loop detected|(?:Assert failure|Failure during startup):(?!.*o space left).*|" +
         String.raw`Failed to allocate \d+ bytes)`,
     ),
-    read: ([, detail]) => ({ kind: "crash", detail, isFatal: true }),
-  },
-  {
-    sample: ["no-majority", `${GROUP}Vote failed`],
+    read: ([, detail]) => ({ detail, isFatal: true }),
+  }),
+  tellsOf("no-majority", {
+    sample: `${GROUP}Vote failed`,
     words: ["ote failed"],
     pattern: new RegExp(`${RAFT}(?:\\[pre-vote: \\w+\\] )?[Vv]ote failed`),
-    read: ([, group]) => ({
-      kind: "no-majority",
-      group,
-      detail: "timeouts",
-      namesGroup: true,
-      basis: "symptom",
-    }),
-  },
+    read: ([, group]) => ({ group, detail: "timeouts", namesGroup: true, basis: "symptom" }),
+  }),
 ];

@@ -1,13 +1,13 @@
 /** The lines in which TiKV tells of a problem. */
-import { type TellingLine, failedConnection } from "../signs/sign.ts";
+import { type TellingLine, failedConnection, tellsOf } from "../signs/sign.ts";
 
 const sample = (message: string, fields = ""): string =>
   `[2026/03/10 00:00:00.000 +00:00] [WARN] [a.rs:1] ["${message}"]${fields}`;
 
 export const TIKV_SIGNS: readonly TellingLine[] = [
-  {
+  tellsOf("unreachable", {
     // It logs the same whether the connection is refused or gets no answer.
-    sample: ["unreachable", sample("wait connect timeout", " [addr=b:20160] [store_id=2]")],
+    sample: sample("wait connect timeout", " [addr=b:20160] [store_id=2]"),
     words: ["wait connect t", "connection aborted"],
     pattern: /^(?:connection aborted|wait connect timeout)$/,
     read: (_, valueOf) => {
@@ -15,111 +15,92 @@ export const TIKV_SIGNS: readonly TellingLine[] = [
       if (valueOf("store_id") === undefined) return [];
       return { ...failedConnection(address, valueOf("receiver_err") ?? ""), address };
     },
-  },
-  {
-    sample: ["other-cluster", sample("cluster ID mismatch, local 7 != remote 8, you are trying")],
+  }),
+  tellsOf("other-cluster", {
+    sample: sample("cluster ID mismatch, local 7 != remote 8, you are trying"),
     words: ["!= remote #"],
     pattern: /cluster ID mismatch, local \d+ != remote/,
-    read: () => ({ kind: "other-cluster", isLasting: true }),
-  },
-  {
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("lost-data", {
     // A store without data takes a new id, and PD still has the old one at its address.
-    sample: ["lost-data", sample("failed to start node: duplicated store address: id:9")],
+    sample: sample("failed to start node: duplicated store address: id:9"),
     words: ["duplicated store a"],
     pattern: /duplicated store address/,
-    read: () => ({ kind: "lost-data", basis: "inferred", isLasting: true }),
-  },
-  {
-    sample: ["lost-data", sample("to_commit 9 is out of range [last_index 5]")],
+    read: () => ({ basis: "inferred", isLasting: true }),
+  }),
+  tellsOf("lost-data", {
+    sample: sample("to_commit 9 is out of range [last_index 5]"),
     words: ["to_commit #"],
     pattern: /to_commit \d+ is out of range/,
-    read: () => ({ kind: "lost-data", isLasting: true }),
-  },
-  {
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("corrupt", {
     // The end of its log is gone, as after a power failure.
-    sample: ["corrupt", sample("unexpected raft log index: last_index 7 < applied_index 9")],
+    sample: sample("unexpected raft log index: last_index 7 < applied_index 9"),
     words: ["< applied_index", "may lose data", "> last index, "],
     pattern: /< applied_index \d|exist, may lose data|index\) > last index/,
-    read: () => ({ kind: "corrupt", isLasting: true }),
-  },
-  {
-    sample: ["removed", sample("failed to start node: StoreTombstone(store is tombstone)")],
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("removed", {
+    sample: sample("failed to start node: StoreTombstone(store is tombstone)"),
     words: ["StoreTombstone"],
     pattern: /^failed to start .*StoreTombstone/,
-    read: () => ({ kind: "removed", isLasting: true }),
-  },
-  {
-    sample: ["corrupt", sample("failed to create kv engine: Corruption: block checksum mismatch")],
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("corrupt", {
+    sample: sample("failed to create kv engine: Corruption: block checksum mismatch"),
     words: ["Corruption: ", "panic_mark_file", "not correct, want"],
     pattern:
       /(?:engine|rocksdb).*Corruption: |^panic_mark_file \S+ exists|(hash at \d+ not correct)/i,
-    read: ([, differs]) => ({ kind: "corrupt", isLasting: true, detail: differs && "differs" }),
-  },
-  {
-    sample: ["quota", sample("disk usage Normal->AlmostFull (raft engine usage: Normal)")],
+    read: ([, differs]) => ({ isLasting: true, detail: differs && "differs" }),
+  }),
+  tellsOf("quota", {
+    sample: sample("disk usage Normal->AlmostFull (raft engine usage: Normal)"),
     words: ["->AlmostFull", "->AlreadyFull", "Full->Normal"],
     pattern: /^disk usage \w+->(\w+)/,
-    read: ([, usage]) => ({
-      kind: "quota",
-      detail: "replica",
-      ...(usage === "Normal" && { isOver: true }),
-    }),
-  },
-  {
-    sample: ["quota", sample("Welcome to TiKV")],
+    read: ([, usage]) => ({ detail: "replica", ...(usage === "Normal" && { isOver: true }) }),
+  }),
+  tellsOf("quota", {
+    sample: sample("Welcome to TiKV"),
     words: ["Welcome to TiKV"],
     pattern: /^Welcome to TiKV/,
-    read: () => ({ kind: "quota", isOver: true, basis: "supporting" }),
-  },
-  {
-    sample: ["slow-disk", sample("[store 1] async write too slow, write_kv: 0s, write_raft: 2.5s")],
+    read: () => ({ isOver: true, basis: "supporting" }),
+  }),
+  tellsOf("slow-disk", {
+    sample: sample("[store 1] async write too slow, write_kv: 0s, write_raft: 2.5s"),
     words: ["write too slow"],
     pattern: /async write too slow, write_kv: ([\d.]+)s, write_raft: ([\d.]+)s/,
     read: ([, data, log]) => {
       const forMs = 1_000 * (Number(data) + Number(log));
-      return forMs >= 1_000 ? { kind: "slow-disk", forMs } : [];
+      return forMs >= 1_000 ? { forMs } : [];
     },
-  },
-  {
+  }),
+  tellsOf("no-majority", {
     // A replica that was removed without being told says the same.
-    sample: [
-      "no-majority",
-      sample("leader missing longer than abnormal_leader_missing_duration", " [region_id=4]"),
-    ],
+    sample: sample("leader missing longer than abnormal_leader_missing_duration", " [region_id=4]"),
     words: ["leader missing"],
     pattern: /(?:^|\[region (\d+)\] \d+ )leader missing longer than/,
     read: ([, region], valueOf) => ({
-      kind: "no-majority",
       group: `region ${region ?? valueOf("region_id") ?? "?"}`,
       namesGroup: true,
       basis: "inferred",
     }),
-  },
-  {
+  }),
+  tellsOf("not-a-member", {
     // PD's answer when it is asked for the address of a region's peer.
-    sample: [
-      "not-a-member",
-      sample("request failed", ' [err="\\"invalid store ID 4, not found\\""]'),
-    ],
+    sample: sample("request failed", ' [err="\\"invalid store ID 4, not found\\""]'),
     words: ["invalid store ID"],
     pattern: /^(?:request|resolve store address) failed.*invalid store ID (\d+), not found/,
-    read: ([, id]) => ({
-      kind: "not-a-member",
-      peer: `store ${id}`,
-      detail: "unlisted",
-      needsNoLeader: true,
-    }),
-  },
-  {
-    sample: [
-      "unreachable",
-      sample("PD failed to respond", ' [err="14-UNAVAILABLE"] [endpoints=pd:2379]'),
-    ],
+    read: ([, id]) => ({ peer: `store ${id}`, detail: "unlisted", needsNoLeader: true }),
+  }),
+  tellsOf("unreachable", {
+    sample: sample("PD failed to respond", ' [err="14-UNAVAILABLE"] [endpoints=pd:2379]'),
     words: ["PD failed to"],
     pattern: /^PD failed to respond.*(?:unavailable|deadline)/i,
     read(_, valueOf) {
       const address = valueOf("endpoints")?.replace(/^\w+:\/\//, "");
-      return { kind: "unreachable", peer: address, address, basis: "hinted" };
+      return { peer: address, address, basis: "hinted" };
     },
-  },
+  }),
 ];

@@ -4,9 +4,18 @@ import {
   type LogFact,
   type LogRole,
   type LogSystem,
-  type OwnedFact,
   lossIn,
 } from "../log-fact.ts";
+import {
+  type FactsOf,
+  LOST_MAJORITY,
+  SHUTDOWN,
+  STARTED,
+  became,
+  line,
+  lostLink,
+  owned,
+} from "./facts.ts";
 import { RAFT } from "./etcd/etcd-library.ts";
 import { TIKV_SIGNS } from "./tikv-signs.ts";
 
@@ -20,32 +29,22 @@ const text = (value: unknown): string =>
 /** The members of a region are identified by number. */
 const peer = (id: unknown): string => `peer:${text(id)}`;
 
-function line(
-  pattern: RegExp,
-  factsOf: (words: readonly string[], fields: Fields) => readonly LogFact[],
-): LinePattern {
+function regionLine(pattern: RegExp, factsOf: FactsOf): LinePattern {
   return {
     pattern,
     read: ([, ...words], fields) => {
       const id = text(fields["raft_id"] ?? fields["peer_id"]);
-      const named: readonly LogFact[] = id === "" ? [] : [{ type: "named", name: peer(id) }];
       const group = `region ${text(fields["region_id"]) || "?"}`;
-      const facts = factsOf(words, fields);
-      return facts.length === 0
-        ? []
-        : [...named, ...facts].map((fact): OwnedFact => ({ fact, group }));
+      const facts = owned(factsOf(words, fields), undefined, group);
+      if (facts.length === 0 || id === "") return facts;
+      return [{ fact: { type: "named", name: peer(id) }, group }, ...facts];
     },
   };
 }
 
-/** Lines of the store, which concern all its regions. */
-function storeLine(pattern: RegExp, factsOf: (fields: Fields) => readonly LogFact[]): LinePattern {
-  return { pattern, read: (_, fields) => factsOf(fields).map((fact) => ({ fact })) };
-}
-
 /** Other stores go by their addresses. */
 function connection(pattern: RegExp, factOf: (other: string, fields: Fields) => LogFact) {
-  return storeLine(pattern, (fields) => {
+  return line(pattern, (_, fields) => {
     const store = text(fields["store_id"]);
     return store === "" ? [] : [factOf(text(fields["addr"]) || `store ${store}`, fields)];
   });
@@ -64,10 +63,10 @@ const isReal = (fields: Fields): boolean =>
   !/PreVote/.test(text(fields["msg type"]) + text(fields["type"]));
 
 const LINES: readonly LinePattern[] = [
-  line(/^became (follower|candidate|pre-candidate|leader) at term (\d+)/, ([role, term]) => [
-    { type: "role", role: role as LogRole, term: Number(term) },
-  ]),
-  line(
+  regionLine(/^became (follower|candidate|pre-candidate|leader) at term (\d+)/, ([role, term]) =>
+    became(role as LogRole, term),
+  ),
+  regionLine(
     /^\[logterm.*\] (cast|rejected) vote (?:for|from) (\d+) .* at term (\d+)/,
     (words, fields) => {
       const [answer, other, term] = words;
@@ -77,50 +76,47 @@ const LINES: readonly LinePattern[] = [
         : [];
     },
   ),
-  line(/^\[logterm.*\] ignored vote from (\d+)/, ([from], fields) => [
+  regionLine(/^\[logterm.*\] ignored vote from (\d+)/, ([from], fields) => [
     isReal(fields)
       ? { type: "voted", other: peer(from), granted: false }
       : { type: "pre-voted", other: peer(from) },
   ]),
   // It says which peer of the region this store is.
-  line(/^switched to configuration$/, () => [{ type: "mentions" }]),
-  line(/^received votes response/, (_, fields) => {
+  regionLine(/^switched to configuration$/, () => [{ type: "mentions" }]),
+  regionLine(/^received votes response/, (_, fields) => {
     const [other, term] = [peer(fields["from"]), Number(fields["term"])];
     const granted = text(fields["vote"]) === "true";
     return isReal(fields) ? [{ type: "received-vote", other, term, granted }] : [];
   }),
-  line(/^broadcasting vote request/, (_, fields) => {
+  regionLine(/^broadcasting vote request/, (_, fields) => {
     const others = text(fields["to"]).match(/\d+/g) ?? [];
     const term = Number(fields["term"]);
     return isReal(fields)
       ? others.map((other) => ({ type: "requested", other: peer(other), term }) as const)
       : [];
   }),
-  line(/^received a message with higher term from (\d+)/, ([other]) => [
+  regionLine(/^received a message with higher term from (\d+)/, ([other]) => [
     { type: "outdated", other: peer(other) },
   ]),
-  line(/^\[term \d+\] starts to transfer leadership to (\d+)/, ([to]) => [
+  regionLine(/^\[term \d+\] starts to transfer leadership to (\d+)/, ([to]) => [
     { type: "transfer", to: peer(to) },
   ]),
-  line(/^\[term \d+\] received MsgTimeoutNow from (\d+)/, ([other]) => [
+  regionLine(/^\[term \d+\] received MsgTimeoutNow from (\d+)/, ([other]) => [
     { type: "was-handed", other: peer(other) },
   ]),
-  line(/^stepped down to follower since quorum is not active/, () => [
-    { type: "trouble", trouble: "lost-majority" },
-  ]),
-  line(/^leader missing longer than/, () => [{ type: "follows" }]),
-  line(ROUTINE, () => []),
-  storeLine(/^Welcome to TiKV/, () => [{ type: "started" }]),
-  storeLine(/^receive signal \w+, (?:stopping server|starting graceful)/, () => [
-    { type: "trouble", trouble: "shutdown" },
-  ]),
-  storeLine(/^put store to PD/, (fields) => {
+  regionLine(/^stepped down to follower since quorum is not active/, () => LOST_MAJORITY),
+  regionLine(/^leader missing longer than/, () => [{ type: "follows" }]),
+  regionLine(ROUTINE, () => []),
+  // Lines of the store, which concern all its regions.
+  line(/^Welcome to TiKV/, () => STARTED),
+  line(/^receive signal \w+, (?:stopping server|starting graceful)/, () => SHUTDOWN),
+  line(/^put store to PD/, (_, fields) => {
     const name = /\baddress: \\?"((?:[\w.-]+|\[[\da-f:]+\]):\d+)/.exec(text(fields["store"]))?.[1];
     return name === undefined ? [] : [{ type: "named", name }];
   }),
   connection(/^(?:connection aborted|wait connect timeout)$/, (other, fields) => {
     const error = text(fields["receiver_err"]).replace("Socket closed", "EOF");
-    return { type: "trouble", trouble: "lost-connection", other, ...lossIn(error) };
+    return lostLink(other, lossIn(error));
   }),
   connection(/^connection established$/, (other) => ({ type: "reconnected", other })),
 ];

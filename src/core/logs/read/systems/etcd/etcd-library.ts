@@ -1,16 +1,25 @@
 /** The lines of etcd's Raft library, which Docker Swarm, Dgraph and TiDB's PD write too. */
-import type { LinePattern, LogFact, LogRole, OwnedFact } from "../../log-fact.ts";
+import type { LinePattern, LogRole } from "../../log-fact.ts";
+import { type Facts, LOST_MAJORITY, became, follows, owned } from "../facts.ts";
 
-export const by = (member: string | undefined, fact: LogFact): readonly OwnedFact[] => [
-  member === undefined ? { fact } : { fact, member },
-];
-
-/** The beginning of a line: ID, TERM and TIME each stand for one value, which `read` gets. */
-export function line(text: string): RegExp {
+/** The beginning of a line: ID, TERM and TIME each stand for one value, which is captured. */
+export function beginning(text: string): RegExp {
   // Where line ends were lost, the next line's year follows a term at once.
   const TERM = String.raw`(\d+?)(?=\D|$|\d{4}[-/]\d\d[-/])`;
   const values = { ID: "([0-9a-f]+)", TERM, TIME: "([0-9.a-zµ]+)" };
   return new RegExp(`^${text.replaceAll(/ID|TERM|TIME/g, (name) => values[name as "ID"])}`);
+}
+
+/** Its first value is the id of its writer, and `factsOf` gets the others. */
+function raftLine(text: string, factsOf: (values: string[], whole: string) => Facts): LinePattern {
+  return {
+    pattern: beginning(text),
+    read: (found) => owned(factsOf(found.slice(2), found[0] ?? ""), found[1]),
+  };
+}
+
+function lostLeader([lost = "", term]: readonly string[]): Facts {
+  return { type: "follows", lost, term: Number(term) };
 }
 
 /** Only configurations have decimal ids. */
@@ -38,95 +47,79 @@ const NO_NEWS = [
 ];
 
 export const RAFT: readonly LinePattern[] = [
-  {
-    pattern: line(String.raw`ID became (follower|candidate|pre-candidate|leader) at term TERM`),
-    read: ([, id, role, term]) =>
-      by(id, { type: "role", role: role as LogRole, term: Number(term) }),
-  },
-  {
-    pattern: line(String.raw`raft\.node: ID elected leader ID at term TERM`),
-    read: ([, id, leader = "", term]) => by(id, { type: "follows", leader, term: Number(term) }),
-  },
-  {
-    pattern: line(String.raw`raft\.node: ID changed leader from ID to ID at term TERM`),
-    read: ([, id, lost = "", leader = "", term]) =>
-      by(id, { type: "follows", leader, lost, term: Number(term) }),
-  },
-  {
-    pattern: line(String.raw`raft\.node: ID lost leader ID at term TERM`),
-    read: ([, id, lost = "", term]) => by(id, { type: "follows", lost, term: Number(term) }),
-  },
-  {
-    pattern: line(String.raw`ID \[.*\] sent (?:MsgVote|vote) request to ID at term TERM`),
-    read: ([, id, to = "", term]) => by(id, { type: "requested", other: to, term: Number(term) }),
-  },
-  {
-    pattern: line(String.raw`ID \[.*\] received a MsgVote message .* from ID \[term: TERM\]`),
-    read: ([, id, from = "", term]) =>
-      by(id, { type: "was-requested", other: from, term: Number(term) }),
-  },
-  {
-    pattern: line(String.raw`ID \[term:? \d+\] received a (\w+) message with higher term from ID`),
-    read: ([, id, kind = "", other = ""]) =>
-      by(id, { type: "outdated", other, ...(kind.endsWith("Resp") && { isReply: true }) }),
-  },
-  {
-    pattern: line(String.raw`ID \[term:? \d+\] received MsgTimeoutNow from ID`),
-    read: ([, id, from = ""]) => by(id, { type: "was-handed", other: from }),
-  },
-  {
-    // The term in this line is its own, not that of the request.
-    pattern: line(String.raw`ID \[.*\] ignored (?:MsgVote|vote) from ID`),
-    read: ([, id, from = ""]) => by(id, { type: "voted", other: from, granted: false }),
-  },
-  {
-    pattern: line(
-      String.raw`ID \[.*\] (\w+)(?: MsgVote| vote)? (?:for|from) ID \[.*\] at term TERM`,
-    ),
-    read: ([, id, word, whom = "", term]) => {
+  raftLine("ID became (follower|candidate|pre-candidate|leader) at term TERM", ([role, term]) =>
+    became(role as LogRole, term),
+  ),
+  raftLine(String.raw`raft\.node: ID elected leader ID at term TERM`, ([leader = "", term]) =>
+    follows(leader, term),
+  ),
+  raftLine(
+    String.raw`raft\.node: ID changed leader from ID to ID at term TERM`,
+    ([lost = "", leader = "", term]) => ({ type: "follows", leader, lost, term: Number(term) }),
+  ),
+  raftLine(String.raw`raft\.node: ID lost leader ID at term TERM`, lostLeader),
+  raftLine(
+    String.raw`ID \[.*\] sent (?:MsgVote|vote) request to ID at term TERM`,
+    ([to = "", term]) => ({ type: "requested", other: to, term: Number(term) }),
+  ),
+  raftLine(
+    String.raw`ID \[.*\] received a MsgVote message .* from ID \[term: TERM\]`,
+    ([from = "", term]) => ({ type: "was-requested", other: from, term: Number(term) }),
+  ),
+  raftLine(
+    String.raw`ID \[term:? \d+\] received a (\w+) message with higher term from ID`,
+    ([kind = "", other = ""]) => ({
+      type: "outdated",
+      other,
+      ...(kind.endsWith("Resp") && { isReply: true }),
+    }),
+  ),
+  raftLine(String.raw`ID \[term:? \d+\] received MsgTimeoutNow from ID`, ([from = ""]) => ({
+    type: "was-handed",
+    other: from,
+  })),
+  // The term in this line is its own, not that of the request.
+  raftLine(String.raw`ID \[.*\] ignored (?:MsgVote|vote) from ID`, ([from = ""]) => ({
+    type: "voted",
+    other: from,
+    granted: false,
+  })),
+  raftLine(
+    String.raw`ID \[.*\] (\w+)(?: MsgVote| vote)? (?:for|from) ID \[.*\] at term TERM`,
+    ([word, whom = "", term]) => {
       const granted = word === "cast" || word === "voted";
-      return by(id, { type: "voted", other: whom, term: Number(term), granted });
+      return { type: "voted", other: whom, term: Number(term), granted };
     },
-  },
-  {
-    pattern: line(String.raw`ID received (?:MsgVoteResp|vote)( rejection)? from ID at term TERM`),
-    read: ([, id, rejection, from = "", term]) =>
-      by(id, {
-        type: "received-vote",
-        other: from,
-        term: Number(term),
-        granted: rejection === undefined,
-      }),
-  },
-  {
-    pattern: line(String.raw`ID \[.*\] (?:ignored|rejected|cast) MsgPreVote (?:from|for) ID`),
-    read: ([, id, from = ""]) => by(id, { type: "pre-voted", other: from }),
-  },
-  {
-    pattern: line("ID forgetting leader ID at term TERM"),
-    read: ([, id, lost = "", term]) => by(id, { type: "follows", lost, term: Number(term) }),
-  },
-  { pattern: line(String.raw`ID (?:\[.*?\] )?(?:${NO_NEWS.join("|")})`), read: () => [] },
-  {
-    pattern: line(String.raw`ID stepped down to follower since quorum is not active`),
-    read: ([, id]) => by(id, { type: "trouble", trouble: "lost-majority" }),
-  },
-  {
-    pattern: line(String.raw`ID \[term:? \d+\] starts to transfer leadership to ID`),
-    read: ([, id, to = ""]) => by(id, { type: "transfer", to }),
-  },
-  {
-    pattern: line(String.raw`newRaft ID \[peers: \[([0-9a-f, ]*)\]`),
-    read: ([, id, peers = ""]) => {
-      const names = peers.split(/[, ]+/).filter((name) => name !== "");
-      return [...by(id, { type: "raft-started" }), ...by(id, { type: "members", names })];
-    },
-  },
-  {
-    pattern: line(String.raw`ID switched to configuration voters=\(([0-9 ]*)\)`),
-    read: ([whole = "", id, voters = ""]) => {
+  ),
+  raftLine(
+    "ID received (?:MsgVoteResp|vote)( rejection)? from ID at term TERM",
+    ([rejection, from = "", term]) => ({
+      type: "received-vote",
+      other: from,
+      term: Number(term),
+      granted: rejection === undefined,
+    }),
+  ),
+  raftLine(
+    String.raw`ID \[.*\] (?:ignored|rejected|cast) MsgPreVote (?:from|for) ID`,
+    ([from = ""]) => ({ type: "pre-voted", other: from }),
+  ),
+  raftLine("ID forgetting leader ID at term TERM", lostLeader),
+  raftLine(String.raw`ID (?:\[.*?\] )?(?:${NO_NEWS.join("|")})`, () => []),
+  raftLine("ID stepped down to follower since quorum is not active", () => LOST_MAJORITY),
+  raftLine(String.raw`ID \[term:? \d+\] starts to transfer leadership to ID`, ([to = ""]) => ({
+    type: "transfer",
+    to,
+  })),
+  raftLine(String.raw`newRaft ID \[peers: \[([0-9a-f, ]*)\]`, ([peers = ""]) => {
+    const names = peers.split(/[, ]+/).filter((name) => name !== "");
+    return [{ type: "raft-started" }, { type: "members", names }];
+  }),
+  raftLine(
+    String.raw`ID switched to configuration voters=\(([0-9 ]*)\)`,
+    ([voters = ""], whole) => {
       const learners = fromDecimal(/ learners=\(([0-9 ]*)\)/.exec(whole)?.[1] ?? "");
-      return by(id, { type: "members", names: [...fromDecimal(voters), ...learners], learners });
+      return { type: "members", names: [...fromDecimal(voters), ...learners], learners };
     },
-  },
+  ),
 ];

@@ -1,57 +1,302 @@
 /** The lines in which etcd tells of a problem: those of zap, and of capnslog up to 3.4. */
+import { readDuration } from "../../log-time.ts";
 import {
-  type Sign,
   type TellingLine,
-  type ValueOf,
   addressIn,
+  exitOf,
   failedConnection,
+  lastWords,
   setting,
+  tellsOf,
+  withWriter,
 } from "../../signs/sign.ts";
-import { STARTING } from "./etcd-start-signs.ts";
-import { A, B, STORAGE, zap } from "./etcd-storage-signs.ts";
-import { SYMPTOMS } from "./etcd-symptom-signs.ts";
+
+/** For samples: a line of JSON, and the ids of two members. */
+const zap = (msg: string, fields: object = {}, level = "warn"): string =>
+  JSON.stringify({ level, msg, ...fields });
+const [A, B] = ["8211f1d0f64f3269", "fd422379fda50e48"];
+
+/** Parts of the errors of its log, its snapshots and its database. */
+const DAMAGED = [
+  "crc mismatch",
+  "read wal error",
+  "T-INDEX].snap.db",
+  "cannot be repaired",
+  "failed to repair",
+  "wal: file not found",
+  "wal: snapshot not found",
+  "wal: snapshot mismatch",
+  "wal: conflicting meta",
+  "wal: file sequence",
+  "corrupted snapshot file",
+  "irreparable WAL",
+  "wal: slice bounds",
+  "wal: max entry size",
+  "backend from snapshot error",
+  "failed to recover v3",
+  "does not match with snapshot",
+  "of the backend is missing",
+  "invalid database",
+  "freepages: failed",
+  "find revision pair",
+  "range cannot find rev",
+  "unexpected smaller revision",
+  "conflict with committed entry",
+];
+
+/** It exits after these. journald and k3s may not show that they are fatal. */
+const LAST_WORDS = [
+  "bind: cannot assign requested",
+  "cannot access data dir",
+  "error listing data dir",
+  "invalid datadir",
+  "error setting up initial",
+  "couldn't find local name",
+  "cannot be downgraded",
+  "incompatible with current running",
+  "encrypted with different token",
+  "leaderelection lost for",
+];
+
+/** Why it isn't added, in the words of etcd, of k3s, and of the start script in Bitnami's image. */
+const NOT_ADDED = [
+  "bad member ID arg",
+  "member_id: No such file",
+  "Cluster not healthy, not adding self",
+  "etcdserver: unhealthy cluster",
+  "Peer URLs already exists",
+  "failed to join discovery cluster",
+  "please generate a new discovery token",
+  "Error: etcdserver: member not found",
+];
+
+const anyOf = (texts: readonly string[]): RegExp =>
+  new RegExp(`(${texts.map((text) => text.replaceAll(/[.\]]/g, "\\$&")).join("|")})`);
+
+/** The lines in which etcd tells of a problem with a member's own data or its start. */
+const STORAGE: readonly TellingLine[] = [
+  exitOf("etcd2?|k3s|rke2-server", "etcd"),
+  tellsOf("corrupt", {
+    // It has set a damaged file aside, and may run well since.
+    sample: "W | wal: ignored file 000000000000000c-0000000000019eff.wal.broken in wal",
+    words: [".wal.broken"],
+    pattern: /^ignored file .*\.wal\.broken/,
+    read: () => ({ basis: "hinted" }),
+  }),
+  tellsOf("wrong-address", {
+    // k3s and RKE2 look for their name and address in the member list.
+    sample:
+      "this server is not a member of the etcd cluster. Found " +
+      "[a-1=https://10.0.0.2:2380], expect: a-1=10.0.0.6",
+    words: ["member of the etcd"],
+    pattern: /not a member of the etcd cluster\. Found \[(.*)\], expect: ([^=\s]+)=(\S+)/,
+    read([, list = "", name, own]) {
+      const address = addressIn(list.split(" ").find((each) => each.startsWith(`${name}=`)));
+      if (address === undefined) return { kind: "not-a-member", detail: "unlisted" };
+      return { kind: "wrong-address", address, otherAddress: addressIn(own) ?? own };
+    },
+  }),
+  tellsOf("behind", {
+    sample: "Learner c-25aa429b stalled at RaftAppliedIndex=0 for 1m15s",
+    words: ["stalled at Raft"],
+    pattern: /^Learner (\S+) stalled at RaftAppliedIndex/,
+    read: ([, peer]) => ({ peer, fades: true }),
+  }),
+  tellsOf("not-joined", {
+    sample: "Unable to add member: etcdserver: too many learner members in cluster",
+    words: ["too many learner", "duplicate node"],
+    pattern: /(too many learner members in cluster|duplicate node name found)/,
+    read: ([, detail]) => ({ detail }),
+  }),
+  tellsOf("corrupt", {
+    // Go's runtime repeats a panic of the database library.
+    sample: "panic: invalid page type: 0: 4",
+    words: ["panic: invalid", "panic: page", "panic: assert"],
+    pattern:
+      /^panic: (?:invalid (?:page type|freelist page)|page \d+ already|assertion failed: Page)/,
+  }),
+  tellsOf("crash", {
+    sample: "C | etcdmain: cannot access data directory: permission denied",
+    words: LAST_WORDS,
+    pattern: anyOf(LAST_WORDS),
+    read: ([whole = "", words = ""]) =>
+      // Other programs can't bind either.
+      words.startsWith("bind") && !/listen tcp \S+:23(?:79|80):/.test(whole)
+        ? { kind: "crash", detail: whole }
+        : { kind: "crash", detail: whole.replace(/^discovery failed: /, ""), isFatal: true },
+  }),
+  tellsOf("not-joined", {
+    sample: "Error: bad member ID arg (strconv.ParseUint), expecting ID in Hex",
+    words: NOT_ADDED,
+    pattern: anyOf(NOT_ADDED),
+    read: ([, detail]) => ({ detail, needsNoLeader: true }),
+  }),
+  tellsOf("corrupt", {
+    sample: `C | raft: ${A} state.commit 900 is out of range [100, 812]`,
+    words: ["state.commit"],
+    pattern: /state\.commit \d+ is out of range/,
+    read: () => ({ isFatal: true }),
+  }),
+  tellsOf("quota", {
+    // Of an alarm that was raised earlier, a member logs nothing until its health is checked.
+    sample: zap("serving /health false due to an alarm", { alarm: "alarm:NOSPACE" }),
+    words: [
+      "due to an alarm",
+      "error due to",
+      "Alarm on etcd",
+      "Alarms on etcd",
+      "on etcd cluster",
+    ],
+    pattern: /\/health (?:error|false) due to|Alarms? on etcd [sm]e|^Errors present on etcd/,
+    read([whole = ""], valueOf) {
+      const alarm = /NOSPACE|CORRUPT/.exec(`${whole} ${valueOf("alarm")}`)?.[0];
+      if (alarm === "NOSPACE") return { kind: "quota", basis: "inferred" };
+      return alarm ? { kind: "corrupt", detail: "alarm", peer: "" } : [];
+    },
+  }),
+  tellsOf("removed", {
+    sample: zap("server error", {
+      error: "the member has been permanently removed from the cluster",
+    }),
+    words: ["permanently", "must be removed"],
+    pattern: /has been permanently removed from the cluster|data-dir used by this member must be/,
+  }),
+  tellsOf("lost-data", {
+    sample: `C | etcdmain: member ${B} has already been bootstrapped`,
+    words: ["tocommit", "been bootstrapped"],
+    pattern: /tocommit\(\d+\) is out of range|member (\w+) has already been bootstrapped/,
+    // A new member that was started with the wrong settings logs these too.
+    read: ([, writer]) => ({ basis: "inferred", writer }),
+  }),
+  tellsOf("not-a-member", {
+    sample: "C | etcdmain: error validating peerURLs {ClusterID:ef37}: member count is unequal",
+    words: ["peerURLs"],
+    pattern: /error validating peerURLs.*member count is unequal/,
+    read: () => ({ detail: "count", basis: "inferred" }),
+  }),
+  tellsOf("wrong-address", {
+    sample:
+      "C | etcdmain: --initial-cluster has c=http://10.0.0.3:2380 but missing from " +
+      "--initial-advertise-peer-urls=http://10.0.0.9:2380",
+    words: ["peerURLs", "but missing from"],
+    pattern:
+      /validating peerURLs|has (\S+) but missing from --initial-(cluster|advertise)\S*?=(\S+)/,
+    read([, first, lacking, second]) {
+      const [listed, own] = lacking === "cluster" ? [second, first] : [first, second];
+      return { address: addressIn(listed), otherAddress: addressIn(own) };
+    },
+  }),
+  tellsOf("not-joined", {
+    sample:
+      "C | etcdmain: cannot fetch cluster info from peer urls: could not retrieve cluster " +
+      "information from the given urls",
+    words: ["cannot fetch cluster"],
+    pattern: /cannot fetch cluster info from peer urls/,
+    read: () => ({ detail: "cannot fetch cluster info from peer urls" }),
+  }),
+  tellsOf("corrupt", {
+    sample: zap(
+      "failed to read WAL, cannot be repaired",
+      { error: "walpb: crc mismatch" },
+      "fatal",
+    ),
+    words: DAMAGED,
+    pattern: anyOf(DAMAGED),
+    read: ([whole = ""]) => ({ kind: whole.includes("no space left") ? "disk-full" : "corrupt" }),
+  }),
+  tellsOf("corrupt", {
+    sample: zap("discovery failed", { error: `${B} found data inconsistency with peers` }, "fatal"),
+    words: ["inconsistency"],
+    pattern: /found data inconsistency with peers/,
+    read: () => ({ detail: "differs" }),
+  }),
+  tellsOf("corrupt", {
+    sample: zap("found different hash values from remote peer"),
+    words: ["different hash", "hash mismatch", "failed compaction hash"],
+    pattern:
+      /^(?:found different hash|(?:found|Detected compaction) hash mis|failed compaction hash)/,
+    read: () => ({ detail: "differs", peer: "", basis: "hinted" }),
+  }),
+  tellsOf("quota", {
+    sample: `W | etcdserver: alarm NOSPACE raised by peer ${A}`,
+    words: ["alarm"],
+    pattern: /^alarm (?:(\w+) )?(raised|disarmed)(?: by peer (\w+)|.* alarm:(\w+))?/,
+    read([, raised, change, by, disarmed], valueOf) {
+      const over = change === "disarmed" && { isOver: true as const };
+      const alarm = raised ?? disarmed ?? valueOf("alarm");
+      if (alarm === "NOSPACE") return { kind: "quota", ...over };
+      // Its name may have been cut off.
+      if (alarm !== "CORRUPT") return [];
+      // Version 3.4 raises it for the member 0.
+      const peer = (by ?? valueOf("from"))?.replace(/^0$/, "");
+      return { kind: "corrupt", detail: "alarm", peer, isLasting: true, ...over };
+    },
+  }),
+  tellsOf("quota", {
+    // From 3.6 on no line says that the alarm was cleared.
+    sample: zap("message exceeded backend quota; raising alarm"),
+    words: ["backend quota", "er: no space", "space exceeded"],
+    pattern: /exceeded backend quota|etcdserver: no space$|database space exceeded/,
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("behind", {
+    sample: zap("receiving database snapshot", {}, "info"),
+    words: ["database snapshot", "applied snapshot", "applying incoming"],
+    pattern:
+      /^(?:receiving database snapshot|(applied snapshot|finished applying incoming snapshot))/,
+    read: ([, done]) => ({ detail: "snapshot", ...(done && { isOver: true }) }),
+  }),
+  tellsOf("behind", {
+    sample: `I | rafthttp: start to send database snapshot [index: 7008, to ${B}]...`,
+    words: ["database snapshot"],
+    pattern: /^(sen\w+ |\w+ to send |)database snapshot(?! to)(?: \[.* (\w+)\] ?(sent|failed)?)?/,
+    read([, verb = "", to, result = ""], valueOf) {
+      const [peer, how] = [to ?? valueOf("remote-peer-id"), `${verb}${result}`];
+      if (peer === undefined) return [];
+      if (how.startsWith("failed")) return { kind: "behind", peer, detail: "failing", fades: true };
+      return {
+        kind: "behind",
+        peer,
+        detail: "snapshot",
+        ...(how.startsWith("sent") && { isOver: true }),
+      };
+    },
+  }),
+];
 
 const CONNECTIONS: readonly TellingLine[] = [
-  {
+  tellsOf("unreachable", {
     // A new member asks the others for the member list.
-    sample: [
-      "unreachable",
-      "W | etcdserver: could not get cluster response from http://b:2380: EOF",
-    ],
+    sample: "W | etcdserver: could not get cluster response from http://b:2380: EOF",
     words: ["cluster response"],
     pattern: /^(?:failed to|could not) get cluster response(?: from (\S+): )?/,
     read([whole = "", url], valueOf) {
       const address = addressIn(url ?? valueOf("address"));
       return { ...failedConnection(address, whole), address, needsNoLeader: true };
     },
-  },
-  {
-    sample: ["other-cluster", zap("request cluster ID mismatch", { "remote-peer-server-name": B })],
+  }),
+  tellsOf("other-cluster", {
+    sample: zap("request cluster ID mismatch", { "remote-peer-server-name": B }),
     words: ["ID mismatch"],
     pattern: /^(?:streaming )?request .*cluster ID mismatch(?:: \w+\[(\w+)\])?/,
     read: ([whole = "", peer], valueOf) => ({
-      kind: "other-cluster",
       peer: peer ?? valueOf("remote-peer-id", "remote-peer-server-name"),
       // It sends requests only to those in its member list.
       ...(whole.startsWith("request sent") && { isMember: true }),
     }),
-  },
-  {
-    sample: [
-      "wrong-address",
-      `E | rafthttp: streaming request ignored (ID mismatch got ${B} want ${A})`,
-    ],
+  }),
+  tellsOf("wrong-address", {
+    sample: `E | rafthttp: streaming request ignored (ID mismatch got ${B} want ${A})`,
     words: ["ID mismatch"],
     pattern:
       /^(?:ignored streaming request;|streaming request ignored) \(?ID mismatch(?: got (\w+))?/,
     read: ([, peer], valueOf) => ({
-      kind: "wrong-address",
       detail: "taken",
       peer: peer ?? valueOf("remote-peer-id-header"),
     }),
-  },
-  {
-    sample: ["unreachable", `W | rafthttp: health check for peer ${B} could not connect: EOF`],
+  }),
+  tellsOf("unreachable", {
+    sample: `W | rafthttp: health check for peer ${B} could not connect: EOF`,
     words: ["prober d", "health check"],
     pattern: /^(?:prober detected unhealthy status|health check for peer (\w+) could not connect)/,
     read: ([whole = "", peer], valueOf) => ({
@@ -59,31 +304,28 @@ const CONNECTIONS: readonly TellingLine[] = [
       isMember: true,
       lags: true,
     }),
-  },
-  {
+  }),
+  tellsOf("unreachable", {
     // The prober of version 2.
-    sample: ["unreachable", `W | rafthttp: the connection to peer ${B} is unhealthy`],
+    sample: `W | rafthttp: the connection to peer ${B} is unhealthy`,
     words: ["connection to peer"],
     pattern: /^the connection to peer (\w+) is unhealthy/,
-    read: ([, peer]) => ({ kind: "unreachable", peer, isMember: true, lags: true }),
-  },
-  {
-    sample: ["unreachable", zap("failed to reach the peer URL", { "remote-member-id": B })],
+    read: ([, peer]) => ({ peer, isMember: true, lags: true }),
+  }),
+  tellsOf("unreachable", {
+    sample: zap("failed to reach the peer URL", { "remote-member-id": B }),
     words: ["reach the peer"],
     pattern: /^failed to reach the peer ?URL(?:\S* of member (\w+))?/,
     read: ([whole = "", peer], valueOf) => ({
       ...failedConnection(peer ?? valueOf("remote-member-id"), whole),
       isMember: true,
     }),
-  },
-  {
-    sample: [
-      "certificate",
-      zap("rejected connection on peer endpoint", {
-        "remote-addr": "10.0.0.3:51884",
-        error: "x509: certificate signed by unknown authority",
-      }),
-    ],
+  }),
+  tellsOf("certificate", {
+    sample: zap("rejected connection on peer endpoint", {
+      "remote-addr": "10.0.0.3:51884",
+      error: "x509: certificate signed by unknown authority",
+    }),
     words: ["rejected conn"],
     pattern: /^rejected connection(?! on client)( on peer)?(?: from ["“](\S+)["”])?.*(?:x509|tls):/,
     read([whole = "", isPeer, from], valueOf) {
@@ -97,36 +339,29 @@ const CONNECTIONS: readonly TellingLine[] = [
       const isLocal = sign.peer?.startsWith("127.") === true;
       return { ...sign, basis: isLocal ? "supporting" : "hinted" };
     },
-  },
-  {
-    sample: [
-      "not-a-member",
-      `E | rafthttp: failed to find member ${B} in cluster ef37ad9dc622a7c4`,
-    ],
+  }),
+  tellsOf("not-a-member", {
+    sample: `E | rafthttp: failed to find member ${B} in cluster ef37ad9dc622a7c4`,
     words: ["failed to find", "to find sender"],
     pattern: /^fail(?:ed)? to find (?:(?:remote peer|member (\w+)) in cluster|sender (\w+))/,
     read: ([, peer, sender], valueOf) => ({
-      kind: "not-a-member",
       peer: peer ?? sender ?? valueOf("remote-peer-id-from"),
       detail: "or behind",
       basis: "inferred",
     }),
-  },
-  {
-    sample: ["removed", `W | rafthttp: rejected the stream from peer ${B} since it was removed`],
+  }),
+  tellsOf("removed", {
+    sample: `W | rafthttp: rejected the stream from peer ${B} since it was removed`,
     words: ["it was removed", "from removed m"],
     pattern: /^rejected .*?(?:(?:peer (\w+) since|because) it was removed|message from removed)/,
     read: ([, peer], valueOf) => ({
-      kind: "removed",
       peer: peer ?? valueOf("remote-peer-id-from", "removed-member-id"),
     }),
-  },
-  {
-    sample: [
-      "slow-network",
+  }),
+  tellsOf("slow-network", {
+    sample:
       `W | rafthttp: dropped internal raft message to ${B} since sending buffer is full ` +
-        `(overloaded network)`,
-    ],
+      `(overloaded network)`,
     words: ["buffer is full"],
     pattern:
       /^dropped (?:internal )?\w+ message (?:to (\w+) )?since (?:\S+ )?sending buffer is full/,
@@ -135,36 +370,23 @@ const CONNECTIONS: readonly TellingLine[] = [
       const peer = to ?? valueOf("remote-peer-id");
       // Without its fields it doesn't say whether the peer is connected.
       const bare = peer === undefined && ({ detail: "dropped", basis: "hinted" } as const);
-      return { kind: "slow-network", peer, basis: "inferred", ...bare };
+      return { peer, basis: "inferred", ...bare };
     },
-  },
+  }),
 ];
 
 const ELECTIONS: readonly TellingLine[] = [
-  {
-    sample: [
-      "unreachable",
-      `INFO: ${A} [term: 4] received a MsgAppResp message with higher term from ${B} [term: 5]`,
-    ],
+  tellsOf("unreachable", {
+    sample: `INFO: ${A} [term: 4] received a MsgAppResp message with higher term from ${B} [term: 5]`,
     words: ["Resp message with"],
     pattern: /^(\w+) \[.*\] received a Msg(?:App|Heartbeat)Resp .* higher term from (\w+)/,
-    read: ([, writer, peer]) => ({
-      kind: "unreachable",
-      writer,
-      peer,
-      detail: "higher term",
-      basis: "hinted",
-    }),
-  },
-  {
-    sample: [
-      "no-majority",
-      `INFO: ${A} [logterm: 4100, index: 880123] sent MsgVote request to ${B} at term 5201`,
-    ],
+    read: ([, writer, peer]) => ({ writer, peer, detail: "higher term", basis: "hinted" }),
+  }),
+  tellsOf("no-majority", {
+    sample: `INFO: ${A} [logterm: 4100, index: 880123] sent MsgVote request to ${B} at term 5201`,
     words: ["Vote request to"],
     pattern: /^(\w+) \[logterm: (\d+), .* sent Msg(?:Pre)?Vote request to (\w+) at term (\d+)/,
     read: ([, writer, last, peer, term]) => ({
-      kind: "no-majority",
       writer,
       peer,
       isOwn: true,
@@ -172,54 +394,53 @@ const ELECTIONS: readonly TellingLine[] = [
       basis: "supporting",
       amount: Number(term) - Number(last),
     }),
-  },
-  {
-    sample: ["no-majority", "E | etcdserver: publish error: etcdserver: request timed out"],
+  }),
+  tellsOf("no-majority", {
+    sample: "E | etcdserver: publish error: etcdserver: request timed out",
     words: ["to publish", "publish error"],
     pattern: /^(?:failed to publish local member|publish error).*(?:timed out|deadline exceeded)/,
-    read: () => ({ kind: "no-majority", detail: "stalls", basis: "inferred" }),
-  },
-  {
-    sample: ["no-majority", zap("serving /health false; no leader")],
+    read: () => ({ detail: "stalls", basis: "inferred" }),
+  }),
+  tellsOf("no-majority", {
+    sample: zap("serving /health false; no leader"),
     words: ["; no leader", "no leader at"],
     pattern: /health (?:false|error); no leader|^(\w+) no leader at term/,
-    read: ([, writer]) => ({ kind: "no-majority", writer, basis: "hinted" }),
-  },
-  {
-    sample: ["slow-disk", "W | etcdserver: apply entries took too long [12.2s for 1 entries]"],
+    read: ([, writer]) => ({ writer, basis: "hinted" }),
+  }),
+  tellsOf("slow-disk", {
+    sample: "W | etcdserver: apply entries took too long [12.2s for 1 entries]",
     words: ["too long [#s"],
     pattern: /^apply entries took too long \[[\d.]+s /,
-    read: () => ({ kind: "slow-disk", detail: "any", basis: "symptom" }),
-  },
-  {
-    sample: ["slow-disk", zap("waiting for ReadIndex response took too long, retrying")],
+    read: () => ({ detail: "any", basis: "symptom" }),
+  }),
+  tellsOf("slow-disk", {
+    sample: zap("waiting for ReadIndex response took too long, retrying"),
     words: ["ReadIndex response", "for read index", 'took":"#s', "long (#s"],
     pattern: /waiting for (?:ReadIndex|read index) resp|^(?:(apply)|read-only .*) .*took too long/,
     read: ([, isAny], valueOf) =>
       isAny && !valueOf("prefix")?.startsWith("read-only")
         ? []
-        : { kind: "slow-disk", detail: "read", basis: "symptom" },
-  },
-  {
-    sample: ["forced-cluster", zap("forcing restart member", {}, "info")],
+        : { detail: "read", basis: "symptom" },
+  }),
+  tellsOf("forced-cluster", {
+    sample: zap("forcing restart member", {}, "info"),
     words: ["forcing restart"],
     pattern: /^forcing restart/,
-    read: () => ({ kind: "forced-cluster" }),
-  },
-  {
+  }),
+  tellsOf("restored", {
     // Whenever a member starts with data. It was restored if the terms start again.
-    sample: ["restored", zap("restarting local member", { "commit-index": 3 }, "info")],
+    sample: zap("restarting local member", { "commit-index": 3 }, "info"),
     words: ["restarting"],
     pattern: /^restarting (?:local )?member/,
-    read: () => ({ kind: "restored", basis: "supporting" }),
-  },
+    read: () => ({ basis: "supporting" }),
+  }),
 ];
 
 const firstUrl = (urls: string | undefined): string | undefined => urls?.split(",")[0];
 
 const SETTINGS: readonly TellingLine[] = [
-  {
-    sample: ["settings", zap("starting an etcd server", { "data-dir": "/var/lib/etcd" }, "info")],
+  tellsOf("settings", {
+    sample: zap("starting an etcd server", { "data-dir": "/var/lib/etcd" }, "info"),
     words: ["an etcd server", "data dir =", "client URLs ="],
     pattern: /^(?:starting an etcd server|data dir = (.+)|advertise client URLs = (.+))$/,
     read: ([, folder, urls], valueOf) => [
@@ -229,19 +450,16 @@ const SETTINGS: readonly TellingLine[] = [
       ...setting("peerUrl", firstUrl(valueOf("initial-advertise-peer-urls"))),
       ...setting("listenAddress", addressIn(valueOf("listen-peer-urls"))),
     ],
-  },
-  {
-    sample: ["settings", "I | embed: peerTLS: cert = /etc/etcd/peer.crt, key = /etc/etcd/peer.key"],
+  }),
+  tellsOf("settings", {
+    sample: "I | embed: peerTLS: cert = /etc/etcd/peer.crt, key = /etc/etcd/peer.key",
     words: ["peerTLS", "peer TLS"],
     pattern: /^(?:starting with peer TLS|peerTLS: )/,
     read: ([whole = ""], valueOf) =>
       setting("peerCertificate", /cert = ([^,]+),/.exec(valueOf("tls-info") ?? whole)?.[1]),
-  },
-  {
-    sample: [
-      "added",
-      `I | etcdserver/membership: added member ${B} [http://10.0.0.3:2380] to cluster ef37`,
-    ],
+  }),
+  tellsOf("added", {
+    sample: `I | etcdserver/membership: added member ${B} [http://10.0.0.3:2380] to cluster ef37`,
     words: ["added member"],
     pattern: /^(recovered\/)?added member(?: (\w+) \[(\S+)\])?/,
     read([whole = "", recovered, id, urls], valueOf) {
@@ -255,13 +473,236 @@ const SETTINGS: readonly TellingLine[] = [
         ...(isNew ? [{ kind: "added", peer } as const] : []),
       ];
     },
-  },
+  }),
 ];
 
-/** In a file that mixes several members, only this field says who wrote a line. */
-function withWriter(sign: Sign, valueOf: ValueOf): Sign {
-  return Object.assign(sign, { writer: sign.writer ?? valueOf("local-member-id") });
-}
+/** The lines in which etcd, or k3s, PD or Swarm around it, tells why it doesn't start or join. */
+const STARTING: readonly TellingLine[] = [
+  tellsOf("not-joined", {
+    sample: "failed to join the cluster: failed to start etcd: listen tcp :2380",
+    words: ["to start etcd"],
+    pattern: /^failed to join .*failed to start etcd: (?!.*o space left)(.+)/,
+    read: ([, detail]) => ({ detail, needsNoLeader: true }),
+  }),
+  tellsOf("crash", {
+    sample: zap("failed to verify flags", { error: "expected IP in URL for binding" }),
+    words: ["verify flags", "verifying flags", "to start etcd", "UNSUPPORTED_ARCH=", "ARCH set"],
+    pattern: new RegExp(
+      "^(?!.*o space left)(?:error verifying flags|failed to (?:verify flags|start etcd): |" +
+        "(?:etcd on unsupported platform|running etcd on unsupported architecture) without)",
+    ),
+    read: ([whole = ""]) => ({ ...lastWords(whole), isFatal: true }),
+  }),
+  tellsOf("crash", {
+    // Only a start that has failed logs this. In version 2.0 the error follows without a level.
+    sample: "etcd: stopping listening for peers on http://10.0.0.1:2380",
+    words: ["stopping listening"],
+    pattern: /^(?:etcd: )?stopping listening for (?:peers|client requests) on /,
+    read: () => ({ detail: "at start", isFatal: true, needsDowntime: true, basis: "symptom" }),
+  }),
+  tellsOf("crash", {
+    // What follows advises deleting files.
+    sample: 'level=fatal msg="/a/passwd newer than datastore. Remove the file(s)"',
+    words: ["than datastore", "preparing server:", "temporary etcd"],
+    pattern: new RegExp(
+      "^(?!.*(?:o space left|value mismatch))(.* newer than datastore|" +
+        "(?:.*(?:kubernetes|Error): preparing server|.*reconcile with temporary etcd): .*)",
+    ),
+    read: ([, detail = ""]) => ({ ...lastWords(detail), isFatal: true }),
+  }),
+  tellsOf("not-joined", {
+    sample: 'level=fatal msg="etcd cluster join failed: context deadline exceeded"',
+    words: ["join failed: ", "value mismatch", "prospective new", "allowed to join"],
+    pattern: new RegExp(
+      "((?:etcd cluster|ETCD) join failed: .*|critical configuration value mismatch|" +
+        "could not connect to prospective new cluster member.*|not allowed to join the cluster.*)",
+    ),
+    read: ([, detail]) => ({ detail, needsNoLeader: true }),
+  }),
+  tellsOf("not-joined", {
+    // It looks up peer URLs only to compare them, before it is a member.
+    sample: zap("failed to resolve URL Host", { error: "lookup b: no such host" }),
+    words: ["resolve URL Host", "resolving host", "not resolve host"],
+    pattern: /^(?:failed to resolve URL Host|failed resolving host|could not resolve host \S+:\d)/,
+    read: ([detail]) => ({ detail, needsNoLeader: true }),
+  }),
+  tellsOf("not-joined", {
+    sample: 'E | etcdmain: member "a" has previously registered with discovery service token (a).',
+    words: ["with discovery s", "token was already"],
+    pattern:
+      /(member .*has .*registered with discovery service(?: token)?|discovery token was al.*)/,
+    read: ([, detail]) => ({ detail, needsNoLeader: true }),
+  }),
+  tellsOf("not-joined", {
+    // These pass in a sound start too.
+    sample: "N | discovery: found 1 peer(s), waiting for 2 more",
+    words: ["peer(s), wait", "discovery: error", "the file lock", "is flocked"],
+    pattern:
+      /(found \d+ peer\(s\), wait.*|discovery: error #.*|another etcd proc.*|db file is fl.*)/,
+    read: ([, detail]) => ({ detail, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    // Either of the two may be the new one.
+    sample: `E | rafthttp: request sent was ignored by peer ${B} (server version incompatible)`,
+    words: ["version incompat"],
+    pattern: /^request .*?((?:server )?version incompatib\w+(?: \(.*)?)/,
+    read: ([, detail]) => ({ peer: "", detail, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    sample: zap("rejecting member add request; not enough healthy members"),
+    words: ["ting member add"],
+    pattern: /^rejecting member add(?: request)?; ([^:]+)|^(not [\w ]+), rejecting member add/,
+    read: ([, why, old]) => ({ peer: "", detail: why ?? old, basis: "hinted" }),
+  }),
+  tellsOf("other-cluster", {
+    sample: "run server failed: Etcd cluster ID mismatch, expect 1, got 2",
+    words: ["ID mismatch"],
+    pattern: /Etcd cluster ID mismatch, expect/,
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("forced-cluster", {
+    sample: "Managed etcd cluster membership has been reset",
+    words: ["has been reset"],
+    pattern: /^Managed etcd cluster membership has been reset/,
+    read: () => ({ needsNoLeader: true }),
+  }),
+];
+
+const LOG = String.raw`\[logterm: (\d+), index: (\d+)`;
+/** Clients log the same errors, so the server's own words must stand before them. */
+const OWN_REQUEST =
+  "(?:^failed to revoke|(?:QGET|Range) fail|http: (?:got )?unexpected|^got unexp)";
+
+/** The lines of etcd that count only in a paste: whole logs have better signs. */
+const SYMPTOMS: readonly TellingLine[] = [
+  tellsOf("no-majority", {
+    sample: zap("failed to revoke lease", { error: "etcdserver: no leader" }),
+    words: ["er: no leader"],
+    pattern: new RegExp(`${OWN_REQUEST}.*etcdserver: no leader`),
+    read: () => ({ basis: "hinted" }),
+  }),
+  tellsOf("slow-disk", {
+    sample: zap("failed to revoke lease", { error: "etcdserver: request timed out" }),
+    words: ["to revoke", "QGET fail", "Range fails", "error: etcds", "error (etcds", "long [#s"],
+    pattern: new RegExp(
+      OWN_REQUEST +
+        String.raw`.*(?:timed out|deadline exceeded)|apply entries took too long \[[\d.]+s`,
+    ),
+    read: ([whole = ""]) => ({
+      // Applying is local work, and waits for nobody.
+      detail: whole.includes("apply entries") ? "request" : "any",
+      forMs: readDuration(/too long \[(\S+)/.exec(whole)?.[1]),
+      basis: "symptom",
+    }),
+  }),
+  tellsOf("slow-disk", {
+    sample: zap("request stats", { "time spent": "7.0s", "response type": "/etcdserverpb.KV/Txn" }),
+    words: ['spent":"#s'],
+    pattern: /^request stats$/,
+    // Locks, compactions and defragmentations take long by their nature.
+    read: (_, valueOf) =>
+      /pb\.(?:KV\/(?!Compact)|Lease)/.test(valueOf("response type") ?? "") &&
+      /\ds$/.test(valueOf("time spent") ?? "")
+        ? { detail: "any", basis: "symptom" }
+        : [],
+  }),
+  tellsOf("unreachable", {
+    sample:
+      `INFO: ${A} [logterm: 4, index: 9, vote: 0] ignored MsgVote from ${B} ` +
+      "[logterm: 4, index: 9] at term 4: lease is not expired (remaining ticks: 10)",
+    words: ["lease is not"],
+    pattern: /^(\w+) \[.*\] ignored \w+ from (\w+) .*lease is not expired/,
+    read: ([, writer, peer]) => ({
+      writer,
+      peer,
+      isMember: true,
+      detail: "disrupts",
+      basis: "hinted",
+    }),
+  }),
+  tellsOf("behind", {
+    sample:
+      `INFO: ${A} [logterm: 4, index: 9, vote: 0] rejected MsgVote from ${B} ` +
+      "[logterm: 4, index: 7] at term 5",
+    words: ["] rejected "],
+    pattern: new RegExp(String.raw`^(\w+) ${LOG}.*\] rejected \w*[vV]ote from (\w+) ${LOG}`),
+    read([, writer, term, index, peer, itsTerm, itsIndex]) {
+      const lead = Number(term) - Number(itsTerm) || Number(index) - Number(itsIndex);
+      return lead > 0 ? { writer, peer, detail: "refused", basis: "symptom" } : [];
+    },
+  }),
+  tellsOf("behind", {
+    sample: `raft: ${A} received msgApp rejection(lastindex: 7) from ${B} for index 9`,
+    words: ["App rejection"],
+    pattern: /^(\w+) received msgApp rejection(?:\S* \S+)? from (\w+)/,
+    read: ([, writer, peer]) => ({ writer, peer, fades: true, basis: "symptom" }),
+  }),
+  tellsOf("behind", {
+    sample: zap("failed to save incoming database snapshot", { error: "i/o timeout" }),
+    words: ["database snapshot"],
+    pattern: /^failed to save incoming database snapshot(?!.*o space left)/,
+    read: () => ({ detail: "failing", fades: true, needsNoLeader: true }),
+  }),
+  tellsOf("behind", {
+    sample: `raft: ${A} snapshot failed, resumed sending replication messages to ${B}`,
+    words: ["snapshot failed, res"],
+    pattern: /^(\w+) snapshot failed, resumed sending replication messages to (\w+)/,
+    read: ([, writer, peer]) => ({
+      writer,
+      peer,
+      isMember: true,
+      isOfLeader: true,
+      detail: "failing",
+      fades: true,
+      needsNoLeader: true,
+    }),
+  }),
+  tellsOf("overloaded", {
+    sample: zap("dropped Raft message since receiving buffer is full"),
+    words: ["buffer is full"],
+    pattern: /^dropped .* since receiving buffer is full/,
+    read: () => ({ detail: "drops", basis: "hinted" }),
+  }),
+  tellsOf("corrupt", {
+    sample: zap("failed to apply request", { error: "etcdserver: corrupt cluster" }),
+    words: ["corrupt cluster"],
+    pattern: /^failed to apply request.*etcdserver: corrupt cluster/,
+    read: () => ({ detail: "alarm", peer: "", needsNoLeader: true }),
+  }),
+  tellsOf("unreachable", {
+    // It drops all its connections when it takes a member list from a snapshot.
+    sample: `rafthttp: stopped peer ${B}`,
+    words: ["stopped peer", "stopped remote peer"],
+    pattern: /^stopped (?:remote )?peer(?: (\w+))?$/,
+    read: ([, peer], valueOf) => ({
+      peer: peer ?? valueOf("remote-peer-id"),
+      detail: "closes",
+      basis: "supporting",
+      needsNoLeader: true,
+    }),
+  }),
+  tellsOf("unreachable", {
+    // Its transport has dropped all peers by then.
+    sample: "W | rafthttp: failed to process raft message (raft: stopped)",
+    words: ["raft: stopped"],
+    pattern: /^failed to process [Rr]aft message.*raft: stopped/,
+    read: () => ({ detail: "closes", basis: "supporting", needsNoLeader: true }),
+  }),
+  tellsOf("unreachable", {
+    // Docker Swarm.
+    sample: "error sending message to peer: dial tcp 10.0.0.3:2377: i/o timeout",
+    words: ["message to peer"],
+    pattern: /^error (?:sending|streaming) message to peer.*dial tcp/,
+    read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
+  }),
+  tellsOf("no-majority", {
+    sample: "Error response from daemon: The swarm does not have a leader.",
+    words: ["swarm does not"],
+    // A worker's agent passes on what a manager has answered.
+    pattern: /^(?!.*agent).*The swarm does not have a leader/,
+    read: () => ({ basis: "hinted" }),
+  }),
+];
 
 export const ETCD_SIGNS: readonly TellingLine[] = [
   ...CONNECTIONS,
@@ -270,12 +711,4 @@ export const ETCD_SIGNS: readonly TellingLine[] = [
   ...SETTINGS,
   ...STARTING,
   ...SYMPTOMS,
-].map((line) => ({
-  ...line,
-  read(found, valueOf) {
-    const read = line.read(found, valueOf);
-    return "kind" in read
-      ? withWriter(read, valueOf)
-      : read.map((sign) => withWriter(sign, valueOf));
-  },
-}));
+].map(withWriter((_, valueOf) => valueOf("local-member-id")));

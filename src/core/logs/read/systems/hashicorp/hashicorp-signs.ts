@@ -1,116 +1,447 @@
 /** The lines in which hashicorp/raft, Consul, Nomad and Vault tell of a problem. */
 import { readDuration } from "../../log-time.ts";
-import { type TellingLine, failedConnection } from "../../signs/sign.ts";
-import { JOINING } from "./hashicorp-join-signs.ts";
-import { SNAPSHOTS, idOf } from "./hashicorp-snapshot-signs.ts";
-import { STORAGE } from "./hashicorp-storage-signs.ts";
+import {
+  type TellingLine,
+  addressIn,
+  exitOf,
+  failedConnection,
+  setting,
+  tellsOf,
+} from "../../signs/sign.ts";
+import { RETRY_MS } from "../../times.ts";
 
-/** The leader has not heard from a server that is away, rather than slow. */
-const SILENT_MS = 30_000;
+/** The lines in which a server of Consul, Nomad or Vault tells that it can't join. */
+const JOINING: readonly TellingLine[] = [
+  tellsOf("wrong-address", {
+    sample: "[ERR] memberlist: Conflicting address for b. Mine: 10.0.0.2:8301",
+    words: ["Conflicting address"],
+    pattern: /Conflicting address for (\S+)\. Mine(?:: (\S+):(\d+)(?: Theirs: (\S+):\d)?)?/,
+    read([whole = "", name = "", address, port, otherAddress]) {
+      // Consul's WAN pool adds the datacenter to a name, and Nomad its region.
+      const hasSuffix = whole.includes("memberlist.wan") || port === "8302" || port === "4648";
+      return {
+        peer: hasSuffix ? name.replace(/\.[^.]+$/, "") : name,
+        ...(otherAddress && otherAddress !== address && { detail: "two", address, otherAddress }),
+        basis: "inferred",
+        needsNoLeader: true,
+      };
+    },
+  }),
+  tellsOf("wrong-address", {
+    // A candidate that is that one voter wins at once.
+    sample: "[DEBUG] raft: calculated votes needed: needed=1 term=7",
+    words: ["needed=1", 'needed":1'],
+    pattern: /^(?:calculated )?votes(?: needed)?(?::|$)/,
+    read: (_, valueOf) =>
+      valueOf("needed") === "1"
+        ? { detail: "sole voter", basis: "inferred", needsNoLeader: true }
+        : [],
+  }),
+  tellsOf("not-a-member", {
+    // Up to Raft protocol 2, ids are addresses. Later ones stay when the address changes.
+    sample:
+      "[INFO] raft: Initial configuration (index=9): [{Suffrage:Voter ID:b:8300 Address:b:8300}]",
+    words: ["nitial configuration"],
+    pattern: /^initial configuration/i,
+    read([whole = ""], valueOf) {
+      const list = whole.includes("Suffrage") ? whole : (valueOf("servers") ?? "");
+      const servers = [...list.matchAll(/ ID:(\S+) Address:([^\s}]+)/g)];
+      if (servers.length === 0 || !list.includes("}]")) return [];
+      return {
+        kind: servers.every(([, id, address]) => id === address) ? "not-a-member" : "wrong-address",
+        unlessAt: servers.map(([, , address]) => address).join(" "),
+        basis: "symptom",
+      };
+    },
+  }),
+  tellsOf("not-joined", {
+    // What follows advises deleting its data.
+    sample:
+      '[ERROR] agent: startup error: error="refusing to rejoin cluster because server has been ' +
+      'offline for more than the configured server_rejoin_age_max (168h0m0s)"',
+    words: ["to rejoin cl"],
+    pattern: /(refusing to rejoin cluster because .* server_rejoin_age_max)/,
+    read: ([, detail]) => ({ detail }),
+  }),
+  tellsOf("not-joined", {
+    sample: "* Failed to join 10.0.0.3: No installed keys could decrypt the message",
+    words: ["installed keys"],
+    pattern: /[Ff]ailed to join.*(No installed keys could decrypt the message)/,
+    read: ([, detail]) => ({ detail }),
+  }),
+  tellsOf("not-joined", {
+    // Autopilot would have to remove the voter that has the new server's address.
+    sample: "* Preventing server addition that would require removal of too many",
+    words: ["server addition"],
+    pattern: /^\* (Preventing server addition.*)/,
+    read: ([, detail]) => ({ detail }),
+  }),
+  tellsOf("not-joined", {
+    // Each such server leads a cluster of its own.
+    sample: "[ERR] consul: 'a' and 'b' are both in bootstrap mode.",
+    words: ["in bootstrap mode"],
+    pattern: /(?:'(\S+)' and '\S+' are both|Two nodes are|an existing peer is) in bootstrap mode/,
+    read: ([, peer], valueOf) => ({
+      detail: "bootstrap",
+      peer: peer ?? valueOf("node_to_add", "joining_peer") ?? "",
+    }),
+  }),
+  tellsOf("not-joined", {
+    // Each attempt to join goes to the API of a server that is thought to lead.
+    sample:
+      '[ERROR] core: failed to get raft challenge: leader_addr=https://a:8200 error="x509: ' +
+      'certificate signed by unknown authority"',
+    words: ["raft challenge", "join attempt", "join raft"],
+    pattern:
+      /^(?:core: |\* )?(?:failed to get raft challenge|join attempt failed|failed to join raft)/,
+    read([whole = ""], valueOf) {
+      const sign = failedConnection(addressIn(valueOf("leader_addr")), whole);
+      // Older versions don't escape the quotes in an error, nor its line ends.
+      const detail =
+        (/error="(.*)"/.exec(whole) ?? /error="(.*)/.exec(whole))?.[1] ?? valueOf("error");
+      return [{ kind: "not-joined", detail }, ...(sign.kind === "certificate" ? [sign] : [])];
+    },
+  }),
+  tellsOf("not-joined", {
+    sample: 'Failed to initiate raft retry join, "failed to create tls config"',
+    words: ["initiate raft"],
+    pattern: /Failed to initiate raft retry join, "?(.*?)"?$/,
+    read: ([, detail]) => ({ detail }),
+  }),
+  tellsOf("not-joined", {
+    // Weaviate.
+    sample: 'level=fatal msg="no meta store" error="could not join raft join list"',
+    words: ["not join raft", "not join a cluster"],
+    pattern: /(could not join (?:raft|(a) cluster from).*)/,
+    // A sound start logs the second too.
+    read: ([, detail, isEarly]) => ({ detail, ...(isEarly && { basis: "hinted" }) }),
+  }),
+  tellsOf("not-joined", {
+    sample: "[INFO]  core: successfully joined the raft cluster: leader_addr=a",
+    words: ["joined the raft", "xpected number of"],
+    pattern: /successfully joined the raft cluster|[Ff]ound expected number of peers/,
+    read: () => ({ isOver: true }),
+  }),
+  tellsOf("not-joined", {
+    sample:
+      "[ERROR] agent.server: Member has a conflicting expect value. All nodes should expect " +
+      "the same number.",
+    words: ["conflicting expect", "installed keys", "Expect disabled"],
+    pattern:
+      /(has a conflicting expect value|No installed keys could decrypt the message|has boot.*led)/,
+    read: ([, detail]) => ({ detail, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    // Both ends log these, and only the one that joins says so.
+    sample: "[ERR] memberlist: Member 'b' part of wrong datacenter 'dc2'",
+    words: ["state is encrypted", "state is not enc", "wrong datacenter", "name conflicts"],
+    pattern: new RegExp(
+      "(Remote state is encrypted and [a-z ]+ured|Encryption is configured but [a-z ]+ted|" +
+        "Member '[^']*' part of wrong datacenter '[^']*'|Node name conflicts with another node)",
+    ),
+    read: ([whole = "", detail]) => ({
+      detail,
+      ...(!/failed to join|join .*failed/i.test(whole) && { peer: "" }),
+      basis: "hinted",
+    }),
+  }),
+  tellsOf("not-joined", {
+    sample: "[WARN]  nomad.raft: no known peers, aborting election",
+    words: ["known peers", "EnableSingleNode"],
+    pattern: /^(?:no known peers|EnableSingleNode disabled)/i,
+    read: () => ({ detail: "alone" }),
+  }),
+  tellsOf("not-joined", {
+    // “Vault is sealed” in this error is about the server that it tries to join.
+    sample:
+      '[ERROR] core: failed to retry join raft cluster: retry=2s err="failed to get raft ' +
+      'challenge"',
+    words: ["retry join"],
+    pattern: /failed to retry join raft cluster/,
+    read: ([whole = ""], valueOf) =>
+      // Then it has reached the leader, and is only sealed.
+      whole.includes("waiting for unseal keys")
+        ? { kind: "not-joined", isOver: true }
+        : { kind: "not-joined", detail: valueOf("err", "error"), isSummary: true },
+  }),
+  tellsOf("not-joined", {
+    sample: "[WARN] Member 'b' has conflicting node ID 'fa9c' with member 'a'",
+    words: ["conflicting node ID"],
+    pattern: /Member '(\S+)' has (conflicting node ID)/,
+    read: ([, peer, detail]) => ({ peer, detail, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    // All of these pass in a sound start too.
+    sample: '[WARN]  agent: Join cluster failed, will retry: error="No servers to join"',
+    words: ["failed, will retry", "join failed", "Join failed", "join retry", "ting Raft peers"],
+    pattern:
+      /^(?!.*WAN).*?(?:\b[Jj]oin (?:cluster |LAN )?failed|max join retry|xisting Raft peers)/,
+    read: ([whole = ""], valueOf) => ({
+      detail: valueOf("error") ?? whole.replace(/^(?:[\w.]+: )+/, ""),
+      basis: "hinted",
+    }),
+  }),
+  tellsOf("not-joined", {
+    // Vault runs no Raft until it has joined and is unsealed.
+    sample: '[WARN]  no TLS config found for ALPN: ALPN=["raft_storage_v1"]',
+    words: ["raft_storage_v", "none were found"],
+    pattern: /(no TLS config found for ALPN|stored unseal keys are supported, but none were found)/,
+    read: ([, detail]) => ({ detail, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    sample: "[INFO]  agent.joiner: retry join completed: initial_servers=3",
+    words: ["join completed", "completed. Synced"],
+    pattern: /retry join completed|Join (?:\w+ )?completed\. Synced/,
+    read: () => ({ isOver: true, basis: "hinted" }),
+  }),
+  tellsOf("not-joined", {
+    sample: '[WARN]  failed to unseal core: error="fetching stored keys failed"',
+    words: ["unseal core", "duplicate address"],
+    pattern: /^(?!.*Error starting).*?((?:failed to unseal core|found duplicate address in).*)/,
+    read: ([, detail = ""]) => ({
+      detail,
+      // The leader logs that of the server that it wants to add.
+      ...(detail.startsWith("found") && { peer: "" }),
+      basis: "hinted",
+    }),
+  }),
+];
+
+/** `server`: `{Voter server-b 10.0.0.2:8300}`, an id or an address. */
+function idOf(server: string | undefined): string | undefined {
+  return /^\{\w+ (\S+) /.exec(server ?? "")?.[1] ?? server;
+}
+
+/** The lines in which hashicorp/raft tells that a snapshot is sent to a server that is behind. */
+const SNAPSHOTS: readonly TellingLine[] = [
+  tellsOf("behind", {
+    sample: "[INFO]  storage.raft: snapshot network transfer progress: read-bytes=72",
+    words: ["transfer progress"],
+    pattern: /^snapshot network transfer progress/,
+    read: () => ({ detail: "snapshot", isSummary: true, fades: true }),
+  }),
+  tellsOf("behind", {
+    sample: "[ERR] raft: Failed to send snapshot to {Voter c 10.0.0.3:8300}: EOF",
+    words: ["send snapshot"],
+    pattern: /^failed to send snapshot(?: to (\{.*?\}|\S+): )?/i,
+    read: ([, server], valueOf) => ({
+      detail: "failing",
+      peer: idOf(server ?? valueOf("peer")),
+      isMember: true,
+      isOfLeader: true,
+      isLearner: (server ?? valueOf("peer"))?.startsWith("{Nonvoter "),
+      fades: true,
+    }),
+  }),
+  tellsOf("behind", {
+    sample: "[INFO]  agent.server.raft: Installed remote snapshot",
+    words: ["remote snapshot"],
+    pattern: /^installed remote snapshot/i,
+    read: () => ({ isOver: true }),
+  }),
+  tellsOf("behind", {
+    sample: "[WARN] raft: InstallSnapshot to 10.0.0.3:8300 rejected",
+    words: ["nstallSnapshot"],
+    pattern: /^installSnapshot (?:to (.+) )?rejected/i,
+    read: ([, server], valueOf) => ({
+      detail: "failing",
+      peer: idOf(server ?? valueOf("peer")),
+      fades: true,
+      needsNoLeader: true,
+    }),
+  }),
+  tellsOf("behind", {
+    // The leader logs the first of these, the receiver the others.
+    sample: '[ERROR] storage.raft: failed to copy snapshot: error="i/o timeout"',
+    words: ["install snapshot", "copy snapshot", "whole snapshot", "finalize snapshot"],
+    pattern: /^failed to (?:(install)|copy|finalize|receive whole) snapshot(?!.*o space left)/i,
+    read: ([, isSender]) => ({
+      detail: "failing",
+      ...(isSender && { peer: "" }),
+      fades: true,
+      basis: "hinted",
+    }),
+  }),
+];
+
+/** The lines in which a server of Consul, Nomad or Vault tells of its own data or its start. */
+const STORAGE: readonly TellingLine[] = [
+  exitOf("consul|nomad|vault", "consul"),
+  tellsOf("corrupt", {
+    sample: "==> Error starting agent: Failed to start Raft: mmap too large",
+    words: ["start Raft", "log not found"],
+    pattern: new RegExp(
+      "^panic: log not found|" +
+        "(?:start Raft|open store).*(?:log not found|mmap too large|checksum error)",
+    ),
+    // An older version finds no entries either if it can't read the snapshot that replaced them.
+    read: ([whole = ""]) => ({ ...(whole.includes("log not found") && { detail: "entries" }) }),
+  }),
+  tellsOf("corrupt", {
+    // It tries an older one next.
+    sample: '[ERROR] raft: failed to restore snapshot: id=2-9-1 error="EOF"',
+    words: ["to restore snapshot"],
+    pattern: /^failed to restore snapshot/i,
+    read: () => ({ detail: "snapshot", basis: "hinted" }),
+  }),
+  tellsOf("lost-data", {
+    sample:
+      '[ERROR] snapshot: failed to get snapshots: error="open /a/raft/snapshots: no such file"',
+    words: ["get snapshots"],
+    pattern: /failed to get snapshots.*no such file/i,
+    read: () => ({ detail: "running", basis: "inferred" }),
+  }),
+  tellsOf("corrupt", {
+    sample: '[ERROR] agent.server.snapshot: CRC checksum failed: stored="ab" computed="cd"',
+    words: ["CRC ", "existing snapshots", "invalid database"],
+    pattern:
+      /CRC (?:mismatch|checksum failed)|failed to load any existing snapshots|invalid database/,
+  }),
+  tellsOf("forced-cluster", {
+    sample: "[INFO]  agent.server: found peers.json file, recovering Raft configuration...",
+    words: ["found peers", "recovery initiated"],
+    pattern: /found peers\.json file|raft recovery initiated/,
+  }),
+  tellsOf("lost-data", {
+    sample:
+      "==> Error starting agent: recovery failed: refused to recover cluster with no initial state",
+    words: ["recovery failed"],
+    pattern: /(?:Error starting|start Raft).*(recovery failed[^"]*)/,
+    read: ([, detail = ""]) => [
+      detail.includes("no initial state")
+        ? { kind: "lost-data", detail: "unformatted" }
+        : { kind: "crash", detail },
+      { kind: "forced-cluster", isOver: true },
+    ],
+  }),
+  tellsOf("restored", {
+    sample: "[INFO]  agent.server.raft: restored user snapshot: index=1",
+    words: ["user snapshot"],
+    pattern: /^restored user snapshot/i,
+  }),
+  tellsOf("crash", {
+    sample: "==> failed to parse /etc/consul.d/a.json: unexpected end of JSON input",
+    words: ["==> failed to parse"],
+    pattern: /==> (failed to parse .+)/,
+    read: ([, detail]) => ({ detail, isFatal: true }),
+  }),
+  tellsOf("crash", {
+    sample: "==> Error starting agent: Failed to start Raft: open raft.db: timeout",
+    words: ["Error starting", "Error initializing"],
+    pattern:
+      /Error (?:starting agent|initializing (?:core|storage of type raft)): (?!.*in use)(.+)/,
+    read: ([, detail], valueOf) => ({ detail: valueOf("error") ?? detail }),
+  }),
+  tellsOf("cannot-lead", {
+    // It also fails if the server loses the lead meanwhile.
+    sample:
+      '[ERROR] agent.server: failed to establish leadership: error="Failed to apply an entry"',
+    words: ["establish leadership"],
+    pattern: new RegExp(
+      "^(?!.*(?:leadership lost|not the leader|shutdown|transfer in progress))" +
+        String.raw`(?:[\w.]+: )?failed to establish leadership: (?:error=)?"?(.*?)"?$`,
+    ),
+    read: ([, detail]) => ({ detail, basis: "inferred" }),
+  }),
+  tellsOf("crash", {
+    sample: "Cluster address must be set when using raft storage",
+    words: ["when using raft", "private IPv"],
+    pattern:
+      /^(?:==> )?(Cluster address must be set when.*|(?:Multiple|No) private IPv4 address.*)/,
+    read: ([, detail]) => ({ detail, isFatal: true }),
+  }),
+  tellsOf("settings", {
+    sample:
+      "[INFO]  agent.server.raft: starting snapshot: path=/opt/consul/raft/snapshots/2-16389-1.tmp",
+    words: ["raft/snapshots"],
+    pattern: /snapshot\b.* (?:path=|at )(\/\S+)\/raft\/snapshots\//,
+    read: ([, folder]) => setting("dataDir", folder),
+  }),
+];
 
 export const HASHICORP_SIGNS: readonly TellingLine[] = [
   ...JOINING,
-  {
+  tellsOf("unreachable", {
     // Only servers make these calls.
-    sample: [
-      "unreachable",
+    sample:
       '[ERROR] worker: failed to dequeue evaluation: error="dial tcp 10.0.0.3:4647: i/o timeout"',
-    ],
     words: ["to dequeue eval", "server health", "confirm peer", "forwarded RPC"],
     pattern: /(?:dequeue evaluation|server health|confirm peer status|forwarded RPC).*dial tcp/,
     read: ([whole = ""]) => ({ ...failedConnection(undefined, whole), needsNoLeader: true }),
-  },
-  {
-    sample: ["certificate", '[WARN] consul: error getting server health from "b": x509: expired'],
+  }),
+  tellsOf("certificate", {
+    sample: '[WARN] consul: error getting server health from "b": x509: expired',
     words: ["server health"],
     pattern: /server health(?: from "(\S+)")?.*x509:/,
     read: ([whole = "", name], valueOf) => failedConnection(name ?? valueOf("server"), whole),
-  },
-  {
-    sample: [
-      "slow-network",
-      '[WARN] consul: error getting server health from "b": context deadline exceeded',
-    ],
+  }),
+  tellsOf("slow-network", {
+    sample: '[WARN] consul: error getting server health from "b": context deadline exceeded',
     words: ["server health"],
     pattern: /server health(?: from "(\S+)")?.*(?:deadline exceeded|still outstanding)/,
     read: ([, name], valueOf) => ({
-      kind: "slow-network",
       peer: name ?? valueOf("server") ?? "",
       detail: "unanswered",
       basis: "hinted",
     }),
-  },
-  {
-    sample: [
-      "behind",
+  }),
+  tellsOf("behind", {
+    sample:
       "[WARN] raft: Rejecting vote request from 10.0.0.3:8300 since our last index is greater",
-    ],
     words: ["is greater"],
     pattern: /^rejecting .*?(?:from (\S+) )?since our last (?:index|term) is greater/i,
     read: ([, from], valueOf) => ({
-      kind: "behind",
       peer: from ?? valueOf("candidate"),
       detail: "refused",
       isMember: true,
       basis: "hinted",
     }),
-  },
-  {
-    sample: ["certificate", "[WARN]  nomad.rpc: non-TLS connection attempted with RequireTLS set"],
+  }),
+  tellsOf("certificate", {
+    sample: "[WARN]  nomad.rpc: non-TLS connection attempted with RequireTLS set",
     words: ["TLS connection attempted"],
     pattern: /TLS connection attempted(?:.*(?:from|remote_addr)=([^\s"]+:\d+))?/,
-    read: ([, peer]) => ({ kind: "certificate", detail: "plain", peer, needsMember: true }),
-  },
-  {
-    sample: [
-      "not-a-member",
-      "[WARN] raft: Remote peer b:8300 does not have local node a:8300 as a peer",
-    ],
+    read: ([, peer]) => ({ detail: "plain", peer, needsMember: true }),
+  }),
+  tellsOf("not-a-member", {
+    sample: "[WARN] raft: Remote peer b:8300 does not have local node a:8300 as a peer",
     words: ["have local node"],
     pattern: /^Remote peer (\S+) does not have local node/,
-    read: ([, peer]) => ({ kind: "not-a-member", peer, isOwn: true, needsNoLeader: true }),
-  },
-  {
+    read: ([, peer]) => ({ peer, isOwn: true, needsNoLeader: true }),
+  }),
+  tellsOf("behind", {
     // At a start it names the snapshot, and tries an older one.
-    sample: ["behind", "[ERR] raft: Failed to restore snapshot: Unrecognized msg type: [9]"],
+    sample: "[ERR] raft: Failed to restore snapshot: Unrecognized msg type: [9]",
     words: ["to restore snapshot:"],
     pattern: /^failed to restore snapshot: (?!id=|.*(?:CRC|no space))/i,
-    read: (_, valueOf) =>
-      valueOf("id") ? [] : { kind: "behind", detail: "unusable", fades: true },
-  },
-  {
-    sample: ["behind", "[WARN]  raft: failed to get previous log: previous-index=9 last-index=2"],
+    read: (_, valueOf) => (valueOf("id") ? [] : { detail: "unusable", fades: true }),
+  }),
+  tellsOf("behind", {
+    sample: "[WARN]  raft: failed to get previous log: previous-index=9 last-index=2",
     words: ["get previous log", "sending older"],
     pattern:
       /^(?:(failed to get previous log)|appendEntries (?:to (.+) )?rejected, sending older)/i,
     read: ([, isOwn, server], valueOf) => ({
-      kind: "behind",
       ...(!isOwn && { peer: idOf(server ?? valueOf("peer")) }),
       fades: true,
       // In a new cluster, every follower lacks the first entry.
       ...(valueOf("previous-index") === "1" ? { basis: "supporting" } : { basis: "symptom" }),
     }),
-  },
-  {
-    sample: [
-      "no-majority",
-      "[ERROR] core: local node not active but active cluster node not found",
-    ],
+  }),
+  tellsOf("no-majority", {
+    sample: "[ERROR] core: local node not active but active cluster node not found",
     words: ["cluster node not found"],
     pattern: /active cluster node not found/,
-    read: () => ({ kind: "no-majority", basis: "hinted" }),
-  },
-  {
-    sample: [
-      "unreachable",
+    read: () => ({ basis: "hinted" }),
+  }),
+  tellsOf("unreachable", {
+    sample:
       "[WARN] raft: Rejecting vote request from 10.0.0.3:8300 since we have a leader: " +
-        "10.0.0.1:8300",
-    ],
+      "10.0.0.1:8300",
     words: ["have a leader", "newer term"],
     pattern:
       /^(?:rejecting .*?(?:from (\S+) )?since we have a leader|peer (?:(.+) )?has newer term)/i,
     read: ([whole = "", from, server], valueOf) => ({
-      kind: "unreachable",
       peer: idOf(from ?? server ?? valueOf("from", "peer")),
       isMember: true,
       basis: "inferred",
@@ -122,27 +453,21 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
             leader: /leader: ([^\s=]+)$/.exec(whole)?.[1] ?? valueOf("leader"),
           }),
     }),
-  },
-  {
-    sample: [
-      "wrong-address",
+  }),
+  tellsOf("wrong-address", {
+    sample:
       '[ERROR] nomad: failed to reconcile: error="error removing server with duplicate ID ' +
-        '\\"fa9c\\": need at least one voter"',
-    ],
+      '\\"fa9c\\": need at least one voter"',
     words: ["duplicate ID"],
     pattern: /error removing server with duplicate ID.*need at least one voter/,
-    read: () => ({ kind: "wrong-address", basis: "inferred" }),
-  },
-  {
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("unreachable", {
     // It is in Raft's member list, but has left the gossip, or never joined that.
-    sample: [
-      "unreachable",
-      "[WARN] Unable to get address for server id 80032531-85be, using fallback address",
-    ],
+    sample: "[WARN] Unable to get address for server id 80032531-85be, using fallback address",
     words: ["get address for"],
     pattern: /^unable to get address for se\w+(?: id ([^\s,]+))?/i,
     read: ([, id], valueOf) => ({
-      kind: "unreachable",
       peer: id ?? valueOf("id"),
       detail: "no gossip",
       // The address that it falls back to may work.
@@ -150,114 +475,96 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
       isMember: true,
       basis: "inferred",
     }),
-  },
-  {
+  }),
+  tellsOf("unreachable", {
     // A paste may lack the beginning of its lines.
-    sample: [
-      "unreachable",
-      '[ERROR] requestVote RPC: target="{Voter c 10.0.0.3:8300}" error="EOF"',
-    ],
+    sample: '[ERROR] requestVote RPC: target="{Voter c 10.0.0.3:8300}" error="EOF"',
     words: ["RPC: target", "to: peer"],
     pattern: /^(?!failed to).*(?:requestVote RPC: target|(?:appendEntries|heartbeat) to: peer)=/,
     read: ([whole = ""], valueOf) => failedConnection(idOf(valueOf("target", "peer")), whole),
-  },
-  {
-    sample: [
-      "certificate",
+  }),
+  tellsOf("certificate", {
+    sample:
       '[ERROR] agent.server.rpc: failed to read byte: conn=from=10.0.0.3:51234 error="x509: ' +
-        'certificate has expired"',
-    ],
+      'certificate has expired"',
     words: ["to read byte", "TLS handshake"],
     pattern: /rpc: failed (?:to read byte|TLS handshake).*(?:from|remote_addr)=([^\s"]+:\d+)?/,
     read([whole = "", peer]) {
       const sign = failedConnection(peer, whole);
       return sign.kind === "certificate" ? { ...sign, needsMember: true } : [];
     },
-  },
-  {
-    sample: [
-      "certificate",
+  }),
+  tellsOf("certificate", {
+    sample:
       "[WARN]  agent.server.rpc: a TLS certificate with a CommonName of server.dc1.consul " +
-        "is required for this operation: from=10.0.0.3:45488",
-    ],
+      "is required for this operation: from=10.0.0.3:45488",
     words: ["TLS certificate with"],
     pattern: /a TLS certificate with a CommonName of \S+ is required/,
-    read: (_, valueOf) => ({ kind: "certificate", detail: "name", peer: valueOf("from") ?? "" }),
-  },
-  {
+    read: (_, valueOf) => ({ detail: "name", peer: valueOf("from") ?? "" }),
+  }),
+  tellsOf("unreachable", {
     // Old versions know members only by their addresses, and name them nowhere else.
-    sample: ["unreachable", "[ERR] raft: Failed to make RequestVote RPC to 10.0.0.3:8300: EOF"],
+    sample: "[ERR] raft: Failed to make RequestVote RPC to 10.0.0.3:8300: EOF",
     words: ["RequestVote"],
     pattern: /^Failed to make RequestVote RPC to ([^\s{]+): /,
     read: ([whole = "", peer]) => ({ ...failedConnection(peer, whole), isMember: true }),
-  },
-  {
-    sample: [
-      "not-a-member",
+  }),
+  tellsOf("not-a-member", {
+    sample:
       "[WARN]  agent.server.raft: rejecting vote request since node is not in " +
-        "configuration: from=10.0.0.3:8300",
-    ],
+      "configuration: from=10.0.0.3:8300",
     words: ["not in conf"],
     pattern: /^rejecting (?:pre-)?vote request since node is not in configuration/,
-    read: (_, valueOf) => ({ kind: "not-a-member", peer: valueOf("from") }),
-  },
-  {
+    read: (_, valueOf) => ({ peer: valueOf("from") }),
+  }),
+  tellsOf("not-a-member", {
     // A member without a vote says the same when it loses its leader.
-    sample: ["not-a-member", "[WARN] raft: not part of stable configuration, aborting election"],
+    sample: "[WARN] raft: not part of stable configuration, aborting election",
     words: ["stable conf"],
     pattern: /not part of (?:a )?stable configuration/,
-    read: () => ({ kind: "not-a-member", basis: "inferred" }),
-  },
-  {
-    sample: ["removed", "[INFO]  agent.server.raft: removed ourself, transitioning to follower"],
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("removed", {
+    sample: "[INFO]  agent.server.raft: removed ourself, transitioning to follower",
     words: ["emoved ourself"],
     pattern: /^removed ourself/i,
     // A leader that is demoted to a non-voter logs the same.
-    read: () => ({ kind: "removed", detail: "or demoted", basis: "inferred" }),
-  },
-  {
-    sample: [
-      "removed",
-      '[ERROR] core: shutting down core: error="node has been removed from the HA cluster"',
-    ],
+    read: () => ({ detail: "or demoted", basis: "inferred" }),
+  }),
+  tellsOf("removed", {
+    sample: '[ERROR] core: shutting down core: error="node has been removed from the HA cluster"',
     words: ["from the HA cluster"],
     pattern: /shutting down core.*node has been removed from the HA cluster/,
-    read: () => ({ kind: "removed", isLasting: true }),
-  },
-  {
-    sample: [
-      "slow-network",
-      "[WARN]  agent.server.raft: failed to contact: server-id=b time=502.1ms",
-    ],
+    read: () => ({ isLasting: true }),
+  }),
+  tellsOf("slow-network", {
+    sample: "[WARN]  agent.server.raft: failed to contact: server-id=b time=502.1ms",
     words: ["to contact"],
     pattern: /^failed to contact(?::|$| (\S+) in (\S+))/i,
     read([, server, time], valueOf) {
       const about = { peer: server ?? valueOf("server-id"), basis: "inferred" } as const;
       const amount = readDuration(time ?? valueOf("time")) ?? 0;
       // No link is that slow.
-      return amount > SILENT_MS
+      return amount > RETRY_MS
         ? { kind: "unreachable", isMember: true, amount, ...about, basis: "hinted" }
         : { kind: "slow-network", detail: "unanswered", amount, isOfLeader: true, ...about };
     },
-  },
-  {
-    sample: ["no-majority", '[ERROR] agent: Coordinate update error: error="No cluster leader"'],
+  }),
+  tellsOf("no-majority", {
+    sample: '[ERROR] agent: Coordinate update error: error="No cluster leader"',
     words: ["cluster leader"],
     // An agent passes on what another server has answered.
     pattern: /^(?!.*rpc error).*No cluster leader/,
-    read: () => ({ kind: "no-majority", basis: "inferred" }),
-  },
-  {
-    sample: ["no-majority", "[WARN]  storage.raft: Election timeout reached, restarting election"],
+    read: () => ({ basis: "inferred" }),
+  }),
+  tellsOf("no-majority", {
+    sample: "[WARN]  storage.raft: Election timeout reached, restarting election",
     words: ["restarting election"],
     pattern: /^election timeout reached, restarting/i,
-    read: () => ({ kind: "no-majority", detail: "timeouts", basis: "symptom" }),
-  },
-  {
-    sample: [
-      "unreachable",
-      '[ERROR] raft: failed to pipeline appendEntries: peer="{Voter c c:8300}" error="EOF"',
-    ],
+    read: () => ({ detail: "timeouts", basis: "symptom" }),
+  }),
+  tellsOf("unreachable", {
+    sample: '[ERROR] raft: failed to pipeline appendEntries: peer="{Voter c c:8300}" error="EOF"',
     words: ["to pipeline", "start pipeline"],
     pattern: /^failed to (?:pipeline appendEntries|start pipeline replication to): peer=/,
     read: ([whole = ""], valueOf) => ({
@@ -265,19 +572,19 @@ export const HASHICORP_SIGNS: readonly TellingLine[] = [
       isMember: true,
       basis: "hinted",
     }),
-  },
-  {
-    sample: ["overloaded", '[ERROR] nomad: failed to apply: error="timed out enqueuing operation"'],
+  }),
+  tellsOf("overloaded", {
+    sample: '[ERROR] nomad: failed to apply: error="timed out enqueuing operation"',
     words: ["out enqueuing"],
     pattern: /^(?!.*rpc error).*timed out enqueuing operation/,
-    read: () => ({ kind: "overloaded", basis: "symptom" }),
-  },
-  {
-    sample: ["leads", "[INFO]  agent.server: New leader elected: payload=b"],
+    read: () => ({ basis: "symptom" }),
+  }),
+  tellsOf("leads", {
+    sample: "[INFO]  agent.server: New leader elected: payload=b",
     words: ["ew leader elected:", "lection won"],
     pattern: /New leader elected(?:: (?:payload=)?"?([^\s"]+)|:)|^election won/i,
-    read: ([, detail]) => ({ kind: "leads", detail, basis: "supporting", needsNoLeader: true }),
-  },
+    read: ([, detail]) => ({ detail, basis: "supporting", needsNoLeader: true }),
+  }),
   ...SNAPSHOTS,
   ...STORAGE,
 ];

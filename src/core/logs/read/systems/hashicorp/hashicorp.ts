@@ -10,6 +10,7 @@ import {
   type LogSystem,
   lossIn,
 } from "../../log-fact.ts";
+import { type Facts, LOST_MAJORITY, SHUTDOWN, STARTED, became, lostLink, owned } from "../facts.ts";
 import { HASHICORP_SIGNS } from "./hashicorp-signs.ts";
 
 /** The value of the first of these keys that has one. */
@@ -21,7 +22,7 @@ const PAIR = /\s([\w-]+)=(?:"([^"]*)"|(\S*))/g;
 /** `words`: the whole message, then the groups of the pattern. */
 function line(
   pattern: RegExp,
-  factsOf: (words: readonly string[], valueOf: ValueOf) => readonly LogFact[],
+  factsOf: (words: readonly string[], valueOf: ValueOf) => Facts,
 ): LinePattern {
   return {
     pattern,
@@ -35,7 +36,7 @@ function line(
         }
         return "";
       };
-      return factsOf(words, valueOf).map((fact) => ({ fact }));
+      return owned(factsOf(words, valueOf));
     },
   };
 }
@@ -85,7 +86,7 @@ const STATE =
 const FAILED =
   /^failed to (?:heartbeat|make requestVote RPC|appendEntries)(?: to (\{.*?\}|\S+): )?/i;
 /** Lines of the programs around Raft. Other signals make them read their settings again. */
-const SHUTDOWN = new RegExp(
+const STOPPING = new RegExp(
   String.raw`^(?:[\w.]+: |==> )?(?:Caught:? signal[:= ]+(?:terminated|interrupt)|` +
     "Gracefully shutting down|[Rr]equesting shutdown|shutting down (?:server|raft sub-system)|" +
     'server starting leave|received signal "(?:interrupt|terminated|\\w+", shutting down)|' +
@@ -113,14 +114,11 @@ const LINES: readonly LinePattern[] = [
     { type: "raft-started" },
     ...membersIn(whole.includes("Suffrage") ? whole : valueOf("servers")),
   ]),
-  line(/^==> Starting (?:Consul|Nomad) agent/, () => [{ type: "started" }]),
+  line(/^==> Starting (?:Consul|Nomad) agent/, () => STARTED),
   // Vault starts sealed. Its banner goes to stdout, and so may be missing from its log.
-  line(/^(?:==> (?:Vault|OpenBao) server conf|proxy environment)/, () => [
-    { type: "started" },
-    SEALED,
-  ]),
+  line(/^(?:==> (?:Vault|OpenBao) server conf|proxy environment)/, () => [STARTED, SEALED]),
   // It also seals itself once it is initialised.
-  line(/^core: (?:vault is sealed|root token generated)/, () => [SEALED]),
+  line(/^core: (?:vault is sealed|root token generated)/, () => SEALED),
   line(/^Node name: '([^']+)'/, ([, name = ""]) => [{ type: "named", name }]),
   line(/^Server: false\b/, () => [{ type: "client" }]),
   // Nomad adds its region to the name. Only Consul's clients write “adding server” with `tcp/`.
@@ -139,7 +137,7 @@ const LINES: readonly LinePattern[] = [
     if (role !== "follower" || leader === "") return own;
     return [...own, ...sameMember(valueOf("leader-id"), leader), { type: "follows", leader }];
   }),
-  line(/^new leader elected, stepping down/i, () => [{ type: "role", role: "follower" }]),
+  line(/^new leader elected, stepping down/i, () => became("follower")),
   line(/^(?:[\w.]+: )?cluster leadership (acquired|lost)$/, ([, change]) => [
     { type: "noticed", leads: change === "acquired" },
   ]),
@@ -178,29 +176,18 @@ const LINES: readonly LinePattern[] = [
   line(/^(?:heartbeat timeout reached, )?not part of (?:a )?stable configuration/i, () => [
     { type: "follows" },
   ]),
-  line(/^failed to contact quorum of nodes/i, () => [
-    { type: "trouble", trouble: "lost-majority" },
-  ]),
+  line(/^failed to contact quorum of nodes/i, () => LOST_MAJORITY),
   line(/^failed to contact(?::|$| (\S+) in )/i, ([, server], valueOf) =>
-    about(server ?? valueOf("server-id"), (other) => ({
-      type: "trouble",
-      trouble: "lost-connection",
-      other,
-      loss: "silent",
-    })),
+    about(server ?? valueOf("server-id"), (other) => lostLink(other, "silent")),
   ),
-  line(FAILED, ([whole = "", server], valueOf) =>
-    about(server ?? valueOf("target", "peer"), (other) => ({
-      type: "trouble",
-      trouble: "lost-connection",
-      other,
-      // A candidate's idle connection may have been closed long ago, by an earlier process. A
-      // running server also resets a connection when it rejects the certificate.
-      ...(!/requestVote.*\b(?:EOF|broken pipe|reset by peer)\b/.test(
-        `${whole} ${valueOf("error")}`,
-      ) && lossIn(valueOf("error") || whole)),
-    })),
-  ),
+  line(FAILED, ([whole = "", server], valueOf) => {
+    const error = valueOf("error");
+    // A candidate's idle connection may have been closed long ago, by an earlier process. A
+    // running server also resets a connection when it rejects the certificate.
+    const isIdle = /requestVote.*\b(?:EOF|broken pipe|reset by peer)\b/.test(`${whole} ${error}`);
+    const loss = isIdle ? undefined : lossIn(error || whole);
+    return about(server ?? valueOf("target", "peer"), (other) => lostLink(other, loss));
+  }),
   line(/^peer (?:(.+) )?has newer term/, ([, server], valueOf) =>
     about(server ?? valueOf("peer"), (other) => ({ type: "outdated", other })),
   ),
@@ -236,7 +223,7 @@ const LINES: readonly LinePattern[] = [
   line(/^failed to (?:take snapshot|get log|commit logs|append to logs)\b/i, () => [
     { type: "mentions" },
   ]),
-  line(SHUTDOWN, () => [{ type: "trouble", trouble: "shutdown" }]),
+  line(STOPPING, () => SHUTDOWN),
   line(NO_NEWS, () => []),
 ];
 
