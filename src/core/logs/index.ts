@@ -1,6 +1,6 @@
 export { clockOffsetAt } from "./place/clocks/clocks.ts";
 export { explained, explanationsOf, placesOf } from "./recording/explanations.ts";
-export { cellsIn } from "./read/forms/table-cells.ts";
+export { cellsIn } from "./read/forms/table.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { isUndated, writeLogTime } from "./read/log-time.ts";
 export { logProbe } from "./read/members-logs.ts";

@@ -1,10 +1,9 @@
 /** What time each member's log covers, and so what its silence is worth. */
 import { firstIndexWhere, groupBy } from "../../base/index.ts";
-import type { KeptFact } from "../read/log-fact.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import type { Clocks } from "./clocks/clocks.ts";
-import type { LogMember } from "./members/members.ts";
+import type { LogMember, TimedFact } from "./members/members.ts";
 
 /** The lines of one process. */
 export interface Stretch {
@@ -42,11 +41,7 @@ export function stretchAt(coverage: Coverage | undefined, at: number): Stretch |
   return all[firstIndexWhere(0, all.length, (index) => (all[index]?.from ?? 0) > at) - 1];
 }
 
-interface Written {
-  readonly fact: KeptFact;
-  readonly owner: LogMember;
-  readonly at: number;
-}
+type Written = Pick<TimedFact, "fact" | "owner" | "at">;
 
 /** By members' names. `tidied` has one fact for each start; `ends`, each one's last line. */
 export function coverageOf(

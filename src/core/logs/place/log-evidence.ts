@@ -106,6 +106,6 @@ function jumpsIn(clocks: RunClocks, facts: readonly TimedFact[]): LogEvidence["c
 /** A start, a name, a signal or a connection concerns every group of the process. */
 export function isOfGroup({ fact, group }: LoggedFact, { key }: Pick<LogEvidence, "key">): boolean {
   if (group === undefined || group === key) return true;
-  const isShutdown = fact.type === "trouble" && fact.trouble === "shutdown";
+  const isShutdown = fact.trouble === "shutdown";
   return fact.type === "started" || fact.type === "named" || isShutdown || fact.isAddress === true;
 }

@@ -2,18 +2,11 @@
 import { FactRecord, termIn } from "./records/fact-record.ts";
 import { store } from "./records/line-record.ts";
 import { sharedName } from "./records/shared-names.ts";
-import {
-  type PackedFacts,
-  type PackedSigns,
-  packFacts,
-  packSigns,
-  unpackFacts,
-  unpackSigns,
-} from "./records/packed-records.ts";
+import { packFacts, packSigns, unpackFacts, unpackSigns } from "./records/packed-records.ts";
 import type { LogSystem, LoggedFact, OwnedFact } from "./log-fact.ts";
 import type { LogTime } from "./log-time.ts";
 import type { CandidateLine } from "./message-finder.ts";
-import { Products, productIn } from "./products.ts";
+import { productIn } from "./products.ts";
 import { SignLog } from "./signs/sign-log.ts";
 import type { LoggedSign } from "./records/sign-record.ts";
 import { factsOfSign, signsIn } from "./signs/signs-in-line.ts";
@@ -28,11 +21,6 @@ const NO_FACTS: readonly OwnedFact[] = [];
 const WEIGHTS = { election: 3, group: 2 } as const;
 /** What stands in a name's place where the line was cut. */
 const CUT_NAME = /^["{]|^\[cut|>$/;
-
-interface PackedFactLog extends Pick<FactLog, "products" | "machines"> {
-  readonly facts: PackedFacts;
-  readonly signs: PackedSigns;
-}
 
 /** In the log of a whole machine, the lines of other programs are no sign of a member's life. */
 export function writerOf(line: {
@@ -49,7 +37,9 @@ export class FactLog {
   /** For each source, the machine of its latest fact that names one. */
   readonly machines = new Map<string, { readonly name: string; readonly at: number }>();
   readonly #signs = new SignLog();
-  readonly #products = new Products();
+  /** Consul, Nomad or Vault: the latest of each source, and the sources that several share. */
+  readonly products = new Map<string, string>();
+  readonly #shared = new Set<string>();
   /** The system of each writer's last fact. */
   readonly #writers = new Map<string, LogSystem>();
   /** The system of a writer's routine lines, which tell whose crash a later line is. */
@@ -62,10 +52,6 @@ export class FactLog {
 
   get signs(): readonly LoggedSign[] {
     return this.#signs.signs;
-  }
-
-  get products(): ReadonlyMap<string, string> {
-    return this.#products.latest;
   }
 
   /** Grows with each line that says something. */
@@ -125,16 +111,16 @@ export class FactLog {
     return true;
   }
 
-  pack(): PackedFactLog {
+  pack() {
     const [facts, signs] = [packFacts(this.facts), packSigns(this.#signs.signs)];
     return { facts, signs, products: this.products, machines: this.machines };
   }
 
   /** Takes over what another log holds of other files. */
-  absorb({ facts, signs, products, machines }: PackedFactLog): void {
+  absorb({ facts, signs, products, machines }: ReturnType<FactLog["pack"]>): void {
     unpackFacts(facts, (record) => this.#keep(record));
     for (const sign of unpackSigns(signs)) this.#signs.signs.push(sign);
-    for (const [source, product] of products) this.#products.latest.set(source, product);
+    for (const [source, product] of products) this.products.set(source, product);
     for (const [source, machine] of machines) this.machines.set(source, machine);
   }
 
@@ -156,19 +142,23 @@ export class FactLog {
       this.#elections.add((this.#lastElection = term ?? -this.facts.length));
   }
 
+  /** Undefined unless several write to this source. A line without a signature follows the last. */
   #productOf(source: string, { found, text, line }: CandidateLine): string | undefined {
     if (found?.system.name === "hashicorp/raft") {
       const known: Partial<Repeat> = line.repeat ?? {};
       this.#noticeProduct(source, (known.product ??= productIn(text)));
     }
-    return this.#products.writing(source);
+    return this.#shared.has(source) ? this.products.get(source) : undefined;
   }
 
   #noticeProduct(source: string, shown: string): void {
-    this.#products.notice(source, shown, (product) => {
-      for (const each of [...this.facts, ...this.#signs.signs])
-        if (each.source === source) Object.assign(each, { program: each.program ?? product });
-    });
+    if (shown === "") return;
+    const before = this.products.get(source) ?? shown;
+    this.products.set(source, shown);
+    if (before === shown || this.#shared.has(source)) return;
+    this.#shared.add(source);
+    for (const each of [...this.facts, ...this.#signs.signs])
+      if (each.source === source) each.program ??= before;
   }
 
   changeTimes(file: string, change: (time: LogTime) => LogTime): void {

@@ -4,7 +4,7 @@ import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.
 import { timestampAt } from "./wrappers/timestamps.ts";
 import { type LineHabits, type UnwrappedLine, unwrap } from "./wrappers/unwrap.ts";
 import type { WriterKey } from "./wrappers/writer-labels.ts";
-import { CLOCK_ERROR_MS, QUIET_MS, REPEAT_MS } from "./times.ts";
+import { CLOCK_ERROR_MS, DAY_MS, QUIET_MS, REPEAT_MS } from "./times.ts";
 
 /** journald's first line. */
 const JOURNAL = /^-- (?:Logs begin|Journal begins) at \D*((\d{4})-.*)/;
@@ -19,7 +19,7 @@ const BANNER_LETTERS = 64_000;
 const NEAR_LETTERS = 8_000;
 /** Enough to get past the banners of several members. */
 const LAG_SAMPLE = { lines: 150, letters: 64_000 } as const;
-const MOST_OF_A_YEAR_MS = 300 * 86_400_000;
+const MOST_OF_A_YEAR_MS = 300 * DAY_MS;
 
 /** The text before and after a line, of about the given length. */
 export type LinesAround = Readonly<Record<"earlier" | "later", (length: number) => string>>;

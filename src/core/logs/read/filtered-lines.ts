@@ -1,4 +1,5 @@
 /** Notices logs that went through grep. What their lines don't say may still have happened. */
+import { SETTLE_MS } from "./times.ts";
 import { joinedLinesIn } from "./forms/joined-lines.ts";
 import { type LoggedFact, startsUp } from "./log-fact.ts";
 import { besideElections } from "./records/fact-kinds.ts";
@@ -18,8 +19,6 @@ export type Subject = keyof typeof SEARCHES;
 export const SUBJECTS = Object.keys(SEARCHES) as readonly Subject[];
 
 const SAMPLE_BYTES = 64_000;
-/** Members notice a lost majority this far apart. */
-const APART_MS = 5_000;
 
 /** Those of the subjects that each of the block's first lines has. */
 export function subjectsOfAll(
@@ -73,8 +72,7 @@ export function hasOnlyComplaints(facts: readonly TimedFact[], writers: number):
   if (writers < 2 || facts.some(isNews)) return false;
   const end = facts.at(-1)?.at ?? 0;
   const stalled = facts.filter(
-    ({ fact, at }) =>
-      end - at < APART_MS && fact.type === "trouble" && fact.trouble === "lost-majority",
+    ({ fact, at }) => end - at < SETTLE_MS && fact.trouble === "lost-majority",
   );
   // If several say at the end that they lack a majority, that much is known.
   return new Set(stalled.map(({ owner }) => owner)).size < 2;

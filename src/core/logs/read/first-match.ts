@@ -1,5 +1,5 @@
 /** Finds the first of a table's patterns that a message fits. An outage repeats a few messages. */
-import { copyString } from "../../base/index.ts";
+import { copyString, entryOf } from "../../base/index.ts";
 import { sharedName } from "./records/shared-names.ts";
 
 interface Row {
@@ -114,12 +114,9 @@ const pickiness = new Map<RegExp, boolean>();
 
 /** It has a digit of its own, or refers back to a group. */
 function isPicky(pattern: RegExp): boolean {
-  let known = pickiness.get(pattern);
-  if (known === undefined) {
-    known = /\d|\\k</.test(pattern.source.replaceAll(/0-9|\{\d+,?\d*\}/g, ""));
-    pickiness.set(pattern, known);
-  }
-  return known;
+  return entryOf(pickiness, pattern, () =>
+    /\d|\\k</.test(pattern.source.replaceAll(/0-9|\{\d+,?\d*\}/g, "")),
+  );
 }
 
 function search<Line extends Row>(

@@ -3,7 +3,7 @@ import { joinBytes } from "../../base/index.ts";
 import { type TimeJump, isNewestFirst } from "./clock-watch.ts";
 import type { FileContext, LinesAround } from "./file-context.ts";
 import { type LastLine, LatestLines, keyOf } from "./forms/latest-lines.ts";
-import type { TimeSteps } from "./forms/time-steps.ts";
+import type { TimeSteps } from "./forms/line-order.ts";
 import type { LineBlock } from "./search/line-block.ts";
 import { LINE_END, type MarkedLine } from "./search/word-search.ts";
 import type { UnwrappedLine } from "./wrappers/unwrap.ts";

@@ -169,6 +169,10 @@ export function startsUp({ type }: KeptFact): boolean {
   return type === "started" || type === "raft-started";
 }
 
+export function isStop({ trouble }: KeptFact): boolean {
+  return trouble === "shutdown" || trouble === "crashed";
+}
+
 /** A fact, and the member that logged it if the line says so. */
 export interface OwnedFact {
   readonly fact: LogFact;

@@ -80,7 +80,7 @@ export class LogReader {
   readonly #otherWarnings = new WarningCollector();
   readonly #membersLogs = new MembersLogs();
   readonly #intake: LineIntake;
-  #lines = 0;
+  lineCount = 0;
   #raftLines = 0;
 
   /** `year`: used for timestamps without one, unless the file gives it. */
@@ -111,7 +111,7 @@ export class LogReader {
     );
     const count = (lines: number): void => {
       line += lines;
-      this.#lines += lines;
+      this.lineCount += lines;
       const { objectEnd } = blocks;
       if (objectEnd !== undefined) this.#objectFiles.set(file, objectEnd);
       blocks.report((kind, detail) => this.#unread.assume(kind, file, detail));
@@ -151,7 +151,7 @@ export class LogReader {
       log: this.#log.pack(),
       unread: this.#unread.files,
       sections: this.#sections.map((section) => this.#summaryOf(section)),
-      lines: this.#lines,
+      lines: this.lineCount,
       raftLines: this.#raftLines,
       objectFiles: this.#objectFiles,
       warnings: [...this.#warnings.tallies, ...this.#otherWarnings.tallies],
@@ -164,7 +164,7 @@ export class LogReader {
     this.#log.absorb(packed.log);
     for (const [file, tally] of packed.unread) this.#unread.files.set(file, tally);
     for (const section of packed.sections) this.#sections.push(section);
-    this.#lines += packed.lines;
+    this.lineCount += packed.lines;
     this.#raftLines += packed.raftLines;
     for (const [file, end] of packed.objectFiles) this.#objectFiles.set(file, end);
     this.#keepWarnings(packed.warnings, factsBefore);
@@ -173,10 +173,6 @@ export class LogReader {
   /** After the last file. Returns whether lines without a time are used, as no line has one. */
   takeUndated(): boolean {
     return this.#intake.takeUndated();
-  }
-
-  get lineCount(): number {
-    return this.#lines;
   }
 
   get factsFound(): number {
@@ -213,7 +209,7 @@ export class LogReader {
       products,
       machines,
       ...this.#unread.of(isChosen),
-      lines: this.#lines,
+      lines: this.lineCount,
       raftLines: this.#raftLines,
       subjects: SUBJECTS.filter((each) => sections.every((own) => own.subjects.includes(each))),
       objectFiles: this.#objectFiles,

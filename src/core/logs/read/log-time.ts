@@ -1,4 +1,5 @@
 /** The times of log lines, their zones, and durations. */
+import { DAY_MS, HOUR_MS } from "./times.ts";
 
 export interface LogTime {
   /** Unix time in milliseconds. Without a time zone it is read as UTC. */
@@ -9,8 +10,6 @@ export interface LogTime {
   /** What the line leaves open: its year, whether `1/5` is in January, or when its host booted. */
   readonly lacks?: "year" | "order" | "boot";
 }
-
-const DAY_MS = 86_400_000;
 
 /** Lines without a time are put at the beginning of 1970. */
 export function isUndated(at: number): boolean {
@@ -30,7 +29,7 @@ export function writeLogTime(at: number): string {
 }
 
 function clockTime(at: number): string {
-  const [hours, minutes] = [twoDigits((at / 3_600_000) % 24), twoDigits((at / 60_000) % 60)];
+  const [hours, minutes] = [twoDigits((at / HOUR_MS) % 24), twoDigits((at / 60_000) % 60)];
   return `${hours}:${minutes}:${twoDigits((at / 1_000) % 60)}`;
 }
 
@@ -40,8 +39,8 @@ function twoDigits(value: number): string {
 }
 
 /** No two time zones are further apart. */
-export const ZONE_LIMIT_MS = 26 * 3_600_000;
-const ZONE_STEP_MS = 900_000;
+export const ZONE_LIMIT_MS = 26 * HOUR_MS;
+const ZONE_STEP_MS = HOUR_MS / 4;
 
 /** The nearest difference that two time zones can have. */
 export function nearestZone(ms: number): number {
@@ -63,7 +62,7 @@ export function timeOfDay(at: number, { hasZone }: LogTime): string {
 
 const PART = /([0-9.]+)(ms|µs|us|ns|h|m|s)/g;
 const PART_MS: Readonly<Record<string, number>> = {
-  h: 3_600_000,
+  h: HOUR_MS,
   m: 60_000,
   s: 1_000,
   ms: 1,

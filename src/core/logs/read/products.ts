@@ -34,25 +34,3 @@ export function productIn(text: string): string {
   const [found, consul, nomad] = SIGNATURE.exec(text) ?? [];
   return found === undefined ? "" : consul ? "consul" : nomad ? "nomad" : "vault";
 }
-
-/** Tells them apart in a source whose lines name no program. */
-export class Products {
-  /** By source. */
-  readonly latest = new Map<string, string>();
-  readonly #shared = new Set<string>();
-
-  /** `onShared` gets the writer of the source's lines so far. */
-  notice(source: string, product: string, onShared: (product: string) => void): void {
-    if (product === "") return;
-    const before = this.latest.get(source) ?? product;
-    this.latest.set(source, product);
-    if (before === product || this.#shared.has(source)) return;
-    this.#shared.add(source);
-    onShared(before);
-  }
-
-  /** Undefined unless several write to this source. A line without a signature follows the last. */
-  writing(source: string): string | undefined {
-    return this.#shared.has(source) ? this.latest.get(source) : undefined;
-  }
-}

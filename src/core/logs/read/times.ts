@@ -30,3 +30,6 @@ export const UNWITNESSED_MS = 120_000;
 export const STARTING_MS = 2_000;
 /** Followers with the longest usual election timeouts have missed their leader by this time. */
 export const NOTICED_MS = 15_000;
+
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 24 * HOUR_MS;

@@ -119,14 +119,9 @@ function isOlder(rest: Rest | undefined, { first, term }: Part): boolean {
 
 /** The sources that contain lines from several members. */
 function sharedSources(facts: readonly MemberFact[]): ReadonlySet<string> {
-  const owners = new Map<string, LogMember>();
-  const shared = new Set<string>();
-  facts.forEach(({ source, owner }) => {
-    const known = owners.get(source);
-    if (known === undefined) owners.set(source, owner);
-    else if (known !== owner) shared.add(source);
-  });
-  return shared;
+  const sources = [...groupStretches(facts, ({ source }) => source).values()];
+  const shared = sources.filter((own) => own.some(({ owner }) => owner !== own[0].owner));
+  return new Set(shared.map(([{ source }]) => source));
 }
 
 /** One clock wrote these lines. */

@@ -37,10 +37,8 @@ const NEAREST = 8;
 const ENOUGH = 500;
 
 /** `runs`: the run of each fact, in the same order. */
-export function clockSignsOf(
-  { facts, named }: Members,
-  runs: readonly ClockRun[],
-): readonly ClockSign[] {
+export function clockSignsOf(members: Members, runs: readonly ClockRun[]): readonly ClockSign[] {
+  const { facts, named } = members;
   const byTime = mapSome(runs, (run, index) => {
     const logged = facts[index];
     return logged && mayTell(logged.fact) ? { logged, run, at: logged.time.at } : undefined;
@@ -49,7 +47,7 @@ export function clockSignsOf(
   const signs = new Signs();
   const groups = groupBy(byTime, ({ logged }) => logged.group);
   addSameEvents(signs, byTime, named);
-  addDrifts(signs, { facts, named }, runs);
+  addDrifts(signs, members, runs);
   for (const own of groups.values()) addSuccessions(signs, own);
   return signs.all;
 }
@@ -127,18 +125,14 @@ function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["
 }
 
 /** Only the member whose clock is ahead logs it. */
-function addDrifts(
-  signs: Signs,
-  { facts, named }: Pick<Members, "facts" | "named">,
-  runs: readonly ClockRun[],
-): void {
+function addDrifts(signs: Signs, { facts, named }: Members, runs: readonly ClockRun[]): void {
   const latest = new PerMember((member) => runs.findLastIndex((run) => run.member === member));
   const runFactAt = (index: number): RunFact | undefined => {
     const [logged, run] = [facts[index], runs[index]];
     return logged && run && { logged, run, at: logged.time.at };
   };
   facts.forEach(({ fact }, index) => {
-    if (fact.type !== "trouble" || fact.trouble !== "clock-drift") return;
+    if (fact.trouble !== "clock-drift") return;
     const member = named(fact.other ?? "");
     if (fact.forMs === undefined || member.files.length === 0) return;
     const [other, own] = [runFactAt(latest.of(member)), runFactAt(index)];

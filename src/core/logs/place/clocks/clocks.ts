@@ -2,10 +2,10 @@
  * Works out how far the members' clocks were apart, from messages that both ends logged: a request
  * can't arrive before it was sent, nor its answer.
  */
+import { entryOf } from "../../../base/index.ts";
 import type { ClockRun } from "./clock-runs.ts";
 import { clockSignsOf } from "./clock-signs.ts";
-import type { MemberClock } from "./estimate-clock.ts";
-import { type ClockSet, joinClocks } from "./join-clocks.ts";
+import { type ClockSet, type MemberClock, joinClocks } from "./join-clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
 import type { LogMember, MemberFact, Members } from "../members/members.ts";
 import { JUMP_MS } from "../../read/times.ts";
@@ -19,9 +19,6 @@ interface Bounds {
   from: number;
   to: number;
 }
-
-/** A clock that may be right counts as right. */
-const RIGHT: MemberClock = { offsetMs: 0 };
 
 /** The offset of the clock that wrote a line. It may have jumped since the first line. */
 export function clockOffsetAt(
@@ -47,9 +44,7 @@ export function alignClocks(
   const sets: ClockSet[] = [];
   for (const run of all) {
     if (run.jump !== undefined || sets.some((set) => set.has(run))) continue;
-    const set: ClockSet = new Map([[run, { offsetMs: 0, errorMs: 0 }]]);
-    follow(run, bounds, set);
-    sets.push(set);
+    sets.push(follow(run, bounds));
   }
   const clocks = joinClocks(sets, sets.length > 1 ? clockSignsOf(members, runs) : []);
   const shifts = new Map<LogMember, number>();
@@ -63,35 +58,29 @@ export function alignClocks(
       clocks.set(run, { offsetMs: chosen });
     } else if (known === undefined) {
       // No message constrains the offset, so assume that no time passed during the jump.
-      const before = clocks.get(jump.before) ?? RIGHT;
-      clocks.set(run, { offsetMs: before.offsetMs - jump.byMs });
+      clocks.set(run, { offsetMs: (clocks.get(jump.before)?.offsetMs ?? 0) - jump.byMs });
     } else clocks.set(run, { ...known, offsetMs: known.offsetMs + (shifts.get(member) ?? 0) });
   }
   return clocks;
 }
 
 /** Propagates offsets from member to member, using the narrowest bounds first. */
-function follow(
-  start: ClockRun,
-  bounds: ReadonlyMap<ClockRun, ReadonlyMap<ClockRun, Bounds>>,
-  clocks: Map<ClockRun, MemberClock>,
-): void {
-  const reached = new Set([start]);
+function follow(start: ClockRun, bounds: ReturnType<typeof boundsOf>): ClockSet {
+  const clocks: ClockSet = new Map([[start, { offsetMs: 0, errorMs: 0 }]]);
   for (;;) {
-    const steps = [...reached].flatMap((from) =>
+    const steps = [...clocks].flatMap(([from, before]) =>
       [...(bounds.get(from) ?? [])]
         .filter(([to, { from: low, to: high }]) => !clocks.has(to) && Number.isFinite(high - low))
-        .map(([to, between]) => ({ from, to, between })),
+        .map(([to, between]) => ({ before, to, between })),
     );
     const [best] = steps.toSorted((a, b) => widthOf(a.between) - widthOf(b.between));
-    if (best === undefined) return;
-    const before = clocks.get(best.from) ?? RIGHT;
-    const low = before.offsetMs + best.between.from;
-    const high = before.offsetMs + best.between.to;
+    if (best === undefined) return clocks;
+    const { before, to, between } = best;
+    const low = before.offsetMs + between.from;
+    const high = before.offsetMs + between.to;
     const offsetMs = low <= 0 && high >= 0 ? 0 : (low + high) / 2;
     const errorMs = Math.max(high - offsetMs, offsetMs - low) + (before.errorMs ?? 0);
-    clocks.set(best.to, { offsetMs, errorMs });
-    reached.add(best.to);
+    clocks.set(to, { offsetMs, errorMs });
   }
 }
 
@@ -105,13 +94,8 @@ export function boundsOf(
 ): Map<ClockRun, Map<ClockRun, Bounds>> {
   const bounds = new Map<ClockRun, Map<ClockRun, Bounds>>();
   const between = (a: ClockRun, b: ClockRun): Bounds => {
-    const known = bounds.get(a)?.get(b);
-    if (known !== undefined) return known;
-    const others = bounds.get(a) ?? new Map<ClockRun, Bounds>();
-    bounds.set(a, others);
-    const found = { from: -Infinity, to: Infinity };
-    others.set(b, found);
-    return found;
+    const others = entryOf(bounds, a, () => new Map<ClockRun, Bounds>());
+    return entryOf(others, b, () => ({ from: -Infinity, to: Infinity }));
   };
   eachExchange(exchanges, (sent, received, mostMs) => {
     const [sender, receiver] = [runs[sent], runs[received]];

@@ -75,8 +75,7 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
     if (pid === undefined) continue;
     if (fact.type === "started") starting.add(pid);
     // A process that fails to start beside the running one logs no more than this.
-    if (fact.type === "started" || fact.type === "named") continue;
-    if (fact.type === "trouble" && fact.trouble === "shutdown") continue;
+    if (fact.type === "started" || fact.type === "named" || fact.trouble === "shutdown") continue;
     const [{ at }, known, isStart] = [time, latest.get(pid), starting.delete(pid)];
     if (known !== undefined && !isStart && at >= known.until - JUMP_MS) {
       [known.until, known.lastLine] = [Math.max(at, known.until), line];
@@ -139,18 +138,13 @@ interface View {
 
 function viewOf({ fact, term, system }: LoggedFact): View | undefined {
   const isWin = fact.type === "role" && fact.role === "leader";
-  if (
-    systemNamed(system)?.knowsMembersBy === "names" &&
-    (isWin || (fact.type === "follows" && fact.leader !== undefined))
-  )
-    return {
-      key: isWin ? "won" : "follows",
-      excludes: isWin ? ["follows"] : ["follows", "won"],
-      withinMs: ONE_EVENT_MS,
-    };
+  const follows = fact.type === "follows" && fact.leader !== undefined;
+  if (systemNamed(system)?.knowsMembersBy === "names") {
+    if (isWin) return { key: "won", excludes: ["follows"], withinMs: ONE_EVENT_MS };
+    if (follows) return { key: "follows", excludes: ["follows", "won"], withinMs: ONE_EVENT_MS };
+  }
   const once = (key: string): View => ({ key, excludes: [key], withinMs: ONE_EVENT_MS });
-  if (fact.type === "follows" && fact.leader !== undefined)
-    return once(`follows ${fact.leader} ${term}`);
+  if (follows) return once(`follows ${fact.leader} ${term}`);
   if (term === undefined) return undefined;
   if (fact.type === "role" && fact.role === "candidate") return once(`candidate ${term}`);
   // The winner of a term has voted for nobody else.

@@ -24,7 +24,7 @@ function withoutClients(facts: readonly LoggedFact[]): readonly LoggedFact[] {
     let isClient = false;
     for (const logged of own) {
       const { type } = logged.fact;
-      const isShutdown = type === "trouble" && logged.fact.trouble === "shutdown";
+      const isShutdown = logged.fact.trouble === "shutdown";
       const isOfAny = isShutdown || ["started", "named", "mentions", "client"].includes(type);
       if (type === "started" || !isOfAny) [process, isClient] = [[], false];
       if (isOfAny) process.push(logged);

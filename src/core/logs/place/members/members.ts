@@ -1,14 +1,21 @@
 /** Finds out which names mean the same member: ids, addresses, names, and the files themselves. */
 import { ownedBy } from "../../read/records/fact-record.ts";
 import { groupStretches } from "../../read/records/stretches.ts";
-import type { LoggedFact } from "../../read/log-reader.ts";
+import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
 import { entryOf, groupBy } from "../../../base/index.ts";
 import { THIS_MEMBER } from "../../../diagnosis/index.ts";
-import { joinByElimination, joinByHost, joinByTerm, joinLateLogs } from "./unnamed-writers.ts";
+import {
+  type WrittenFact,
+  joinByDomain,
+  joinByElimination,
+  joinByHost,
+  joinByOwnVote,
+  joinByTerm,
+  joinCutIds,
+  joinLateLogs,
+} from "./unnamed-writers.ts";
 import { systemNamed } from "../../read/systems/index.ts";
 import { isAddress } from "./addresses.ts";
-import { joinByDomain, joinByOwnVote, joinCutIds } from "./aliases.ts";
-import { labelsIn } from "./labels.ts";
 import { ownersOf } from "./owners.ts";
 import { SameNames } from "./same-names.ts";
 import { type LogSource, namesOfSources } from "./source-names.ts";
@@ -46,8 +53,6 @@ export interface Members {
 }
 
 const ID = /^(?:peer:|[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{4,16}$)/i;
-
-type NamedFact = LoggedFact & { readonly owner: string };
 
 /** What is known beside the facts. */
 export interface MemberClues {
@@ -108,7 +113,7 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
     const member: LogMember = { name, names, files: [...own] };
     for (const each of names) byRoot.set(each, member);
   }
-  giveLabels(byRoot, labelsIn(besideElections(facts)));
+  giveLabels(byRoot, besideElections(facts));
   const named = finderIn(byRoot);
   // The records are this call's own, so each gets its member in place of a name.
   facts.forEach((fact) => ((fact as { owner: unknown }).owner = named(fact.owner)));
@@ -128,7 +133,7 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
 function withOwners(
   facts: readonly LoggedFact[],
   ownerAt: (index: number) => string | undefined,
-): readonly NamedFact[] {
+): readonly WrittenFact[] {
   let copy: LoggedFact[] | undefined;
   facts.forEach((fact, index) => {
     const owner = ownerAt(index);
@@ -136,12 +141,12 @@ function withOwners(
     if (owned !== fact) copy ??= facts.slice(0, index);
     if (owned !== undefined) copy?.push(owned);
   });
-  return (copy ?? facts) as readonly NamedFact[];
+  return (copy ?? facts) as readonly WrittenFact[];
 }
 
 function joinUnnamed(
-  facts: readonly NamedFact[],
-  distinct: readonly NamedFact[],
+  facts: readonly WrittenFact[],
+  distinct: readonly WrittenFact[],
   groups: SameNames,
 ): void {
   const { knowsMembersBy } = systemNamed(facts[0]?.system) ?? {};
@@ -162,11 +167,25 @@ function finderIn(byName: ReadonlyMap<string, LogMember>): Members["named"] {
   return (name) => byName.get(name) ?? strangerOf(name);
 }
 
-/** A member that was replaced may have had the same label, and names must stay apart. */
-function giveLabels(byName: Map<string, LogMember>, labelOf: ReturnType<typeof labelsIn>): void {
+/** Names the members that have no log, and so go by an id or an address. */
+function giveLabels(byName: Map<string, LogMember>, facts: readonly LoggedFact[]): void {
+  const labels = new Map<string, Set<string>>();
+  const addresses = new Map<string, string>();
+  for (const { fact } of facts) {
+    if (fact.address !== undefined && fact.other !== undefined)
+      addresses.set(fact.other, fact.address);
+    for (const [name, address] of fact.labels ?? [])
+      entryOf(labels, address, () => new Set()).add(name);
+  }
+  // A label counts only if no line gives its address another.
+  const labelOf = ({ names }: LogMember): string | undefined => {
+    const own = names.flatMap((name) => [...(labels.get(addresses.get(name) ?? name) ?? [])]);
+    return new Set(own).size === 1 ? own[0] : undefined;
+  };
   const all = [...new Set(byName.values())];
   const taken = new Set(all.map(({ name }) => name));
-  for (const [name, [member, rival]] of groupBy(all, ({ names }) => labelOf(names))) {
+  for (const [name, [member, rival]] of groupBy(all, labelOf)) {
+    // A member that was replaced may have had the same label, and names must stay apart.
     if (name === undefined || rival !== undefined || taken.has(name)) continue;
     if (member.files.length > 0 || isChosen(member.name)) continue;
     const labelled = { ...member, name };
@@ -175,7 +194,7 @@ function giveLabels(byName: Map<string, LogMember>, labelOf: ReturnType<typeof l
 }
 
 /** A restore gives every member a new id, so in each log one writer takes over from another. */
-function joinRestored(facts: readonly NamedFact[], groups: SameNames): void {
+function joinRestored(facts: readonly WrittenFact[], groups: SameNames): void {
   if (!besideElections(facts).some(({ fact }) => fact.type === "started")) return;
   const successions = [...groupBy(facts, ({ source }) => source).values()].flatMap((own) => {
     const [{ owner: old }] = own;
@@ -192,7 +211,7 @@ function joinRestored(facts: readonly NamedFact[], groups: SameNames): void {
 }
 
 /** A member with another cluster's token gives every member another id, at the same address. */
-function joinStrangers(facts: readonly NamedFact[], groups: SameNames): void {
+function joinStrangers(facts: readonly WrittenFact[], groups: SameNames): void {
   if (!besideElections(facts).some(({ fact }) => fact.type === "met-stranger")) return;
   const ids = new Map<string, string>();
   for (const { fact } of facts) {
@@ -226,7 +245,7 @@ function bestName(
 
 /** Names from files and hosts, by owner. One that holds a single member can give it its name. */
 function outsideNames(
-  facts: readonly NamedFact[],
+  facts: readonly WrittenFact[],
   groups: SameNames,
   hasOneWriter: (source: string) => boolean,
   files: readonly string[],
@@ -247,7 +266,7 @@ function outsideNames(
 }
 
 /** The members that a fact names. */
-export function othersIn(fact: LoggedFact["fact"]): readonly string[] {
+export function othersIn(fact: KeptFact): readonly string[] {
   if (fact.type === "follows") {
     const { leader, lost } = fact;
     if (leader === undefined) return lost === undefined ? [] : [lost];

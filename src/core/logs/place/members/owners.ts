@@ -1,7 +1,6 @@
 /** Finds out who wrote each line. Most lines don't say, and a file may mix several members. */
 import { anonymousSources } from "./anonymous-sources.ts";
-import { areOfOneLine, startsUp } from "../../read/log-fact.ts";
-import type { LoggedFact } from "../../read/log-reader.ts";
+import { type LoggedFact, areOfOneLine, isStop, startsUp } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { JUMP_MS, ONE_EVENT_MS } from "../../read/times.ts";
 
@@ -45,18 +44,17 @@ export function ownersOf(
       continue;
     }
     const { source, fact, time } = logged;
-    const after = nextNamed.get(source);
-    const next =
-      after === undefined ? after : { name: said[after], at: facts[after]?.time.at ?? 0 };
-    const isFar = merged.has(source) && Math.abs((next?.at ?? 0) - time.at) > JUMP_MS;
+    const after = nextNamed.get(source) ?? facts.length;
+    const [nextName, nextAt] = [said[after], facts[after]?.time.at ?? Infinity];
+    const isFar = merged.has(source) && Math.abs(nextAt - time.at) > JUMP_MS;
     const isStart = (startsUp(fact) || fact.type === "named") && !isFar;
-    if (mixed.has(source) && (fact.type === "named" || isStop(logged))) owners[index] = undefined;
+    // The others notice a stop at once, so the next line may be anybody's.
+    if (mixed.has(source) && (fact.type === "named" || isStop(fact))) owners[index] = undefined;
     else if (mixed.has(source) && isAboutWriter(logged))
-      owners[index] =
-        next !== undefined && next.at - time.at <= ONE_EVENT_MS ? next.name : undefined;
+      owners[index] = nextAt - time.at <= ONE_EVENT_MS ? nextName : undefined;
     // A program says its name before Raft begins.
     else if (isStart || owners[index] === undefined)
-      owners[index] = next?.name ?? owners[index] ?? source;
+      owners[index] = nextName ?? owners[index] ?? source;
   }
   return {
     ownerAt: (index) => (anonymous.has(sourceAt(index)) ? undefined : owners[index]),
@@ -73,11 +71,6 @@ function soleWritersOf(facts: readonly LoggedFact[]): ReadonlyMap<string, string
     return known === undefined || known === member;
   });
   return areSole ? names : undefined;
-}
-
-/** The others notice it at once, so the next line may be anybody's. */
-function isStop({ fact }: LoggedFact): boolean {
-  return fact.type === "trouble" && (fact.trouble === "crashed" || fact.trouble === "shutdown");
 }
 
 /** Attributing such a fact to the wrong member would blame that member. */

@@ -1,4 +1,5 @@
 /** Finds the members that seem to lack a log, but may have written one that never says whose. */
+import { entryOf } from "../../../base/index.ts";
 import type { TimedSign } from "../../read/records/sign-record.ts";
 import { hostOf, isAddress } from "./addresses.ts";
 import type { LogMember, TimedFact } from "./members.ts";
@@ -19,9 +20,7 @@ const found = new WeakMap<Lines, PossibleWriters>();
 
 /** For each such member, the writers that it may be. All go by their names. */
 export function possibleWriters(lines: Lines): PossibleWriters {
-  let all = found.get(lines);
-  if (all === undefined) found.set(lines, (all = find(lines)));
-  return all;
+  return entryOf(found, lines, () => find(lines));
 }
 
 function find(lines: Lines): PossibleWriters {

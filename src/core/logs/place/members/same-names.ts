@@ -1,17 +1,16 @@
 /** Names in groups; all names of a group mean the same member. */
+import { entryOf } from "../../../base/index.ts";
 
 export class SameNames {
   readonly #groups = new Map<string, Set<string>>();
 
-  add(name: string): void {
-    if (!this.#groups.has(name)) this.#groups.set(name, new Set([name]));
+  add(name: string): Set<string> {
+    return entryOf(this.#groups, name, () => new Set([name]));
   }
 
   join(a: string, b: string): void {
-    this.add(a);
-    this.add(b);
-    const [one, other] = [this.#groups.get(a), this.#groups.get(b)];
-    if (one === undefined || other === undefined || one === other) return;
+    const [one, other] = [this.add(a), this.add(b)];
+    if (one === other) return;
     for (const name of other) {
       one.add(name);
       this.#groups.set(name, one);

@@ -1,17 +1,96 @@
-/** Uses the other logs to identify the writer of a log that never names itself. */
+/** Joins names that no line ties together, where their form or other logs show one member. */
 import { groupBy } from "../../../base/index.ts";
-import type { KeptFact } from "../../read/log-fact.ts";
+import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
+import { isAddress } from "./addresses.ts";
 import type { SameNames } from "./same-names.ts";
 import { CLOCK_ERROR_MS, REPEAT_MS, SAME_EVENT_MS } from "../../read/times.ts";
 
-export interface WrittenFact {
-  readonly fact: KeptFact;
-  readonly term: number | undefined;
-  readonly owner: string;
-  readonly source: string;
-  readonly member?: string | undefined;
-  readonly group?: string | undefined;
-  readonly time: { readonly at: number; readonly precisionMs: number };
+export type WrittenFact = LoggedFact & { readonly owner: string };
+
+/** Random ids, of which no two share a beginning or an end. */
+const WHOLE_ID = /^(?:[0-9a-f]{14,16}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/;
+const PART_OF_ID = /^(?=.*[a-f])[0-9a-f-]{4,35}$/;
+const FIRST_LABEL = /^([a-z][\w-]*)[.:]/i;
+/** More names than this are not those of a paste. */
+const NAMES_LIMIT = 200;
+
+/** Pasted lines may begin or end in the middle of an id. Returns those parts. */
+export function joinCutIds(names: SameNames): ReadonlySet<string> {
+  const all = names.all().flat();
+  const cut = new Set<string>();
+  if (all.length > NAMES_LIMIT) return cut;
+  const ids = all.filter((name) => WHOLE_ID.test(name));
+  for (const part of all.filter((name) => PART_OF_ID.test(name))) {
+    const [only, second] = ids.filter(
+      (id) => id !== part && (id.startsWith(part) || id.endsWith(part)),
+    );
+    if (only === undefined || second !== undefined) continue;
+    names.join(only, part);
+    cut.add(part);
+  }
+  return cut;
+}
+
+/** `vault-0` is the only member at `vault-0.vault-internal:8201`. */
+export function joinByDomain(facts: readonly WrittenFact[], names: SameNames): void {
+  const all = names.all().flat();
+  const known = new Set(all);
+  const hosts = groupBy(all, (name) => (name.includes("\n") ? "" : FIRST_LABEL.exec(name)?.[1]));
+  for (const [host = "", addresses] of hosts) {
+    // Compose calls a service's only container `db_1`.
+    const label = known.has(host) || known.has(`${host}_2`) ? host : `${host}_1`;
+    if (!known.has(label)) continue;
+    const [own, other] = [names.of(label), names.of(addresses[0])];
+    // NATS Streaming's addresses begin and end with the name of the cluster.
+    const isOne = addresses.every((each) => other.has(each) && !each.endsWith(`.${label}`));
+    if (own === other || !isOne || hasAddress(own) || areApart(own, other, facts)) continue;
+    names.join(addresses[0], label);
+  }
+}
+
+/** hashicorp/raft logs a candidate's own vote by its id. Where no other comes, it is that one. */
+export function joinByOwnVote(facts: readonly WrittenFact[], names: SameNames): void {
+  const votes = new Map<string, Set<string>>();
+  const sole = new Map<string, string>();
+  const close = (owner: string): void => {
+    const [only, second] = votes.get(owner) ?? [];
+    if (only !== undefined && second === undefined) sole.set(only, owner);
+  };
+  for (const { fact, owner } of facts) {
+    if (fact.type === "received-vote") votes.get(owner)?.add(fact.other);
+    if (fact.type !== "role") continue;
+    // Of a winner's votes, lines may have been left out.
+    if (fact.role !== "leader") close(owner);
+    if (fact.role === "candidate") votes.set(owner, new Set());
+    else votes.delete(owner);
+  }
+  for (const owner of votes.keys()) close(owner);
+  for (const [id, owner] of sole) {
+    const [own, voter] = [names.of(owner), names.of(id)];
+    if (own === voter || hasAddress(voter) || areApart(own, voter, facts)) continue;
+    const hasId = facts.some(
+      ({ fact }) =>
+        (fact.type === "members" && fact.names.some((name) => own.has(name))) ||
+        (fact.type === "received-vote" && own.has(fact.other)),
+    );
+    if (!hasId) names.join(owner, id);
+  }
+}
+
+function hasAddress(names: ReadonlySet<string>): boolean {
+  return [...names].some(isAddress);
+}
+
+/** Both have written lines, or one has named the other as its peer. */
+function areApart(
+  a: ReadonlySet<string>,
+  b: ReadonlySet<string>,
+  facts: readonly WrittenFact[],
+): boolean {
+  const writes = (own: ReadonlySet<string>): boolean => facts.some(({ owner }) => own.has(owner));
+  const knows = (own: ReadonlySet<string>, other: ReadonlySet<string>): boolean =>
+    facts.some(({ owner, fact }) => own.has(owner) && other.has(peerIn(fact) ?? ""));
+  return (writes(a) && writes(b)) || knows(a, b) || knows(b, a);
 }
 
 /** `rabbit@mq-0.example.org` wrote the log of the host `mq-0`. `hosts`: by the owners of facts. */
@@ -25,31 +104,27 @@ export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames)
 
 /** A term has one leader: the writer that won it is the member that the others follow in it. */
 export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
-  const followed = new Map<
-    string,
-    Pick<WrittenFact, "owner" | "time"> & { readonly leader: string }
-  >();
+  const followed = new Map<string, WrittenFact>();
   const writers = new Set(facts.map(({ owner }) => owner));
   // Without terms, the same second stands for the same election.
   const keyOf = ({ term, group, time }: WrittenFact): string =>
     `${term ?? Math.round(time.at / 1_000)} ${group}`;
   // At first, followers may still name the leader of the term before.
-  for (const written of facts) {
-    const { fact, owner, time } = written;
-    if (fact.type === "follows" && fact.leader !== undefined)
-      followed.set(keyOf(written), { owner, time, leader: fact.leader });
-  }
-  const leaders = new Set(Array.from(followed.values(), ({ leader }) => leader));
+  for (const written of facts)
+    if (written.fact.type === "follows" && written.fact.leader !== undefined)
+      followed.set(keyOf(written), written);
+  const leaders = new Set(Array.from(followed.values(), ({ fact }) => fact.leader ?? ""));
   const isAmong = (name: string, among: ReadonlySet<string>): boolean =>
     [...names.of(name)].some((each) => among.has(each));
   for (const written of facts) {
     const { fact, owner, source } = written;
     if (fact.type !== "role" || fact.role !== "leader" || owner !== source) continue;
     const said = followed.get(keyOf(written));
-    if (said === undefined || isAmong(said.leader, writers) || isAmong(owner, leaders)) continue;
+    const leader = said?.fact.leader ?? "";
+    if (said === undefined || isAmong(leader, writers) || isAmong(owner, leaders)) continue;
     // It has won that term alone, and then joined another cluster. A winner names itself at once.
     const apartMs = said.time.at - written.time.at - written.time.precisionMs;
-    if (said.owner !== owner || apartMs < SAME_EVENT_MS) names.join(owner, said.leader);
+    if (said.owner !== owner || apartMs < SAME_EVENT_MS) names.join(owner, leader);
   }
 }
 

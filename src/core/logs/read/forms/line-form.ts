@@ -45,7 +45,7 @@ export class Placer {
   }
 
   /** The form that hands each line to `onLine`. */
-  form(onLine: (text: string) => void, onEnd: () => void): LineForm {
+  form(onLine: (text: string) => void, onEnd?: () => void): LineForm {
     const taken = (): string => {
       const text = this.#text;
       this.#text = "";
@@ -60,7 +60,7 @@ export class Placer {
         return taken();
       },
       end: () => {
-        onEnd();
+        onEnd?.();
         return taken();
       },
     };

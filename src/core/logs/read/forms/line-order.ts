@@ -3,10 +3,12 @@
  * a store has returned them stream by stream. A step back in time is no clock jump there.
  */
 import type { CandidateLine } from "../message-finder.ts";
+import type { LogTime } from "../log-time.ts";
+import type { LineBlock } from "../search/line-block.ts";
+import { JUMP_MS } from "../times.ts";
 import type { UnwrappedLine } from "../wrappers/unwrap.ts";
-import { TextOrder } from "./text-order.ts";
+import { TextOrder, headOf } from "./text-order.ts";
 import { TiedChanges, tellsState } from "./ties.ts";
-import { TimeSteps } from "./time-steps.ts";
 
 export class LineOrder {
   readonly texts = new TextOrder();
@@ -56,5 +58,125 @@ export class LineOrder {
     if (!this.#hasLooseChange && (line.time?.precisionMs ?? Infinity) >= 1_000)
       this.#hasLooseChange = found?.facts?.some(({ fact }) => tellsState(fact)) === true;
     if (this.texts.isPossible || this.isTurned) this.#ties.add(candidate, this.isTurned);
+  }
+}
+
+/** Fewer lines may be in any order by chance, and are read as excerpts anyway. */
+const LINES = 10;
+/** A log is shuffled if this many of its steps, and this share, go against the others. */
+const SHUFFLED = { steps: 4, share: 0.2 } as const;
+const LEVEL =
+  /\b(?:trace|debug|info|notice|warn(?:ing)?|error|fatal|dbg|inf|wrn|err)\b| [DINWEC] \| /i;
+
+const levelOf = (text: string): string | undefined =>
+  LEVEL.exec(text.slice(0, 200))?.[0].toLowerCase();
+
+/** All lines of one level follow each other. */
+function isGroupedByLevel(block: LineBlock): boolean {
+  const levels: string[] = [];
+  return block.found.marked.every(({ from, to }) => {
+    const level = levelOf(block.text(from, to));
+    if (level === undefined || level === levels.at(-1)) return true;
+    return levels.push(level) === levels.indexOf(level) + 1;
+  });
+}
+
+/** Counts the steps in time from each line of a host to its next, and finds what they amount to. */
+export class TimeSteps {
+  /** The file is a table or a JSON document. */
+  isExport = false;
+  /** A log store has chosen the order. */
+  isOfStore = false;
+  earliest = Infinity;
+  readonly #texts: TextOrder;
+  #lines = 0;
+  readonly #last = new Map<string | undefined, { time: LogTime; isInside: boolean }>();
+  readonly #steps = { up: 0, down: 0 };
+  /** Steps of more than a clock's jitter. */
+  readonly #leaps = { up: 0, down: 0 };
+  /** The times began again where the lines began otherwise, as with a new level. */
+  #isGrouped = false;
+  /** Undefined while a step back to another level waits for the end of its block. */
+  #isByLevel: boolean | undefined = false;
+  #hasMixedLevels = false;
+  #hasTwoClocks = false;
+
+  constructor(texts: TextOrder) {
+    this.#texts = texts;
+  }
+
+  /** Those with lines about Raft. */
+  get hosts(): readonly (string | undefined)[] {
+    return [...this.#last.keys()];
+  }
+
+  get isNewestFirst(): boolean {
+    return this.#steps.down > this.#steps.up;
+  }
+
+  /** Its order is no matter of chance. */
+  get isLong(): boolean {
+    return this.#lines >= LINES;
+  }
+
+  get isByLevel(): boolean {
+    return this.#isByLevel === true;
+  }
+
+  /** Its facts must be put in the order of their times. */
+  get isUnordered(): boolean {
+    const { up, down } = this.#steps;
+    const against = this.#steps[this.#against];
+    if (this.isByLevel) return true;
+    if (this.isOfStore) return against > 0;
+    const isShuffled = against >= Math.max(SHUFFLED.steps, SHUFFLED.share * (up + down));
+    return this.isLong && (isShuffled || (this.#isGrouped && this.#texts.isPossible));
+  }
+
+  /** A store sorts by its own times, which are a little later or less exact. */
+  get isSlight(): boolean {
+    return this.isOfStore && !this.#hasTwoClocks && this.#leaps[this.#against] === 0;
+  }
+
+  get #against(): "up" | "down" {
+    return this.isNewestFirst ? "up" : "down";
+  }
+
+  /** `before`: the text of the line before, of any host. */
+  add(before: string, text: string, { time, host, program, isInside }: UnwrappedLine): void {
+    if (time === undefined) return;
+    this.#lines += 1;
+    this.earliest = Math.min(this.earliest, time.at);
+    const last = this.#last.get(host);
+    if (last === undefined) return void this.#last.set(host, { time, isInside });
+    const { at, precisionMs } = last.time;
+    const hasOtherClock = isInside !== last.isInside;
+    last.time = time;
+    last.isInside = isInside;
+    // A banner has only the time at which the store received it.
+    this.#hasTwoClocks ||= hasOtherClock;
+    if (hasOtherClock && text.startsWith("{")) return;
+    const stepMs = Math.abs(time.at - at);
+    // Some logs mix whole seconds with fractions.
+    if (stepMs < Math.max(precisionMs, time.precisionMs)) return;
+    // The journal keeps the order in which lines arrive.
+    this.isOfStore ||= program === undefined && (this.isExport || (!!host && text.startsWith("{")));
+    const direction = time.at > at ? "up" : "down";
+    this.#steps[direction] += 1;
+    // Only a step against the others matters, and those are rare.
+    if (this.#texts.isPossible && direction === this.#against)
+      this.#isGrouped ||= headOf(before) !== headOf(text);
+    if (direction === "down" && !this.#hasMixedLevels && !this.isNewestFirst) {
+      const levels = [levelOf(before), levelOf(text)];
+      if (!levels.includes(undefined) && levels[0] !== levels[1]) this.#isByLevel = undefined;
+    }
+    if (stepMs > JUMP_MS + time.precisionMs) this.#leaps[direction] += 1;
+  }
+
+  /** After the lines of a block. */
+  endBlock(block: LineBlock): void {
+    if (this.#isByLevel !== undefined) return;
+    this.#isByLevel = isGroupedByLevel(block);
+    this.#hasMixedLevels = !this.#isByLevel;
   }
 }

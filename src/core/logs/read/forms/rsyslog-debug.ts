@@ -10,20 +10,17 @@ export function rsyslogDebugForm(first: readonly string[]): LineForm | undefined
   const placer = new Placer();
   const values = new Map<string, string>();
   let part: "properties" | "message" | "copies" = "properties";
-  return placer.form(
-    (text) => {
-      if (text === BEGINS) part = "properties";
-      else if (COPY.test(text)) part = "copies";
-      else if (part === "properties" && text.startsWith("msg: '")) part = "message";
-      if (part === "properties")
-        for (const [, key = "", value = ""] of text.matchAll(PROPERTY)) values.set(key, value);
-      if (part !== "message") return;
-      const message = text.replace(/^msg: ' ?/, "").replace(/'$/, "");
-      const [time, host, program] = ["TIMESTAMP", "HOSTNAME", "programname"].map((key) =>
-        values.get(key),
-      );
-      placer.put(time && host ? `${time} ${host} ${program || "-"}: ${message}` : message);
-    },
-    () => undefined,
-  );
+  return placer.form((text) => {
+    if (text === BEGINS) part = "properties";
+    else if (COPY.test(text)) part = "copies";
+    else if (part === "properties" && text.startsWith("msg: '")) part = "message";
+    if (part === "properties")
+      for (const [, key = "", value = ""] of text.matchAll(PROPERTY)) values.set(key, value);
+    if (part !== "message") return;
+    const message = text.replace(/^msg: ' ?/, "").replace(/'$/, "");
+    const [time, host, program] = ["TIMESTAMP", "HOSTNAME", "programname"].map((key) =>
+      values.get(key),
+    );
+    placer.put(time && host ? `${time} ${host} ${program || "-"}: ${message}` : message);
+  });
 }

@@ -133,8 +133,5 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
 function cutOff(width: number): LineForm {
   const placer = new Placer();
   const whole = (text: string): string => text.slice(0, text.search(/[ ,][^ ,]*$|$/)) + CUT_MARK;
-  return placer.form(
-    (text) => placer.put(text.length === width ? whole(text) : text),
-    () => undefined,
-  );
+  return placer.form((text) => placer.put(text.length === width ? whole(text) : text));
 }

@@ -1,5 +1,5 @@
 /** What is known of the order of two lines that one member has written at the same time. */
-import type { KeptFact, LogFact, OwnedFact } from "../log-fact.ts";
+import { type KeptFact, type LogFact, type OwnedFact, isStop } from "../log-fact.ts";
 import type { CandidateLine } from "../message-finder.ts";
 import { termIn } from "../records/fact-record.ts";
 import { digitStep } from "./text-order.ts";
@@ -17,9 +17,6 @@ export function stepOf(fact: KeptFact, term = termIn(fact)): number {
   const isTimeout = fact.type === "follows" && fact.leader === undefined && term === undefined;
   return isTimeout ? 2 : Number.NaN;
 }
-
-const isStop = (fact: LogFact): boolean =>
-  fact.type === "trouble" && (fact.trouble === "shutdown" || fact.trouble === "crashed");
 
 /** It says whether its writer runs, leads or has a leader. */
 export function tellsState(fact: LogFact): boolean {

@@ -2,6 +2,7 @@
  * Reads a file that begins with its newest line from its end, so that all else sees the order in
  * which it was written. Its lines then count up from minus their number to -1.
  */
+import type { LinePlace } from "../log-fact.ts";
 import { LineBlock } from "../search/line-block.ts";
 import { unwrap } from "../wrappers/unwrap.ts";
 import { preambleOf } from "./line-form.ts";
@@ -47,10 +48,8 @@ export class TurnedLog {
   }
 
   #decide(beginning: LineBlock): void {
-    const direction = directionOf(
-      beginning.text(0, SAMPLE.bytes).split("\n").slice(0, -1),
-      this.#year,
-    );
+    const lines = beginning.text(0, SAMPLE.bytes).split("\n").slice(0, -1);
+    const direction = directionOf(lines, this.#year);
     this.isUnclear = direction === "unclear";
     this.#direction = direction === "backward" ? direction : "forward";
   }
@@ -113,7 +112,7 @@ export function directionOf(
 /** Grows with each line that was written to a file. `turned`: the files read from their ends. */
 export function placeIn(
   turned: ReadonlySet<string> | undefined,
-  { file, line }: { readonly file: string; readonly line: number },
+  { file, line }: LinePlace,
 ): number {
   return turned?.size && turned.has(file) ? -line : line;
 }

@@ -14,13 +14,8 @@ export function isBallot(fact: KeptFact): fact is Ballot {
   );
 }
 
-interface Found {
-  /** The reader's own list grows. */
-  readonly length: number;
-  readonly facts: readonly unknown[];
-}
-
-const found = new WeakMap<readonly unknown[], Found>();
+/** With the length that a list had: the reader's own grows. */
+const found = new WeakMap<readonly unknown[], { length: number; facts: readonly unknown[] }>();
 
 /** All but roles, leaders that are followed, and ballots. Each list is searched only once. */
 export function besideElections<Item extends { readonly fact: KeptFact }>(

@@ -10,27 +10,9 @@ import { type Origin, Page, type StoredLine, originOf } from "./line-record.ts";
 import { SignRecord, type Told } from "./sign-record.ts";
 import { keptOf } from "./kept-facts.ts";
 
-/** A few different values, and for each record the index of its own. */
-interface Column<Value> {
-  readonly values: readonly Value[];
-  readonly indexes: Uint32Array<ArrayBuffer>;
-}
+type PackedFacts = ReturnType<typeof packFacts>;
 
-interface PackedLines {
-  readonly origins: Column<Origin>;
-  readonly rows: Uint16Array<ArrayBuffer>;
-}
-
-export interface PackedFacts extends PackedLines {
-  readonly facts: Column<KeptFact>;
-  readonly terms: Column<number | undefined>;
-}
-
-export interface PackedSigns extends PackedLines {
-  readonly rest: readonly Told[];
-}
-
-export function packFacts(records: readonly FactRecord<unknown>[]): PackedFacts {
+export function packFacts(records: readonly FactRecord<unknown>[]) {
   const facts = columnOf(records, ({ fact }) => fact);
   return { ...packLines(records), facts, terms: columnOf(records, ({ term }) => term) };
 }
@@ -55,27 +37,27 @@ export function unpackFacts(
   });
 }
 
-export function packSigns(records: readonly SignRecord[]): PackedSigns {
-  const rest = records.map(({ sign, model, changes, count, isMixed, spanMs }) => {
+export function packSigns(records: readonly SignRecord[]) {
+  const rest = records.map(({ sign, model, changes, count, isMixed, spanMs }): Told => {
     return { sign, model, changes, count, isMixed, spanMs };
   });
   return { ...packLines(records), rest };
 }
 
-export function unpackSigns(packed: PackedSigns): readonly SignRecord[] {
+export function unpackSigns(packed: ReturnType<typeof packSigns>): readonly SignRecord[] {
   const lineAt = linesIn(packed);
   for (const sign of new Set(packed.rest.map((each) => each.sign))) shareTexts(sign);
   return packed.rest.map((rest, index) => new SignRecord(lineAt(index), rest));
 }
 
-function packLines(records: readonly StoredLine[]): PackedLines {
+function packLines(records: readonly StoredLine[]) {
   const rows = new Uint16Array(records.length);
   records.forEach(({ row }, index) => (rows[index] = row));
   return { origins: columnOf(records, ({ origin }) => origin), rows };
 }
 
 /** Clones have other shapes than this thread's objects, which would slow down every getter. */
-function linesIn({ origins, rows }: PackedLines): (index: number) => StoredLine {
+function linesIn({ origins, rows }: ReturnType<typeof packLines>): (index: number) => StoredLine {
   const pages = new Map<Page, Page>();
   const own = origins.values.map((origin) => {
     const page = entryOf(pages, origin.page, () => new Page(origin.page));
@@ -87,10 +69,8 @@ function linesIn({ origins, rows }: PackedLines): (index: number) => StoredLine 
   });
 }
 
-function columnOf<Item, Value>(
-  items: readonly Item[],
-  valueOf: (item: Item) => Value,
-): Column<Value> {
+/** A few different values, and for each record the index of its own. */
+function columnOf<Item, Value>(items: readonly Item[], valueOf: (item: Item) => Value) {
   const known = new Map<Value, number>();
   const indexes = new Uint32Array(items.length);
   const next = (): number => known.size;

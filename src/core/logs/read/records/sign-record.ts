@@ -1,14 +1,13 @@
 /** The objects that hold signs. Like those of facts, they have room for what a history adds. */
 import { LineRecord, type StoredLine, store } from "./line-record.ts";
+import type { LinePlace } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
 import type { Sign } from "../signs/sign.ts";
 import type { Wording } from "./wording.ts";
 
 /** A sign, and those like it that followed closely. Its fields may be getters. */
-export interface LoggedSign extends Wording {
+export interface LoggedSign extends Wording, LinePlace {
   readonly sign: Sign;
-  readonly file: string;
-  readonly line: number;
   readonly source: string;
   readonly program: string | undefined;
   time: LogTime;
@@ -32,7 +31,7 @@ export interface TimedSign extends Omit<LoggedSign, "time" | "spanMs" | "program
   readonly peer: string | undefined;
 }
 
-export type Told = Pick<LoggedSign, "sign" | "model" | "changes" | "count" | "isMixed" | "spanMs">;
+export type Told = Pick<LoggedSign, "sign" | keyof Wording> & Partial<LoggedSign>;
 
 export class SignRecord extends LineRecord implements LoggedSign, TimedSign {
   readonly sign: Sign;
@@ -48,9 +47,9 @@ export class SignRecord extends LineRecord implements LoggedSign, TimedSign {
     this.sign = told.sign;
     this.model = told.model;
     this.changes = told.changes;
-    this.count = told.count;
-    this.isMixed = told.isMixed;
-    this.spanMs = told.spanMs;
+    this.count = told.count ?? 1;
+    this.isMixed = told.isMixed ?? false;
+    this.spanMs = told.spanMs ?? 0;
   }
 
   /** Empty until a history has taken it. */

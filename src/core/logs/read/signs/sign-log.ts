@@ -7,6 +7,7 @@ import type { KeptFact } from "../log-fact.ts";
 import { store } from "../records/line-record.ts";
 import { type LoggedSign, SignRecord } from "../records/sign-record.ts";
 import { type Wording, saidOf, withoutNumbers, wordingOf } from "../records/wording.ts";
+import { CLOCK_ERROR_MS } from "../times.ts";
 import type { Sign } from "./sign.ts";
 
 interface SignLine extends Omit<LoggedSign, "count" | "isMixed" | "spanMs" | keyof Wording> {
@@ -15,8 +16,7 @@ interface SignLine extends Omit<LoggedSign, "count" | "isMixed" | "spanMs" | key
   readonly said: string;
 }
 
-/** A run lasts this long. Beyond `EXACT_RUNS` of the same sign, runs get ever longer. */
-const RUN_MS = 1_000;
+/** A run lasts a second. Beyond `EXACT_RUNS` of the same sign, runs get ever longer. */
 const EXACT_RUNS = 200;
 const TEXT_LIMIT = 2_000;
 /** The messages of about so many repeats are compared: a flood goes on as it has begun. */
@@ -53,17 +53,13 @@ export class SignLog {
     const [runs, turn] = [this.#runs.get(key), this.#turns.get(source) ?? 0];
     this.count += 1;
     const sinceMs = time.at - (runs?.last.time.at ?? -Infinity);
-    const runMs = RUN_MS * Math.max(1, ((runs?.count ?? 0) / EXACT_RUNS) ** 2);
+    const runMs = CLOCK_ERROR_MS * Math.max(1, ((runs?.count ?? 0) / EXACT_RUNS) ** 2);
     const isSame =
       settings !== undefined || (sinceMs < runMs && (runs?.last.spanMs ?? 0) - sinceMs < runMs);
     const isLonger =
       (sign.forMs ?? 0) > (runs?.last.sign.forMs ?? 0) && (runs?.count ?? 0) < EXACT_RUNS;
-    if (
-      runs !== undefined &&
-      isSame &&
-      !isLonger &&
-      (runs.turn === turn || runs.count > EXACT_RUNS)
-    ) {
+    const goesOn = runs !== undefined && (runs.turn === turn || runs.count > EXACT_RUNS);
+    if (goesOn && isSame && !isLonger) {
       runs.last.count += 1;
       if (runs.count + runs.last.count < COMPARED)
         runs.last.isMixed ||=
@@ -79,14 +75,7 @@ export class SignLog {
     const [text, said] = [shortened(logged.text), shortened(logged.said)];
     const { model, changes } = wordingOf(text, said, runs?.last.model);
     const kept = runs !== undefined && hasSameFields(runs.last.sign, sign) ? runs.last.sign : sign;
-    const last = new SignRecord(store(logged, ""), {
-      sign: kept,
-      model,
-      changes,
-      count: 1,
-      isMixed: false,
-      spanMs: 0,
-    });
+    const last = new SignRecord(store(logged, ""), { sign: kept, model, changes });
     this.signs.push(last);
     this.#runs.set(key, { last, turn, count: (runs?.count ?? 0) + 1 });
     return runs === undefined;

@@ -118,12 +118,9 @@ function toldIn(
     if (signs !== undefined) return { signs, system };
   }
   const signs = readBy(ANY_SYSTEM);
-  return (
-    signs && {
-      signs,
-      system: SYSTEMS.find(({ logger }) => logger?.test(text.slice(0, LOGGER_LETTERS))),
-    }
-  );
+  if (signs === undefined) return undefined;
+  const head = text.slice(0, LOGGER_LETTERS);
+  return { signs, system: SYSTEMS.find(({ logger }) => logger?.test(head)) };
 }
 
 function valuesOf(said: string, fields: UnwrappedLine["fields"]): ValueOf {

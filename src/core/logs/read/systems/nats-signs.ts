@@ -133,7 +133,7 @@ export const NATS_SIGNS: readonly TellingLine[] = [
     words: ["orrupt"],
     pattern: /^RAFT \[.*(?:Critical write error: .*corrupt|(Corrupt WAL|Snapshot corrupt))/,
     // It tries to mend its log from the leader's.
-    read: ([, mends]) => ({ ...(mends ? { fades: true } : { isLasting: true }) }),
+    read: ([, mends]) => (mends ? { fades: true } : { isLasting: true }),
   }),
   tellsOf("crash", {
     // It may be the Raft of only one stream.

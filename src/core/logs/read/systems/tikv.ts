@@ -1,4 +1,5 @@
 /** The lines of TiKV, whose Raft is a port of etcd's: one group for each region. */
+import type { JsonObject } from "../../../base/index.ts";
 import {
   type LinePattern,
   type LogFact,
@@ -18,8 +19,6 @@ import {
 } from "./facts.ts";
 import { RAFT } from "./etcd/etcd-library.ts";
 import { TIKV_SIGNS } from "./tikv-signs.ts";
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** In JSON, ids are numbers and votes are booleans. */
 const text = (value: unknown): string =>
@@ -43,7 +42,7 @@ function regionLine(pattern: RegExp, factsOf: FactsOf): LinePattern {
 }
 
 /** Other stores go by their addresses. */
-function connection(pattern: RegExp, factOf: (other: string, fields: Fields) => LogFact) {
+function connection(pattern: RegExp, factOf: (other: string, fields: JsonObject) => LogFact) {
   return line(pattern, (_, fields) => {
     const store = text(fields["store_id"]);
     return store === "" ? [] : [factOf(text(fields["addr"]) || `store ${store}`, fields)];
@@ -59,7 +58,7 @@ const ROUTINE = new RegExp(
 );
 
 /** A pre-vote is logged in the same words as a vote. */
-const isReal = (fields: Fields): boolean =>
+const isReal = (fields: JsonObject): boolean =>
   !/PreVote/.test(text(fields["msg type"]) + text(fields["type"]));
 
 const LINES: readonly LinePattern[] = [

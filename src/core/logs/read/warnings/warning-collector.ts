@@ -6,6 +6,7 @@ import type { FileContext } from "../file-context.ts";
 import { joinedLinesIn } from "../forms/joined-lines.ts";
 import { type LineBlock, MARK } from "../search/line-block.ts";
 import type { MarkedLine } from "../search/word-search.ts";
+import { HOUR_MS } from "../times.ts";
 import { Fingerprints } from "./fingerprints.ts";
 import { type WarningLine, warningIn } from "./warning-line.ts";
 
@@ -28,7 +29,6 @@ export interface ShapeTally extends WarningLine {
 const SHAPES_LIMIT = 2_000;
 const BURSTS_LIMIT = 40_000;
 const FINGERPRINTS_LIMIT = 20_000;
-const HOUR_MS = 3_600_000;
 /** A panic follows the last line with a time within so many bytes. */
 const NEAR_BYTES = 4_000;
 

@@ -1,4 +1,5 @@
 /** Knows the months by their names, which journald and syslog write in the machine's language. */
+import { DAY_MS } from "../times.ts";
 
 /** If languages disagree about an abbreviation, the earlier one counts. */
 const LANGUAGES =
@@ -10,7 +11,6 @@ const ENGLISH = /^(?:(jan)|(feb)|(mar(?!r))|(apr)|(may)|(jun)|(jul)|(aug)|(sep)|
 const IRREGULAR: Readonly<Record<string, number>> = { mrz: 2, čen: 5, čec: 6, мая: 4 };
 /** The first line of a paste often lacks its first letter. */
 export const CUT_MONTHS = "an eb ar pr ay un ul ug ep ct ov ec".split(" ");
-const MONTH_MS = 2_630_000_000;
 
 let names: readonly (readonly [string, number])[] | undefined;
 
@@ -35,7 +35,7 @@ function namesIn(language: string): readonly (readonly [string, number])[] {
       timeZone: "UTC",
     });
     return Array.from({ length: 12 }, (_, index) => {
-      const name = format.format((index + 0.5) * MONTH_MS);
+      const name = format.format((30 * index + 15) * DAY_MS);
       return [name.toLowerCase().replace(/\.$/, ""), index] as const;
     });
   });

@@ -3,7 +3,7 @@ import type { JsonObject } from "../../../base/index.ts";
 import type { Repeat, Statement } from "../search/statement.ts";
 import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "../log-time.ts";
 import type { Label } from "./records.ts";
-import { REPEAT_MS } from "../times.ts";
+import { JUMP_MS, REPEAT_MS } from "../times.ts";
 
 export interface UnwrappedLine {
   /** The message alone, without time, level and module. */
@@ -76,5 +76,5 @@ export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
     state.time = { precisionMs: inner.precisionMs, at: inner.at + zoneMs, hasZone: true };
   else if (inner.lacks === "year" && outer.lacks === undefined) state.time = outer;
   const isFiner = inner.precisionMs >= 1_000 && outer.precisionMs < 1_000;
-  if (isFiner && Math.abs(outer.at - state.time.at) <= 2_000) state.time = outer;
+  if (isFiner && Math.abs(outer.at - state.time.at) <= JUMP_MS) state.time = outer;
 }

@@ -377,7 +377,9 @@ const CONNECTIONS: readonly TellingLine[] = [
 
 const ELECTIONS: readonly TellingLine[] = [
   tellsOf("unreachable", {
-    sample: `INFO: ${A} [term: 4] received a MsgAppResp message with higher term from ${B} [term: 5]`,
+    sample:
+      `INFO: ${A} [term: 4] received a MsgAppResp message with higher term ` +
+      `from ${B} [term: 5]`,
     words: ["Resp message with"],
     pattern: /^(\w+) \[.*\] received a Msg(?:App|Heartbeat)Resp .* higher term from (\w+)/,
     read: ([, writer, peer]) => ({ writer, peer, detail: "higher term", basis: "hinted" }),
