@@ -129,7 +129,7 @@ describe.each(outages)("following $name", ({ lines }) => {
         viewer.update(part.at(-1)!.at + DELAY_MS);
       }
       viewer.update(viewer.now + 500);
-      const told = messagesOf(whole, { kind: "" }, viewer.present);
+      const told = [...messagesOf(whole, { kind: "" }, viewer.present)];
       expect(changesIn(viewer.messages)).toEqual(changesIn(told));
       expect(new Set(viewer.explanations.values())).toEqual(new Set(explanationsOf(whole)));
     });

@@ -26,6 +26,12 @@ it.each([
   expect(textOf(sampleLogs(`outages/${folder}`))).toMatch(words);
 });
 
+it("tells a stop as one problem, though pings fail before its log is overdue", () => {
+  const text = textOf(sampleLogs("../../tests/scoreboard/corpus/inference/pfsd-outage-shrinks-a"));
+  expect(text).toMatch(/host-3 probably stopped at \d\d:48:00 or earlier/);
+  expect(text).not.toMatch(/host-3 was unreachable from host-2 from \d\d:48/);
+});
+
 function until(time: string, folder: string): LogLines {
   const isEarlier = (line: string) => (/^.{0,40}?(\d\d:\d\d:\d\d)/.exec(line)?.[1] ?? time) < time;
   return Object.fromEntries(

@@ -119,7 +119,7 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
 
 it("a follower that stands still does not count as up, and its outage has two cards", () => {
   const history = historyOfLines(sampleLogs("stories/etcd-seconds"));
-  const states = messagesOf(history, { kind: "logs" }).flatMap(({ at, message }) =>
+  const states = [...messagesOf(history, { kind: "logs" })].flatMap(({ at, message }) =>
     message.type === "nodechange" && message.node.uuid === "m3" ? [{ at, ...message.node }] : [],
   );
   const stateAt = (time: string) =>

@@ -2,26 +2,20 @@
  * The one way from evidence to history, for files and followed logs. With many Raft groups, that is
  * the history of the servers and their metadata group, and beside it the leaders of the others.
  */
-import { mapSome } from "../base/index.ts";
-import type { Finding, GroupNoun } from "../diagnosis/index.ts";
-import type { Evidence } from "../stream/protocol/index.ts";
+import { groupBy, mapSome } from "../base/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
-import { addReasons } from "./diagnose/elections/reasons.ts";
 import { type IndexedHistory, historyIn } from "./history/history.ts";
 import { untriedWinIn } from "./history/health-doubts.ts";
-import { type GroupNaming, areOfOneLine } from "./read/log-fact.ts";
+import { areOfOneLine } from "./read/log-fact.ts";
 import type { LogHistory, StatusChanges, TimedFact } from "./history/log-history.ts";
 import type { ReadLogs } from "./read/log-reader.ts";
-import { troublesIn, withCrashLoops } from "./diagnose/diagnose.ts";
-import { quotationOf } from "./diagnose/evidence.ts";
+import { findingsIn, withCrashLoops } from "./diagnose/diagnose.ts";
+import { quoted } from "./diagnose/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
-import type { GroupChange, GroupComplaint } from "./history/all-groups.ts";
-import { groupChangesOf } from "./diagnose/groups/group-changes.ts";
-import { withGroupFindings } from "./diagnose/groups/group-findings.ts";
-import { silentServers } from "./diagnose/groups/lost-leads.ts";
-import { findInReigns } from "./diagnose/leadership.ts";
-import { diagnosisFrom, faultsAmong } from "./log-problems.ts";
+import { GroupLeaders } from "./diagnose/groups/group-changes.ts";
+import { withGroupFindings, silentServers } from "./diagnose/groups/group-findings.ts";
+import { diagnosisFrom } from "./diagnose/log-problems.ts";
 
 /**
  * `wanted`: the Raft group to read; by default the one with the most elections. `clocksByHand`:
@@ -38,14 +32,6 @@ export function historyOf(
 export function diagnosed(indexed: IndexedHistory): LogHistory {
   const findings = withCrashLoops(findingsIn(indexed));
   return { ...indexed.history, diagnosis: diagnosisFrom(findings, indexed.lookup) };
-}
-
-/** Faults explain elections, and the elections' causes tell churn from handovers. */
-function findingsIn(indexed: IndexedHistory): readonly Finding[] {
-  const { lookup } = indexed;
-  const { causes, outages } = troublesIn(lookup);
-  addReasons(indexed, faultsAmong(causes, lookup));
-  return [...causes, ...outages, ...findInReigns(lookup, causes)];
 }
 
 /** It has `allGroups` if the cluster has several groups; otherwise it is that of `historyOf`. */
@@ -75,9 +61,11 @@ export function analyse(
   if (naming === undefined || keys.size < 2)
     return diagnosed(historyIn(evidence, logs, now, unfetched));
   const key = naming.metadata.find((name) => keys.has(name));
-  const kinds = kindsOf(
-    [...keys].filter((name) => name !== key),
-    naming,
+  const names = [...keys].filter((name) => name !== key);
+  // A second name of a group counts only where the logs have no other.
+  const known = names.filter((name) => naming.kindOf(name) !== undefined);
+  const kinds = new Map(
+    (known.length > 0 ? known : names).map((name) => [name, naming.kindOf(name) ?? "Raft group"]),
   );
   const indexed = historyIn(ofServers({ ...evidence, key }), logs, now, unfetched);
   const { history: servers, lookup } = indexed;
@@ -88,35 +76,23 @@ export function analyse(
     otherGroups: evidence.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
   };
   const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
-  const changesWith = (findings: readonly Finding[]): readonly GroupChange[] =>
-    groupChangesOf(facts, evidence.members.named, lookup, findings);
   const stated = findingsIn(indexed);
-  const changes = changesWith(stated);
-  const silent = silentServers(changes, lookup, stated, naming.logsStepDown);
-  const found = [...stated, ...silent];
+  const first = new GroupLeaders(facts, indexed, stated);
+  const found = [...stated, ...silentServers(first, lookup, stated, naming.logsStepDown)];
+  const leaders = found.length === stated.length ? first : new GroupLeaders(facts, indexed, found);
+  const nouns = [...new Set(kinds.values())].toSorted().toReversed();
   const groups = {
-    noun: nounOf([...new Set(kinds.values())]),
+    noun: { one: nouns.join(" or "), many: nouns.map((noun) => `${noun}s`).join(" and ") },
     count: kinds.size,
     hasMetadata,
-    changes: silent.length === 0 ? changes : changesWith(found),
+    changes: leaders.changes,
     untriedFrom: untriedWinIn(evidence.facts, lookup.end),
   };
-  const findings = withGroupFindings(found, groups, quoter(logs));
+  const kept = groupBy(logs.signs, ({ sign, file, line }) => sign.group && `${line} ${file}`);
+  const findings = withGroupFindings(found, leaders, groups, ({ file, line, at }) =>
+    (kept.get(`${line} ${file}`) ?? []).slice(-1).map((sign) => quoted(sign, at, history)),
+  );
   return { ...history, allGroups: { ...groups, ...diagnosisFrom(findings, lookup) } };
-}
-
-/** What each group is. A second name of a group counts only where the logs have no other. */
-function kindsOf(names: readonly string[], { kindOf }: GroupNaming): ReadonlyMap<string, string> {
-  const known = names.flatMap((name) => {
-    const kind = kindOf(name);
-    return kind === undefined ? [] : [[name, kind] as const];
-  });
-  return new Map(known.length > 0 ? known : names.map((name) => [name, "Raft group"]));
-}
-
-function nounOf(kinds: readonly string[]): GroupNoun {
-  const sorted = kinds.toSorted().toReversed();
-  return { one: sorted.join(" or "), many: sorted.map((kind) => `${kind}s`).join(" and ") };
 }
 
 /** A line about another group shows only that its server runs. */
@@ -142,19 +118,5 @@ function withoutRoles({ times, kinds, terms }: StatusChanges): StatusChanges {
       status: { life, ...(why && { why }) },
     })),
     terms: terms.map(() => Number.NaN),
-  };
-}
-
-function quoter({ signs, objectFiles }: ReadLogs): (said: GroupComplaint) => readonly Evidence[] {
-  const kept = new Map(
-    signs.flatMap((each) =>
-      each.sign.group ? [[`${each.line} ${each.file}`, each] as const] : [],
-    ),
-  );
-  return ({ file, line, at }) => {
-    const sign = kept.get(`${line} ${file}`);
-    if (sign === undefined) return [];
-    const isObject = objectFiles.has(file) && { isObject: true as const };
-    return [{ file, line, ...isObject, ...quotationOf(sign), at }];
   };
 }

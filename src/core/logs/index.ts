@@ -1,5 +1,6 @@
 export { clockOffsetAt } from "./place/clocks/clocks.ts";
-export { explained, explanationsOf, placesOf } from "./recording/explanations.ts";
+export { explained, explanationsOf } from "./recording/explanations.ts";
+export { placesOf } from "./diagnose/evidence.ts";
 export { cellsIn } from "./read/forms/table.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { isUndated, writeLogTime } from "./read/log-time.ts";
@@ -26,7 +27,7 @@ export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";
 export { unreadSentence } from "./read/unread-lines.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";
-export { diagnosisOf } from "./log-problems.ts";
+export { diagnosisOf } from "./diagnose/log-problems.ts";
 export {
   type FailedRun,
   failedCount,
@@ -47,12 +48,8 @@ export {
 export { hasRoles, historyOf, wholeHistoryOf } from "./analyse.ts";
 export { plainHistory } from "./history/history.ts";
 export { recordingParts, recordingText } from "./recording/history-recording.ts";
-export { type TimedMessage, eachMessageOf, messagesOf } from "./recording/to-recording.ts";
-export {
-  type FrequentWarning,
-  aroundTrouble,
-  frequentWarnings,
-} from "./diagnose/frequent-warnings.ts";
+export { type TimedMessage, messagesOf } from "./recording/to-recording.ts";
+export { type FrequentWarning, aroundTrouble, frequentWarnings } from "./diagnose/unexplained.ts";
 export { natsPeerId } from "./read/systems/index.ts";
 export { unfolded } from "./read/forms/field-lines.ts";
 export { possibleWriters } from "./place/members/possible-writers.ts";

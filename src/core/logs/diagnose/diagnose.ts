@@ -1,34 +1,35 @@
 /** Finds in a history what is wrong with the cluster, or was. */
 import { during, extended, groupBy } from "../../base/index.ts";
 import { type Finding, KINDS } from "../../diagnosis/index.ts";
-import { NOTICE_MS, RETRY_MS } from "../read/times.ts";
-import type { Lookup } from "../history/lookup.ts";
+import { LOOP_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
+import type { IndexedHistory } from "../history/history.ts";
+import { addReasons } from "./elections/reasons.ts";
+import { findInReigns } from "./leadership.ts";
 import { findNoMajority } from "./no-majority.ts";
 import { findStated } from "./stated.ts";
+import { overlapping } from "../history/links.ts";
+import { countIn } from "./evidence.ts";
 import { together } from "./together.ts";
 import { findUnreachable } from "./unreachable.ts";
 
-/** A member that crashes again within this time is in a loop. */
-const LOOP_MS = 900_000;
 const ORDER: readonly string[] = Object.keys(KINDS);
 
-export function troublesIn(lookup: Lookup): Record<"causes" | "outages", readonly Finding[]> {
+/** Faults explain elections, and the elections' causes tell churn from handovers. */
+export function findingsIn(indexed: IndexedHistory): readonly Finding[] {
+  const { lookup } = indexed;
   const found = [...withoutNameless(findStated(lookup)), ...findUnreachable(lookup)];
-  const causes = mostSpecific(
+  const single = mostSpecific(
     found.map((each) => extended(each, { effect: each.effect ?? KINDS[each.kind].effect })),
   );
-  return { causes: together(causes, lookup), outages: findNoMajority(lookup, causes) };
+  const causes = together(single, lookup);
+  addReasons(indexed, causes);
+  return [...causes, ...findNoMajority(lookup, single), ...findInReigns(lookup, causes)];
 }
 
 /** Lines that don't say whom it happened to are probably about the member that others name. */
 function withoutNameless(findings: readonly Finding[]): readonly Finding[] {
-  const named = groupBy(
-    findings.filter(({ members }) => members.length > 0),
-    ({ kind }) => kind,
-  );
-  const isTold = ({ kind, from, until = Infinity }: Finding): boolean =>
-    during(named.get(kind) ?? [], from - NOTICE_MS, until + NOTICE_MS).length > 0;
-  return findings.filter((each) => each.members.length > 0 || !isTold(each));
+  const named = groupBy(findings, ({ kind, members }) => members.length > 0 && kind);
+  return findings.filter((each) => each.members[0] ?? !near(named.get(each.kind) ?? [], each)[0]);
 }
 
 /** The same crash again and again is one problem, though the member works in between. */
@@ -39,58 +40,45 @@ export function withCrashLoops(findings: readonly Finding[]): readonly Finding[]
     findings.filter(isPastCrash),
     ({ kind, members, detail }) => `${kind} ${members[0]} ${detail?.replaceAll(/\d\w*/g, "")}`,
   );
-  const loops = [...same.values()].flatMap((own) => {
-    const runs: Finding[] = [];
-    for (const crash of own.toSorted((a, b) => a.from - b.from)) {
-      const run = runs.at(-1);
-      const { until, count, from } = crash;
-      if (run === undefined || from > (run.until ?? 0) + LOOP_MS) runs.push(crash);
-      else runs[runs.length - 1] = { ...run, until, count: run.count + count, effect: "risk" };
-    }
-    return runs;
-  });
+  const loops = [...same.values()]
+    .flatMap((own) => overlapping(own, ({ until = 0 }) => until + LOOP_MS))
+    .map((run): Finding => {
+      if (run.length === 1) return run[0];
+      return { ...run[0], until: run.at(-1)?.until, count: countIn(run), effect: "risk" };
+    });
   return [...findings.filter((each) => !isPastCrash(each)), ...loops];
 }
 
-/**
- * A crash from a full disk is that, and not also a crash, a member out of reach and a slow link.
- */
+/** A crash from a full disk is not also a crash, a member out of reach and a slow link. */
 function mostSpecific(findings: readonly Finding[]): readonly Finding[] {
   const keepsOut = ({ kind }: Finding): boolean => KINDS[kind].effect === "no-vote";
   const rank = (finding: Finding): number =>
     ORDER.indexOf(finding.kind) + (keepsOut(finding) ? 0 : ORDER.length);
   return [...groupBy(findings, ({ members }) => members.join("\n")).values()].flatMap((own) => {
-    const kept: Finding[] = [];
-    const causes: Finding[] = [];
-    for (const ofKind of groupBy(
-      own.toSorted((a, b) => rank(a) - rank(b)),
-      rank,
-    ).values()) {
-      const earlier = causes.map(({ from, until }, index) => ({ from, until, index }));
-      for (const finding of ofKind) {
-        const { kind, from, until = Infinity } = finding;
-        const above = keepsOut(finding) || kind === "slow-network" ? earlier : [];
-        let parts: readonly Finding[] = [finding];
-        for (const { index } of during(above, from - NOTICE_MS, until + NOTICE_MS))
-          parts = parts.flatMap((part) => {
-            const cause = causes[index] as Finding;
-            if (!overlap(part, cause)) return part;
-            causes[index] = withLinksOf(part, cause);
-            return outside(part, cause);
-          });
-        (keepsOut(finding) ? causes : kept).push(...parts);
-      }
-    }
-    return [...causes, ...kept];
+    const kinds = [...groupBy(own, rank)].toSorted(([a], [b]) => a - b);
+    return kinds.reduce((kept: readonly Finding[], [, ofKind]) => {
+      const mayFollow = keepsOut(ofKind[0]) || ofKind[0].kind === "slow-network";
+      const causes = mayFollow ? kept.filter(keepsOut) : [];
+      const rest = ofKind.flatMap((finding) =>
+        near(causes, finding).reduce(
+          (parts, cause) => parts.flatMap((part) => outside(part, cause)),
+          [finding],
+        ),
+      );
+      return kept.concat(rest);
+    }, []);
   });
 }
 
-function overlap(a: Finding, b: Finding): boolean {
-  return a.from <= (b.until ?? Infinity) + NOTICE_MS && b.from <= (a.until ?? Infinity) + NOTICE_MS;
+function near(all: readonly Finding[], { from, until = Infinity }: Finding): readonly Finding[] {
+  return during(all, from - NOTICE_MS, until + NOTICE_MS);
 }
 
-/** What is left of a symptom well before its cause, or after. */
+/** What is left of a symptom well before its cause, or after. The cause takes over its links. */
 function outside(symptom: Finding, cause: Finding): readonly Finding[] {
+  if (near([cause], symptom).length === 0) return [symptom];
+  // The links to a member that has crashed fail too. Those of a rejected one are named already.
+  if (!cause.links?.length) Object.assign(cause, { links: symptom.links ?? [] });
   // A member that has just come back catches up.
   if (!KINDS[symptom.kind].mayBeEffect) return [];
   const { from, until = Infinity } = symptom;
@@ -101,9 +89,4 @@ function outside(symptom: Finding, cause: Finding): readonly Finding[] {
       ? [{ ...symptom, from: Math.max(from, end), began: undefined }]
       : []),
   ];
-}
-
-/** The links to a member that has crashed fail too. Those of a rejected one are named already. */
-function withLinksOf({ links = [] }: Finding, cause: Finding): Finding {
-  return cause.links?.length ? cause : { ...cause, links };
 }

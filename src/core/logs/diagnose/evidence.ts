@@ -1,7 +1,9 @@
 /** Picks the lines to show for a problem. */
 import { groupBy } from "../../base/index.ts";
-import { type Evidence, ownLine } from "../../stream/protocol/index.ts";
-import type { TimedSign } from "../history/log-history.ts";
+import { type Evidence, type Explanation, ownLine } from "../../stream/protocol/index.ts";
+import type { LinePlace } from "../read/log-reader.ts";
+import type { LogHistory, TimedSign } from "../history/log-history.ts";
+import { firstFrom } from "../history/fact-index.ts";
 import { isUndated } from "../read/log-time.ts";
 import { shortened } from "../read/signs/sign-log.ts";
 import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wording.ts";
@@ -9,7 +11,12 @@ import type { Lookup } from "../history/lookup.ts";
 
 const QUOTE_LIMIT = 300;
 
-export function countIn(signs: readonly TimedSign[]): number {
+/** Of a list in the order of time, without those at `until`. */
+export function between<T extends { at: number }>(all: readonly T[], from: number, until: number) {
+  return all.slice(firstFrom(all, from), firstFrom(all, until));
+}
+
+export function countIn(signs: readonly { readonly count: number }[]): number {
   return signs.reduce((sum, { count }) => sum + count, 0);
 }
 
@@ -29,25 +36,23 @@ export function evidenceOf(signs: readonly TimedSign[], lookup: Lookup): readonl
     .slice(0, 2)
     .map((same) => {
       const longest = same.reduce((a, b) => ((b.sign.forMs ?? 0) > (a.sign.forMs ?? 0) ? b : a));
-      const { file, line, at } = longest;
-      // A run of another shape may hold more of these.
-      const isAll = !signs.some((other) => other.isMixed && other.by === longest.by);
-      const isLongest = signs.every(({ sign }) => (sign.forMs ?? 0) <= (longest.sign.forMs ?? 0));
-      const note = noteOf(longest, same, { isAll, isLongest }, lookup);
-      return {
-        file,
-        line,
-        ...(lookup.history.objectFiles.has(file) && { isObject: true as const }),
-        ...quotationOf(longest),
-        ...(!isUndated(at) && { at }),
-        ...(note !== undefined && { note }),
-      };
+      const note = noteOf(longest, same, signs, lookup);
+      return { ...quoted(longest, longest.at, lookup.history), ...(note && { note }) };
     });
 }
 
-export function quotationOf(sign: Wording): Pick<Evidence, "text" | "quote"> {
+function placeOf({ file, line }: LinePlace, { objectFiles }: LogHistory) {
+  return objectFiles.has(file) ? { file, line, isObject: true as const } : { file, line };
+}
+
+export function placesOf(lines: readonly LinePlace[], logs: LogHistory): Explanation["evidence"] {
+  return lines.map((line) => placeOf(line, logs));
+}
+
+export function quoted(sign: Wording & LinePlace, at: number, history: LogHistory): Evidence {
   const said = saidOf(sign);
-  return { text: ownLine(textOf(sign), said), quote: shortened(said, QUOTE_LIMIT) };
+  const words = { text: ownLine(textOf(sign), said), quote: shortened(said, QUOTE_LIMIT) };
+  return { ...placeOf(sign, history), ...words, ...(!isUndated(at) && { at }) };
 }
 
 function weightOf({ sign: { isFatal, basis, fault, detail, address } }: TimedSign): number {
@@ -59,7 +64,7 @@ function weightOf({ sign: { isFatal, basis, fault, detail, address } }: TimedSig
 function noteOf(
   shown: TimedSign,
   same: readonly TimedSign[],
-  { isAll, isLongest }: Readonly<Record<"isAll" | "isLongest", boolean>>,
+  signs: readonly TimedSign[],
   lookup: Lookup,
 ): string | undefined {
   const all = countIn(same);
@@ -74,7 +79,9 @@ function noteOf(
   const isLast = shown.at >= lookup.endOf(shown.by) && shown.at % 1_000 > 0 && !isUndated(shown.at);
   if (all === 1) return shown.sign.isFatal && isLast ? "its last line" : undefined;
   const times = all.toLocaleString("en");
-  if (shown.sign.forMs !== undefined)
-    return `the longest of ${times}${isLongest ? "" : " like it"}`;
+  const like = signs.some(({ sign }) => (sign.forMs ?? 0) > (shown.sign.forMs ?? 0));
+  if (shown.sign.forMs !== undefined) return `the longest of ${times}${like ? " like it" : ""}`;
+  // A run of another shape may hold more of these.
+  const isAll = !signs.some((other) => other.isMixed && other.by === shown.by);
   return `${isAll ? "" : "at least "}${times} times${logs > 1 ? ` in ${logs} logs` : ""}`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type StoryLine, etcdLines, historyOfStory } from "../../../../testing/core/etcd-story.ts";
-import { diagnosisOf } from "../log-problems.ts";
+import { diagnosisOf } from "./log-problems.ts";
 
 const { start, win, say } = etcdLines;
 const STOP = "N | pkg/osutil: received terminated signal, shutting down...";

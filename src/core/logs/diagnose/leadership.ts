@@ -1,12 +1,11 @@
 /** Finds the problems that show in who led: two at once, many in a row, terms that start again. */
 import { during, mapSome } from "../../base/index.ts";
 import { type Finding, churnRuns } from "../../diagnosis/index.ts";
-import { firstFrom } from "../history/fact-index.ts";
-import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, QUIET_MS, STARTING_MS } from "../read/times.ts";
+import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
-import { evidenceOf } from "./evidence.ts";
+import { between, evidenceOf } from "./evidence.ts";
 
 /** Somebody wanted these changes, or the leader's process ended: that is told by itself. */
 const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
@@ -19,23 +18,20 @@ const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
 
 /** `causes`: the problems of single members. */
 export function findInReigns(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
-  return [...splits(lookup, causes), ...restores(lookup, causes), ...churns(lookup, causes)];
+  const forced = causes.filter(({ kind }) => kind === "forced-cluster");
+  return [...splits(lookup, forced), ...restores(lookup, forced), ...churns(lookup, causes)];
 }
 
 function winsOf(reigns: readonly Reign[], lookup: Lookup): readonly TimedSign[] {
-  const wins = lookup.signs("leads");
   return mapSome(reigns, ({ leader, from }) => {
-    const near = wins.slice(
-      firstFrom(wins, from - CLOCK_ERROR_MS),
-      firstFrom(wins, from + CLOCK_ERROR_MS),
-    );
+    const near = between(lookup.signs("leads"), from - CLOCK_ERROR_MS, from + CLOCK_ERROR_MS);
     return near.find(({ by }) => by === leader.name);
   });
 }
 
 /** A deposed leader that hasn't noticed yet has an older term, and soon steps down. */
-function splits(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
-  return lookup.reigns.flatMap((reign, index): readonly Finding[] => {
+function splits(lookup: Lookup, forced: readonly Finding[]): readonly Finding[] {
+  return lookup.reigns.flatMap((reign, index): Finding | [] => {
     const { leader, term, from } = reign;
     const rival = lookup.reigns
       .slice(Math.max(0, index - 2), index)
@@ -45,62 +41,51 @@ function splits(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] 
     const isSameTerm = term !== undefined && term === rival.term;
     if (!isSameTerm && until < Infinity && until - from <= NOTICED_MS) return [];
     const sides = [rival.leader.name, leader.name].toSorted();
-    const forced = causes.findLast(
-      (cause) =>
-        cause.kind === "forced-cluster" &&
-        cause.from <= from &&
-        sides.includes(cause.members[0] ?? ""),
+    const cause = forced.findLast(
+      (one) => one.from <= from && sides.includes(one.members[0] ?? ""),
     );
-    return [
-      {
-        kind: "split-brain",
-        others: forced?.members ?? [],
-        members: sides,
-        from,
-        until: unlessLasting(until),
-        count: 2,
-        confidence: isSameTerm ? "proven" : "probable",
-        evidence: winsOf([rival, reign], lookup).flatMap((win) => evidenceOf([win], lookup)),
-      },
-    ];
+    return {
+      kind: "split-brain",
+      others: cause?.members ?? [],
+      members: sides,
+      from,
+      until: unlessLasting(until),
+      count: 2,
+      confidence: isSameTerm ? "proven" : "probable",
+      evidence: winsOf([rival, reign], lookup).flatMap((win) => evidenceOf([win], lookup)),
+    };
   });
 }
 
 /** Members that start with data, and yet in an earlier term. */
-function restores(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
-  const starts = lookup.signs("restored");
-  return lookup.reigns.flatMap((reign, index): readonly Finding[] => {
+function restores(lookup: Lookup, forced: readonly Finding[]): readonly Finding[] {
+  return lookup.reigns.flatMap((reign, index): Finding | [] => {
     const before = lookup.reigns[index - 1];
     if (before?.until === undefined || before.until > reign.from || reign.isResumed) return [];
     if ((reign.term ?? Infinity) > (before.term ?? -1)) return [];
-    const own = starts.slice(firstFrom(starts, before.until), firstFrom(starts, reign.from));
+    const own = between(lookup.signs("restored"), before.until, reign.from);
     const from = own.at(-1)?.at;
-    const isForced = causes.some(
-      ({ kind, from }) => kind === "forced-cluster" && from > before.from && from < reign.from,
-    );
+    const isForced = forced.some((one) => one.from > before.from && one.from < reign.from);
     if (from === undefined || isForced) return [];
     const evidence = [own, winsOf([reign], lookup)].flatMap((signs) =>
       evidenceOf(signs, lookup).slice(0, 1),
     );
-    return [
-      {
-        kind: "restored",
-        members: [],
-        from,
-        until: from,
-        count: own.length,
-        confidence: "probable",
-        detail: "terms",
-        evidence,
-      },
-    ];
+    return {
+      kind: "restored",
+      members: [],
+      from,
+      until: from,
+      count: own.length,
+      confidence: "probable",
+      detail: "terms",
+      evidence,
+    };
   });
 }
 
 /** Rule 11: a handover, a shutdown, a restart or a removal is history, not instability. */
 function isOperated({ leader, from }: Reign, next: Reign, lookup: Lookup): boolean {
-  const { elections } = lookup.history;
-  const own = elections.slice(firstFrom(elections, from + 1), firstFrom(elections, next.from + 1));
+  const own = between(lookup.history.elections, from + 1, next.from + 1);
   return (
     own.some(({ cause }) => HANDOVERS.has(cause)) ||
     lookup.statusAt(leader.name, next.from)?.life === "down" ||

@@ -3,14 +3,15 @@ import { during } from "../../base/index.ts";
 import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
-import type { Attempt, TimedSign } from "../history/log-history.ts";
+import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/signs/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
-import { evidenceOf } from "./evidence.ts";
+import { between, evidenceOf } from "./evidence.ts";
+import { lastEnd, overlapping } from "../history/links.ts";
 
 /** So many attempts without a winner are no ordinary election. */
 const ATTEMPTS = 3;
@@ -19,9 +20,7 @@ const STALE_TERMS = 100;
 /** These make requests time out even with a majority. */
 const STALLING = new Set(["slow-disk", "behind", "not-joined"]);
 
-interface Outage {
-  readonly from: number;
-  readonly until: number;
+interface Outage extends Period {
   /** A count of the voters shows it, not only the members' own words. */
   readonly isCounted?: boolean | undefined;
 }
@@ -30,19 +29,15 @@ interface Outage {
 export function findNoMajority(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
   // Members that have come back unseen would add up.
   const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
-  const outages: Outage[] = [];
-  for (const next of [...counted, ...unanswered(lookup, causes)].toSorted(
-    (a, b) => a.from - b.from,
-  )) {
-    const { from, until, isCounted } =
-      (next.from < (outages.at(-1)?.until ?? 0) && outages.pop()) || next;
+  const all = [...counted, ...unanswered(lookup, causes)];
+  return overlapping(all, ({ until }) => until - 1).map((parts) => {
+    const until = lastEnd(parts);
     // What a count has shown for a while doesn't hold for an outage that outlasts it.
-    const counts = next.isCounted
-      ? next.until === Infinity || until < Infinity
-      : isCounted && (until === Infinity || next.until < Infinity);
-    outages.push({ from, until: Math.max(until, next.until), isCounted: counts });
-  }
-  return outages.map((outage) => findingOf(outage, causes, lookup));
+    const isCounted = parts.some(
+      (one) => one.isCounted && (until < Infinity || one.until === until),
+    );
+    return findingOf({ from: parts[0].from, until, isCounted }, causes, lookup);
+  });
 }
 
 function lastingAt(causes: readonly Finding[], at: number): readonly Finding[] {
@@ -110,6 +105,7 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
 
 /** Without a known leader, members that have no problem of their own keep saying so. */
 function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage[] {
+  const { views, habits } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
   const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
   const signs = lookup.signs("no-majority").filter(
@@ -131,33 +127,25 @@ function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage
   let first = 0;
   for (const [index, { lastAt, at, by }] of signs.entries()) {
     const elected = lookup.nextWin(at);
-    const found = lookup.history.habits.namesLeader
+    const hasEnded = during(views, lastAt).some(
+      (one) => one.member.name === by && one.until === lastAt,
+    );
+    const heard = hasEnded ? lastAt : (news[firstFrom(news, lastAt)]?.at ?? Infinity);
+    const found = habits.namesLeader
       ? Infinity
-      : Math.min(
-          lookup.next(`follower ${by}`, lastAt),
-          during(lookup.history.views, lastAt).find(
-            ({ member, until }) => member.name === by && until === lastAt,
-          )?.until ?? Infinity,
-          news[firstFrom(news, lastAt)]?.at ?? Infinity,
-        );
+      : Math.min(heard, lookup.next(`follower ${by}`, lastAt));
     const again = Math.min(elected, lastAt + REPEAT_MS, found + NOTICE_MS);
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
     const run = signs.slice(first, (first = index + 1));
     const isOver = elected > lastAt + REPEAT_MS && isOverUnsaid(by, lastAt, lookup);
-    const outage = {
-      from: run[0]?.at ?? 0,
-      until: Math.min(elected, found, isOver ? lastAt : Infinity),
-    };
-    if (!isOrdinary(outage, run, causes, lookup))
-      outages.push({ ...outage, from: lossBefore(outage.from, lookup) });
+    const [from, until] = [run[0]?.at ?? 0, Math.min(elected, found, isOver ? lastAt : Infinity)];
+    if (isOrdinary({ from, until }, run, causes, lookup)) continue;
+    // A member loses its leader a while before it first complains.
+    const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
+    const ended = lookup.reignsBefore(from).at(-1)?.end?.latest ?? from;
+    outages.push({ from: Math.min(from, Math.max(lost, ended)), until });
   }
   return outages;
-}
-
-/** A member loses its leader a while before it first complains. */
-function lossBefore(at: number, lookup: Lookup): number {
-  const { from = at } = viewsAt(lookup.history, at)[0] ?? {};
-  return Math.min(at, Math.max(from, lookup.reignsBefore(at).at(-1)?.end?.latest ?? at));
 }
 
 /** The member stopped complaining, or somebody has led since without a line about its election. */
@@ -194,23 +182,17 @@ function isOrdinary(
   return !isStated && !isVain && (wasLed || started > -Infinity);
 }
 
-function signsIn({ from, until }: Outage, lookup: Lookup): readonly TimedSign[] {
-  const all = lookup.signs("no-majority");
-  return all.slice(firstFrom(all, from), firstFrom(all, until));
-}
-
 /** The attempt that first shows members to be gone begins just before. */
 function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[] {
-  const { attempts } = lookup.history;
   const first = Math.max(from - NOTICE_MS, lookup.reignsBefore(from).at(-1)?.from ?? -Infinity);
-  return attempts
-    .slice(firstFrom(attempts, first), firstFrom(attempts, justAfter(until)))
-    .filter(({ outcome }) => outcome === "failed" || outcome === "open");
+  const all = between(lookup.history.attempts, first, justAfter(until));
+  return all.filter(({ outcome }) => outcome === "failed" || outcome === "open");
 }
 
 /** How old the last entry of the first candidate is, if that is remarkable. */
-function staleTerms(outage: Outage, lookup: Lookup): number | undefined {
-  const amount = signsIn(outage, lookup).find(({ sign }) => sign.amount)?.sign.amount ?? 0;
+function staleTerms({ from, until }: Outage, lookup: Lookup): number | undefined {
+  const signs = between(lookup.signs("no-majority"), from, until);
+  const amount = signs.find(({ sign }) => sign.amount)?.sign.amount ?? 0;
   return amount >= STALE_TERMS ? amount : undefined;
 }
 
@@ -232,7 +214,8 @@ function shownBy(signs: readonly TimedSign[], attempts: number, hasSteppedDown: 
 
 function findingOf(outage: Outage, causes: readonly Finding[], lookup: Lookup): Finding {
   const [{ from, until, isCounted }, { history }] = [outage, lookup];
-  const [signs, late] = [signsIn(outage, lookup), lookup.lastMoment(until)];
+  const signs = between(lookup.signs("no-majority"), from, until);
+  const late = lookup.lastMoment(until);
   const [lasting, out] = [lastingAt(causes, late), outAt(causes, late, lookup)];
   const [writers, voters] = [[...new Set(signs.map(({ by }) => by))], votersAt(history, from)];
   // Those who say nothing may have a leader, or may not hold this one of many groups.

@@ -5,13 +5,14 @@ import {
   type Standing,
   standingOfGroup,
 } from "../../stream/analysis/index.ts";
-import { type Cluster, lacksLog } from "../../stream/cluster/index.ts";
+import { type Cluster, lacksLog, isTakingPart } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { type Census, censusAt } from "../history/census.ts";
 import { type AllGroups, type GroupTally, tallyAt } from "../history/all-groups.ts";
-import type { LogHistory } from "../history/log-history.ts";
+import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
-import { type Witnesses, hasOnlyStarted, hasRestarted, witnessesIn } from "./last-words.ts";
+import { viewsAt } from "../history/views.ts";
+import { placeIn } from "../read/forms/turned-log.ts";
 
 export interface LogStatus extends Census {
   /** With many groups, that of the metadata group. */
@@ -87,4 +88,71 @@ export function groupsStandingOf(
   const ends = [...wins, ...groups.problems.flatMap(({ until }) => until ?? [])];
   const calm = state === "healthy" ? ends.reduce((a, b) => Math.max(a, b)) : undefined;
   return { ...found, state, since: first?.at ?? lasting[0]?.from ?? calm };
+}
+
+interface Witnesses {
+  readonly names: readonly string[];
+  /** Since when none of them has had a leader. */
+  readonly since: number;
+  /** A log shows that it had one before. */
+  readonly isSeen: boolean;
+  /** Only a warning says so, among lines that would show no win. */
+  readonly isMoment?: boolean;
+  /** Its lines only fit that, and don't say it. */
+  readonly isProbable?: boolean;
+  /** It is the only voter of its member list. */
+  readonly isSole: boolean;
+}
+
+/** Undefined if no running member's last word is that it has no leader. */
+function witnessesIn(logs: LogHistory, cluster: Cluster, lasting: readonly Problem[]) {
+  const views = viewsAt(logs, historyEnd(logs));
+  // Some systems log only that their elections fail. A request that stalls may have a slow leader.
+  const stuck = lasting.find(({ kind }) => kind === "no-majority");
+  const from = stuck && views.length + logs.leaders.length === 0 ? stuck.from : Infinity;
+  const said = logs.signs.filter(
+    ({ sign, lastAt }) => sign.kind === "no-majority" && sign.detail !== "stalls" && lastAt >= from,
+  );
+  const writers = logs.members.filter(({ name }) => said.some(({ by }) => by === name));
+  const news = logs.signs.findLast(({ sign }) => sign.kind === "leads" && sign.needsNoLeader);
+  const hasHeard = news !== undefined && logs.leaders.length === 0 && stuck === undefined;
+  const running = [...views, ...writers.map((member) => ({ member, from }))].filter((view) => {
+    const node = cluster.nodes.get(view.member.name);
+    return node && isTakingPart(node) === "yes" && !(hasHeard && news.at >= view.from);
+  });
+  if (running.length === 0) return undefined;
+  const since = Math.max(...running.map((view) => view.from));
+  const names = [...new Set(running.map(({ member }) => member.name))];
+  const sole = logs.signs.findLast(
+    ({ sign, by }) => sign.detail === "sole voter" && by === names[0],
+  );
+  return {
+    names,
+    since,
+    isProbable: said.length > 0 && said.every(({ sign }) => sign.needsNoLeader),
+    isMoment: stuck === undefined && logs.facts.every(({ fact }) => fact.type !== "role"),
+    isSole: names.length === 1 && sole !== undefined && sole.lastAt >= since,
+    isSeen: views.some((view) => view.from === since && view.isSeen),
+  };
+}
+
+/** Every member begins as a follower, but its Raft may not have come that far. */
+function hasOnlyStarted(name: string, { facts }: LogHistory): boolean {
+  const last = facts.findLast(
+    ({ owner, fact }) => owner.name === name && /^(?:role|follows|started)$/.test(fact.type),
+  );
+  return last?.fact.type === "started";
+}
+
+/** A crash lasts until the member is back in the cluster, but its process may already run again. */
+function hasRestarted(name: string, { signs, facts, turned }: LogHistory): boolean {
+  const crash = signs.findLast(
+    ({ by, sign }) => by === name && (sign.kind === "crash" || sign.isFatal),
+  );
+  const start =
+    crash && facts.findLast(({ owner, fact }) => owner.name === name && fact.type === "started");
+  if (crash === undefined || start === undefined) return false;
+  // The times of pasted lines may go back.
+  const isAbove = start.file === crash.file && placeIn(turned, start) < placeIn(turned, crash);
+  return start.at > crash.lastAt && !isAbove;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { etcdLines, historyOfStory } from "../../../../testing/core/etcd-story.ts";
-import { diagnosisOf } from "../log-problems.ts";
+import { diagnosisOf } from "./log-problems.ts";
 
 const { start, win, follow, lose, miss, say } = etcdLines;
 const LATE =

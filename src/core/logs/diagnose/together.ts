@@ -2,10 +2,10 @@
 import { compareNames, during, groupBy } from "../../base/index.ts";
 import { type Finding, changeBy } from "../../diagnosis/index.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
-import { firstFrom } from "../history/fact-index.ts";
 import { isSilent, lastEnd, overlapping } from "../history/links.ts";
+import type { TimedSign } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { evidenceOf } from "./evidence.ts";
+import { between, countIn, evidenceOf } from "./evidence.ts";
 
 /** So many short cuts are no accident. */
 const REPEATS = 3;
@@ -39,32 +39,28 @@ function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly J
           [RETRY_MS, NOTICE_MS, 1].some((ms) => lookup.reignAt(from - ms) !== undefined)),
   );
   return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
-    overlapping(own.map((part) => ({ from: part.from, until: part.from + NOTICE_MS / 2, part })))
-      .map((burst) => burst.map(({ part }) => part))
-      .flatMap((parts): readonly Joined[] => {
-        const [first] = parts;
-        const lost = new Set(parts.flatMap(({ members }) => members));
-        if (first === undefined || lost.size < 2) return [];
-        const isLeft = ({ name }: { readonly name: string }): boolean =>
-          name !== member &&
-          !lost.has(name) &&
-          lookup.statusAt(name, first.from)?.life !== "absent";
-        const ends = parts.flatMap(({ until }) => until ?? []);
-        if (lookup.history.members.some(isLeft) || ends.length % parts.length > 0) return [];
-        const whole: Finding = {
-          ...first,
-          kind: "unreachable",
-          detail: "everybody",
-          effect: "risk",
-          members: [member],
-          others: [...lost].toSorted(compareNames),
-          began: changeBy(first.from),
-          count: parts.reduce((sum, { count }) => sum + count, 0),
-          evidence: parts.flatMap(({ evidence }) => evidence.slice(0, 1)),
-          links: parts.flatMap(({ links = [] }) => links),
-        };
-        return [[whole, parts]];
-      }),
+    overlapping(own, ({ from }) => from + NOTICE_MS / 2).flatMap((parts): readonly Joined[] => {
+      const [first] = parts;
+      const lost = new Set(parts.flatMap(({ members }) => members));
+      if (lost.size < 2) return [];
+      const rest = lookup.history.members.filter(({ name }) => name !== member && !lost.has(name));
+      if (rest.some(({ name }) => lookup.statusAt(name, first.from)?.life !== "absent")) return [];
+      const ends = parts.flatMap(({ until }) => until ?? []);
+      if (ends.length % parts.length > 0) return [];
+      const whole: Finding = {
+        ...first,
+        kind: "unreachable",
+        detail: "everybody",
+        effect: "risk",
+        members: [member],
+        others: [...lost].toSorted(compareNames),
+        began: changeBy(first.from),
+        count: countIn(parts),
+        evidence: parts.flatMap(({ evidence }) => evidence.slice(0, 1)),
+        links: parts.flatMap(({ links = [] }) => links),
+      };
+      return [[whole, parts]];
+    }),
   );
 }
 
@@ -83,15 +79,13 @@ function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Jo
     const explains = (each: Finding): boolean =>
       !isSymptom(each) && each.members.some((one) => one === name || one === leader);
     if (leader === undefined || during(sorted, at, until).some(explains)) return [];
-    return { from: at, until: until + QUIET_MS, cut: { member: name, from: at, until } };
+    return { member: name, from: at, until };
   });
-  const again = [...groupBy(cuts, ({ cut }) => cut.member).values()]
-    .flatMap(overlapping)
-    .filter((own) => own.length > 1);
-  return overlapping(again.flat()).flatMap((run): readonly Joined[] => {
-    if (run.length < REPEATS) return [];
-    const times = run.map(({ cut }) => cut);
-    const [from, until] = [run[0].from, lastEnd(times)];
+  const runsOf = (all: typeof cuts) => overlapping(all, ({ until }) => until + QUIET_MS);
+  const own = [...groupBy(cuts, ({ member }) => member).values()].flatMap(runsOf);
+  return runsOf(own.filter((run) => run.length > 1).flat()).flatMap((times): readonly Joined[] => {
+    if (times.length < REPEATS) return [];
+    const [from, until] = [times[0].from, lastEnd(times)];
     const members = [...new Set(times.map(({ member }) => member))];
     const parts = during(sorted, from, until).filter(
       (each) =>
@@ -101,14 +95,9 @@ function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Jo
             during(times, each.from, each.until).some((cut) => each.members.includes(cut.member))
           : during(times, each.from).length > 0),
     );
-    const [complaints = [], requests = []] = (["unreachable", "no-majority"] as const).map(
-      (kind) => {
-        const all = lookup.signs(kind);
-        return all
-          .slice(firstFrom(all, from), firstFrom(all, until))
-          .filter(({ by, peer = by }) => members.includes(by) || members.includes(peer));
-      },
-    );
+    const isOwn = ({ by, peer = by }: TimedSign) => members.includes(by) || members.includes(peer);
+    const complaints = between(lookup.signs("unreachable"), from, until).filter(isOwn);
+    const requests = between(lookup.signs("no-majority"), from, until).filter(isOwn);
     const quoted = evidenceOf(complaints.length > 0 ? complaints : requests, lookup);
     const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
     // It is over once the next cut is well overdue.

@@ -9,8 +9,7 @@ import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/signs/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
-import { type Absence, blamedFor } from "./failing-links.ts";
-import { partitionsIn } from "./partitions.ts";
+import { type Absence, blamedFor, partitionsIn } from "./failing-links.ts";
 
 export function findUnreachable(lookup: Lookup): readonly Finding[] {
   const partitions = partitionsIn(lookup);
@@ -20,8 +19,8 @@ export function findUnreachable(lookup: Lookup): readonly Finding[] {
   const single = [
     ...groupBy(all, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values(),
   ]
-    .flatMap(overlapping)
-    .flatMap(splitAtDowntime)
+    .flatMap((own) => overlapping(own))
+    .flatMap((episode) => splitAtDowntime(episode, lookup))
     .flatMap((episode) => findingOf(episode, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
     findingOf(absences, lookup).map((finding): Finding => {
@@ -58,9 +57,13 @@ function downtimes(lookup: Lookup): readonly Absence[] {
 }
 
 /** A member that was out of reach long before it went down had two problems. */
-function splitAtDowntime(absences: readonly Absence[]): readonly (readonly Absence[])[] {
-  const at = absences.find(({ how }) => how !== undefined)?.from ?? -Infinity;
-  if (at - (absences[0]?.from ?? 0) <= NOTICE_MS) return [absences];
+function splitAtDowntime(absences: readonly Absence[], lookup: Lookup): (readonly Absence[])[] {
+  const { member, from: at = -Infinity, how } = absences.find((each) => each.how) ?? {};
+  const noticed = (absences[0]?.from ?? 0) + NOTICE_MS;
+  // Where members log at a steady pace, a stop is only certain once a line is overdue.
+  const isOverdue = how === "stopped" && lookup.history.habits.paceMs !== undefined;
+  if (at <= noticed || (isOverdue && lookup.last(`writes ${member}`, at) <= noticed))
+    return [absences];
   const part = (from: number, until: number): readonly Absence[] =>
     absences
       .filter((absence) => absence.from < until && absence.until > from)

@@ -23,13 +23,16 @@ export function lastEnd(periods: readonly Period[]): number {
 }
 
 /** Those that overlap are one episode. Each episode is in the order of time. */
-export function overlapping<Each extends Period>(periods: readonly Each[]): [Each, ...Each[]][] {
+export function overlapping<Each extends { from: number; until?: number | undefined }>(
+  periods: readonly Each[],
+  endOf = (each: Each): number => each.until ?? Infinity,
+): [Each, ...Each[]][] {
   const episodes: [Each, ...Each[]][] = [];
   let until = -Infinity;
   for (const period of periods.toSorted((a, b) => a.from - b.from)) {
     if (period.from > until) episodes.push([period]);
     else episodes.at(-1)?.push(period);
-    until = Math.max(until, period.until);
+    until = Math.max(until, endOf(period));
   }
   return episodes;
 }
@@ -45,7 +48,7 @@ interface Step {
 export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly Step[]> {
   const steps = new Map<string, Step[]>();
   const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
-  for (const episode of [...pairs.values()].flatMap(overlapping)) {
+  for (const episode of [...pairs.values()].flatMap((own) => overlapping(own))) {
     const [first, last] = [episode[0], episode.reduce((a, b) => (b.until > a.until ? b : a))];
     for (const name of new Set([first.by, first.peer]))
       entryOf(steps, name, () => []).push(

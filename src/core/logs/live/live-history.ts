@@ -2,7 +2,6 @@
  * The history of logs that are still being written. It always equals the result of reading them in
  * one go: if later lines contradict it, the messages from that point on are replaced.
  */
-import { firstIndexWhere } from "../../base/index.ts";
 import type {
   Explanation,
   LastSign,
@@ -12,13 +11,13 @@ import type {
 } from "../../stream/protocol/index.ts";
 import { analyse, hasRoles, diagnosed } from "../analyse.ts";
 import { explanationsOf } from "../recording/explanations.ts";
-import { type LogHistory, historyEnd } from "../history/log-history.ts";
+import { type LogHistory, historyEnd, firstChangeAfter } from "../history/log-history.ts";
 import { logEvidenceOf } from "../place/log-evidence.ts";
 import { historyIn } from "../history/history.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { NOTICE_MS } from "../read/times.ts";
-import { diagnosisOf } from "../log-problems.ts";
+import { diagnosisOf } from "../diagnose/log-problems.ts";
 import { type TimedMessage, messagesOf } from "../recording/to-recording.ts";
 import { RecentFacts } from "./recent-facts.ts";
 
@@ -72,11 +71,10 @@ export class LiveHistory {
 
   /** The next time after `after` at which a status changes even if no line arrives. */
   nextDue(after: number): number {
-    const times = this.drawn?.statuses.times ?? [];
+    const statuses = this.drawn?.statuses;
     // Some problems end when they have not been logged for a while.
     const lasts = this.problems.some(({ until }) => until === undefined);
-    const isLater = (index: number): boolean => (times[index] ?? 0) >= after + 0.001;
-    const next = times[firstIndexWhere(0, times.length, isLater)] ?? Infinity;
+    const next = statuses?.times[firstChangeAfter(statuses, after)] ?? Infinity;
     return Math.min(next, lasts ? after + NOTICE_MS : Infinity);
   }
 
@@ -102,7 +100,7 @@ export class LiveHistory {
     [this.recent, this.drawn, this.lastSigns] = [whole, history, lastSigns];
     const problems = replaced(this.problems, found, isOpen);
     this.problems = problems.all;
-    const told = history.facts.length === 0 ? [] : messagesOf(history, this.#origin(logs), present);
+    const told = history.facts[0] ? [...messagesOf(history, this.#origin(logs), present)] : [];
     const isRecent = ({ at, until = at }: Explanation): boolean => at >= begin && until >= from;
     const explanations = replaced(this.explanations, explanationsOf(history), isRecent);
     this.explanations = explanations.all.toSorted((a, b) => a.at - b.at);
@@ -115,17 +113,10 @@ export class LiveHistory {
     };
   }
 
-  #replaceMessages(
-    from: number,
-    told: readonly TimedMessage[],
-  ): Omit<HistoryChange, "explanations" | "problems"> {
+  #replaceMessages(from: number, told: readonly TimedMessage[]) {
     const { messages } = this;
     const [settled, first] = [firstFrom(messages, from), firstFrom(told, from)];
-    const seam = this.#seam(settled, told.slice(0, first)).map((message) => ({
-      at: from,
-      message: { ...message, ts: from },
-    }));
-    const next = [...seam, ...told.slice(first)];
+    const next = [...this.#seam(from, settled, told.slice(0, first)), ...told.slice(first)];
     let same = 0;
     while (same < next.length && isSame(next[same], messages[settled + same])) same += 1;
     const wrongFrom = messages[settled + same]?.at;
@@ -135,12 +126,12 @@ export class LiveHistory {
   }
 
   /** The changes needed to bring the settled messages in line with the recent facts. */
-  #seam(settled: number, before: readonly TimedMessage[]): readonly Message[] {
+  #seam(at: number, settled: number, before: readonly TimedMessage[]): readonly TimedMessage[] {
     if (settled < this.#folded) [this.#nodes, this.#folded] = [new Map<string, Message>(), 0];
     foldNodes(this.#nodes, this.messages.slice(this.#folded, settled));
     this.#folded = settled;
     return [...foldNodes(new Map(), before)].flatMap(([uuid, message]) =>
-      JSON.stringify(this.#nodes.get(uuid)) === JSON.stringify(message) ? [] : message,
+      isSame(this.#nodes.get(uuid), message) ? [] : { at, message: { ...message, ts: at } },
     );
   }
 }
@@ -150,17 +141,11 @@ function replaced<Item extends { readonly id: string }>(
   known: readonly Item[],
   told: readonly Item[],
   isRecent: (item: Item) => boolean,
-): {
-  readonly all: readonly Item[];
-  readonly changes: readonly (Item | { readonly id: string })[];
-} {
+) {
   const before = new Map(known.filter(isRecent).map((each) => [each.id, each]));
   const recent = told.filter((each) => isRecent(each) || before.has(each.id));
-  const changed = recent.filter((each) => {
-    const old = before.get(each.id);
-    before.delete(each.id);
-    return JSON.stringify(old) !== JSON.stringify(each);
-  });
+  const changed = recent.filter((each) => !isSame(before.get(each.id), each));
+  for (const { id } of recent) before.delete(id);
   return {
     all: [...known.filter((each) => !isRecent(each)), ...recent],
     changes: [...[...before.keys()].map((id) => ({ id })), ...changed],
@@ -180,6 +165,6 @@ function foldNodes(
   return nodes;
 }
 
-function isSame(a: TimedMessage | undefined, b: TimedMessage | undefined): boolean {
-  return a?.at === b?.at && JSON.stringify(a?.message) === JSON.stringify(b?.message);
+function isSame<Item>(a: Item, b: Item): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -4,6 +4,10 @@
 export const ONE_EVENT_MS = 20;
 /** Members that are in contact log the same event within this time. */
 export const SAME_EVENT_MS = 250;
+/** A shorter delay of heartbeats causes no election. */
+export const LATE_MS = 300;
+/** A member that crashes again within this time is in a loop. */
+export const LOOP_MS = 900_000;
 /** A time that goes back by less is no jump: lines may be out of order, or lack fractions. */
 export const JUMP_MS = 2_000;
 /** Each peer of pfsd pings within this time: a minute, and some seconds for each dead address. */

@@ -1,14 +1,19 @@
-/**
- * Explains the elections and members of a history, in a form that messages carry to other pages.
- */
-import { extended } from "../../base/index.ts";
+/** Explains a history's elections and members, in a form that messages carry to other pages. */
+import { extended, groupBy } from "../../base/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
 import { withoutRepeats } from "../history/elections.ts";
-import { firstReignFrom } from "../history/fact-index.ts";
+import { firstReignFrom, firstFrom, justAfter } from "../history/fact-index.ts";
 import type { LogElection, LogHistory, MemberEvent, Reign } from "../history/log-history.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { type TimedMessage, mapChanges } from "./to-recording.ts";
-import { withWarnings } from "./election-warnings.ts";
+import { placesOf } from "../diagnose/evidence.ts";
+import { aroundTrouble, frequentWarnings } from "../diagnose/unexplained.ts";
+
+const WARNINGS_ON_A_CARD = 2;
+/** Each search goes through all warnings, so only the latest elections get one. */
+const SEARCHES = 20;
+/** An election is won before so many others are. */
+const WINNERS_TRIED = 10;
 
 /** In the order of time. What is the reason of an election is not explained again. */
 export function explanationsOf(history: LogHistory): readonly Explanation[] {
@@ -20,18 +25,22 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
     ({ type, evidence }) =>
       type !== "started" && evidence.every((place) => uncited.has(keyOf(place))),
   );
-  const counts = new Map<string, number>();
-  const numbered = (explanation: Explanation): Explanation => {
-    const count = (counts.get(explanation.id) ?? 0) + 1;
-    counts.set(explanation.id, count);
-    return count === 1 ? explanation : { ...explanation, id: `${explanation.id} ${count}` };
-  };
   const reigns = history.leaders.filter(({ isAlone }) => !isAlone);
-  const all = [
+  const all: Explanation[] = [
     ...withoutRepeats(history.elections).map((election) => ofElection(election, reigns, history)),
     ...events.map((event) => ofEvent(event, history)),
-  ];
-  return withWarnings(all.toSorted((a, b) => a.at - b.at).map(numbered), history);
+  ].toSorted((a, b) => a.at - b.at);
+  for (const [id, same] of groupBy(all, (each) => each.id))
+    same.slice(1).forEach((each, place) => Object.assign(each, { id: `${id} ${place + 2}` }));
+  // The first win that logs show is no trouble.
+  const open = all.filter((each) => each.confidence === "unknown" && (!each.node || each.before));
+  for (const each of open.slice(-SEARCHES)) {
+    const warnings = frequentWarnings(history, aroundTrouble(each.at, each.until ?? each.at))
+      .slice(0, WARNINGS_ON_A_CARD)
+      .map(({ file, line, text, count }) => ({ file, line, text, count }));
+    if (warnings.length > 0) Object.assign(each, { warnings });
+  }
+  return all;
 }
 
 /** `reigns`: in the order of time. */
@@ -44,8 +53,7 @@ function ofElection(
   const next = firstReignFrom(reigns, at);
   const before = reigns[next - 1]?.leader;
   const isWon = (reign: Reign): boolean => reign.leader === winner && reign.term === term;
-  const won = winner === undefined ? -1 : indexFrom(reigns, next, isWon);
-  const reign = reigns[won];
+  const reign = reigns.slice(next, next + WINNERS_TRIED).find(isWon);
   const voters = votes.filter((vote) => vote.granted && vote.for === winner);
   return {
     id: `election ${term ?? winner?.name ?? ""} ${Math.round(at)}`,
@@ -63,17 +71,6 @@ function ofElection(
   };
 }
 
-/** An election is won before so many others are. */
-const WINNERS_TRIED = 10;
-
-function indexFrom<T>(list: readonly T[], from: number, isIt: (item: T) => boolean): number {
-  for (let index = from; index < Math.min(list.length, from + WINNERS_TRIED); index += 1) {
-    const item = list[index];
-    if (item !== undefined && isIt(item)) return index;
-  }
-  return -1;
-}
-
 function ofEvent({ type, member, at, until, evidence }: MemberEvent, history: LogHistory) {
   return {
     id: `${type} ${member.name} ${Math.round(until ?? at)}`,
@@ -88,15 +85,6 @@ function ofEvent({ type, member, at, until, evidence }: MemberEvent, history: Lo
   } satisfies Explanation;
 }
 
-export function placesOf(
-  evidence: readonly LinePlace[],
-  { objectFiles }: LogHistory,
-): Explanation["evidence"] {
-  return evidence.map(({ file, line }) =>
-    objectFiles.has(file) ? { file, line, isObject: true } : { file, line },
-  );
-}
-
 /** Each goes with the first change of a node at its time or later. */
 export function explained(
   messages: Iterable<TimedMessage>,
@@ -104,12 +92,9 @@ export function explained(
 ): Generator<TimedMessage> {
   let next = 0;
   return mapChanges(messages, (timed, nextAt) => {
-    const { at, message } = timed;
-    const first = next;
-    const until = nextAt === Infinity ? Infinity : at;
-    while (next < explanations.length && (explanations[next]?.at ?? 0) <= until) next += 1;
-    return next === first
-      ? timed
-      : { at, message: extended(message, { explanations: explanations.slice(first, next) }) };
+    const [{ at, message }, first] = [timed, next];
+    next = Math.max(first, firstFrom(explanations, nextAt === Infinity ? nextAt : justAfter(at)));
+    if (next === first) return timed;
+    return { at, message: extended(message, { explanations: explanations.slice(first, next) }) };
   });
 }

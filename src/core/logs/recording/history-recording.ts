@@ -1,12 +1,7 @@
 /** The history of a cluster as a recording, which the page opens. */
 import { countOf, instant, parseJson, shortNames } from "../../base/index.ts";
 import { snapshotOf } from "../../stream/cluster/index.ts";
-import {
-  type Origin,
-  type Problem,
-  type SourceStatus,
-  encode,
-} from "../../stream/protocol/index.ts";
+import { type Problem, type SourceStatus, encode } from "../../stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../stream/recording/index.ts";
 import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
@@ -15,8 +10,8 @@ import { justAfter } from "../history/fact-index.ts";
 import { failedCount, failedRuns, isEpisode, isInChurn } from "../history/attempts.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
-import { diagnosisOf } from "../log-problems.ts";
-import { type TimedMessage, eachMessageOf, mapChanges } from "./to-recording.ts";
+import { diagnosisOf } from "../diagnose/log-problems.ts";
+import { type TimedMessage, messagesOf, mapChanges } from "./to-recording.ts";
 import { notesFor } from "../read/unread-lines.ts";
 
 const PART_LINES = 250;
@@ -50,16 +45,21 @@ export function* recordingParts(
     ...stepsBackNotes(history.stepsBack, false),
   ];
   const origin = { kind, ...(name && { name }), ...(notes.length > 0 && { notes }) };
-  const all = withLastWord(history, origin, status);
-  const frames = withProblems(explained(all, explanationsOf(history)), problems);
+  function* all(): Generator<TimedMessage> {
+    yield* messagesOf(history, origin);
+    // The cluster is repeated where the logs end, with their status.
+    const at = historyEnd(history);
+    const state = snapshotOf(censusAt(history, at).cluster);
+    yield { at, message: { ...state, origin: { ...state.origin, ...origin, status }, ts: at } };
+  }
+  const frames = withProblems(explained(all(), explanationsOf(history)), problems);
   const start = history.facts[0]?.at ?? 0;
   const lineOf = createLineWriter();
-  const markers = markersOf(history, problems)
-    .toSorted((a, b) => a.at - b.at)
-    .toReversed();
+  const markers = markersOf(history, problems).toSorted((a, b) => a.at - b.at);
+  let marked = 0;
   const lines: string[] = [];
   const markBefore = (time: number): void => {
-    for (let next; (next = markers.at(-1)) && next.at < time; markers.pop())
+    for (let next; (next = markers[marked]) && next.at < time; marked += 1)
       lines.push(lineOf(instant(next.at - start), LINE.marker, next.text));
   };
   yield headerLine({ source: kind, start, status: isShared ? status : undefined });
@@ -83,16 +83,8 @@ function renamed(frame: string, names: ReadonlyMap<string, string>): string {
 }
 
 /** Why each election began stands at its time. Those of an episode share one marker. */
-function markersOf(
-  history: LogHistory,
-  problems: readonly Problem[],
-): readonly { at: number; text: string }[] {
-  const elections = history.elections.map(({ at, winner, confidence, reason, brief }) => ({
-    at,
-    confidence,
-    text: brief ?? reason,
-    winner: winner?.name,
-  }));
+function markersOf(history: LogHistory, problems: readonly Problem[]) {
+  const elections = history.elections.map((each) => ({ ...each, winner: each.winner?.name }));
   const runs = failedRuns({ ...history, elections });
   const episodes = runs.filter(
     (run) => isEpisode(run) && run.win === undefined && failedCount(run) > 0,
@@ -101,7 +93,7 @@ function markersOf(
   const single = [
     ...elections
       .filter((election) => election.confidence !== "unknown" && !joined.has(election))
-      .map(({ at, text }) => ({ at, text })),
+      .map(({ at, reason, brief = reason }) => ({ at, text: brief })),
     ...episodes.map((run) => ({ at: run.at, text: countOf(failedCount(run), "failed election") })),
   ];
   const churns = problems.filter(({ kind }) => kind === "churn");
@@ -126,16 +118,4 @@ function withProblems(
     const own = byTime.slice(first, next).toSorted(([a], [b]) => a - b);
     return { ...change, message: { ...change.message, problems: own.map(([, each]) => each) } };
   });
-}
-
-/** Repeats the cluster where the logs end, with their status. */
-function* withLastWord(
-  history: LogHistory,
-  source: Origin,
-  status?: SourceStatus,
-): Generator<TimedMessage> {
-  yield* eachMessageOf(history, source);
-  const at = historyEnd(history);
-  const state = snapshotOf(censusAt(history, at).cluster);
-  yield { at, message: { ...state, origin: { ...state.origin, ...source, status }, ts: at } };
 }

@@ -1,10 +1,10 @@
 /** Turns the history that logs tell into messages, as an exporter would have sent them. */
-import type { EventMessage, Message, Origin } from "../../stream/protocol/index.ts";
+import type { Message, Origin } from "../../stream/protocol/index.ts";
 import {
   type LogHistory,
   type TimedFact,
-  firstChangeAfter,
   historyEnd,
+  firstChangeAfter,
 } from "../history/log-history.ts";
 import { changeOf, doubtsOf } from "../history/census.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
@@ -19,16 +19,7 @@ export interface TimedMessage {
  * Names identify members here: a history has no two with the same. `until`: the present, where that
  * is later than the end of the logs.
  */
-export function messagesOf(
-  history: LogHistory,
-  source: Origin,
-  until = 0,
-): readonly TimedMessage[] {
-  return [...eachMessageOf(history, source, until)];
-}
-
-/** One at a time, for a reader that keeps none. */
-export function* eachMessageOf(
+export function* messagesOf(
   history: LogHistory,
   source: Origin,
   until = 0,
@@ -80,25 +71,16 @@ function ballotsIn(
   { members, ends }: LogHistory,
 ): readonly Message[] {
   if (!isBallot(fact)) return [];
-  const kind = KINDS[fact.type];
   const other = members.find(({ names }) => names.includes(fact.other));
   const name = other?.name ?? fact.other;
   const payload = {
     ...(term !== undefined && { term }),
     ...(fact.granted !== undefined && { voteGranted: fact.granted }),
   };
-  const sent = (source: string, target: string): readonly EventMessage[] => [
-    { type: "event", source, target, details: kind, ts: at, payload },
-  ];
-  if (fact.type === "requested" || fact.type === "voted") return sent(owner.name, name);
+  const isOwn = fact.type === "requested" || fact.type === "voted";
   // Whoever has a log of its own speaks for itself, as long as that goes on.
-  const isSilent = other !== undefined && (ends.get(other) ?? 0) < at;
-  return isSilent ? sent(name, owner.name) : [];
+  if (!isOwn && (other === undefined || (ends.get(other) ?? 0) >= at)) return [];
+  const [source, target] = isOwn ? [owner.name, name] : [name, owner.name];
+  const details = fact.type.endsWith("requested") ? "request-vote" : "request-vote-reply";
+  return [{ type: "event", source, target, details, ts: at, payload }];
 }
-
-const KINDS = {
-  requested: "request-vote",
-  "was-requested": "request-vote",
-  voted: "request-vote-reply",
-  "received-vote": "request-vote-reply",
-} as const;

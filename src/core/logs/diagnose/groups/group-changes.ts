@@ -1,15 +1,17 @@
 /** Follows the leaders of all Raft groups in one pass over the facts. */
-import { type TimedFact, changesWhere } from "../../history/log-history.ts";
+import { entryOf } from "../../../base/index.ts";
+import type { IndexedHistory } from "../../history/history.ts";
 import type { Finding } from "../../../diagnosis/index.ts";
 import { justAfter } from "../../history/fact-index.ts";
 import {
   NOTICED_MS,
+  STARTING_MS,
   NOTICE_MS,
   QUIET_MS,
   REPEAT_MS,
   RETRY_MS,
-  STARTING_MS,
 } from "../../read/times.ts";
+import type { TimedFact } from "../../history/log-history.ts";
 import type { Members } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
 import type { GroupChange, GroupComplaint } from "../../history/all-groups.ts";
@@ -26,120 +28,100 @@ interface GroupState {
   term?: number | undefined;
   /** Each server's tries to get elected since it had a leader. */
   tries?: Map<string, Readonly<Record<"since" | "at" | "count", number>>> | undefined;
+  loss?: LostLead | undefined;
   complainedAt?: number;
   /** The leader that was replaced without a word of its own, and may not know it yet. */
   deposed?: string | undefined;
 }
 
-/** `ends`: its process does. `leaves`, `returns`: it is out of reach, and back. */
-interface ServerEvent {
-  readonly type: "ends" | "leaves" | "returns";
-  readonly server: string;
-  readonly at: number;
+/** A server stopped leading a group at `at`, one of `led`. It elected a leader at `ledAt`. */
+export type LostLead = Record<"at" | "led" | "ledAt", number>;
+
+class Server {
+  /** The groups that it leads, and those that it led when it went out of reach. */
+  readonly led = new Set<GroupState>();
+  readonly left = new Map<GroupState, Change | undefined>();
+  readonly losses: LostLead[] = [];
+  /** How many problems keep it out at present. */
+  out = 0;
+  returnedAt = -Infinity;
 }
 
-/**
- * `facts`: of the groups, sorted by time. `lookup` and `findings` tell of the servers, and of their
- * metadata group if they have one.
- */
-export function groupChangesOf(
-  facts: readonly TimedFact[],
-  named: Members["named"],
-  lookup: Lookup,
-  findings: readonly Finding[],
-): readonly GroupChange[] {
-  const reader = new GroupReader(named, lookup);
-  const events = serverEventsOf(lookup, findings);
-  let next = 0;
-  const advance = (until: number): void => {
-    for (let event = events[next]; event !== undefined && event.at <= until; event = events[++next])
-      reader.befall(event);
-  };
-  for (const timed of facts) {
-    advance(timed.at);
-    reader.add(timed);
-  }
-  advance(lookup.end);
-  return reader.end();
-}
+/** `ends`: its process does. `leaves`, `returns`: it is out of reach, and back. */
+type ServerEvent = readonly [at: number, type: "ends" | "leaves" | "returns", server: string];
 
 function serverEventsOf(lookup: Lookup, findings: readonly Finding[]): readonly ServerEvent[] {
-  const { facts, statuses, members, uncovered } = lookup.history;
-  const ends = [
-    ...facts.flatMap(({ fact, owner, at }) => (fact.type === "started" ? { owner, at } : [])),
-    ...changesWhere(statuses, ({ status }) => status.life === "down").map(({ member, at }) => ({
-      owner: member,
-      at,
-    })),
-  ];
-  // Any group may have lost its leader in a time that no log covers.
-  const gaps = uncovered.flatMap(({ from }) =>
-    members.map(({ name }): ServerEvent => ({ type: "ends", server: name, at: justAfter(from) })),
-  );
-  const absences = findings.flatMap(({ kind, effect, members: own, from, until = Infinity }) => {
+  const { facts, members, uncovered } = lookup.history;
+  const [names, events] = [members.map(({ name }) => name), [] as ServerEvent[]];
+  for (const { fact, owner, at } of facts)
+    if (fact.type === "started") events.push([at, "ends", owner.name]);
+  for (const name of names) {
+    for (const { at } of lookup.downtimesOf(name)) events.push([at, "ends", name]);
+    // Any group may have lost its leader in a time that no log covers.
+    for (const { from } of uncovered) events.push([justAfter(from), "ends", name]);
+  }
+  for (const { kind, effect, members: own, from, until = Infinity } of findings) {
     // Without a metadata group, the leaders that are left don't say that they have no majority.
     const isOfAll = kind === "no-majority" && lookup.reigns.length === 0 && effect === undefined;
-    const servers = isOfAll ? members.map(({ name }) => name) : effect === "no-vote" ? own : [];
-    return servers.flatMap((server): readonly ServerEvent[] => [
-      { type: "leaves", server, at: from },
-      { type: "returns", server, at: until },
-    ]);
-  });
-  return [
-    ...ends.map(({ owner, at }): ServerEvent => ({ type: "ends", server: owner.name, at })),
-    ...gaps,
-    ...absences,
-  ].toSorted((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+    for (const name of isOfAll ? names : effect === "no-vote" ? own : [])
+      events.push([from, "leaves", name], [until, "returns", name]);
+  }
+  return events.filter(([at]) => at <= lookup.end).toSorted(([a], [b]) => a - b);
 }
 
-class GroupReader {
-  readonly #changes: Change[] = [];
+export class GroupLeaders {
+  /** Sorted by time. */
+  readonly changes: Change[] = [];
+  readonly servers = new Map<string, Server>();
   readonly #groups = new Map<string, GroupState>();
-  /** By server: the groups that it leads, and those that it led when it went out of reach. */
-  readonly #led = new Map<string, Set<GroupState>>();
-  readonly #left = new Map<string, Map<GroupState, Change | undefined>>();
-  /** How many problems keep each server out at present. */
-  readonly #out = new Map<string, number>();
-  readonly #returnedAt = new Map<string, number>();
-  readonly #named: Members["named"];
   readonly #lookup: Lookup;
   /** The servers without a log may have leaders that these logs don't show. */
   readonly #isPartial: boolean;
 
-  constructor(named: Members["named"], lookup: Lookup) {
-    this.#named = named;
-    this.#lookup = lookup;
-    this.#isPartial = mayOutvote(lookup);
+  /** `facts`: of the groups, by time. The rest tells of the servers and their metadata group. */
+  constructor(facts: readonly TimedFact[], known: IndexedHistory, findings: readonly Finding[]) {
+    this.#lookup = known.lookup;
+    this.#isPartial = mayOutvote(known.lookup);
+    const events = serverEventsOf(known.lookup, findings);
+    let next = 0;
+    for (const timed of facts) {
+      for (let event; (event = events[next]) && event[0] <= timed.at; next++) this.#befall(event);
+      this.#add(timed, known.members);
+    }
+    for (const event of events.slice(next)) this.#befall(event);
+    this.#end();
+    this.changes.sort((a, b) => a.at - b.at);
   }
 
-  befall({ type, server, at }: ServerEvent): void {
-    const left = this.#left.get(server) ?? new Map<GroupState, Change | undefined>();
-    this.#left.set(server, left);
+  #server(name: string): Server {
+    return entryOf(this.servers, name, () => new Server());
+  }
+
+  #befall([at, type, name]: ServerEvent): void {
+    const server = this.#server(name);
     if (type === "returns") {
-      this.#returnedAt.set(server, at);
-      this.#out.set(server, (this.#out.get(server) ?? 1) - 1);
-      if (this.#isOut(server)) return;
-      for (const [group, change] of left)
+      server.returnedAt = at;
+      if (--server.out > 0) return;
+      for (const [group, change] of server.left)
         if (group.last === change && change?.complaint === undefined)
-          this.#set(group, { at, state: "led", leader: server });
-      return left.clear();
+          this.#set(group, { at, state: "led", leader: name });
+      return server.left.clear();
     }
-    for (const group of this.#led.get(server) ?? []) {
+    for (const group of server.led) {
       this.#set(group, { at, state: "unknown" });
-      left.set(group, group.last);
+      server.left.set(group, group.last);
     }
-    if (type === "leaves") this.#out.set(server, (this.#out.get(server) ?? 0) + 1);
-    if (type === "ends" || this.#lookup.statusAt(server, at)?.life === "down") left.clear();
+    if (type === "leaves") server.out += 1;
+    if (type === "ends" || this.#lookup.statusAt(name, at)?.life === "down") server.left.clear();
   }
 
-  add(timed: TimedFact): void {
+  #add(timed: TimedFact, { named }: Members): void {
     const { fact, owner, at, group: name = "" } = timed;
-    const group = this.#groups.get(name) ?? { name };
-    this.#groups.set(name, group);
+    const group = entryOf(this.#groups, name, (): GroupState => ({ name }));
     const leads = group.last?.leader === owner.name;
-    if (fact.type === "role" && fact.role === "leader") this.#win(group, timed, timed.term);
+    if (fact.type === "role" && fact.role === "leader") this.#win(group, timed);
     else if (fact.type === "follows" && fact.leader !== undefined)
-      this.#follow(group, timed, this.#named(fact.leader).name, timed.term);
+      this.#follow(group, timed, named(fact.leader).name);
     else if (fact.type === "trouble" && fact.trouble === "lost-majority") {
       if (!this.#outlives(group, timed)) this.#complain(group, timed);
     } else if (fact.type === "role" || fact.type === "follows") {
@@ -156,31 +138,31 @@ class GroupReader {
   }
 
   /** A group that stops complaining among sound servers was deleted, or has an unseen leader. */
-  end(): readonly GroupChange[] {
-    const isSound = ![...this.#out.keys()].some((server) => this.#isOut(server));
+  #end(): void {
+    const servers = [...this.servers.values()];
+    if (servers.some(({ out }) => out > 0)) return;
     for (const group of this.#groups.values()) {
-      const at = Math.max(group.complainedAt ?? Infinity, ...this.#returnedAt.values()) + QUIET_MS;
+      const at = Math.max(group.complainedAt ?? Infinity, ...servers.map((one) => one.returnedAt));
       // As in rule 2, its last word stands until its own log has been silent for long enough.
       const by = group.last?.complaint?.by;
-      if (by !== undefined && isSound && at <= this.#lookup.endOf(by))
-        this.#set(group, { at: at - QUIET_MS + 1, state: "unknown" });
+      if (by !== undefined && at + QUIET_MS <= this.#lookup.endOf(by))
+        this.#set(group, { at: at + 1, state: "unknown" });
     }
-    return this.#changes.toSorted((a, b) => a.at - b.at);
   }
 
-  #win(group: GroupState, timed: TimedFact, term: number | undefined): void {
-    const { owner, at, file, line } = timed;
+  #win(group: GroupState, { owner, at, term, file, line }: TimedFact): void {
     const { last } = group;
     // Clocks differ a little, so a leader's line may follow that of its successor.
     const isLate = (term ?? Infinity) < (group.term ?? 0) && at - (last?.at ?? 0) <= STARTING_MS;
-    if (isLate || this.#isStopping(owner.name, at)) return;
+    const isShutDown = (time: number) =>
+      this.#lookup.statusAt(owner.name, time)?.why === "shutdown";
+    if (isLate || (isShutDown(at) && !isShutDown(at - RETRY_MS))) return;
     const isKnown = last?.leader === owner.name && (term ?? group.term) === (group.term ?? term);
     group.term = term ?? group.term;
     if (!isKnown) this.#set(group, { at, state: "led", leader: owner.name, place: { file, line } });
   }
 
-  #follow(group: GroupState, timed: TimedFact, leader: string, term: number | undefined): void {
-    const { at, file, line } = timed;
+  #follow(group: GroupState, { at, term, file, line }: TimedFact, leader: string): void {
     const { last } = group;
     const isNew = (term ?? Infinity) > (group.term ?? -1);
     const isBack = term === group.term && last?.state !== "led" && last?.former?.name === leader;
@@ -196,8 +178,8 @@ class GroupReader {
     if (leader === undefined || leader === owner.name) return false;
     // It tells of the end of its own reign.
     if (deposed === owner.name) return true;
-    const isJustBack = at - (this.#returnedAt.get(owner.name) ?? -Infinity) <= NOTICED_MS;
-    if (this.#isOut(owner.name) || isJustBack || at - since <= NOTICED_MS / 3) return true;
+    const { out, returnedAt } = this.#server(owner.name);
+    if (out > 0 || at - returnedAt <= NOTICED_MS || at - since <= NOTICED_MS / 3) return true;
     // Its own log goes on, and would say so.
     const restart = this.#lookup.next(`start ${leader}`, at);
     return restart < Infinity
@@ -234,23 +216,19 @@ class GroupReader {
     const { last } = group;
     const former =
       last?.leader === undefined ? last?.former : { name: last.leader, until: what.at };
-    if (last?.leader !== undefined) this.#led.get(last.leader)?.delete(group);
+    if (last?.leader !== undefined && last.leader !== what.leader) {
+      const { led, losses } = this.#server(last.leader);
+      losses.push((group.loss = { at: what.at, led: led.size, ledAt: Infinity }));
+      led.delete(group);
+    }
     if (what.leader !== undefined) {
-      this.#led.set(what.leader, (this.#led.get(what.leader) ?? new Set()).add(group));
-      group.tries = undefined;
+      this.#server(what.leader).led.add(group);
+      if (group.loss && what.place) group.loss.ledAt = what.at;
+      group.tries = group.loss = undefined;
       const hasLeft = this.#lookup.statusAt(former?.name ?? "", what.at)?.why === "shutdown";
       group.deposed = hasLeft || last?.complaint ? undefined : former?.name;
     }
     group.last = { group: group.name, ...what, ...(former && { former }) };
-    this.#changes.push(group.last);
-  }
-
-  #isOut(server: string): boolean {
-    return (this.#out.get(server) ?? 0) > 0;
-  }
-
-  #isStopping(server: string, at: number): boolean {
-    const whyAt = (time: number): string | undefined => this.#lookup.statusAt(server, time)?.why;
-    return whyAt(at) === "shutdown" && whyAt(at - RETRY_MS) !== "shutdown";
+    this.changes.push(group.last);
   }
 }

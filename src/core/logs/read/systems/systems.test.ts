@@ -1,7 +1,7 @@
 /** Lines of systems that no test runs, in the forms of their sources. */
 import { expect, test } from "vitest";
 import { type LogHistory, LogReader, historyOf } from "../../index.ts";
-import { diagnosisOf } from "../../log-problems.ts";
+import { diagnosisOf } from "../../diagnose/log-problems.ts";
 
 function historyIn(files: Readonly<Record<string, readonly string[]>>): LogHistory {
   const reader = new LogReader(2026);

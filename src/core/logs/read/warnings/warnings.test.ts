@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { LogReader, type ReadLogs } from "../log-reader.ts";
-import { frequentWarnings } from "../../diagnose/frequent-warnings.ts";
+import { frequentWarnings } from "../../diagnose/unexplained.ts";
 
 const START = Date.UTC(2026, 0, 5, 10);
 const stamp = (second: number): string => new Date(START + second * 1_000).toISOString();

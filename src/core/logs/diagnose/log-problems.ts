@@ -1,20 +1,19 @@
 /** Gives the findings of logs their words. Answers and recordings carry the same problems. */
-import { displayText, extended } from "../base/index.ts";
+import { displayText, extended } from "../../base/index.ts";
 import {
   type Finding,
   type Setup,
   inAnswerOrder,
   problemOf,
   withReach,
-} from "../diagnosis/index.ts";
-import type { Lookup } from "./history/lookup.ts";
-import { lastSignOf } from "./history/last-sign.ts";
-import type { LogDiagnosis, LogHistory } from "./history/log-history.ts";
-import { votersAt } from "./history/majority.ts";
-import { possibleWriters } from "./place/members/possible-writers.ts";
-import { isUndated, writeLogTime } from "./read/log-time.ts";
-import { productBehind } from "./read/products.ts";
-import type { Faults } from "./diagnose/elections/reasons.ts";
+} from "../../diagnosis/index.ts";
+import type { Lookup } from "../history/lookup.ts";
+import { lastSignOf } from "../history/last-sign.ts";
+import type { LogDiagnosis, LogHistory } from "../history/log-history.ts";
+import { votersAt } from "../history/majority.ts";
+import { possibleWriters } from "../place/members/possible-writers.ts";
+import { isUndated, writeLogTime } from "../read/log-time.ts";
+import { productBehind } from "../read/products.ts";
 
 const DATE = "2026-12-26 ".length;
 /** An address with a port, other than "any address". */
@@ -87,16 +86,4 @@ function setupOf(lookup: Lookup): Omit<Setup, "voters" | "isLearner"> {
     },
     time: (at) => writeLogTime(at).slice(isOneDay ? DATE : 0),
   };
-}
-
-/** The problems that may explain an election. */
-export function faultsAmong(causes: readonly Finding[], lookup: Lookup): Faults {
-  const found = causes.filter(({ kind, effect }) => effect === "no-vote" && kind !== "unreachable");
-  if (found.length === 0) return { faults: [], crashes: [] };
-  // Later crashes have not caused the election.
-  const fatal = found.flatMap((finding) => (finding.isFatal ? { ...finding, count: 1 } : []));
-  const crashes = diagnosisFrom(fatal, lookup).problems.map((crash) => {
-    return { ...crash, title: `${crash.members[0]} ${crash.label}` };
-  });
-  return { faults: diagnosisFrom(found, lookup).problems, crashes };
 }
