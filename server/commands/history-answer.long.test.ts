@@ -49,7 +49,7 @@ describe("of a full disk", () => {
       elections: readonly object[];
     };
     expect(elections.at(-1)).toMatchObject({
-      reason: "m1, the leader, crashed at 02:06:48 because its disk is full.",
+      reason: "m1, then the leader, crashed at 02:06:48 because its disk is full.",
       confidence: "proven",
       cause: "stopped",
       culprit: "m1",
@@ -271,3 +271,14 @@ it("the JSON names a file that gave nothing", async () => {
     unusedFiles: [`${folder}/web.log`],
   });
 });
+
+it.each(["etcd-pre-vote-no-majority", "quorum-lost-leader-dead-consul"])(
+  "a recording of %s counts the failed elections of its logs",
+  async (name) => {
+    const file = `${await folderOf({})}/run.ndjson`;
+    const report = await printed(outage(name), "--markdown", "-o", file);
+    const [count = "none"] = /, \d+ failed elections</.exec(report) ?? [];
+    expect(report).toContain(" failed elections<");
+    expect(await printed(file, "--markdown")).toContain(count);
+  },
+);

@@ -85,7 +85,7 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
         lastSeen: cutOff ?? (isOfLogs ? wentDown : undefined),
       }),
     ),
-    elections: report.elections.map(({ at, ...election }) => ({
+    elections: report.elections.map(({ at, tries: _, ...election }) => ({
       ...time("at", at),
       ...election,
       candidates: unlessEmpty(election.candidates),

@@ -21,7 +21,7 @@ it.each(["etcd-crash", "consul-churn", "nats-other-cluster", "vault-sealed"])(
   "the warnings of a repaired %s show no outage",
   (folder) => {
     expect(answerTo(`repaired/${folder}`, /warn|error|WRN|ERR/i)).toMatch(
-      /^Leaders? not known\. If only warnings were kept/,
+      /^(?:Last reported: [^.]+\. )?Leaders? not known\. If only warnings were kept/,
     );
   },
 );
@@ -47,4 +47,10 @@ it.each([
 it("a word in the name of every host is no search", () => {
   const host = (file: string) => `electra-${file.replace(".log", "")}  | `;
   expect(answerTo("repaired/etcd-crash", /./, host)).toMatch(/^Healthy/);
+});
+
+it("a known cause comes first, as what was last reported", () => {
+  expect(answerTo("repaired/etcd-crash", WARNINGS)).toMatch(
+    /^Last reported: [^.]+\. Leader not known/,
+  );
 });

@@ -4,13 +4,16 @@ import { inAnswerOrder } from "../diagnosis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
 import type { Report } from "./report.ts";
 import type { AnswerClock } from "./answer-clock.ts";
-import { type AnswerGroups, allGroupsParts } from "./groups/groups-answer.ts";
-import { doubleNameNotes } from "./parts/double-names.ts";
+import {
+  type AnswerGroups,
+  groupsLed,
+  groupsNotes,
+  groupsHistoryIn,
+} from "./groups/groups-answer.ts";
 import { type AnswerHistory, historyIn } from "./parts/episodes.ts";
 import { leaderLines } from "./parts/leaders.ts";
 import { type AnswerMember, membersIn } from "./parts/members.ts";
-import { endingOf } from "./parts/ending.ts";
-import { type AnswerStatus, statusIn } from "./parts/status.ts";
+import { type AnswerStatus, endingOf, statusIn } from "./parts/status.ts";
 import { type Unexplained, unexplainedIn } from "./parts/unexplained.ts";
 
 /** Any of its texts may hold what a log or an exporter said: each form keeps that text. */
@@ -25,7 +28,7 @@ export interface Answer {
   readonly unexplained: Unexplained | undefined;
   readonly members: readonly AnswerMember[];
   /** Present if the answer is for many Raft groups at once. */
-  readonly groups?: AnswerGroups;
+  readonly groups: AnswerGroups | undefined;
   readonly history: AnswerHistory;
   readonly leaders: Iterable<string>;
   readonly notes: readonly string[];
@@ -40,12 +43,19 @@ export function answerOf(report: Report): Answer {
   const lasting = problems.filter(({ until }) => until === undefined);
   const status = statusIn(report);
   const { listed, voters } = cluster.counts;
-  const about = [system, listed > 0 && countOf(voters, "voter")].filter(Boolean).join(", ");
+  const all = groups?.groups;
+  const size = all
+    ? [
+        countOf(logs?.members.length ?? 0, "server"),
+        countOf(all.count, all.noun.one, all.noun.many),
+      ]
+    : [listed > 0 && countOf(voters, "voter")];
+  const about = [system, ...size].filter(Boolean).join(", ");
   const files = logs?.members.flatMap((member) => member.files) ?? [];
   // In any other state, the table of members says it.
   const missing = report.standing.state === "healthy" ? report.missing.join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
-  const answer = {
+  return {
     status,
     about: about === "" ? "" : `${about}.`,
     ending: endingOf(report, status),
@@ -56,11 +66,11 @@ export function answerOf(report: Report): Answer {
     })),
     unexplained: unexplainedIn(report, status),
     members: membersIn(report, lasting),
-    history: historyIn(report),
-    leaders: leaderLines(report, status),
-    notes: [...unseen, ...(logs ? doubleNameNotes(logs) : []), ...notes],
+    groups: groups && groupsLed(groups, report.end),
+    history: all ? groupsHistoryIn(report, all) : historyIn(report),
+    leaders: groups ? [] : leaderLines(report, status),
+    notes: [...unseen, ...notes, ...(groups ? groupsNotes(groups) : [])],
     clock,
     files: [...new Set([...files, ...(logs?.mixedFiles ?? [])])],
   };
-  return { ...answer, ...(logs && groups && allGroupsParts(answer, report, logs, groups)) };
 }

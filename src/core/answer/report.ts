@@ -1,27 +1,23 @@
 /** What logs or a recording tell of a cluster, before it is put in words. */
-import type { LogHistory, LogStatus, MemberEvent } from "../logs/index.ts";
+import type { LogHistory, LogStatus, MemberEvent, LogOutline } from "../logs/index.ts";
 import type { Explanation, LastSign, Problem, SourceStatus } from "../stream/protocol/index.ts";
 import type { AnswerClock } from "./answer-clock.ts";
 
 /** Its fields may be getters, which a spread does not copy. */
 export type Place = Explanation["evidence"][number];
 
+export type Vote = Readonly<{ from: string; for: string; granted: boolean }>;
+
 /** Members go by their names. */
-export interface ReportElection {
-  readonly at: number;
+export interface ReportElection extends Pick<Explanation, "at" | "confidence" | "evidence"> {
   readonly term?: number | undefined;
   readonly candidates: readonly string[];
-  readonly votes: readonly {
-    readonly from: string;
-    readonly for: string;
-    readonly granted: boolean;
-  }[];
+  readonly votes: readonly Vote[];
   readonly winner?: string | undefined;
   readonly reason: string;
-  readonly confidence: Explanation["confidence"];
   readonly cause?: string | undefined;
+  readonly tries?: Explanation["tries"] | undefined;
   readonly culprit?: string | undefined;
-  readonly evidence: readonly Place[];
 }
 
 export interface ReportLeader {
@@ -31,7 +27,7 @@ export interface ReportLeader {
   /** The latest time at which it may have led; absent while it leads. */
   readonly until?: number | undefined;
   /** It may have stopped leading before `until`. */
-  readonly endedUnseen?: boolean;
+  readonly endedUnseen?: boolean | undefined;
   /** It may have led earlier. */
   readonly beganUnseen?: boolean | undefined;
   /** It may have led after `until`. */
@@ -42,10 +38,8 @@ export interface ReportLeader {
   readonly span: () => string;
 }
 
-export interface ReportEvent {
-  readonly type: MemberEvent["type"];
+export interface ReportEvent extends Pick<MemberEvent, "type" | "at"> {
   readonly name: string;
-  readonly at: number;
   readonly until?: number | undefined;
   /** A restart that followed a shutdown at `at`. */
   readonly wasShutDown?: boolean;
@@ -69,7 +63,7 @@ export interface Report extends LogStatus {
   readonly attempts: LogHistory["attempts"];
   readonly leaders: readonly ReportLeader[];
   /** The changes that a problem of churn counts, unless the source counted them itself. */
-  readonly leaderChanges?: readonly { readonly at: number; readonly winner: string }[];
+  readonly leaderChanges?: readonly { readonly begin: number; readonly uuid: string }[];
   readonly events: readonly ReportEvent[];
   /** What a reader should know about the input. */
   readonly notes: readonly string[];
@@ -77,4 +71,5 @@ export interface Report extends LogStatus {
   readonly keptStatus?: SourceStatus;
   /** Only where the logs themselves are at hand. Their members' names are their uuids. */
   readonly logs?: LogHistory;
+  readonly outline?: LogOutline;
 }

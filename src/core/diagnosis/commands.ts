@@ -26,6 +26,11 @@ export function path(value: string | undefined, placeholder: string): string {
   return value !== undefined && PLAIN_PATH.test(value) ? word(value) : placeholder;
 }
 
+/** A command that takes the member's data folder. */
+export function onData(command: string, { settings }: Case): string {
+  return `${command} ${path(settings.dataDir, "DATA")}`;
+}
+
 export function tryPort(address: string | undefined): string {
   const [, host = "HOST", port = "PORT"] = ADDRESS.exec(address ?? "") ?? [];
   return `nc -vz -w 3 ${host.replaceAll(/[[\]]/g, "")} ${port}`;
@@ -102,21 +107,19 @@ const STATUS: Commands = {
   ovsdb: () => "ovs-appctl -t SOCKET cluster/status DATABASE",
 };
 
-const REPLICAS: Commands = {
+/** Which servers hold each of many Raft groups. */
+export const replicaList = commandOf({
   // A server lists only the streams that it holds.
   nats: (found) => curl(found, "/jsz?streams=true&config=true", holdersOf(found)),
   rabbitmq: () => "rabbitmq-queues quorum_status QUEUE",
   redpanda: () => "rpk topic describe TOPIC -p",
   tikv: () => "pd-ctl -u PD_URL region REGION",
-};
+});
 
 const holdersOf = ({ setup, groups, others }: Case): readonly string[] =>
   askable(setup, groups?.holders ?? others);
 
 export const status = commandOf(STATUS);
-
-/** Which servers hold each of many Raft groups. */
-export const replicaList = commandOf(REPLICAS);
 
 export const memberList = commandOf(
   {
@@ -209,13 +212,13 @@ export const BACKGROUND: Partial<Record<string, string>> = {
 };
 
 /** A product that embeds etcd manages its members and certificates in its own way. */
-export function etcdPage({ setup }: Case, page: string): string | undefined {
+export function etcdPage(setup: Setup, page = ""): string | undefined {
   const applies = setup.embedder === undefined || page.startsWith("tuning/");
-  return setup.program === "etcd" && applies ? `${ETCD_DOCS}${page}` : undefined;
+  return setup.program === "etcd" && page && applies ? `${ETCD_DOCS}${page}` : undefined;
 }
 
 /** These procedures can lose data, so a majority must be known to be gone, not just leaderless. */
-export function recoveryPage({ setup, confidence, isMajorityGone }: Case): string | undefined {
+function recoveryPage({ setup, confidence, isMajorityGone }: Case): string | undefined {
   const out = setup.members.filter((uuid) => setup.isOut?.(uuid) && !setup.isLearner(uuid));
   const isGone = 2 * out.length >= (setup.voters ?? Infinity);
   if (!(isMajorityGone ?? isGone) || confidence !== "proven") return undefined;
@@ -241,13 +244,13 @@ export function step(check: string, command?: string, url?: string): NextStep {
 export const DATA_LOSS = "It can lose data.";
 
 /** A step whose procedure is destructive. `then`: “If it is gone for good”. */
-export function riskyStep(
-  check: string,
-  then: string,
-  command: string | undefined,
-  url: string | undefined,
-): NextStep {
+export function riskyStep(found: Case, check: string, then: string, command?: string): NextStep {
+  const url = recoveryPage(found);
   const procedure =
     url === undefined ? "" : ` ${then}, follow the official procedure. ${DATA_LOSS}`;
   return step(`${check}${procedure}`, command, url);
+}
+
+export function spaceLeft(found: Case): NextStep {
+  return step(`On ${found.who}, see how much space is left.`, onData("df -h", found));
 }

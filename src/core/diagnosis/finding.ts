@@ -145,6 +145,8 @@ export interface Case extends Occurrence {
   readonly setup: Setup;
   /** “etcd-3”, “a and b”, “the learner d”; “a member” if nobody knows which. */
   readonly who: string;
+  /** The same, with “, the leader,” if it led until then. */
+  readonly whoLed: string;
   /** The names of `others`; empty without any. */
   readonly them: string;
   /** Of the first member. */
@@ -155,6 +157,13 @@ export interface Case extends Occurrence {
   readonly when: string;
   /** “probably ”, or empty. */
   readonly probably: string;
+  /** “has probably been”, “was”. */
+  readonly been: string;
+  /** “3 times, first at 09:14:52”; `at` if it happened once. */
+  readonly often: string;
+  /** `forMs` in words, and `detail` in quotes after a colon. Either may be empty. */
+  readonly span: string;
+  readonly quoted: string;
   /** Picks the words for a problem that lasts, or for one that has ended. */
   readonly tense: (lasts: string, ended: string) => string;
 }
@@ -192,6 +201,8 @@ export interface KindOfProblem {
   readonly mayPass?: true;
   /** Beside another problem of its member it is an effect; before or after, a problem by itself. */
   readonly mayBeEffect?: true;
+  /** The page of etcd's manual that its next steps link to. */
+  readonly etcdPage?: string;
   words(found: Case): ProblemWords;
   /** Where to look. Never a command that changes anything. */
   next(found: Case): NextStep;

@@ -1,7 +1,7 @@
 export { DATA_LOSS } from "./commands.ts";
 export type { GroupNoun, MemberSettings, Particulars, Program, Setup } from "./finding.ts";
-export { churnRuns } from "./kinds/cluster/churn.ts";
-export { withReach } from "./kinds/cluster/quota.ts";
+export { churnRuns } from "./kinds/churn.ts";
+export { withReach } from "./kinds/quota.ts";
 export { KINDS, type ProblemKind } from "./kinds.ts";
 export { type Finding, THIS_MEMBER, addLogText, inAnswerOrder, problemOf } from "./problems.ts";
 export { sidesOf } from "./sides.ts";

@@ -1,29 +1,16 @@
-/** The kinds of problem. A new one is a file in `kinds`, a line here, and a place in the order. */
+/** The kinds of problem. A new one has words in `kinds`, a line here and a place in the order. */
 import type { OrderedKind } from "../stream/analysis/index.ts";
-import { BEHIND } from "./kinds/member/behind.ts";
-import { CANNOT_LEAD } from "./kinds/member/cannot-lead.ts";
-import { CERTIFICATE } from "./kinds/member/certificate.ts";
-import { CHURN } from "./kinds/cluster/churn.ts";
-import { CLOCK_DRIFT } from "./kinds/member/clock-drift.ts";
-import { CORRUPT } from "./kinds/member/corrupt.ts";
-import { CRASH } from "./kinds/member/crash.ts";
-import { DISK_FULL } from "./kinds/member/disk-full.ts";
-import { FORCED_CLUSTER } from "./kinds/cluster/forced-cluster.ts";
-import { LOST_DATA } from "./kinds/member/lost-data.ts";
-import { NO_MAJORITY } from "./kinds/cluster/no-majority.ts";
-import { NOT_A_MEMBER } from "./kinds/member/not-a-member.ts";
-import { NOT_JOINED } from "./kinds/member/not-joined.ts";
-import { OTHER_CLUSTER } from "./kinds/member/other-cluster.ts";
-import { OVERLOADED } from "./kinds/member/overloaded.ts";
-import { QUOTA } from "./kinds/cluster/quota.ts";
-import { REMOVED } from "./kinds/member/removed.ts";
-import { RESTORED } from "./kinds/cluster/restored.ts";
-import { SEALED } from "./kinds/member/sealed.ts";
-import { SLOW_DISK } from "./kinds/member/slow-disk.ts";
-import { SLOW_NETWORK } from "./kinds/member/slow-network.ts";
-import { SPLIT_BRAIN } from "./kinds/cluster/split-brain.ts";
-import { UNREACHABLE } from "./kinds/member/unreachable.ts";
-import { WRONG_ADDRESS } from "./kinds/member/wrong-address.ts";
+import { BEHIND, CLOCK_DRIFT, OVERLOADED, SLOW_DISK, SLOW_NETWORK } from "./kinds/timing.ts";
+import { CANNOT_LEAD, CRASH, SEALED } from "./kinds/process.ts";
+import { CERTIFICATE } from "./kinds/certificate.ts";
+import { CHURN } from "./kinds/churn.ts";
+import { CORRUPT, DISK_FULL, LOST_DATA } from "./kinds/storage.ts";
+import { FORCED_CLUSTER, RESTORED, SPLIT_BRAIN } from "./kinds/recovery.ts";
+import { NO_MAJORITY } from "./kinds/no-majority.ts";
+import { NOT_A_MEMBER, OTHER_CLUSTER, REMOVED, WRONG_ADDRESS } from "./kinds/membership.ts";
+import { NOT_JOINED } from "./kinds/not-joined.ts";
+import { QUOTA } from "./kinds/quota.ts";
+import { UNREACHABLE } from "./kinds/unreachable.ts";
 
 /** Where several kinds fit one trouble, the first says the most. */
 export const KINDS = {

@@ -1,10 +1,10 @@
 /** Gives findings their words and next steps, and puts them in the order of an answer. */
-import { capital, listOf } from "../base/index.ts";
-import { causesFirst, kindRank } from "../stream/analysis/index.ts";
+import { capital, listOf, displayText, duration } from "../base/index.ts";
+import { causesFirst, kindRank, formatDuration } from "../stream/analysis/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
-import { BACKGROUND } from "./commands.ts";
+import { BACKGROUND, etcdPage } from "./commands.ts";
 import type { Case, Occurrence, Setup } from "./finding.ts";
-import { KINDS, type ProblemKind } from "./kinds.ts";
+import { type ProblemKind, KINDS } from "./kinds.ts";
 import { changeBetween, changeBy, whenText } from "./when.ts";
 
 export interface Finding extends Occurrence {
@@ -17,10 +17,11 @@ export const THIS_MEMBER = "this member";
 export const addLogText = (names: string): string => `Add the log of ${names}, if you can get it. `;
 
 export function problemOf(finding: Finding, setup: Setup): Problem {
-  const { kind, members, from, count, confidence, evidence } = finding;
+  const { kind, members, from, until, began, count, confidence, evidence } = finding;
   const found = caseOf(finding, setup);
   const { brief, title = brief, label, sentence } = KINDS[kind].words(found);
-  const { url = BACKGROUND[setup.program ?? ""], ...next } = KINDS[kind].next(found);
+  const page = etcdPage(setup, KINDS[kind].etcdPage) ?? BACKGROUND[setup.program ?? ""];
+  const { url = page, ...next } = KINDS[kind].next(found);
   const missing = listOf(members.filter(setup.lacksLog).map(setup.nameOf));
   const mayBeClient = kind === "certificate" && confidence === "probable";
   const addLog = missing === "" || mayBeClient ? "" : addLogText(missing);
@@ -30,7 +31,10 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
     kind,
     effect: finding.effect ?? KINDS[kind].effect,
     members,
-    ...releasedTimes(finding),
+    from,
+    // The wire format and the JSON give one time for each end, and a flag.
+    ...(began && began.earliest < from && began.latest < Infinity && { beganUnseen: true }),
+    ...(until !== undefined && { until }),
     count,
     confidence,
     title: begun(title),
@@ -43,16 +47,6 @@ export function problemOf(finding: Finding, setup: Setup): Problem {
     ...(finding.sides !== undefined && { sides: finding.sides }),
     lastSigns: finding.lastSigns ?? [],
   };
-}
-
-/** The wire format and the JSON give one time for each end, and a flag. */
-function releasedTimes({
-  from,
-  until,
-  began,
-}: Finding): Pick<Problem, "from" | "until" | "beganUnseen"> {
-  const mayBeOlder = began !== undefined && began.earliest < from && began.latest < Infinity;
-  return { from, ...(mayBeOlder && { beganUnseen: true }), ...(until !== undefined && { until }) };
 }
 
 /** A time that is left out leaves a space. */
@@ -71,7 +65,7 @@ function startsWithName(text: string, { members, others = [], setup }: Case): bo
 
 function caseOf(finding: Finding, setup: Setup): Case {
   const { members, others = [], from, until, confidence, crashedAt = from } = finding;
-  const { began = changeBy(from, true), ended } = finding;
+  const { began = changeBy(from, true), ended, count, forMs, detail } = finding;
   const { nameOf, time } = setup;
   const isUndated = setup.isUndated === true || whenText("at", began, time) === "";
   const named = (uuid: string): string =>
@@ -85,15 +79,25 @@ function caseOf(finding: Finding, setup: Setup): Case {
     const last = changeBetween(seen, seen < end ? Infinity : end);
     return `${whenText("from", began, time)} ${whenText("to", last, time)}`;
   };
+  const who = listOf(members.map(named)) || "a member";
+  const then = setup.leaders?.some((uuid) => !members.includes(uuid)) ? "then " : "";
+  const first = crashedAt > from ? changeBy(crashedAt, true) : began;
+  const at = isUndated ? "" : whenText("at", first, time);
+  const probably = confidence === "probable" ? "probably " : "";
   return {
     ...finding,
     setup,
-    who: listOf(members.map(named)) || "a member",
+    who,
+    whoLed: finding.wasLeader === true ? `${who}, ${then}the leader,` : who,
     them: listOf(others.map(nameOf)),
     settings: members[0] === undefined ? {} : setup.settingsOf(members[0]),
-    at: isUndated ? "" : whenText("at", crashedAt > from ? changeBy(crashedAt, true) : began, time),
+    at,
     when: isUndated ? "" : until === undefined ? whenText("since", began, time) : past(until),
-    probably: confidence === "probable" ? "probably " : "",
+    probably,
+    been: until === undefined ? `has ${probably}been` : `was ${probably}`.trim(),
+    often: count > 1 ? `${count} times${at && ", first"} ${at}` : at,
+    span: forMs === undefined ? "" : formatDuration(duration(forMs)),
+    quoted: detail === undefined ? "" : `: "${displayText(detail, 300)}"`,
     tense: (lasts, ended) => (until === undefined ? lasts : ended),
   };
 }

@@ -1,3 +1,4 @@
+export { type LogOutline, outlineOf } from "./history/outline.ts";
 export { clockOffsetAt } from "./place/clocks/clocks.ts";
 export { explained, explanationsOf } from "./recording/explanations.ts";
 export { placesOf } from "./diagnose/evidence.ts";
@@ -55,7 +56,7 @@ export { unfolded } from "./read/forms/field-lines.ts";
 export { possibleWriters } from "./place/members/possible-writers.ts";
 export { isAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
-export { firstFrom, firstReignFrom } from "./history/fact-index.ts";
+export { firstFrom, firstReignFrom, justAfter } from "./history/fact-index.ts";
 export { buffersOf } from "./read/records/packed-records.ts";
 export { exceededLimit } from "./place/members/cluster-limits.ts";
 export {

@@ -2,10 +2,11 @@
 import type { Place } from "../report.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
-import { groupsJson } from "../groups/groups-forms.ts";
+import { type AnswerGroups, ledBy } from "../groups/groups-answer.ts";
 
 /** JSON leaves out what is undefined. */
-export function answerJson({ status, problems, clock, groups, members }: Answer): object {
+export function answerJson(answer: Answer): object {
+  const { status, problems, clock, groups } = answer;
   const { state, leaders, since, at, sentence } = status;
   const time = timeFields(clock);
   return {
@@ -25,7 +26,7 @@ export function answerJson({ status, problems, clock, groups, members }: Answer)
       next: problem.next,
       evidence: problem.evidence.map((line) => ({ ...placeJson(line), text: line.text })),
     })),
-    allGroups: groups && groupsJson(groups, members, time),
+    allGroups: groups && groupsJson(groups, answer),
   };
 }
 
@@ -40,4 +41,23 @@ export function timeFields({ iso }: AnswerClock): (key: string, at: number | und
 
 export function placeJson({ file, line, isObject }: Partial<Place>): object {
   return isObject ? { file, object: line } : { file, line };
+}
+
+function groupsJson({ beforeAt, before, after }: AnswerGroups, { members, clock }: Answer): object {
+  const time = timeFields(clock);
+  const all = [...after.none, ...after.unknown, ...[...after.led.values()].flat()];
+  return {
+    ...time("before", beforeAt),
+    servers: members.map(({ name }) => ({
+      name,
+      leads: ledBy(name, after),
+      ledBefore: before && ledBy(name, before),
+    })),
+    groups: all.map(({ group, state, leader, at }) => ({
+      name: group,
+      state: state === "none" ? "no-leader" : state,
+      leader,
+      ...time("since", at),
+    })),
+  };
 }

@@ -1,12 +1,12 @@
 /** An answer as a report in Markdown, for pasting into an issue. Files appear without folders. */
 import { countOf, shortNames } from "../../base/index.ts";
 import { DATA_LOSS } from "../../diagnosis/index.ts";
-import type { Evidence, NextStep } from "../../stream/protocol/index.ts";
+import type { NextStep } from "../../stream/protocol/index.ts";
 import type { Answer } from "../answer.ts";
-import { type PlaceRange, placeText } from "../parts/places.ts";
+import { type PlaceRange, placeText, quoteHead } from "../parts/places.ts";
 import type { Unexplained } from "../parts/unexplained.ts";
 import { type WriteProse, cellSpan, codeSpan, fenced, proseWith } from "./markdown-text.ts";
-import { type Numbered, type Sections, sectionsOf } from "./sections.ts";
+import { type Numbered, type MemberTable, sectionsOf } from "./sections.ts";
 
 type Block = readonly string[];
 
@@ -19,15 +19,19 @@ export function* answerMarkdown(answer: Answer, writer: string): Generator<strin
   const write = proseWith([...members.map(({ name }) => name), ...stalled]);
   const prose: WriteProse = (sentence, span) => write(short(sentence), span);
   const source = files.length === 0 ? "a recording" : countOf(files.length, "log");
+  const quotes = sections.evidence.flatMap(({ number, content }) => {
+    const lead = number === undefined ? "" : `${number}. `;
+    return content.map((line) => [lead + short(quoteHead(line, line.note)), line.text]);
+  });
   yield* joined([
     [`### ${prose(status.sentence)}`],
     [prose(`${about} ${ending}`)],
     ...listed("Why", sections.why, prose),
     ...listed("Earlier", sections.earlier, prose),
-    ...memberBlocks(sections, prose, short),
+    ...memberBlocks(sections.table, prose, short),
     ...(unexplained === undefined ? [] : warningBlocks(unexplained, short)),
     ...listed("Check next", sections.steps, (step) => stepText(step, prose)),
-    ...evidenceBlocks(sections, short),
+    ...quoteBlocks(sections.evidenceTitle, quotes),
   ]);
   yield* historyLines(answer, prose, short);
   for (const note of notes) yield* ["", prose(withoutFoldersOf(files)(short(note)))];
@@ -85,66 +89,45 @@ function listed<Content>(
   return [[`**${title}**`], ...(isList ? [lines] : lines.map((line) => [line]))];
 }
 
-function table(head: Block, rows: readonly Block[]): Block {
-  const all = [head, head.map(() => "---"), ...rows];
-  return rows.length === 0 ? [] : all.map(rowOf);
-}
+const rowOf = (cells: Block): string => `| ${cells.join(" | ")} |`;
+const headOf = (cells: Block): Block => [rowOf(cells), rowOf(cells.map(() => "---"))];
 
-function rowOf(cells: Block): string {
-  return `| ${cells.join(" | ")} |`;
-}
-
-function memberBlocks(sections: Sections, prose: WriteProse, short: Shorten): readonly Block[] {
-  const { members, otherMembers, groups } = sections;
+function memberBlocks(table: MemberTable, prose: WriteProse, short: Shorten): readonly Block[] {
+  const { title, heads, members, rest, more } = table;
   const hasLogs = members.some(({ files }) => files !== undefined);
   const logsCell = (files?: readonly string[]): string =>
     files === undefined
       ? "not known"
       : files.map((file) => cellSpan(short(file))).join(", ") || "none";
-  const rows = members.map(({ name, state, lastSign, files }, index) => [
+  const rows = members.map(({ name, state, lastSign, files, counts }) => [
     cellSpan(name),
     prose(state, cellSpan),
-    ...(groups?.servers[index]?.counts.map(String) ?? []),
+    ...counts.map(String),
     prose(lastSign, cellSpan),
     ...(hasLogs ? [logsCell(files)] : []),
   ]);
-  for (const { label, counts } of groups?.rest ?? [])
-    rows.push([label, "", ...counts.map(String), "", ""]);
-  const counted = groups?.heads.map((when) => `${groups.title} ${when}`) ?? [];
+  for (const { label, counts } of rest) rows.push([label, "", ...counts.map(String), "", ""]);
+  const counted = heads.map((when) => `${title} ${when}`);
   const head = ["Member", "State", ...counted, "Last sign of life", ...(hasLogs ? ["Log"] : [])];
-  return [table(head, rows), otherMembers === "" ? [] : [otherMembers]];
+  return [rows.length === 0 ? [] : [...headOf(head), ...rows.map(rowOf)], more ? [more] : []];
 }
 
 /** A link shows its address: it may come from a recording. */
 function stepText({ check, command, url }: NextStep, prose: WriteProse): string {
-  const parts = [
-    prose(check).replace(DATA_LOSS, `**${DATA_LOSS}**`),
-    command !== undefined && codeSpan(command),
-    url !== undefined && `<${url}>`,
-  ];
-  return parts.filter(Boolean).join(" ");
+  const text = prose(check).replace(DATA_LOSS, `**${DATA_LOSS}**`);
+  return [text, command && codeSpan(command), url && `<${url}>`].filter(Boolean).join(" ");
 }
 
 function warningBlocks({ heading, warnings }: Unexplained, short: Shorten): readonly Block[] {
   if (warnings.length === 0) return heading === "" ? [] : [[heading]];
-  const quoted = warnings.map(({ often, place, note, text }) => [
-    [short(placeText(place)), often, note].filter(Boolean).join(", "),
-    text,
-  ]);
-  return [[`**${heading.replace(/:$/, "")}**`], fenced(joined(quoted))];
+  const quotes = warnings.map((it) => [short(quoteHead(it.place, it.often, it.note)), it.text]);
+  return quoteBlocks(heading.replace(/:$/, ""), quotes);
 }
 
-function evidenceBlocks({ evidence, evidenceTitle }: Sections, short: Shorten): readonly Block[] {
-  const quote = (found: Evidence, lead: string): Block => {
-    const { file, line, note, text } = found;
-    const place = file !== undefined && line !== undefined && placeText({ ...found, file, line });
-    const head = `${lead}${short([place, note].filter(Boolean).join(", "))}`;
-    return [...(head === "" ? [] : [head]), text];
-  };
-  const quoted = evidence.flatMap(({ number, content }) =>
-    content.map((line) => quote(line, number === undefined ? "" : `${number}. `)),
-  );
-  return quoted.length === 0 ? [] : [[`**${evidenceTitle}**`], fenced(joined(quoted))];
+/** Each quote is a head, which may be empty, and a line. */
+function quoteBlocks(title: string, quotes: readonly Block[]): readonly Block[] {
+  const lines = joined(quotes.map((quote) => quote.filter(Boolean)));
+  return quotes.length === 0 ? [] : [[`**${title}**`], fenced(lines)];
 }
 
 /** There may be very many episodes and leaders, so their lines are made one at a time. */
@@ -155,16 +138,12 @@ function* historyLines(answer: Answer, prose: WriteProse, short: Shorten): Gener
   const placeCell = ({ file, line, isObject, lastLine }: PlaceRange): string =>
     cellSpan(short(placeText({ file, line, ...(isObject && { isObject }) }))) +
     ((lastLine ?? 0) > line ? ` to ${lastLine}` : "");
-  const head = [
-    clock.zone === undefined ? "Time" : `Time (${clock.zone})`,
-    "What happened",
-    "Lines",
-  ];
+  const time = clock.zone === undefined ? "Time" : `Time (${clock.zone})`;
   yield* ["", `<details><summary>History: ${history.summary}</summary>`];
-  for (const [index, { at, sentences, places }] of history.episodes.entries()) {
+  if (history.episodes.length > 0) yield* ["", ...headOf([time, "What happened", "Lines"])];
+  for (const { at, sentences, places } of history.episodes) {
     const what = prose(sentences.join(" "), cellSpan);
-    const cells = [clock.exact(at), what, places.map(placeCell).join(", ")];
-    yield* index === 0 ? ["", ...table(head, [cells])] : [rowOf(cells)];
+    yield rowOf([clock.exact(at), what, places.map(placeCell).join(", ")]);
   }
   if (firstLeader !== undefined) yield* ["", "Leaders:", ""];
   for (const line of leaders) yield `- ${prose(line)}`;

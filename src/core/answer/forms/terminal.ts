@@ -3,30 +3,23 @@ import { displayText } from "../../base/index.ts";
 import type { Evidence, NextStep } from "../../stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
-import type { GroupsTable } from "../groups/groups-forms.ts";
 import type { Episode } from "../parts/episodes.ts";
-import { placeText } from "../parts/places.ts";
+import { placeText, quoteHead } from "../parts/places.ts";
 import type { Unexplained } from "../parts/unexplained.ts";
-import { type Numbered, type Sections, sectionsOf } from "./sections.ts";
-
-export interface TerminalAnswer {
-  /** The state, to be printed in bold. */
-  readonly headline: readonly string[];
-  readonly lines: Iterable<string>;
-}
+import { type Numbered, type MemberTable, sectionsOf } from "./sections.ts";
 
 const COLUMNS = 100;
 const TEXT_LIMIT = 4_000;
 
-export function answerLines(answer: Answer): TerminalAnswer {
+/** `headline`: the state, to be printed in bold. */
+export function answerLines(answer: Answer) {
   const { status, ending, unexplained, history, leaders, notes, clock } = answer;
   const sections = sectionsOf(answer);
-  const sentence = (text: string, lead: string): readonly string[] => wrapped(text, lead);
   const timeWidth = clock.exact(history.episodes.at(-1)?.at ?? 0).length;
   const blocks = [
-    numbered("Why:", sections.why, sentence),
-    numbered("Earlier:", sections.earlier, sentence),
-    sections.groups ? groupLines(sections.groups, sections.otherMembers) : memberLines(sections),
+    numbered("Why:", sections.why, wrapped),
+    numbered("Earlier:", sections.earlier, wrapped),
+    tableLines(sections.table),
     unexplained === undefined || unexplained.heading === "" ? [] : warningLines(unexplained),
     numbered("Check next:", sections.steps, stepLines),
     numbered(`${sections.evidenceTitle}:`, sections.evidence, (lines, lead) =>
@@ -54,7 +47,7 @@ export function warningLines({ heading, warnings }: Unexplained): readonly strin
   return [
     ...wrapped(heading, ""),
     ...warnings.flatMap(({ often, place, note, text }) => [
-      `  ${often.padStart(width)}  ${safe([placeText(place), note].filter(Boolean).join(", "))}`,
+      `  ${often.padStart(width)}  ${safe(quoteHead(place, note))}`,
       ...wrapped(text, " ".repeat(width + 6)),
     ]),
   ];
@@ -62,11 +55,7 @@ export function warningLines({ heading, warnings }: Unexplained): readonly strin
 
 /** Where the warnings are all of the answer. */
 export function checkLines({ check }: Unexplained): readonly string[] {
-  return ["", ...titled("Check next:", wrapped(check, "  "))];
-}
-
-function titled(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [title, ...lines];
+  return ["", "Check next:", ...wrapped(check, "  ")];
 }
 
 /** `lead`: what stands before an item's first line. */
@@ -78,35 +67,16 @@ function numbered<Content>(
   const lines = items.flatMap(({ number, content }) =>
     write(content, number === undefined ? "  " : `${number}. `.padStart(5)),
   );
-  return titled(title, lines);
+  return lines.length === 0 ? [] : [title, ...lines];
 }
 
-function memberLines({ members, otherMembers }: Sections): readonly string[] {
-  const rows = members.map(({ name, state, files, lastSign }) => ({
-    name: displayText(name),
-    state: displayText(state) + (files?.length === 0 ? ", no log" : ""),
-    lastSign: displayText(lastSign, 100),
-  }));
-  const widthOf = (key: "name" | "state"): number =>
-    Math.max(0, ...rows.map((row) => row[key].length));
-  const [names, states] = [widthOf("name"), widthOf("state")];
-  const hasSigns = rows.some(({ lastSign }) => lastSign !== "");
-  return titled(
-    hasSigns ? `${"Members:".padEnd(names + states + 6)}last sign of life` : "Members:",
-    [
-      ...rows.map(({ name, state, lastSign }) =>
-        `  ${name.padEnd(names)}  ${state.padEnd(states)}  ${lastSign}`.trimEnd(),
-      ),
-      ...wrapped(otherMembers, "  "),
-    ],
-  );
-}
-
-function groupLines({ title, heads, servers, rest }: GroupsTable, more: string): readonly string[] {
-  const names = Math.max(0, ...servers.map(({ name }) => displayText(name).length));
+function tableLines({ title, heads, members, rest, more }: MemberTable): readonly string[] {
+  if (members.length + heads.length === 0 && more === "") return [];
+  const hasSigns = members.some(({ lastSign }) => lastSign !== "");
+  const names = Math.max(0, ...members.map(({ name }) => displayText(name).length));
   const rows = [
-    { label: `${title}:`, counts: heads, lastSign: "last sign of life" },
-    ...servers.map(({ name, state, files, counts, lastSign }) => ({
+    { label: `${title}:`, counts: heads, lastSign: hasSigns ? "last sign of life" : "" },
+    ...members.map(({ name, state, files, counts, lastSign }) => ({
       label:
         `  ${displayText(name).padEnd(names)}  ${displayText(state)}` +
         (files?.length === 0 ? ", no log" : ""),
@@ -131,9 +101,8 @@ function stepLines({ check, command, url }: NextStep, lead: string): readonly st
 }
 
 function evidenceLines(evidence: Evidence, lead: string, clock: AnswerClock): readonly string[] {
-  const { file, line, at, note, text, quote = text } = evidence;
-  const place = file !== undefined && line !== undefined && placeText({ ...evidence, file, line });
-  const head = [place, at !== undefined && clock.time(at), note].filter(Boolean).join(", ");
+  const { at, note, text, quote = text } = evidence;
+  const head = quoteHead(evidence, at !== undefined && clock.time(at), note);
   if (head === "") return wrapped(quote, lead);
   return [`${lead}${safe(head)}`, ...wrapped(quote, `${blank(lead)}  `)];
 }

@@ -1,7 +1,7 @@
 /** The status of a cluster with many Raft groups, in words. */
 import { capital, displayText, listOf, plural } from "../../base/index.ts";
-import { type AllGroups, ENDS_TOO_SOON, type GroupsStanding } from "../../logs/index.ts";
-import { type ClusterState, clausesOf } from "../../stream/analysis/index.ts";
+import { type AllGroups, type GroupsStanding, ENDS_TOO_SOON } from "../../logs/index.ts";
+import { type ClusterState, clausesOf, briefsOf, causesOf } from "../../stream/analysis/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 
@@ -31,12 +31,10 @@ export function groupsStatusOf(
   time: (at: number) => string,
 ): GroupsStatus {
   const warning = displayText(cluster.origin?.warning ?? "", 400);
-  if (cluster.origin?.inconclusive)
-    return {
-      headline: "Leaders not known",
-      sentence: `Leaders not known. ${warning}`,
-      trouble: "",
-    };
+  if (cluster.origin?.inconclusive) {
+    const sentence = `${knownFirst(cluster, lasting)}Leaders not known. ${warning}`;
+    return { headline: "Leaders not known", sentence, trouble: "" };
+  }
   const { total, none, unknown } = tally;
   const led = total - none.length - unknown.length;
   const caveat = warning.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, "");
@@ -60,9 +58,12 @@ export function groupsStatusOf(
     const sentence = state === "healthy" ? `Healthy: ${all}.` : `${capital(all)}${but}.`;
     return { headline: capital(all), sentence, trouble };
   }
+  const { one, many } = groups.noun;
+  const noneOf =
+    total === 2 ? `Neither ${one}` : `None of the ${total.toLocaleString("en")} ${many}`;
   const lack = (had: string): string =>
     worst.length === total && total > 1
-      ? `${noneOf(total, groups)} has ${had}a ${leader}`
+      ? `${noneOf} has ${had}a ${leader}`
       : capital(`${subject} ${have} ${had}no ${leader}`);
   const headline = lack("");
   const isSeen = worst.some(({ at, former }) => at === since && former?.until === at);
@@ -86,7 +87,9 @@ export function partText(count: number, total: number, { noun }: AllGroups): str
   return `${part} ${total.toLocaleString("en")} ${noun.many}`;
 }
 
-function noneOf(total: number, { noun }: AllGroups): string {
-  if (total === 2) return `Neither ${noun.one}`;
-  return `None of the ${total.toLocaleString("en")} ${noun.many}`;
+/** Where the state is unknown, what is known comes before what is not. May be empty. */
+export function knownFirst(cluster: Cluster, lasting: readonly Problem[]): string {
+  const cause = briefsOf(causesOf("unknown", cluster, lasting), cluster);
+  // Filtered lines may lack its end.
+  return cause && `${cluster.origin?.inconclusive ? "Last reported: " : ""}${cause}. `;
 }

@@ -1,5 +1,5 @@
 /** The history in words. Failed elections in a row are one episode, and so is a time of churn. */
-import { countOf, during, firstIndexWhere, groupBy, listOf } from "../../base/index.ts";
+import { countOf, during, groupBy, listOf } from "../../base/index.ts";
 import {
   type FailedRun,
   failedCount,
@@ -10,9 +10,10 @@ import {
   isEpisode,
   hasCauseNear,
   isInChurn,
+  justAfter,
 } from "../../logs/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
-import type { Report, ReportElection, ReportEvent } from "../report.ts";
+import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
 
@@ -33,7 +34,7 @@ export interface AnswerHistory {
 }
 
 export function historyIn(report: Report): AnswerHistory {
-  const elections = besideProblems(report.elections, report);
+  const elections = besideProblems(report);
   const churns = report.problems.filter(({ kind }) => kind === "churn");
   const churnOf = (at: number): Problem | undefined => {
     const won = nextWin(report, at) ?? Number.NaN;
@@ -58,12 +59,10 @@ export function historyIn(report: Report): AnswerHistory {
     ...report.events.flatMap((event) => ofEvent(event, report)),
     ...report.problems.filter(isNewBeginning).map(ofProblem),
   ].toSorted((a, b) => a.at - b.at);
-  const failed = failedCount({ ...report, elections: all.flatMap((run) => run.elections) });
-  const counts = [
-    countOf(report.leaders.length, "leader"),
-    ...(failed > 0 ? [countOf(failed, "failed election")] : []),
-  ];
-  return { episodes: withRestartsJoined(episodes, report), summary: counts.join(", ") };
+  const failed = failedCount({ ...report, elections });
+  const more = failed > 0 ? `, ${countOf(failed, "failed election")}` : "";
+  const summary = countOf(report.leaders.length, "leader") + more;
+  return { episodes: withRestartsJoined(episodes, report), summary };
 }
 
 /** When the leader that follows this time began to lead. */
@@ -71,23 +70,9 @@ function nextWin({ leaders }: Report, at: number): number | undefined {
   return leaders[firstReignFrom(leaders, at)]?.from;
 }
 
-function linesOf(attempts: Report["attempts"], { logs }: Report): ReportElection["evidence"] {
-  const places = attempts.map(({ place }) => place);
+export function linesOf(all: readonly { place?: Place | undefined }[], { logs }: Report) {
+  const places = all.flatMap(({ place }) => place ?? []);
   return logs === undefined ? places : placesOf(places, logs);
-}
-
-/** Old versions of hashicorp/raft log no terms, so that their votes belong to no election. */
-function hasVoteIn({ at, lastAt }: { at: number; lastAt: number }, { logs }: Report): boolean {
-  const { facts = [] } = logs ?? {};
-  const after = (time: number): number =>
-    firstIndexWhere(0, facts.length, (index) => (facts[index]?.at ?? 0) >= time);
-  return facts
-    .slice(after(at), after(lastAt + 1_000))
-    .some(
-      ({ fact, owner }) =>
-        (fact.type === "received-vote" || fact.type === "voted") &&
-        !owner.names.includes(fact.other),
-    );
 }
 
 /** The failed elections before an announcement may tell of it already. */
@@ -99,8 +84,7 @@ function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly 
     const [{ at, file, line, how, name }, sentence] = [named, namedLeaderText(named)];
     // Each member hears of the same winner.
     if (news[place - 1]?.name === name && news[place - 1]?.how === how) return [];
-    const isLater = (index: number): boolean => (failures[index]?.at ?? 0) > at;
-    const before = failures[firstIndexWhere(0, failures.length, isLater) - 1];
+    const before = failures[firstFrom(failures, justAfter(at)) - 1];
     const isTold = before?.sentences.some((each) => each.includes(sentence.slice(0, -1)));
     return isTold ? [] : { at, sentences: [sentence], places: [{ file, line }] };
   });
@@ -111,11 +95,8 @@ function isNewBeginning({ kind }: Problem): boolean {
 }
 
 /** An election gives no reason of its own where a problem says it better. */
-function besideProblems(
-  elections: readonly ReportElection[],
-  report: Report,
-): readonly ReportElection[] {
-  const { problems } = report;
+function besideProblems(report: Report): readonly ReportElection[] {
+  const { problems, elections } = report;
   const beginnings = problems.filter(isNewBeginning);
   return elections.map((election, index) => {
     const { at, winner, confidence, candidates } = election;
@@ -189,16 +170,13 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const { clock, end, isOfLogs, problems } = report;
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
-  const names = [
-    ...new Set([
-      ...elections.flatMap((each) => each.candidates),
-      ...attempts.map((each) => each.candidate),
-    ]),
-  ];
+  const stood = elections.flatMap((each) => each.candidates);
+  const names = [...new Set([...stood, ...attempts.map((each) => each.candidate)])];
   const next = report.attempts[firstFrom(report.attempts, lastAt + 1)]?.at;
   const news = leaderNamed(report, "announced", at, next);
-  if (first !== undefined && !isEpisode(run)) return ofElection(first, news);
-  const count = attempts.length || elections.length;
+  const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
+  const isOne = !isEpisode(run) && count <= Math.max(1, names.length);
+  if (first !== undefined && isOne) return ofElection(first, news);
   const terms = elections.flatMap(({ term }) => term ?? []).toSorted((a, b) => a - b);
   const [lowest, highest] = [terms[0], terms.at(-1)];
   const inTerms = lowest === highest ? "" : `, in terms ${lowest} to ${highest}`;
@@ -216,7 +194,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   const tried = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
   const isAnswered =
     elections.some(({ votes }) => votes.some((vote) => vote.from !== vote.for)) ||
-    hasVoteIn(run, report);
+    report.outline?.hasVote(at, lastAt);
   // Replies to pre-votes are not read.
   const isSilent =
     attempts.length > 0 && !isAnswered && attempts.every(({ stage }) => stage === "vote");
@@ -233,32 +211,28 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
 
 function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): Episode {
   const counted: readonly Pick<ReportElection, "at" | "winner">[] =
-    report.leaderChanges?.filter(({ at }) => isInChurn(at, churn)) ?? wins;
+    report.leaderChanges
+      ?.map(({ begin, uuid }) => ({ at: begin, winner: report.nameOf(uuid) }))
+      .filter(({ at }) => isInChurn(at, churn)) ?? wins;
   const [at, until] = [counted[0]?.at ?? 0, counted.at(-1)?.at ?? 0];
   const winners = [...groupBy(counted, ({ winner }) => winner)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([name, own], index) => `${name} ${index === 0 ? "won " : ""}${timesText(own.length)}`);
   const changes = countOf(counted.length, "leader change");
-  return {
-    at,
-    sentences: [`${changes}, until ${report.clock.time(until)}. ${listOf(winners)}.`],
-    places: placeRanges(wins.flatMap(({ evidence }) => evidence)),
-  };
+  const sentences = [`${changes}, until ${report.clock.time(until)}. ${listOf(winners)}.`];
+  return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
 }
 
-function ofEvent(event: ReportEvent, { clock }: Report): readonly Episode[] {
+function ofEvent(event: ReportEvent, { clock }: Report): Episode | [] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
-  const told = (from: number, what: string): readonly Episode[] => [
-    { at: from, sentences: [`${name} ${what}.`], places },
-  ];
+  const told = (what: string): Episode => ({ at, sentences: [`${name} ${what}.`], places });
   if (type === "started") return [];
-  if (type === "added" || type === "removed") return told(at, `was ${type}`);
+  if (type === "added" || type === "removed") return told(`was ${type}`);
   if (type === "lost-contact") {
     const end = until > at ? `, until ${clock.time(until)}` : "";
-    return told(at, `probably had no contact with a majority${end}`);
+    return told(`probably had no contact with a majority${end}`);
   }
   // Without a shutdown, the time it stopped is unknown: its log only went silent earlier.
-  if (wasShutDown !== true)
-    return [{ at: until, sentences: [`${name} restarted.`], places, restarted: name }];
-  return told(at, `was shut down, and started again at ${clock.time(until)}`);
+  if (wasShutDown !== true) return { ...told("restarted"), at: until, restarted: name };
+  return told(`was shut down, and started again at ${clock.time(until)}`);
 }

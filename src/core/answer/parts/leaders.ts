@@ -1,14 +1,11 @@
 /** Who led when, a line each, and who leads at the end if nobody does. */
-import type { Report } from "../report.ts";
 import type { SourceStatus } from "../../stream/protocol/index.ts";
-import { displayText, firstIndexWhere } from "../../base/index.ts";
-import { type LogHistory, isUndated } from "../../logs/index.ts";
+import { displayText } from "../../base/index.ts";
+import { type LogHistory, isUndated, firstFrom } from "../../logs/index.ts";
+import type { Report } from "../report.ts";
 
 /** There may be very many, so each line is made when it is read. */
-export function leaderLines(
-  report: Report,
-  { state, since }: Pick<SourceStatus, "state" | "since">,
-): Iterable<string> {
+export function leaderLines(report: Report, { state, since }: Omit<SourceStatus, "lastSigns">) {
   const { leaders, clock, isOfLogs } = report;
   return {
     *[Symbol.iterator]() {
@@ -40,9 +37,7 @@ export function leaderNamed(
   without: readonly string[] = [],
 ): string | undefined {
   const all = logs?.namedLeaders ?? [];
-  const placeOf = (time: number): number =>
-    firstIndexWhere(0, all.length, (index) => (all[index]?.at ?? 0) >= time);
-  const last = all.slice(placeOf(from), placeOf(to)).findLast((each) => each.how === how);
+  const last = all.slice(firstFrom(all, from), firstFrom(all, to)).findLast((it) => it.how === how);
   if (last === undefined || without.includes(last.by) || last.until < Math.min(to, end + 1))
     return undefined;
   return namedLeaderText(last, isUndated(last.at) ? "" : ` at ${clock.time(last.at)}`);
@@ -50,9 +45,8 @@ export function leaderNamed(
 
 /** A sentence on who may lead when the lines end. */
 export function leaderHint(report: Report): string | undefined {
-  const { logs, problems } = report;
-  const doubt =
-    logs?.signs.findLast(({ sign }) => sign.kind === "no-majority")?.lastAt ?? -Infinity;
+  const { outline, problems } = report;
+  const doubt = outline?.lastLeaderless ?? -Infinity;
   const out = problems.flatMap(({ effect, members }) => (effect === "no-vote" ? members : []));
   const isLost = problems.some(({ kind }) => kind === "no-majority");
   return (

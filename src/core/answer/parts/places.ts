@@ -12,6 +12,13 @@ export function placeText({ file, line, isObject, lastLine = line }: PlaceRange)
   return `${fileText(file)}${isObject ? ", object " : ":"}${line}${last}`;
 }
 
+/** What stands above a quoted line: its place, if it has one, and the notes. */
+export function quoteHead(place: Partial<Place>, ...notes: (string | false | undefined)[]): string {
+  const { file, line } = place;
+  const where = file !== undefined && line !== undefined && placeText({ ...place, file, line });
+  return [where, ...notes].filter(Boolean).join(", ");
+}
+
 export function fileText(file: string): string {
   return file === "-" ? "stdin" : file;
 }

@@ -1,13 +1,20 @@
-/** The first line of an answer: whether the cluster works. */
-import { capital, compareNames, countOf, displayText, listOf, plural } from "../../base/index.ts";
+/** The first lines of an answer: whether the cluster works, and when that was so. */
+import {
+  capital,
+  compareNames,
+  countOf,
+  displayText,
+  listOf,
+  plural,
+  duration,
+} from "../../base/index.ts";
 import {
   type ClusterState,
   type Standing,
-  briefsOf,
   causesFirst,
-  causesOf,
   clausesOf,
   leadersText,
+  formatWholeSeconds,
 } from "../../stream/analysis/index.ts";
 import {
   hasMajority,
@@ -19,7 +26,7 @@ import { THIS_MEMBER } from "../../diagnosis/index.ts";
 import { NOTICE_MS, isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem, SourceStatus } from "../../stream/protocol/index.ts";
 import type { Report } from "../report.ts";
-import { groupsStatusOf } from "../groups/groups-status.ts";
+import { groupsStatusOf, knownFirst } from "../groups/groups-status.ts";
 import { leaderHint, leaderNamed } from "./leaders.ts";
 
 export interface AnswerStatus extends Pick<SourceStatus, "headline" | "trouble"> {
@@ -111,10 +118,7 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
 
 function degraded(found: StatusCase): StatusWords {
   const { report, leaders, lasting, working, spare, lost } = found;
-  const {
-    counts: { voters },
-    nodes,
-  } = report.cluster;
+  const { counts, nodes } = report.cluster;
   const voteless = lasting.filter(({ effect }) => effect === "no-vote");
   const absent = lasting.filter(({ members }) => members.some((uuid) => nodes.get(uuid)?.absence));
   const worst = voteless[0] ?? absent[0] ?? lasting[0];
@@ -135,7 +139,7 @@ function degraded(found: StatusCase): StatusWords {
   const tolerance =
     spare === undefined || spare < 0
       ? ""
-      : ` With ${working} of ${countOf(voters, "voter")}, the cluster tolerates ` +
+      : ` With ${working} of ${countOf(counts.voters, "voter")}, the cluster tolerates ` +
         `${spare === 0 ? "no" : spare}${more} ${plural(spare, "failure")}.`;
   const isLost = lasting.some(
     ({ kind, members }) =>
@@ -175,35 +179,38 @@ function healthy(found: StatusCase): StatusWords {
   return { sentence: `Healthy: ${listOf(leaders)} ${leads}${count}.${but}${unseen}`, since };
 }
 
+/** Why a leader doesn't show that the cluster is healthy. */
+function unconfirmed(leader: string, { cluster: { origin, nodes }, isOfLogs }: Report): string {
+  const doubt = displayText(origin?.doubt ?? "", 400);
+  if (doubt !== "") return `Health not confirmed: ${leader} leads, but ${doubt}.`;
+  if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
+  const more = nodes.size === 1 ? " Add the logs of any other members." : "";
+  return origin?.warning === undefined
+    ? `${leader} leads, as far as these lines show, and no problem was recognised. ` +
+        `They say too little about other members; add their logs, if there are any.`
+    : `${leader} leads, as far as is known. ${displayText(origin.warning, 400)} ` +
+        `No problem was recognised.${more}`;
+}
+
+/** Which logs would show who leads. `missing` is absent if it is not known whose they are. */
+function logsToAdd(missing: readonly string[] | undefined, { logs, system }: Report): string {
+  if (logs === undefined || system === undefined) return "";
+  if (missing?.length) return ` Add the ${plural(missing.length, "log")} of ${listOf(missing)}.`;
+  if (missing && logs.areAllMembersKnown) return " Add logs that go back to the last election.";
+  if (!missing || logs.members.length <= 1) return " Add the logs of any other members.";
+  return " Add logs that go on for longer, and those of any other members.";
+}
+
 function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
-  const { cluster, nameOf, leaders: reigns } = report;
-  const warning = cluster.origin?.warning;
-  if (cluster.origin?.inconclusive)
-    return { sentence: `Leader not known. ${displayText(warning ?? "", 400)}`.trim() };
-  const doubt = displayText(cluster.origin?.doubt ?? "", 400);
-  if (doubt !== "" && leaders.length > 0)
-    return { sentence: `Health not confirmed: ${listOf(leaders)} leads, but ${doubt}.` };
-  const more = cluster.nodes.size === 1 ? " Add the logs of any other members." : "";
-  if (leaders.length > 0 && report.isOfLogs && warning !== undefined)
-    return {
-      sentence:
-        `${listOf(leaders)} leads, as far as is known. ${displayText(warning, 400)} ` +
-        `No problem was recognised.${more}`,
-    };
-  if (leaders.length > 0 && report.isOfLogs)
-    return {
-      sentence:
-        `${listOf(leaders)} leads, as far as these lines show, and no problem was recognised. ` +
-        `They say too little about other members; add their logs, if there are any.`,
-    };
-  if (leaders.length > 0)
-    return {
-      sentence: `${listOf(leaders)} claims to lead, but no majority is known to follow it.`,
-    };
+  const { cluster, nameOf, witnesses, leaders: reigns } = report;
+  const cause = knownFirst(cluster, lasting);
+  const { inconclusive, warning = "" } = cluster.origin ?? {};
+  if (inconclusive)
+    return { sentence: `${cause}Leader not known. ${displayText(warning, 400)}`.trim() };
+  if (leaders.length > 0) return { sentence: unconfirmed(listOf(leaders), report) };
   // One of those that seem to lack a log has written this one.
   const isUnplaced = report.logs !== undefined && possibleWriters(report.logs).size > 0;
   const missing = isUnplaced && report.missing.length === 0 ? undefined : report.missing;
-  const witnesses = report.witnesses;
   if (witnesses !== undefined) return ofWitnesses(witnesses, missing, report);
   const isMinority = seesOnlyMinority(cluster.counts);
   const viewer = [...cluster.nodes.values()].find((node) =>
@@ -221,22 +228,9 @@ function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
       : last !== undefined && report.logs !== undefined
         ? ` The last one was ${last.name}.`
         : "";
-  const lack =
-    report.logs === undefined || report.system === undefined
-      ? ""
-      : missing !== undefined && missing.length > 0
-        ? ` Add the ${plural(missing.length, "log")} of ${listOf(missing)}.`
-        : missing === undefined ||
-            (!report.logs.areAllMembersKnown && report.logs.members.length <= 1)
-          ? " Add the logs of any other members."
-          : report.logs.areAllMembersKnown
-            ? " Add logs that go back to the last election."
-            : " Add logs that go on for longer, and those of any other members.";
   const hint = last === undefined ? leaderHint(report) : undefined;
-  // What is known comes before what is not.
-  const cause = briefsOf(causesOf("unknown", cluster, lasting), cluster);
   return {
-    sentence: `${cause && `${cause}. `}${begun(hint ?? "Leader not known.")}${led}${lack}`,
+    sentence: `${cause}${begun(hint ?? "Leader not known.")}${led}${logsToAdd(missing, report)}`,
     since: last?.mayHaveLedOn === true ? undefined : last?.until,
   };
 }
@@ -262,36 +256,25 @@ function ofWitnesses(
   const others = [...report.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,
   );
-  const [who, add] =
-    missing !== undefined && missing.length > 0
-      ? [listOf(missing), plural(missing.length, "its log", "their logs")]
-      : others.length > 0
-        ? [
-            listOf(others.map(report.nameOf)),
-            `more of ${plural(others.length, "its log", "their logs")}`,
-          ]
-        : [
-            report.cluster.nodes.size > names.length ? "Others" : "Other members, if any,",
-            "their logs",
-          ];
+  const named = missing?.length ? missing : others.map(report.nameOf);
+  const unnamed = report.cluster.nodes.size > names.length ? "Others" : "Other members, if any,";
+  const part = !missing?.length && others.length > 0 ? "more of " : "";
+  const add = part + plural(named.length, "its log", "their logs");
   // Those that are named can't outvote the witnesses.
   const isTooFew = others.length > 0 && others.length <= names.length;
   const more = isTooFew ? " if there are more members" : "";
-  return { sentence: `${own} ${who} may have one${more}; add ${add}.`, since };
+  return { sentence: `${own} ${listOf(named) || unnamed} may have one${more}; add ${add}.`, since };
 }
 
 /** The newest reign of those who lead. */
-function reignOf({ report, leaders }: StatusCase): Report["leaders"][number] | undefined {
+function reignOf({ report, leaders }: Pick<StatusCase, "report" | "leaders">) {
   return report.leaders.findLast(
     ({ name, until }) => until === undefined && leaders.includes(name),
   );
 }
 
 /** `isSeen`: the source shows the beginning, so that it was not earlier. */
-function leaderlessIn({ leaders, cluster, elections }: Report): {
-  readonly since: number | undefined;
-  readonly isSeen: boolean;
-} {
+function leaderlessIn({ leaders, cluster, elections }: Report) {
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
   if (last?.until !== undefined && last.mayHaveLedOn !== true)
     return { since: last.until, isSeen: last.endedUnseen !== true };
@@ -310,4 +293,26 @@ function timeOf(at: number, isSeen: boolean, { clock }: Report): string {
 
 function latest(times: readonly number[]): number | undefined {
   return times.toSorted((a, b) => a - b).at(-1);
+}
+
+/** The second line of an answer: when its source ends, so that old logs don't sound live. */
+export function endingOf(report: Report, status: AnswerStatus): string {
+  const { state, since, leaders, at, headline } = status;
+  if (at === undefined) return "";
+  const { end, clock, isOfLogs, logs } = report;
+  if (isOfLogs && logs !== undefined && isUndated(end))
+    return "No line has a date and time that Raftglass can read.";
+  // “Later” refers to the time that the first line names.
+  const reign = state === "healthy" && !headline ? reignOf({ report, leaders }) : undefined;
+  const led = isOfLogs && reign?.beganUnseen ? undefined : reign?.from;
+  const named = state === "no-leader" ? since : led;
+  const span = named === undefined ? "" : formatWholeSeconds(duration(end - named));
+  const later = span === "" ? "" : ` ${span.replace(/ 0 (?:s|min)$/, "")} later,`;
+  const metadata = logs?.habits.groups?.metadata;
+  const isOfData = !logs?.allGroups && metadata?.includes(logs?.group ?? "") === false;
+  const recorded = isOfLogs && headline === undefined ? report.cluster.origin?.name : undefined;
+  const name = isOfData || logs?.otherGroups.length ? logs?.group : recorded;
+  const group = name === undefined ? "" : ` This is about the group ${displayText(name, 200)}.`;
+  const ends = isOfLogs ? "The logs end" : "The last message came";
+  return `${ends}${later} at ${clock.dated(end)}.${group}`;
 }

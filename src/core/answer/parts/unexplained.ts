@@ -2,8 +2,8 @@
 import { listOf, plural } from "../../base/index.ts";
 import {
   type FrequentWarning,
-  NOTICE_MS,
   type ReadLogs,
+  NOTICE_MS,
   aroundTrouble,
   frequentWarnings,
   hasCauseNear,
@@ -49,7 +49,7 @@ const TOO_LITTLE =
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
 
 export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained | undefined {
-  const { logs, clock, begin, end, problems } = report;
+  const { logs, clock, begin, end, problems, missing } = report;
   if (logs === undefined) return undefined;
   const trouble = troubleIn(report, status);
   if (trouble === undefined) {
@@ -83,7 +83,6 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const before = begin < span.from ? `also before ${first}` : undefined;
   // The lines that a problem quotes may be warnings, though routine ones elsewhere.
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
-  const missing = report.missing;
   const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
   return {
     sentence,
@@ -111,7 +110,7 @@ export function warningsOf(logs: ReadLogs): Unexplained | undefined {
 
 function ofAll(found: readonly FrequentWarning[], clock: AnswerClock): Unexplained | undefined {
   if (found.length === 0) return undefined;
-  const warnings = found.map((warning) => worded(warning, clock, undefined));
+  const warnings = found.map((warning) => worded(warning, clock));
   return { heading: "Most frequent warnings and errors:", warnings, check: readOn(found, false) };
 }
 
@@ -125,10 +124,12 @@ interface UnexplainedTrouble {
 
 /** What is wrong at the end; or else the last change of leader without a known reason. */
 function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | undefined {
-  const { problems, elections, leaders, clock } = report;
+  const { problems, elections, leaders, clock, groups } = report;
   const lasting = problems.filter(({ until }) => until === undefined);
   if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
-  const since = status.since ?? lasting[0]?.from;
+  // A group that nobody complains of may have been deleted: no cause is missing then.
+  const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
+  const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
   if (status.state !== "healthy" && since !== undefined) return { sentence: NO_CAUSE, at: since };
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
   const open = last && leaderNamed(report, "announced", last.at) === undefined ? last : undefined;
@@ -143,11 +144,7 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
 }
 
 /** `before`: the note of a shape that is not new; undefined if earlier times are unknown. */
-function worded(
-  warning: FrequentWarning,
-  clock: AnswerClock,
-  before: string | undefined,
-): AnswerWarning {
+function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): AnswerWarning {
   const { file, line, text, count, isRough, isFatal, isNew, files, at } = warning;
   const first = before !== undefined ? "new at" : count === 1 ? "at" : "first at";
   const later = warning.isUndated ? " or later" : "";

@@ -1,11 +1,14 @@
 /** What a reader should know about logs: corrected clocks, other groups, unread lines. */
-import { countOf, displayText, groupBy, listOf } from "../../base/index.ts";
+import { countOf, displayText, listOf, plural } from "../../base/index.ts";
 import {
   type LogHistory,
   type ReadLogs,
+  type LogOutline,
   mixedLinesNote,
   stepsBackNotes,
   unreadSentence,
+  isAddress,
+  possibleWriters,
 } from "../../logs/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { fileText } from "../parts/places.ts";
@@ -17,77 +20,52 @@ const FILES_NAMED = 3;
 
 export function notesOn(
   history: LogHistory,
+  outline: LogOutline,
   logs: UnreadLines,
   clock: AnswerClock,
 ): readonly string[] {
   const { otherGroups, mixedFiles } = history;
-  const notes = [...clockLines(history, clock.exact), ...stepsBackNotes(history.stepsBack)];
+  const notes = [...doubleNameNotes(history), ...clockLines(history, clock.exact)];
+  notes.push(...stepsBackNotes(history.stepsBack));
   const matters =
     history.allGroups !== undefined || history.leaders.some(({ end }) => end?.isInGap);
   for (const { from, to } of matters ? history.uncovered : [])
     notes.push(
       `No log covers ${clock.time(from)} to ${clock.time(to)}. Add the lines of that time.`,
     );
-  notes.push(
-    ...mixedFiles.map(mixedLinesNote),
-    ...joinedFilesNotes(history),
-    ...sharedIdNotes(history),
-  );
-  const { withoutRaft } = history.habits;
-  if (withoutRaft && history.facts.some(({ fact }) => fact.type === "client"))
-    notes.push(withoutRaft);
+  notes.push(...mixedFiles.map(mixedLinesNote));
+  for (const file of outline.joinedFiles.filter((each) => !mixedFiles.includes(each)))
+    notes.push(
+      `${displayText(fileText(file), 200)} has lines of several members. Those that name no ` +
+        "writer were given to that of the lines around them, which is a guess.",
+    );
+  for (const names of outline.sharedNames)
+    notes.push(
+      `${listOf(names.map((name) => displayText(name, 100)))} are shown as one member, which may ` +
+        "be wrong. If they are different servers, pass a file for each, with the lines of one run.",
+    );
+  if (history.habits.withoutRaft && outline.hasClients) notes.push(history.habits.withoutRaft);
   if (otherGroups.length > 0) {
     const some = otherGroups.slice(0, GROUPS_SHOWN).join(", ");
     notes.push(`Other groups (${otherGroups.length}): ${some}. Choose one with --group.`);
   }
   const [first] = logs.unread;
   if (first !== undefined) notes.push(`${unreadSentence(logs)}: ${displayText(first.text, 200)}`);
-  notes.push(...unusedFilesNotes(history), ...(logs.skipped ?? []), ...logs.assumed);
-  return notes;
-}
-
-/** Without titles or prefixes, nothing shows where one member's lines end. */
-function joinedFilesNotes({ members, facts, mixedFiles }: LogHistory): readonly string[] {
-  const firsts = members.flatMap(
-    (member) => (member.files.length > 0 && facts.find(({ owner }) => owner === member)) || [],
-  );
-  return [...groupBy(firsts, ({ source }) => source).values()].flatMap(([{ file }, second]) =>
-    second === undefined || mixedFiles.includes(file)
-      ? []
-      : `${displayText(fileText(file), 200)} has lines of several members. Those that name no ` +
-        "writer were given to that of the lines around them, which is a guess.",
-  );
-}
-
-/** etcd makes an id of the peer address, so servers that take turns on one port share theirs. */
-function sharedIdNotes({ facts, habits }: LogHistory): readonly string[] {
-  const named = facts.filter(
-    ({ fact }) => fact.type === "named" && habits.knowsMembersBy === "ids",
-  );
-  return [...groupBy(named, ({ owner }) => owner).values()].flatMap((own) => {
-    const names = new Set(own.map(({ fact }) => displayText(fact.name ?? "", 100)));
-    return names.size < 2
-      ? []
-      : `${listOf([...names])} are shown as one member, which may be wrong. If they are ` +
-          "different servers, pass a file for each, with the lines of one run.";
-  });
+  return notes.concat(unusedFilesNotes(history, outline), logs.skipped ?? [], logs.assumed);
 }
 
 /** A member has "no log" also if its log has no line that Raftglass knows. */
-function unusedFilesNotes(history: LogHistory): readonly string[] {
-  const { members, signs } = history;
+function unusedFilesNotes(history: LogHistory, { isWhole }: LogOutline): readonly string[] {
+  const { members } = history;
   const lacksLog = !history.areAllMembersKnown || members.some(({ files }) => files.length === 0);
   const hosts = lacksLog ? history.unusedHosts : [];
   const noun = hosts.length > 0 ? "other log" : "other file";
   const unused = [...history.unusedFiles, ...hosts.map((host) => `the log of ${host}`)];
   if (members.length === 0 || unused.length === 0) return [];
-  const writers = new Set(members.flatMap(({ name, files }) => (files.length > 0 ? name : [])));
-  const hasLog = (name?: string): boolean => name === undefined || writers.has(name);
   const files =
     unused.length > FILES_NAMED
       ? countOf(unused.length, noun)
       : listOf(unused.map((file) => displayText(fileText(file), 200)));
-  const isWhole = writers.size === members.length && signs.every(({ peer }) => hasLog(peer));
   if (isWhole || unused.length > FILES_NAMED)
     return [`Raftglass found no event of a member in ${files}.`];
   return [
@@ -99,9 +77,12 @@ function unusedFilesNotes(history: LogHistory): readonly string[] {
 function clockLines(history: LogHistory, time: (at: number) => string): readonly string[] {
   const { members, clocks } = history;
   const lines: string[] = [];
-  const shifted = members.filter((member) => (clocks.get(member)?.offsetMs ?? 0) !== 0);
-  for (const member of shifted) {
+  const unchecked = [...clocks].flatMap(([{ name }, { offsetMs, errorMs }]) =>
+    offsetMs === 0 && errorMs === undefined ? name : [],
+  );
+  for (const member of members) {
     const { offsetMs = 0, errorMs } = clocks.get(member) ?? {};
+    if (offsetMs === 0) continue;
     const side = offsetMs > 0 ? "ahead" : "behind";
     const by = seconds(Math.abs(offsetMs));
     const clock = `The clock on ${member.name}`;
@@ -111,13 +92,7 @@ function clockLines(history: LogHistory, time: (at: number) => string): readonly
         : `${clock} was ${by} (± ${seconds(errorMs)}) ${side}; its timestamps were corrected.`,
     );
   }
-  const unchecked = [...clocks].filter(
-    ([, clock]) => clock.offsetMs === 0 && clock.errorMs === undefined,
-  );
-  if (unchecked.length > 0)
-    lines.push(
-      `Clocks that could not be checked: ${unchecked.map(([{ name }]) => name).join(", ")}.`,
-    );
+  if (unchecked[0]) lines.push(`Clocks that could not be checked: ${unchecked.join(", ")}.`);
   for (const { member, at, byMs } of history.clockJumps) {
     const by = `${(Math.abs(byMs) / 1_000).toFixed(1)} s`;
     const jumped = `jumped ${byMs > 0 ? "back" : "forward"} by ${by} at ${time(at)}`;
@@ -129,3 +104,30 @@ function clockLines(history: LogHistory, time: (at: number) => string): readonly
 function seconds(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`;
 }
+
+/** Finds when the lines leave it open whether two of their names are one member's. */
+function doubleNameNotes(logs: LogHistory): readonly string[] {
+  const writers = [...new Set([...possibleWriters(logs).values()].flat())].toSorted();
+  if (writers.length > 0) {
+    if (!logs.members.some(({ name }) => possibleWriters(logs).has(name)))
+      return twice(`doesn't know the id or address of ${listOf(writers)}`);
+    const which = plural(writers.length, "entry", "entries");
+    const are = plural(writers.length, "is", "are");
+    return twice(`can't tell which ${which} of the member list ${are} ${listOf(writers)}`);
+  }
+  if (logs.habits.knowsMembersBy !== "addresses") return [];
+  const others = logs.members.filter(({ files }) => files.length === 0);
+  const hasBoth =
+    others.some(({ names }) => names.every(isAddress)) &&
+    others.some(({ names }) => !names.some(isAddress));
+  if (hasBoth) return twice(`can't tell which id belongs to which address`);
+  // One writer may know another only by an address which that one never logs.
+  const own = logs.members.filter(({ files }) => files.length > 0);
+  const unplaced = own.filter(({ names }) => !names.some(isAddress)).map(({ name }) => name);
+  const mayBeListed = own.length > 1 && others.some(({ names }) => names.some(isAddress));
+  return mayBeListed && unplaced.length > 0
+    ? twice(`doesn't know the address of ${listOf(unplaced)}`)
+    : [];
+}
+
+const twice = (doubt: string) => [`Raftglass ${doubt}. One member may be shown under two names.`];

@@ -1,7 +1,6 @@
 /** The report that logs give. */
-import { firstIndexWhere } from "../../base/index.ts";
+import { firstIndexWhere, entryOf } from "../../base/index.ts";
 import {
-  type LogElection,
   type LogHistory,
   type MemberEvent,
   diagnosisOf,
@@ -11,13 +10,13 @@ import {
   latestEnd,
   mayHaveLedOn,
   placesOf,
+  outlineOf,
 } from "../../logs/index.ts";
 import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { type UnreadLines, notesOn } from "./log-notes.ts";
 
 type Reign = LogHistory["leaders"][number];
-type Minority = Report["problems"][number];
 
 /** Followed logs bring their own diagnosis, and `now`: the time up to which they are quiet. */
 export function reportOfLogs(
@@ -26,21 +25,18 @@ export function reportOfLogs(
   { problems, lastSigns } = diagnosisOf(history),
   now = 0,
 ): Report {
-  const { facts } = history;
-  const end = historyEnd(history);
+  const [outline, end] = [outlineOf(history), historyEnd(history)];
   const minorities = problems
     .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
     .toSorted((a, b) => a.from - b.from);
   const status = statusAt(history, problems, Math.max(end, now));
-  const begin = facts[0]?.at ?? end;
+  const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, !status.cluster.origin?.zoneAssumed);
-  const { fact: last, owner } = facts.at(-1) ?? {};
-  const diedLater = last?.type === "trouble" && last.mayBeLater ? owner : undefined;
   const spanOf = (reign: Reign): string =>
     spanText(reign, minorities, clock) +
     (reign.leader === diedLater && reign.until === end ? " or later" : "");
   return {
-    system: facts[0]?.system,
+    system,
     isOfLogs: true,
     clock,
     begin,
@@ -62,32 +58,23 @@ export function reportOfLogs(
       span: () => spanOf(reign),
     })),
     events: history.events.map((event) => eventOf(event, history)),
-    notes: notesOn(history, unread, clock),
+    notes: notesOn(history, outline, unread, clock),
     logs: history,
+    outline,
   };
 }
 
 function electionsOf(history: LogHistory): readonly ReportElection[] {
   // Elections share their lists of votes and of candidates.
-  const named = new Map<LogElection["votes"], ReportElection["votes"]>();
-  for (const { votes } of history.elections)
-    if (!named.has(votes))
-      named.set(
-        votes,
-        votes.map((vote) => ({ from: vote.from.name, for: vote.for.name, granted: vote.granted })),
-      );
-  const lists = new Map<LogElection["candidates"], readonly string[]>();
-  for (const { candidates } of history.elections)
-    if (!lists.has(candidates))
-      lists.set(
-        candidates,
-        candidates.map(({ name }) => name),
-      );
+  const votes = new Map<object, ReportElection["votes"]>();
+  const names = new Map<object, readonly string[]>();
   return history.elections.map((each) => ({
     at: each.at,
     term: each.term,
-    candidates: lists.get(each.candidates) ?? [],
-    votes: named.get(each.votes) ?? [],
+    candidates: entryOf(names, each.candidates, () => each.candidates.map(({ name }) => name)),
+    votes: entryOf(votes, each.votes, () =>
+      each.votes.map((it) => ({ from: it.from.name, for: it.for.name, granted: it.granted })),
+    ),
     winner: each.winner?.name,
     reason: each.reason,
     confidence: each.confidence,
@@ -108,20 +95,14 @@ function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
   return { ...told, at: times[last] ?? at, wasShutDown: true };
 }
 
-function spanText(reign: Reign, minorities: readonly Minority[], { exact }: AnswerClock): string {
-  return `${exact(reign.from)} ${endText(reign, exact)}${minorityText(reign, minorities, exact)}`;
-}
-
-function minorityText(
-  { from, until = Infinity }: Reign,
-  minorities: readonly Minority[],
-  time: AnswerClock["exact"],
-): string {
+function spanText(reign: Reign, minorities: Report["problems"], { exact }: AnswerClock): string {
+  const { from, until = Infinity } = reign;
+  const span = `${exact(from)} ${endText(reign, exact)}`;
   const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
   const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
-  if (lost === undefined || lost.from >= until) return "";
+  if (lost === undefined || lost.from >= until) return span;
   const { from: begin, until: end = Infinity } = lost;
-  return `; no majority from ${time(begin)}${end < until ? ` to ${time(end)}` : ""}`;
+  return `${span}; no majority from ${exact(begin)}${end < until ? ` to ${exact(end)}` : ""}`;
 }
 
 function endText(reign: Reign, time: AnswerClock["exact"]): string {

@@ -1,5 +1,5 @@
 /** The problems that roles alone show, for a source that reports none: pfsd, an old recording. */
-import { groupBy } from "../../base/index.ts";
+import { groupBy, listOf, plural } from "../../base/index.ts";
 import {
   type Finding,
   type Setup,
@@ -9,17 +9,19 @@ import {
   changeBy,
 } from "../../diagnosis/index.ts";
 import {
-  CUT_OFF,
   type NodeTrack,
-  STATUS_BY_PRIORITY,
   type Tenure,
+  CUT_OFF,
+  STATUS_BY_PRIORITY,
 } from "../../history/fold/index.ts";
 import { type Incident, kindOf } from "../../history/incidents/index.ts";
-import { isLearner, isSingleExporter } from "../../stream/cluster/index.ts";
+import { isLearner, isSingleExporter, majorityOf } from "../../stream/cluster/index.ts";
 import { type Problem, lastsAt, originTraits } from "../../stream/protocol/index.ts";
+import { standingOf } from "../../stream/analysis/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { tenuresIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
+import { SEEN } from "./recording-findings.ts";
 
 const INACTIVE = STATUS_BY_PRIORITY.indexOf("inactive");
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
@@ -27,28 +29,27 @@ const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
 const PROGRAMS = ["etcd", "nats", "rabbitmq"] as const;
 const QUIET_MS = 5 * 60_000;
 const HANDOVER_MS = 500;
-const SEEN = { confidence: "proven", evidence: [] } as const;
+
+const programOf = ({ history }: RecordingHistory) =>
+  PROGRAMS.find((kind) => kind === history.observer.cluster.origin?.kind.toLowerCase());
+
+export function problemsIn(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
+  const found = (recording.reportsProblems ? reportedProblems : observedProblems)(recording, clock);
+  // Logs don't show exactly when a member has caught up.
+  return recording.isOfLogs ? found : withStalls(found, recording, clock);
+}
 
 /** Earlier bridges called a restart a cut, and told a partition member by member. */
-export function problemsIn(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
-  if (!recording.reportsProblems) return observedProblems(recording, clock);
+function reportedProblems(recording: RecordingHistory, clock: AnswerClock): readonly Problem[] {
   const reported = recording.problems.list.map((each) => ({ ...each, next: safeStep(each.next) }));
-  const isBridge = PROGRAMS.some(
-    (kind) => kind === recording.history.observer.cluster.origin?.kind,
-  );
-  if (!isBridge || reported.some(({ sides }) => sides)) return reported;
+  if (!programOf(recording) || reported.some(({ sides }) => sides)) return reported;
   const better = observedProblems(recording, clock).filter(
     ({ label, sides, members }) => label === "down" || (sides && members.length > 1),
   );
   const corrected = reported.map((problem) => {
-    const {
-      label,
-      members: [uuid = ""],
-      from,
-      until = recording.end,
-    } = problem;
+    const { label, members, from, until = recording.end } = problem;
     const covers = (each: Problem) =>
-      each.members.includes(uuid) && lastsAt(each, (from + until) / 2);
+      each.members.includes(members[0] ?? "") && lastsAt(each, (from + until) / 2);
     return (label === "cut off" && better.find(covers)) || problem;
   });
   return [...new Set(corrected)];
@@ -61,11 +62,12 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   const viewer = [...nodes.values()].find(isSingleExporter)?.uuid;
   const tenures = tenuresIn(recording);
   // A bridge gives the addresses for clients, not those for peers.
-  const program = PROGRAMS.find((kind) => kind === origin?.kind.toLowerCase());
+  const program = programOf(recording);
   const setup: Setup = {
     program,
     ...(origin?.kind === "pfsd" && { process: "pfsd" }),
     members: [...nodes.keys()],
+    leaders: standingOf(history.observer.cluster, []).leaders.map(({ uuid }) => uuid),
     voters: counts.listed > 0 ? counts.voters : undefined,
     nameOf,
     isLearner: (uuid) => isLearner(nodes.get(uuid) ?? { flags: [] }),
@@ -79,10 +81,7 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   );
   const triesIn = ({ begin, end: until }: Incident): number => {
     const own = candidacies.filter(({ at }) => at >= begin && at < (until ?? Infinity));
-    return Math.max(
-      0,
-      ...[...groupBy(own, ({ uuid }) => uuid).values()].map(({ length }) => length),
-    );
+    return Math.max(0, ...[...groupBy(own, (it) => it.uuid).values()].map(({ length }) => length));
   };
   const absences = [...tracks.nodes.values()].flatMap((node) =>
     absencesOf(node, viewer, downfalls),
@@ -121,7 +120,6 @@ function absencesOf(
       until: index + 1 < track.length ? track.beginOf(index + 1) : undefined,
       began,
       wasLeader: downfalls.has(`${from} ${uuid}`),
-      count: 1,
     });
   }
   return found;
@@ -141,7 +139,7 @@ function ofIncident(incident: Incident, triesIn: (of: Incident) => number): read
   const isProven = incident.sameTerm !== undefined;
   if (!isProven && until !== undefined) return [];
   const confidence = isProven ? "proven" : "probable";
-  return [{ ...span, kind: "split-brain", members: incident.leaders, count: 1, confidence }];
+  return [{ ...span, kind: "split-brain", members: incident.leaders, confidence }];
 }
 
 /** The tenures that took the lead from another node, other than by a handover. */
@@ -165,5 +163,40 @@ function churnsIn(changes: readonly Tenure[], end: number): readonly Finding[] {
     const [from = 0, last = 0] = [run[0]?.begin, run.at(-1)?.begin];
     const span = { from, until: end - last >= QUIET_MS ? last : undefined, forMs: last - from };
     return { ...SEEN, ...span, kind: "churn", members: [], count: run.length };
+  });
+}
+
+/** Says when the cluster had to wait for a member to catch up. Until it has, the state says so. */
+function withStalls(
+  problems: readonly Problem[],
+  { history, nameOf }: RecordingHistory,
+  clock: AnswerClock,
+): readonly Problem[] {
+  const { counts, nodes } = history.observer.cluster;
+  const voters = new Set([...nodes.values()].flatMap((node) => (isLearner(node) ? [] : node.uuid)));
+  const voteless = problems.filter(
+    ({ effect, confidence, members }) =>
+      effect === "no-vote" && confidence === "proven" && members.every((uuid) => voters.has(uuid)),
+  );
+  const outAt = (at: number): readonly Problem[] => voteless.filter((each) => lastsAt(each, at));
+  const membersOf = (some: readonly Problem[]): ReadonlySet<string> =>
+    new Set(some.flatMap(({ members }) => members));
+  const isStuck = (at: number): boolean =>
+    counts.listed > 0 && counts.voters - membersOf(outAt(at)).size < majorityOf(counts);
+  return problems.map((problem) => {
+    const { kind, from, until, members, sentence } = problem;
+    if (kind !== "behind" || until === undefined || !voteless.includes(problem)) return problem;
+    const [begin] = voteless
+      .map((each) => Math.max(each.from, from))
+      .filter((at) => at < until && isStuck(at))
+      .toSorted((a, b) => a - b);
+    const others = outAt(begin ?? -Infinity).filter((each) => each.kind !== "behind");
+    const names = [...membersOf(others)].filter((uuid) => !members.includes(uuid)).map(nameOf);
+    if (begin === undefined || names.length === 0) return problem;
+    const end = Math.min(...outAt(begin).map((each) => each.until ?? until));
+    const stall =
+      `From ${clock.time(begin)} to ${clock.time(end)} ${listOf(names)} ` +
+      `${plural(names.length, "was", "were")} out too, so nothing could be committed.`;
+    return { ...problem, sentence: `${sentence} ${stall}` };
   });
 }

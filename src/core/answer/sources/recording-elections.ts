@@ -1,10 +1,10 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
 import { groupBy } from "../../base/index.ts";
 import { type Election, type Tenure, electionsOf } from "../../history/fold/index.ts";
-import { CAUSE_UNKNOWN, type NameOfUuid, groupSentence } from "../../history/incidents/index.ts";
+import { type NameOfUuid, CAUSE_UNKNOWN, groupSentence } from "../../history/incidents/index.ts";
+import { isFromMembers } from "../../stream/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
-import { isFromMembers } from "../../stream/protocol/index.ts";
 
 export function electionsIn(recording: RecordingHistory): readonly ReportElection[] {
   const explained = explainedElections(recording);
@@ -30,34 +30,21 @@ export function tenuresIn({ history }: RecordingHistory): readonly Tenure[] {
 }
 
 function explainedElections({ explanations, nameOf }: RecordingHistory): readonly ReportElection[] {
-  return explanations.list
-    .filter(({ type }) => type === "election")
-    .map(({ at, term, node, candidates, voters, reason = CAUSE_UNKNOWN, confidence, evidence }) => {
-      const winner = node === undefined ? undefined : nameOf(node);
-      const votes =
-        winner === undefined
-          ? []
-          : voters.map((from) => ({ from: nameOf(from), for: winner, granted: true }));
-      return {
-        at,
-        term,
-        candidates: candidates.map(nameOf),
-        votes,
-        winner,
-        reason,
-        confidence,
-        evidence,
-      };
-    });
+  const elections = explanations.list.filter(({ type }) => type === "election");
+  return elections.map((each) => {
+    const { at, term, node, voters, reason = CAUSE_UNKNOWN, confidence, evidence, tries } = each;
+    const [winner, candidates] = [node && nameOf(node), each.candidates.map(nameOf)];
+    const votes = winner
+      ? voters.map((from) => ({ from: nameOf(from), for: winner, granted: true }))
+      : [];
+    return { at, term, candidates, votes, winner, reason, confidence, evidence, tries };
+  });
 }
 
 function observedElections(recording: RecordingHistory): readonly ReportElection[] {
   const { nameOf } = recording;
   const ongoing = recording.history.read().incidents.filter(({ end }) => end === undefined);
-  const votesByTerm = groupBy(
-    [...recording.votes.values()],
-    ({ term }): number | undefined => term,
-  );
+  const votesByTerm = groupBy(recording.votes.values(), ({ term }): number | undefined => term);
   return electionsOf(tenuresIn(recording), [...recording.outages, ...ongoing]).map((election) => {
     const { at, tenure, candidates, isCauseKnown } = election;
     return {

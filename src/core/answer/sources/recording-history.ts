@@ -12,12 +12,8 @@ import {
   isVoteGranted,
 } from "../../stream/protocol/index.ts";
 import type { RecordingEntry } from "../../stream/recording/index.ts";
-import type { ReportElection } from "../report.ts";
-import { RecordingLags } from "./recording-lags.ts";
-import { RecordingSplits } from "./recording-splits.ts";
-import { UnreachableMembers } from "./unreachable-members.ts";
-
-type TermVote = ReportElection["votes"][number] & { readonly term: number };
+import type { Vote } from "../report.ts";
+import { RecordingLags, RecordingSplits, UnreachableMembers } from "./recording-findings.ts";
 
 /** The most nodes and votes. Reading stops there, and at the limits of the history. */
 const NODES_LIMIT = 10_000;
@@ -49,7 +45,7 @@ export class RecordingHistory {
   /** The instant of the last message. */
   end = START;
   /** By uuid. Each once, however often its reply was repeated. */
-  readonly votes = new Map<string, TermVote>();
+  readonly votes = new Map<string, Vote & { readonly term: number }>();
   #at = START;
 
   readonly nameOf = (uuid: string): string =>

@@ -14,7 +14,6 @@ import { clockOf } from "../answer-clock.ts";
 import { leaderChangesIn, problemsIn } from "./observed-problems.ts";
 import { electionsIn, tenuresIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
-import { withStalls } from "./stalls.ts";
 
 const UNREAD = "Some lines or messages can't be read: raftglass check lists them.";
 const LOST = "The connection was lost after the last message. What happened then is not known.";
@@ -27,9 +26,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
   const clock = clockOf(start, 0, end, hasZone);
   const last = isOfLogs ? "the end of the logs" : "the last message";
   const running = [...cluster.nodes.values()].filter((node) => isTakingPart(node) === "yes");
-  const found = problemsIn(recording, clock);
-  // Logs don't show exactly when a member has caught up.
-  const problems = isOfLogs ? found : withStalls(found, { cluster, clock, nameOf });
+  const problems = problemsIn(recording, clock);
   const lasting = problems.filter(({ until }) => until === undefined);
   const tenures = tenuresIn(recording);
   return {
@@ -48,12 +45,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     witnesses: isOfLogs ? witnessesIn(cluster, lasting, tenures) : undefined,
     ...(isOfLogs && keptStatusOf(recording)),
     elections: electionsIn(recording),
-    ...(!recording.reportsProblems && {
-      leaderChanges: leaderChangesIn(recording).map(({ begin, uuid }) => ({
-        at: begin,
-        winner: nameOf(uuid),
-      })),
-    }),
+    ...(!recording.reportsProblems && { leaderChanges: leaderChangesIn(recording) }),
     attempts: [],
     leaders: tenures.map((tenure) => {
       const { uuid, term, begin, end: until, beganUnseen, cutOff, endedUnseen } = tenure;
@@ -61,16 +53,8 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
       const to = until === undefined ? last : `${clock.exact(until)}${unsure}`;
       const span = (): string => `${from} to ${to}`;
-      return {
-        name: nameOf(uuid),
-        term,
-        from: begin,
-        until,
-        beganUnseen,
-        ...(endedUnseen && { endedUnseen }),
-        mayHaveLedOn: cutOff,
-        span,
-      };
+      const doubts = { beganUnseen, endedUnseen, mayHaveLedOn: cutOff };
+      return { name: nameOf(uuid), term, from: begin, until, ...doubts, span };
     }),
     events: explanations.list.flatMap(({ type, node, at, until, evidence }) =>
       type === "election" || node === undefined

@@ -85,6 +85,7 @@ function settle(attempt: Attempt, leaders: readonly Reign[], overAt?: number): v
 interface Contest {
   readonly at: number;
   readonly winner?: unknown;
+  readonly tries?: { readonly failed: number } | undefined;
 }
 
 /** Attempts that nobody won, with no win or restart between them, and their elections. */
@@ -133,12 +134,13 @@ export function failedRuns<Election extends Contest>(history: {
   return runs.filter((run) => run.elections.length > 0 || isEpisode(run));
 }
 
-/** A recording has elections, but no attempts. */
-export function failedCount({
-  attempts,
-  elections,
-}: Pick<FailedRun, "elections"> & { readonly attempts: readonly Attempt[] }): number {
-  return attempts.length === 0 ? elections.length : failedAmong(attempts);
+/** A recording has no attempts. If it was made of logs, its elections have their numbers. */
+export function failedCount(of: {
+  readonly attempts: readonly Attempt[];
+  readonly elections: readonly Contest[];
+}): number {
+  if (of.attempts.length > 0) return failedAmong(of.attempts);
+  return of.elections.reduce((sum, it) => sum + (it.tries?.failed ?? (it.winner ? 0 : 1)), 0);
 }
 
 /** It is more than one election in which each candidate tried once. */

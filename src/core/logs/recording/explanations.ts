@@ -5,6 +5,7 @@ import { withoutRepeats } from "../history/elections.ts";
 import { firstReignFrom, firstFrom, justAfter } from "../history/fact-index.ts";
 import type { LogElection, LogHistory, MemberEvent, Reign } from "../history/log-history.ts";
 import type { LinePlace } from "../read/log-reader.ts";
+import { failedAmong } from "../history/attempts.ts";
 import { type TimedMessage, mapChanges } from "./to-recording.ts";
 import { placesOf } from "../diagnose/evidence.ts";
 import { aroundTrouble, frequentWarnings } from "../diagnose/unexplained.ts";
@@ -26,8 +27,15 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
       type !== "started" && evidence.every((place) => uncited.has(keyOf(place))),
   );
   const reigns = history.leaders.filter(({ isAlone }) => !isAlone);
+  const unwon = history.attempts.filter(({ outcome }) => outcome !== "won" && outcome !== "lost");
   const all: Explanation[] = [
-    ...withoutRepeats(history.elections).map((election) => ofElection(election, reigns, history)),
+    ...withoutRepeats(history.elections).map((election, index, kept) => {
+      const first = index === 0 ? 0 : firstFrom(unwon, election.at);
+      const own = unwon.slice(first, firstFrom(unwon, kept[index + 1]?.at ?? Infinity));
+      const told = ofElection(election, reigns, history);
+      if (own.length === 0 && (election.winner || history.attempts.length === 0)) return told;
+      return { ...told, tries: { all: own.length, failed: failedAmong(own) } };
+    }),
     ...events.map((event) => ofEvent(event, history)),
   ].toSorted((a, b) => a.at - b.at);
   for (const [id, same] of groupBy(all, (each) => each.id))

@@ -33,6 +33,8 @@ export interface Explanation {
   readonly candidates: readonly string[];
   /** Who voted for the winner. */
   readonly voters: readonly string[];
+  /** The attempts without a winner, up to the next election that is explained. */
+  readonly tries?: { readonly all: number; readonly failed: number };
   /** Why it happened, in a sentence; absent for what happened to a member. */
   readonly reason?: string;
   readonly confidence: (typeof CONFIDENCES)[number];
@@ -54,6 +56,10 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
   if (id === undefined || type === undefined || at === undefined) return undefined;
   const [until, term] = [finite(own(json, "until")), finite(own(json, "term"))];
   const [node, before, reason] = ["node", "before", "reason"].map((key) => textOf(own(json, key)));
+  const tries = own(json, "tries");
+  const [all = 0, failed = 0] = ["all", "failed"].map((key) =>
+    isObject(tries) ? Math.floor(finite(own(tries, key)) ?? 0) : 0,
+  );
   const warnings = listIn(own(json, "warnings")).filter(isObject).flatMap(readWarning);
   return {
     id,
@@ -64,6 +70,7 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
     ...(node !== undefined && { node }),
     ...(before !== undefined && { before }),
     ...(reason !== undefined && { reason }),
+    ...(isObject(tries) && failed >= 0 && failed <= all && { tries: { all, failed } }),
     candidates: textsIn(own(json, "candidates")),
     voters: textsIn(own(json, "voters")),
     confidence: CONFIDENCES.find((known) => known === own(json, "confidence")) ?? "unknown",

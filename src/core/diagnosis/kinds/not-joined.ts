@@ -4,17 +4,8 @@
  * has begun a cluster of its own; `cookie`: RabbitMQ rejects it; otherwise the error of its
  * attempts.
  */
-import { displayText } from "../../../base/index.ts";
-import {
-  etcdPage,
-  lookUp,
-  memberList,
-  processList,
-  status,
-  step,
-  version,
-} from "../../commands.ts";
-import type { Case, KindOfProblem } from "../../finding.ts";
+import { lookUp, memberList, processList, status, step, version } from "../commands.ts";
+import type { Case, KindOfProblem } from "../finding.ts";
 
 /** What to check, by the error. */
 const CHECKS: readonly (readonly [RegExp, string])[] = [
@@ -86,46 +77,40 @@ export const NOT_JOINED: KindOfProblem = {
   blames: "locked out",
   repeats: true,
   mayPass: true,
+  etcdPage: "op-guide/runtime-configuration/",
 
-  words(found) {
-    const { who, detail, at, when, tense, until, setup } = found;
-    const words = { brief: `${who} hasn't joined`, label: "not joined" };
-    const end = found.hasLeft === true ? "never joined, and was removed" : "joined only";
-    const joined = until === undefined ? "hasn't joined" : `${end} at ${setup.time(until)}`;
-    if (detail === "added") return { ...words, sentence: `${who} was added ${at}, but ${joined}.` };
-    if (detail === "bootstrap") {
-      const why = "more than one server is in bootstrap mode, and each leads a cluster of its own";
-      return { ...words, sentence: `${who} ${tense("isn't", "wasn't")} added: ${why}.` };
-    }
-    if (detail === "cookie") {
-      const why = `its Erlang cookie ${tense("differs", "differed")} from that of the others`;
-      return { ...words, sentence: `${who} ${tense("is", "was")} refused: ${why}.` };
-    }
-    if (detail === "listed") {
-      const sentence = `${who} ${tense("has been", "was")} in the member list ${when}`;
-      return { ...words, sentence: `${sentence} without joining.` };
-    }
-    if (detail === "alone") {
-      // It may never have tried to join.
-      const sentence = `${who} ${tense("has been", "was")} in no Raft cluster ${when}`;
-      const why = `its Raft ${tense("knows", "knew")} no other members`;
-      return { ...words, sentence: `${sentence}: ${why}.` };
-    }
-    const why = detail === undefined ? "" : `: "${displayText(detail, 300)}"`;
-    return {
-      ...words,
-      sentence: `${who} ${tense("hasn't been able to", "couldn't")} join ${when}${why}.`,
-    };
-  },
-  next(found) {
-    const [, host] = /lookup ([^\s:]+).*no such host/.exec(found.detail ?? "") ?? [];
-    const command = host === undefined ? commandOf(found) : lookUp(host);
-    return step(checkOf(found), command, etcdPage(found, "op-guide/runtime-configuration/"));
-  },
+  words: (found) => ({
+    brief: `${found.who} hasn't joined`,
+    label: "not joined",
+    sentence: `${found.who} ${failureOf(found)}.`,
+  }),
+  next: (found) => step(checkOf(found), commandOf(found)),
 };
+
+function failureOf({ detail, at, when, tense, until, setup, hasLeft, quoted }: Case): string {
+  const end = hasLeft === true ? "never joined, and was removed" : "joined only";
+  const joined = until === undefined ? "hasn't joined" : `${end} at ${setup.time(until)}`;
+  if (detail === "added") return `was added ${at}, but ${joined}`;
+  if (detail === "bootstrap") {
+    const why = "more than one server is in bootstrap mode, and each leads a cluster of its own";
+    return `${tense("isn't", "wasn't")} added: ${why}`;
+  }
+  if (detail === "cookie") {
+    const why = `its Erlang cookie ${tense("differs", "differed")} from that of the others`;
+    return `${tense("is", "was")} refused: ${why}`;
+  }
+  const was = tense("has been", "was");
+  if (detail === "listed") return `${was} in the member list ${when} without joining`;
+  // It may never have tried to join.
+  if (detail === "alone")
+    return `${was} in no Raft cluster ${when}: its Raft ${tense("knows", "knew")} no other members`;
+  return `${tense("hasn't been able to", "couldn't")} join ${when}${quoted}`;
+}
 
 function commandOf(found: Case): string | undefined {
   const { detail = "" } = found;
+  const [, host] = /lookup ([^\s:]+).*no such host/.exec(detail) ?? [];
+  if (host !== undefined) return lookUp(host);
   if (detail.includes("version incompatib")) return version(found);
   if (/file lock|flocked/.test(detail)) return processList(found);
   if (/ALPN|sealed|raft challenge|bootstrap init/.test(detail)) return status(found);

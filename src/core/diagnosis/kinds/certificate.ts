@@ -2,8 +2,8 @@
  * The others reject a member's peer certificate. `detail`: a key of `WHY`, or `distrusts` if it is
  * the member that rejects theirs. `otherAddress`: the name that it lacks.
  */
-import { curl, etcdPage, memberList, path, step } from "../../commands.ts";
-import type { KindOfProblem } from "../../finding.ts";
+import { curl, memberList, path, step } from "../commands.ts";
+import type { KindOfProblem } from "../finding.ts";
 
 const WHY = new Map<string | undefined, string>([
   ["authority", " It is signed by an authority that is not trusted."],
@@ -31,6 +31,7 @@ export const CERTIFICATE: KindOfProblem = {
   blames: "odd end",
   fault: "certificate rejected",
   repeats: true,
+  etcdPage: "op-guide/security/",
 
   words({ who, them, others = [], members, tense, when, detail, probably, otherAddress, effect }) {
     if (detail === "distrusts")
@@ -67,7 +68,6 @@ export const CERTIFICATE: KindOfProblem = {
   },
   next(found) {
     const { who, detail, settings, setup } = found;
-    const page = etcdPage(found, "op-guide/security/");
     if (detail === "plain")
       return step(
         "See that all addresses and all members' settings agree on TLS.",
@@ -76,19 +76,17 @@ export const CERTIFICATE: KindOfProblem = {
           : setup.program === "etcd"
             ? memberList(found)
             : undefined,
-        page,
       );
     if (detail === "issuer")
       return step(
         `See that the certificate which signed that of ${who} has CA:TRUE and Certificate Sign.`,
         "openssl x509 -noout -ext basicConstraints,keyUsage -in CA_FILE",
-        page,
       );
     if (detail === "distrusts")
-      return step(`Verify another member's certificate with ${who}'s CA.`, `${VERIFY} FILE`, page);
+      return step(`Verify another member's certificate with ${who}'s CA.`, `${VERIFY} FILE`);
     const [what, command] = SHOWN.get(detail) ?? ALL;
     const wait = found.probably ? "" : " Don't restart the others until this is fixed.";
     const file = path(settings.peerCertificate, "FILE");
-    return step(`On ${who}, check ${what}.${wait}`, `${command} ${file}`, page);
+    return step(`On ${who}, check ${what}.${wait}`, `${command} ${file}`);
   },
 };

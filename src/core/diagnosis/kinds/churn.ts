@@ -3,10 +3,8 @@
  * probably caused them, or with `detail: "cuts"` those that kept being cut off. `lostLeader`: it
  * won each time.
  */
-import { duration } from "../../../base/index.ts";
-import { formatDuration } from "../../../stream/analysis/index.ts";
-import { etcdPage, metric, step } from "../../commands.ts";
-import type { KindOfProblem } from "../../finding.ts";
+import { metric, step } from "../commands.ts";
+import type { KindOfProblem } from "../finding.ts";
 
 /** So many leader changes within this time are churn. */
 const CHANGES = 3;
@@ -33,16 +31,20 @@ export function churnRuns<Change>(
 export const CHURN: KindOfProblem = {
   effect: "risk",
   ends: "quiet",
+  etcdPage: "tuning/",
 
-  words({ count, forMs = 0, them, when, detail, lostLeader, setup }) {
+  words({ count, span, them, when, detail, lostLeader, setup }) {
     const cause = detail === "cuts" ? `${them} kept being cut off` : `of the disk of ${them}`;
     const because = them === "" ? "" : `, probably because ${cause}`;
     const [brief, what] =
       lostLeader === undefined
         ? ["leaders keep changing", "changed"]
         : ["elections keep recurring", `${setup.nameOf(lostLeader)} had to be re-elected`];
-    const often = `${count} times in ${formatDuration(duration(forMs))}`;
-    return { brief, label: brief, sentence: `the leader ${what} ${often} ${when}${because}.` };
+    return {
+      brief,
+      label: brief,
+      sentence: `the leader ${what} ${count} times in ${span} ${when}${because}.`,
+    };
   },
   next: (found) =>
     step(
@@ -51,6 +53,5 @@ export const CHURN: KindOfProblem = {
         : "See if the leader still changes. Look for slow disks, busy processors, or an " +
             "election timeout that is short for this network.",
       metric(found, "leader_changes_seen"),
-      etcdPage(found, "tuning/"),
     ),
 };

@@ -3,9 +3,9 @@
  * if the limit is on what a member has left, `replica` if that disk stops only the groups that
  * depend on it, `account` if it is the limit of the account `sender`.
  */
-import { displayText } from "../../../base/index.ts";
-import { curl, etcdctl, metric, path, step } from "../../commands.ts";
-import type { KindOfProblem, Occurrence } from "../../finding.ts";
+import { displayText } from "../../base/index.ts";
+import { curl, etcdctl, metric, step, spaceLeft } from "../commands.ts";
+import type { KindOfProblem, Occurrence } from "../finding.ts";
 
 /** One account's limit, or that of a minority of the members, doesn't stop the cluster. */
 export function withReach<Found extends Occurrence>(all: readonly Found[], size: number): Found[] {
@@ -51,24 +51,16 @@ export const QUOTA: KindOfProblem = {
     };
   },
   next(found) {
-    const { who, detail, settings } = found;
-    if (detail === "disk" || detail === "replica")
-      return step(
-        `On ${who}, see how much space is left.`,
-        `df -h ${path(settings.dataDir, "DATA")}`,
-      );
+    const { who, detail } = found;
+    if (detail === "disk" || detail === "replica") return spaceLeft(found);
     if (detail === "memory")
       return step(`On ${who}, see what uses the memory.`, "rabbitmq-diagnostics memory_breakdown");
+    const compare = (what: string, command: string) =>
+      step(`Compare ${what} with its limits.`, command);
     if (detail === "account")
-      return step(
-        "Compare the account's storage with its limits.",
-        curl(found, "/jsz?accounts=true"),
-      );
+      return compare("the account's storage", curl(found, "/jsz?accounts=true"));
     if (found.setup.program === "nats")
-      return step(
-        "Compare the storage in use with its limits.",
-        curl(found, "/jsz", found.members),
-      );
+      return compare("the storage in use", curl(found, "/jsz", found.members));
     // Unlike `alarm list`, the status needs no majority.
     return step(
       "Look at the database's size. Writes resume once it is compacted and defragmented, or the " +

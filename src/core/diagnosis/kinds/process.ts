@@ -1,10 +1,6 @@
-/**
- * A member died of something that no other kind explains. `detail`: its last words, or `at start`.
- * `isFatal` is false if only its Raft has stopped.
- */
-import { displayText } from "../../../base/index.ts";
-import { etcdPage, path, processList, step, version } from "../../commands.ts";
-import type { Case, KindOfProblem } from "../../finding.ts";
+/** The kinds of problem in which a member's process dies, or doesn't do its work. */
+import { processList, step, version, onData, status } from "../commands.ts";
+import type { Case, KindOfProblem } from "../finding.ts";
 
 /** What to check, by a member's last words. */
 const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | undefined)?])[] = [
@@ -17,23 +13,23 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
   [
     /permission denied|not permitted|listing data dir/,
     "see if the server's user may use that file, and the data folder",
-    ({ settings }) => `ls -ld ${path(settings.dataDir, "DATA")}`,
+    (found) => onData("ls -ld", found),
   ],
   [/o space left|not enough space/, "see how much space is left"],
   [
     /(?:bolt file|create fsm|\.db): invalid argument/,
     "see if the data lies on a shared folder: the database needs a file system with mmap",
-    ({ settings }) => `findmnt -T ${path(settings.dataDir, "DATA")}`,
+    (found) => onData("findmnt -T", found),
   ],
   [
     /JetStream out of/,
     "see if the store's folder exists, can be written, and has space left",
-    ({ settings }) => `df -h ${path(settings.dataDir, "DATA")}`,
+    (found) => onData("df -h", found),
   ],
   [/out of memory|allocate memory/, "see how much memory is left", () => "free -m"],
   [/input\/output error|read-only file system/, "look for disk errors", () => "dmesg -T"],
   [
-    /(?:bolt file|\.db|create fsm): timeout/,
+    /(?:bolt file|\.db|create fsm): timeout|file already locked/,
     "see if a second server uses the same data",
     processList,
   ],
@@ -58,7 +54,6 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
     /verify(?:ing)? flags|shadowed by|must be set|to be set|private IPv4|initial.cluster/,
     "check the setting that the error names",
   ],
-  [/file already locked/, "see if a second server uses the same data", processList],
   [/no such file or directory/, "see if that path exists and is mounted"],
   [/failed to get CA certs/, "see if it can reach the server that it is told to join"],
   [
@@ -68,41 +63,75 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
   ],
 ];
 
+/**
+ * A member died of something that no other kind explains. `detail`: its last words, or `at start`.
+ * `isFatal` is false if only its Raft has stopped.
+ */
 export const CRASH: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
   blames: "named",
+  etcdPage: "op-guide/failures/",
 
-  words({ who, at, count, detail, wasLeader, isFatal }) {
-    const times = count > 1 ? `${count} times${at && ", first"} ${at}` : at;
-    const words = detail === undefined ? "" : `: "${displayText(detail, 300)}"`;
+  words({ who, whoLed, at, often, quoted, detail, isFatal }) {
     if (detail === "at start") {
-      const sentence = `${who} failed to start ${times}.`;
+      const sentence = `${who} failed to start ${often}.`;
       return { brief: `${who} failed to start`, label: "failed to start", sentence };
     }
     if (isFatal === false) {
-      const sentence = `${who} stopped its Raft after an error ${at}${words}.`;
+      const sentence = `${who} stopped its Raft after an error ${at}${quoted}.`;
       return { brief: `${who} has stopped its Raft`, label: "stopped its Raft", sentence };
     }
-    return {
-      brief: `${who} crashed`,
-      label: "crashed",
-      sentence: `${who}${wasLeader === true ? ", the leader," : ""} crashed ${times}${words}.`,
-    };
+    const sentence = `${whoLed} crashed ${often}${quoted}.`;
+    return { brief: `${who} crashed`, label: "crashed", sentence };
   },
   next(found) {
-    const page = etcdPage(found, "op-guide/failures/");
     const [, check, command] = CHECKS.find(([words]) => words.test(found.detail ?? "")) ?? [];
-    if (check !== undefined) return step(`On ${found.who}, ${check}.`, command?.(found), page);
+    if (check !== undefined) return step(`On ${found.who}, ${check}.`, command?.(found));
     if (found.detail === "at start")
-      return step(
-        `Look for an error in the log of ${found.who}, just after it closed its ports.`,
-        undefined,
-        page,
-      );
+      return step(`Look for an error in the log of ${found.who}, just after it closed its ports.`);
     const what =
       found.isFatal === false ? "error." : "crash. In Kubernetes, use kubectl logs --previous.";
     const read = `On ${found.who}, read the lines before the ${what}`;
-    return step(read, "journalctl -u UNIT -n 100", page);
+    return step(read, "journalctl -u UNIT -n 100");
   },
+};
+
+/** A Vault server runs, but is sealed: its Raft is stopped. */
+export const SEALED: KindOfProblem = {
+  effect: "no-vote",
+  ends: "rejoined",
+  mayBeEffect: true,
+
+  words: ({ who, when, tense }) => ({
+    brief: `${who} is sealed`,
+    label: "sealed",
+    sentence:
+      `${who} ${tense("has been", "was")} sealed ${when}, so it ` +
+      `${tense("can't", "couldn't")} vote.`,
+  }),
+  next: ({ who, setup }) =>
+    step(
+      `On ${who}, see if it is still sealed, and how far unsealing has got.`,
+      `${setup.process ?? "vault"} status`,
+      "https://developer.hashicorp.com/vault/docs/concepts/seal",
+    ),
+};
+
+/** A server wins the election, and then fails to set up a leader's work. `detail`: its error. */
+export const CANNOT_LEAD: KindOfProblem = {
+  effect: "risk",
+  ends: "quiet",
+  blames: "named",
+
+  words: ({ who, often, quoted }) => ({
+    brief: `${who} failed to take up the lead`,
+    label: "failed to take up the lead",
+    sentence: `${who} was elected, but failed to take up the lead ${often}${quoted}.`,
+  }),
+  next: (found) =>
+    step(
+      "Check what the error names. A wrong setting stops every server that has it.",
+      status(found),
+    ),
 };

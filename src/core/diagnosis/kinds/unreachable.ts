@@ -7,18 +7,10 @@
  * With `sides`, it is a partition; with `times`, a cut that keeps coming back. `everybody`: it
  * lost all `others` at once, and only its own log tells of it.
  */
-import { displayText, groupBy, listOf, plural } from "../../../base/index.ts";
-import type { NextStep } from "../../../stream/protocol/index.ts";
-import {
-  etcdPage,
-  lookUp,
-  memberList,
-  processList,
-  status,
-  step,
-  tryPort,
-} from "../../commands.ts";
-import type { Case, KindOfProblem, ProblemWords } from "../../finding.ts";
+import { displayText, groupBy, listOf, plural } from "../../base/index.ts";
+import type { NextStep } from "../../stream/protocol/index.ts";
+import { lookUp, memberList, processList, status, step, tryPort } from "../commands.ts";
+import type { Case, KindOfProblem, ProblemWords } from "../finding.ts";
 
 const FAULTS = new Map<string | undefined, readonly [lasts: string, ended: string]>([
   ["refused", ["are refused", "were refused"]],
@@ -48,15 +40,6 @@ const HUNG_MS = 60_000;
 const HOUR_MS = 3_600_000;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\]):\d+$/;
 const ROUTABLE = /^(?!127\.)[\d.]+:\d+$/;
-
-function absenceWords({ who, them, detail, wasLeader, tense, when }: Case): ProblemWords {
-  const label = detail === "no messages" ? "silent" : "unreachable";
-  const from = them === "" || label === "silent" ? "" : ` from ${them}`;
-  const member = wasLeader === true ? `${who}, the leader,` : who;
-  const unsure = tense(" It may be frozen, down or cut off.", "");
-  const sentence = `${member} ${tense("has been", "was")} ${label}${from} ${when}.${unsure}`;
-  return { brief: `${who} is ${label}`, label, sentence };
-}
 
 /** A side of a large cluster is named by its first members. */
 function sideText(side: readonly string[], { setup }: Case): string {
@@ -104,17 +87,6 @@ function repeatWords({ times, who, members, setup }: Case): ProblemWords | undef
   };
 }
 
-function partitionStep({ sides, setup }: Case, page: string | undefined): NextStep | undefined {
-  const [near, far] = [sides?.[0]?.[0], sides?.at(-1)?.[0]];
-  if (near === undefined || far === undefined) return undefined;
-  return step(
-    `From ${setup.nameOf(near)}, try the peer port of ${setup.nameOf(far)}. Look for a firewall ` +
-      `or a broken route between the sides.`,
-    tryPort(setup.settingsOf(far).peerAddress),
-    page,
-  );
-}
-
 /** Where no connection is known to fail. */
 function indirectWords(found: Case): ProblemWords | undefined {
   const { who, them, when, at, tense, detail, count } = found;
@@ -142,7 +114,13 @@ function indirectWords(found: Case): ProblemWords | undefined {
     const sentence = `No member ${tense("has answered", "answered")} ${when}.${unsure}`;
     return { brief: "no member answers", title: "No member answers", label: "no answer", sentence };
   }
-  if (detail === "no reports" || detail === "no messages") return absenceWords(found);
+  if (detail === "no reports" || detail === "no messages") {
+    const label = detail === "no messages" ? "silent" : "unreachable";
+    const from = them === "" || label === "silent" ? "" : ` from ${them}`;
+    const unsure = tense(" It may be frozen, down or cut off.", "");
+    const sentence = `${found.whoLed} ${found.been} ${label}${from} ${when}.${unsure}`;
+    return { brief: `${who} is ${label}`, label, sentence };
+  }
   if (detail !== "unanswered") return undefined;
   const unsure = tense(" It may be down, or Raftglass may be cut off from it.", "");
   const sentence = `${who} ${tense("hasn't answered", "didn't answer")} ${when}.${unsure}`;
@@ -150,14 +128,26 @@ function indirectWords(found: Case): ProblemWords | undefined {
 }
 
 /** Where no single connection is known to fail. */
-function indirectStep(found: Case, page: string | undefined): NextStep | undefined {
-  const { who, detail } = found;
+function indirectStep(found: Case): NextStep | undefined {
+  const { who, detail, sides, setup } = found;
+  const [near, far] = [sides?.[0]?.[0], sides?.at(-1)?.[0]];
+  const tryPeer = (from: string, to: string, more = ""): NextStep =>
+    step(
+      `From ${from}, try the peer port of ${setup.nameOf(to)}.${more}`,
+      tryPort(setup.settingsOf(to).peerAddress),
+    );
+  if (near !== undefined && far !== undefined)
+    return tryPeer(
+      setup.nameOf(near),
+      far,
+      " Look for a firewall or a broken route between the sides.",
+    );
   if (found.times !== undefined)
     return step(
       `Look for packet loss or firewall changes on the peer port of ${who} at those times.`,
       tryPort(found.settings.peerAddress),
-      page,
     );
+  if (detail === "cut off" && found.others?.[0]) return tryPeer(who, found.others[0]);
   if (detail === "everybody")
     return step(
       `Look at ${who} first: its network, its load, a paused VM. The others may have a new ` +
@@ -168,7 +158,6 @@ function indirectStep(found: Case, page: string | undefined): NextStep | undefin
     return step(
       "Ask the members for their state from another machine.",
       status({ ...found, setup: { ...found.setup, leaders: found.members, isOut: () => false } }),
-      page,
     );
   if (detail !== "no reports" && detail !== "no messages") return undefined;
   return step(
@@ -194,12 +183,13 @@ export const UNREACHABLE: KindOfProblem = {
   effect: "no-vote",
   ends: "rejoined",
   mayBeEffect: true,
+  etcdPage: "op-guide/failures/",
 
   words(found) {
     const { who, them, detail, address, when, at, tense, wasLeader, effect, until, setup } = found;
+    const { whoLed, been } = found;
     const indirect = partitionWords(found) ?? repeatWords(found) ?? indirectWords(found);
     if (indirect !== undefined) return indirect;
-    const leader = wasLeader === true ? `${who}, the leader,` : who;
     const then = found.hasLeft === true ? "It was dropped from the member list" : "It was back";
     const by = found.ended === undefined ? "at" : "by";
     const back = until === undefined ? "" : ` ${then} ${by} ${setup.time(until)}.`;
@@ -210,18 +200,18 @@ export const UNREACHABLE: KindOfProblem = {
         brief: `${who} was told to stop`,
         label: "told to stop",
         sentence:
-          `${leader} was told to stop ${at}, but ran at ${setup.time(late.at)}: ` +
+          `${whoLed} was told to stop ${at}, but ran at ${setup.time(late.at)}: ` +
           `it hangs, or its next start is not in these lines.`,
       };
     if (detail === "shutdown")
       return {
         brief: `${who} was shut down`,
         label: "shut down",
-        sentence: `${leader} ${ranOn ? "began to shut" : "was shut"} down ${at}.${back}`,
+        sentence: `${whoLed} ${ranOn ? "began to shut" : "was shut"} down ${at}.${back}`,
       };
     if (detail === "down" || (detail === "cut off" && them === "")) {
       const runs = detail === "down" ? "" : "running but ";
-      const sentence = `${leader} ${tense("has been", "was")} ${runs}${detail} ${when}.`;
+      const sentence = `${whoLed} ${tense("has been", "was")} ${runs}${detail} ${when}.`;
       return { brief: `${who} is ${detail}`, label: detail, sentence };
     }
     if (detail === "stopped") {
@@ -230,14 +220,14 @@ export const UNREACHABLE: KindOfProblem = {
       const lost = isMissed ? ", and the others have lost it" : "";
       const cut = refuses ? ", and it refuses connections" : lost;
       const signs = tense(`its log ends${cut}`, "its log broke off");
-      const sentence = `${leader} probably stopped ${at}: ${signs}.${back}`;
+      const sentence = `${whoLed} probably stopped ${at}: ${signs}.${back}`;
       return { brief: `${who} is probably down`, label: "probably down", sentence };
     }
     if (detail === "cut off")
       return {
         brief: `${who} is cut off from ${them}`,
         label: "cut off",
-        sentence: `${leader} ${tense("has been", "was")} unable to reach ${them} ${when}.`,
+        sentence: `${whoLed} ${tense("has been", "was")} unable to reach ${them} ${when}.`,
       };
     const [lasts, ended] = FAULTS.get(detail) ?? ["fail", "failed"];
     const to = address === undefined || address === who ? "it" : displayText(address, 100);
@@ -250,16 +240,12 @@ export const UNREACHABLE: KindOfProblem = {
     return {
       brief: `${who} is ${found.probably}unreachable${effect === "risk" ? from : ""}`,
       label: `${found.probably}unreachable`,
-      sentence:
-        `${leader} ` +
-        `${tense(`has ${found.probably}been`, `was ${found.probably}`.trim())} ` +
-        `unreachable${from} ${when}${how}.${goneText(found)}`,
+      sentence: `${whoLed} ${been} unreachable${from} ${when}${how}.${goneText(found)}`,
     };
   },
   next(found) {
     const { who, detail, address, settings, others: [witness] = [], setup } = found;
-    const page = etcdPage(found, "op-guide/failures/");
-    const indirect = partitionStep(found, page) ?? indirectStep(found, page);
+    const indirect = indirectStep(found);
     if (indirect !== undefined) return indirect;
     const own = witness === undefined ? undefined : setup.settingsOf(witness).peerAddress;
     if (LOOPBACK.test(address ?? "") && ROUTABLE.test(own ?? ""))
@@ -267,14 +253,12 @@ export const UNREACHABLE: KindOfProblem = {
         `The member list has ${who} at a loopback address, which leads every server to its own ` +
           `machine. See which address each server advertises.`,
         memberList(found),
-        page,
       );
     if (goneText(found) !== "")
       return step(
         `See if ${who} still exists, and if it is on the member list. One that is gone for good ` +
           `counts as a failed voter until it is taken off.`,
         memberList(found),
-        page,
       );
     if (["refused", "stopped", "shutdown", "down"].includes(detail ?? "")) {
       const check = found.tense(
@@ -286,30 +270,21 @@ export const UNREACHABLE: KindOfProblem = {
       return step(
         check,
         found.until === undefined ? processList(found) : "journalctl -u UNIT -n 100",
-        page,
       );
     }
     if (detail === "turned away" && setup.program === "vault")
       return step(`On ${who}, see if it is sealed, or has not finished joining.`, status(found));
-    if (detail === "cut off" && witness !== undefined)
-      return step(
-        `From ${who}, try the peer port of ${setup.nameOf(witness)}.`,
-        tryPort(setup.settingsOf(witness).peerAddress),
-        page,
-      );
     const from = witness === undefined ? "another member" : setup.nameOf(witness);
     if (detail === "higher term")
       return step(
         `Look at the network between ${from} and ${who}, and at the load of both.`,
         status(found),
-        page,
       );
     if (detail === "unknown host")
       return step(
         `On ${from}, see if the name resolves. In Kubernetes, a pod has none until it is ` +
           `ready, unless its service publishes addresses that are not.`,
         lookUp(address),
-        page,
       );
     const isDropped = detail === "no route" || detail === "timed out";
     const firewall =
@@ -323,7 +298,6 @@ export const UNREACHABLE: KindOfProblem = {
       `From ${from}, try the peer port of ${who}, and see that it still has that address.` +
         firewall,
       tryPort(address ?? settings.peerAddress ?? found.members[0]),
-      page,
     );
   },
 };

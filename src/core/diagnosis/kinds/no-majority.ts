@@ -1,0 +1,180 @@
+/**
+ * Too few voters are left to elect a leader or to commit. `others`: the members that still run.
+ * `count`: failed elections. `detail`: `votes`, `refused`, `stepped down`, `stalls` or `no leader`
+ * if that is all that the source shows, `behind` if a voter lags, or a whole sentence. `amount`:
+ * the terms since the last entry.
+ */
+import { countOf, displayText, listOf, plural } from "../../base/index.ts";
+import type { NextStep } from "../../stream/protocol/index.ts";
+import { riskyStep, status, step, replicaList } from "../commands.ts";
+import type { Case, KindOfProblem, AffectedGroups, ProblemWords } from "../finding.ts";
+
+const NAMED = 3;
+const isAsking = (detail?: string): boolean => detail === "votes" || detail === "refused";
+const UNANSWERED = new Set(["votes", "no leader", "stepped down", "stalls"]);
+
+export const NO_MAJORITY: KindOfProblem = {
+  effect: "no-leader",
+  ends: "said",
+
+  words(found) {
+    if (found.groups !== undefined) return groupWords(found, found.groups);
+    const { them, others = [], setup, tense, probably, when, count, detail, amount } = found;
+    const { voters } = setup;
+    const needs =
+      voters === undefined
+        ? "a majority of the voters"
+        : `${Math.floor(voters / 2) + 1} of the ${countOf(voters, "voter")}`;
+    // Lines that begin in the middle of it show only some of the tries.
+    const least = found.began?.earliest === -Infinity ? " at least" : "";
+    const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";
+    const has = tense(others.length === 1 ? "has" : "have", "");
+    const asked = `${them} ${tense(`${has} asked`, "asked")} for votes${times}`;
+    const lack = new Map([
+      ["votes", `${asked}, but no line shows a winner`],
+      ["refused", `${asked}, but others refused`],
+      ["stepped down", `${them} stepped down as leader ${found.at} because too few answered`],
+      ["behind", `too few ${tense("are", "were")} ${probably}both running and up to date`],
+      ["stalls", `requests of ${them} ${tense("time", "timed")} out before they are committed`],
+      ["no leader", `${them} ${tense(`${has} had`, "had")} no leader ${tense(when, "then")}`],
+    ]).get(detail ?? "");
+    const reach =
+      others.length === 0
+        ? `too few ${tense("are", "were")} ${probably}running`
+        : `${them} ${probably}${tense("can't", "couldn't")} reach enough of the others`;
+    const tries =
+      count > 1 && !isAsking(detail) ? ` ${count.toLocaleString("en")} elections failed.` : "";
+    const before =
+      amount === undefined
+        ? ""
+        : ` The last entry is ${amount.toLocaleString("en")} terms old, so this probably ` +
+          `began long before the logs do.`;
+    const isQuoted = detail !== undefined && lack === undefined;
+    const why = isQuoted
+      ? displayText(detail, 300)
+      : `a leader needs ${needs}, and ${(them !== "" && lack) || reach}`;
+    const lost = beginningOf(found);
+    // The members without a log may have a majority among themselves.
+    const isOwn = found.effect === "risk" && them !== "";
+    const had = isOwn ? `${them} ${probably}lacked a` : `there was ${probably}no`;
+    const past = tense("", `${had} majority ${when}: `);
+    const own = `${them} ${probably}${others.length === 1 ? "lacks" : "lack"} a majority`;
+    return {
+      brief: isOwn ? own : `there is ${probably}no majority`,
+      title: isOwn ? own : `${probably}no majority`,
+      label: `${probably}no majority`,
+      sentence: `${past}${why}.${tries}${lost}${before}`,
+    };
+  },
+  next(found) {
+    if (found.groups !== undefined) return groupStep(found, found.groups);
+    if (found.until !== undefined) return step("See that all members are back.", status(found));
+    const slow = "If all run, check their load, disks and network against the election timeout.";
+    if (found.detail === "refused")
+      return step(`Compare the members' logs. ${slow}`, status(found));
+    if (found.lostLeader !== undefined && found.count <= 1)
+      return step(
+        `See if ${found.setup.nameOf(found.lostLeader)} still runs. If so, look at its load, ` +
+          `its disk and the network to it ${found.at}.`,
+        status(found),
+      );
+    // No line says why the others don't answer.
+    const reach =
+      `See that the other members run, and that ${found.them} can reach their peer ports at the ` +
+      `addresses in the member list: check DNS, firewall and certificates. ${slow}`;
+    const own =
+      found.steppedDown === undefined || found.count > 1
+        ? ""
+        : ` The fault may be with ${found.setup.nameOf(found.steppedDown)} itself.`;
+    const back = "Ask each member for its state. If some are down, bring them back.";
+    const isUnanswered = found.them !== "" && UNANSWERED.has(found.detail ?? "");
+    const [check, who] = isUnanswered ? [reach + own, "members"] : [back, "they"];
+    return riskyStep(found, check, `If ${who} are gone for good`, status(found));
+  },
+};
+
+function beginningOf({ lostLeader, steppedDown, detail, setup: { nameOf } }: Case): string {
+  if (steppedDown !== undefined && detail !== "stepped down")
+    return ` It began when ${nameOf(steppedDown)} stepped down as leader: too few answered it.`;
+  if (lostLeader === undefined) return "";
+  return ` It began when the heartbeats of the leader, ${nameOf(lostLeader)}, stopped arriving.`;
+}
+
+/**
+ * Some of a cluster's many Raft groups have no majority. `others`: the servers that are out; if it
+ * is only probable, those that say so. `detail`: `no leader` if a bridge sees only that; `amount`
+ * is then the most groups that had none at once.
+ */
+function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
+  const { them, others = [], tense, when, confidence, amount = 0 } = found;
+  const { names, total = names.length, noun, hasMetadata } = groups;
+  const quoted = names.slice(0, NAMED).map((name) => `"${displayText(name, 100)}"`);
+  const metadata = hasMetadata ? ["the metadata group"] : [];
+  const counted = listOf([...metadata, countOf(names.length, noun.one, noun.many)]);
+  const [which, examples] =
+    names.length > NAMED
+      ? [counted, `: ${listOf([...quoted, `${names.length - NAMED} more`])}`]
+      : [listOf([...metadata, ...quoted]), ""];
+  const may = `may ${tense("have", "have had")}`;
+  // An election may be all that they lack.
+  if (found.detail === "no leader") {
+    const { length } = names;
+    const all = `${total.toLocaleString("en")} ${noun.many}`;
+    const part = total === 1 ? `the only ${noun.one}` : `${length.toLocaleString("en")} of ${all}`;
+    const ended = amount > length ? `at least ${countOf(amount, noun.one, noun.many)}` : which;
+    const then = amount > 1 ? `for some of the time ${when}` : when;
+    if (confidence === "probable") {
+      const brief = `${them} ${plural(others.length, "knows", "know")} no leader for ${part}`;
+      const rest = `The servers that were not asked ${may} one.`;
+      const said = tense(
+        `${brief}: ${examples.slice(2) || which}`,
+        `${them} knew no leader for ${ended} ${then}`,
+      );
+      return { brief, label: "no known leader", sentence: `${said}. ${rest}` };
+    }
+    const have = plural(length, "has", "have");
+    return {
+      brief: `${part} ${have} no leader`,
+      label: `${noun.many} without leader`,
+      sentence: tense(
+        `${which} ${have} had no leader ${when}${examples}.`,
+        `${ended} had no leader ${then}.`,
+      ),
+    };
+  }
+
+  const count = metadata.length + names.length;
+  const end = `${tense("", ` ${when}`)}${examples}.`;
+  const title = `${found.probably}no majority`;
+  const label = { title, label: title };
+  if (confidence === "probable") {
+    const reports = plural(others.length, "reports", "report");
+    // Of the metadata group a server may say only that it has no leader.
+    const lack = hasMetadata ? "no leader or no quorum" : "no quorum";
+    const said = `${them} ${tense(reports, "reported")} ${lack} for ${which}`;
+    const rest = `The servers without a log ${may} a majority.`;
+    const sentence = `${said}${end} ${rest}`;
+    return { ...label, brief: `${them} ${reports} ${lack} for ${counted}`, sentence };
+  }
+  const have = plural(count, "has", "have");
+  const without = them === "" ? "" : ` without ${them}`;
+  return {
+    ...label,
+    brief: `${counted} ${have} no majority`,
+    sentence: `${which} ${tense(have, "had")} no majority${without}${end}`,
+  };
+}
+
+function groupStep(found: Case, { names, noun }: AffectedGroups): NextStep {
+  const count = found.until === undefined ? names.length : (found.amount ?? names.length);
+  const which = count === 1 ? `the ${noun.one}` : `these ${noun.many}`;
+  const check = `See which servers hold ${which}. It takes 2 replicas of 2, 2 of 3, or 3 of 5.`;
+  const { them, others = [], until, confidence } = found;
+  const isPolled = found.detail === "no leader";
+  const inputs = isPolled ? "URLs" : "logs";
+  if (confidence === "probable")
+    return step(`See that all servers run, and add their ${inputs}. ${check}`, replicaList(found));
+  if (until !== undefined || isPolled) return step(check, replicaList(found));
+  const gone = them === "" ? "servers are" : `${them} ${plural(others.length, "is", "are")}`;
+  return riskyStep(found, check, `If ${gone} gone for good`, replicaList(found));
+}

@@ -1,0 +1,69 @@
+/** The kinds of problem that come of giving a cluster a new beginning. */
+import { memberList, step, status } from "../commands.ts";
+import type { KindOfProblem } from "../finding.ts";
+
+/** Somebody replaced the member list by hand. `others`: those who were left out. */
+export const FORCED_CLUSTER: KindOfProblem = {
+  effect: "risk",
+  ends: "moment",
+  blames: "named",
+
+  words: ({ who, them, at, probably }) => ({
+    brief: `${who} was ${probably}forced to form a new cluster`,
+    label: "forced a new cluster",
+    sentence:
+      `${who} was ${probably}forced to form a new cluster ` +
+      `${at}${them === "" ? "" : `, without ${them}`}.`,
+  }),
+  next: (found) =>
+    step(
+      "Compare the member list on each server. Those that were left out must not come back " +
+        "with their old data.",
+      memberList(found),
+    ),
+};
+
+const SIGNS = new Map<string | undefined, string>([
+  ["terms", " Terms start again."],
+  ["id", " It has a new cluster id. A cluster that was set up from scratch looks the same."],
+]);
+
+/**
+ * The cluster was restored from a snapshot. `detail: "terms"`: its terms start again; `"id"`: only
+ * its id shows it.
+ */
+export const RESTORED: KindOfProblem = {
+  effect: "risk",
+  ends: "moment",
+  blames: "cluster",
+
+  words: ({ at, probably, detail }) => ({
+    brief: `the cluster was ${probably}restored`,
+    label: `${probably}restored`,
+    sentence:
+      `the cluster was ${probably}restored from a snapshot ${at}.` + (SIGNS.get(detail) ?? ""),
+  }),
+  next: (found) =>
+    step("See that all members agree on the leader and the last index.", status(found)),
+};
+
+/** Two sides each have a working leader. `others`: the one that was forced to form a cluster. */
+export const SPLIT_BRAIN: KindOfProblem = {
+  effect: "split",
+  ends: "said",
+
+  words: ({ who, them, when, tense, probably }) => ({
+    brief: "both may be taking writes",
+    title: `${probably}two leaders: ${who}`,
+    label: "leads one side",
+    sentence:
+      `${who} ${tense(`have ${probably}each`, `${probably}each`)} led a cluster ` +
+      `${when}. Both may ${tense("be taking", "have taken")} writes.` +
+      (them === "" ? "" : ` Before that, ${them} was forced to form a new cluster.`),
+  }),
+  next: (found) =>
+    step(
+      "Ask each member for its leader, and find out which side the clients write to.",
+      status({ ...found, setup: { ...found.setup, isOut: () => false } }),
+    ),
+};

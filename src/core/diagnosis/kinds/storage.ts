@@ -1,0 +1,122 @@
+/** The kinds of problem with a member's data, or the room for it. */
+import { step, etcdctl, status, onData, spaceLeft, storedIds } from "../commands.ts";
+import type { KindOfProblem, Case } from "../finding.ts";
+
+/** A member has no space left for its data. `detail: "switched off"`: only that is known of it. */
+export const DISK_FULL: KindOfProblem = {
+  effect: "no-vote",
+  ends: "rejoined",
+  blames: "named",
+  repeats: true,
+  etcdPage: "op-guide/maintenance/",
+
+  words({ who, at, when, isFatal, whoLed, tense, probably, count, detail }) {
+    const again =
+      count > 1 ? ` and ${count === 2 ? "once" : `${count - 1} times`} after that,` : "";
+    const what =
+      isFatal === true
+        ? `crashed ${at}${again && ","}${again}`
+        : detail === "switched off"
+          ? `switched JetStream off ${at}`
+          : count === 1
+            ? `couldn't write ${at}`
+            : `${tense("hasn't been able to", "couldn't")} write ${when}`;
+    const because = probably ? ", probably because" : " because";
+    return {
+      brief: `${who}'s disk is ${probably}full`,
+      label: isFatal === true ? "crashed: disk full" : `disk ${probably}full`,
+      sentence: `${whoLed} ${what}${because} its disk ${tense("is", "was")} full.`,
+    };
+  },
+  next: spaceLeft,
+};
+
+/**
+ * A member's data is damaged. `detail: "differs"`: it can be read, but differs from that of the
+ * others; `entries`: its log lacks entries that it needs; `snapshot`: one can't be restored.
+ */
+export const CORRUPT: KindOfProblem = {
+  effect: "no-vote",
+  ends: "rejoined",
+  blames: "named",
+
+  words({ who, at, detail, isFatal, tense, probably }) {
+    if (detail === "snapshot")
+      return {
+        brief: `${who} can't restore a snapshot`,
+        label: "snapshot unusable",
+        sentence:
+          `${who} couldn't restore a snapshot ${at}: ` +
+          `it may be damaged, or from another version.`,
+      };
+    const state =
+      detail === "differs"
+        ? `${probably}${tense("differs", "differed")} from that of the others`
+        : detail === "entries"
+          ? `${tense("lacks", "lacked")} entries: it is damaged, or from a newer version`
+          : `${tense("is", "was")} ${probably}damaged`;
+    const word = detail === "entries" ? "unusable" : "damaged";
+    return {
+      brief: `${who}'s data is ${probably}${word}`,
+      label: isFatal === true ? `crashed: data ${word}` : `data ${probably}${word}`,
+      sentence:
+        isFatal === true
+          ? `${who} crashed ${at} because its data ${state}.`
+          : `${who}'s data ${state}${at && `, as was found ${at}`}.`,
+    };
+  },
+  next(found) {
+    const { detail, isFatal, setup } = found;
+    const hashes = etcdctl(found, "endpoint hashkv -w table", setup.members);
+    if (detail === "differs" && isFatal !== true && hashes !== undefined)
+      return step("Compare the members' hashes at equal revisions.", hashes);
+    const upgrade =
+      detail === "snapshot" || detail === "entries"
+        ? "If its version has just changed, read the upgrade notes first. "
+        : "";
+    const check = "See that the other members work, and keep a copy of the files.";
+    return step(upgrade + check, status(found));
+  },
+};
+
+function lossText({ who, at, probably, isFatal, often, detail }: Case): string {
+  if (detail === "unformatted")
+    return `${who} found no data ${at}: its storage was emptied, or never formatted.`;
+  if (detail === "reformatted")
+    return `${who}'s directory id differs from the listed one: it was probably formatted anew.`;
+  if (detail === "mixed")
+    return `${who}'s own files disagree on the cluster's id: some were probably wiped or replaced.`;
+  // The line that shows it may come long after the loss.
+  const shows = at && `; that shows ${at}`;
+  if (detail === "running") return `files of ${who} ${probably}vanished while it ran${shows}.`;
+  const then = isFatal === true ? `, and crashed ${often}` : shows;
+  return `${who} ${probably}lost some or all of its data${then}.`;
+}
+
+/**
+ * A member lacks entries that the others know it to have. `detail`: `running` if it lost its
+ * files while it ran, `unformatted` if it may never have had any, `reformatted` if its storage
+ * has a new id, `mixed` if two parts of it have different ones.
+ */
+export const LOST_DATA: KindOfProblem = {
+  effect: "no-vote",
+  ends: "rejoined",
+  blames: "named",
+
+  words(found) {
+    const { who, probably, isFatal, detail } = found;
+    const sentence = lossText(found);
+    if (detail === "unformatted")
+      return { brief: `${who} has no data`, label: "no data", sentence };
+    const label = `${isFatal === true ? "crashed: " : ""}data ${probably}lost`;
+    return { brief: `${who} has ${probably}lost its data`, label, sentence };
+  },
+  next: (found) =>
+    found.detail === "reformatted"
+      ? step(`On ${found.who}, compare directory.id with the id in that line.`, storedIds(found))
+      : step(
+          `On ${found.who}, see if the data volume is mounted. If the data is gone, the ` +
+            "member has to be replaced.",
+          onData("findmnt -T", found),
+        ),
+};

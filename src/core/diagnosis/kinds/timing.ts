@@ -1,0 +1,212 @@
+/** The kinds of problem in which a member works, but is slow, late or out of step. */
+import { countOf, plural } from "../../base/index.ts";
+import { metric, step, memberList, progress } from "../commands.ts";
+import type { KindOfProblem } from "../finding.ts";
+
+const SLOW = new Map<string | undefined, string>([
+  ["read", "reads"],
+  ["any", "requests"],
+]);
+
+/**
+ * A member's disk is slow. `forMs`: its longest write. `detail`: what was late instead, if no line
+ * measures the disk; a key of `SLOW` if only answers to clients were.
+ */
+export const SLOW_DISK: KindOfProblem = {
+  effect: "risk",
+  ends: "quiet",
+  blames: "named",
+  repeats: true,
+  etcdPage: "tuning/#disk",
+
+  words({ who, when, tense, probably, been, count, span, detail }) {
+    const slow = SLOW.get(detail);
+    if (slow !== undefined)
+      return {
+        brief: `${slow} on ${who} are slow`,
+        label: `slow ${slow}`,
+        sentence:
+          `${slow} on ${who} ${tense("have been", "were")} slow ${when}. A slow disk is the ` +
+          `usual cause; a slow network or a lost majority looks the same.`,
+      };
+    if (detail === "heartbeat")
+      return {
+        brief: `${who} sends heartbeats late`,
+        label: "late heartbeats",
+        sentence:
+          `${who} ${tense("has ", "")}sent ${countOf(count, detail)} late ${when}. No line says ` +
+          `why: a slow disk or a busy processor can do that.`,
+      };
+    const longest = span && `, ${count > 1 ? "the longest " : ""}${span}`;
+    const signs =
+      detail === undefined
+        ? `${countOf(count, "write")} took too long${longest}`
+        : `${countOf(count, detail)} ${plural(count, "was", "were")} late`;
+    const unsure = detail === undefined ? "" : " A busy processor looks the same.";
+    return {
+      brief: `${who}'s disk is ${probably}slow`,
+      label: `${probably}slow disk`,
+      sentence: `${who}'s disk ${been} slow ${when}: ${signs}.${unsure}`,
+    };
+  },
+  next: (found) =>
+    step(
+      SLOW.has(found.detail)
+        ? "See that a majority of the members runs, and how long their disk writes take."
+        : `On ${found.who}, look at how long disk writes take, and at what else was using the ` +
+            `disk ${found.at}.`,
+      found.setup.program === "etcd" && !found.members.some((uuid) => found.setup.isOut?.(uuid))
+        ? metric(found, "wal_fsync_duration", found.members)
+        : "iostat -x 1 5",
+    ),
+};
+
+/**
+ * A member has more work than it can do. `forMs`: the longest time that it didn't answer.
+ * `detail: "drops"`: a queue overflows.
+ */
+export const OVERLOADED: KindOfProblem = {
+  effect: "risk",
+  ends: "quiet",
+  blames: "named",
+  repeats: true,
+
+  words({ who, when, tense, been, probably, span, detail }) {
+    const queued =
+      detail === "drops"
+        ? "it dropped messages because a queue was full"
+        : `entries ${tense("arrive", "arrived")} faster than it ${tense("stores", "stored")} them`;
+    const sign = span === "" ? queued : `it was too busy to answer for up to ${span}`;
+    return {
+      brief: `${who} is ${probably}overloaded`,
+      label: `${probably}overloaded`,
+      sentence: `${who} ${been} overloaded ${when}: ${sign}.`,
+    };
+  },
+  next: ({ who }) =>
+    step(
+      `On ${who}, look at the load. A pause longer than the election timeout costs the lead.`,
+      "top -b -n 1",
+    ),
+};
+
+const ALIKE = "A slow link, an overloaded member and a stopped one look the same.";
+
+/**
+ * Messages to a member arrive, but late. `detail: "unanswered"`: the source says only that replies
+ * are overdue, and not that they came; `dropped`: only that they pile up at their sender.
+ */
+export const SLOW_NETWORK: KindOfProblem = {
+  effect: "risk",
+  ends: "quiet",
+  blames: "named",
+  repeats: true,
+  etcdPage: "tuning/#network",
+
+  words({ who, them, when, tense, been, probably, detail }) {
+    if (detail === "unanswered")
+      return {
+        brief: `${who} doesn't answer in time`,
+        label: "no answer in time",
+        sentence:
+          `${them} ${tense("has ", "")}waited too long for answers ` +
+          `from ${who} ${when}. ${ALIKE}`,
+      };
+    if (detail === "dropped")
+      return {
+        brief: `messages to ${who} pile up`,
+        label: "messages to it pile up",
+        sentence:
+          `${them} ${tense("has ", "")}dropped messages to ${who} ${when}, because its send ` +
+          `buffer was full. ${ALIKE}`,
+      };
+    const link = `the link ${them === "" ? "" : `from ${them} `}to ${who}`;
+    return {
+      brief: `${link} is ${probably}slow`,
+      label: `${probably}slow link`,
+      sentence: `${link} ${been} slow ${when}. An overloaded member looks the same.`,
+    };
+  },
+  next(found) {
+    const { who, members, others, detail, setup } = found;
+    const asked = others?.filter((uuid) => !setup.isOut?.(uuid));
+    const check =
+      detail !== "unanswered" && detail !== "dropped"
+        ? `Look at the round trips to ${who}, and at its load.`
+        : members.length === 0
+          ? "See that all members are running. Look at the round trips to them, and at their load."
+          : `See that ${who} is running. Look at the round trips to it, and at its load.`;
+    return step(check, metric(found, "peer_round_trip", asked));
+  },
+};
+
+/**
+ * A follower lacks so much of the log that it can't help to commit. `amount`: entries. `detail`:
+ * `snapshot` while one is sent, `failing` if that fails, `resend` if it asks for entries again,
+ * `unusable` if it can't load a snapshot, `refused` if it gets no vote because of its log.
+ */
+export const BEHIND: KindOfProblem = {
+  effect: "no-vote",
+  ends: "said",
+  endsWithProcess: true,
+  blames: "named",
+  repeats: true,
+  mayBeEffect: true,
+  etcdPage: "tuning/",
+
+  words({ who, when, tense, been, probably, amount, detail, count, them, members }) {
+    if (detail === "refused")
+      return {
+        brief: `${who} can't win with its older log`,
+        label: "lacks entries",
+        sentence: `${them} ${tense("has ", "")}voted ${when} against ${who}, whose log is older.`,
+      };
+    const gap =
+      amount === undefined
+        ? "behind"
+        : `${amount.toLocaleString("en")} ${plural(amount, "entry", "entries")} behind`;
+    // Lines that name nobody may be about several members.
+    const times = count > 1 && members.length > 0 ? ` ${count} times` : "";
+    const snapshot = new Map([
+      ["failing", `: sending it a snapshot failed${times}`],
+      ["snapshot", `, and ${tense("has been receiving", "was being sent")} a snapshot`],
+      ["resend", `: it ${tense("asks", "asked")} the leader to send entries again`],
+      ["unusable", `: it ${tense("can't", "couldn't")} load a snapshot`],
+    ]).get(detail ?? "");
+    return {
+      brief: `${who} is ${probably}${gap}`,
+      label: `${probably}behind`,
+      sentence: `${who} ${been} ${gap} ${when}${snapshot ?? ""}.`,
+    };
+  },
+  next: (found) =>
+    step(
+      found.detail === "refused"
+        ? `See if a server with a newer log wins. If none does, compare their member lists.`
+        : found.detail === "unusable"
+          ? `See if ${found.who} runs an older version than the leader, or lacks memory.`
+          : found.detail === "failing"
+            ? `See if ${found.who} runs, and read in its log why it doesn't take the snapshot.`
+            : "Compare the members' last indexes twice, a minute apart: is the gap closing?",
+      found.detail === "refused" ? memberList(found) : progress(found),
+    ),
+};
+
+/** Two members' clocks differ by `forMs`. That never causes an election. */
+export const CLOCK_DRIFT: KindOfProblem = {
+  effect: "risk",
+  ends: "quiet",
+  blames: "odd end",
+
+  words({ who, them, others = [], span, tense }) {
+    const peers = others.length > 1 ? `${others.length} others` : them || "another member";
+    const clocks = `the clocks of ${who} and ${peers}`;
+    return {
+      brief: `${clocks} differ`,
+      label: "clock differs",
+      sentence: `${clocks} ${tense("differ", "differed")}${span && ` by ${span}`}.`,
+    };
+  },
+  next: ({ who, them }) =>
+    step(`On ${who} and ${them || "the others"}, see if the clock is synchronised.`, "timedatectl"),
+};
