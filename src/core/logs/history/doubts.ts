@@ -15,33 +15,29 @@ interface Doubt {
   isRefuted: boolean;
 }
 
-export class Doubts {
-  readonly #doubts = new Map<LogMember, Doubt>();
+export class Doubts extends Map<LogMember, Doubt> {
   readonly #habits: Habits;
 
   constructor(habits: Habits) {
+    super();
     this.#habits = habits;
-  }
-
-  get isEmpty(): boolean {
-    return this.#doubts.size === 0;
   }
 
   /** The member has lost the leader or become a candidate. */
   add(member: LogMember, at: number, isVague = false): void {
-    const known = this.#doubts.get(member);
+    const known = this.get(member);
     const isNew =
       known === undefined ||
       (known.isVague && (known.isRefuted || !isVague)) ||
       (known.isRefuted && !this.#lasts(known, at));
-    if (isNew) this.#doubts.set(member, { at, lastAt: at, isVague, isRefuted: false });
+    if (isNew) this.set(member, { at, lastAt: at, isVague, isRefuted: false });
     else known.lastAt = at;
   }
 
   /** The member has lost its connection to this address, which may be the leader's. */
   suspect(member: LogMember, at: number, address: string): void {
     this.add(member, at, true);
-    const doubt = this.#doubts.get(member);
+    const doubt = this.get(member);
     if (doubt !== undefined) (doubt.hosts ??= new Set()).add(hostOf(address));
   }
 
@@ -50,40 +46,31 @@ export class Doubts {
    * because the leader may have stepped down meanwhile.
    */
   reconnect(member: LogMember, address: string): void {
-    const { isVague = false, hosts } = this.#doubts.get(member) ?? {};
-    if (isVague && hosts?.size === 1 && hosts.has(hostOf(address))) this.#doubts.delete(member);
-  }
-
-  /** The member follows the leader again. */
-  withdraw(member: LogMember): void {
-    this.#doubts.delete(member);
+    const { isVague = false, hosts } = this.get(member) ?? {};
+    if (isVague && hosts?.size === 1 && hosts.has(hostOf(address))) this.delete(member);
   }
 
   /** A candidate that gives up at once was out of date. If it is not, it soon stands again. */
   stepBack(member: LogMember, at: number): void {
     if (this.#habits.candidacyMs === undefined) return;
-    if (at - (this.#doubts.get(member)?.at ?? at) <= CLOCK_ERROR_MS) this.withdraw(member);
+    if (at - (this.get(member)?.at ?? at) <= CLOCK_ERROR_MS) this.delete(member);
   }
 
   /** The leader was alive at that time. */
   refute(at: number): void {
-    for (const doubt of this.#doubts.values()) doubt.isRefuted ||= doubt.at < at;
-  }
-
-  has(member: LogMember): boolean {
-    return this.#doubts.has(member);
+    for (const doubt of this.values()) doubt.isRefuted ||= doubt.at < at;
   }
 
   /** Whether the member is known not to follow the leader at that time. */
   opposes(member: LogMember, at: number): boolean {
-    const doubt = this.#doubts.get(member);
+    const doubt = this.get(member);
     return doubt !== undefined && !doubt.isVague && this.#lasts(doubt, at);
   }
 
   /** The time of the earliest unrefuted doubt at or after `from`; infinite if there is none. */
   first(from = -Infinity, countsVague = false): number {
     let first = Infinity;
-    for (const { at, isVague, isRefuted } of this.#doubts.values())
+    for (const { at, isVague, isRefuted } of this.values())
       if (!isRefuted && at >= from && (countsVague || !isVague)) first = Math.min(first, at);
     return first;
   }

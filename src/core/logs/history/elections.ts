@@ -42,7 +42,11 @@ export function findElections(
   };
   byTerm(sources, keyOf).forEach(({ term, own }, key) => {
     const winners = reigns.get(key) ?? [reignWithoutTerm(own, leaders, named)];
-    for (const [reign, part] of byWinner(own, winners)) {
+    // A term has several winners if a cluster was forced apart.
+    const wonAfter = ({ at }: TimedFact): Reign | undefined =>
+      winners.find((reign) => at <= (reign?.from ?? 0) + CLOCK_ERROR_MS) ?? winners.at(-1);
+    const parts = winners.length === 1 ? [[winners[0], own] as const] : groupBy(own, wonAfter);
+    for (const [reign, part] of parts) {
       const begin = lastAttemptIn(part, reign);
       if (begin > 0) add(term, part.slice(0, begin), undefined);
       add(term, begin > 0 ? part.slice(begin) : part, reign);
@@ -54,9 +58,9 @@ export function findElections(
     answers
       .slice(firstFrom(answers, from - NOTICE_MS), firstFrom(answers, to + NOTICE_MS))
       .flatMap(({ fact, at }) => {
-        const asker = fact.type === "pre-voted" ? named(fact.other) : undefined;
+        const asker = named(fact.other ?? "");
         const isSameCampaign = winAfter(at, leaders) === winAfter(from, leaders);
-        return asker?.files.length === 0 && isSameCampaign ? asker : [];
+        return asker.files.length === 0 && isSameCampaign ? asker : [];
       });
   const sorted = inTerms.toSorted((a, b) => a.at - b.at);
   const withoutTerms = campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
@@ -147,17 +151,6 @@ function byTerm({ facts, members }: ReignSources, keyOf: (term: number, at: numb
     entryOf(terms, keyOf(term, at), () => ({ term, own: [] })).own.push(timed);
   });
   return terms;
-}
-
-/** A term has several winners if a cluster was forced apart. */
-function byWinner(
-  facts: readonly TimedFact[],
-  reigns: readonly (Reign | undefined)[],
-): readonly (readonly [Reign | undefined, readonly TimedFact[]])[] {
-  if (reigns.length === 1) return [[reigns[0], facts]];
-  const wonAfter = ({ at }: TimedFact): Reign | undefined =>
-    reigns.find((reign) => at <= (reign?.from ?? 0) + CLOCK_ERROR_MS) ?? reigns.at(-1);
-  return [...groupBy(facts, wonAfter)];
 }
 
 /** A vote counts only if it came before the win. */

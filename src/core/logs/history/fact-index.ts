@@ -83,8 +83,8 @@ export class FactIndex {
     return between(this.all(member, topic), from, to);
   }
 
-  all(member: LogMember, topic: Topic): readonly TimedFact[] {
-    return this.#events.of(member).get(topic) ?? NONE;
+  all(member: LogMember, topic?: Topic): readonly TimedFact[] {
+    return topic ? (this.#events.of(member).get(topic) ?? NONE) : this.#own.of(member);
   }
 
   /** In any log. */
@@ -124,21 +124,15 @@ function between(facts: readonly TimedFact[], from: number, to: number): readonl
  * apart by their lengths; a wrong guess only costs time.
  */
 const lastFound = new Int32Array(1_021);
+const NEAR = 16;
 
 /** The index of the first item at or after `time`, in a list sorted by time. */
 export function firstFrom(sorted: readonly Moment[], time: number): number {
   const { length } = sorted;
   const guess = Math.min(length, lastFound[length % lastFound.length] as number);
-  let from = guess;
-  let to = guess;
-  for (let step = 1; to < length && (sorted[to]?.at ?? time) < time; step *= 2) {
-    from = to + 1;
-    to = Math.min(length, to + step);
-  }
-  for (let step = 1; from > 0 && to <= guess && (sorted[from - 1]?.at ?? time) >= time; step *= 2) {
-    to = from - 1;
-    from = Math.max(0, from - step);
-  }
+  let from = guess > NEAR && (sorted[guess - NEAR] as Moment).at < time ? guess - NEAR : 0;
+  let to = Math.min(length, guess + NEAR);
+  if (to < length && (sorted[to] as Moment).at < time) to = length;
   while (from < to) {
     const middle = (from + to) >>> 1;
     if ((sorted[middle]?.at ?? time) >= time) to = middle;

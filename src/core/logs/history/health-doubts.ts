@@ -52,8 +52,8 @@ export function untriedWinIn(facts: readonly TimedFact[], end: number): number |
   const wins = new Map<string | undefined, number>();
   const recent = facts.slice(firstFrom(facts, end - 2 * NOTICE_MS - REPEAT_MS));
   for (const { fact, term, group, owner, at } of recent) {
-    const isWin = fact.type === "role" && fact.role === "leader" && term === undefined;
-    const isStall = fact.type === "trouble" && fact.trouble === "lost-majority";
+    const isWin = fact.role === "leader" && term === undefined;
+    const isStall = fact.trouble === "lost-majority";
     if (fact.type === "started") startedAt.set(owner, at);
     if (isStall && !stalledAt.has(group)) stalledAt.set(group, at);
     if (isWin || isStall || fact.type === "follows") wins.delete(group);

@@ -11,9 +11,8 @@ import { plainSign } from "../read/records/sign-record.ts";
 import { lackIn } from "../read/unread-lines.ts";
 import { attemptsOf } from "./attempts.ts";
 import { conditionsIn } from "./conditions/conditions.ts";
-import { cutsIn } from "./cut-off.ts";
 import { findElections } from "./elections.ts";
-import { eventsOf, placeOf } from "./events.ts";
+import { cutsIn, eventsOf, placeOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
 import { doubtOfHealth } from "./health-doubts.ts";
@@ -22,7 +21,6 @@ import { Lives } from "./lives.ts";
 import type { LogHistory } from "./log-history.ts";
 import { Lookup } from "./lookup.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
-import type { ReignSources } from "./open-reign.ts";
 import { reignsOf } from "./reigns.ts";
 import { Roster } from "./roster.ts";
 import { statusesOf } from "./statuses.ts";
@@ -106,17 +104,11 @@ export function historyIn(
     diagnosis: { problems: [], lastSigns: [] },
   };
   const doubt = isFiltered ? doubtOfComplaints(logs.signs) : doubtOfHealth(history, logs);
-  const lookup = addFaults({ ...history, caveat: caveat ?? doubt }, now, sources);
-  return { history: lookup.history, lookup, index, members, isTimeGuessed };
-}
-
-/** How long a fault lasted depends on who led and who ran. */
-function addFaults(history: LogHistory, now: number, sources: ReignSources): Lookup {
-  const lookup = new Lookup(history, now);
+  const lookup = new Lookup(Object.assign(history, { caveat: caveat ?? doubt }), now, index);
+  // How long a fault lasted depends on who led and who ran.
   Object.assign(history, { conditions: conditionsIn(lookup), links: linksIn(lookup) });
-  const events = [...history.events, ...cutsIn(history, sources)];
-  Object.assign(history, { events: events.toSorted((a, b) => a.at - b.at) });
-  return lookup;
+  const events = [...history.events, ...cutsIn(history, sources)].toSorted((a, b) => a.at - b.at);
+  return { history: Object.assign(history, { events }), lookup, index, members, isTimeGuessed };
 }
 
 function pick<Whole, Key extends keyof Whole>(whole: Whole, ...keys: Key[]): Pick<Whole, Key> {

@@ -94,7 +94,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
       const answer = answers[firstFrom(answers, sign.lastAt)];
       const until = Math.min(linkMended(sign, peer, lookup), answer?.at ?? Infinity);
       if (until > (all[index + 1]?.at ?? Infinity)) continue;
-      own.push(linkOf(all[first] ?? sign, all.slice(first, index + 1), until, lookup));
+      own.push(linkOf(all.slice(first, index + 1), until, lookup));
       first = index + 1;
     }
     return own;
@@ -102,12 +102,8 @@ export function linksIn(lookup: Lookup): readonly Link[] {
   return found.toSorted((a, b) => a.from - b.from);
 }
 
-function linkOf(
-  first: TimedSign,
-  signs: readonly TimedSign[],
-  until: number,
-  lookup: Lookup,
-): Link {
+function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Link {
+  const first = signs[0] as TimedSign;
   const { by, peer = "" } = first;
   const from = silentSince(first, lookup);
   // A timeout, a refused call and a retry all come some time after the failure.
@@ -141,7 +137,8 @@ function isLateRetry({ peer = "", at }: TimedSign, lookup: Lookup): boolean {
 function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number {
   if (sign.fault !== "timed out") return at;
   const slow = lookup.signs("slow-network");
-  const since = Math.max(at - NOTICED_MS, lookup.last(`hears ${by} ${peer}`, at));
+  const heard = lookup.last(`hears ${by} ${peer}`, at);
+  const since = Math.max(at - NOTICED_MS, heard);
   const before = slow.slice(firstFrom(slow, since), firstFrom(slow, at));
   const waits = before.filter((each) => each.by === by && each.peer === peer);
   // Where the wait is shorter than the one before, the peer has answered in between.
@@ -152,14 +149,8 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   const reign = lookup.reignsBefore(at).findLast(({ leader }) => leader.name === peer);
   if (reign === undefined) return overdue;
   const led = Math.min(at, reign.until ?? at);
-  const together = Math.max(
-    lookup.last(`joins ${by}`, led),
-    lookup.last(`hears ${by} ${peer}`, at),
-  );
-  const alone = lookup.next(
-    `alone ${by}`,
-    Math.max(together, reign.from, lookup.last(`start ${peer}`, at), at - RETRY_MS),
-  );
+  const together = Math.max(lookup.last(`joins ${by}`, led), heard, reign.from, at - RETRY_MS);
+  const alone = lookup.next(`alone ${by}`, Math.max(together, lookup.last(`start ${peer}`, at)));
   return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
 }
 

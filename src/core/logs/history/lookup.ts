@@ -1,5 +1,5 @@
 /** Looks up in a history who led at a time, and when a member next started or was heard. */
-import { entryOf, firstIndexWhere, groupBy, only } from "../../base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../base/index.ts";
 import { stretchAt } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { PerMember } from "../place/members/per-member.ts";
@@ -8,7 +8,14 @@ import { placeIn } from "../read/forms/turned-log.ts";
 import type { KeptFact } from "../read/log-fact.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { NOTICE_MS } from "../read/times.ts";
-import { type Moment, firstReignFrom, justAfter, lastBy, timeAfter } from "./fact-index.ts";
+import {
+  type FactIndex,
+  type Moment,
+  firstReignFrom,
+  justAfter,
+  lastBy,
+  timeAfter,
+} from "./fact-index.ts";
 import { tellingSigns } from "./hints.ts";
 import { type Downtime, heardIn } from "./lives.ts";
 import {
@@ -47,15 +54,16 @@ export class Lookup {
   /** The indexes of each member's changes in the history's statuses. */
   readonly #statuses: ReadonlyMap<string, readonly number[]>;
   readonly #signs: ReadonlyMap<string, readonly TimedSign[]>;
-  /** The times of each kind of event that was asked for, by its kind, then by its members. */
-  readonly #moments = new Map<string, ReadonlyMap<string, readonly Moment[]>>();
-  readonly #asked = new Map<string, readonly Moment[]>();
+  readonly #index: FactIndex;
+  readonly #moments = new Map<string, readonly Moment[]>();
+  #heard?: ReadonlyMap<string, readonly TimedFact[]>;
   #about?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
   #complaints?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
 
-  constructor(history: LogHistory, present: number) {
+  constructor(history: LogHistory, present: number, index: FactIndex) {
     const { facts, leaders, statuses, signs } = history;
     this.history = history;
+    this.#index = index;
     this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
     this.now = Math.max(this.end, present);
@@ -119,14 +127,12 @@ export class Lookup {
   downtimesOf(name: string): readonly Downtime[] {
     const { times, kinds } = this.history.statuses;
     const own = this.#statuses.get(name) ?? [];
-    const downtimes: Downtime[] = [];
-    own.forEach((index, place) => {
+    return mapSome(own, (index, place) => {
       const status = kinds[index]?.status;
-      if (status?.life !== "down") return;
+      if (status?.life !== "down") return undefined;
       const until = times[own[place + 1] ?? times.length] ?? Infinity;
-      downtimes.push({ at: times[index] ?? 0, until, how: status.why as HowDown });
+      return { at: times[index] ?? 0, until, how: status.why as HowDown };
     });
-    return downtimes;
   }
 
   /** Two in a split brain, the newer last. */
@@ -174,10 +180,8 @@ export class Lookup {
   nextAfterLine(event: Happening, sign: TimedSign, after = sign.lastAt): number {
     const [all, { turned }] = [this.#momentsOf(event) as readonly TimedFact[], this.history];
     const same = lastBy(all, after);
-    const isLater =
-      same?.at === after &&
-      same.file === sign.file &&
-      placeIn(turned, same) > placeIn(turned, sign);
+    const isInFile = same?.at === after && same.file === sign.file;
+    const isLater = isInFile && placeIn(turned, same) > placeIn(turned, sign);
     return isLater ? after : this.next(event, after);
   }
 
@@ -186,44 +190,43 @@ export class Lookup {
   }
 
   #momentsOf(event: string): readonly Moment[] {
-    return entryOf(this.#asked, event, () => {
-      const [kind = "", ...who] = event.split(" ");
-      return entryOf(this.#moments, kind, () => this.#find(kind)).get(who.join(" ")) ?? [];
-    });
+    return entryOf(this.#moments, event, () => this.#find(event));
   }
 
-  #find(kind: string): ReadonlyMap<string, readonly Moment[]> {
-    const { facts, signs, statuses } = this.history;
-    if (kind === "absent") {
-      const absences = changesWhere(statuses, ({ status }) => status.life === kind);
-      return groupBy(absences, ({ member }) => member.name);
-    }
-    if (kind === "complains") return groupBy(signs, ({ by }) => by);
-    if (kind === "heard" || kind === "hears") return this.#contacts(kind);
-    const among = kind === "start" || kind === "connects" ? besideElections(facts) : facts;
-    const own = kind === "writes" ? facts : among.filter(({ fact }) => eventOf(fact) === kind);
-    const byWho = groupBy(own, ({ owner }) => owner.name);
-    return kind === "start" ? new Map([...byWho, ["", own]]) : byWho;
+  #find(event: string): readonly Moment[] {
+    const { facts, signs, statuses, members } = this.history;
+    if (event === "start")
+      return besideElections(facts).filter(({ fact }) => eventOf(fact) === event);
+    const [kind, ...words] = event.split(" ");
+    const who = words.join(" ");
+    if (kind === "heard" || kind === "hears")
+      return (this.#heard ??= this.#contacts()).get(event) ?? [];
+    if (kind === "complains") return signs.filter(({ by }) => by === who);
+    const one = members.find(({ name }) => name === who);
+    if (one === undefined) return [];
+    if (kind === "absent")
+      return changesWhere(statuses, ({ member, status }) => member === one && status.life === kind);
+    return only(this.#index.all(one), ({ fact }) => kind === "writes" || eventOf(fact) === kind);
   }
 
-  #contacts(kind: "heard" | "hears"): ReadonlyMap<string, readonly Moment[]> {
+  #contacts(): ReadonlyMap<string, readonly TimedFact[]> {
     const { facts, members } = this.history;
     const names = new Map(members.flatMap(({ name, names }) => names.map((each) => [each, name])));
-    const byWho = new Map<string, Moment[]>();
+    const byEvent = new Map<string, TimedFact[]>();
     /** For each writer and each name that it has used, the lists that such a line belongs to. */
-    const known = new PerMember(() => new Map<string, readonly Moment[][]>());
+    const known = new PerMember(() => new Map<string, readonly TimedFact[][]>());
     facts.forEach((timed) => {
       const said = heardIn(timed.fact);
       if (said === undefined) return;
       const lists = entryOf(known.of(timed.owner), said, () => {
         const [{ name }, other] = [timed.owner, names.get(said) ?? said];
-        const keys = other === name ? [] : [kind === "heard" ? other : `${name} ${other}`];
-        if (kind === "hears" && !this.isMember(other)) keys.push(`${name} ${hostOf(other)}`);
-        return keys.map((who) => entryOf(byWho, who, () => []));
+        const events = other === name ? [] : [`heard ${other}`, `hears ${name} ${other}`];
+        if (!this.isMember(other)) events.push(`hears ${name} ${hostOf(other)}`);
+        return events.map((event) => entryOf(byEvent, event, () => []));
       });
       for (const list of lists) list.push(timed);
     });
-    return byWho;
+    return byEvent;
   }
 }
 

@@ -1,6 +1,7 @@
 /** The leaders that lines name in passing, where no election shows. */
 import { groupBy } from "../../base/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
+import { placeOf } from "./events.ts";
 import { firstFrom, firstReignFrom } from "./fact-index.ts";
 import {
   type LogHistory,
@@ -30,19 +31,13 @@ export function namedLeadersIn(
     return near.find((role) => role.at > lastAt || role.line > line)?.at ?? Infinity;
   };
   const found: NamedLeader[] = [];
-  const add = (
-    how: NamedLeader["how"],
-    name: string,
-    { by, at, file, line }: Pick<TimedSign, "by" | "at" | "file" | "line">,
-    until: number,
-  ): void => void found.push({ how, name, by, at, until, file, line });
-  for (const each of signs)
-    if (
-      each.sign.kind === "leads" &&
-      each.sign.detail &&
-      !isOfReign(each.sign.detail, each.at, leaders)
-    )
-      add("announced", each.sign.detail, each, isUnled ? nextRole(each) : each.at);
+  const add = (how: NamedLeader["how"], name: string, sign: TimedSign, until: number): unknown =>
+    found.push({ how, name, by: sign.by, at: sign.at, until, ...placeOf(sign) });
+  for (const each of signs) {
+    const { kind, detail } = each.sign;
+    if (kind === "leads" && detail && !isOfReign(detail, each.at, leaders))
+      add("announced", detail, each, isUnled ? nextRole(each) : each.at);
+  }
   const follower = signs.findLast(({ sign }) => sign.leader);
   if (follower?.sign.leader !== undefined) {
     const [by, leader] = [follower.by, follower.sign.leader];
@@ -57,7 +52,8 @@ export function namedLeadersIn(
   const first = written.find(({ fact, at }) => at >= firstWin || fact.type === "noticed");
   if (first?.fact.type === "noticed" && !first.fact.leads && first.at < firstWin) {
     const { owner, at, file, line } = first;
-    add("stepped down", owner.name, { by: owner.name, at, file, line }, at);
+    const { name } = owner;
+    found.push({ how: "stepped down", name, by: name, at, until: at, file, line });
   }
   return found.toSorted((a, b) => a.at - b.at);
 }

@@ -38,13 +38,13 @@ export class OpenReign {
   /** The time of the last line from former witnesses. */
   #witnessedAt: number;
   /** When a line last named it as the leader. */
-  #confirmedAt: number;
+  confirmedAt: number;
 
   constructor(reign: Reign, sources: ReignSources) {
     this.reign = reign;
     this.doubts = new Doubts(sources.habits);
     this.#sources = sources;
-    this.#witnessedAt = this.#confirmedAt = reign.from;
+    this.#witnessedAt = this.confirmedAt = reign.from;
     const { habits, roster } = sources;
     // If followers don't name their leader, their silence only shows that they have one.
     if (habits.namesLeader || reign.leader.files.length === 0) return;
@@ -69,12 +69,11 @@ export class OpenReign {
       const started = lives.nextStart(leader, from);
       if (started <= down.at) return this.restart(started);
       const first = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
-      this.end(Math.min(down.at, this.doubts.first(first)));
-      return;
+      return this.end(Math.min(down.at, this.doubts.first(first)));
     }
     const since = at - NOTICED_MS;
     if (since >= from && !lives.livesOn(leader, since) && this.#endWithoutMajority(at)) return;
-    if (!this.doubts.isEmpty && this.doubts.first() < Infinity) this.#endIfAbandoned(at);
+    if (this.doubts.size > 0 && this.doubts.first() < Infinity) this.#endIfAbandoned(at);
   }
 
   #endIfAbandoned(at: number): void {
@@ -97,9 +96,9 @@ export class OpenReign {
   giveUp(at: number, stands: boolean): void {
     const { index, lives, begins, members } = this.#sources;
     const { leader } = this.reign;
-    const isInGap = (begins.get(leader) ?? at) > this.#confirmedAt;
+    const isInGap = (begins.get(leader) ?? at) > this.confirmedAt;
     const wrote = isInGap ? undefined : index.last(leader, at - CLOCK_ERROR_MS);
-    const since = Math.max(this.#confirmedAt, wrote?.at ?? -Infinity);
+    const since = Math.max(this.confirmedAt, wrote?.at ?? -Infinity);
     if (at - since <= SETTLE_MS || this.doubts.first() < at) return this.replace(at);
     const wouldTell = (other: LogMember): boolean =>
       other !== leader && (begins.get(other) ?? at) <= since && lives.lastLine(other, since) >= at;
@@ -125,8 +124,8 @@ export class OpenReign {
     const first = this.doubts.first(-Infinity, true);
     const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
     if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
-    if (this.doubts.isEmpty && term > (this.reign.term ?? term) + SKIPPED_TERMS)
-      return this.end(justAfter(this.#confirmedAt), at, true);
+    if (this.doubts.size === 0 && term > (this.reign.term ?? term) + SKIPPED_TERMS)
+      return this.end(justAfter(this.confirmedAt), at, true);
     // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
     this.end(this.#closedBy(doubtedAt));
@@ -157,18 +156,13 @@ export class OpenReign {
       if (!habits.namesLeader) this.#witnesses.add(member);
       return;
     }
-    this.#loseSight(Math.min(justAfter(last), this.doubts.first(-Infinity, true)));
+    this.end(Math.min(justAfter(last), this.doubts.first(-Infinity, true)), Infinity);
     this.isAbandoned = true;
   }
 
-  /** A line shows that it has led until then. */
-  confirm(at: number): void {
-    this.#confirmedAt = at;
-  }
-
   follow(member: LogMember, at: number): void {
-    this.confirm(at);
-    this.doubts.withdraw(member);
+    this.confirmedAt = at;
+    this.doubts.delete(member);
     // It has just heard from the leader.
     this.doubts.refute(at);
     this.#witnesses.add(member);
@@ -181,7 +175,7 @@ export class OpenReign {
     if (!this.isOpen) return;
     this.doubts.refute(justAfter(lives.lastLine(this.reign.leader, lives.end)));
     if (!this.#lapse(lives.end, Infinity) && this.#uncoveredBefore(lives.end) !== undefined)
-      this.#loseSight(lives.end);
+      this.end(lives.end, Infinity);
   }
 
   /** Ends the known part of the reign if no witness outlives a doubt raised before `before`. */
@@ -191,9 +185,9 @@ export class OpenReign {
     // A follower that logs its leaders would have logged this one's loss by then.
     if (habits.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
     const doubtedAt = this.doubts.first(-Infinity, true);
-    const believedMs = this.doubts.isEmpty ? UNWITNESSED_MS : NOTICED_MS;
-    if (doubtedAt < before) this.#loseSight(this.#closedBy(doubtedAt));
-    else if (at - last > believedMs) this.#loseSight(justAfter(last));
+    const believedMs = this.doubts.size === 0 ? UNWITNESSED_MS : NOTICED_MS;
+    if (doubtedAt < before) this.end(this.#closedBy(doubtedAt), Infinity);
+    else if (at - last > believedMs) this.end(justAfter(last), Infinity);
     else return false;
     return true;
   }
@@ -211,7 +205,7 @@ export class OpenReign {
     const lostAt = Math.max(
       ...[...roster.present].map((member) => lives.downtimeAt(member, since)?.at ?? from),
     );
-    this.#loseSight(Math.min(lostAt + NOTICED_MS, this.doubts.first()));
+    this.end(Math.min(lostAt + NOTICED_MS, this.doubts.first()), Infinity);
     return (this.isAbandoned = true);
   }
 
@@ -241,11 +235,7 @@ export class OpenReign {
     return closed?.at ?? before;
   }
 
-  /** Nobody confirms it after that time. */
-  #loseSight(at: number): void {
-    this.end(at, Infinity);
-  }
-
+  /** `latest` is infinite if it may have led on, though nobody confirms it. */
   end(at: number, latest = at, lacksLines = false): void {
     const uncovered = this.#uncoveredBefore(at);
     const earliest = (this.reign.until = Math.max(this.reign.from, uncovered ?? at));
@@ -255,7 +245,7 @@ export class OpenReign {
 
   /** From when on no log would have shown its end. */
   #uncoveredBefore(at: number): number | undefined {
-    const span = this.#sources.uncovered.find(({ to }) => to > this.#confirmedAt && to <= at);
+    const span = this.#sources.uncovered.find(({ to }) => to > this.confirmedAt && to <= at);
     return span && justAfter(span.from);
   }
 }

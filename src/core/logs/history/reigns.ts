@@ -2,6 +2,7 @@
  * Works out who led from when to when, from the leaders' own logs and those of the others. It does
  * not rely on Raft's guarantees: terms can be reset, and a forced cluster has its own leader.
  */
+import { only } from "../../base/index.ts";
 import { type LogMember, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { startsUp } from "../read/log-fact.ts";
@@ -36,7 +37,7 @@ class ReignReader {
   readonly #reigns: Reign[] = [];
   /** The last of them, with all that was known while they lasted. */
   readonly #recent: OpenReign[] = [];
-  #open: OpenReign[] = [];
+  #open: readonly OpenReign[] = [];
   readonly #states = new PerMember(() => new MemberState());
   /** Those that have named no other member so far, and that no other has named. */
   readonly #isolated: Set<LogMember>;
@@ -54,20 +55,19 @@ class ReignReader {
     this.#note(timed);
     // A ballot changes nothing that is checked.
     if (!isBallot(fact) || at !== this.#checkedAt) this.#check(at);
-    if (fact.type === "role" && fact.role === "leader") this.#win(owner, at, timed.term);
+    if (fact.role === "leader") this.#win(owner, at, timed.term);
     else if (fact.type === "follows" && fact.leader !== undefined)
       this.#follow(timed, this.#sources.members.named(fact.leader));
     else {
       const named = formerLeaderIn(timed, this.#sources);
       for (const open of this.#open) {
-        if (open.reign.leader === named) open.confirm(at);
+        if (open.reign.leader === named) open.confirmedAt = at;
         if (open.reign.leader === owner) this.#hearLeader(open, timed);
         else if (!isBallot(fact)) this.#hearOther(open, timed);
       }
       this.#hearFormerLeader(timed);
     }
-    if (isBallot(fact)) this.#dropEnded();
-    else this.#check(at);
+    if (!isBallot(fact) || this.#open.some(({ isOpen }) => !isOpen)) this.#check(at);
   }
 
   end(): readonly Reign[] {
@@ -89,12 +89,7 @@ class ReignReader {
   #check(at: number): void {
     for (const open of this.#open) if (open.isOpen) open.check(at);
     this.#checkedAt = at;
-    this.#dropEnded();
-  }
-
-  #dropEnded(): void {
-    if (this.#open.some(({ isOpen }) => !isOpen))
-      this.#open = this.#open.filter(({ isOpen }) => isOpen);
+    this.#open = only(this.#open, ({ isOpen }) => isOpen);
   }
 
   /** A member's own claim to lead is never dropped. */
@@ -119,11 +114,10 @@ class ReignReader {
     // In a new term, followers may still name the leader of the one before.
     const mistaken = this.#recent.at(-1);
     const isMistaken = mistaken?.isOwnWord === false && mistaken.reign.leader !== leader;
-    if (isMistaken && term !== undefined && mistaken.reign.term === term) {
-      if (at - mistaken.reign.from <= NOTICED_MS) {
-        this.#reigns.pop();
-        this.#recent.pop()?.end(at);
-      }
+    const isOfTerm = isMistaken && term !== undefined && mistaken.reign.term === term;
+    if (isOfTerm && at - mistaken.reign.from <= NOTICED_MS) {
+      this.#reigns.pop();
+      this.#recent.pop()?.end(at);
     }
     const reign = term === undefined ? { leader, from: at } : { leader, term, from: at };
     this.#begin(reign).isOwnWord = true;
@@ -154,10 +148,7 @@ class ReignReader {
       return this.#begin({ leader, from: at, ...(isBack && { isResumed: true }) });
     }
     const { resetAt } = this.#sources.roster.terms.of(owner);
-    const before = this.#recent.findLast(
-      ({ reign }, index, { length }) =>
-        index >= length - REMEMBERED && reign.isAlone !== true && reign.term !== undefined,
-    );
+    const before = this.#recent.findLast(({ reign }) => !reign.isAlone && reign.term !== undefined);
     const isOfOldTerms = before !== undefined && before.reign.from < resetAt;
     if (before === undefined || isOfOldTerms || term > (before.reign.term ?? 0))
       return this.#begin({ leader, term, from: at });
@@ -172,7 +163,7 @@ class ReignReader {
   #speaksForItself(leader: LogMember, at: number, isBack: boolean): boolean {
     const { index, lives } = this.#sources;
     const soon = index.own(leader, at, at + STARTING_MS);
-    if (soon.some(({ fact }) => fact.type === "role" && fact.role === "leader")) return true;
+    if (soon.some(({ fact }) => fact.role === "leader")) return true;
     if (lives.downtimeAt(leader, at) !== undefined) return true;
     return !isBack && this.#states.of(leader).hasLed && index.next(leader, at) !== undefined;
   }
@@ -198,7 +189,7 @@ class ReignReader {
     }
     const open = new OpenReign(state.isAlone ? { ...reign, isAlone: true } : reign, this.#sources);
     this.#reigns.push(open.reign);
-    if (this.#recent.push(open) > 2 * REMEMBERED) this.#recent.shift();
+    if (this.#recent.push(open) > REMEMBERED) this.#recent.shift();
     this.#open = [...this.#open.filter(({ isOpen }) => isOpen), open];
     return open;
   }

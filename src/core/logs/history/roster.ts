@@ -125,18 +125,15 @@ export class Roster {
 /** Lines may end while a list is still being built up. */
 function isFinal(list: TimedFact, facts: readonly TimedFact[]): boolean {
   if ((facts.at(-1)?.at ?? 0) - list.at >= CLOCK_ERROR_MS) return true;
-  return facts
-    .slice(facts.lastIndexOf(list))
-    .some(
-      ({ fact }) => fact.type === "follows" || (fact.type === "role" && fact.role !== "follower"),
-    );
+  const later = facts.slice(facts.lastIndexOf(list));
+  return later.some(
+    ({ fact: { type, role } }) => type === "follows" || (role && role !== "follower"),
+  );
 }
 
 /** A candidate asks every voter, but pasted lines may begin or end among its requests. */
 function hasWholeRound(facts: readonly TimedFact[]): boolean {
-  const begin = facts.findIndex(
-    ({ fact }) => fact.type === "role" || fact.type === "received-vote",
-  );
+  const begin = facts.findIndex(({ fact }) => fact.role || fact.type === "received-vote");
   const asked = facts.findIndex(({ fact }, index) => index > begin && fact.type === "requested");
   const last = facts.findLastIndex(
     ({ fact }) => fact.type !== "requested" && fact.type !== "mentions",

@@ -17,7 +17,7 @@ import type {
   Voters,
 } from "./log-history.ts";
 import type { ReignSources } from "./open-reign.ts";
-import { Views } from "./views.ts";
+import { OwnViews } from "./views.ts";
 
 /** A member's status at an instant, with its term. */
 type State = { -readonly [Key in keyof MemberStatus]: MemberStatus[Key] } & {
@@ -36,6 +36,7 @@ function isAlike(a: MemberStatus, b: MemberStatus): boolean {
 
 /** What the lines so far say of a member. */
 class Witnessed {
+  readonly views = new OwnViews();
   state = stateOf("absent");
   /** The last state that was recorded, and the few statuses that it has had. */
   told: State | undefined;
@@ -44,11 +45,19 @@ class Witnessed {
   role?: MemberStatus["role"];
   term?: number | undefined;
   hasWritten = false;
+  /** It leads or led its own one-member cluster, and has not joined yet. */
+  isAlone = false;
   heardAt = -Infinity;
   /** When another member last saw it campaign, or come back with a higher term. */
   stoodAt = -Infinity;
   /** Another member has lost its connection to it. */
   lost?: { readonly by: LogMember; readonly at: number } | undefined;
+
+  become(role: LogRole, term?: number): void {
+    // hashicorp/raft names a leader's term only while it is a candidate.
+    if (term !== undefined || role !== "leader") this.term = term;
+    this.role = role;
+  }
 }
 
 export function statusesOf(
@@ -68,7 +77,13 @@ export function statusesOf(
     for (; next < instants.length && (instants[next] as number) < until; next += 1)
       if ((instants[next] as number) > at) reader.tell((at = instants[next] as number));
   });
-  return { statuses: reader.statuses, voters: reader.voters, views: reader.views.all };
+  const { statuses, voters, known } = reader;
+  const views = [...known.all.values()].flatMap(({ views }) => views.all);
+  return {
+    statuses,
+    voters,
+    views: views.toSorted((a, b) => a.from - b.from || a.until - b.until),
+  };
 }
 
 /** When a status may change without a line. Signs of life expire only while some log continues. */
@@ -100,40 +115,36 @@ function instantsOf(leaders: readonly Reign[], sources: ReignSources): Float64Ar
 class StatusReader {
   readonly statuses = { times: [] as number[], kinds: [] as StatusKind[], terms: [] as number[] };
   readonly voters: Voters[] = [];
-  readonly views: Views;
   readonly #leaders: readonly Reign[];
   readonly #sources: ReignSources;
-  readonly #known = new PerMember(() => new Witnessed());
+  readonly known = new PerMember(() => new Witnessed());
   #open: Reign[] = [];
   #nextReign = 0;
   /** The reign that ended last. */
   #ended: Reign | undefined;
-  /** Members that lead or led their own one-member cluster and have not joined yet. */
-  readonly #alone = new Set<LogMember>();
 
   constructor(leaders: readonly Reign[], sources: ReignSources) {
-    this.views = new Views(sources);
     this.#leaders = leaders;
     this.#sources = sources;
-    for (const { leader, isAlone } of leaders) if (isAlone === true) this.#alone.add(leader);
+    for (const { leader, isAlone } of leaders) if (isAlone) this.known.of(leader).isAlone = true;
   }
 
   add(timed: TimedFact): void {
     const { fact, owner, at } = timed;
     const { named, all } = this.#sources.members;
-    const own = this.#known.of(owner);
+    const own = this.known.of(owner);
     this.#sources.roster.add(timed);
-    this.views.add(timed);
+    own.views.add(timed, this.#sources);
     own.hasWritten = true;
     if (own.lost !== undefined && !this.#leads(own.lost.by)) own.lost = undefined;
-    if (startsUp(fact)) this.#become(own, "follower");
-    else if (fact.type === "role") this.#become(own, fact.role, timed.term);
+    if (startsUp(fact)) own.become("follower");
+    else if (fact.type === "role") own.become(fact.role, timed.term);
     else if (fact.type === "follows" && fact.leader === undefined) {
       if (own.role === "leader") own.role = "follower";
     } else if (fact.type === "follows" && fact.leader !== undefined) {
-      if (named(fact.leader) !== owner) this.#become(own, "follower", timed.term);
-      this.#alone.delete(owner);
-    } else if (fact.type === "trouble" && fact.trouble === "lost-connection") {
+      if (named(fact.leader) !== owner) own.become("follower", timed.term);
+      own.isAlone = false;
+    } else if (fact.trouble === "lost-connection") {
       const other = named(fact.other ?? "");
       // If the route's owner is unknown, it may be any member that is silent.
       const isUnknown = fact.isRoute === true && !all.includes(other);
@@ -141,13 +152,13 @@ class StatusReader {
         if (member !== owner) this.#lose(member, timed, isUnknown);
     }
     const name = heardIn(fact);
-    const heard = name === undefined ? own : this.#known.of(named(name));
+    const heard = name === undefined ? own : this.known.of(named(name));
     if (heard !== own) {
       heard.heardAt = at;
       heard.lost = undefined;
     }
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
-    if (isRival) this.#known.of(named(fact.other)).stoodAt = at;
+    if (isRival) this.known.of(named(fact.other)).stoodAt = at;
     if (fact.type === "started") own.lost = undefined;
   }
 
@@ -157,7 +168,7 @@ class StatusReader {
     const { members, roster } = this.#sources;
     let haveSeatsChanged = false;
     for (const member of members.all) {
-      const known = this.#known.of(member);
+      const known = this.known.of(member);
       known.state = this.#stateOf(member, known, at);
       known.state.isLearner = roster.isLearner(member) || undefined;
       haveSeatsChanged ||= known.told === undefined || seatOf(known.told) !== seatOf(known.state);
@@ -171,7 +182,7 @@ class StatusReader {
 
   /** Most states are as before, and add nothing. */
   #record(member: LogMember, at: number, isLeaderless: boolean, ifLeader: boolean): void {
-    const known = this.#known.of(member);
+    const known = this.known.of(member);
     const { state, told, kinds } = known;
     if ((state.role === "leader") !== ifLeader) return;
     if (isLeaderless && state.life === "up") state.isLeaderless = true;
@@ -189,23 +200,17 @@ class StatusReader {
 
   #countVoters(at: number): void {
     const { members, roster } = this.#sources;
-    const seats = groupBy(members.all, (member) => seatOf(this.#known.of(member).state));
+    const seats = groupBy(members.all, (member) => seatOf(this.known.of(member).state));
     const names = seats.get("voter")?.map(({ name }) => name) ?? [];
     // A follower logs the member list only when it starts, so one without a log may have joined.
     const mayBeOld = seats.get("none")?.some(({ files }) => files.length === 0);
     this.voters.push({ at, names, count: names.length, isWhole: roster.isWhole && !mayBeOld });
   }
 
-  #become(known: Witnessed, role: MemberStatus["role"], term?: number): void {
-    // hashicorp/raft names a leader's term only while it is a candidate.
-    if (term !== undefined || role !== "leader") known.term = term;
-    known.role = role;
-  }
-
   /** A member that is logging at that time counts as lost only if its leader says so. */
   #lose(member: LogMember, { owner: by, at }: TimedFact, isGuess: boolean): void {
     // A member that was removed loses all its connections.
-    const known = this.#sources.roster.present.has(by) ? this.#known.of(member) : undefined;
+    const known = this.#sources.roster.present.has(by) ? this.known.of(member) : undefined;
     const next = this.#sources.index.next(member, isGuess ? at - STARTING_MS : at);
     const isSilent = next === undefined || next.at > at + STARTING_MS;
     if (known !== undefined && (isSilent || (this.#leads(by) && !isGuess))) known.lost = { by, at };
@@ -219,13 +224,13 @@ class StatusReader {
     for (let next; (next = this.#leaders[this.#nextReign]) && next.from <= at; this.#nextReign++) {
       if (next.isAlone === true) continue;
       this.#open.push(next);
-      this.#alone.delete(next.leader);
+      this.known.of(next.leader).isAlone = false;
       if (this.#sources.habits.namesLeader) continue;
       // The candidates that have lost may never say so.
-      for (const [member, known] of this.#known.all) {
-        if (this.views.of(member) === undefined) continue;
-        this.#become(known, "follower");
-        this.views.end(member, at);
+      for (const known of this.known.all.values()) {
+        if (known.views.open === undefined) continue;
+        known.become("follower");
+        known.views.end(at);
       }
     }
     const isOver = ({ until = Infinity }: Reign): boolean => until <= at;
@@ -236,10 +241,9 @@ class StatusReader {
 
   #stateOf(member: LogMember, known: Witnessed, at: number): State {
     const reign = this.#open.find(({ leader }) => leader === member);
-    const isAlone = this.#alone.size > 0 && this.#alone.has(member);
-    const isMember = this.#sources.roster.present.has(member) && !isAlone;
+    const isMember = this.#sources.roster.present.has(member) && !known.isAlone;
     if (!isMember && reign === undefined) return stateOf("absent");
-    const { lives } = this.#sources;
+    const { lives, habits } = this.#sources;
     const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
     const isUnfetched = lives.isUnfetched(member, at);
     const writes = !isUnfetched && Math.min(at, lives.end) < last + lives.freshMs;
@@ -253,7 +257,11 @@ class StatusReader {
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
     if (!writes && !isHeard) return stateOf("unknown", why);
-    const role = writes ? this.#roleOf(member, known, at) : undefined;
+    if (writes && at >= (known.views.open?.lastAt ?? Infinity) + (habits.candidacyMs ?? Infinity)) {
+      known.views.end(at);
+      known.role = undefined;
+    }
+    const role = writes ? known.role : undefined;
     if (role === "leader") return stateOf("unknown", "abandoned");
     const isCandidate = role === "candidate" || role === "pre-candidate";
     // Its own log would say so if it led.
@@ -263,22 +271,13 @@ class StatusReader {
     if (led === undefined) return stateOf("up", undefined, role, term);
     // It is campaigning against a leader that stays leader, so it is not taking part.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
-    if (isCandidate && leadsOn && (this.views.of(member)?.lastAt ?? 0) > led.from + STARTING_MS)
+    if (isCandidate && leadsOn && (known.views.open?.lastAt ?? 0) > led.from + STARTING_MS)
       return stateOf("unknown", "lost", role, term);
     // Its last sign may be that it stood against this leader.
     const { stoodAt, heardAt } = known;
     const isRival = stoodAt > led.from - (stoodAt >= heardAt ? SETTLE_MS : 0);
     const mayFollow = !isRival || member.files.length > 0;
     return stateOf("up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
-  }
-
-  #roleOf(member: LogMember, known: Witnessed, at: number): MemberStatus["role"] {
-    const { candidacyMs = Infinity } = this.#sources.habits;
-    if (at >= (this.views.of(member)?.lastAt ?? Infinity) + candidacyMs) {
-      this.views.end(member, at);
-      known.role = undefined;
-    }
-    return known.role;
   }
 
   /**
@@ -288,8 +287,8 @@ class StatusReader {
   #isLeaderless(at: number): boolean {
     const { roster, lives, lacksStarts, members } = this.#sources;
     const isOut = (member: LogMember): boolean => {
-      const { life } = this.#known.of(member).state;
-      return life === "down" || (life === "up" && this.views.of(member) !== undefined);
+      const { state, views } = this.known.of(member);
+      return state.life === "down" || (state.life === "up" && views.open !== undefined);
     };
     const ended = this.#ended;
     if (ended?.end?.latest === Infinity || lacksStarts) return false;
@@ -299,7 +298,7 @@ class StatusReader {
       ended.end?.latest === ended.until &&
       at < (ended.until ?? 0) + NOTICED_MS;
     const mayLead = (member: LogMember): boolean => {
-      const { life, role } = this.#known.of(member).state;
+      const { life, role } = this.known.of(member).state;
       if (role !== undefined || life === "absent" || isOut(member)) return false;
       return !(isJustOver && member === ended.leader) && !lives.hasBrokenOff(member, at);
     };

@@ -1,5 +1,5 @@
 /** Members that reject each other both log it. This decides which of them it has happened to. */
-import { extended, groupBy } from "../../../base/index.ts";
+import { entryOf, extended, groupBy } from "../../../base/index.ts";
 import { NOTICE_MS } from "../../read/times.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
@@ -9,14 +9,12 @@ export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonl
   if (isOddOneOut(lines, lookup))
     return lines.map((line) => extended(line, { member: line.by, other: undefined }));
   const opponents = new Map<string, Set<string>>();
-  const add = (name: string, other: string): void =>
-    void opponents.set(name, (opponents.get(name) ?? new Set()).add(other));
   for (const { member, other } of lines) {
     if (member === undefined || other === undefined) continue;
     // Only a member's own log shows all that it is at odds with.
     if (lookup.endOf(member) === -Infinity || lookup.endOf(other) === -Infinity) continue;
-    add(member, other);
-    add(other, member);
+    entryOf(opponents, member, () => new Set()).add(other);
+    entryOf(opponents, other, () => new Set()).add(member);
   }
   const blamed = lines.map((line) => {
     const { member, other, at } = line;

@@ -129,7 +129,7 @@ function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
     ({ fact }) =>
       (fact.type === "members" && fact.also?.includes(name)) ||
       (fact.type === "follows" && (fact.leader ?? fact.lost) !== undefined) ||
-      (fact.type === "role" && fact.role === "leader"),
+      fact.role === "leader",
   );
   return isComparable && !listed.includes(name) && !takesPart;
 }
