@@ -85,9 +85,10 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
         lastSeen: cutOff ?? (isOfLogs ? wentDown : undefined),
       }),
     ),
-    elections: report.elections.map(({ at, tries: _, ...election }) => ({
+    elections: report.elections.map(({ at, ...election }) => ({
       ...time("at", at),
       ...election,
+      tries: undefined,
       candidates: unlessEmpty(election.candidates),
       votes: unlessEmpty(election.votes),
       evidence: unlessEmpty(election.evidence.map(placeJson)),
