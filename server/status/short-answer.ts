@@ -106,9 +106,13 @@ export function leadIn(found: Answer["unexplained"]): Pick<ShortAnswer, "evidenc
 function alsoText(problems: readonly Problem[], told: string): string {
   const untold = problems.filter((each) => each.kind !== "no-majority" && !tells(told, each));
   const briefs = [...new Set(untold.map(({ brief }) => brief))];
-  const more = briefs.length - OTHERS_NAMED;
-  const rest = more > 0 ? ` raftglass history lists ${countOf(more, "more problem")}.` : "";
-  return briefs.length === 0 ? "" : `Also: ${briefs.slice(0, OTHERS_NAMED).join("; ")}.${rest}`;
+  // The count comes first, since long names may cut off the end.
+  const count =
+    briefs.length > OTHERS_NAMED ? `${countOf(briefs.length, "more problem")}, such as ` : "";
+  const rest = count && " raftglass history lists them.";
+  return briefs.length === 0
+    ? ""
+    : `Also: ${count}${briefs.slice(0, OTHERS_NAMED).join("; ")}.${rest}`;
 }
 
 function earlierText(ended: readonly Problem[]): string {

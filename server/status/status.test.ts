@@ -34,6 +34,25 @@ describe("the status of logs", () => {
     for (const text of ["hunter22", "\u001b"]) expect(out).not.toContain(text);
   });
 
+  it("counts the problems that it has no room for, and the unrelated files", async () => {
+    const logs = [1, 2, 3, 4, 5].map((n) => {
+      const name = `store-${n}.rack-seventeen.north.internal.example.org`;
+      const start = {
+        level: "info",
+        ts: "2026-03-09T10:00:40.000Z",
+        caller: "embed/etcd.go:1",
+        msg: "starting an etcd server",
+        name,
+      };
+      return [`${n}.log`, `${JSON.stringify(start)}\n${fatal("input/output error")}\n`] as const;
+    });
+    const others = { "chart.html": "<!DOCTYPE html><html></html>", "plan.edn": "", "6.log": "" };
+    const folder = await folderOf({ ...Object.fromEntries(logs), ...others });
+    expect((await runCommand(["status", folder])).out).toContain("Also: 4 more problems");
+    const { err } = await runCommand(["history", folder]);
+    expect(err).toMatch(/^\S+6\.log was skipped.*\n2 unrelated files were skipped\.\s*$/);
+  });
+
   it("can't be told without a line of Raft, also in JSON", async () => {
     const { code, out } = await piped("hello\n", "--json");
     expect(code).toBe(3);

@@ -4,6 +4,8 @@ import { InputError } from "./input-types.ts";
 
 /** A folder may have thousands of files that are not logs. */
 const NAMED_LIMIT = 3;
+/** By its name it was never meant to be a log. */
+const OTHER_NAME = /\.(?!txt|out|err|(?:nd)?json|csv|t?[gx]z|t?zst|zip|tar)[a-z]+$/i;
 
 export class Notes {
   /** A file is truncated. */
@@ -13,6 +15,7 @@ export class Notes {
   readonly #lost = new Map<string, string>();
   readonly #skipped: string[] = [];
   readonly #archived = { count: 0, first: "" };
+  #others = 0;
 
   /** Something was skipped that may have held lines of logs. */
   get lacksLines(): boolean {
@@ -30,13 +33,17 @@ export class Notes {
       ...this.#sentences,
       ...firstOf(this.#skipped, (more) => (more === 1 ? "was skipped" : "were skipped")),
       ...(count > 0 ? [archived] : []),
+      ...(this.#others > 0
+        ? [`${countOf(this.#others, "unrelated file was", "unrelated files were")} skipped.`]
+        : []),
     ];
   }
 
   readonly add = (sentence: string): void => void this.#sentences.add(sentence);
 
   skip({ file, message, fault }: InputError): void {
-    if (fault === "no-log") this.skipOther(file, message);
+    if (fault === "no-log" && OTHER_NAME.test(file) && !file.includes(".log")) this.#others += 1;
+    else if (fault === "no-log") this.skipOther(file, message);
     else if (!this.#lost.has(file)) this.#lost.set(file, skippedText(file, message));
   }
 

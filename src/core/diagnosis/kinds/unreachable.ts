@@ -70,7 +70,7 @@ function partitionWords(found: Case): ProblemWords | undefined {
   };
 }
 
-function repeatWords({ times, who, members, setup }: Case): ProblemWords | undefined {
+function repeatWords({ times, count, who, members, setup }: Case): ProblemWords | undefined {
   if (times === undefined) return undefined;
   const shown = times.slice(-6);
   const lists = [...groupBy(shown, ({ member }) => member)].map(([member, own]) => {
@@ -83,7 +83,7 @@ function repeatWords({ times, who, members, setup }: Case): ProblemWords | undef
     label: "keeps losing contact",
     sentence:
       `${who} ${plural(members.length, "was", "were")} probably cut off from the others ` +
-      `${times.length} times${latest}: ${lists.join("; ")}.`,
+      `${count} times${latest}: ${lists.join("; ")}.`,
   };
 }
 
@@ -106,7 +106,7 @@ function indirectWords(found: Case): ProblemWords | undefined {
   if (detail === "everybody") {
     const sentence =
       `${who} ${tense("has ", "")}had no answer in time from ${them} ${when}. ` +
-      `It lost them at once, so the fault may well be its own.`;
+      `Unless they failed together, the fault is its own.`;
     return { brief: `${who} has lost all its peers`, label: "lost all its peers", sentence };
   }
   if (detail === "all") {

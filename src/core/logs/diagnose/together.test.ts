@@ -15,6 +15,17 @@ const cuts = (...times: number[]) => [
   say(85, "abc"),
 ];
 const SPLIT = [...led("abcde"), ...apart("abc", "de")];
+const id = (name: string): string => `${name}1`.repeat(8);
+const meet = (at: number, names: string) =>
+  names
+    .split("")
+    .map((peer) =>
+      say(at, names.replace(peer, ""), `I | rafthttp: peer ${id(peer)} became active`),
+    );
+const SHORT = [...led("abcde"), miss(60, "abc", "de"), miss(60, "de", "abc"), ...meet(64, "abcde")];
+const CLOSING = "N | pkg/osutil: received terminated signal, shutting down...";
+const problemsIn = (...story: Parameters<typeof historyOfStory>) =>
+  diagnosisOf(historyOfStory(...story)).problems;
 
 test.each([
   [
@@ -48,6 +59,19 @@ test.each([
     "c",
     [...led("abc"), ...missed("c", "ab", "connection refused")],
     ["a1a1a1a1a1a1a1a1 is unreachable from c", "b1b1b1b1b1b1b1b1 is unreachable from c"],
+  ],
+  [
+    "peers whose logs end earlier",
+    "abc",
+    [...led("abc"), miss(48, "c", "a"), ...missed("c", "ab")],
+    ["c has lost all its peers"],
+  ],
+  ["a short split that the leader survives", "abcde", SHORT, []],
+  [
+    "one that deposes it",
+    "abcde",
+    [...SHORT, win(66, "abcde", "b", 4)],
+    ["d and e are cut off from a, b and c"],
   ],
   ["two short cuts", "abc", cuts(60, 80), []],
   ["three short cuts", "abc", cuts(40, 60, 80), ["c keeps losing contact"]],
@@ -85,4 +109,73 @@ test("a cut that timeouts tell of has no exact beginning, and no end while they 
     ["d", undefined],
     ["e", undefined],
   ]);
+});
+
+test("members that are cut off together count once, whatever their clocks say", () => {
+  const drift = `W | rafthttp: the clock difference against peer ${id("d")} is too high [2s > 1s]`;
+  const story = [40, 60, 80].flatMap((at) => [
+    say(at - 5, "abc", drift),
+    lose(at, "d", "a", 2),
+    lose(at, "e", "a", 2),
+    follow(at + 4, "de", "a", 2),
+  ]);
+  const [first] = problemsIn("abcde", [...led("abcde"), ...story, say(85, "abcde")]);
+  expect(first?.sentence).toMatch(/^d and e were probably cut off from the others 3 times/);
+});
+
+test("members that stall together were not cut off", () => {
+  const story = [...led("abc"), miss(60, "a", "bc"), miss(60, "b", "c"), ...meet(60.3, "abc")];
+  expect(historyOfStory("abc", story).events.map(({ type }) => type)).not.toContain("lost-contact");
+});
+
+test("shutdowns come before a slow write of two minutes earlier", () => {
+  const slow = say(60, "a", "W | wal: sync duration of 2.3s, expected less than 1s");
+  const problems = problemsIn("abc", [...led("abc"), slow, say(180, "bc", CLOSING), say(185, "a")]);
+  expect(problems.slice(0, 3).map(({ kind }) => kind)).toEqual([
+    "unreachable",
+    "unreachable",
+    "slow-disk",
+  ]);
+});
+
+test("a shutdown keeps its time, though the member wins once more", () => {
+  const stepsDown = say(66, "b", `I | raft: ${id("b")} became follower at term 3`);
+  const story = [
+    ...led("abc"),
+    say(60, "b", CLOSING),
+    win(60.2, "abc", "b", 3),
+    stepsDown,
+    win(68, "ac", "a", 4),
+    start(200, "b"),
+  ];
+  expect(problemsIn("abc", story)[0]?.sentence).toContain("shut down at 10:01:00");
+});
+
+test("of two that return, the one that the leader names has deposed it", () => {
+  const stands = (at: number, name: string) =>
+    say(at, name, `I | raft: ${id(name)} became candidate at term 3`);
+  const reply = `received a MsgAppResp message with higher term from ${id("e")} [term: 3]`;
+  const lost = `E | rafthttp: failed to read ${id("a")} on stream Message (read tcp: i/o timeout)`;
+  const { elections } = historyOfStory("abcde", [
+    ...SHORT,
+    stands(58, "d"),
+    stands(58.1, "e"),
+    say(60, "de", lost),
+    say(65, "a", `I | raft: ${id("a")} [term: 2] ${reply}`),
+    say(65, "a", `I | raft: ${id("a")} became follower at term 3`),
+    win(66, "abcde", "b", 4),
+  ]);
+  expect(JSON.stringify(elections.at(-1))).toContain("e rejoined with term 3");
+});
+
+test.each([
+  ["etcdserver: name = a", ["started"]],
+  ["etcdmain: etcd Version: 3.1.5", ["started", "restarted"]],
+])("seconds after a start, %s means %j", (line, expected) => {
+  const story = [
+    say(0, "a", "I | etcdmain: etcd Version: 3.1.5"),
+    say(4, "a", `I | ${line}`),
+    win(5, "a", "a", 2),
+  ];
+  expect(historyOfStory("a", story).events.map(({ type }) => type)).toEqual(expected);
 });

@@ -1,7 +1,7 @@
 /** Joins the findings that have one fault behind them. */
 import { compareNames, during, groupBy } from "../../base/index.ts";
 import { type Finding, changeBy } from "../../diagnosis/index.ts";
-import { NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
+import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
@@ -31,15 +31,18 @@ function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly J
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
       others.length === 1 &&
       peer !== undefined &&
-      lookup.endOf(peer) === -Infinity &&
+      lookup.endOf(peer) < from &&
+      lookup.statusAt(peer, from + NOTICE_MS)?.life !== "down" &&
       (kind === "slow-network"
         ? detail === "unanswered"
         : kind === "unreachable" &&
-          links.some(({ fault }) => isSilent({ fault })) &&
-          [RETRY_MS, NOTICE_MS, 1].some((ms) => lookup.reignAt(from - ms) !== undefined)),
+          links.some(({ fault }) => fault === undefined || isSilent({ fault })) &&
+          [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(
+            (ms) => lookup.reignAt(from - ms) !== undefined,
+          )),
   );
   return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
-    overlapping(own, ({ from }) => from + NOTICE_MS / 2).flatMap((parts): readonly Joined[] => {
+    overlapping(own, ({ from }) => from + NOTICED_MS).flatMap((parts): readonly Joined[] => {
       const [first] = parts;
       const lost = new Set(parts.flatMap(({ members }) => members));
       if (lost.size < 2) return [];
@@ -77,14 +80,17 @@ function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Jo
       .map((time) => lookup.reignAt(time)?.leader.name ?? name)
       .find((each) => each !== name);
     const explains = (each: Finding): boolean =>
-      !isSymptom(each) && each.members.some((one) => one === name || one === leader);
+      !isSymptom(each) &&
+      each.kind !== "clock-drift" &&
+      each.members.some((one) => one === name || one === leader);
     if (leader === undefined || during(sorted, at, until).some(explains)) return [];
     return { member: name, from: at, until };
   });
   const runsOf = (all: typeof cuts) => overlapping(all, ({ until }) => until + QUIET_MS);
   const own = [...groupBy(cuts, ({ member }) => member).values()].flatMap(runsOf);
   return runsOf(own.filter((run) => run.length > 1).flat()).flatMap((times): readonly Joined[] => {
-    if (times.length < REPEATS) return [];
+    const count = overlapping(times).length;
+    if (count < REPEATS) return [];
     const [from, until] = [times[0].from, lastEnd(times)];
     const members = [...new Set(times.map(({ member }) => member))];
     const parts = during(sorted, from, until).filter(
@@ -110,7 +116,7 @@ function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Jo
       began: changeBy(from),
       until: lookup.now > overdue ? until : undefined,
       times,
-      count: times.length,
+      count,
       confidence: "probable",
       evidence: beside === undefined ? quoted : [...quoted.slice(0, 1), ...beside],
     };

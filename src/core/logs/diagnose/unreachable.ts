@@ -23,7 +23,7 @@ export function findUnreachable(lookup: Lookup): readonly Finding[] {
     .flatMap((episode) => splitAtDowntime(episode, lookup))
     .flatMap((episode) => findingOf(episode, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
-    findingOf(absences, lookup).map((finding): Finding => {
+    findingOf(absences, lookup, true).map((finding): Finding => {
       const [members, others = []] = [sides.slice(0, -1).flat(), sides.at(-1)];
       const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
       return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
@@ -38,13 +38,14 @@ function downtimes(lookup: Lookup): readonly Absence[] {
     .toSorted((a, b) => a.at - b.at);
   return lookup.history.members.flatMap(({ name: member }) => {
     const own = farewells.filter(({ by }) => by === member);
-    return lookup.downtimesOf(member).flatMap(({ at: from, until, how }) => {
+    return lookup.downtimesOf(member).flatMap(({ at: from, until, how }, place, all) => {
       if (from > lookup.end) return [];
       const sign = own[firstFrom(own, from - CLOCK_ERROR_MS)];
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
       // A server that is leaving may still win an election.
+      const goneAt = all[place + 1]?.at ?? lookup.end;
       const isLeaving =
-        how === "shutdown" && lookup.end < from + NOTICE_MS && lookup.leads(member, until);
+        how === "shutdown" && goneAt < from + NOTICE_MS && lookup.leads(member, until);
       return {
         member,
         from,
@@ -78,7 +79,11 @@ function splitAtDowntime(absences: readonly Absence[], lookup: Lookup): (readonl
   return [part(-Infinity, at), part(at, Infinity)];
 }
 
-function findingOf(absences: readonly Absence[], lookup: Lookup): readonly Finding[] {
+function findingOf(
+  absences: readonly Absence[],
+  lookup: Lookup,
+  isSplit = false,
+): readonly Finding[] {
   const { member = "", from = 0 } = absences[0] ?? {};
   const until = lastEnd(absences);
   const current = absences.filter((absence) => until < Infinity || absence.until === until);
@@ -98,8 +103,9 @@ function findingOf(absences: readonly Absence[], lookup: Lookup): readonly Findi
   const isTail =
     lookup.reignsBefore(until).length === 0 && lookup.last("start", until) === -Infinity;
   const settled = since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
-  if (until <= (how === "stopped" && addedAt === undefined ? from + CLOCK_ERROR_MS : settled))
-    return [];
+  const deposes = isSplit && lookup.reignAt(from) !== lookup.reignAt(until + NOTICE_MS);
+  const isGrave = deposes || (how === "stopped" && addedAt === undefined);
+  if (until <= (isGrave ? from + CLOCK_ERROR_MS : settled)) return [];
   const signs = absences.flatMap((absence) => absence.signs).toSorted((a, b) => a.at - b.at);
   const ends = current.flatMap(({ link }) => (link ? [link.by, link.peer] : []));
   const others = [...new Set(ends)].filter((name) => name !== member);

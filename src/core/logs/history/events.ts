@@ -3,7 +3,7 @@ import { during, groupBy } from "../../base/index.ts";
 import type { LogMember } from "../place/members/members.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
-import { NOTICE_MS, STARTING_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, STARTING_MS } from "../read/times.ts";
 import { firstReignFrom } from "./fact-index.ts";
 import { isSilent, lostPeers } from "./links.ts";
 import type { LifeSources } from "./lives.ts";
@@ -114,7 +114,8 @@ function withoutPeers(history: LogHistory): readonly Cut[] {
         if (isCut) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
       } else if (!isCut && at < Infinity) open.until = link.ended?.earliest ?? at;
     }
-    return cuts;
+    // Members that stall together log their timeouts when they wake, and reconnect at once.
+    return cuts.filter(({ from, until }) => until - from > CLOCK_ERROR_MS / 2);
   });
 }
 

@@ -129,7 +129,8 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
   const waiting = new Set<LogMember>();
   const stopping = new Set<LogMember>();
   const startedAt = new Map<LogMember, number>();
-  facts.forEach((timed) => {
+  const unnamed = new Set<LogMember>();
+  facts.forEach((timed, place) => {
     const { fact, owner, at } = timed;
     // A leader that is shut down names its followers, which is no part of its next start.
     const namesPeer =
@@ -140,11 +141,16 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
     const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
     const isLate = fact.type === "started" && fact.isLate === true;
     if (fact.type === "started") {
-      // Several of its first lines may say so.
+      // Several of its first lines may say so. The one with its name may wait for DNS or peers.
       const sinceMs = at - (startedAt.get(owner) ?? -Infinity);
-      if (waiting.has(owner) && sinceMs <= (isLate ? NOTICE_MS : STARTING_MS)) return;
+      const next = facts[place + 1];
+      const isNaming =
+        unnamed.has(owner) && next?.fact.type === "named" && next.line === timed.line;
+      const withinMs = isNaming ? QUIET_MS : isLate ? NOTICE_MS : STARTING_MS;
+      if (waiting.has(owner) && sinceMs <= withinMs) return;
       startedAt.set(owner, at);
-    }
+      unnamed.add(owner);
+    } else if (fact.type === "named" || fact.type === "role") unnamed.delete(owner);
     if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
       waiting.delete(owner);
     if (fact.type === "started" || fact.trouble === "sealed") waiting.add(owner);

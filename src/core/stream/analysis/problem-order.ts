@@ -36,10 +36,15 @@ export function kindRank({ kind }: Pick<Problem, "kind">): number {
   return KIND_ORDER.indexOf(kind as OrderedKind);
 }
 
+/** Where several members are out, a risk that had lasted a minute by then is no cause. */
 export function causesFirst<Each extends Problem>(problems: readonly Each[]): readonly Each[] {
+  const out = problems.filter(({ effect }) => effect === "no-vote");
+  const isOld = ({ effect, from }: Problem): boolean =>
+    effect === "risk" && out.length > 1 && out.every((each) => each.from > from + 60_000);
+  const rank = (each: Problem): number =>
+    Math.max(kindRank(each), isOld(each) ? kindRank({ kind: "behind" }) : -1);
   return problems.toSorted(
-    (a, b) =>
-      kindRank(a) - kindRank(b) || a.from - b.from || Number(a.id > b.id) - Number(a.id < b.id),
+    (a, b) => rank(a) - rank(b) || a.from - b.from || Number(a.id > b.id) - Number(a.id < b.id),
   );
 }
 

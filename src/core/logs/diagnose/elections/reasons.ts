@@ -122,7 +122,8 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   const ledOn = livesOn && winner === undefined && until > at && first !== leader;
   const fate = causes.fateOf(loss, ledOn);
   if (fate !== undefined || ledOn) return fate ?? (first && causes.lonely(first, loss));
-  const back = wasAlone && failed ? returned(failed.election, loss) : disturbed(loss, sources);
+  const back =
+    wasAlone && failed ? returned(failed.election, loss, sources) : disturbed(loss, sources);
   // A leader that starts the next election itself was not lost.
   if (back !== undefined || first === leader) return back;
   const wonAt = lookup.nextWin(at);
@@ -144,10 +145,17 @@ function stands({ fact }: TimedFact): boolean {
 }
 
 /** A leader steps down when a member that was cut off rejoins with a higher term. */
-function returned({ candidates: [member], term }: PlainElection, loss: Loss): Cause | undefined {
+function returned(
+  { candidates, term }: PlainElection,
+  loss: Loss,
+  { members }: Sources,
+): Cause | undefined {
   const { leader, at, index } = loss;
   const own = index.own(leader, at - NOTICED_MS, at + 1);
   const said = own.filter(({ fact }) => fact.type === "outdated" || fact.type === "was-requested");
+  // Of several that were cut off, the leader's own line says whose term reached it.
+  const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
+  const member = sender === undefined ? candidates[0] : members.named(sender);
   const inTerm = term === undefined ? "a higher term" : `term ${term}`;
   const what = `rejoined with ${inTerm}, forcing ${leader.name} to step down`;
   if (said.length > 0) return member && causes.befell(member, "returned", "stated", what, said);
