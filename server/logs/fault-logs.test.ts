@@ -34,7 +34,7 @@ it.each<readonly [string, ...string[]]>([
   ],
   [
     "ovsdb-killed",
-    "2: ovn-a stopped (its log is silent until 01:54:13 UTC), so ovn-b started an election.",
+    "2: ovn-a stopped (it started again at 01:54:13 UTC), so ovn-b started an election.",
   ],
   ["rabbitmq-shut-down", "3: r3@localhost was shut down, so r2@localhost started an election."],
 ])("%s", (folder, ...reasons) => {

@@ -49,10 +49,13 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const next = { ...first.next, check: first.next.check.replace(addLog, "") };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
   const common = { verdict, evidence, next };
+  // One that ended only as the next began, as by a shutdown, may well come back.
+  const cut = problems.filter(({ until }) => lasting.some(({ from }) => from === until));
+  const besides = (told: string) => `${alsoText(rest, told)} ${earlierText(cut.slice(-1))}`.trim();
   if (status.state === "unknown" && isCause(first)) {
     // The cause is what is known, and the rest of the status is what isn't.
     const unknown = status.sentence.split(/(?<=\.) /).filter((each) => !tells(each, first));
-    const others = alsoText(rest, unknown.join(" "));
+    const others = besides(unknown.join(" "));
     // Except that some members have no leader, with which a dated status then begins.
     const isKnown = status.since !== undefined && !tells(status.sentence, first);
     const headline = [first.sentence, ...(isKnown ? unknown.splice(0) : [])].join(" ");
@@ -62,7 +65,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
     ...common,
     headline: status.sentence,
     cause: status.sentence.includes(first.sentence) ? "" : first.sentence,
-    others: alsoText(rest, status.sentence),
+    others: besides(status.sentence),
     limits: [open, ...limits],
   };
 }

@@ -117,7 +117,7 @@ export interface MemberSettings {
 /** What is known of the cluster, for sentences and commands. */
 export interface Setup {
   /** The name of the process, where `program` does not tell it. */
-  readonly process?: "k3s" | "pd-server" | "pfsd" | "bao";
+  readonly process?: "k3s" | "pd-server" | "pfsd" | "bao" | "rqlited";
   /** The product that runs etcd, and has its own tools and procedures. */
   readonly embedder?: "k3s" | "rke2" | "pd" | "openshift";
   /** Those known to lead a majority when the source ends. */

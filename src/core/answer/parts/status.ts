@@ -187,7 +187,7 @@ function unconfirmed(leader: string, { cluster: { origin, nodes }, isOfLogs }: R
   const more = nodes.size === 1 ? " Add the logs of any other members." : "";
   return origin?.warning === undefined
     ? `${leader} leads, as far as these lines show, and no problem was recognised. ` +
-        `They say too little about other members; add their logs, if there are any.`
+        `They say too little about other members; add their logs${more && ", if there are any"}.`
     : `${leader} leads, as far as is known. ${displayText(origin.warning, 400)} ` +
         `No problem was recognised.${more}`;
 }

@@ -111,6 +111,6 @@ function endText(reign: Reign, time: AnswerClock["exact"]): string {
   if (mayHaveLedOn(reign))
     return `to ${time(until)}; these logs don't show whether it stayed leader`;
   if (untilLatest === undefined) return `to ${time(until)}`;
-  const why = end?.isInGap ? "where the logs have a gap" : "while its log is silent";
+  const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
 }

@@ -22,7 +22,7 @@ export function attemptsOf(
   named: Members["named"],
 ): readonly Attempt[] {
   const all: Attempt[] = [];
-  const latest = new PerMember((): { attempt?: Attempt } => ({}));
+  const latest = new PerMember((): { attempt?: Attempt; line?: TimedFact } => ({}));
   const begin = (member: LogMember, stage: Attempt["stage"], place: TimedFact): void => {
     const [own, { at }] = [latest.of(member), place];
     const term = stage === "pre-vote" ? undefined : place.term;
@@ -37,7 +37,10 @@ export function attemptsOf(
       const lastTerm = last?.term ?? (at - (last?.at ?? -Infinity) <= NOTICE_MS ? term : -1);
       if (term > lastTerm) begin(asker, "hearsay", timed);
     } else if (fact.type === "role" || fact.leader !== undefined) {
-      const last = latest.of(owner).attempt;
+      const { attempt: last, line } = latest.of(owner);
+      // A server may write each line to two files, such as its log and its standard output.
+      if (line?.at === at && line.file !== timed.file) return;
+      latest.of(owner).line = timed;
       if (fact.role === "pre-candidate") begin(owner, "pre-vote", timed);
       else if (fact.role === "candidate") {
         const goesOn = last?.stage === "hearsay" ? last.term === term : last?.stage === "pre-vote";

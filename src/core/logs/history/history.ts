@@ -75,7 +75,7 @@ export function historyIn(
   const lines = { facts, members, habits, index, ends, unfetched, lacksStarts: isFiltered };
   const lives = new Lives(lines);
   const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
-  const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence) };
+  const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence, ends) };
   const leaders = reignsOf(sources);
   const signs = signsBeside(facts, evidence);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
@@ -87,7 +87,7 @@ export function historyIn(
     signs,
     leaders,
     attempts: attemptsOf({ facts, signs, leaders }, members.named),
-    ...statusesOf(leaders, { ...sources, roster: new Roster(facts, evidence) }),
+    ...statusesOf(leaders, { ...sources, roster: new Roster(facts, evidence, ends) }),
     elections: findElections(leaders, sources).map((election) => extended(election, NO_REASON)),
     ...covered,
     gaps: gapsOf(sources),

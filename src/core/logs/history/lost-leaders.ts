@@ -4,9 +4,10 @@ import type { Habits } from "../read/log-fact.ts";
 import { AT_ONCE_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
+import { votersAt } from "./majority.ts";
 import { type LogHistory, type Reign, type TimedFact, latestEnd } from "./log-history.ts";
 
-export interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits"> {
+export interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" | "voters"> {
   readonly index: FactIndex;
   readonly members: Members;
 }
@@ -20,6 +21,10 @@ export function leadersBefore(
 ): readonly (Reign | undefined)[] {
   const { index, members } = sources;
   const reigns = [...earlierReign(sources), ...sources.leaders.filter(({ isAlone }) => !isAlone)];
+  const haveNoVoterInCommon = (then: number, now: number): boolean => {
+    const [old, { names }] = [votersAt(sources, then).names, votersAt(sources, now)];
+    return old !== names && old.length > 0 && !old.some((name) => names.includes(name));
+  };
   let next = 0;
   let seen: Reign | undefined;
   let before: Reign | undefined;
@@ -44,7 +49,8 @@ export function leadersBefore(
     // A member that was cut off may name an outdated leader.
     if (lost !== undefined && (isOver || (lost !== before?.leader && until < at)))
       before = { leader: lost, from: failed?.at ?? until, until: at };
-    else if (isOver) before = undefined;
+    else if (isOver || (before && haveNoVoterInCommon(Math.min(until, at - RETRY_MS), at)))
+      before = undefined;
     return before;
   });
 }

@@ -67,7 +67,8 @@ export class OpenReign {
     if (down !== undefined && down.at <= at) {
       // A new process may begin sealed, long after the one that led has died.
       const started = lives.nextStart(leader, from);
-      if (started <= down.at) return this.restart(started);
+      if (down.how === "shutdown" ? started < down.at : started <= down.at)
+        return this.restart(started);
       const first = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
       return this.end(Math.min(down.at, this.doubts.first(first)));
     }

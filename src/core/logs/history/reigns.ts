@@ -165,7 +165,7 @@ class ReignReader {
     const soon = index.own(leader, at, at + STARTING_MS);
     if (soon.some(({ fact }) => fact.role === "leader")) return true;
     if (lives.downtimeAt(leader, at) !== undefined) return true;
-    return !isBack && this.#states.of(leader).hasLed && index.next(leader, at) !== undefined;
+    return !isBack && this.#states.of(leader).hasLed && lives.lastLine(leader, Infinity) >= at;
   }
 
   #begin(reign: Reign): OpenReign {

@@ -4,8 +4,8 @@ import type { LogEvidence } from "../place/log-evidence.ts";
 import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { CLOCK_ERROR_MS } from "../read/times.ts";
-import type { TimedFact, TimedSign } from "./log-history.ts";
+import { CLOCK_ERROR_MS, QUIET_MS } from "../read/times.ts";
+import type { LogHistory, TimedFact, TimedSign } from "./log-history.ts";
 import { majorityAmong } from "./majority.ts";
 
 export class Roster {
@@ -14,6 +14,7 @@ export class Roster {
   readonly present: Set<LogMember>;
   readonly learners = new Set<LogMember>();
   readonly #named: Members["named"];
+  readonly #ends: LogHistory["ends"];
   /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
@@ -24,15 +25,20 @@ export class Roster {
   /** After each of these, the same number means a different term. */
   readonly resets: TimedFact[] = [];
 
-  constructor(facts: readonly TimedFact[], { members, signs, habits }: LogEvidence) {
+  constructor(facts: readonly TimedFact[], evidence: LogEvidence, ends: LogHistory["ends"]) {
+    const { members, signs, habits } = evidence;
     const { all, named } = members;
     this.#named = named;
+    this.#ends = ends;
     this.#lists = settledLists(besideElections(facts), named);
     const namesAll =
       [...this.#lists.keys()].some(
         (list) => habits.listsMembers !== "one by one" || isFinal(list, facts),
       ) || hasWholeRound(facts);
-    this.isWhole = (namesAll && !mayCountTwice(facts, members)) || wereAllAsked(all, signs);
+    const isSingle =
+      all.length === 1 && facts.some(({ fact }) => fact.type === "mentions" && fact.isSole);
+    this.isWhole =
+      isSingle || (namesAll && !mayCountTwice(facts, members)) || wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false && later.some((list) => list.has(member));
@@ -78,6 +84,10 @@ export class Roster {
     else if (list !== undefined && fact.type === "members") {
       for (const member of this.#configurations.get(owner) ?? [])
         if (!list.has(member)) this.present.delete(member);
+      // Logs that ended long ago, and share no member with this list, are of an earlier cluster.
+      const isPast = (one: LogMember): boolean =>
+        !list.has(one) && (this.#ends.get(one) ?? -Infinity) < timed.at - QUIET_MS;
+      if (!this.#configurations.has(owner) && [...this.present].every(isPast)) this.present.clear();
       this.#configurations.set(owner, list);
       for (const member of list) {
         this.present.add(member);

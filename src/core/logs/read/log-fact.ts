@@ -105,6 +105,8 @@ export type LogFact =
   | ({ readonly type: "reconnected" | "pinged"; readonly other: string } & PeerAddress)
   /** A telling line shows that the writer exists, and perhaps another member. */
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)
+  /** It has started as the only member. */
+  | { readonly type: "mentions"; readonly isSole: true }
   /** Its process is a client of the servers, and runs no Raft. */
   | { readonly type: "client" }
   /** It was started with a member list that somebody has replaced by hand. */

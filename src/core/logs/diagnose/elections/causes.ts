@@ -95,7 +95,7 @@ function transferred(loss: Loss): Cause | undefined {
   if (lines.length === 0) return undefined;
   const stops = index.events(leader, "shutdown", from - NOTICE_MS / 2, at);
   const basis = lines.every(({ fact }) => fact.isLikely) ? "inferred" : "stated";
-  const to = candidates.map(({ name }) => name).join(" and ");
+  const to = candidates.map(({ name }) => name).join(" or ");
   const handed = `${basis === "stated" ? "" : "probably "}handed the lead to ${to}`;
   const cause = stops.length > 0 ? "shutdown" : "transfer";
   const what = `${leader.name} ${stops.length > 0 ? "was shut down and " : ""}${handed}`;
@@ -148,7 +148,7 @@ function stopped({ leader, from, at, index, starts }: Loss): Cause | undefined {
   // If only its own log names the new leader, the election may have been long before.
   const isLate = next.at <= at && index.own(leader, at, at + 1).some(({ fact }) => fact.leader);
   const then = isLate ? ", when it first names the new leader" : "";
-  const detail = `its log is silent until ${time}${then}`;
+  const detail = `it started again at ${time}${then}`;
   const basis = closed.length > 0 || (next.at <= at && !isLate) ? "stated" : "inferred";
   return befell(leader, "stopped", basis, "stopped", [last, ...evidence], detail);
 }

@@ -211,7 +211,15 @@ function allStarted({ election, before }: Turn, sources: Sources): Cause | undef
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
     ({ from, until }) => until < at + 1 && (before === undefined || from > -Infinity),
   );
-  if (recent.length === 0) return undefined;
+  // With times in whole seconds, only the order of its lines shows that a candidate stood first.
+  const stoodFirst = (one: LogMember): boolean => {
+    const own = index.own(one, at, at + 1);
+    return (
+      own.some(stands) &&
+      own.findLastIndex(stands) < own.findIndex(({ fact }) => fact.type === "started")
+    );
+  };
+  if (recent.length === 0 || candidates.some(stoodFirst)) return undefined;
   // In a rolling restart each is back before the next one stops.
   const own = recent.findLast(({ member }) => member === before?.leader);
   const stopsBefore = (a: (typeof recent)[number], b: typeof a): boolean =>

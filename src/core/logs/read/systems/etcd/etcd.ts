@@ -106,6 +106,7 @@ const SERVER: readonly LinePattern[] = [
     const about = { ...other(fields["recovered-remote-peer-id"]), ...(address && { address }) };
     return { type: "mentions", ...about };
   }),
+  serverLine("ID as single-node;", () => ({ type: "mentions", isSole: true })),
   // Unlike “added member”, it never says this of itself.
   serverLine(String.raw`starting peer ID\.\.\.`, ([, peer]) => ({
     type: "mentions",
@@ -133,6 +134,7 @@ export const ETCD: LogSystem = {
     "term ",
     "term:",
     "newRaft",
+    "single-node",
     " MsgVote",
     " MsgPreVote",
     "configuration",

@@ -191,9 +191,13 @@ const LINES: readonly LinePattern[] = [
   line(/^peer (?:(.+) )?has newer term/, ([, server], valueOf) =>
     about(server ?? valueOf("peer"), (other) => ({ type: "outdated", other })),
   ),
-  line(/^pipelining replication(?: to peer (.+))?/, ([, server], valueOf) =>
-    about(server ?? valueOf("peer"), (other) => ({ type: "reconnected", other })),
-  ),
+  line(/^pipelining replication(?: to peer (.+))?/, ([, server], valueOf) => [
+    ...about(server?.startsWith("{") ? "" : (server ?? ""), (other) => ({
+      type: "mentions",
+      other,
+    })),
+    ...about(server ?? valueOf("peer"), (other) => ({ type: "reconnected", other })),
+  ]),
   // A paste may name the other members nowhere else.
   line(/^aborting pipeline replication(?: to peer (.+))?/, ([, server], valueOf) => {
     const [, id = "", address = ""] = SERVER.exec(server ?? valueOf("peer")) ?? [];
@@ -250,6 +254,7 @@ export const HASHICORP: LogSystem = {
   product: (lines, [first]) => ({
     program: LOGGERS.find(([, pattern]) => pattern.test(lines))?.[0],
     ...(/^(?:open)?bao\b/.test(first?.program ?? "") && { process: "bao" }),
+    ...(lines.includes("[rqlited]") && { process: "rqlited" }),
   }),
   words: [
     "entering",
