@@ -52,10 +52,12 @@ export function reportOfLogs(
       term: reign.term,
       from: reign.from,
       until: latestEnd(reign) ?? reign.until,
+      beganUnseen: isOnlyHeardOf(reign, history),
       endedUnseen: latestEnd(reign) !== undefined,
       mayHaveLedOn: mayHaveLedOn(reign),
       remark: reign.isAlone ? " (in its own one-member cluster)" : "",
-      span: () => spanOf(reign),
+      span: () =>
+        spanOf(reign).replace(" to ", isOnlyHeardOf(reign, history) ? " or earlier to " : " to "),
     })),
     events: history.events.map((event) => eventOf(event, history)),
     notes: notesOn(history, outline, unread, clock),
@@ -113,4 +115,10 @@ function endText(reign: Reign, time: AnswerClock["exact"]): string {
   if (untilLatest === undefined) return `to ${time(until)}`;
   const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
+}
+
+/** No line shows its election, so it may be much older. */
+function isOnlyHeardOf({ isHearsay, from }: Reign, { elections: all }: LogHistory): boolean {
+  const won = isHearsay && all[firstIndexWhere(0, all.length, (it) => (all[it]?.at ?? 0) >= from)];
+  return !!won && won.at === from && won.votes.length + won.candidates.length === 1;
 }
