@@ -112,6 +112,8 @@ interface OffsetSign extends Pick<ClockSign, "at" | "precisionMs" | "mayBeLocal"
 }
 
 const SIGNS_COMPARED = 50;
+/** Election timeouts are random, so half of this many elections rarely agree by chance. */
+const MANY_ELECTIONS = 16;
 
 /** From shared events, time zones, logged drift and order. Undefined if these tell nothing. */
 function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
@@ -122,9 +124,10 @@ function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
   const low = offsetsOf("at-least").at(-1) ?? -Infinity;
   const high = offsetsOf("at-most")[0] ?? Infinity;
   const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
+  const mayBeChance = isPossible(0) && offsetsOf("deposed").length < MANY_ELECTIONS;
   const together = signs.filter(({ type, offsets: [ms = 0] }) => {
     // An election takes seconds, which says nothing against a clock that may be right.
-    const isDelay = isPossible(0) && Math.abs(ms) > errorMs && Math.abs(ms) <= NOTICE_MS;
+    const isDelay = mayBeChance && Math.abs(ms) > errorMs && Math.abs(ms) <= NOTICE_MS;
     return type === "together" || (type === "deposed" && !isDelay);
   });
   if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs)
