@@ -1,14 +1,14 @@
 import { defineConfig } from "vitest/config";
 import { sourceTree } from "./tools/source-tree.ts";
 import { boundImports } from "./tools/bound-imports.ts";
-import { shortOrLong } from "./testing/core/long.ts";
+import { shortOrLong } from "./tests/support/core/long.ts";
 
 // One seed for all workers.
 if (process.env["RAFTGLASS_SEED"] === "random")
   process.env["RAFTGLASS_SEED"] = String(1 + Math.floor(Math.random() * 2 ** 31));
 
-const ALL = "{src,server,tests,tools,verification}/**/*.test.{ts,tsx}";
-const LONG = "{src,server,tests,tools,verification}/**/*.long.test.ts";
+const ALL = "{src,server,tests,tools}/**/*.test.{ts,tsx}";
+const LONG = "{src,server,tests,tools}/**/*.long.test.ts";
 
 function testFiles(mode: string): string[] {
   if (mode === "quick") return [ALL, `!${LONG}`];
@@ -26,9 +26,10 @@ export default defineConfig(({ mode }) => ({
   plugins: [boundImports],
   test: {
     include: testFiles(mode),
+    exclude: ["tests/clusters/**"],
     tags: [{ name: "long", description: "Large inputs, or many runs", skip: mode === "quick" }],
     environment: "node",
-    setupFiles: ["testing/core/unit-setup.ts"],
+    setupFiles: ["tests/support/core/unit-setup.ts"],
     // Many tests wait for sockets and timers more than they compute: one more than two cores.
     maxWorkers: 3,
     // Loading the code anew for each file took half of the time. Tests clean up after themselves.

@@ -1,5 +1,5 @@
 /** Measures what the Go exporter with ten viewers costs a cluster that writes as fast as it can. */
-import { ExportedRaft } from "../testing/exporter/exported-raft.ts";
+import { ExportedRaft } from "../tests/support/exporter/exported-raft.ts";
 import { sized } from "./form.ts";
 import { countingViewer } from "./relay-viewers.ts";
 import { median, table, verdict, whole } from "./table.ts";

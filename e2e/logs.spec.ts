@@ -8,7 +8,7 @@ import { logsText } from "../src/app/logs/logs.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
 import { timeText } from "../src/app/time/time.text.ts";
 
-const LOGS = fileURLToPath(new URL("../testing/logs/", import.meta.url));
+const LOGS = fileURLToPath(new URL("../tests/fixtures/logs/", import.meta.url));
 
 test.use({ timezoneId: "UTC" });
 

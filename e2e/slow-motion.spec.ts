@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { shareText } from "../src/app/share/export.text.ts";
 import { slowMotionText as text } from "../src/app/slow-motion/slow-motion.text.ts";
-import { readRun } from "../testing/server/exporter-runs.ts";
+import { readRun } from "../tests/support/server/exporter-runs.ts";
 import { axeFinds } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 

@@ -94,7 +94,7 @@ function problemOf(
     const rule = `${specifier} names no file`;
     return { rule, instead: "Write the path as it is on disk, with its extension." };
   }
-  if (folder === "testing" || (target.startsWith("testing/") && mayUseFakes(file)))
+  if (folder === "testing" || (target.startsWith("tests/support/") && mayUseFakes(file)))
     return undefined;
   // An index.ts would load the texts of all parts of a feature at once.
   const isText = target.endsWith(".text.ts");

@@ -9,8 +9,8 @@ const FOLDERS = [
   "src/",
   "server/",
   "bench/",
-  "verification/",
-  "testing/logs/",
+  "tests/verification/",
+  "tests/fixtures/logs/",
   "tests/scoreboard/",
 ];
 const urlOf = (path: string): URL => new URL(`../${path}`, import.meta.url);

@@ -139,17 +139,17 @@ export const AROUND_THE_PAGE: Table = {
     packages: ["vitest", "ws", "node:"],
   },
   // Our Raft beside etcd's; every state of small worlds; random worlds; the page beside the truth.
-  "verification/etcd-oracle": {
+  "tests/verification/etcd-oracle": {
     folders: rooms("core base", "teach raft"),
     packages: ["vite", "node:"],
   },
-  "verification/state-search": { folders: rooms("core base", "teach raft invariants") },
-  "verification/random-worlds": {
+  "tests/verification/state-search": { folders: rooms("core base", "teach raft invariants") },
+  "tests/verification/random-worlds": {
     folders: rooms("core base", "teach raft simulation", "verification state-search"),
     packages: ["vite", "node:"],
   },
-  "verification/exercises": { folders: rooms("teach raft simulation exercises") },
-  "verification/truth": {
+  "tests/verification/exercises": { folders: rooms("teach raft simulation exercises") },
+  "tests/verification/truth": {
     folders: [...CORE, ...rooms("app store sources", "server bridge relay")],
     packages: ["vite", "node:"],
   },
@@ -159,7 +159,7 @@ export const AROUND_THE_PAGE: Table = {
   // Fakes and fixtures. Tests may import them, and they whatever they stand in for.
   testing: { folders: [], packages: ["@grpc/grpc-js", "pako", "ws"] },
   // A Raft with planted bugs, and what `raftglass check` finds in it.
-  "verification/own-raft": {
+  "tests/verification/own-raft": {
     folders: ["clients/typescript", ...rooms("server commands")],
     packages: ["vite", "vitest", "node:"],
   },

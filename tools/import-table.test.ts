@@ -66,7 +66,7 @@ describe("the checker lets pass", () => {
       "a fake, by a test",
       {
         "src/high/a.test.ts": 'import { fake } from "../../testing/fake-clock.ts";',
-        "testing/fake-clock.ts": "export const fake = 1;",
+        "tests/support/fake-clock.ts": "export const fake = 1;",
       },
     ],
     [
@@ -212,7 +212,7 @@ describe("imports are read", () => {
 });
 
 it("the checker lets no product stand on a fake or a fixture", () => {
-  const fakes = { "testing/fake-clock.ts": "", "src/low/b.test.ts": "" };
+  const fakes = { "tests/support/fake-clock.ts": "", "src/low/b.test.ts": "" };
   const text = 'import "../../testing/fake-clock.ts";\nimport "./b.test.ts";';
   const refused = check({ ...fakes, "src/low/a.ts": text });
   expect(refused.map(({ line, rule }) => [line, rule])).toEqual([

@@ -98,7 +98,7 @@ describe("the docs", () => {
       "src/",
       "server/",
       "bench/",
-      "verification/",
+      "tests/verification/",
       "tests/scoreboard/",
     ];
     const pages = folders.flatMap((folder) =>

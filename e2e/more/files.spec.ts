@@ -16,8 +16,8 @@ import { timeText } from "../../src/app/time/time.text.ts";
 test.use({ expected: /^(Access to fetch at |Failed to load resource: the server responded with)/ });
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../${name}`, import.meta.url));
-const FILES = "testing/core/files";
-const LOGS = "testing/logs/etcd-3.5-json";
+const FILES = "tests/support/core/files";
+const LOGS = "tests/fixtures/logs/etcd-3.5-json";
 
 test("a file without times opens, and the page says how it spaces the messages", async ({
   page,

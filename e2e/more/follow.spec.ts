@@ -10,7 +10,7 @@ import { startText } from "../../src/app/start/start.text.ts";
 import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 
-const OUTAGES = fileURLToPath(new URL("../../testing/logs/outages/", import.meta.url));
+const OUTAGES = fileURLToPath(new URL("../../tests/fixtures/logs/outages/", import.meta.url));
 const TIME = /\d{4}([-/])\d\d[-/]\d\d([T ])\d\d:\d\d:\d\d/;
 
 interface TimedLine {

@@ -15,7 +15,7 @@ import { tapeText } from "../../src/app/time/time.text.ts";
 import { logsText } from "../../src/app/logs/logs.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
-const LOGS = fileURLToPath(new URL("../../testing/logs/", import.meta.url));
+const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 
 test("an arrow of the sequence and a step of an incident open their log lines", async ({
   page,

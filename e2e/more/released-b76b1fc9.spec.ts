@@ -8,7 +8,10 @@ import { exerciseText } from "../../src/app/teach/exercises.text.ts";
 import { lessonText } from "../../src/app/teach/lessons.text.ts";
 
 const sample = (name: string): Promise<string> =>
-  readFile(fileURLToPath(new URL(`../released/b76b1fc9/${name}`, import.meta.url)), "utf8");
+  readFile(
+    fileURLToPath(new URL(`../../tests/fixtures/released/b76b1fc9/${name}`, import.meta.url)),
+    "utf8",
+  );
 
 /** Follows the link of that file, on our own server. */
 async function follow(raftglass: Raftglass, file: string): Promise<void> {

@@ -9,7 +9,7 @@ import { pageText } from "../../src/app/parts/page.text.ts";
 import { runText } from "../../src/app/teach/simulation.text.ts";
 
 const pathOf = (name: string): string =>
-  fileURLToPath(new URL(`../released/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../tests/fixtures/released/${name}`, import.meta.url));
 
 test("its links open, and a run says that it follows etcd", async ({ page, plain }) => {
   for (const { file, health } of [

@@ -5,9 +5,9 @@ import { expectAccessible } from "../axe.ts";
 import { expect, test } from "../fixtures.ts";
 import { saved, share } from "../saving.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
-import { PRINTED_SECRETS } from "../../testing/core/printed-secrets.ts";
-import { SEED } from "../../testing/core/seed.ts";
-import { seededRandom } from "../../testing/core/seeded-random.ts";
+import { PRINTED_SECRETS } from "../../tests/support/core/printed-secrets.ts";
+import { SEED } from "../../tests/support/core/seed.ts";
+import { seededRandom } from "../../tests/support/core/seeded-random.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
 const PLANTED = seededRandom(SEED).oneOf(PRINTED_SECRETS).replaceAll("§", "x1MADEUPKEYzQzQzQzQ");
@@ -24,7 +24,7 @@ const JOURNAL = [
 const LOG = { name: "a.json", mimeType: "text/plain", buffer: Buffer.from(JOURNAL.join("\n")) };
 const SOURCES = [
   ["a journal", LOG, "is on fire"],
-  ["an older recording", "testing/recordings/raw-evidence.ndjson", "raft.db: no space left"],
+  ["an older recording", "tests/fixtures/recordings/raw-evidence.ndjson", "raft.db: no space left"],
 ] as const;
 
 async function copied(page: Page, name: string): Promise<string> {

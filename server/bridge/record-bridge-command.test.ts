@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { runCommand } from "../../testing/server/run-command.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
 import { bridgeKinds, toBridgeCommand } from "./record-bridge-command.ts";
 
 describe("record --bridge", () => {

@@ -6,8 +6,8 @@ import { WebSocketServer } from "ws";
 import { requireValue } from "../../src/core/base/index.ts";
 import type { EnvironmentCommand } from "./environment-command.ts";
 import { createProgram } from "./program.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 
 const DOCUMENT = readFileSync(new URL("../../docs/commands.md", import.meta.url), "utf8");
 
@@ -98,7 +98,10 @@ describe("the document on JSON is true of", () => {
   });
 
   test("sim --judge", async () => {
-    const links = new URL("../../e2e/released/b76b1fc9/links-to-judge.txt", import.meta.url);
+    const links = new URL(
+      "../../tests/fixtures/released/b76b1fc9/links-to-judge.txt",
+      import.meta.url,
+    );
     const [ann = ""] = readFileSync(links, "utf8").split("\n");
     const folder = await folderOf({ links: `${ann}\nMary ${ann}` });
     const { out } = await runCommand(["sim", "--judge", join(folder, "links"), "--json"]);

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { listen } from "../http/listen.ts";
 import { installHint } from "../shared/help.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { tryToWatch, watch } from "../../testing/server/test-viewer.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
 
 /** A port that is taken while the test runs. */
 async function takenPort(): Promise<number> {

@@ -3,9 +3,9 @@ import { FAULTS } from "../../src/core/teach/raft/index.ts";
 import { MAX_NODES as MOST_SIMULATED } from "../../src/core/teach/simulation/index.ts";
 import { fromGoFlags } from "./simulation-commands.ts";
 import { MAX_NODES } from "../shared/option-parsers.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { watch } from "../../testing/server/test-viewer.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { watch } from "../../tests/support/server/test-viewer.ts";
 
 const pageFolder = (): Promise<string> => folderOf({ "index.html": "<html><head></head></html>" });
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { runCommand } from "../../testing/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
 
 const VOTES = [
   { members: ["S1", "S2", "S3"] },

@@ -5,9 +5,9 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { startRefusingServer } from "../../testing/server/refusing-server.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 
 const START_STATE = JSON.stringify({
   type: "state",
@@ -60,7 +60,7 @@ describe("raftglass check", () => {
     });
   });
 
-  const FILES = fileURLToPath(new URL("../../testing/core/files/", import.meta.url));
+  const FILES = fileURLToPath(new URL("../../tests/support/core/files/", import.meta.url));
 
   it.each(["headed.ndjson.gz", "powershell.ndjson"])("reads %s as the clean file", async (name) => {
     const folder = await folderOf({
@@ -81,7 +81,7 @@ describe("raftglass check", () => {
   });
 
   it("reads a folder of logs, and says what a picture is", async () => {
-    const logs = fileURLToPath(new URL("../../testing/logs/etcd-3.5-json", import.meta.url));
+    const logs = fileURLToPath(new URL("../../tests/fixtures/logs/etcd-3.5-json", import.meta.url));
     expect((await runCommand(["check", logs])).out).toMatch(
       /^etcd-3\.5-json: .* 3 nodes, 2 leaders/,
     );

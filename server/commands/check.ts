@@ -7,7 +7,7 @@ import { exporterUrl } from "../http/address.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { connectToExporter, baseUrlOf } from "../exporter/exporter-client.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
-import { STDIN, recordingName } from "../logs/log-files.ts";
+import { STDIN, recordingName } from "../recording/log-files.ts";
 import { type OpenFailure, openBytes } from "../recording/open-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import { systemClock } from "../shared/clock.ts";

@@ -1,8 +1,8 @@
 /** Holds `history` against recordings of exporters, also cut off in the middle of a trouble. */
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { readRun } from "../../testing/server/exporter-runs.ts";
-import { runCommand } from "../../testing/server/run-command.ts";
+import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
 
 const SIX_CHANGES = /changed 6 times.* 6 leader changes, until 12:06:23/;
 

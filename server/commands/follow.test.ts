@@ -1,8 +1,8 @@
 /** The command lines that follow logs. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 
 const PORTS = ["--port", "0", "--export-port", "0"];
 

@@ -4,11 +4,11 @@ import { join, relative } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { needsSymlinks } from "../../testing/server/platform.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { needsSymlinks } from "../../tests/support/server/platform.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 
-const LOGS = fileURLToPath(new URL("../../testing/logs", import.meta.url));
+const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs", import.meta.url));
 const ETCD = join(LOGS, "etcd-3.5-json");
 
 describe("a folder", () => {
@@ -115,7 +115,7 @@ describe("the recording that history writes", () => {
     const output = join(await folderOf({}), "history.ndjson");
     const written = await runCommand(["history", join(LOGS, name), "-o", output]);
     expect(written.code).toBe(0);
-    expect(readFileSync(output, "utf8")).not.toContain("testing/logs");
+    expect(readFileSync(output, "utf8")).not.toContain("tests/fixtures/logs");
     const { findings } = JSON.parse((await runCommand(["check", output, "--json"])).out) as {
       readonly findings: readonly Record<"level" | "kind", string>[];
     };

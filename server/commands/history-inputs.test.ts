@@ -7,13 +7,13 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { startRefusingServer } from "../../testing/server/refusing-server.ts";
-import { runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { keepAlive } from "../../testing/core/messages.ts";
+import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
+import { runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { keepAlive } from "../../tests/support/core/messages.ts";
 import { encode } from "../../src/core/stream/protocol/index.ts";
 
-const ETCD = fileURLToPath(new URL("../../testing/logs/etcd-3.5-json", import.meta.url));
+const ETCD = fileURLToPath(new URL("../../tests/fixtures/logs/etcd-3.5-json", import.meta.url));
 const HEADER = `{"format":"raftglass-recording","version":1,"start":${Date.UTC(2026, 0, 5, 10)}}\n`;
 
 type History = Record<"leaders" | "elections", readonly Record<string, unknown>[]>;

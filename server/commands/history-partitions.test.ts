@@ -2,8 +2,8 @@
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { encode } from "../../src/core/stream/protocol/index.ts";
-import { readRun } from "../../testing/server/exporter-runs.ts";
-import { runCommand } from "../../testing/server/run-command.ts";
+import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
 
 async function historyOf(text: string) {
   const input = Readable.from([Buffer.from(text)]);
@@ -34,7 +34,9 @@ it("lost messages make one problem with its sides, which ends with the losses", 
 });
 
 it("a restart that an earlier bridge called a cut is none", async () => {
-  const { problems } = await historyOf(readRun("../bridge/recordings/nats-restarts").text);
+  const { problems } = await historyOf(
+    readRun("../../support/bridge/recordings/nats-restarts").text,
+  );
   expect(problems.map(({ sentence }) => /was down/.test(String(sentence)))).toEqual([
     true,
     true,
@@ -44,7 +46,7 @@ it("a restart that an earlier bridge called a cut is none", async () => {
 
 it("the cut that an earlier bridge saw outlasts the leader", async () => {
   const { status, problems } = await historyOf(
-    readRun("../bridge/recordings/split-then-leader-dies").text,
+    readRun("../../support/bridge/recordings/split-then-leader-dies").text,
   );
   expect(status).toMatchObject({ state: "no-leader" });
   expect(problems[0]).toMatchObject({

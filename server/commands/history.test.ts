@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { runCommand } from "../../testing/server/run-command.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
 
-const SAMPLES = fileURLToPath(new URL("../../testing/logs/", import.meta.url));
+const SAMPLES = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 
 interface History {
   readonly members: readonly { name: string; clockOffsetMs?: number; clockErrorMs?: number }[];

@@ -30,7 +30,7 @@ import { logsJson, recordingJson } from "../history/history-json.ts";
 import { jsonParts } from "../history/json-parts.ts";
 import { exporterAmong, listen } from "../history/listen.ts";
 import { openPods } from "../history/open-pods.ts";
-import { reasonOf } from "../logs/log-files.ts";
+import { reasonOf } from "../recording/log-files.ts";
 import { type OpenFailure, type OpenedBytes, openFiles } from "../recording/open-files.ts";
 import { readEntries, redactedParts } from "../recording/recording-reader.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";

@@ -2,10 +2,10 @@ import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { requireValue } from "../../src/core/base/index.ts";
 import { EXERCISES, Judge, startOf } from "../../src/core/teach/exercises/index.ts";
-import { solve } from "../../testing/core/exercise-solutions.ts";
+import { solve } from "../../tests/support/core/exercise-solutions.ts";
 import { type Run, encodeRun } from "../../src/core/teach/simulation/index.ts";
-import { runCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 
 const PAGE = "https://raft.example/page/?theme=dark#exercise=";
 

@@ -2,14 +2,14 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { etcdLine } from "../../testing/app/logs-fixture.ts";
-import { runCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 
 it.each(["consul", "consul-json", "etcd-3.5-json", "nomad", "vault"])(
   "the recording of %s lists the leaders of its logs, with their terms",
   async (name) => {
-    const logs = fileURLToPath(new URL(`../../testing/logs/${name}`, import.meta.url));
+    const logs = fileURLToPath(new URL(`../../tests/fixtures/logs/${name}`, import.meta.url));
     const file = join(await folderOf({}), "run.ndjson");
     const leadersIn = async (...args: string[]) => {
       const { out } = await runCommand(["history", ...args]);

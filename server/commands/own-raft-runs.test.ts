@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { runCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 
-const RUNS = join(import.meta.dirname, "../../testing/lab-runs");
+const RUNS = join(import.meta.dirname, "../../tests/fixtures/lab-runs");
 
 it.each<[string, number, RegExp]>([
   ["earlier-test-two-leaders", 0, /No checked rule was broken/],

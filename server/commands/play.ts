@@ -7,7 +7,7 @@ import {
 } from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import { openRecordingExporter } from "../recording/recording-exporter.ts";
-import { STDIN } from "../logs/log-files.ts";
+import { STDIN } from "../recording/log-files.ts";
 import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 
 export interface PlayFlags extends ListenFlags {

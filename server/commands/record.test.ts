@@ -10,10 +10,10 @@ import {
   headerLine,
   parseRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { startRefusingServer } from "../../testing/server/refusing-server.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
 
 const CAPTURE = fileURLToPath(
   new URL("../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url),

@@ -15,7 +15,7 @@ import {
   type RecordingResult,
   StreamRecorder,
 } from "../recording/stream-recorder.ts";
-import { recordingName } from "../logs/log-files.ts";
+import { recordingName } from "../recording/log-files.ts";
 import { systemClock } from "../shared/clock.ts";
 
 /** Stands for stdout in place of a file. */

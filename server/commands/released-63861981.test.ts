@@ -1,4 +1,4 @@
-/** Opens the samples in e2e/released/63861981. No sentence or inferred time is compared. */
+/** Opens the samples in tests/fixtures/released/63861981. No sentence or inferred time is compared. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -6,9 +6,9 @@ import { fileURLToPath } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { KINDS } from "../../src/core/diagnosis/index.ts";
-import { runCommand } from "../../testing/server/run-command.ts";
+import { runCommand } from "../../tests/support/server/run-command.ts";
 
-const FOLDER = fileURLToPath(new URL("../../e2e/released/63861981/", import.meta.url));
+const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/63861981/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
 const having = (...items: object[]): unknown =>
   expect.arrayContaining(items.map((item): unknown => expect.objectContaining(item)));

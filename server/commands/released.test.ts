@@ -1,4 +1,4 @@
-/** Opens the files and links of earlier versions (e2e/released), and compares their output. */
+/** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
 import { TimelineHistory, countLosses } from "../../src/core/history/fold/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,12 +23,12 @@ import {
 import { decode } from "../../src/core/stream/protocol/index.ts";
 import { parseRecording } from "../../src/core/stream/recording/index.ts";
 import { createTimeline } from "../../src/core/stream/timeline/index.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 import { checkText } from "./check.ts";
-import { takeOverSystemClock } from "../../testing/server/manual-clock.ts";
+import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
 
-const FOLDER = fileURLToPath(new URL("../../e2e/released/", import.meta.url));
+const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
 const linesOf = (name: string): string[] => released(name).trim().split("\n");
 const releasedJson = (name: string): Record<string, unknown> =>

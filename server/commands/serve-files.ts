@@ -3,7 +3,7 @@ import { devNull } from "node:os";
 import { basename, resolve, sep } from "node:path";
 import { displayText } from "../../src/core/base/index.ts";
 import { hostInUrl, reachableHost } from "../http/address.ts";
-import { findLogFiles } from "../logs/log-files.ts";
+import { findLogFiles } from "../recording/log-files.ts";
 import { announce, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import { type PageFlags, openPage } from "./serve-page.ts";

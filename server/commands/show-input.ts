@@ -7,7 +7,7 @@ import { AnyLines } from "../live/any-lines.ts";
 import { openLineServer } from "../live/line-server.ts";
 import { openLiveExporter } from "../live/live-exporter.ts";
 import { type PipedInput, storeInput, storedBlocks } from "../live/piped-input.ts";
-import { reasonOf } from "../logs/log-files.ts";
+import { reasonOf } from "../recording/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";
 import { serveFiles } from "./serve-files.ts";

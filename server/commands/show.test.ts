@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { readPast } from "../../src/core/stream/relay/index.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { watch } from "../../testing/server/test-viewer.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { watch } from "../../tests/support/server/test-viewer.ts";
 
 const PORTS = ["--port", "0", "--export-port", "0"];
 const PAGE = { "index.html": "<head></head>" };

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { displayText, parseAddresses } from "../../src/core/base/index.ts";
 import { exporterUrl } from "../http/address.ts";
-import { STDIN, isFileName } from "../logs/log-files.ts";
+import { STDIN, isFileName } from "../recording/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type FollowFlags, follow } from "./follow.ts";
 import { serve } from "./serve.ts";

@@ -9,7 +9,7 @@ import {
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
 import { type Message, decode, encode } from "../../src/core/stream/protocol/index.ts";
-import { NOON, carriedBy, problem, stateWith } from "../../testing/core/problem-fixture.ts";
+import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
 import { TRY_AGAIN_LATER } from "./close-codes.ts";
 import { BUFFER_LIMIT, type HubViewer, createHub } from "./broadcast.ts";
 

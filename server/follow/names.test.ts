@@ -1,6 +1,6 @@
 /** What names mean: those of rotated files, and those on the command line. */
 import { describe, expect, it, onTestFinished } from "vitest";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 import { followTargetOf } from "./follow-files.ts";
 import { logsAmong } from "./files/rotation-names.ts";
 

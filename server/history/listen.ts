@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import { exporterUrl } from "../http/address.ts";
-import { STDIN, isFileName } from "../logs/log-files.ts";
+import { STDIN, isFileName } from "../recording/log-files.ts";
 import type { OpenFailure, OpenedBytes } from "../recording/open-files.ts";
 import { createLineSink } from "../recording/recording-writer.ts";
 import { createTemporary } from "../recording/stored-bytes.ts";

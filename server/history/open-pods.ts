@@ -5,7 +5,7 @@ import { decoded, noRaftText, readLogs } from "../../src/core/inputs/index.ts";
 import { ProgramError } from "../follow/child-program.ts";
 import { ContainerLog } from "../follow/pods/container-log.ts";
 import { type PodContainer, type PodQuery, findContainers } from "../follow/pods/kubectl.ts";
-import { reasonOf, roomForFacts } from "../logs/log-files.ts";
+import { reasonOf, roomForFacts } from "../recording/log-files.ts";
 import { type OpenFailure, type OpenedFiles, failureOf } from "../recording/open-files.ts";
 import { type StoredBytes, createTemporary } from "../recording/stored-bytes.ts";
 import type { Io } from "../shared/io.ts";

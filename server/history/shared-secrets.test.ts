@@ -8,15 +8,15 @@ import { type WebSocket, WebSocketServer } from "ws";
 import { hashOf, randomFrom } from "../../src/core/base/index.ts";
 import { redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { parseRecording, redactRecording } from "../../src/core/stream/recording/index.ts";
-import { shortOrLong } from "../../testing/core/long.ts";
-import { PRINTED_SECRETS } from "../../testing/core/printed-secrets.ts";
-import { SEED } from "../../testing/core/seed.ts";
-import { seededRandom } from "../../testing/core/seeded-random.ts";
-import { FORMS, wrapped } from "../../testing/server/log-wrappers.ts";
-import { BY_HOST } from "../../testing/server/logs-by-host.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { watch } from "../../testing/server/test-viewer.ts";
+import { shortOrLong } from "../../tests/support/core/long.ts";
+import { PRINTED_SECRETS } from "../../tests/support/core/printed-secrets.ts";
+import { SEED } from "../../tests/support/core/seed.ts";
+import { seededRandom } from "../../tests/support/core/seeded-random.ts";
+import { FORMS, wrapped } from "../../tests/support/server/log-wrappers.ts";
+import { BY_HOST } from "../../tests/support/server/logs-by-host.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { watch } from "../../tests/support/server/test-viewer.ts";
 import { LiveLogs } from "../live/live-logs.ts";
 
 /** Any five of its letters give it away. */
@@ -144,7 +144,7 @@ it.each([
 });
 
 describe("an older recording, whose evidence is a whole journal record", () => {
-  const file = join(import.meta.dirname, "../../testing/recordings/raw-evidence.ndjson");
+  const file = join(import.meta.dirname, "../../tests/fixtures/recordings/raw-evidence.ndjson");
   const RAW = /MADEUPKEY|_CMDLINE/;
   const expectRedacted = (text: string): void => {
     expect(text).not.toMatch(RAW);

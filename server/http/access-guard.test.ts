@@ -4,7 +4,7 @@ import {
   type AccessRow,
   GUARDS,
   type AccessVerdict,
-} from "../../testing/server/access-fixture.ts";
+} from "../../tests/support/server/access-fixture.ts";
 import { createAccessGuard } from "./access-guard.ts";
 import { parseToken } from "./token.ts";
 

@@ -1,14 +1,14 @@
 import { type Socket, connect } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { needsSecondLoopbackAddress } from "../../testing/server/platform.ts";
+import { needsSecondLoopbackAddress } from "../../tests/support/server/platform.ts";
 import { openExporter } from "../exporter/exporter-server.ts";
 import { createAccessGuard } from "./access-guard.ts";
 import { createHub } from "../exporter/broadcast.ts";
 import { SERVER_LIMITS, type ServerLimits } from "./limits.ts";
 import { openPageServer } from "./page-server.ts";
-import { folderOf, opened } from "../../testing/server/temporary.ts";
-import { handshake, head, sendRaw, statusIn } from "../../testing/server/raw-request.ts";
-import { tryToWatch, watch } from "../../testing/server/test-viewer.ts";
+import { folderOf, opened } from "../../tests/support/server/temporary.ts";
+import { handshake, head, sendRaw, statusIn } from "../../tests/support/server/raw-request.ts";
+import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
 
 const place = { host: "127.0.0.1", port: 0, portOption: "--port" };
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });

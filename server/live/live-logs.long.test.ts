@@ -13,9 +13,9 @@ import { instant } from "../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, assess, reduce } from "../../src/core/stream/cluster/index.ts";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { type Past, readPast, writePast } from "../../src/core/stream/relay/index.ts";
-import { type TimedLine, trueOutages } from "../../testing/server/true-outages.ts";
+import { type TimedLine, trueOutages } from "../../tests/support/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";
-import { shortOrLong } from "../../testing/core/long.ts";
+import { shortOrLong } from "../../tests/support/core/long.ts";
 
 const outages = trueOutages();
 const linesOf = (name: string) => outages.find((outage) => outage.name === name)!.lines;

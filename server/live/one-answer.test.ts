@@ -25,8 +25,8 @@ import {
   headerLine,
   readRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { shortOrLong } from "../../testing/core/long.ts";
-import { type TimedLine, trueOutages } from "../../testing/server/true-outages.ts";
+import { shortOrLong } from "../../tests/support/core/long.ts";
+import { type TimedLine, trueOutages } from "../../tests/support/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";
 
 const outages = trueOutages();

@@ -26,7 +26,7 @@ import {
   reasonSentence,
   recordingName,
   roomForFacts,
-} from "../logs/log-files.ts";
+} from "./log-files.ts";
 import { progressOf } from "./reading-progress.ts";
 import { type ThreadRequest, readingThreads } from "./reading-threads.ts";
 import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";

@@ -3,7 +3,7 @@ import { duration, instant } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { startPlayback } from "./playback.ts";
 import { createFrameSchedule } from "./frame-schedule.ts";
-import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
+import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
 
 interface Played {
   readonly frames: (readonly [number, string])[];

@@ -1,7 +1,7 @@
 /** Says how far the files are read, and lets the user stop between two parts of one. */
 import { setImmediate } from "node:timers/promises";
 import { countOf } from "../../src/core/base/index.ts";
-import { recordingName } from "../logs/log-files.ts";
+import { recordingName } from "./log-files.ts";
 
 interface ReadingProgress {
   /** A file is read up to that byte. Its beginning is read more than once. */

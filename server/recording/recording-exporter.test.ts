@@ -18,9 +18,9 @@ import {
   type RecordingExporter,
   openRecordingExporter,
 } from "./recording-exporter.ts";
-import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
-import { opened } from "../../testing/server/temporary.ts";
-import { watch } from "../../testing/server/test-viewer.ts";
+import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { opened } from "../../tests/support/server/temporary.ts";
+import { watch } from "../../tests/support/server/test-viewer.ts";
 
 const file = fileURLToPath(
   new URL("../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url),

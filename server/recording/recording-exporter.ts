@@ -11,7 +11,7 @@ import { createHub } from "../exporter/broadcast.ts";
 import { type RawLineFeed, createRawLineFeed } from "../exporter/raw-lines.ts";
 import { startPlayback } from "./playback.ts";
 import { createFrameSchedule } from "./frame-schedule.ts";
-import { recordingName } from "../logs/log-files.ts";
+import { recordingName } from "./log-files.ts";
 import { openRecording, recordingSizeText } from "./recording-reader.ts";
 import { type Clock, systemClock } from "../shared/clock.ts";
 

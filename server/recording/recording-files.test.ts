@@ -8,8 +8,8 @@ import {
   type Recording,
   parseRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { NOON, carriedBy, problem, stateWith } from "../../testing/core/problem-fixture.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
 import { RecordingFiles } from "./recording-files.ts";
 import { openFileSink } from "./recording-writer.ts";
 

@@ -10,7 +10,7 @@ import {
   linesOf,
   redactRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { recordingName } from "../logs/log-files.ts";
+import { recordingName } from "./log-files.ts";
 import { openBytes } from "./open-files.ts";
 import type { StoredBytes } from "./stored-bytes.ts";
 

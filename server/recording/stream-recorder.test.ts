@@ -3,7 +3,7 @@ import { instant } from "../../src/core/base/index.ts";
 import { connectToBridge } from "../bridge/bridge-source.ts";
 import type { Bridge } from "../bridge/bridge.ts";
 import { StreamRecorder } from "./stream-recorder.ts";
-import { createManualClock } from "../../testing/server/manual-clock.ts";
+import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 
 it("hangs up on a bridge whose first word can't be written", async () => {
   let isWatched = false;

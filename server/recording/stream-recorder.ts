@@ -4,7 +4,7 @@ import { LINE, type LineKind, readRecordingLine } from "../../src/core/stream/re
 import { type ExporterHandlers, type ConnectionEnd } from "../exporter/exporter-client.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { RecordingFiles, type RecordingFilesOptions } from "./recording-files.ts";
-import { recordingName } from "../logs/log-files.ts";
+import { recordingName } from "./log-files.ts";
 import type { Clock } from "../shared/clock.ts";
 
 /** Connects, and returns a function that disconnects. */

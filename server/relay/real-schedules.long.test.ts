@@ -4,8 +4,8 @@ import { WebSocket } from "ws";
 import { nextRandom } from "../../src/core/base/index.ts";
 import { positionText } from "../../src/core/stream/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
-import { type FakeExporter, fakeExporter } from "../../testing/server/fake-exporter.ts";
-import { opened } from "../../testing/server/temporary.ts";
+import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
+import { opened } from "../../tests/support/server/temporary.ts";
 import { connectUpstream, type ConnectUpstream } from "./upstream.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
@@ -15,10 +15,10 @@ import {
   type ClientFormat,
   entriesOf,
   positionOf,
-} from "../../testing/relay/client-log.ts";
-import { breachesOf } from "../../testing/relay/contract.ts";
-import { RelayHistory } from "../../testing/relay/history.ts";
-import { shortOrLong } from "../../testing/core/long.ts";
+} from "../../tests/support/relay/client-log.ts";
+import { breachesOf } from "../../tests/support/relay/contract.ts";
+import { RelayHistory } from "../../tests/support/relay/history.ts";
+import { shortOrLong } from "../../tests/support/core/long.ts";
 
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });
 const place = { host: "127.0.0.1", port: 0, portOption: "--export-port" };

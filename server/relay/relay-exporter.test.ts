@@ -5,9 +5,9 @@ import {
   type FakeExporter,
   type FakeExporterOptions,
   fakeExporter,
-} from "../../testing/server/fake-exporter.ts";
-import { opened } from "../../testing/server/temporary.ts";
-import { type TestViewer, watch } from "../../testing/server/test-viewer.ts";
+} from "../../tests/support/server/fake-exporter.ts";
+import { opened } from "../../tests/support/server/temporary.ts";
+import { type TestViewer, watch } from "../../tests/support/server/test-viewer.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { openRelay } from "./relay-exporter.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createPacketReader, readPacket } from "../../src/core/stream/relay/index.ts";
-import { createManualClock } from "../../testing/server/manual-clock.ts";
+import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { RelayFeed } from "./feed.ts";
 import { createRelayLog } from "./relay-log.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { fakeExporter } from "../../testing/server/fake-exporter.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { watch } from "../../testing/server/test-viewer.ts";
+import { fakeExporter } from "../../tests/support/server/fake-exporter.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { watch } from "../../tests/support/server/test-viewer.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
 const ANY_PORTS = ["--port", "0", "--export-port", "0"];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { backoffDelay } from "../../src/core/base/index.ts";
-import { createManualClock } from "../../testing/server/manual-clock.ts";
+import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { createRelayLog } from "./relay-log.ts";
 import { LIVELY_FRAMES, SILENCE_MS, type UpstreamHandlers, Upstream } from "./upstream.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { START } from "../../src/core/base/index.ts";
 import { act, inMilliseconds, leaderOf } from "../../src/core/teach/simulation/index.ts";
 import { type HubViewer, createHub } from "../exporter/broadcast.ts";
-import { createManualClock } from "../../testing/server/manual-clock.ts";
+import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { pfsdSetup, worldWithLeader } from "./cluster-setup.ts";
 import { type PfsdQuirks, createQuirkyHub } from "./pfsd-quirks.ts";
 import { runInRealTime } from "./real-time-pace.ts";

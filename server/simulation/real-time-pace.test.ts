@@ -6,7 +6,7 @@ import {
   setupOf,
 } from "../../src/core/teach/simulation/index.ts";
 import { type ScheduledActions, STEPS_PER_SLICE, runInRealTime } from "./real-time-pace.ts";
-import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
+import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
 
 interface Lived {
   readonly clock: ManualClock;

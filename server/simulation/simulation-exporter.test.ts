@@ -15,9 +15,9 @@ import { createAccessGuard } from "../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";
 import { daemonIdentity, demoSetup, pfsdSetup, worldWithLeader } from "./cluster-setup.ts";
 import { demoSchedule } from "./demo-schedule.ts";
-import { type ManualClock, createManualClock } from "../../testing/server/manual-clock.ts";
-import { opened } from "../../testing/server/temporary.ts";
-import { type TestViewer, watch } from "../../testing/server/test-viewer.ts";
+import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { opened } from "../../tests/support/server/temporary.ts";
+import { type TestViewer, watch } from "../../tests/support/server/test-viewer.ts";
 
 /** Any message of version 0.1, with the fields that it must have and no others. */
 const UUID = '"[0-9a-f-]{36}"';

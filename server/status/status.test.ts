@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { answerAs } from "../../testing/bridge/fake-nats.ts";
-import { fakeServer } from "../../testing/bridge/fake-server.ts";
-import { NAMES, fakes } from "../../testing/bridge/nats-group-fixture.ts";
-import { addressIn, runCommand, startCommand } from "../../testing/server/run-command.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { answerAs } from "../../tests/support/bridge/fake-nats.ts";
+import { fakeServer } from "../../tests/support/bridge/fake-server.ts";
+import { NAMES, fakes } from "../../tests/support/bridge/nats-group-fixture.ts";
+import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 
 const CASES = fileURLToPath(new URL("../../tests/scoreboard/corpus/inference", import.meta.url));
 const piped = (text: string, ...words: string[]) =>

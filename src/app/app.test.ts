@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { EMPTY_CLUSTER, markStale, reduce } from "../core/stream/cluster/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
-import { CAPTURE, anyMessage } from "../../testing/core/index.ts";
+import { CAPTURE, anyMessage } from "../../tests/support/core/index.ts";
 import {
   REMOTE_URL,
   SERVED_URL,
@@ -11,10 +11,10 @@ import {
   startLiveApp,
   fakeStorage,
   startApp,
-} from "../../testing/app/app-fixture.ts";
-import { FakeEnvironment } from "../../testing/app/fake-environment.ts";
+} from "../../tests/support/app/app-fixture.ts";
+import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
 import { pageTitle } from "./after-first-paint.ts";
-import { keepAlive } from "../../testing/core/messages.ts";
+import { keepAlive } from "../../tests/support/core/messages.ts";
 
 describe("the page, opened", () => {
   it("connects to what its server shows, and has the cluster without any stage", () => {

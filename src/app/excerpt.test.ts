@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { parseRecording } from "../core/stream/recording/index.ts";
-import { CAPTURE, captureFrames } from "../../testing/core/index.ts";
-import { startLiveApp, startApp } from "../../testing/app/app-fixture.ts";
+import { CAPTURE, captureFrames } from "../../tests/support/core/index.ts";
+import { startLiveApp, startApp } from "../../tests/support/app/app-fixture.ts";
 import { inflateLink } from "./files/open/index.ts";
 import { Capture, createExcerptLink } from "./capture/recorder/index.ts";
 

@@ -1,6 +1,6 @@
 /** Holds the page against recordings of exporters, also in the middle of each trouble. */
 import { expect, it } from "vitest";
-import { watchRun } from "../../testing/app/exporter-runs.ts";
+import { watchRun } from "../../tests/support/app/exporter-runs.ts";
 import { churnOf } from "../core/history/incidents/index.ts";
 import { PastObserver } from "../core/history/playhead/index.ts";
 import { nodeStatusText } from "../core/picture/labels/index.ts";

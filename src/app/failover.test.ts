@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { type AppOptions, fakeStorage, startApp } from "../../testing/app/app-fixture.ts";
+import { type AppOptions, fakeStorage, startApp } from "../../tests/support/app/app-fixture.ts";
 import { START, requireValue } from "../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce, snapshotFrame } from "../core/stream/cluster/index.ts";
 import { decode, encode } from "../core/stream/protocol/index.ts";
@@ -232,7 +232,7 @@ describe("addresses", () => {
 /** Recordings of three pfsd daemons in one run: each leader is killed, frozen or cut off. */
 function realLines(host: string) {
   const file = new URL(
-    `../../testing/exporter-runs/pfsd-seven-leaders-${host}.ndjson.gz`,
+    `../../tests/fixtures/exporter-runs/pfsd-seven-leaders-${host}.ndjson.gz`,
     import.meta.url,
   );
   const [header = "", ...lines] = gunzipSync(readFileSync(file)).toString().trim().split("\n");

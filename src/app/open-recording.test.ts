@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { createLineWriter, headerLine } from "../core/stream/recording/index.ts";
-import { CAPTURE } from "../../testing/core/index.ts";
-import { startApp } from "../../testing/app/app-fixture.ts";
+import { CAPTURE } from "../../tests/support/core/index.ts";
+import { startApp } from "../../tests/support/app/app-fixture.ts";
 
 describe("a recording", () => {
   it.each([

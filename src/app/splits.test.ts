@@ -7,9 +7,9 @@ import { cutText, splitAt, splitDuring, splitSentence } from "../core/stream/spl
 import { type Action, isCut } from "../core/teach/simulation/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { cardSentence, incidentCards } from "./incidents/cards/incident-cards.ts";
-import { fakePage } from "../../testing/app/fake-session.ts";
-import { simulatedPage, writtenPage } from "../../testing/app/split-fixture.ts";
-import { readRun } from "../../testing/server/exporter-runs.ts";
+import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { simulatedPage, writtenPage } from "../../tests/support/app/split-fixture.ts";
+import { readRun } from "../../tests/support/server/exporter-runs.ts";
 
 const partition = (...groups: number[][]): Action => ({ type: "partition", groups });
 
@@ -197,7 +197,7 @@ describe("an exporter that follows only the Export API", () => {
 
 /** A daemon can't tell peers that are cut off from frozen ones, so its view shows no split. */
 it("real recordings show no split that they can't know of", { tags: "long" }, () => {
-  const files = readdirSync(new URL("../../testing/exporter-runs", import.meta.url));
+  const files = readdirSync(new URL("../../tests/fixtures/exporter-runs", import.meta.url));
   const found = files
     .filter((file) => file.endsWith(".gz"))
     .flatMap((file) => {

@@ -1,7 +1,7 @@
 /** An exporter's token opens doors: it goes to the exporter, and is neither kept nor shown. */
 import { expect, it } from "vitest";
 import { createApp } from "./app.ts";
-import { FakeEnvironment } from "../../testing/app/fake-environment.ts";
+import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
 import { createPreferences } from "./browser/index.ts";
 
 const FAR = "ws://raft.example:10100/";

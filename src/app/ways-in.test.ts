@@ -3,10 +3,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync, gzipSync } from "node:zlib";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { startApp } from "../../testing/app/app-fixture.ts";
-import { zipOf } from "../../testing/core/index.ts";
-import { playedLines } from "../../testing/server/played-lines.ts";
-import { folderOf } from "../../testing/server/temporary.ts";
+import { startApp } from "../../tests/support/app/app-fixture.ts";
+import { zipOf } from "../../tests/support/core/index.ts";
+import { playedLines } from "../../tests/support/server/played-lines.ts";
+import { folderOf } from "../../tests/support/server/temporary.ts";
 import { headerLine } from "../core/stream/recording/index.ts";
 import { storedRecordingOf } from "./files/open/index.ts";
 import type { Actions } from "./store/index.ts";
@@ -18,7 +18,9 @@ const PAGE = "http://127.0.0.1:10101/";
 const STATE = JSON.stringify({ type: "state", data: { nodes: [{ uuid: "a", state: "leader" }] } });
 const FRAME = `${JSON.stringify([5, "f", STATE])}\n`;
 const RECORDING = headerLine({ title: NAME, loop: true }) + FRAME.repeat(3);
-const LOG = readFileSync(new URL("../../testing/logs/etcd-3.5-json/etcd-a.log", import.meta.url));
+const LOG = readFileSync(
+  new URL("../../tests/fixtures/logs/etcd-3.5-json/etcd-a.log", import.meta.url),
+);
 
 afterEach(() => void vi.unstubAllGlobals());
 

@@ -1,5 +1,5 @@
 /** The last lines of logs, as people paste them, may say less than the whole, but nothing else. */
-import { timeOf } from "../../testing/server/true-outages.ts";
+import { timeOf } from "../support/server/true-outages.ts";
 import { type Said, isExact, lasts } from "./answers.ts";
 import { APART_MS } from "./judge-timeline.ts";
 

@@ -10,7 +10,7 @@ import {
   byFile,
   timeOf,
   trueOutages,
-} from "../../testing/server/true-outages.ts";
+} from "../support/server/true-outages.ts";
 import type { Answer, Files } from "./answers.ts";
 import { type CaseTruth, judgeCase } from "./judge-case.ts";
 import { judgeTimeline } from "./judge-timeline.ts";
@@ -25,7 +25,7 @@ export interface Input {
   readonly isHeldBack?: boolean;
 }
 
-/** Its input is `lines`, a folder of `testing/logs`, or else the folder of its own name. */
+/** Its input is `lines`, a folder of `tests/fixtures/logs`, or else the folder of its own name. */
 interface Case extends CaseTruth {
   readonly lines?: readonly string[];
   readonly sample?: string;
@@ -36,7 +36,7 @@ interface Case extends CaseTruth {
 }
 
 const CORPUS = fileURLToPath(new URL("corpus/", import.meta.url));
-const SAMPLES = join(CORPUS, "../../../testing/logs");
+const SAMPLES = join(CORPUS, "../../fixtures/logs");
 const CUTS = 9;
 const TAIL = 25;
 const OWN_NAME = /(?:"local-member-id":"|Node at )([^\s"]+)|\b([\da-f]{12,16}) became [cflp]/;

@@ -6,7 +6,7 @@ import {
   type Truth,
   questionsOf,
   timeOf,
-} from "../../testing/server/true-outages.ts";
+} from "../support/server/true-outages.ts";
 import { type Said, type SaidProblem, isEffect, isExact, lasts } from "./answers.ts";
 import { FAILED, VOTERS, numbersIn } from "./judge-counts.ts";
 import type { Mark } from "./marks.ts";

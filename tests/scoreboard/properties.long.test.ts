@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { history } from "../../server/commands/history.ts";
-import { shortOrLong } from "../../testing/core/long.ts";
+import { shortOrLong } from "../support/core/long.ts";
 import { type Files, type Said, ask, differences } from "./answers.ts";
 import { contradictions } from "./contradictions.ts";
 import { type Input, cases, timelineCuts } from "./corpus.ts";

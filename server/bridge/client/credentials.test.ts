@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { rootCertificates } from "node:tls";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { folderOf } from "../../../testing/server/temporary.ts";
-import { runCommand } from "../../../testing/server/run-command.ts";
+import { folderOf } from "../../../tests/support/server/temporary.ts";
+import { runCommand } from "../../../tests/support/server/run-command.ts";
 import { readCredentials } from "./credentials.ts";
 
 describe("user and password", () => {
@@ -29,7 +29,7 @@ describe("user and password", () => {
 
   it.each(["password-with-bom.txt", "password-utf16.txt"])("come from %s", async (name) => {
     const passwordFile = fileURLToPath(
-      new URL(`../../../testing/core/files/${name}`, import.meta.url),
+      new URL(`../../../tests/support/core/files/${name}`, import.meta.url),
     );
     const read = await readCredentials({ passwordFile }, {}, "etcd");
     expect(read.ok && read.value.user?.name).toBe("user");

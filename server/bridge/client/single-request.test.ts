@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { createManualClock } from "../../../testing/server/manual-clock.ts";
+import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { SILENT_AFTER_MS, createSingleRequest } from "./single-request.ts";
 import { CONNECTION_REFUSED, NO_ANSWER, type RequestFailure } from "./failure.ts";
 

@@ -7,7 +7,7 @@ import {
   STATUS,
   fakeMember,
   joinFakes,
-} from "../../../testing/bridge/fake-etcd.ts";
+} from "../../../tests/support/bridge/fake-etcd.ts";
 
 const ID = 0xbdae9bbc11dd3901n;
 

@@ -8,7 +8,7 @@ import {
   STATUS_OF,
   STATUS_TWICE,
   VARS_OF,
-} from "../../../testing/bridge/etcd-recorded-fixture.ts";
+} from "../../../tests/support/bridge/etcd-recorded-fixture.ts";
 
 describe("/debug/vars", () => {
   it("gives a leader's role, term, vote, indexes and what it knows of the others", () => {

@@ -11,7 +11,7 @@ import {
   refuses,
   stands,
   statesOf,
-} from "../../../testing/bridge/etcd-member-report-fixture.ts";
+} from "../../../tests/support/bridge/etcd-member-report-fixture.ts";
 import type { MemberReport } from "./member-report.ts";
 import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { NOT_NATS, readJsz, readRoutez, readVarz, peerOf, PEER_ID } from "./nats-responses.ts";
-import * as recorded from "../../../testing/bridge/nats-recorded-fixture.ts";
+import * as recorded from "../../../tests/support/bridge/nats-recorded-fixture.ts";
 import { validate } from "../client/json.ts";
 
 describe("/varz", () => {

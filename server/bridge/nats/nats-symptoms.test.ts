@@ -5,15 +5,15 @@ import {
   answerAs,
   answerForStreams,
   fakeNats,
-} from "../../../testing/bridge/fake-nats.ts";
+} from "../../../tests/support/bridge/fake-nats.ts";
 import {
   NAMES,
   fakes,
   member,
   opened,
   watching,
-} from "../../../testing/bridge/nats-group-fixture.ts";
-import { clusterOf } from "../../../testing/bridge/viewed-cluster.ts";
+} from "../../../tests/support/bridge/nats-group-fixture.ts";
+import { clusterOf } from "../../../tests/support/bridge/viewed-cluster.ts";
 import { standingOf } from "../../../src/core/stream/analysis/index.ts";
 import { peerOf } from "./nats-responses.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NOT_NATS } from "./nats-responses.ts";
 import { type RaftzGroup, readRaftz } from "./raftz.ts";
-import { RAFTZ_OF } from "../../../testing/bridge/nats-recorded-fixture.ts";
+import { RAFTZ_OF } from "../../../tests/support/bridge/nats-recorded-fixture.ts";
 import type { RequestFailure } from "../client/failure.ts";
 
 const META = "_meta_";

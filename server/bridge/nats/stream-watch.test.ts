@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { fail, ok } from "../../../src/core/base/index.ts";
-import { createManualClock } from "../../../testing/server/manual-clock.ts";
+import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
 import { TOO_LARGE } from "../client/failure.ts";
 import { type StreamGroup, peerOf } from "./nats-responses.ts";
 import type { NatsServerStatus } from "./server-status.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { standingOf } from "../../../src/core/stream/analysis/index.ts";
 import type { Problem } from "../../../src/core/stream/protocol/index.ts";
-import { clusterOf } from "../../../testing/bridge/viewed-cluster.ts";
+import { clusterOf } from "../../../tests/support/bridge/viewed-cluster.ts";
 import { createFactsReporter, stateMessageOf } from "../bridge-messages.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createManualClock } from "../../../testing/server/manual-clock.ts";
-import { fakeServer } from "../../../testing/bridge/fake-server.ts";
+import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
+import { fakeServer } from "../../../tests/support/bridge/fake-server.ts";
 import { createNodeMetricsClient } from "./node-metrics-client.ts";
-import { METRICS } from "../../../testing/bridge/rabbitmq-recorded-fixture.ts";
+import { METRICS } from "../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
 
 const NAME = { vhost: "/", queue: "orders" };
 const FIGURES = "/metrics/detailed?family=ra_metrics";

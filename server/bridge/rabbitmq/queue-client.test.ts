@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createManualClock } from "../../../testing/server/manual-clock.ts";
-import { fakeServer } from "../../../testing/bridge/fake-server.ts";
-import { QUEUE_OF } from "../../../testing/bridge/rabbitmq-recorded-fixture.ts";
+import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
+import { fakeServer } from "../../../tests/support/bridge/fake-server.ts";
+import { QUEUE_OF } from "../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
 import { createQueueClient } from "./queue-client.ts";
 import { createManagementApi } from "./management-api.ts";
 

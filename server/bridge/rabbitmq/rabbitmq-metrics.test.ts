@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { readRabbitMetrics } from "./rabbitmq-metrics.ts";
-import { METRICS, METRICS_OF_4_2 } from "../../../testing/bridge/rabbitmq-recorded-fixture.ts";
+import {
+  METRICS,
+  METRICS_OF_4_2,
+} from "../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
 
 const own = { term: 13, commitIndex: 45, lastApplied: 44, lastLogIndex: 46 };
 

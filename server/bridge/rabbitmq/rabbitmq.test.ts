@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { folderOf } from "../../../testing/server/temporary.ts";
-import { runCommand } from "../../../testing/server/run-command.ts";
+import { folderOf } from "../../../tests/support/server/temporary.ts";
+import { runCommand } from "../../../tests/support/server/run-command.ts";
 import type { Bridge } from "../bridge.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import type { ClusterFacts } from "../cluster-facts.ts";
@@ -9,14 +9,14 @@ import {
   type FakeReply,
   type FakeServer,
   fakeServer,
-} from "../../../testing/bridge/fake-server.ts";
+} from "../../../tests/support/bridge/fake-server.ts";
 import { type RabbitFlags, openRabbit } from "./open-rabbitmq.ts";
 import {
   METRICS,
   NOT_FOUND,
   QUEUE_OF,
   REFUSED_OF,
-} from "../../../testing/bridge/rabbitmq-recorded-fixture.ts";
+} from "../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
 import { systemClock } from "../../shared/clock.ts";
 
 const OVERVIEW =

@@ -2,13 +2,13 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { ok, randomFrom } from "../../../src/core/base/index.ts";
-import { LogWriter } from "../../../testing/server/log-writer.ts";
-import { RecordingSink } from "../../../testing/server/recording-sink.ts";
-import { folderOf } from "../../../testing/server/temporary.ts";
+import { LogWriter } from "../../../tests/support/server/log-writer.ts";
+import { RecordingSink } from "../../../tests/support/server/recording-sink.ts";
+import { folderOf } from "../../../tests/support/server/temporary.ts";
 import type { FileAccess } from "./file-access.ts";
 import { FileWatch } from "./file-watch.ts";
 import { localFiles } from "./local-files.ts";
-import { shortOrLong } from "../../../testing/core/long.ts";
+import { shortOrLong } from "../../../tests/support/core/long.ts";
 
 const SEEDS = shortOrLong(8, 400);
 const STEPS = 30;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { fakePage } from "../../../testing/app/fake-session.ts";
+import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
-import { keepAlive } from "../../../testing/core/messages.ts";
+import { keepAlive } from "../../../tests/support/core/messages.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';

@@ -1,7 +1,7 @@
 /** The words and the order of a replay, from frames as a page receives them. */
 import { describe, expect, test } from "vitest";
-import { shownIn, watchRun } from "../../../testing/app/exporter-runs.ts";
-import { fakePage } from "../../../testing/app/fake-session.ts";
+import { shownIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { requireValue } from "../../core/base/index.ts";
 import { formatOffset } from "../../core/history/replay/index.ts";
 import type { Session } from "../store/index.ts";

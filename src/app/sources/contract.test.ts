@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { CONTRACT, type SourceFixture } from "../../../testing/app/source-contract.ts";
-import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
+import { CONTRACT, type SourceFixture } from "../../../tests/support/app/source-contract.ts";
+import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { liveSource } from "./live.ts";
 
 const STAGES: Record<string, () => SourceFixture> = {

@@ -1,5 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { backoffDelays, connectLiveSource, retryDelay } from "../../../testing/app/live-fixture.ts";
+import {
+  backoffDelays,
+  connectLiveSource,
+  retryDelay,
+} from "../../../tests/support/app/live-fixture.ts";
 
 describe("a connection that ends", () => {
   test.each([

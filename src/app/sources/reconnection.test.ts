@@ -1,11 +1,11 @@
 /** Random lives of a live source: what must hold whatever the network, the user and chance do. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
-import { createFakeSink } from "../../../testing/app/fake-sink.ts";
+import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
+import { createFakeSink } from "../../../tests/support/app/fake-sink.ts";
 import { liveSource } from "./live.ts";
 import type { OpenSource, SourceStatus } from "./source.ts";
-import { shortOrLong } from "../../../testing/core/long.ts";
+import { shortOrLong } from "../../../tests/support/core/long.ts";
 
 type Act = (environment: FakeEnvironment, open: OpenSource) => void;
 

@@ -6,7 +6,7 @@ import {
   writeState,
 } from "../../core/stream/relay/index.ts";
 import type { RelayMemory, SocketHandlers } from "./environment.ts";
-import { FakeEnvironment, FakeSocket } from "../../../testing/app/fake-environment.ts";
+import { FakeEnvironment, FakeSocket } from "../../../tests/support/app/fake-environment.ts";
 import { CONNECT_MS } from "./reconnection.ts";
 import { SILENCE_LIMIT_MS, HANDSHAKE_MS, RelayedSocket } from "./relayed-socket.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { writePast } from "../../core/stream/relay/index.ts";
-import { createFakeSink } from "../../../testing/app/fake-sink.ts";
+import { createFakeSink } from "../../../tests/support/app/fake-sink.ts";
 import type { Sink } from "./source.ts";
 import { hasPast, sourceWithPast } from "./source-with-past.ts";
 

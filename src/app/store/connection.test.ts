@@ -9,7 +9,7 @@ import {
   connectionOf,
 } from "./index.ts";
 import { NO_COUNTS } from "../../core/stream/observer/index.ts";
-import { LIVE, fakeSession } from "../../../testing/app/fake-session.ts";
+import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 
 const RECORDING: SourceName = { type: "recording", title: "Three crashes" };
 

@@ -2,10 +2,10 @@
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
-import { usedBytes } from "../../../testing/core/index.ts";
+import { usedBytes } from "../../../tests/support/core/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
 import { Inbox, createViewStore } from "./index.ts";
-import { shortOrLong } from "../../../testing/core/long.ts";
+import { shortOrLong } from "../../../tests/support/core/long.ts";
 
 const CAPACITY = 262_144;
 /** Even in the short form, long frames that were all kept would be far beyond the limit. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { EMPTY_CLUSTER, markStale, reduce } from "../../core/stream/cluster/index.ts";
 import { type Message, type NodeReport, encode } from "../../core/stream/protocol/index.ts";
-import { anyMessage } from "../../../testing/core/index.ts";
+import { anyMessage } from "../../../tests/support/core/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import { REFUSALS_LIMIT, Inbox, createViewStore } from "./index.ts";

@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { Tape } from "../../core/picture/tape/index.ts";
 import { createTimeline } from "../../core/stream/timeline/index.ts";
-import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
+import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { liveSource } from "../sources/index.ts";
 import { describeConnection } from "./connection.ts";
 import type { Connection } from "./connection-state.ts";
-import { LIVE } from "../../../testing/app/fake-session.ts";
+import { LIVE } from "../../../tests/support/app/fake-session.ts";
 import { Inbox, createViewStore } from "./index.ts";
 
 const statusesOf = (history: TimelineHistory, uuid: string) => {

@@ -3,7 +3,7 @@ import { duration, instant } from "../../core/base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "../../core/stream/cluster/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import { connectionOf } from "./connection.ts";
-import { LIVE, fakeSession } from "../../../testing/app/fake-session.ts";
+import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 import { type StatusLine, statusLineOf } from "./status-line.ts";
 import type { TimeView } from "./time-view.ts";
 import { INITIAL_VIEW, type SourceName, type View } from "./view-state.ts";

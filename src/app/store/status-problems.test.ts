@@ -1,7 +1,7 @@
 /** The header of a source that reports problems. */
 import { expect, it } from "vitest";
-import { LIVE, fakePage } from "../../../testing/app/fake-session.ts";
-import { problem, stateWith } from "../../../testing/core/problem-fixture.ts";
+import { LIVE, fakePage } from "../../../tests/support/app/fake-session.ts";
+import { problem, stateWith } from "../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../core/base/index.ts";
 import { connectionOf } from "./connection.ts";
 import { statusLineOf } from "./status-line.ts";

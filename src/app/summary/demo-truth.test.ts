@@ -1,6 +1,6 @@
 /** What the page says of the demo, held against the simulator's world. */
 import { expect, it } from "vitest";
-import { watchDemo } from "../../../testing/app/demo-fixture.ts";
+import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../../core/base/index.ts";
 import { isCut, leaderOf } from "../../core/teach/simulation/index.ts";
 import { splitInView } from "../graph/stage/index.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { fakeStorage, startApp, startLiveApp } from "../../../testing/app/app-fixture.ts";
-import { watchRun } from "../../../testing/app/exporter-runs.ts";
+import { fakeStorage, startApp, startLiveApp } from "../../../tests/support/app/app-fixture.ts";
+import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { START, requireValue } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { listHosts, restoreTokens } from "../header/host-list.ts";

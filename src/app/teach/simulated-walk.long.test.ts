@@ -17,14 +17,14 @@ import {
 } from "../../core/teach/simulation/index.ts";
 import { Tape } from "../../core/picture/tape/index.ts";
 import { SessionController } from "../session-controller.ts";
-import { fakePort } from "../../../testing/app/fake-port.ts";
+import { fakePort } from "../../../tests/support/app/fake-port.ts";
 import { type SimulationStart, openSimulation } from "./simulation/index.ts";
-import { FakeEnvironment } from "../../../testing/app/fake-environment.ts";
+import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { createViewStore } from "../store/index.ts";
 import { openPlayhead } from "../time/playback/index.ts";
-import { createPictureSummary, summarizeFigures } from "../../../testing/app/fake-viewer.ts";
+import { createPictureSummary, summarizeFigures } from "../../../tests/support/app/fake-viewer.ts";
 import { initialMembers } from "../../core/stream/timeline/index.ts";
-import { shortOrLong } from "../../../testing/core/long.ts";
+import { shortOrLong } from "../../../tests/support/core/long.ts";
 
 /** Longer than the pause between two reports of tables and truth. */
 const SOON_MS = 300;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { PRINTED_SECRETS } from "../../../testing/core/printed-secrets.ts";
+import { PRINTED_SECRETS } from "../../../tests/support/core/printed-secrets.ts";
 import { maskSecrets } from "./secrets.ts";
 import { displayText } from "./text.ts";
 

@@ -7,9 +7,9 @@ import {
   asks,
   checked,
   times,
-} from "../../../testing/core/lab-script.ts";
-import { shortOrLong } from "../../../testing/core/long.ts";
-import { type Dialect, SoundRun } from "../../../testing/core/sound-run.ts";
+} from "../../../tests/support/core/lab-script.ts";
+import { shortOrLong } from "../../../tests/support/core/long.ts";
+import { type Dialect, SoundRun } from "../../../tests/support/core/sound-run.ts";
 import { randomFrom } from "../base/index.ts";
 
 const PASSED = { passed: true };

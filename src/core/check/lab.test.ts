@@ -8,7 +8,7 @@ import {
   asks,
   checked,
   times,
-} from "../../../testing/core/lab-script.ts";
+} from "../../../tests/support/core/lab-script.ts";
 import { PrintedLineReader } from "../stream/printed/index.ts";
 
 const found = (...steps: Step[]): string[] =>

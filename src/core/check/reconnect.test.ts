@@ -7,8 +7,8 @@ import {
   state,
   findingsIn,
   update,
-} from "../../../testing/core/check-fixture.ts";
-import { keepAlive } from "../../../testing/core/messages.ts";
+} from "../../../tests/support/core/check-fixture.ts";
+import { keepAlive } from "../../../tests/support/core/messages.ts";
 import { encode } from "../stream/protocol/index.ts";
 
 describe("the number of leaders", () => {

@@ -8,7 +8,7 @@ import {
   state,
   findingsIn,
   update,
-} from "../../../testing/core/check-fixture.ts";
+} from "../../../tests/support/core/check-fixture.ts";
 
 describe("two leaders", () => {
   test("at once are wrong, with how long it lasted", () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { fileOf, readInputs } from "../../../testing/core/index.ts";
+import { fileOf, readInputs } from "../../../tests/support/core/index.ts";
 import { FRAME_LIMIT } from "../stream/protocol/index.ts";
 import { RECORDING_LIMITS, parseRecording } from "../stream/recording/index.ts";
 

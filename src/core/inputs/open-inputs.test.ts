@@ -4,7 +4,7 @@ import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
 import { instant } from "../base/index.ts";
 import { createLineWriter, headerLine, parseRecording } from "../stream/recording/index.ts";
-import { fileOf, readInputs, sampleFile, zipOf } from "../../../testing/core/index.ts";
+import { fileOf, readInputs, sampleFile, zipOf } from "../../../tests/support/core/index.ts";
 import { NO_TIMES } from "./convert/printed.ts";
 
 const CLEAN = new TextDecoder().decode(gunzipSync(sampleFile("headed.ndjson.gz")));

@@ -3,12 +3,12 @@ import { decode, encode } from "../../../core/stream/protocol/index.ts";
 import { parseRecording } from "../../../core/stream/recording/index.ts";
 import { instant } from "../../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../../core/stream/observer/index.ts";
-import { FakeEnvironment } from "../../../../testing/app/fake-environment.ts";
-import { fakeSession } from "../../../../testing/app/fake-session.ts";
+import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
+import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { type Session, type SourceName, createViewStore } from "../../store/index.ts";
 import type { SourceStatus, Tap } from "../../sources/index.ts";
-import { FakeOutput } from "../../../../testing/app/fake-output.ts";
-import { FakeSessionStorage } from "../../../../testing/app/fake-session-storage.ts";
+import { FakeOutput } from "../../../../tests/support/app/fake-output.ts";
+import { FakeSessionStorage } from "../../../../tests/support/app/fake-session-storage.ts";
 import { Capture } from "./capture.ts";
 
 const FIVE = encode({

@@ -1,6 +1,11 @@
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
-import { NOON, carriedBy, problem, stateWith } from "../../../../testing/core/problem-fixture.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
+import {
+  NOON,
+  carriedBy,
+  problem,
+  stateWith,
+} from "../../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../../core/base/index.ts";
 import { parseRecording } from "../../../core/stream/recording/index.ts";
 import { excerptOf } from "./excerpt.ts";

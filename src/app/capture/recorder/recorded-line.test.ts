@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { usedBytes } from "../../../../testing/core/index.ts";
+import { usedBytes } from "../../../../tests/support/core/index.ts";
 import { RecentFrames } from "./recorded-line.ts";
 
 it("keeps what came last, whole and in order, within its bound", () => {

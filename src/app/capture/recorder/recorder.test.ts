@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { parseRecording } from "../../../core/stream/recording/index.ts";
-import { FakeEnvironment } from "../../../../testing/app/fake-environment.ts";
-import { FakeOutput } from "../../../../testing/app/fake-output.ts";
+import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
+import { FakeOutput } from "../../../../tests/support/app/fake-output.ts";
 import { type FinishedRecording, LiveRecorder } from "./recorder.ts";
 
 /** All that was promised so far has come about. */

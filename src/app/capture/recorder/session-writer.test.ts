@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { parseRecording } from "../../../core/stream/recording/index.ts";
-import { FakeSessionStorage } from "../../../../testing/app/fake-session-storage.ts";
+import { FakeSessionStorage } from "../../../../tests/support/app/fake-session-storage.ts";
 import { findLastSession, readSession } from "./saved-sessions.ts";
 import { SessionWriter } from "./session-writer.ts";
 

@@ -9,7 +9,7 @@ import {
   createPaneFixture,
   FakeScheduler,
   FakeTicker,
-} from "../../../../testing/app/pair-fixture.ts";
+} from "../../../../tests/support/app/pair-fixture.ts";
 import { createTimeControls } from "../../time/transport/time-controls.ts";
 import { RecordingPair } from "./pair.ts";
 

@@ -11,7 +11,7 @@ import {
   createPaneFixture,
   createSlowRecording,
   stateOf,
-} from "../../../../testing/app/pair-fixture.ts";
+} from "../../../../tests/support/app/pair-fixture.ts";
 
 const [L, F] = ["leader", "follower"];
 const STEADY: readonly RolesAt[] = [

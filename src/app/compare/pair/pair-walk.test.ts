@@ -2,7 +2,12 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";
-import { NOON, type RolesAt, openPair, recording } from "../../../../testing/app/pair-fixture.ts";
+import {
+  NOON,
+  type RolesAt,
+  openPair,
+  recording,
+} from "../../../../tests/support/app/pair-fixture.ts";
 
 const [L, F, I] = ["leader", "follower", "inactive|follower"];
 

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { NODE_FLAG, type Scene, createScene } from "../../../core/picture/scene/index.ts";
-import { FakeCanvas, FakeImageData } from "../../../../testing/app/fake-canvas.ts";
+import { FakeCanvas, FakeImageData } from "../../../../tests/support/app/fake-canvas.ts";
 import { ScenePainter } from "./index.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const SIZE = { width: 230, height: 170 };
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { watchDemo } from "../../../../testing/app/demo-fixture.ts";
+import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../../../core/base/index.ts";
 import { connectionOf, statusLineOf } from "../../store/index.ts";
 import { cardSentence, incidentCards } from "../cards/incident-cards.ts";

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { startLiveApp } from "../../../../testing/app/app-fixture.ts";
+import { startLiveApp } from "../../../../tests/support/app/app-fixture.ts";
 import { ORIGIN_FRAME, PrintedLineReader } from "../../../core/stream/printed/index.ts";
 import { cardSentence, incidentCards } from "../cards/incident-cards.ts";
 import { AlarmMonitor } from "./alarm-monitor.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
-import { captureFrames } from "../../../../testing/core/index.ts";
+import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { Inbox, type Session, createViewStore } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
-import { keepAlive } from "../../../../testing/core/messages.ts";
+import { keepAlive } from "../../../../tests/support/core/messages.ts";
 import { encode } from "../../../core/stream/protocol/index.ts";
 
 /** A live session that the test feeds. */

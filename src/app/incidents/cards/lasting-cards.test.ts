@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { encode } from "../../../core/stream/protocol/index.ts";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { incidentCards } from "./incident-cards.ts";
-import { keepAlive } from "../../../../testing/core/messages.ts";
+import { keepAlive } from "../../../../tests/support/core/messages.ts";
 
 const state = (...states: string[]): string =>
   encode({

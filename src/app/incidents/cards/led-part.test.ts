@@ -1,12 +1,12 @@
 /** The share of the time with a leader, for a program that never lists its members. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { startApp } from "../../../../testing/app/app-fixture.ts";
+import { startApp } from "../../../../tests/support/app/app-fixture.ts";
 import { instant, requireValue } from "../../../core/base/index.ts";
 import { summaryOf } from "../../../core/history/figures/index.ts";
 import { timelineHistory } from "../../../core/history/fold/index.ts";
 
-const RUN = new URL("../../../../testing/app/hashicorp-observer.ndjson", import.meta.url);
+const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);
 
 it("is not given at any playhead, since the times without a leader can't be measured", async () => {
   const { app, environment, view } = startApp();

@@ -6,10 +6,10 @@ import { PastObserver } from "../../../core/history/playhead/index.ts";
 import { Tape } from "../../../core/picture/tape/index.ts";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
 import { type SourceName, connectionOf, statusLineOf } from "../../store/index.ts";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { summaryOf } from "../../../core/history/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
-import { keepAlive } from "../../../../testing/core/messages.ts";
+import { keepAlive } from "../../../../tests/support/core/messages.ts";
 
 const statusesOf = (history: TimelineHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;

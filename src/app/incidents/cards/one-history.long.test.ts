@@ -2,10 +2,14 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
-import { etcdLine } from "../../../../testing/app/logs-fixture.ts";
-import { type LogLines, readLines, sampleLogs } from "../../../../testing/server/log-samples.ts";
-import { byFile, trueOutages } from "../../../../testing/server/true-outages.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
+import { etcdLine } from "../../../../tests/support/app/logs-fixture.ts";
+import {
+  type LogLines,
+  readLines,
+  sampleLogs,
+} from "../../../../tests/support/server/log-samples.ts";
+import { byFile, trueOutages } from "../../../../tests/support/server/true-outages.ts";
 import { instant } from "../../../core/base/index.ts";
 import { MessageHistory } from "../../../core/history/fold/index.ts";
 import { groupExplanations } from "../../../core/history/incidents/index.ts";
@@ -16,7 +20,7 @@ import { parseRecording } from "../../../core/stream/recording/index.ts";
 import { reportOf } from "../../share/files/index.ts";
 import { cardSentence, incidentCards } from "./incident-cards.ts";
 import { sessionHistory } from "../session-history.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);
@@ -93,7 +97,7 @@ it.each(["etcd-3.5-json", "consul", "nats"])(
 
 it("the report of logs has the columns and rows of 63861981", () => {
   const released = (name: string): string[] =>
-    readFileSync(`e2e/released/63861981/${name}`, "utf8").trim().split(/\r?\n/);
+    readFileSync(`tests/fixtures/released/63861981/${name}`, "utf8").trim().split(/\r?\n/);
   const { live } = opened({ "export.csv": released("export.csv") });
   const rows = reportCsv(reportOf(live, { from: instant(0), to: live.liveTime() })).split("\r\n");
   const begins = (lines: string[]) => lines.map((line) => line.split(",", 2).join());

@@ -1,7 +1,7 @@
 /** Cards, alarms and reports of a source that reports problems. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
-import { NOON, problem, stateWith } from "../../../../testing/core/problem-fixture.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
+import { NOON, problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
 import { duration, instant } from "../../../core/base/index.ts";
 import { AlarmFold, alarmText, isUrgent } from "../../../core/history/alarms/index.ts";
 import { incidentRow } from "../../../core/history/incidents/index.ts";

@@ -1,7 +1,7 @@
 /** What the silence of an exporter, or of one member, does and doesn't say. */
 import { describe, expect, it } from "vitest";
-import { shownIn } from "../../../../testing/app/exporter-runs.ts";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
+import { shownIn } from "../../../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { type Message, type StateMessage, encode } from "../../../core/stream/protocol/index.ts";
 
 /** A number is a pause in milliseconds. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
 import { INITIAL_VIEW, NO_COUNTS, type View } from "../../store/index.ts";
-import { fakeSession } from "../../../../testing/app/fake-session.ts";
+import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { protocolReport } from "./protocol-report.ts";
 
 const timeline = createTimeline();

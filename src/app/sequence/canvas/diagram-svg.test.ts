@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { FakeCanvas } from "../../../../testing/app/fake-canvas.ts";
-import { createDiagramFixture } from "../../../../testing/core/diagram-fixture.ts";
+import { FakeCanvas } from "../../../../tests/support/app/fake-canvas.ts";
+import { createDiagramFixture } from "../../../../tests/support/core/diagram-fixture.ts";
 import { diagramSvg } from "./diagram-svg.ts";
 
 const LIGHT = { theme: "light", greyed: false } as const;

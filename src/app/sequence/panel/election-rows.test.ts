@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { watchRun } from "../../../../testing/app/exporter-runs.ts";
+import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
 import { requireValue } from "../../../core/base/index.ts";
 import {
   type ElectionReplay,

@@ -6,7 +6,7 @@ import { INITIAL_CAMERA, createSceneComposer } from "../../../core/picture/scene
 import { createTimeline } from "../../../core/stream/timeline/index.ts";
 import { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
-import { problem } from "../../../../testing/core/problem-fixture.ts";
+import { problem } from "../../../../tests/support/core/problem-fixture.ts";
 import { pictureSvg } from "./graph-svg.ts";
 
 const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;

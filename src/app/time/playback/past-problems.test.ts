@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../testing/app/fake-session.ts";
-import { problem, stateWith } from "../../../../testing/core/problem-fixture.ts";
+import { fakePage } from "../../../../tests/support/app/fake-session.ts";
+import { problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../../core/base/index.ts";
 import { viewAt } from "./playhead-state.ts";
 import { allProblems, lastingProblems } from "../../store/index.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { fakeSession } from "../../../../testing/app/fake-session.ts";
+import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { createViewStore } from "../../store/index.ts";
 import { timeText } from "../time.text.ts";
 import { createCommandQueue } from "./command-queue.ts";
-import { flushPromises, createDeferred } from "../../../../testing/app/fake-promise.ts";
+import { flushPromises, createDeferred } from "../../../../tests/support/app/fake-promise.ts";
 
 const opened = () => fakeSession(() => instant(0));
 

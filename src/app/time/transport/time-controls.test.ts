@@ -9,10 +9,10 @@ import {
   type TimeView,
   createViewStore,
 } from "../../store/index.ts";
-import { fakeSession } from "../../../../testing/app/fake-session.ts";
+import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { createCommandQueue } from "./command-queue.ts";
 import { createTimeControls } from "./time-controls.ts";
-import { flushPromises, createDeferred } from "../../../../testing/app/fake-promise.ts";
+import { flushPromises, createDeferred } from "../../../../tests/support/app/fake-promise.ts";
 
 /** A live simulation whose playhead is there once `arrive` is called. */
 function liveSimulation() {

@@ -2,7 +2,11 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import type { Incident } from "../incidents/index.ts";
-import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "../../../../testing/core/index.ts";
+import {
+  LEADERLESS_MS,
+  THREE_NODES,
+  createAlarmFixture,
+} from "../../../../tests/support/core/index.ts";
 import { type Alarm, alarmText, isUrgent, learnedLeaderlessThreshold } from "./alarm.ts";
 import { ALARMS_LIMIT, END_AFTER_MS } from "./alarm-fold.ts";
 

@@ -6,7 +6,7 @@ import type { Cluster } from "../../stream/cluster/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { compareClusters, hasCommonNodes } from "./compare-clusters.ts";
 import { DifferenceSearch, DIVERGENCES_LIMIT, type Divergence } from "./difference-search.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 interface Came {
   readonly at: number;

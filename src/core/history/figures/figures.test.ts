@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { captureFrames } from "../../../../testing/core/index.ts";
+import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { createTimeline } from "../../stream/timeline/index.ts";
 import { OTHER_KINDS, SPANS_LIMIT } from "../fold/index.ts";
 import { edgeShares, kindShares } from "./shares.ts";
 import { tenureFigures } from "./summary.ts";
-import { UUIDS, moves, naive, written } from "../../../../testing/core/written-fixture.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { UUIDS, moves, naive, written } from "../../../../tests/support/core/written-fixture.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 describe("messages and active nodes over time", () => {
   it("equals a plain count, for any timeline, however it is cut and read", () => {

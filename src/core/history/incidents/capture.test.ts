@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { CAPTURE, captureFrames, createClusterFixture } from "../../../../testing/core/index.ts";
+import {
+  CAPTURE,
+  captureFrames,
+  createClusterFixture,
+} from "../../../../tests/support/core/index.ts";
 import { incidentFigures } from "../figures/index.ts";
 import { incidentRow } from "./group-text.ts";
 

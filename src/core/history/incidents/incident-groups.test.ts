@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type Instant, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { parseRecording } from "../../stream/recording/index.ts";
-import { captureFrames, createClusterFixture } from "../../../../testing/core/index.ts";
+import { captureFrames, createClusterFixture } from "../../../../tests/support/core/index.ts";
 import { countLosses } from "../fold/index.ts";
 import { groupIncidents, groupSentence, groupSteps, groupTitle } from "./index.ts";
 
@@ -27,7 +27,7 @@ function cardsOf(cluster: Fixture, until: number) {
 }
 
 function streamCards(name: string) {
-  const file = new URL(`../../../../testing/core/streams/${name}.ndjson`, import.meta.url);
+  const file = new URL(`../../../../tests/support/core/streams/${name}.ndjson`, import.meta.url);
   const recording = parseRecording(readFileSync(file, "utf8"));
   if (!recording.ok) throw new Error(recording.error);
   return framesCards(recording.value.frames);

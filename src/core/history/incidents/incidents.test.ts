@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
-import { createClusterFixture } from "../../../../testing/core/index.ts";
+import { createClusterFixture } from "../../../../tests/support/core/index.ts";
 import type { Incident } from "./incident.ts";
 import { incidentFigures } from "../figures/index.ts";
 import { incidentRow } from "./group-text.ts";

@@ -6,12 +6,12 @@ import { healthOf } from "../../stream/analysis/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { parseRecording } from "../../stream/recording/index.ts";
-import { createClusterFixture } from "../../../../testing/core/index.ts";
+import { createClusterFixture } from "../../../../tests/support/core/index.ts";
 import { type Incident, incidentRow } from "./index.ts";
 
 function messagesOf(name: string) {
   const text = readFileSync(
-    new URL(`../../../../testing/core/streams/${name}.ndjson`, import.meta.url),
+    new URL(`../../../../tests/support/core/streams/${name}.ndjson`, import.meta.url),
     "utf8",
   );
   const recording = parseRecording(text);

@@ -4,9 +4,9 @@ import { describe, expect, it } from "vitest";
 import { type Instant, instant } from "../../base/index.ts";
 import { Observer, ObserverJournal, type SharedMemory } from "../../stream/observer/index.ts";
 import { type DecodeResult, decode, encode } from "../../stream/protocol/index.ts";
-import { anyMessage } from "../../../../testing/core/index.ts";
+import { anyMessage } from "../../../../tests/support/core/index.ts";
 import { PastObserver } from "./past-observer.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 /** A frame, or a new status of the connection. */
 interface Received {

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { createTimeline } from "../../stream/timeline/index.ts";
 import { PastTraffic } from "./past-traffic.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const NAMES = ["a", "b", "c", "d", "e"] as const;
 

@@ -13,7 +13,7 @@ import { frameInLine } from "../../stream/printed/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { type Violation, evidenceText } from "../violations/violation.ts";
 import { RaftRules } from "./raft-rules.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 

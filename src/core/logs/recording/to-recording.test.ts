@@ -13,7 +13,7 @@ import {
   recordingText,
 } from "../index.ts";
 
-const SAMPLES = new URL("../../../../testing/logs/etcd-3.5-json/", import.meta.url);
+const SAMPLES = new URL("../../../../tests/fixtures/logs/etcd-3.5-json/", import.meta.url);
 
 function sample(): ReadLogs {
   const reader = new LogReader(2026);

@@ -4,10 +4,10 @@ import { instant, randomFrom } from "../../base/index.ts";
 import { NO_EDGE, RECORD } from "../../stream/timeline/index.ts";
 import { MAX_ARROWS } from "./compose-arrows.ts";
 import { divisionMs } from "./arrow-folds.ts";
-import { arrowsOf, createDiagramFixture } from "../../../../testing/core/diagram-fixture.ts";
+import { arrowsOf, createDiagramFixture } from "../../../../tests/support/core/diagram-fixture.ts";
 import { arrowUnder, laneUnder } from "./diagram-hit.ts";
 import { arrowText } from "./diagram-text.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const THREE = { a: "leader", b: "follower", c: "follower" };
 

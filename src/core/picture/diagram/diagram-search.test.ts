@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { arrowsOf, createDiagramFixture } from "../../../../testing/core/diagram-fixture.ts";
+import { arrowsOf, createDiagramFixture } from "../../../../tests/support/core/diagram-fixture.ts";
 import { MAX_SEARCH_LENGTH, parseSearch, quoted } from "./diagram-search.ts";
 
 function gestures(text: string): unknown {

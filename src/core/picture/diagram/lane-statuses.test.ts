@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
-import { createDiagramFixture, linesOf } from "../../../../testing/core/diagram-fixture.ts";
+import { createDiagramFixture, linesOf } from "../../../../tests/support/core/diagram-fixture.ts";
 
 const FIVE = { a: "leader", b: "follower", c: "follower" };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createDiagramFixture } from "../../../../testing/core/diagram-fixture.ts";
+import { createDiagramFixture } from "../../../../tests/support/core/diagram-fixture.ts";
 
 const SIZE = { width: 480, height: 656 };
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
+import { createTapeFixture } from "../../../../tests/support/core/tape-fixture.ts";
 import { STATUS_BY_PRIORITY, TimelineHistory } from "../../history/fold/index.ts";
 import { createEventMatcher } from "./event-matcher.ts";
 import { parseSearch } from "./diagram-search.ts";

@@ -8,7 +8,7 @@ import {
   places,
   settle,
   settled,
-} from "../../../../testing/core/layout-fixture.ts";
+} from "../../../../tests/support/core/layout-fixture.ts";
 import { type Layout, createLayout } from "./layout.ts";
 
 const STAGES = [

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createPictureFixture } from "../../../../testing/core/picture-fixture.ts";
-import { problem } from "../../../../testing/core/problem-fixture.ts";
+import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
+import { problem } from "../../../../tests/support/core/problem-fixture.ts";
 import type { LinkFault, Problem } from "../../stream/protocol/index.ts";
 import type { Box } from "../layout/index.ts";
 import { type PictureInput, type Scene, createSceneComposer } from "../scene/index.ts";

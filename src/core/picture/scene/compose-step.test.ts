@@ -4,7 +4,7 @@ import {
   arrowsOf,
   createPictureFixture,
   textsOf,
-} from "../../../../testing/core/picture-fixture.ts";
+} from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
 import type { ElectionStep, StepMessage } from "../../history/replay/index.ts";
 import { touches } from "../arrows/index.ts";

@@ -5,7 +5,7 @@ import {
   createPictureFixture,
   packetsOf,
   textsOf,
-} from "../../../../testing/core/picture-fixture.ts";
+} from "../../../../tests/support/core/picture-fixture.ts";
 import { graphKind, kindStyle, packetPath } from "../theme/index.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
 import type { Flight } from "./flights.ts";

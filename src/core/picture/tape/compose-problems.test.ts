@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { composed, read } from "../../../../testing/core/composed-fixture.ts";
-import { NOON, problem } from "../../../../testing/core/problem-fixture.ts";
-import { createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
+import { composed, read } from "../../../../tests/support/core/composed-fixture.ts";
+import { NOON, problem } from "../../../../tests/support/core/problem-fixture.ts";
+import { createTapeFixture } from "../../../../tests/support/core/tape-fixture.ts";
 import { type Problem, shiftProblem } from "../../stream/protocol/index.ts";
 import { windowWith } from "../axis/time-window.ts";
 import { labelStart, problemUnder } from "./compose-problems.ts";

@@ -1,10 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { windowWith } from "../axis/time-window.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { captureFrames } from "../../../../testing/core/index.ts";
+import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { measureTape } from "./compose-tape.ts";
-import { SIZE, composed, read } from "../../../../testing/core/composed-fixture.ts";
-import { type TapeFixture, createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
+import { SIZE, composed, read } from "../../../../tests/support/core/composed-fixture.ts";
+import {
+  type TapeFixture,
+  createTapeFixture,
+} from "../../../../tests/support/core/tape-fixture.ts";
 import { adjacentIncident, tapeIncidentsOf } from "./tape-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./tape-rows.ts";

@@ -2,11 +2,11 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { assess, isTakingPart } from "../../stream/cluster/index.ts";
 import type { Message } from "../../stream/protocol/index.ts";
-import { SEED } from "../../../../testing/core/index.ts";
-import { read } from "../../../../testing/core/composed-fixture.ts";
+import { SEED } from "../../../../tests/support/core/index.ts";
+import { read } from "../../../../tests/support/core/composed-fixture.ts";
 import { instantText } from "./instant-text.ts";
-import { createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { createTapeFixture } from "../../../../tests/support/core/tape-fixture.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const stateOf = (all: Readonly<Record<string, string>>): Message => ({
   type: "state",

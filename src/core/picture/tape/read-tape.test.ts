@@ -10,12 +10,12 @@ import {
   reduce,
 } from "../../stream/cluster/index.ts";
 import { type Message, decode } from "../../stream/protocol/index.ts";
-import { anyMessage, captureFrames } from "../../../../testing/core/index.ts";
+import { anyMessage, captureFrames } from "../../../../tests/support/core/index.ts";
 import {
   type TapeFixture,
   type TapeEvent,
   createTapeFixture,
-} from "../../../../testing/core/tape-fixture.ts";
+} from "../../../../tests/support/core/tape-fixture.ts";
 import { Tape } from "./read-tape.ts";
 import {
   ABSENT,
@@ -27,7 +27,7 @@ import {
   isMemberCode,
   statusCodeOf,
 } from "../../history/fold/index.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
 

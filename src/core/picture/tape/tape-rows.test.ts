@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { composed } from "../../../../testing/core/composed-fixture.ts";
-import { createTapeFixture } from "../../../../testing/core/tape-fixture.ts";
+import { composed } from "../../../../tests/support/core/composed-fixture.ts";
+import { createTapeFixture } from "../../../../tests/support/core/tape-fixture.ts";
 
 const MEMBERS = ["a", "b", "c", "d", "e"];
 

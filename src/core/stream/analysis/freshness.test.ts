@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from "vitest";
 import { duration, instant } from "../../base/index.ts";
-import { captureFrames } from "../../../../testing/core/index.ts";
+import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { type MessagePace, createMessagePace, freshnessOf, silenceLimits } from "./freshness.ts";
 
 function paceOf(instants: readonly number[]): MessagePace {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, apply, closeDraft, openDraft, markStale } from "../cluster/index.ts";
 import { type Message, decode } from "../protocol/index.ts";
-import { captureFrames } from "../../../../testing/core/index.ts";
+import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { type Sentence, createNarrator } from "./narrate.ts";
 
 type Said = readonly [seconds: number, message: Message | "reconnected"];

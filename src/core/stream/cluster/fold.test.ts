@@ -6,11 +6,11 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Instant, instant } from "../../base/index.ts";
 import { type Message, decode, encode } from "../protocol/index.ts";
-import { anyMessage, captureFrames } from "../../../../testing/core/index.ts";
+import { anyMessage, captureFrames } from "../../../../tests/support/core/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import { apply, closeDraft, openDraft, markStale, reduce } from "./reduce.ts";
-import { NaiveReader, type Step } from "../../../../testing/core/naive-reader-fixture.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { NaiveReader, type Step } from "../../../../tests/support/core/naive-reader-fixture.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 function stateOf(cluster: Cluster): object {
   const nodes = [...cluster.nodes.values()].map((node) => ({

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { START } from "../../base/index.ts";
 import { type ClusterNode, EMPTY_CLUSTER, reduce } from "../cluster/index.ts";
 import { decode } from "../protocol/index.ts";
-import { anyMessage } from "../../../../testing/core/index.ts";
+import { anyMessage } from "../../../../tests/support/core/index.ts";
 import { keyframeOf } from "./recording-line.ts";
 
 /** What a `state` can tell of a node. */

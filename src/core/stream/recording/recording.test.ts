@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
-import { CAPTURE } from "../../../../testing/core/index.ts";
+import { CAPTURE } from "../../../../tests/support/core/index.ts";
 import { LINE, RECORDING_LIMITS, createLineWriter, headerLine } from "./recording-line.ts";
 import { COMPLAINTS_LIMIT, type Recording, parseRecording, readRecording } from "./recording.ts";
 

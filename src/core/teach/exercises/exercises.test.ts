@@ -19,7 +19,7 @@ import { OFFERED_IN_VERSION_2 } from "./allowed-actions.ts";
 import { EXERCISES } from "./catalogue.ts";
 import type { Exercise } from "./exercise.ts";
 import { Judge, startOf } from "./judge.ts";
-import { solve } from "../../../../testing/core/exercise-solutions.ts";
+import { solve } from "../../../../tests/support/core/exercise-solutions.ts";
 
 /** With the actions of earlier links, which a goal must cope with too. */
 function exerciseOf(id: string): Exercise {

@@ -6,8 +6,8 @@ import { reachedTerm, termsOf } from "./condition.ts";
 import { FIGURE_7, LOG_REPAIR } from "./log-repair.ts";
 import { FIGURE_8, COMMIT_OLD_TERMS } from "./commit-old-terms.ts";
 import { type LessonPlan, type PlannedStep, planLesson } from "./plan.ts";
-import { eventsOf } from "../../../../testing/core/explain/lesson-events.ts";
-import { transcriptOf } from "../../../../testing/core/transcript-fixture.ts";
+import { eventsOf } from "../../../../tests/support/core/explain/lesson-events.ts";
+import { transcriptOf } from "../../../../tests/support/core/transcript-fixture.ts";
 
 const PLANS = new Map(LESSONS.map((lesson) => [lesson.id, planLesson(lesson)]));
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { FAULTS, type FaultId, type RaftRules } from "./index.ts";
-import { violationInRandomRun } from "../../../../testing/core/network-faults-fixture.ts";
-import { shortOrLong } from "../../../../testing/core/long.ts";
+import { violationInRandomRun } from "../../../../tests/support/core/network-faults-fixture.ts";
+import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 describe("with random failures", () => {
   it.each(["paper", "etcd"] as const)(

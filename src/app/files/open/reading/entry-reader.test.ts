@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fileOf } from "../../../../../testing/core/index.ts";
+import { fileOf } from "../../../../../tests/support/core/index.ts";
 import { openPlainRecording } from "../../../../core/inputs/index.ts";
 import { instant } from "../../../../core/base/index.ts";
 import {

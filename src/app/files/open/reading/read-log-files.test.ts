@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { zipOf } from "../../../../../testing/core/index.ts";
+import { zipOf } from "../../../../../tests/support/core/index.ts";
 import { readerOf } from "../../../logs/lines/index.ts";
 import { readFiles } from "./read-files.ts";
 

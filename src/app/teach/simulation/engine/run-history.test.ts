@@ -9,7 +9,7 @@ import {
   setupOf,
 } from "../../../../core/teach/simulation/index.ts";
 import { RunHistory } from "./run-history.ts";
-import { shortOrLong } from "../../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../../tests/support/core/long.ts";
 
 const paper = setupOf({ seed: 5 });
 const SETUP = setupOf({ seed: 5, autopilot: autopilotFor(paper.pace) });

@@ -6,11 +6,11 @@ import {
   milliseconds,
   setupOf,
 } from "../../../../core/teach/simulation/index.ts";
-import { FakeEnvironment } from "../../../../../testing/app/fake-environment.ts";
-import { createFakeSink } from "../../../../../testing/app/fake-sink.ts";
+import { FakeEnvironment } from "../../../../../tests/support/app/fake-environment.ts";
+import { createFakeSink } from "../../../../../tests/support/app/fake-sink.ts";
 import type { SimulationView, TimedExplanation } from "../../simulation-view.ts";
-import { fakeJob } from "../../../../../testing/app/fake-job.ts";
-import { fakePort } from "../../../../../testing/app/fake-port.ts";
+import { fakeJob } from "../../../../../tests/support/app/fake-job.ts";
+import { fakePort } from "../../../../../tests/support/app/fake-port.ts";
 import { createSimulation, newCluster } from "./simulation-source.ts";
 import { ExplanationLog } from "./scheduled-delivery.ts";
 

@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
 import { createTrace, decodeRun, replay } from "../../../../core/teach/simulation/index.ts";
-import { CONTRACT, type SourceFixture } from "../../../../../testing/app/source-contract.ts";
-import { FakeEnvironment } from "../../../../../testing/app/fake-environment.ts";
+import { CONTRACT, type SourceFixture } from "../../../../../tests/support/app/source-contract.ts";
+import { FakeEnvironment } from "../../../../../tests/support/app/fake-environment.ts";
 import type { JobEvent, RunRecording } from "../../../store/index.ts";
 import type { HuntProgress, HuntResult } from "../../simulation-view.ts";
-import { fakeJob } from "../../../../../testing/app/fake-job.ts";
-import { fakePort } from "../../../../../testing/app/fake-port.ts";
-import { SETUP, opened } from "../../../../../testing/app/simulation-opened-fixture.ts";
+import { fakeJob } from "../../../../../tests/support/app/fake-job.ts";
+import { fakePort } from "../../../../../tests/support/app/fake-port.ts";
+import { SETUP, opened } from "../../../../../tests/support/app/simulation-opened-fixture.ts";
 import { createSimulation, newCluster } from "./simulation-source.ts";
 import { FAULTS } from "../../../../core/teach/raft/index.ts";
 

@@ -17,7 +17,7 @@ import {
   tapeIncidentsOf,
 } from "../../../../core/picture/tape/index.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
-import { FakeCanvas, FakeImageData } from "../../../../../testing/app/fake-canvas.ts";
+import { FakeCanvas, FakeImageData } from "../../../../../tests/support/app/fake-canvas.ts";
 import { pixelOf } from "../../../graph/paint/index.ts";
 import { createTapePainter } from "./tape-painter.ts";
 

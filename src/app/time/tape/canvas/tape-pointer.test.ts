@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { FakeHost } from "../../../../../testing/app/fake-host.ts";
+import { FakeHost } from "../../../../../tests/support/app/fake-host.ts";
 import { fullWindow, spanOf, windowWith } from "../../../../core/picture/axis/time-window.ts";
-import { problem } from "../../../../../testing/core/problem-fixture.ts";
+import { problem } from "../../../../../tests/support/core/problem-fixture.ts";
 import { createTapeScene } from "../../../../core/picture/tape/index.ts";
 import { createTimeline } from "../../../../core/stream/timeline/index.ts";
 import { listenToPointer } from "../../../graph/stage/index.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { createTapeFixture } from "../../../../../testing/core/tape-fixture.ts";
-import { read } from "../../../../../testing/core/composed-fixture.ts";
+import { createTapeFixture } from "../../../../../tests/support/core/tape-fixture.ts";
+import { read } from "../../../../../tests/support/core/composed-fixture.ts";
 import { instant } from "../../../base/index.ts";
 import { groupSentence, groupTitle } from "../index.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createDiagramFixture } from "../../../../../testing/core/diagram-fixture.ts";
+import { createDiagramFixture } from "../../../../../tests/support/core/diagram-fixture.ts";
 import { instant } from "../../../base/index.ts";
 import { composeRows } from "./compose-rows.ts";
 import { RowWindow, type RowsFocus } from "./row-window.ts";

@@ -17,7 +17,7 @@ import {
   termsIn,
   vote,
   wait,
-} from "../../../../../testing/core/paper-fixture.ts";
+} from "../../../../../tests/support/core/paper-fixture.ts";
 
 describe("the state", () => {
   it("starts in term 0, without a vote, a log or a commit", () => {

@@ -5,7 +5,7 @@ import { INVARIANTS } from "../../invariants/index.ts";
 import { SCRIPTS, hunt, simplifyRun, violationIn } from "./hunt.ts";
 import { playScript } from "./script.ts";
 import { randomRun } from "./random-run.ts";
-import { shortOrLong } from "../../../../../testing/core/long.ts";
+import { shortOrLong } from "../../../../../tests/support/core/long.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };
 /** Allows for slow machines. */

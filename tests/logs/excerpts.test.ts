@@ -1,0 +1,160 @@
+/** Short, cut and unordered lines: the answer says no more than they show. */
+import { expect, test } from "vitest";
+import { reportOfLogs, answerOf } from "../../src/core/answer/index.ts";
+import { LogReader, historyOf } from "../../src/core/logs/index.ts";
+import { pastesOf } from "../support/server/pastes.ts";
+
+const paste = pastesOf("excerpts");
+
+function answerTo(...lines: readonly string[]) {
+  const reader = new LogReader(2026);
+  const file = reader.open("log.txt");
+  file.add(`${lines.join("\n")}\n`);
+  file.end();
+  const history = historyOf(reader.result);
+  const answer = answerOf(reportOfLogs(history, reader.result));
+  return { ...answer, read: history, said: JSON.stringify(answer) };
+}
+
+const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+const at = (second: number, line: string): string =>
+  `${new Date(Date.UTC(2026, 2, 10, 9, 0, second)).toISOString()} ${line}`;
+const failed = (second: number, host: string): string =>
+  at(
+    second,
+    `[ERROR] raft: failed to heartbeat to: peer=${host}:8300 ` +
+      `error="dial tcp ${host}:8300: i/o timeout"`,
+  );
+
+test("an IPv6 address stays whole", () => {
+  const { problems } = answerTo(...paste("ipv6-address-stays-whole"));
+  expect(problems[0]?.sentence).toContain("at [fd00::1]:2380, but it uses [fd00::2]:2380.");
+  expect(answerTo(failed(0, "[fd00::3]")).problems[0]?.next.command).toContain("fd00::3 8300");
+});
+
+test("two lost peers are no majority of an unknown number", () => {
+  const { read, status } = answerTo(failed(0, "10.0.0.2"), failed(1, "10.0.0.3"));
+  expect(read.events).toEqual([]);
+  expect(status.sentence).toContain("This member was probably the leader");
+});
+
+test("a heartbeat that fails after a step down shows no leader", () => {
+  const follower = at(
+    0,
+    '[INFO]  raft: entering follower state: follower="Node at a:1 [Follower]"',
+  );
+  expect(answerTo(follower, failed(5, "10.0.0.2")).status.sentence).not.toContain("the leader");
+});
+
+test("excerpts in any order show no clock jump, and no end of a problem", () => {
+  const { read, problems } = answerTo(...paste("excerpts-any-order-show-no"));
+  expect(read.clockJumps).toEqual([]);
+  expect(problems.map(({ until }) => until)).toEqual([undefined, undefined]);
+});
+
+test("an overdue reply is not called a slow link", () => {
+  const { problems } = answerTo(at(0, "[WARN]  raft: failed to contact: server-id=b time=501ms"));
+  expect(problems[0]?.sentence).toContain("This member has waited too long for answers from b");
+});
+
+test("a client counts once, whatever its ports, and has no log to add", () => {
+  const { problems } = answerTo(...paste("client-counts-once-whatever-ports"));
+  expect(problems.map(({ members }) => members)).toEqual([["10.0.0.9"]]);
+  expect(problems[0]?.next.check).not.toMatch(/Add the log|restart/);
+});
+
+test("a leader that is only heard of was not elected at that time", () => {
+  const { said } = answerTo(at(0, `INFO: raft.node: ${A} elected leader ${B} at term 9`));
+  expect(said).toContain(`${B} was leader in term 9. The logs don't show its election.`);
+});
+
+test("a reply with a higher term is told", () => {
+  const { problems } = answerTo(...paste("reply-higher-term-told"));
+  expect(problems[0]?.sentence).toContain(`${B} answered ${A} with a higher term`);
+});
+
+test("a peer of another cluster is listed", () => {
+  const line = `request sent was ignored (cluster ID mismatch: peer[${B}]=1, local=2)`;
+  expect(answerTo(at(0, line)).members.map(({ name }) => name)).toContain(B);
+});
+
+test("lines that end among a candidate's requests don't count the voters", () => {
+  const round = [
+    at(0, `INFO: ${A} became candidate at term 5`),
+    at(0, `INFO: ${A} [logterm: 4, index: 9] sent MsgVote request to ${B} at term 5`),
+  ];
+  expect(answerTo(...round).read.areAllMembersKnown).toBe(false);
+  const next = at(2, `INFO: ${A} became candidate at term 6`);
+  expect(answerTo(...round, next).read.areAllMembersKnown).toBe(true);
+});
+
+test("a year that has lost its first digit is read", () => {
+  const { problems } = answerTo(...paste("year-lost-first-digit-read"));
+  expect(problems[0]?.from).toBe(Date.UTC(2026, 2, 10, 9));
+});
+
+const candidate = `msg="${A} became candidate at term 4"`;
+
+test.each([
+  ["Mar 10 09:00:00  dockerd:", A],
+  ["docker/example.test/team/etcd:3|0a820c0a6626[7]:", A],
+  ["Mar 10 09:00:00 etcd2 etcd[7]:", "etcd2"],
+  [`Mar 10 09:00:00 db_b_${"1a".repeat(20)} etcd[7]:`, `db_b_${"1a".repeat(20)}`],
+])("neither a program nor a part of a host names a member: %s", (prefix, name) => {
+  const { members } = answerTo(`${prefix} time="2026-03-10T09:00:00Z" level=info ${candidate}`);
+  expect(members.map((member) => member.name)).toEqual([name]);
+});
+
+test("a manager of Docker Swarm is not told to run etcdctl", () => {
+  const { problems, said } = answerTo(...paste("manager-docker-swarm-not-told"));
+  expect(problems).toMatchObject([{ kind: "no-majority" }]);
+  expect(said).not.toContain("etcdctl");
+});
+
+test("a level behind a long error is found", () => {
+  const line = { error: "x".repeat(500), level: "fatal", msg: "gave up", time: at(1, "").trim() };
+  expect(answerTo(JSON.stringify(line)).read.warnings).toMatchObject([{ isFatal: true }]);
+});
+
+test("the error of `vault operator raft join` has its cause", () => {
+  const reader = new LogReader(2026);
+  const file = reader.open("paste");
+  file.add("* failed to join raft cluster: x509: certificate signed by unknown authority\n");
+  file.end();
+  expect(reader.takeUndated()).toBe(true);
+  expect(reader.result.signs.map(({ sign }) => sign.kind)).toContain("certificate");
+});
+
+test("a lone election points at the leader that was lost", () => {
+  const [problem] = answerTo(...paste("lone-election-points-leader-lost")).problems;
+  expect(problem?.sentence).toContain(`heartbeats of the leader, ${B}, stopped arriving`);
+  expect(problem?.next.check).toMatch(new RegExp(`^See if ${B} still runs`));
+});
+
+test.each([
+  ["open vault.db: There is not enough space on the disk.", /how much space is left/],
+  ["timeout", /a second server uses the same data/],
+])("Vault can't start: %s", (error, check) => {
+  const { problems } = answerTo(
+    at(0, '[INFO]  proxy environment: http_proxy=""'),
+    `Error initializing storage of type raft: failed to create fsm: ${error}`,
+  );
+  expect(problems[0]?.next.check).toMatch(check);
+});
+
+test("a lone member that rejects both others can't speak for them", () => {
+  const { status, problems } = answerTo(...paste("lone-member-rejects-both-others"));
+  expect(problems[0]?.kind).toBe("certificate");
+  expect(status.state).toBe("unknown");
+});
+
+test("a server that exits has crashed, and no others are known to miss it", () => {
+  const { problems } = answerTo(...paste("server-exits-crashed-no-others"));
+  expect(problems).toMatchObject([{ kind: "crash" }]);
+});
+
+test("a minute without a complaint in a few lines does not end a problem", () => {
+  const { problems } = answerTo(failed(0, "10.0.0.2"), at(60, "[WARN] memberlist: Refuting"));
+  expect(problems).toMatchObject([{ kind: "unreachable" }]);
+  expect(problems[0]?.until).toBeUndefined();
+});

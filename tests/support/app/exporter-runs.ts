@@ -1,0 +1,51 @@
+/** For tests: what the page says of a recording in `tests/fixtures/exporter-runs`. */
+import {
+  cardSentence,
+  cardSteps,
+  incidentCards,
+} from "../../../src/app/incidents/cards/incident-cards.ts";
+import { connectionOf } from "../../../src/app/store/connection.ts";
+import type { Session } from "../../../src/app/store/index.ts";
+import { statusLineOf } from "../../../src/app/store/status-line.ts";
+import { instant } from "../../../src/core/base/index.ts";
+import { electionsIn } from "../../../src/core/history/replay/index.ts";
+import { replayOf, sessionElections } from "../../../src/app/slow-motion/index.ts";
+import { fakePage } from "./fake-session.ts";
+import { readRun } from "../server/exporter-runs.ts";
+
+/** Sends the frames to a live page at their times. */
+export function watchRun(name: string, until?: string) {
+  const page = fakePage(undefined, 65_536);
+  const { entries, end } = readRun(name, until);
+  for (const { at, type, text } of entries) {
+    if (type === "f") page.inbox.onFrame({ at: instant(at), wire: text });
+    else if (text === "lost") page.advance(at, text);
+    else page.inbox.onStatus({ type: "open", at: instant(at) });
+  }
+  page.advance(end);
+  return { ...page, ...shownIn(page) };
+}
+
+export function replaysIn(session: Session) {
+  return sessionElections(session).map((span) => ({ span, replay: replayOf(session, span) }));
+}
+
+export function shownIn({ view: store, live }: ReturnType<typeof fakePage>) {
+  const [view, now] = [store.getState(), live.liveTime()];
+  const nameOf = (uuid: string): string => view.cluster.nodes.get(uuid)?.commonName || uuid;
+  const { pill, age, headline, since, cause, sentence } = statusLineOf(
+    view,
+    now,
+    connectionOf(view, now),
+  );
+  return {
+    header: [pill, age, headline, since && "since", cause, sentence].filter(Boolean).join(" | "),
+    cards: incidentCards(live, nameOf).map((card) => ({
+      text: `${card.title}: ${cardSentence(live, card, nameOf)}`,
+      steps: cardSteps(live, card, nameOf).map(({ text }) => text),
+      votes: electionsIn(card, sessionElections(live))
+        .map((span) => replayOf(live, span)?.votes)
+        .join("; "),
+    })),
+  };
+}

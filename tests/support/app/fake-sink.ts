@@ -1,0 +1,44 @@
+/** For tests: a sink that records what it receives. */
+import type { Frame, Refusal } from "../../../src/core/stream/protocol/index.ts";
+import type { Sink, SourceStatus } from "../../../src/app/sources/source.ts";
+
+export interface FakeSink extends Sink {
+  readonly frames: Frame[];
+  readonly refusals: Refusal[];
+  readonly statuses: SourceStatus[];
+  readonly cuts: number[];
+  /** The instant of each call, in order. */
+  readonly instants: number[];
+  readonly lastStatus: SourceStatus | undefined;
+}
+
+export function createFakeSink(): FakeSink {
+  const frames: Frame[] = [];
+  const refusals: Refusal[] = [];
+  const statuses: SourceStatus[] = [];
+  const cuts: number[] = [];
+  const instants: number[] = [];
+  return {
+    frames,
+    refusals,
+    statuses,
+    cuts,
+    instants,
+    onFrame(frame) {
+      frames.push(frame);
+      instants.push(frame.at);
+    },
+    onRefusal(at, refusal) {
+      refusals.push(refusal);
+      instants.push(at);
+    },
+    onStatus(status) {
+      statuses.push(status);
+      instants.push(status.at);
+    },
+    onCut: (at) => void cuts.push(at),
+    get lastStatus() {
+      return statuses.at(-1);
+    },
+  };
+}

@@ -1,0 +1,32 @@
+/** Opened logs, for tests. */
+import { reportOfLogs, answerOf } from "../../../src/core/answer/index.ts";
+import { LogReader, historyOf } from "../../../src/core/logs/index.ts";
+import type { HistoryChoice, OpenedLogs } from "../../../src/app/logs/opened/opened-logs.ts";
+import { readerOf } from "../../../src/app/logs/lines/line-file.ts";
+
+/** `files`: their texts, by their names. */
+export function openTexts(
+  files: Readonly<Record<string, string>>,
+  choice: HistoryChoice = {},
+): OpenedLogs {
+  const reader = new LogReader(2026);
+  for (const [name, text] of Object.entries(files)) {
+    const file = reader.open(name);
+    file.add(text);
+    file.end();
+  }
+  const logs = reader.result;
+  const history = historyOf(logs, choice.group, choice.clocks);
+  const blobs = Object.entries(files).map(([name, text]) => ({ name, data: new Blob([text]) }));
+  const { unread, unreadCount, assumed } = logs;
+  const lines = readerOf(blobs);
+  const reopen = (): Promise<void> => Promise.resolve();
+  const answer = answerOf(reportOfLogs(history, logs));
+  return { history, answer, unread, unreadCount, assumed, lines, choice, reopen };
+}
+
+/** A line of etcd 3.5; `at`: seconds after 10:00. */
+export function etcdLine(at: number, message: string): string {
+  const ts = new Date(Date.UTC(2026, 0, 5, 10) + at * 1_000).toISOString();
+  return `${JSON.stringify({ level: "info", ts, logger: "raft", msg: message })}\n`;
+}

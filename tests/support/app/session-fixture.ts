@@ -1,0 +1,74 @@
+/** For tests: a live session into which the test feeds frames. */
+import { type Instant, instant } from "../../../src/core/base/index.ts";
+import { type Timeline, createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import type { SourceStatus } from "../../../src/app/sources/index.ts";
+import {
+  type Session,
+  type ViewStore,
+  Inbox,
+  createViewStore,
+} from "../../../src/app/store/index.ts";
+
+export interface ReceivedText {
+  readonly at: number;
+  /** A frame, or a change of the connection: "lost" or "open". */
+  readonly wire: string;
+}
+
+export interface SessionFixture {
+  readonly view: ViewStore;
+  readonly timeline: Timeline;
+  readonly live: Session;
+  /** Receives it; its instant is the newest from then on. */
+  receive(text: ReceivedText): void;
+  /** Lets time pass without a frame. */
+  pass(to: number): void;
+  publish(): void;
+}
+
+export function createSessionFixture(
+  capacity?: number,
+  name: Session["name"] = LIVE,
+): SessionFixture {
+  const timeline = createTimeline(capacity);
+  const view = createViewStore();
+  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+  let now = instant(0);
+  const publish = (): void => void inbox.publish(now, Infinity);
+  const live: Session = {
+    name,
+    timeline,
+    fullTimeline: timeline,
+    journal: inbox.journal,
+    playheadTime: () => now,
+    liveTime: () => now,
+    setTap: () => undefined,
+    showLive: () => {
+      inbox.forceFullUpdate();
+      publish();
+    },
+    retry: () => undefined,
+  };
+  view.setState({ session: live });
+  inbox.onStatus({ type: "open", at: now });
+  return {
+    view,
+    timeline,
+    live,
+    receive({ at, wire }) {
+      now = instant(at);
+      if (wire === "lost" || wire === "open") inbox.onStatus(statusOf(wire, now));
+      else inbox.onFrame({ at: now, wire });
+    },
+    pass: (to) => void (now = instant(to)),
+    publish,
+  };
+}
+
+const LIVE = { type: "live", url: "ws://127.0.0.1:10100/" } as const;
+
+function statusOf(type: "lost" | "open", at: Instant): SourceStatus {
+  return type === "open"
+    ? { type, at }
+    : { type: "offline", at, reason: "lost", attempt: 0, retryAt: instant(at + 1_000) };
+}

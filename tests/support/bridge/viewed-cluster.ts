@@ -1,0 +1,17 @@
+/** For tests: the cluster that a new viewer of a bridge sees. */
+import { stateMessageOf } from "../../../server/bridge/bridge-messages.ts";
+import type { ClusterFacts } from "../../../server/bridge/cluster-facts.ts";
+import { START } from "../../../src/core/base/index.ts";
+import {
+  type Cluster,
+  EMPTY_CLUSTER,
+  apply,
+  closeDraft,
+  openDraft,
+} from "../../../src/core/stream/cluster/index.ts";
+
+export function clusterOf(facts: ClusterFacts): Cluster {
+  const draft = openDraft(EMPTY_CLUSTER);
+  apply(draft, stateMessageOf(facts, { kind: "etcd" }), START, () => {});
+  return closeDraft(draft);
+}

@@ -1,0 +1,38 @@
+/** For tests: checks a stream of frames that come at given instants. */
+import { instant } from "../../../src/core/base/index.ts";
+import { LINE, createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
+import { checkText } from "../../../server/commands/check.ts";
+import type { CheckReport } from "../../../src/core/check/index.ts";
+
+type Node = readonly [name: string, state: string, raft?: object];
+
+const nodeOf = ([name, state, raft]: Node): object => ({
+  uuid: `id-${name}`,
+  commonName: name,
+  state,
+  ...(raft && { raft }),
+});
+export const state = (...nodes: readonly Node[]): string =>
+  JSON.stringify({ type: "state", data: { nodes: nodes.map(nodeOf) } });
+export const update = (...node: Node): string =>
+  JSON.stringify({ type: "nodechange", data: { action: "update", node: nodeOf(node) } });
+export const event = (seq?: number): string =>
+  JSON.stringify({ type: "event", seq, data: { source: "id-a", target: "id-b", details: "ping" } });
+
+export type At = readonly [at: number, wire: string];
+/** Checks frames that come at these milliseconds. */
+export function checked(...frames: readonly At[]): CheckReport {
+  const line = createLineWriter();
+  const lines = frames.map(([at, wire]) =>
+    wire === "lost" || wire === "open"
+      ? line(instant(at), LINE.gap, wire)
+      : line(instant(at), LINE.frame, wire),
+  );
+  const result = checkText(headerLine({}) + lines.join(""));
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}
+export const findingsIn = (...frames: readonly At[]): readonly string[] =>
+  checked(...frames).findings.map(({ level, kind, sentence }) => `${level} ${kind}: ${sentence}`);
+
+export const START_STATE = state(["a", "leader"], ["b", "follower"], ["c", "follower"]);

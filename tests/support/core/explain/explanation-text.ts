@@ -1,0 +1,25 @@
+/** An explanation of something that happened in a simulated cluster. */
+
+import type { NodeId } from "../../../../src/core/teach/raft/index.ts";
+
+export type NameOfNode = (node: NodeId) => string;
+
+/** The subject of an explanation. */
+export type ExplainedKind =
+  | "election-started"
+  | "election-won"
+  | "election-lost"
+  | "stepped-down"
+  | "vote-refused"
+  | "committed"
+  | "append-refused"
+  | "snapshot-sent"
+  | "snapshot-installed"
+  | "membership-changed";
+
+export interface Explanation {
+  readonly kind: ExplainedKind;
+  /** The node that it is about. */
+  readonly node: NodeId;
+  readonly text: string;
+}

@@ -1,0 +1,214 @@
+/** For tests: a reader of the wire format that uses no code under test. */
+import type { Message, NodeReport, RaftFacts } from "../../../src/core/stream/protocol/index.ts";
+
+export type Step = Message | "reconnected";
+
+interface Believed {
+  uuid: string;
+  name: string;
+  addr: string;
+  role: string;
+  inactive: boolean;
+  current: boolean;
+  words: string[];
+  torn: boolean;
+  ghost: boolean;
+  fromBefore: boolean;
+  listed: boolean;
+  changedAt: number | undefined;
+  raft: unknown;
+}
+
+/** docs/wire-format.md, followed as a person would with pencil and paper. */
+export class NaiveReader {
+  nodes: Believed[] = [];
+  origin: unknown = undefined;
+  hasReport = false;
+  since: number | undefined = undefined;
+
+  /** Leaders of which `unknown` was said last. */
+  doubted = new Set<Believed>();
+
+  /** Members that were removed on this connection. */
+  former: Believed[] = [];
+
+  read(step: Step, at: number): void {
+    const members = this.nodes.filter((node) => !node.ghost);
+    if (step === "reconnected") {
+      for (const node of this.nodes) node.fromBefore = true;
+      this.doubted.clear();
+      this.former = [];
+      this.hasReport = false;
+      this.origin = undefined;
+      this.since = undefined;
+    } else if (step.type === "event") {
+      const sender = this.find(step.source);
+      if (sender && !sender.inactive && step.details === "heartbeat") this.beat(sender, at);
+      for (const uuid of [step.source, step.target]) {
+        const name = this.former.slice(-16).findLast((node) => node.uuid === uuid)?.name ?? "";
+        if (uuid !== "" && !this.find(uuid)) this.nodes.push({ ...ghost(uuid), name });
+      }
+    } else this.change(step, at);
+    this.former.push(...members.filter((node) => !this.nodes.includes(node)));
+    for (const node of this.doubted) if (!this.nodes.includes(node)) this.doubted.delete(node);
+    const leaders = this.nodes.filter(
+      (node) => leads(node) && !node.words.some((word) => /^isolated$/i.test(word)),
+    );
+    if (leaders.length > this.doubted.size) this.depose(at);
+    if (!this.nobodyLeads()) this.since = undefined;
+    else this.since ??= at;
+  }
+
+  private beat(sender: Believed, at: number): void {
+    if (this.doubted.delete(sender)) return;
+    // A follower in term 0 has only said that it exists.
+    if (this.doubted.size === 0 && (sender.raft as RaftFacts | undefined)?.term !== 0) return;
+    if (sender.role === "follower") this.doubted.add(sender);
+    this.depose(at);
+  }
+
+  private depose(at: number): void {
+    for (const node of this.doubted)
+      Object.assign(node, { role: "unknown", torn: false, changedAt: at });
+    this.doubted.clear();
+  }
+
+  private find(uuid: string): Believed | undefined {
+    return this.nodes.find((node) => node.uuid === uuid);
+  }
+
+  private change(message: Exclude<Message, { type: "event" }>, at: number): void {
+    if (message.type === "state") {
+      if (message.origin) this.origin = message.origin;
+      // A cluster that exports has at least one node: this says nothing.
+      if (message.nodes.length === 0) return;
+      this.nodes = this.nodes.filter(
+        (node) => message.partial || message.nodes.some(({ uuid }) => uuid === node.uuid),
+      );
+      for (const report of message.nodes)
+        this.describe(report, at).listed ||= message.partial !== true;
+    } else if (message.action === "delete") {
+      this.nodes = this.nodes.filter((node) => node.uuid !== message.node.uuid);
+    } else {
+      const isAdded = !this.find(message.node.uuid);
+      const hasList = this.nodes.some((node) => node.listed && !node.fromBefore);
+      this.describe(message.node, at).listed ||= isAdded && hasList;
+    }
+    this.hasReport = true;
+  }
+
+  /** Every member was named, and each of them said that it does not lead. */
+  private nobodyLeads(): boolean {
+    const members = this.nodes.filter((node) => !node.ghost);
+    const says = (node: Believed, word: string): boolean =>
+      node.words.some((other) => other.toLowerCase() === word);
+    const voters = members.filter((node) => !says(node, "learner"));
+    const isDown = (node: Believed): boolean =>
+      !node.fromBefore && (node.inactive || says(node, "isolated"));
+    const others = voters.filter((node) => !isDown(node));
+    if (members.some((node) => leads(node) && !isDown(node))) return false;
+    if (!members.some((node) => node.listed && !node.fromBefore) || voters.length === 0)
+      return false;
+    if (others.some((node) => node.fromBefore || ["leader", "unknown"].includes(node.role))) {
+      return false;
+    }
+    // One node that sees less than a majority does not know what the others do.
+    const sees = others.filter((node) => !says(node, "unreachable")).length;
+    return (
+      !members.some((node) => node.current && !node.fromBefore && !node.raft) ||
+      2 * sees > voters.length
+    );
+  }
+
+  private describe(report: NodeReport, at: number): Believed {
+    const known = this.find(report.uuid);
+    const node = known ?? ghost(report.uuid);
+    if (!known) this.nodes.push(node);
+    if (node.fromBefore) node.listed = false;
+    const before = statusWords(node);
+    if (report.commonName !== undefined) node.name = report.commonName;
+    if (report.addr !== undefined) node.addr = report.addr;
+    const { role } = node;
+    if (report.state !== undefined) {
+      readState(node, report.state);
+      if (leads(node) && /(^|\|)\s*unknown\s*($|\|)/i.test(report.state)) this.doubted.add(node);
+      else this.doubted.delete(node);
+    }
+    if (report.raft !== undefined) node.raft = report.raft;
+    else if (IN_NEW_TERM.test(`${role} ${node.role}`)) node.raft = withoutTerm(node.raft);
+    if (known && !node.ghost && statusWords(node) !== before) node.changedAt = at;
+    node.ghost = false;
+    return node;
+  }
+}
+
+const leads = (node: Believed): boolean =>
+  node.role === "leader" && !node.inactive && !node.fromBefore;
+
+function statusWords({ role, inactive, words }: Believed): string {
+  const flags = new Set(words.map((word) => word.toLowerCase()));
+  // A leader leads on while the source can't reach it: the others say so.
+  const isUnreachable = flags.has("unreachable") && (role !== "leader" || inactive);
+  return `${role} ${inactive} ${flags.has("isolated")} ${isUnreachable}`;
+}
+
+function ghost(uuid: string): Believed {
+  return {
+    uuid,
+    name: "",
+    addr: "",
+    role: "unknown",
+    inactive: false,
+    current: false,
+    words: [],
+    torn: false,
+    ghost: true,
+    fromBefore: false,
+    listed: false,
+    changedAt: undefined,
+    raft: undefined,
+  };
+}
+
+const IN_NEW_TERM = /^(unknown|follower) (candidate|leader)$|^leader candidate$/;
+function withoutTerm(raft: unknown): unknown {
+  const entries = Object.entries(raft ?? {}).filter(([name]) => !/^(term|votedFor)$/.test(name));
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined;
+}
+const FLAGS = ["isolated", "unreachable", "learner"];
+const ROLES = ["leader", "candidate", "follower"];
+
+/** Rule 4, and the row about `unknown`. */
+function readState(node: Believed, text: string): void {
+  const words = text
+    .split("|")
+    .map((word) => word.trim())
+    .filter((word) => word !== "");
+  const has = (word: string): boolean => words.some((other) => other.toLowerCase() === word);
+  const claimed = ROLES.filter((role) => has(role));
+  const known = new Set([...ROLES, ...FLAGS, "inactive", "current", "unknown"]);
+  const strange = [...FLAGS.filter(has), ...words.filter((word) => !known.has(word.toLowerCase()))];
+  const forgotten = node.fromBefore;
+  node.fromBefore = false;
+  if (claimed.length === 0 && has("unknown")) {
+    if (forgotten)
+      Object.assign(node, {
+        role: "unknown",
+        inactive: false,
+        current: false,
+        words: [],
+        torn: false,
+      });
+    if (has("inactive")) node.inactive = true;
+    if (has("current")) node.current = true;
+    if (strange.length > 0) node.words = strange;
+    return;
+  }
+  const blank = !has("inactive") && strange.length === 0;
+  if (claimed[0] !== undefined) node.role = claimed[0];
+  else if (!has("inactive")) node.role = blank ? "follower" : "unknown";
+  node.inactive = has("inactive");
+  node.current = has("current");
+  node.words = strange;
+  node.torn = claimed.length > 1;
+}

@@ -1,0 +1,13 @@
+/** Frames to break: the capture's, and encoded random messages in both dialects. */
+import fc from "fast-check";
+import { encode } from "../../../src/core/stream/protocol/index.ts";
+import { captureFrames } from "./capture.ts";
+import { anyMessage } from "./messages.ts";
+
+export function wireTexts(seed: number): readonly string[] {
+  const messages = fc.sample(anyMessage, { numRuns: 2_000, seed });
+  const written = messages.map((message, index) =>
+    encode(message, index % 2 === 0 ? "spec" : "go"),
+  );
+  return [...captureFrames().map((frame) => frame.wire), ...written];
+}

@@ -1,0 +1,9 @@
+import type { NodeId } from "../../../src/core/teach/raft/index.ts";
+import type { World } from "../../../src/core/teach/simulation/index.ts";
+
+/** Sees a simulated cluster as a real observer would, and tells the page. */
+export interface ClusterObserver {
+  /** The node whose view it is, if it is that of a single one. */
+  readonly viewer: NodeId | undefined;
+  look(world: World, ms: number): void;
+}

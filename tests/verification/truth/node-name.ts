@@ -1,0 +1,14 @@
+/** Names the simulated nodes. Each name is one string, which maps find faster than a new one. */
+import { NOBODY, type NodeId } from "../../../src/core/teach/raft/index.ts";
+
+const names: string[] = [];
+
+/** Empty for nobody. */
+export function nameOf(id: NodeId): string {
+  return id === NOBODY ? "" : (names[id] ??= `node-${id}`);
+}
+
+/** Finds the node that a name stands for. */
+export function idOf(name: string): NodeId {
+  return Number(name.slice("node-".length));
+}

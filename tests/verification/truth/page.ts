@@ -1,0 +1,190 @@
+/** The page without its picture: it receives messages as in the browser, and makes its claims. */
+import { TimelineHistory } from "../../../src/core/history/fold/index.ts";
+import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
+import {
+  type Incident,
+  groupIncidents,
+  groupSentence,
+  incidentRow,
+} from "../../../src/core/history/incidents/index.ts";
+import { silenceLimits } from "../../../src/core/stream/analysis/index.ts";
+import type { Source } from "../../../src/app/sources/index.ts";
+import {
+  type Assessment,
+  type ClusterNode,
+  assess,
+  isTakingPart,
+} from "../../../src/core/stream/cluster/index.ts";
+import type { Message } from "../../../src/core/stream/protocol/index.ts";
+import { createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import {
+  Inbox,
+  type Session,
+  type ViewStore,
+  confirmedTime,
+  createViewStore,
+  idleSince,
+  lastConfirmation,
+} from "../../../src/app/store/index.ts";
+
+/** What the page says at an instant; undefined while it dates that to an earlier message. */
+export interface Claims extends Pick<Assessment, "leadership" | "majority" | "spare"> {
+  readonly leaders: readonly string[];
+  /** The nodes that are shown as active, and those shown as down or cut off. */
+  readonly up: readonly string[];
+  readonly down: readonly string[];
+}
+
+/** An incident without a leader, or a change of leader, by the world's clock. */
+export interface LeaderlessClaim {
+  readonly beginMs: number;
+  readonly endMs: number;
+  /** The page says that it began then, and not only that it was first seen. */
+  readonly hasSeenLoss: boolean;
+  /** Since when the page has shown its last leader: of the time before, this says nothing. */
+  readonly ledSinceMs: number;
+  readonly winner: string | undefined;
+  /** The page says that the winner was elected after this time. */
+  readonly wonAfterMs: number;
+}
+
+/** Its card or its export says that an election was won, and not only that a node leads. */
+function saysWon(incident: Incident, now: Instant): boolean {
+  if (!("winner" in incident)) return false;
+  const context = { now, nameOf: String, lossesOf: () => ({ lost: 0, total: 0 }) };
+  return [
+    ...Object.values(incidentRow(incident, context)),
+    ...groupIncidents([incident]).map((group) => groupSentence(group, context)),
+  ].some((text) => / won |was elected|became leader/.test(text));
+}
+
+/** Nobody subscribes here, so the view changes in place: copying it took a sixth of the time. */
+function unwatchedStore(): ViewStore {
+  const store = createViewStore();
+  const view = store.getState();
+  return {
+    ...store,
+    setState: (change) =>
+      void Object.assign(view, typeof change === "function" ? change(view) : change),
+  };
+}
+
+export class Page {
+  readonly #session: Session;
+  readonly #incidents: TimelineHistory;
+  readonly #ended = new Set<Incident>();
+  #openedAtMs = 0;
+  #leader: string | undefined;
+  #ledSinceMs = 0;
+  /** The nodes at the last reading of the incidents, if no time without a leader went on then. */
+  #calm: ReadonlyMap<string, ClusterNode> | undefined;
+  readonly #view = unwatchedStore();
+  readonly #inbox: Inbox;
+  #now: Instant = instant(0);
+
+  constructor() {
+    const timeline = createTimeline(4_096);
+    this.#inbox = new Inbox({ timeline, view: this.#view, onArrival: () => undefined });
+    const now = (): Instant => this.#now;
+    const session: Session = {
+      // An address would be parsed at every instant, only for a sentence.
+      name: { type: "live", url: "" },
+      timeline,
+      fullTimeline: timeline,
+      journal: this.#inbox.journal,
+      playheadTime: now,
+      liveTime: now,
+      showLive: () => undefined,
+      setTap: () => undefined,
+      retry: () => undefined,
+    };
+    this.#view.setState({ session });
+    this.#session = session;
+    this.#incidents = new TimelineHistory(timeline);
+  }
+
+  /** The source's clock begins at `ms`. */
+  connect(source: Source, ms: number): void {
+    this.#openedAtMs = ms;
+    this.#now = instant(this.#now - ms);
+    source.open(this.#inbox);
+  }
+
+  open(): void {
+    this.#inbox.onStatus({ type: "open", at: this.#now });
+  }
+
+  lose(): void {
+    this.#inbox.onStatus({ type: "offline", at: this.#now, attempt: 1, reason: "lost" });
+  }
+
+  receive(message: Message): void {
+    this.#inbox.onFrame({ at: this.#now, wire: "" }, [ok(message)]);
+  }
+
+  setTime(ms: number): void {
+    this.#now = instant(ms - this.#openedAtMs);
+  }
+
+  /** The ongoing one, as long as its card says, and those that ended since the last call. */
+  newLeaderlessClaims(): readonly LeaderlessClaim[] {
+    const { cluster, pace } = this.#inbox.journal.observer;
+    if (this.#isStillCalm(cluster.nodes)) return [];
+    this.#calm = cluster.leaderlessSince === undefined ? cluster.nodes : undefined;
+    const until = this.#session.timeline.next;
+    this.#incidents.catchUp(instant(this.#now + 0.001), { cluster, until });
+    const claims: LeaderlessClaim[] = [];
+    for (const incident of this.#incidents.incidents) {
+      if (incident.type !== "leaderless" && incident.type !== "leader-change") continue;
+      if (this.#ended.has(incident)) continue;
+      if (incident.end !== undefined) this.#ended.add(incident);
+      else this.#calm = undefined;
+      const saidAt = idleSince(this.#view.getState(), this.#now) ?? confirmedTime(this.#session);
+      const countsTo = saidAt + silenceLimits(pace.usualPause).quiet;
+      const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
+      const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
+      const hasSeenLoss =
+        incident.type === "leaderless" && lost !== undefined && !("beganUnseen" in incident);
+      const [beginMs, endMs] = [begin + this.#openedAtMs, end + this.#openedAtMs];
+      const wonAfterMs =
+        incident.type === "leaderless" ? beginMs : (lost?.at ?? begin) + this.#openedAtMs;
+      claims.push({
+        beginMs,
+        endMs,
+        hasSeenLoss,
+        ledSinceMs: this.#ledSinceMs,
+        winner,
+        wonAfterMs,
+      });
+    }
+    return claims;
+  }
+
+  #isStillCalm(nodes: ReadonlyMap<string, ClusterNode>): boolean {
+    for (const node of nodes.values()) if (this.#calm?.get(node.uuid) !== node) return false;
+    return nodes.size === this.#calm?.size;
+  }
+
+  claims(): Claims | undefined {
+    this.#inbox.publish(this.#now);
+    const view = this.#view.getState();
+    const datedTo = lastConfirmation(view, this.#now) ?? idleSince(view, this.#now);
+    if (view.lastFrameAt === undefined || datedTo !== undefined) {
+      this.#leader = undefined;
+      return undefined;
+    }
+    const { leadership, claimants, majority, spare } = assess(view.cluster);
+    const up: string[] = [];
+    const down: string[] = [];
+    for (const node of view.cluster.nodes.values()) {
+      const answer = isTakingPart(node);
+      if (answer !== "unknown") (answer === "yes" ? up : down).push(node.uuid);
+    }
+    const leaders = claimants.map(({ uuid }) => uuid);
+    const leader = leadership === "none" || leaders.length > 1 ? undefined : leaders[0];
+    if (leader !== undefined && leader !== this.#leader)
+      this.#ledSinceMs = this.#now + this.#openedAtMs;
+    this.#leader = leader;
+    return { leadership, leaders, majority, spare, up, down };
+  }
+}

@@ -1,0 +1,101 @@
+/** An exporter that sees every node, behind the real relay: its stream ends, and may restart. */
+import { type World, ClusterReporter } from "../../../src/core/teach/simulation/index.ts";
+import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
+import {
+  RelayFeed,
+  RelayHub,
+  Upstream,
+  type UpstreamHandlers,
+  createRelayLog,
+} from "../../../server/relay/index.ts";
+import { WorldClock } from "./world-clock.ts";
+import type { ClusterObserver } from "./cluster-observer.ts";
+import type { Page } from "./page.ts";
+import { RelayBrowser } from "./relay-browser.ts";
+
+export interface RelayFaults {
+  readonly endsAtMs: number;
+  /** Its connection closed, and it listens again at this time. Otherwise it hangs for good. */
+  readonly restartsAtMs: number | undefined;
+  /** After the restart it sends an empty `state`, and then only changes. */
+  readonly restartsEmpty: boolean;
+  readonly pageOpensAtMs: number;
+  /** The connection between page and relay breaks once. */
+  readonly pageBreaksAtMs: number;
+}
+
+const EXPORTER = "ws://exporter/";
+
+export class RelayView implements ClusterObserver {
+  readonly viewer = undefined;
+  readonly #faults: RelayFaults;
+  readonly #clock = new WorldClock();
+  readonly #reporter = new ClusterReporter();
+  /** The last report of each node, as text. */
+  #sent: ReadonlyMap<string, string> = new Map();
+  #connection: UpstreamHandlers | undefined;
+  #isOpen = false;
+
+  constructor(faults: RelayFaults, page: Page) {
+    this.#faults = faults;
+    const clock = this.#clock;
+    const log = createRelayLog("text", () => undefined);
+    const feed = new RelayFeed({ name: "relay", exporter: () => upstream.link() });
+    const hub = new RelayHub({ feed, clock, log });
+    const upstream: Upstream = new Upstream({
+      url: EXPORTER,
+      loggedUrl: EXPORTER,
+      clock,
+      log,
+      random: () => 0.5,
+      connect: (_url, handlers) => {
+        this.#connection = handlers;
+        this.#isOpen = false;
+        return () => (this.#connection = undefined);
+      },
+      onFrame: (bytes) => hub.addFrame(bytes),
+      onLeftOut: () => hub.leaveOutFrame(),
+      onConnected: () => hub.onExporterConnected(),
+      onLost: () => hub.onExporterLost(),
+    });
+    const browser = new RelayBrowser(hub, clock);
+    clock.after(faults.pageOpensAtMs, () => page.connect(browser.source(), clock.now()));
+    clock.after(faults.pageBreaksAtMs, () => browser.breakConnection());
+  }
+
+  look(world: World, ms: number): void {
+    this.#clock.advanceTo(ms);
+    const connection = this.#connection;
+    if (connection === undefined) return;
+    const { endsAtMs, restartsAtMs } = this.#faults;
+    const isDead = ms >= endsAtMs && ms < (restartsAtMs ?? Infinity);
+    if (isDead && restartsAtMs !== undefined) {
+      this.#connection = undefined;
+      connection.onClose("connection refused");
+    } else {
+      if (!this.#isOpen) connection.onOpen();
+      const messages = isDead ? [] : this.#messagesAt(world, ms);
+      for (const message of messages) connection.onText(Buffer.from(encode(message)));
+      this.#isOpen = true;
+    }
+    this.#clock.advanceTo(ms);
+  }
+
+  #messagesAt(world: World, ms: number): readonly Message[] {
+    const { nodes } = this.#reporter.state(world);
+    const before = this.#sent;
+    this.#sent = new Map(nodes.map(({ uuid, state, raft }) => [uuid, `${state} ${raft?.term}`]));
+    if (!this.#isOpen) {
+      const isEmpty = this.#faults.restartsEmpty && ms >= this.#faults.endsAtMs;
+      return [{ type: "state", nodes: isEmpty ? [] : nodes }];
+    }
+    const changed = nodes.filter(({ uuid }) => this.#sent.get(uuid) !== before.get(uuid));
+    const removed = [...before.keys()].filter((uuid) => !this.#sent.has(uuid));
+    // A change without fields is a sign of life.
+    const reports = changed.length > 0 ? changed : nodes.slice(0, 1).map(({ uuid }) => ({ uuid }));
+    return [
+      ...reports.map((node) => ({ type: "nodechange", action: "update", node }) as const),
+      ...removed.map((uuid) => ({ type: "nodechange", action: "delete", node: { uuid } }) as const),
+    ];
+  }
+}
