@@ -88,10 +88,10 @@ export function meterOpening(): void {
     const look = (): void => {
       const isShown = window.raftglass.frames > 0;
       if (isShown && window.delays.length === 0) window.delays.push(performance.now() - began);
-      // The tape comes a little later, and shows how much is read until all is.
-      const hasTape = document.querySelector('[aria-label="Timeline"] canvas') !== null;
+      // The timeline comes a little later, and shows how much is read until all is.
+      const hasTimeline = document.querySelector('[aria-label="Timeline"] canvas') !== null;
       const isReading = document.querySelector(".read-so-far") !== null;
-      if (isShown && hasTape && !isReading) window.delays.push(performance.now() - began);
+      if (isShown && hasTimeline && !isReading) window.delays.push(performance.now() - began);
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);

@@ -6,7 +6,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { cpus, loadavg } from "node:os";
 import { fileURLToPath } from "node:url";
-import { benchDiagram } from "./diagram.ts";
+import { benchSequence } from "./sequence.ts";
 import { benchDrawing } from "./drawing.ts";
 import { benchEveryday } from "./everyday.ts";
 import { benchExporterCost } from "./exporter-cost.ts";
@@ -19,7 +19,7 @@ import { benchSlowViewers } from "./relay-slow-viewers.ts";
 import { benchLogs } from "./logs.ts";
 import { benchSimulation } from "./simulation.ts";
 import { benchSimulatedPicture } from "./simulated-picture.ts";
-import { benchTape } from "./tape.ts";
+import { benchTimeline } from "./timeline.ts";
 import { benchTime } from "./time.ts";
 import { benchTimePage } from "./time-page.ts";
 import { benchTakingIn } from "./taking-in.ts";
@@ -40,8 +40,8 @@ const BENCHES: Readonly<Record<string, (sites: Sites) => Promise<boolean> | bool
   "fan-out": benchFanOut,
   "slow-viewers": benchSlowViewers,
   "simulated-picture": benchSimulatedPicture,
-  tape: ({ pages }) => benchTape(pages),
-  diagram: ({ pages }) => benchDiagram(pages),
+  timeline: ({ pages }) => benchTimeline(pages),
+  sequence: ({ pages }) => benchSequence(pages),
   time: benchTime,
   "time-page": benchTimePage,
   logs: benchLogs,

@@ -45,10 +45,10 @@ async function measure(site: string, path: string, count: number): Promise<Measu
   return { firstMs, openMs, seeks };
 }
 
-/** Clicks on the tape at places of chance; milliseconds to the frame that shows the instant. */
+/** Clicks on the timeline at places of chance; milliseconds to the frame that shows the instant. */
 async function seek(page: BenchPage, count: number): Promise<readonly number[]> {
-  const tape = '[aria-label="Timeline"] canvas';
-  await page.until((selector) => document.querySelector(selector) !== null, tape);
+  const timeline = '[aria-label="Timeline"] canvas';
+  await page.until((selector) => document.querySelector(selector) !== null, timeline);
   await sleep(sized({ tiny: 200, full: 1_000 }));
   // A click seeks when it is let go.
   await page.evaluate(meterInput, ["pointerup"]);
@@ -56,7 +56,7 @@ async function seek(page: BenchPage, count: number): Promise<readonly number[]> 
     const { left, top, width, height } =
       document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
     return { left, top, width, height };
-  }, tape);
+  }, timeline);
   for (let n = 0; n < count; n++) {
     // Spread evenly, and far from one another; the names of the lanes stand on the left.
     const part = 0.2 + 0.75 * ((n * 0.618_033_988_75) % 1);

@@ -10,10 +10,10 @@ import { instant } from "../src/core/base/index.ts";
 import { openPlainRecording } from "../src/core/inputs/index.ts";
 import { createLayout } from "../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/index.ts";
-import { createTimeline } from "../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../src/core/stream/event-log/index.ts";
 import { EntryReader, blobBytes, recordingSource } from "../src/app/files/open/index.ts";
-import { type Session, Inbox, createViewStore } from "../src/app/store/index.ts";
-import { openPlayhead } from "../src/app/time/playback/index.ts";
+import { type Session, Inbox, createAppStore } from "../src/app/store/index.ts";
+import { openPlayhead } from "../src/app/timeline/playback/index.ts";
 import { HOUR_MS, MESSAGES, recordingOf } from "./million.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 import { sized } from "./form.ts";
@@ -37,9 +37,9 @@ function usedBytes(): number {
  * long it took until its first frame was.
  */
 async function opened(file: Blob) {
-  const timeline = createTimeline(MESSAGES * 2);
-  const view = createViewStore();
-  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+  const eventLog = createEventLog(MESSAGES * 2);
+  const view = createAppStore();
+  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
   const clock = {
     now: () => performance.now(),
     timer: (ms: number, fire: () => void) => {
@@ -69,8 +69,8 @@ async function opened(file: Blob) {
   });
   const session: Session = {
     name: { type: "recording", title: "a million messages" },
-    timeline,
-    fullTimeline: timeline,
+    eventLog,
+    fullEventLog: eventLog,
     journal: inbox.journal,
     playheadTime: () => open.now(),
     liveTime: () => open.now(),
@@ -87,7 +87,7 @@ function seeks({ view, clock }: Awaited<ReturnType<typeof opened>>, count: numbe
   const playhead = openPlayhead(view, clock);
   const { session } = view.getState();
   if (playhead === undefined || session === undefined) throw new Error("Nothing is open.");
-  const compose = createSceneComposer(session.timeline);
+  const compose = createSceneComposer(session.eventLog);
   const layout = createLayout();
   const hiddenKinds = new Set<string>();
   return Array.from({ length: count }, (_, n) => {

@@ -5,7 +5,7 @@ import { Exporter } from "./exporter.ts";
 import { FIVE, KEEP_ALIVE, UUIDS, event, nodechange, state, node } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
 import { headerText } from "../src/app/header/header.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
 
 const [LEADER = "", FOLLOWER = ""] = UUIDS;

@@ -4,12 +4,12 @@ import { axeFinds } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { captureText } from "../src/app/capture/capture.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
-import { tapeText, timeText } from "../src/app/time/time.text.ts";
+import { timelineText, timeText } from "../src/app/timeline/time.text.ts";
 
 function dockOf(page: Page) {
   const dock = page.getByRole("region", { name: timeText.label, exact: true });
   const button = (name: string) => dock.getByRole("button", { name, exact: true });
-  return { dock, button, fold: button(tapeText.label), band: dock.getByRole("slider") };
+  return { dock, button, fold: button(timelineText.label), band: dock.getByRole("slider") };
 }
 
 test("folded, it is one row in which keys work and nothing moves", async ({
@@ -30,7 +30,7 @@ test("folded, it is one row in which keys work and nothing moves", async ({
   expect(await boxes()).toEqual(live);
   expect(await axeFinds(page)).toEqual([]);
   await band.press("m");
-  await expect(dock.getByLabel(tapeText.markerName)).toBeFocused();
+  await expect(dock.getByLabel(timelineText.markerName)).toBeFocused();
   await page.keyboard.press("Enter");
   await button(timeText.goLive).click();
 

@@ -2,7 +2,7 @@
 import { type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { headerText } from "../src/app/header/header.text.ts";
 import { lessonText } from "../src/app/teach/lessons.text.ts";
-import { timeText } from "../src/app/time/time.text.ts";
+import { timeText } from "../src/app/timeline/time.text.ts";
 
 type Scope = Page | Locator | FrameLocator;
 

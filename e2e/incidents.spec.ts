@@ -8,8 +8,8 @@ import { event, node, nodechange } from "./wire.ts";
 import { later } from "./page-clock.ts";
 import { incidentsText } from "../src/app/incidents/incidents.text.ts";
 import { eventsText } from "../src/app/panels/events/events.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
-import { timeText } from "../src/app/time/time.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
+import { timeText } from "../src/app/timeline/time.text.ts";
 
 const cardList = (page: Page): Locator => page.getByRole("list", { name: incidentsText.list });
 const titles = (page: Page): Locator => cardList(page).getByRole("heading");

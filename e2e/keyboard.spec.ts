@@ -7,7 +7,7 @@ import { tabTo } from "./classroom.ts";
 import { startText } from "../src/app/start/start.text.ts";
 import { headerText } from "../src/app/header/header.text.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
 import { eventsText } from "../src/app/panels/events/events.text.ts";
 import { helpText } from "../src/app/help/help.text.ts";

@@ -6,7 +6,7 @@ import { expect, test } from "./fixtures.ts";
 import { incidentsText } from "../src/app/incidents/incidents.text.ts";
 import { logsText } from "../src/app/logs/logs.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
-import { timeText } from "../src/app/time/time.text.ts";
+import { timeText } from "../src/app/timeline/time.text.ts";
 
 const LOGS = fileURLToPath(new URL("../tests/fixtures/logs/", import.meta.url));
 

@@ -8,7 +8,7 @@ import { NAMES, STATES, nodesOf } from "./page-states.ts";
 import type { Probe } from "./raftglass.ts";
 import type { WireNode } from "./wire.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
-import { tapeText } from "../src/app/time/time.text.ts";
+import { timelineText } from "../src/app/timeline/time.text.ts";
 
 declare const window: { readonly raftglass: Probe; scrollTo(x: number, y: number): void };
 
@@ -53,7 +53,7 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
 /** Says what is wrong, in words: an empty list is what we want. */
 export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readonly string[]> {
   return page.evaluate(
-    ({ graphName, tapeName, controls, uuids }) => {
+    ({ graphName, timelineName, controls, uuids }) => {
       const wrongs: string[] = [];
       const nameOf = (element: Element | null): string =>
         element === null
@@ -100,14 +100,14 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
         }
       }
 
-      const lanes = document.querySelector(`[role=slider][aria-label="${tapeName}"]`);
+      const lanes = document.querySelector(`[role=slider][aria-label="${timelineName}"]`);
       lanes?.scrollIntoView({ block: "nearest" });
       const strip = lanes?.getBoundingClientRect();
       if (lanes !== null && strip !== undefined) {
         for (let x = 0.05; x < 1; x += 0.1) {
           for (let y = 0.05; y < 1; y += 0.1) {
             const [left, top] = [strip.left + x * strip.width, strip.top + y * strip.height];
-            // The grips of a marked stretch lie on it.
+            // The grips of a marked time range lie on it.
             check("the strip", lanes.parentElement ?? lanes, left, top);
           }
         }
@@ -134,7 +134,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
     },
     {
       graphName: pictureText.name,
-      tapeName: tapeText.label,
+      timelineName: timelineText.label,
       controls: CONTROLS,
       uuids: nodes.map(({ uuid }) => uuid),
     },

@@ -10,7 +10,7 @@ import { httpServer } from "./servers.ts";
 import { event, node, state } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
 import { startText } from "../src/app/start/start.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { openFileText } from "../src/app/files/open-file.text.ts";
 
 const [A, B] = [node(1), node(2)];

@@ -11,7 +11,7 @@ import { type WireNode, event, nodechange, state } from "./wire.ts";
 import { headerText } from "../src/app/header/header.text.ts";
 import { shareText } from "../src/app/share/export.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
-import { timeText } from "../src/app/time/time.text.ts";
+import { timeText } from "../src/app/timeline/time.text.ts";
 import { later } from "./page-clock.ts";
 import { withLeader } from "./classroom.ts";
 

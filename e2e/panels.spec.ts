@@ -4,7 +4,7 @@ import { expect, test } from "./fixtures.ts";
 import { FIVE, UUIDS, cluster, event, heartbeats, node, nodechange, state } from "./wire.ts";
 import { nodesText } from "../src/app/panels/nodes/nodes.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { eventsText } from "../src/app/panels/events/events.text.ts";
 import { protocolText } from "../src/app/panels/protocol/protocol.text.ts";
 import { headerText } from "../src/app/header/header.text.ts";

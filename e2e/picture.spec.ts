@@ -5,11 +5,11 @@ import { chooseInHeader } from "./find.ts";
 import { later } from "./page-clock.ts";
 import { distance } from "./raftglass.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "./wire.ts";
-import { tapeText } from "../src/app/time/time.text.ts";
+import { timelineText } from "../src/app/timeline/time.text.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
 import { headerText } from "../src/app/header/header.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 
@@ -218,8 +218,11 @@ test(
     await expect(pointed).toBeVisible();
 
     await test.step("the name stays while the timeline moves on", async () => {
-      const tape = page.getByRole("slider", { name: tapeText.label }).locator("canvas").first();
-      const pixels = () => tape.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+      const timeline = page
+        .getByRole("slider", { name: timelineText.label })
+        .locator("canvas")
+        .first();
+      const pixels = () => timeline.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
       const before = await pixels();
       // While the exporter is silent, the timeline looks the same.
       const afterMessage = () => {

@@ -3,8 +3,8 @@ import { expect, test } from "./fixtures.ts";
 import { middle } from "./raftglass.ts";
 import { node } from "./wire.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
-import { tapeText } from "../src/app/time/time.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
+import { timelineText } from "../src/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true });
 
@@ -37,13 +37,13 @@ test(
   async ({ page, plain }) => {
     const loaded: string[] = [];
     page.on("request", (request) => loaded.push(request.url()));
-    const tape = page.getByRole("slider", { name: tapeText.label });
+    const timeline = page.getByRole("slider", { name: timelineText.label });
     const openAtEnd = async (body: string): Promise<void> => {
       await page.route("**/outage.ndjson", (route) => route.fulfill({ body }));
       await plain.visit("?recording=outage.ndjson");
       await plain.complete();
-      await tape.press("End");
-      await expect(tape).toHaveAttribute("aria-valuenow", "120000");
+      await timeline.press("End");
+      await expect(timeline).toHaveAttribute("aria-valuenow", "120000");
       await plain.idle();
     };
     await openAtEnd(recording());
@@ -59,19 +59,19 @@ test(
     const onPlate = () => plain.chromaAt({ x, y: y - 8 });
     expect(await onPlate()).toBeGreaterThan(20);
 
-    await tape.press("Home");
+    await timeline.press("Home");
     await expect(legend).toBeHidden();
     await expect.poll(onPlate).toBeLessThan(10);
-    await tape.press("PageDown");
-    await expect(tape).toHaveAttribute("aria-valuenow", "60000");
-    await expect(tape).toHaveAttribute("aria-valuetext", / · node-3 crashed: disk full$/);
+    await timeline.press("PageDown");
+    await expect(timeline).toHaveAttribute("aria-valuenow", "60000");
+    await expect(timeline).toHaveAttribute("aria-valuetext", / · node-3 crashed: disk full$/);
     await expect(legend).toBeVisible();
 
     await test.step("a click on its band opens its card", async () => {
       await plain.tab(pageText.panels.titles.nodes);
-      const { width = 0 } = (await tape.boundingBox()) ?? {};
+      const { width = 0 } = (await timeline.boundingBox()) ?? {};
       // In the third lane.
-      await tape.click({ position: { x: width * 0.8, y: 84 } });
+      await timeline.click({ position: { x: width * 0.8, y: 84 } });
       await expect(page.getByRole("tabpanel").getByText(DISK_FULL.sentence)).toBeVisible();
     });
   },

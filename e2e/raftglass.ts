@@ -3,9 +3,9 @@
  */
 import { type Locator, type Page, expect } from "@playwright/test";
 import { alarmsText } from "../src/app/incidents/alarms.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
-import { tapeText } from "../src/app/time/time.text.ts";
+import { timelineText } from "../src/app/timeline/time.text.ts";
 import { inspectorText } from "../src/app/panels/inspector/inspector.text.ts";
 import { health, source, summary } from "./find.ts";
 
@@ -118,7 +118,7 @@ export class Raftglass {
     await expect(this.page.getByRole("group", { name: "View", exact: true })).toBeVisible();
     const legend = this.page.getByRole("button", { name: pictureText.legend.open });
     await expect(legend).toBeVisible();
-    await expect(this.page.getByRole("slider", { name: tapeText.label })).toBeVisible();
+    await expect(this.page.getByRole("slider", { name: timelineText.label })).toBeVisible();
   }
 
   /** Resolves when nothing moves and nothing waits to be drawn. */

@@ -4,7 +4,7 @@ import { expect, test } from "./fixtures.ts";
 import { Raftglass } from "./raftglass.ts";
 import { changeSource } from "./find.ts";
 import { startText } from "../src/app/start/start.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { openFileText } from "../src/app/files/open-file.text.ts";
 
 test("shows five named nodes, who leads, and packets", async ({ page }) => {

@@ -5,8 +5,8 @@ import { UUIDS, event, heartbeats, node, nodechange } from "./wire.ts";
 import { playhead, speedValue } from "./find.ts";
 import { later } from "./page-clock.ts";
 import { incidentsText } from "../src/app/incidents/incidents.text.ts";
-import { timeText } from "../src/app/time/time.text.ts";
-import { pageText } from "../src/app/parts/page.text.ts";
+import { timeText } from "../src/app/timeline/time.text.ts";
+import { pageText } from "../src/app/ui/page.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
@@ -185,7 +185,7 @@ test(
     await expect(speed).toHaveText("2×");
     await play.press("<");
     await expect(speed).toHaveText("1×");
-    // The sample repeats a stretch from the beginning.
+    // The sample repeats a time range from the beginning.
     const loop = page.getByRole("button", button(timeText.loop));
     await expect(loop).toHaveAttribute("aria-pressed", "true");
     await play.press("l");

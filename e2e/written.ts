@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 
 declare const window: { written?: string[] };
 
-/** Of the tape's canvas, from the next page on. */
+/** Of the timeline's canvas, from the next page on. */
 export async function listenToBrush(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const MOST = 5_000;

@@ -6,7 +6,7 @@ export const WATCHING = rooms(
   "stream protocol printed relay cluster timeline recording analysis observer journal-reader",
   "stream failover splits",
   "history replay playhead incidents fold rules violations figures alarms compare report",
-  "picture axis theme pen layout labels scene problems tape diagram",
+  "picture axis theme pen layout labels scene problems timeline diagram",
 );
 const TEACHING = rooms("teach raft invariants simulation lessons exercises");
 export const CORE = [...WATCHING, ...TEACHING];

@@ -17,7 +17,7 @@ export const TABLE: Table = {
   // What a relay and a viewer say to each other: the server writes it, the page reads it.
   "src/core/stream/relay": { folders: rooms("core base", "stream protocol") },
   "src/core/stream/cluster": { folders: rooms("core base", "stream protocol") },
-  "src/core/stream/timeline": { folders: rooms("core base", "stream protocol printed cluster") },
+  "src/core/stream/event-log": { folders: rooms("core base", "stream protocol printed cluster") },
   "src/core/stream/recording": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/analysis": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/stream/observer": { folders: rooms("core base", "stream protocol cluster analysis") },
@@ -114,7 +114,7 @@ export const TABLE: Table = {
     ),
   },
 
-  // The picture, as data: the graph, the tape, the diagram, and the pen that paints them.
+  // The picture, as data: the graph, the timeline, the diagram, and the pen that paints them.
   "src/core/picture/axis": { folders: rooms("core base") },
   "src/core/picture/theme": { folders: rooms("core base", "stream protocol cluster") },
   "src/core/picture/pen": { folders: rooms("core base", "stream cluster", "picture theme") },
@@ -145,7 +145,7 @@ export const TABLE: Table = {
       "picture theme pen layout labels scene",
     ),
   },
-  "src/core/picture/tape": {
+  "src/core/picture/timeline": {
     folders: rooms(
       "core base",
       "stream protocol cluster timeline analysis",
@@ -153,7 +153,7 @@ export const TABLE: Table = {
       "picture axis scene theme problems",
     ),
   },
-  "src/core/picture/diagram": {
+  "src/core/picture/sequence": {
     folders: rooms(
       "core base",
       "stream protocol cluster timeline analysis",

@@ -1,9 +1,9 @@
-/** Our picture: events into the timeline, composed and painted as the app does. */
+/** Our picture: events into the event log, composed and painted as the app does. */
 import { type Instant, instant } from "../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import type { Layout } from "../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../src/core/picture/scene/index.ts";
-import { createTimeline } from "../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../src/core/stream/event-log/index.ts";
 import { ScenePainter } from "../../src/app/graph/paint/index.ts";
 import { FLIGHT_MS, SIZE, sceneFromAddress, swayed } from "./scene.ts";
 
@@ -11,8 +11,8 @@ const { nodes, edges, packets, radius, moving } = sceneFromAddress();
 const START: Instant = instant(0);
 const reports = nodes.map(({ id }) => ({ uuid: id, commonName: id, state: "follower", addr: "" }));
 const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes: reports }, START);
-const timeline = createTimeline();
-const compose = createSceneComposer(timeline);
+const eventLog = createEventLog();
+const compose = createSceneComposer(eventLog);
 const canvas = document.createElement("canvas");
 document.querySelector("#stage")?.append(canvas);
 const painter = new ScenePainter(canvas);
@@ -69,7 +69,7 @@ function frame(now: number): void {
   const due = Math.floor(now * perMs);
   for (; sent < due; sent++) {
     const event = events[sent % events.length];
-    if (event !== undefined) timeline.appendEvent(instant(sent / perMs), event);
+    if (event !== undefined) eventLog.appendEvent(instant(sent / perMs), event);
   }
   if (moving) {
     for (const [index, node] of nodes.entries()) {

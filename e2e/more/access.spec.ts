@@ -7,7 +7,7 @@ import { Command } from "../command.ts";
 import { expect } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { type Listening, httpServer, PAGE } from "../servers.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 interface Fixtures {
   /** In it `evil.test` and all names below it lead to this machine, as an attacker's DNS would. */

@@ -7,10 +7,10 @@ import type { Exporter } from "../exporter.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../wire.ts";
 import { startText } from "../../src/app/start/start.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { pictureText } from "../../src/app/graph/picture.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
-import { diagramText } from "../../src/app/sequence/diagram.text.ts";
+import { sequenceText } from "../../src/app/sequence/sequence.text.ts";
 
 const [FIRST = ""] = UUIDS;
 
@@ -104,26 +104,26 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       // Neither an alarm nor the notice of a silent stream comes over the diagram meanwhile.
       exporter.greeting = exporter.greeting.filter((text) => !text.includes("nodechange"));
       await raftglass.show(exporter.address, 6);
-      const views = page.getByRole("group", { name: diagramText.view });
-      await views.getByRole("button", { name: diagramText.viewModes.diagram }).click();
-      const diagram = page.getByRole("region", { name: diagramText.label, exact: true });
+      const views = page.getByRole("group", { name: sequenceText.view });
+      await views.getByRole("button", { name: sequenceText.viewModes.diagram }).click();
+      const diagram = page.getByRole("region", { name: sequenceText.label, exact: true });
       await expect(diagram).toContainText("9 messages in");
       await playButton(page).click();
       await look(raftglass, "diagram");
-      await isUncovered(views.getByRole("button", { name: diagramText.viewModes.both }));
-      await isUncovered(diagram.getByRole("button", { name: diagramText.menu }));
+      await isUncovered(views.getByRole("button", { name: sequenceText.viewModes.both }));
+      await isUncovered(diagram.getByRole("button", { name: sequenceText.menu }));
       await diagram.getByRole("searchbox").fill("no:such");
       await expect(diagram.getByText("Unknown filter “no:”")).toBeVisible();
       await look(raftglass, "a search that is not understood");
       await diagram.getByRole("searchbox").fill("");
-      await page.getByRole("application", { name: diagramText.canvas }).focus();
+      await page.getByRole("application", { name: sequenceText.canvas }).focus();
       await page.keyboard.press("ArrowRight");
-      await expect(diagram.getByRole("region", { name: diagramText.selected })).toBeVisible();
+      await expect(diagram.getByRole("region", { name: sequenceText.selected })).toBeVisible();
       await look(raftglass, "a selected message");
-      await isUncovered(diagram.getByRole("button", { name: diagramText.findSimilar }));
-      await views.getByRole("button", { name: diagramText.viewModes.both }).click();
+      await isUncovered(diagram.getByRole("button", { name: sequenceText.findSimilar }));
+      await views.getByRole("button", { name: sequenceText.viewModes.both }).click();
       await look(raftglass, "graph and diagram");
-      await isUncovered(diagram.getByRole("button", { name: diagramText.menu }));
+      await isUncovered(diagram.getByRole("button", { name: sequenceText.menu }));
     });
 
     test("the workbench when the stream is gone", async ({ raftglass, exporter }) => {

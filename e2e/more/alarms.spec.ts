@@ -5,7 +5,7 @@ import { expect, test } from "../fixtures.ts";
 import { chooseInHeader } from "../find.ts";
 import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
+import { timeText } from "../../src/app/timeline/time.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { later } from "../page-clock.ts";
 

@@ -6,7 +6,7 @@ import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, cluster, node, nodechange, state } from "../wire.ts";
 import { exportersText } from "../../src/app/compare/exporters.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 

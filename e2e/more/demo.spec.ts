@@ -7,7 +7,7 @@ import { Raftglass } from "../raftglass.ts";
 import { sourceMenu } from "../find.ts";
 import { FIVE } from "../wire.ts";
 import { demoText } from "../../src/app/demo/demo.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
 import { lessonListText } from "../../src/app/teach/lessons.text.ts";
 

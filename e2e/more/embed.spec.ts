@@ -5,7 +5,7 @@ import { CAPTURE, Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { SUB_FOLDER, staticServer } from "../servers.ts";
 import { health, source } from "../find.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
+import { timeText } from "../../src/app/timeline/time.text.ts";
 
 test("a frame is steered by messages, and tells what happens", async ({ page, site }) => {
   const server = await pageServer();

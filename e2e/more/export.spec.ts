@@ -6,15 +6,15 @@ import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../s
 import { FIVE, state, takeover } from "../wire.ts";
 import { playButton, playhead, speedValue } from "../find.ts";
 import { later } from "../page-clock.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
+import { timeText } from "../../src/app/timeline/time.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 test.use({ hasTimeline: true });
 
-const { image, data, stretch } = shareText;
+const { image, data, timeRange } = shareText;
 
 async function sample(page: Page, raftglass: Raftglass): Promise<void> {
   await raftglass.open();
@@ -82,7 +82,7 @@ test("the incidents and figures as CSV and JSON, of all or of a stretch", async 
   plain,
 }) => {
   await sample(page, plain);
-  await choose(page, stretch.titles.all);
+  await choose(page, timeRange.titles.all);
   const csv = (await saved(page, "data", data.csv)).bytes.toString();
   const rows = csv.trimEnd().split("\r\n");
   expect(rows[0]).toMatch(/^type,begin_ms,end_ms,lasted_ms,title,sentence/);
@@ -92,10 +92,10 @@ test("the incidents and figures as CSV and JSON, of all or of a stretch", async 
     readonly episodes: readonly unknown[];
   };
   expect(json.figures.elections).toBeGreaterThan(2);
-  const tenures = rows.filter((row) => row.startsWith("tenure,")).length;
-  expect(rows.length - 1).toBe(json.episodes.length + tenures);
+  const leaderships = rows.filter((row) => row.startsWith("tenure,")).length;
+  expect(rows.length - 1).toBe(json.episodes.length + leaderships);
 
-  await choose(page, stretch.titles.recent);
+  await choose(page, timeRange.titles.recent);
   const part = (await saved(page, "data", data.csv)).bytes.toString().trimEnd().split("\r\n");
   expect(part.length).toBeLessThan(rows.length);
 
@@ -121,11 +121,11 @@ test("the sequence diagram as PNG and SVG, while it is shown", async ({ page, pl
   await expect(page.getByRole("menuitem")).toHaveCount(4);
   await page.keyboard.press("Escape");
   await expect(async () => {
-    const svg = (await saved(page, "image", image.diagramSvg)).bytes.toString();
+    const svg = (await saved(page, "image", image.sequenceSvg)).bytes.toString();
     expect(svg.match(/<title>/g)?.length).toBeGreaterThan(5);
     expect(svg).toContain('class="caption"');
   }).toPass();
-  const png = (await saved(page, "image", image.diagramPng)).bytes;
+  const png = (await saved(page, "image", image.sequencePng)).bytes;
   const seen = await seenImage(await context.newPage(), png);
   expect(seen.colors).toBeGreaterThan(8);
   expect(seen.written).toBeGreaterThan(0.01);
@@ -164,7 +164,7 @@ test("of a live cluster the file replays what is kept of the stream", async ({
   const records = await raftglass.records();
   exporter.send(later(2_000), ...takeover().slice(-1));
   await expect.poll(() => raftglass.records()).toBe(records + 1);
-  await choose(page, stretch.titles.all);
+  await choose(page, timeRange.titles.all);
   const { download } = await saved(page, "replay");
   await exporter.kill();
   const replay = await replayed(context, download);
@@ -176,7 +176,7 @@ test("of a live cluster the file replays what is kept of the stream", async ({
 
 /** Of a recording of 1.5 s all is filmed, in that time. */
 async function filmedWhole(page: Page, blank: Page): Promise<void> {
-  await choose(page, stretch.titles.all);
+  await choose(page, timeRange.titles.all);
   const { bytes } = await saved(page, "video");
   const film = await watchedFilm(blank, bytes);
   expect(film.length).toBeGreaterThan(1.2);
@@ -219,7 +219,7 @@ test("a film has its own pace, and leaves the viewer's speed and loop as they we
 test("the report of a recording covers all of it", async ({ page, plain, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await sample(page, plain);
-  await choose(page, stretch.titles.recent);
+  await choose(page, timeRange.titles.recent);
   await (
     await share(page)
   )

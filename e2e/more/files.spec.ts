@@ -6,11 +6,11 @@ import { expect, test } from "../fixtures.ts";
 import { CAPTURE } from "../command.ts";
 import { httpServer, slowServer } from "../servers.ts";
 import { changeSource, source, playButton } from "../find.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { ownRaftText } from "../../src/app/own-raft/own-raft.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { openFileText } from "../../src/app/files/open-file.text.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
+import { timeText } from "../../src/app/timeline/time.text.ts";
 
 // Chromium itself tells of what a server answers or keeps from us.
 test.use({ expected: /^(Access to fetch at |Failed to load resource: the server responded with)/ });

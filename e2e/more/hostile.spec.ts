@@ -2,7 +2,7 @@
 import { expect, test } from "../fixtures.ts";
 import { FIVE, event, heartbeats, node, nodechange, state } from "../wire.ts";
 import { fact } from "../find.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { inspectorText } from "../../src/app/panels/inspector/inspector.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
 

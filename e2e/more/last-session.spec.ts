@@ -7,7 +7,7 @@ import { UUIDS, event, takeover, nodechange } from "../wire.ts";
 import { playButton, playhead, changeSource } from "../find.ts";
 import { Raftglass } from "../raftglass.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
-import { tapeText } from "../../src/app/time/time.text.ts";
+import { timelineText } from "../../src/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true, sinceStart: true });
 
@@ -122,7 +122,7 @@ test("a killed browser offers the last session, which shows what was seen up to 
 
   const first = await launched();
   await first.raftglass.show(exporter.address);
-  await first.raftglass.page.getByRole("button", { name: tapeText.label }).click();
+  await first.raftglass.page.getByRole("button", { name: timelineText.label }).click();
   const record = first.raftglass.page.getByRole("button", {
     name: captureText.record,
     exact: true,

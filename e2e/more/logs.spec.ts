@@ -7,11 +7,11 @@ import { Command } from "../command.ts";
 import { expect, test } from "../fixtures.ts";
 import { share } from "../saving.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
-import { diagramText } from "../../src/app/sequence/diagram.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { sequenceText } from "../../src/app/sequence/sequence.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { groupsText } from "../../src/app/logs/groups/groups.text.ts";
-import { tapeText } from "../../src/app/time/time.text.ts";
+import { timelineText } from "../../src/app/timeline/time.text.ts";
 import { logsText } from "../../src/app/logs/logs.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
@@ -33,9 +33,9 @@ test("an arrow of the sequence and a step of an incident open their log lines", 
   await expect(line).toContainText("became leader at term 3");
 
   await page.keyboard.press("d");
-  const canvas = page.getByRole("application", { name: diagramText.canvas });
+  const canvas = page.getByRole("application", { name: sequenceText.canvas });
   await canvas.press("ArrowRight");
-  const selected = page.getByRole("region", { name: diagramText.selected });
+  const selected = page.getByRole("region", { name: sequenceText.selected });
   await expect(selected).toContainText("request-vote");
   await selected.getByRole("button", { name: pageText.showLogLine }).click();
   await expect(line).toContainText(/MsgVote/);
@@ -108,13 +108,13 @@ test("many Raft groups are shown all at once, and one on request", async ({ page
   await expect(counts(groupsText.none)).toHaveText(["0", "17"]);
 
   await test.step("they follow the playhead", async () => {
-    const tape = page.getByRole("slider", { name: tapeText.label });
-    const { width = 0 } = (await tape.boundingBox()) ?? {};
+    const timeline = page.getByRole("slider", { name: timelineText.label });
+    const { width = 0 } = (await timeline.boundingBox()) ?? {};
     // About 11:03:50: one server is down.
-    await tape.click({ position: { x: 80 + 0.4 * (width - 80), y: 33 } });
+    await timeline.click({ position: { x: 80 + 0.4 * (width - 80), y: 33 } });
     await expect(plain.health).toContainText("6 of 24 streams and consumers have no leader");
     // The leader of a seventh has failed too, and no server has said yet what became of it.
-    await expect(tape).toHaveAttribute("aria-valuetext", /7 without a known leader/);
+    await expect(timeline).toHaveAttribute("aria-valuetext", /7 without a known leader/);
     await expect(counts("n3 probably down")).toHaveText(["7", "0"]);
     await expect(counts("n1 metadata follower")).toHaveText(["12", "12, 2 of them taken over"]);
   });

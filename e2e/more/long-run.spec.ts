@@ -7,7 +7,7 @@ import type { Raftglass } from "../raftglass.ts";
 import { changeSource, playhead, source } from "../find.ts";
 import { classroomShareText } from "../../src/app/share/export.text.ts";
 import { runText } from "../../src/app/teach/simulation.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 const JSON_SIGNS = `"{}[]`;
 const SAFE_SIGNS = "'()!*";

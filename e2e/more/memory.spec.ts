@@ -4,7 +4,7 @@ import { expect, test } from "../fixtures.ts";
 import { UUIDS, event, takeover } from "../wire.ts";
 import { listenToBrush, written } from "../written.ts";
 import { chooseFromTime, playButton, playhead } from "../find.ts";
-import { tapeText } from "../../src/app/time/time.text.ts";
+import { timelineText } from "../../src/app/timeline/time.text.ts";
 import { later } from "../page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
@@ -53,7 +53,7 @@ test("once the oldest messages are dropped the timeline says where memory begins
     }
   };
   await sendMore(CAP / BATCH + 1);
-  // The tape is drawn only while the clock runs. Old news keeps it running, and drops no message.
+  // The timeline is drawn only while the clock runs. Old news keeps it running, and drops no message.
   exporter.beat(500, () => takeover().slice(1, 2));
   // To the beginning, and no further: by keys, by parts, by steps.
   const now = playhead(page);
@@ -64,21 +64,21 @@ test("once the oldest messages are dropped the timeline says where memory begins
   expect(begin > "00:00.100", begin).toBe(true);
   // Only what is drawn from now on counts: the playhead's label must not hide it.
   await written(page);
-  await page.getByRole("slider", { name: tapeText.label }).focus();
+  await page.getByRole("slider", { name: timelineText.label }).focus();
   await expect.poll(memory).toBe(`history begins ${begin.slice(0, 5)}`);
   for (const key of ["0", "ArrowLeft", "Shift+ArrowLeft", ",", "PageUp", "End", "0"]) {
     await play.press(key);
     if (key !== "End") await expect(now, key).toHaveText(begin);
   }
   // By a click on what is hatched, too.
-  const tape = page.getByRole("slider", { name: tapeText.label });
-  const box = await tape.boundingBox();
+  const timeline = page.getByRole("slider", { name: timelineText.label });
+  const box = await timeline.boundingBox();
   await play.press("End");
   await expect(now).not.toHaveText(begin);
-  await tape.press("*");
-  await tape.click({ position: { x: 100, y: (box?.height ?? 0) / 2 } });
+  await timeline.press("*");
+  await timeline.click({ position: { x: 100, y: (box?.height ?? 0) / 2 } });
   await expect(now).toHaveText(begin);
-  const [least, at] = await tape.evaluate((slider) => [
+  const [least, at] = await timeline.evaluate((slider) => [
     Number(slider.getAttribute("aria-valuemin")),
     Number(slider.getAttribute("aria-valuenow")),
   ]);

@@ -5,7 +5,7 @@ import type { Probe } from "../raftglass.ts";
 import { UUIDS, event, node, nodechange, state } from "../wire.ts";
 import { nodesOf } from "../page-states.ts";
 import { later } from "../page-clock.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 

@@ -8,7 +8,7 @@ import { expect, test } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { PAGE, SUB_FOLDER, staticServer } from "../servers.ts";
 import { source } from "../find.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { lessonText } from "../../src/app/teach/lessons.text.ts";
 import { speedUp, toOperatorView } from "../classroom.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures.ts";
 import { intersectionsIn, testOnTop, wrongsIn } from "../on-top.ts";
 import { STATES, nodesOf } from "../page-states.ts";
 import { event } from "../wire.ts";
-import { tapeText, timeText } from "../../src/app/time/time.text.ts";
+import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 
 for (const state of ["pointed", "silent", "recording", "simulation", "sharing"] as const) {
   testOnTop(state, 5);
@@ -33,8 +33,8 @@ test.describe("on a touch screen", () => {
     expect(await intersectionsIn(page)).toEqual([]);
     await expect.poll(() => wrongsIn(page, nodes)).toEqual([]);
 
-    await expect(page.getByText(tapeText.fingerHint)).toBeVisible();
-    await page.getByRole("slider", { name: tapeText.label }).tap();
+    await expect(page.getByText(timelineText.fingerHint)).toBeVisible();
+    await page.getByRole("slider", { name: timelineText.label }).tap();
     await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
   });
 });

@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { exerciseText } from "../../src/app/teach/exercises.text.ts";
 import { clusterText, moreText } from "../../src/app/teach/simulation.text.ts";
-import { tapeText } from "../../src/app/time/time.text.ts";
+import { timelineText } from "../../src/app/timeline/time.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { axeFinds } from "../axe.ts";
 import { RUN, more, moreButton, openGroup, press, toPlayground, withLeader } from "../classroom.ts";
@@ -36,7 +36,7 @@ test("the keys of graph and timeline work from the playground", async ({ page, p
   expect((await after("Alt+ArrowUp")).y).toBeGreaterThan(fitted.y + 20);
 
   await page.getByRole("slider").press("b");
-  await expect(page.getByRole("slider", { name: tapeText.label })).toBeFocused();
+  await expect(page.getByRole("slider", { name: timelineText.label })).toBeFocused();
   await toPlayground(page);
   await moreButton(page).press("d");
   await expect(page.locator("#diagram")).toBeVisible();

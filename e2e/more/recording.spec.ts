@@ -8,7 +8,7 @@ import { changeSource } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, event, nodechange, state } from "../wire.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { later } from "../page-clock.ts";
 
 test.use({ hasTimeline: true });

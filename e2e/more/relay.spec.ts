@@ -7,7 +7,7 @@ import { Exporter } from "../exporter.ts";
 import { expect, test } from "../fixtures.ts";
 import { Raftglass } from "../raftglass.ts";
 import { FIVE, UUIDS, event, node, nodechange, state } from "../wire.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 const [ONE = "", TWO = ""] = UUIDS;
 

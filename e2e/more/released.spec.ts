@@ -5,7 +5,7 @@ import { openGroup, toOperatorView, toPlayground } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import { saved } from "../saving.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { runText } from "../../src/app/teach/simulation.text.ts";
 
 const pathOf = (name: string): string =>

@@ -5,8 +5,8 @@
 import { type Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { UUIDS, event, node, state } from "../wire.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
-import { tapeText } from "../../src/app/time/time.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
+import { timelineText } from "../../src/app/timeline/time.text.ts";
 
 const STEADY = `
   /* Browsers begin with smaller text where the font is monospace, and the picture follows it. */
@@ -20,7 +20,7 @@ const STEADY = `
   }
   svg text { fill: transparent !important; stroke: none !important; }
   /* It goes with the time that the first picture took. */
-  .tape-host > canvas { visibility: hidden !important; }
+  .timeline-host > canvas { visibility: hidden !important; }
 `;
 
 /** What may differ: the edges of curves; and in a page of forms, where a line of text ends. */
@@ -102,7 +102,7 @@ for (const viewport of SIZES) {
       await clock.pass(15_000);
       await raftglass.idle();
       // The strip of time is loaded late.
-      await expect(page.getByRole("slider", { name: tapeText.label })).toBeVisible();
+      await expect(page.getByRole("slider", { name: timelineText.label })).toBeVisible();
       await expectInBothThemes(page, `cluster-${size}`, DRAWN);
     });
   });

@@ -57,7 +57,7 @@ for (const [name, file, words] of SOURCES)
     await plain.open();
     await page.getByLabel(startText.recording.input).setInputFiles(file);
     const panel = await share(page);
-    await panel.getByRole("button", { name: shareText.stretch.titles.all, exact: true }).click();
+    await panel.getByRole("button", { name: shareText.timeRange.titles.all, exact: true }).click();
     await panel.getByText(shareText.lines.show).click();
     await expect(panel.getByRole("list")).toContainText(words);
     await expect(panel.getByRole("listitem").first()).toBeInViewport({ ratio: 0.9 });

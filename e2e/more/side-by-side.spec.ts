@@ -18,8 +18,8 @@ import {
 } from "../side-by-side.ts";
 import { changeSource, playhead, source } from "../find.ts";
 import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
-import { tapeText, timeText } from "../../src/app/time/time.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 test.use({ sinceStart: true });
 
 test("two files under one clock: aligned, stepped through, where they differ, and left", async ({
@@ -87,9 +87,9 @@ test("two files under one clock: aligned, stepped through, where they differ, an
   await end(page).click();
   await expect(timeOf(page, "B")).toHaveText(/^00:03\.[1-9]/);
   for (const key of ["b", "[", "b"]) await page.keyboard.press(key);
-  await expect(button(page, tapeText.zoomToSelection)).toBeVisible();
+  await expect(button(page, timelineText.zoomToSelection)).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(button(page, tapeText.zoomToSelection)).toBeHidden();
+  await expect(button(page, timelineText.zoomToSelection)).toBeHidden();
   await expect(timeOf(page, "A")).toHaveText("00:05.000");
   await expect(both).toHaveText("00:05.000");
   await page.keyboard.press("Escape");

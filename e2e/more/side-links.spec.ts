@@ -15,7 +15,7 @@ import {
 } from "../side-by-side.ts";
 import { playButton, playhead, source } from "../find.ts";
 import { cluster, state } from "../wire.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 
 // Chromium itself tells of what a server answers or keeps from us.
 test.use({

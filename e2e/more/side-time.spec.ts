@@ -18,7 +18,7 @@ import {
   halves,
 } from "../side-by-side.ts";
 import { speedValue } from "../find.ts";
-import { tapeText, timeText } from "../../src/app/time/time.text.ts";
+import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
 import { helpText } from "../../src/app/help/help.text.ts";
 
@@ -97,13 +97,13 @@ test("each key of time goes where help says, with the focus beside the pictures 
     await page.keyboard.press(".");
     await page.keyboard.press("m");
     await expect(marks.getByRole("status")).toHaveText("• Your marker");
-    await marks.getByLabel(tapeText.markerName).fill("look here");
+    await marks.getByLabel(timelineText.markerName).fill("look here");
     await marks.getByRole("button", { name: sideBySideText.previousMarker }).click();
     await marks.getByRole("button", { name: sideBySideText.nextMarker }).click();
-    await expect(marks.getByLabel(tapeText.markerName)).toHaveValue("look here");
+    await expect(marks.getByLabel(timelineText.markerName)).toHaveValue("look here");
     await expect(dialogOf(page).getByText(/^[AB•]$/)).toContainText(["A", "B", "•"]);
     expect(await axeFinds(page)).toEqual([]);
-    await marks.getByRole("button", { name: tapeText.removeMarker }).click();
+    await marks.getByRole("button", { name: timelineText.removeMarker }).click();
     await expect(marks.getByRole("status")).toHaveText("2 markers");
   });
 });

@@ -13,7 +13,7 @@ import {
 import { expect, test } from "../fixtures.ts";
 import { SUB_FOLDER } from "../servers.ts";
 import { playhead, speedValue } from "../find.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
+import { timeText } from "../../src/app/timeline/time.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { runText } from "../../src/app/teach/simulation.text.ts";
 

@@ -6,8 +6,8 @@ import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../saving.ts";
 import { playhead } from "../find.ts";
-import { timeText } from "../../src/app/time/time.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { timeText } from "../../src/app/timeline/time.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 
@@ -48,7 +48,7 @@ test("the page that replays tells what was simulated, from the disk and without 
 }) => {
   await withLeader(plain);
   const panel = await share(page);
-  await panel.getByRole("button", { name: shareText.stretch.titles.all }).click();
+  await panel.getByRole("button", { name: shareText.timeRange.titles.all }).click();
   const { download } = await saved(page, "replay");
   await closeShare(page);
   await page.getByRole("tab", { name: pageText.panels.titles.nodes }).click();
@@ -106,7 +106,7 @@ test("a film goes at the pace of what is seen, and leaves the simulation as it w
   await speedUp(plain);
   const present = await clock(page).innerText();
   const panel = await share(page);
-  await panel.getByRole("button", { name: shareText.stretch.titles.all }).click();
+  await panel.getByRole("button", { name: shareText.timeRange.titles.all }).click();
   const coming = page.waitForEvent("download");
   const began = performance.now();
   await panel.getByRole("button", { name: shareText.video.title }).click();

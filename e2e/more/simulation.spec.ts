@@ -2,7 +2,7 @@
 import { strip, toOperatorView, withLeader } from "../classroom.ts";
 import { changeSource, playhead } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 
 test.use({ hasTimeline: true });
@@ -16,7 +16,7 @@ test("a live cluster continues in the sandbox, with its names and its leader", a
   const names = await raftglass.names.allInnerTexts();
   const leads = /\S+ leads/.exec(await raftglass.health.innerText())?.[0] ?? "nobody leads";
   await changeSource(raftglass.page);
-  await raftglass.page.getByRole("button", { name: startText.change.sandbox }).click();
+  await raftglass.page.getByRole("button", { name: startText.change.playground }).click();
   await toOperatorView(raftglass.page);
   await expect(raftglass.badge).toHaveText(/^simulation$/i);
   await raftglass.tab(pageText.panels.titles.nodes);

@@ -4,8 +4,8 @@ import { chooseFromTime, playButton, playhead } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, state } from "../wire.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
-import { pageText } from "../../src/app/parts/page.text.ts";
-import { tapeText, timeText } from "../../src/app/time/time.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
+import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true });
 
@@ -61,7 +61,7 @@ test("at every width each control is in the row or in its menu, and nothing shif
     expect(names).toEqual(expect.arrayContaining([...CONTROLS]));
     expect(names.some((name) => name.startsWith(timeText.speed))).toBe(true);
     expect(inMenu).toEqual(
-      expect.arrayContaining([timeText.rewind, tapeText.showAll, tapeText.plots]),
+      expect.arrayContaining([timeText.rewind, timelineText.showAll, timelineText.plots]),
     );
     await page.keyboard.press("Escape");
 
@@ -96,19 +96,19 @@ test("the time is that of day, or since the start, and its zone can be chosen", 
     const before = await now.textContent();
     const mark = page.getByRole("button", { name: timeText.mark });
     await mark.press("Enter");
-    const name = page.getByRole("textbox", { name: tapeText.markerName });
+    const name = page.getByRole("textbox", { name: timelineText.markerName });
     await expect(name).toBeFocused();
     await page.keyboard.type("l r,.<> 0 m");
     await expect(name).toHaveValue("l r,.<> 0 m");
     await expect(now).toHaveText(before ?? "");
     await page.keyboard.press("Enter");
     await expect(mark).toBeFocused();
-    await chooseFromTime(page, tapeText.showAll);
+    await chooseFromTime(page, timelineText.showAll);
     await expect(page.getByRole("button", { name: timeText.more })).toBeFocused();
   });
 });
 
-test("a complaint has one line above the tape, and all of it at a click", async ({
+test("a complaint has one line above the timeline, and all of it at a click", async ({
   page,
   raftglass,
   exporter,
@@ -124,7 +124,7 @@ test("a complaint has one line above the tape, and all of it at a click", async 
   const alert = strip(page).getByRole("alert");
   await expect(alert).toContainText("What was pasted can't be opened.");
   await strip(page).getByRole("button", { name: pageText.more, exact: true }).click();
-  const dialog = page.getByRole("dialog", { name: pageText.complaint });
+  const dialog = page.getByRole("dialog", { name: pageText.errorMessage });
   await expect(dialog).toContainText((await alert.textContent()) ?? "");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: pageText.dismiss }).press("Enter");

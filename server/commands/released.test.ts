@@ -1,5 +1,5 @@
 /** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
-import { TimelineHistory, countLosses } from "../../src/core/history/fold/index.ts";
+import { EventLogHistory, countLosses } from "../../src/core/history/fold/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -22,7 +22,7 @@ import {
 } from "../../src/core/stream/cluster/index.ts";
 import { decode } from "../../src/core/stream/protocol/index.ts";
 import { parseRecording } from "../../src/core/stream/recording/index.ts";
-import { createTimeline } from "../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../src/core/stream/event-log/index.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { checkText } from "./check.ts";
@@ -255,7 +255,7 @@ describe("a relay of 0.1.0", () => {
 function reportOf(file: string): Report {
   const recording = parseRecording(released(file));
   if (!recording.ok) throw new Error(recording.error);
-  const timeline = createTimeline();
+  const eventLog = createEventLog();
   const draft = openDraft(EMPTY_CLUSTER);
   const [first] = recording.value.frames;
   for (const frame of recording.value.frames) {
@@ -264,25 +264,25 @@ function reportOf(file: string): Report {
       if (!decoded.ok) continue;
       const message = decoded.value;
       apply(draft, message, at, (change) => {
-        timeline.appendNote(at, { type: "change", change, sentence: "" });
+        eventLog.appendNote(at, { type: "change", change, sentence: "" });
       });
-      if (message.type === "event") timeline.appendEvent(at, message);
+      if (message.type === "event") eventLog.appendEvent(at, message);
     }
   }
-  const end = { type: "connection", at: timeline.lastAt, state: "ended", sentence: "" } as const;
-  timeline.appendNote(end.at, end);
+  const end = { type: "connection", at: eventLog.lastAt, state: "ended", sentence: "" } as const;
+  eventLog.appendNote(end.at, end);
   const cluster = closeDraft(draft);
-  const known = { cluster, until: timeline.next };
-  const until = instant(timeline.lastAt + 0.001);
-  const { from, incidents, tenures } = new TimelineHistory(timeline).catchUp(until, known);
+  const known = { cluster, until: eventLog.next };
+  const until = instant(eventLog.lastAt + 0.001);
+  const { from, incidents, leaderships } = new EventLogHistory(eventLog).catchUp(until, known);
   return {
     source: file,
     from,
     until,
     incidents,
-    tenures,
+    leaderships,
     nameOf: (uuid) => cluster.nodes.get(uuid)?.commonName ?? uuid,
-    lossesOf: (uuid, since, end) => countLosses(timeline, uuid, since, end),
+    lossesOf: (uuid, since, end) => countLosses(eventLog, uuid, since, end),
     dateAt: () => undefined,
   };
 }

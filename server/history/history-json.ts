@@ -3,7 +3,7 @@ import {
   type Report,
   type RecordingHistory,
   placeJson,
-  tenuresIn,
+  leadershipsIn,
   timeFields,
 } from "../../src/core/answer/index.ts";
 import { type LogHistory, type ReadLogs, placesOf } from "../../src/core/logs/index.ts";
@@ -74,7 +74,7 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
   const time = timeFields(report.clock);
   return {
     members: [...history.fold.tracks.nodes.values()].map(({ name }) => ({ name })),
-    leaders: tenuresIn(recording).map(
+    leaders: leadershipsIn(recording).map(
       ({ uuid, term, begin, end, beganUnseen, cutOff, wentDown }) => ({
         name: nameOf(uuid),
         term,

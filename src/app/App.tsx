@@ -2,17 +2,17 @@
 import { useEffect, useMemo, useState } from "react";
 import type { Stage } from "./graph/stage/index.ts";
 import { LECTURE_RUN, readAddress } from "./browser/index.ts";
-import type { Actions, ViewStore } from "./store/index.ts";
-import { pageText } from "./parts/page.text.ts";
-import { Complaint } from "./parts/Complaint.tsx";
-import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
-import { PageProvider, useActions, usePageKey, useView } from "./parts/page/index.ts";
+import type { Actions, AppStore } from "./store/index.ts";
+import { pageText } from "./ui/page.text.ts";
+import { ErrorMessage } from "./ui/ErrorMessage.tsx";
+import { passFocusOn } from "./ui/lazy/pass-focus-on.ts";
+import { PageProvider, useActions, usePageKey, useAppStore } from "./ui/page/index.ts";
 import { Workbench } from "./Workbench.tsx";
 import { OpenFileLayer } from "./files/OpenFileLayer.tsx";
 import { HelpDialog, type HelpScreen } from "./help/HelpDialog.tsx";
-import { useDiagramSettings } from "./sequence/panel/index.ts";
+import { useSequenceSettings } from "./sequence/panel/index.ts";
 import { StartPage } from "./start/index.ts";
-import { lazyPart } from "./parts/lazy/lazy-part.tsx";
+import { lazyPart } from "./ui/lazy/lazy-part.tsx";
 
 const ClassroomShare = lazyPart(
   async () => (await import("./teach/classroom/index.ts")).ClassroomShare,
@@ -26,7 +26,7 @@ const Playground = lazyPart(
 );
 
 export interface AppProps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   /** Puts the picture into its element. Must be the same function on every render. */
   readonly mountStage: (host: HTMLElement) => Stage;
@@ -44,19 +44,19 @@ export function App({ view, actions, mountStage, now }: AppProps) {
 
 function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const actions = useActions();
-  const stageOnly = useView((view) => view.stageOnly);
-  const announcement = useView((view) => view.announcement);
-  const hasLesson = useView((view) => view.lesson !== undefined);
-  const isRun = useView((view) => view.lesson?.id === LECTURE_RUN);
-  const isOperatorView = useView((view) => view.isOperatorView);
+  const stageOnly = useAppStore((view) => view.stageOnly);
+  const announcement = useAppStore((view) => view.announcement);
+  const hasLesson = useAppStore((view) => view.lesson !== undefined);
+  const isRun = useAppStore((view) => view.lesson?.id === LECTURE_RUN);
+  const isOperatorView = useAppStore((view) => view.isOperatorView);
   const isLearning =
     hasLesson && !isRun && (readAddress().isEmbedded ? !isOperatorView : !stageOnly);
-  const name = useView((view) => view.session?.name);
+  const name = useAppStore((view) => view.session?.name);
   const isPlayground = name?.type === "simulation" && !isOperatorView;
   const isOwnRaft = name?.isPrinted === true && !isOperatorView;
   const isOpen = name !== undefined;
-  const isSharing = useView((view) => view.isSharing);
-  const isListingLessons = useView((view) => view.isListingLessons);
+  const isSharing = useAppStore((view) => view.isSharing);
+  const isListingLessons = useAppStore((view) => view.isListingLessons);
   const [isHelpOpen, setHelpOpen] = useState(false);
   const otherScreen = useOperatorScreen();
   useTheme();
@@ -111,16 +111,16 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
 
 /** The start page, or what the workbench shows. */
 function useOperatorScreen(): HelpScreen {
-  const isDiagram = useDiagramSettings(({ viewMode }) => viewMode === "diagram");
-  return useView(({ session, slowMotion, simulation }) => {
+  const isSequence = useSequenceSettings(({ viewMode }) => viewMode === "diagram");
+  return useAppStore(({ session, slowMotion, simulation }) => {
     if (session === undefined) return "page";
     if (slowMotion !== undefined) return "slowMotion";
-    return isDiagram ? "diagram" : simulation === undefined ? "graph" : "simulation";
+    return isSequence ? "diagram" : simulation === undefined ? "graph" : "simulation";
   });
 }
 
 function useTheme(): void {
-  const theme = useView((view) => view.theme);
+  const theme = useAppStore((view) => view.theme);
   useEffect(() => {
     if (theme === "system") delete document.documentElement.dataset["theme"];
     else document.documentElement.dataset["theme"] = theme;
@@ -129,10 +129,10 @@ function useTheme(): void {
 
 /** The start page and the time bar have a place of their own for it. */
 function PageComplaint({ isLearning }: { isLearning: boolean }) {
-  const isStart = useView((view) => view.session === undefined);
-  const isSlow = useView((view) => view.slowMotion !== undefined);
+  const isStart = useAppStore((view) => view.session === undefined);
+  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
   const hasTimeBar = !isSlow && !document.documentElement.matches(".embedded:not(.embedded-time)");
-  return !isLearning && (isStart || hasTimeBar) ? null : <Complaint returnFocus={passFocusOn} />;
+  return !isLearning && (isStart || hasTimeBar) ? null : <ErrorMessage returnFocus={passFocusOn} />;
 }
 
 function preventDefault(event: { preventDefault(): void }): void {

@@ -2,12 +2,12 @@
 import { Activity, useLayoutEffect, useState } from "react";
 import type { Stage } from "./graph/stage/index.ts";
 import { needsAnswer, openedLogsOf } from "./logs/opened/opened-logs.ts";
-import { pageText } from "./parts/page.text.ts";
+import { pageText } from "./ui/page.text.ts";
 import { StepSummary, Summary } from "./summary/Summary.tsx";
 import { useExplainedLine } from "./incidents/alarms/index.ts";
 import { Header } from "./header/Header.tsx";
-import { passFocusOn } from "./parts/lazy/pass-focus-on.ts";
-import { useConnection, useReturnFocus, useView } from "./parts/page/index.ts";
+import { passFocusOn } from "./ui/lazy/pass-focus-on.ts";
+import { useConnection, useReturnFocus, useAppStore } from "./ui/page/index.ts";
 import { allProblems } from "./store/index.ts";
 import { StageView } from "./graph/StageView.tsx";
 import { EventsTab } from "./panels/events/index.ts";
@@ -19,11 +19,11 @@ import { Panel } from "./panels/Panel.tsx";
 import { ProtocolTab } from "./panels/protocol/ProtocolTab.tsx";
 import { LinkQuestionDialog } from "./start/index.ts";
 import { SourceDialog } from "./header/SourceDialog.tsx";
-import { TimeBar } from "./time/TimeBar.tsx";
-import { ViewSwitch, useDiagramSettings } from "./sequence/panel/index.ts";
+import { TimeBar } from "./timeline/TimeBar.tsx";
+import { ViewSwitch, useSequenceSettings } from "./sequence/panel/index.ts";
 import { StepDock, StepList } from "./slow-motion/index.ts";
 import { FirstCard } from "./incidents/lazy-problems.ts";
-import { ErrorBoundary, lazyPart } from "./parts/lazy/lazy-part.tsx";
+import { ErrorBoundary, lazyPart } from "./ui/lazy/lazy-part.tsx";
 
 const GroupsStage = lazyPart(async () => (await import("./logs/groups/index.ts")).GroupsStage);
 const NodeMenu = lazyPart(
@@ -33,19 +33,21 @@ const SharePanel = lazyPart(async () => (await import("./share/panel/SharePanel.
 const ExerciseBox = lazyPart(async () => (await import("./teach/exercises/index.ts")).ExerciseBox);
 
 export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
-  const isPanelOpen = useView((view) => view.panelOpen);
-  const stageOnly = useView((view) => view.stageOnly);
-  const logs = useView((view) => openedLogsOf(view.session?.name));
-  const urlToConfirm = useView((view) => view.urlToConfirm);
-  const hasProblem = useView((view) => allProblems(view).some(({ until }) => until === undefined));
-  const isSimulation = useView((view) => view.simulation !== undefined);
+  const isPanelOpen = useAppStore((view) => view.panelOpen);
+  const stageOnly = useAppStore((view) => view.stageOnly);
+  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
+  const urlToConfirm = useAppStore((view) => view.urlToConfirm);
+  const hasProblem = useAppStore((view) =>
+    allProblems(view).some(({ until }) => until === undefined),
+  );
+  const isSimulation = useAppStore((view) => view.simulation !== undefined);
   const { isStale } = useConnection();
   const [stage, setStage] = useState<Stage | undefined>(undefined);
   const [isChoosing, setChoosing] = useState(false);
-  const isSharing = useView((view) => view.isSharing) && !stageOnly;
-  const isSlow = useView((view) => view.slowMotion !== undefined);
+  const isSharing = useAppStore((view) => view.isSharing) && !stageOnly;
+  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
   // The sequence has a row for each step, so it needs no list of them.
-  const hasSequence = useDiagramSettings(({ viewMode }) => viewMode !== "graph");
+  const hasSequence = useSequenceSettings(({ viewMode }) => viewMode !== "graph");
   useReturnFocus(isSharing, passFocusOn);
   useReturnFocus(isSlow, passFocusOn);
   // On a phone, the button that opened this was further down.
@@ -95,8 +97,8 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
 /** Header and summary read one status, so that both count the same seconds. */
 function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
   const line = useExplainedLine();
-  const isSlow = useView((view) => view.slowMotion !== undefined);
-  const stageOnly = useView((view) => view.stageOnly);
+  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
+  const stageOnly = useAppStore((view) => view.stageOnly);
   return (
     <>
       <Header line={line} {...props} />
@@ -111,11 +113,11 @@ function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: ()
 }
 
 function Tabs({ stage }: { stage: Stage | undefined }) {
-  const tab = useView((view) => {
+  const tab = useAppStore((view) => {
     const isMissing = view.tab === "logs" && openedLogsOf(view.session?.name) === undefined;
     return isMissing ? "incidents" : view.tab;
   });
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
   return (
     <Panel tab={tab}>
       {isExercise && <ExerciseBox isBrief />}

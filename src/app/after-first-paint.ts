@@ -1,5 +1,5 @@
 /** Sets up everything that the first picture does not need; loaded after it. */
-import type { RunningApp } from "./app.ts";
+import type { RunningApp } from "./create-app.ts";
 import { LECTURE_RUN, asksForOperatorView, readAddress } from "./browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
 import { followElectionLinks } from "./slow-motion/index.ts";
@@ -65,7 +65,7 @@ async function setUpOffline({ view, actions }: RunningApp): Promise<void> {
     const { cacheForOffline, openLaunchedFiles } = await import("./offline/offline.ts");
     openLaunchedFiles(
       (file) => actions.openRecording(file.name, file),
-      (complaint) => view.setState({ complaint }),
+      (errorMessage) => view.setState({ errorMessage }),
     );
     await cacheForOffline(() => view.getState().loading?.hasFirstPart === false);
   } catch {

@@ -41,8 +41,8 @@ describe("a stretch of a live stream", () => {
     environment.socket.send(EVENT);
     environment.pass(500);
     const to = page.view().session?.liveTime() ?? instant(0);
-    const stretch = await capture.excerpt({ from: instant(to - 10_000), to });
-    const { header, frames } = read(stretch?.text);
+    const timeRange = await capture.excerpt({ from: instant(to - 10_000), to });
+    const { header, frames } = read(timeRange?.text);
     expect(header.title).toBe("10.0 s of 127.0.0.1:10100");
     expect(header.source).toBe("ws://127.0.0.1:10100/");
     // B leads, though the source said so before it begins.
@@ -62,8 +62,8 @@ describe("a stretch of a live stream", () => {
     const { session } = page.view();
     const now = session?.playheadTime() ?? 0;
     const [from, to] = [instant(now - 1_000), instant(now - 500)];
-    const stretch = await capture.excerpt({ from, to, title: "node-4 went down", loops: true });
-    const { header, frames } = read(stretch?.text);
+    const timeRange = await capture.excerpt({ from, to, title: "node-4 went down", loops: true });
+    const { header, frames } = read(timeRange?.text);
     expect(frames.map(({ at }) => Math.round(at))).toEqual([0, 100, 200, 300, 400, 500]);
     expect(header).toMatchObject({ title: "node-4 went down", loop: true });
     expect(header.start).toBe(Math.round(session?.unixTimeAt?.(from) ?? 0));
@@ -77,10 +77,10 @@ describe("a stretch of a live stream", () => {
     page.environment.socket.send(LEADS);
     page.environment.pass(500);
     const to = page.view().session?.liveTime() ?? instant(0);
-    const stretch = await capture.excerpt({ from: instant(0), to });
-    expect((stretch?.to ?? 0) - (stretch?.from ?? 0)).toBe(500);
+    const timeRange = await capture.excerpt({ from: instant(0), to });
+    expect((timeRange?.to ?? 0) - (timeRange?.from ?? 0)).toBe(500);
     // The frame at the very beginning is in what is believed there.
-    expect(read(stretch?.text).frames).toHaveLength(1);
+    expect(read(timeRange?.text).frames).toHaveLength(1);
   });
 });
 
@@ -90,24 +90,24 @@ describe("a stretch of a recording", () => {
     await page.app.actions.openRecording("crashes.ndjson", CAPTURE);
     page.environment.pass(5_000);
     const capture = listening(page);
-    const stretch = await capture.excerpt({ from: instant(7_000), to: instant(9_000) });
-    if (stretch === undefined) throw new Error("nothing is open");
-    const { header, frames } = read(stretch.text);
+    const timeRange = await capture.excerpt({ from: instant(7_000), to: instant(9_000) });
+    if (timeRange === undefined) throw new Error("nothing is open");
+    const { header, frames } = read(timeRange.text);
     expect(header.title).toBe("2.0 s of crashes.ndjson");
     const all = captureFrames();
     const first = all[0]?.at ?? 0;
     const within = all.filter(({ at }) => at - first > 7_000 && at - first <= 9_000);
     expect(frames.slice(1).map(({ wire }) => wire)).toEqual(within.map(({ wire }) => wire));
 
-    const linked = await createExcerptLink(stretch, "http://h/tools/?exporter=10.0.0.1#run=x");
+    const linked = await createExcerptLink(timeRange, "http://h/tools/?exporter=10.0.0.1#run=x");
     if (!linked.fits) throw new Error(`${linked.bytes} bytes`);
     expect(linked.href).toMatch(/^http:\/\/h\/tools\/#recording=[\w-]+$/);
     const back = await inflateLink(new URL(linked.href).hash.slice("#recording=".length));
-    expect(back).toEqual({ ok: true, value: stretch.text });
+    expect(back).toEqual({ ok: true, value: timeRange.text });
 
     // What does not repeat itself does not pack.
     const noise = Array.from({ length: 2_000 }, (_, n) => Math.sin(n)).join("");
-    const tooLong = await createExcerptLink({ ...stretch, text: noise }, "http://h/");
+    const tooLong = await createExcerptLink({ ...timeRange, text: noise }, "http://h/");
     expect(tooLong).toMatchObject({ fits: false, limit: 8_000 });
     expect(tooLong.bytes).toBeGreaterThan(8_000);
   });

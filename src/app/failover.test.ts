@@ -48,10 +48,10 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
   };
   const seen = () => {
     environment.pass(300);
-    const { name, timeline } = session();
-    const seqs = Array.from({ length: timeline.next }, (_, seq) => seq);
+    const { name, eventLog } = session();
+    const seqs = Array.from({ length: eventLog.next }, (_, seq) => seq);
     const changes = seqs.flatMap((seq) => {
-      const note = timeline.noteAt(seq);
+      const note = eventLog.noteAt(seq);
       return note?.type === "change" && note.change.before?.role !== note.change.after?.role
         ? note.change
         : [];
@@ -64,7 +64,7 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
       ),
       leaders: leaders.map(({ after }) => after?.commonName || after?.uuid),
       electedAt: leaders.map(({ at }) => at),
-      events: seqs.filter((seq) => timeline.eventAt(seq) !== undefined).length,
+      events: seqs.filter((seq) => eventLog.eventAt(seq) !== undefined).length,
       gaps: sessionHistory(session()).incidents.filter(({ type }) => type === "gap").length,
     };
   };

@@ -1,5 +1,5 @@
 /** Draws the picture in its place before React and the rest of the page are loaded. */
-import type { RunningApp } from "./app.ts";
+import type { RunningApp } from "./create-app.ts";
 import { readStored } from "./browser/index.ts";
 
 /** The rest of the page waits so long for the exporter's first nodes. */

@@ -1,5 +1,5 @@
 /** The page starts here: it opens the source and draws the picture; React brings the rest. */
-import { createApp } from "./app.ts";
+import { createApp } from "./create-app.ts";
 import { browserEnvironment } from "./sources/index.ts";
 import {
   SAMPLE_ELECTION,
@@ -15,7 +15,7 @@ import {
   writeStored,
 } from "./browser/index.ts";
 import { drawFirstPicture, firstNodesDrawn } from "./first-picture.ts";
-import { pageText } from "./parts/page.text.ts";
+import { pageText } from "./ui/page.text.ts";
 import { publishProbe } from "./probe.ts";
 import { ScreenNavigator } from "./screens.ts";
 

@@ -16,7 +16,7 @@ describe("a recording", () => {
     const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
     await app.actions.openRecording("a.ndjson", text);
     environment.pass(300);
-    expect([view().session?.name.type, view().complaint]).toEqual([
+    expect([view().session?.name.type, view().errorMessage]).toEqual([
       "recording",
       `a.ndjson: ${sentence}`,
     ]);
@@ -28,7 +28,7 @@ describe("a recording", () => {
     await expect
       .poll(() => {
         environment.pass(100);
-        return [view().cluster.nodes.size, view().complaint];
+        return [view().cluster.nodes.size, view().errorMessage];
       })
       .toEqual([5, undefined]);
   });
@@ -76,7 +76,7 @@ describe("a recording", () => {
       const { app, environment, view } = startApp({ visit: { servedExporter: undefined } });
       await app.actions.openRecording("a.ndjson", lines.join(""));
       environment.pass(300);
-      expect([view().complaint, view().time?.from]).toEqual([undefined, 0]);
+      expect([view().errorMessage, view().time?.from]).toEqual([undefined, 0]);
       for (const [second, leader] of [
         [599, "a"],
         [601, "b"],

@@ -1,5 +1,5 @@
 /** `window.raftglass`: lets browser tests read the page's state, and wait until nothing moves. */
-import type { RunningApp } from "./app.ts";
+import type { RunningApp } from "./create-app.ts";
 
 interface NameBox {
   readonly name: string;
@@ -35,7 +35,7 @@ export function publishProbe({ view, stage }: RunningApp): void {
       return stage()?.frames ?? 0;
     },
     get records() {
-      return view.getState().session?.timeline.next ?? 0;
+      return view.getState().session?.eventLog.next ?? 0;
     },
     get state() {
       return view.getState().status?.type ?? "none";

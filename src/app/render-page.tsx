@@ -1,7 +1,7 @@
 /** Renders the page with React; loaded while the first picture is drawn. */
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import type { RunningApp } from "./app.ts";
+import type { RunningApp } from "./create-app.ts";
 import { App } from "./App.tsx";
 
 export function renderPage(

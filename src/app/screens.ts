@@ -1,14 +1,14 @@
 /** Says what counts as a screen for the browser's Back and Forward, and brings one back. */
-import type { RunningApp } from "./app.ts";
+import type { RunningApp } from "./create-app.ts";
 import { keepHistory, readAddress, setHash, showAddress, updateAddress } from "./browser/index.ts";
 import { openedLogsOf } from "./logs/opened/opened-logs.ts";
-import type { SourceName, View } from "./store/index.ts";
+import type { SourceName, AppState } from "./store/index.ts";
 
 /** So many sources can be reopened from memory, with their files or tokens. */
 const REMEMBERED_SOURCES = 12;
 
 /** What makes different screens of one source. */
-const layersOf = (view: View) => ({
+const layersOf = (view: AppState) => ({
   exercise: view.exercise,
   isListingLessons: view.isListingLessons,
   isOperatorView: view.isOperatorView,

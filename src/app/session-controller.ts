@@ -1,6 +1,6 @@
 /** Opens and closes the page's one source, and brings what it sends into the store. */
 import { type Instant, WallClock } from "../core/base/index.ts";
-import { DEFAULT_CAPACITY, createTimeline } from "../core/stream/timeline/index.ts";
+import { DEFAULT_CAPACITY, createEventLog } from "../core/stream/event-log/index.ts";
 import {
   type Close,
   type BrowserEnvironment,
@@ -13,7 +13,7 @@ import {
   type Session,
   type PlaybackControls,
   type SourceName,
-  type ViewStore,
+  type AppStore,
   outdatedAt,
   Inbox,
   SourceClock,
@@ -28,7 +28,7 @@ const MAX_CAPACITY = 4_194_304;
 const RECORDING_CAPACITY = 16_777_216;
 
 export class SessionController {
-  readonly #view: ViewStore;
+  readonly #view: AppStore;
   readonly #timer: BrowserEnvironment["timer"];
   readonly #now: BrowserEnvironment["now"];
   readonly #unixTime: BrowserEnvironment["unixTime"];
@@ -42,7 +42,7 @@ export class SessionController {
   #hasArrival = false;
   #cancelFreshnessCheck: Close | undefined;
 
-  constructor(view: ViewStore, environment: BrowserEnvironment, capacity: number | undefined) {
+  constructor(view: AppStore, environment: BrowserEnvironment, capacity: number | undefined) {
     this.#view = view;
     this.#now = () => environment.now();
     this.#unixTime = () => environment.unixTime();
@@ -58,11 +58,11 @@ export class SessionController {
   open(name: SourceName, source: Source, controls?: PlaybackControls): void {
     this.closeSource();
     const isRecording = name.type === "recording";
-    const timeline = createTimeline(isRecording ? RECORDING_CAPACITY : this.#capacity);
+    const eventLog = createEventLog(isRecording ? RECORDING_CAPACITY : this.#capacity);
     // A simulation knows more than its messages say, and checks its own rules.
     const rules = name.type === "simulation" ? undefined : new RuleWatch(name.isPrinted);
     const inbox = new Inbox({
-      timeline,
+      eventLog,
       view: this.#view,
       onArrival: () => this.#handleArrival(),
       isLive: name.type === "live",
@@ -81,8 +81,8 @@ export class SessionController {
     };
     const session: Session = {
       name,
-      timeline,
-      fullTimeline: timeline,
+      eventLog,
+      fullEventLog: eventLog,
       journal: inbox.journal,
       explanations: inbox.explanations,
       problems: inbox.problems,

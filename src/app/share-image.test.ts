@@ -6,7 +6,7 @@ import { startLiveApp } from "../../tests/support/app/app-fixture.ts";
 import { simulatedPage } from "../../tests/support/app/split-fixture.ts";
 import { pointOn } from "../core/picture/arrows/index.ts";
 import { replayOf, sessionElections } from "./slow-motion/index.ts";
-import type { View } from "./store/index.ts";
+import type { AppState } from "./store/index.ts";
 import { captionOf, createImageComposer, graphSvg } from "./share/files/index.ts";
 
 const NODES = ["a", "b", "c", "d", "e"].map((uuid) => ({ uuid, commonName: `node-${uuid}` }));
@@ -84,7 +84,7 @@ function splitPage() {
   return page;
 }
 
-function sceneOf(view: View) {
+function sceneOf(view: AppState) {
   const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
   if (scene === undefined) throw new Error("nothing is composed");
   return scene;

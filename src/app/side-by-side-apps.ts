@@ -2,7 +2,7 @@
  * Runs an app of its own for each of two recordings side by side. The left one shows what the page
  * shows; the right one opens what the viewer chooses, or what `?beside=` in the address names.
  */
-import { type RunningApp, createApp } from "./app.ts";
+import { type RunningApp, createApp } from "./create-app.ts";
 import {
   addressOfRecording,
   asksForRecording,
@@ -70,7 +70,7 @@ function followAddress({ view }: Pick<RunningApp, "view">): void {
 
 /** Warns at once, while the viewer is asked about the link, and again after opening cleared it. */
 function warnAboutThird({ view }: RunningApp): void {
-  const warn = (): void => view.setState({ complaint: TOO_MANY_RECORDINGS });
+  const warn = (): void => view.setState({ errorMessage: TOO_MANY_RECORDINGS });
   warn();
   const stop = view.subscribe(({ session }) => {
     if (session === undefined) return;

@@ -65,8 +65,8 @@ describe("a simulated partition", () => {
     page.pass(10_000);
     page.act({ type: "heal" });
     page.pass(5_000);
-    expect(splitDuring(page.timeline, ...during)?.sides).toHaveLength(2);
-    expect(splitDuring(page.timeline, ...before)).toBeUndefined();
+    expect(splitDuring(page.eventLog, ...during)?.sides).toHaveLength(2);
+    expect(splitDuring(page.eventLog, ...before)).toBeUndefined();
   });
 
   it(
@@ -209,7 +209,7 @@ it("real recordings show no split that they can't know of", { tags: "long" }, ()
         else page.inbox.onStatus({ type: "open", at: instant(at) });
         if (at < lookedAt + 500) return [];
         lookedAt = at;
-        const split = splitAt(page.timeline, page.inbox.journal.observer.cluster, instant(at));
+        const split = splitAt(page.eventLog, page.inbox.journal.observer.cluster, instant(at));
         return split ? `${file} at ${at}` : [];
       });
     });
@@ -235,7 +235,7 @@ it(
       const second = Math.floor(frame.at / 1_000);
       if (seconds.has(second)) continue;
       const { cluster } = page.inbox.journal.observer;
-      const split = splitAt(page.timeline, cluster, frame.at);
+      const split = splitAt(page.eventLog, cluster, frame.at);
       seconds.set(second, split && splitSentence(split, cluster).rest);
     }
     // In seconds since 13:43:00, the cut lasted from 170.4 to 188.9.

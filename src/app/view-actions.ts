@@ -1,9 +1,9 @@
 /** Actions that change only the view: selection, filters, theme, panels. */
 import type { Preferences } from "./browser/index.ts";
 import { createPanelActions } from "./panels/panel-folding.ts";
-import type { Actions, ViewStore } from "./store/index.ts";
+import type { Actions, AppStore } from "./store/index.ts";
 
-export function viewActionsOf(view: ViewStore, preferences: Preferences) {
+export function viewActionsOf(view: AppStore, preferences: Preferences) {
   return {
     forget(recent) {
       const left = view.getState().recent.filter((item) => item !== recent);
@@ -18,7 +18,7 @@ export function viewActionsOf(view: ViewStore, preferences: Preferences) {
     },
     onlyKind(kind) {
       const { session, hiddenKinds } = view.getState();
-      const kinds = session?.timeline.kinds;
+      const kinds = session?.eventLog.kinds;
       if (kinds === undefined) return;
       const all = Array.from({ length: kinds.size }, (_, id) => kinds.textOf(id));
       const others = all.filter((other) => other !== kind);
@@ -48,6 +48,6 @@ export function viewActionsOf(view: ViewStore, preferences: Preferences) {
     setSharing: (isSharing) => view.setState({ isSharing }),
     setOperatorView: (isOperatorView) => view.setState({ isOperatorView }),
     setStageOnly: (stageOnly) => view.setState({ stageOnly }),
-    dismissComplaint: () => view.setState({ complaint: undefined }),
+    dismissComplaint: () => view.setState({ errorMessage: undefined }),
   } satisfies Partial<Actions>;
 }

@@ -28,9 +28,9 @@ afterEach(() => void vi.unstubAllGlobals());
 async function inPage(open: (actions: Actions) => Promise<void>): Promise<string> {
   const { app, view } = startApp({ visit: { servedExporter: undefined } });
   await open(app.actions);
-  const { session, complaint = "" } = view();
+  const { session, errorMessage = "" } = view();
   const stored = session && storedRecordingOf(session.name);
-  if (stored === undefined) return complaint;
+  if (stored === undefined) return errorMessage;
   const text = await stored.text();
   expect(stored.loops).toBe(text === RECORDING);
   return text;

@@ -13,7 +13,7 @@ function storyWith(prefix: string) {
   const { members, leaders, elections } = historyOf(readLines(Object.fromEntries(logs)));
   return {
     members: members.map(({ name }) => name),
-    reigns: leaders.map(({ leader, from, until }) => [leader.name, from, until]),
+    leaderships: leaders.map(({ leader, from, until }) => [leader.name, from, until]),
     reasons: elections.map(({ reason, confidence }) => [reason, confidence]),
   };
 }

@@ -48,9 +48,9 @@ it("a pfsd whose log is rotated at each start stays one member, whatever its por
     return { ...line, file: `${line.file}.${9 - count}` };
   });
   expect(Math.max(...starts.values())).toBeGreaterThan(1);
-  const reigns = ({ leaders }: LogHistory) =>
+  const leaderships = ({ leaders }: LogHistory) =>
     leaders.map(({ leader, term }) => [leader.name, term]);
   const history = historyOfLines(byFile(rotated));
   expect(history.members.map(({ name }) => name)).toEqual(["ash", "birch", "cedar"]);
-  expect(reigns(history)).toEqual(reigns(historyOfLines(byFile(lines))));
+  expect(leaderships(history)).toEqual(leaderships(historyOfLines(byFile(lines))));
 });

@@ -13,16 +13,16 @@ const starts = (ms: number, id: string, term: number, votes = "1+ of 1"): string
 const kafka = (ms: number, message: string): string =>
   `[${time(ms).replace("T", " ").replace(".", ",").slice(0, -1)}] INFO ${message}`;
 const historyFrom = (logs: Record<string, string[]>) => historyOf(readLines(logs));
-const reignsIn = (logs: Record<string, string[]>) =>
+const leadershipsIn = (logs: Record<string, string[]>) =>
   historyFrom(logs).leaders.map(({ term, until }) => [term, until === undefined]);
 
 test("an OVSDB server that elects itself before it logs its start still leads", () => {
   const sole = [...starts(0, "aa11", 4), ...starts(60_000, "aa11", 5)];
-  expect(reignsIn({ "sb.log": sole })).toEqual([
+  expect(leadershipsIn({ "sb.log": sole })).toEqual([
     [4, false],
     [5, true],
   ]);
-  expect(reignsIn({ "sb.log": starts(0, "aa11", 4, "2+ of 3") })).toEqual([[4, false]]);
+  expect(leadershipsIn({ "sb.log": starts(0, "aa11", 4, "2+ of 3") })).toEqual([[4, false]]);
 });
 
 test("two OVSDB servers that each vote alone are two clusters", () => {
@@ -60,8 +60,8 @@ test("Kafka's controller.log shows who leads", () => {
     says(60_000, 1, "Renouncing the leadership due to a metadata log event."),
   ];
   const second = [says(61_000, 2, "Becoming the active controller at epoch 4.")];
-  expect(reignsIn({ "controller.log": first })).toEqual([[3, false]]);
-  expect(reignsIn({ "a.log": first, "b.log": second })).toEqual([
+  expect(leadershipsIn({ "controller.log": first })).toEqual([[3, false]]);
+  expect(leadershipsIn({ "a.log": first, "b.log": second })).toEqual([
     [3, false],
     [4, true],
   ]);

@@ -110,7 +110,7 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
       expect(until).toBeGreaterThanOrEqual(from);
       if (term === undefined || leader.files.length === 0) continue;
       expect(leader.files).toEqual(
-        wholes[story]!.leaders.find((reign) => reign.term === term)?.leader.files,
+        wholes[story]!.leaders.find((leadership) => leadership.term === term)?.leader.files,
       );
     }
   });

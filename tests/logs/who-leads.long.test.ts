@@ -15,17 +15,17 @@ const outages = trueOutages();
 const linesOf = (name: string) => outages.find((outage) => outage.name === name)!.lines;
 const historyIn = (name: string) => historyOfLines(byFile(linesOf(name)));
 const clock = (at?: number) => (at === undefined ? "" : new Date(at).toISOString().slice(11, 19));
-const reignsIn = ({ leaders }: LogHistory) =>
+const leadershipsIn = ({ leaders }: LogHistory) =>
   leaders.map(({ leader, term, until }) => `${term}:${leader.name} ${clock(until)}`.trim());
 const textOf = (logs: LogLines) => terminalTextOf(readLines(logs));
 
 describe("pfsd", () => {
   const three = linesOf("pfsd-three-real");
-  const REIGNS = ["1:ash 02:06:21", "3:cedar 02:06:45", "5:birch 02:07:19", "7:ash"];
+  const LEADERSHIPS = ["1:ash 02:06:21", "3:cedar 02:06:45", "5:birch 02:07:19", "7:ash"];
 
   it("a leader leads until it is shut down, or until the others stand for election", () => {
     const history = historyIn("pfsd-three-real");
-    expect(reignsIn(history)).toEqual(REIGNS);
+    expect(leadershipsIn(history)).toEqual(LEADERSHIPS);
     const elections = history.elections.slice(1, 4);
     expect(elections.map(({ at, candidates }) => [clock(at), candidates.length])).toEqual([
       ["02:06:21", 2],
@@ -62,7 +62,7 @@ describe("pfsd", () => {
     const logs = Object.entries(byFile(three)).map(
       ([file, own]) => [path(file.split("/")[0]!), own] as const,
     );
-    expect(reignsIn(historyOfLines(Object.fromEntries(logs)))).toEqual(REIGNS);
+    expect(leadershipsIn(historyOfLines(Object.fromEntries(logs)))).toEqual(LEADERSHIPS);
   });
 
   it("tail's headers say whose lines follow, however often they change", () => {
@@ -70,7 +70,7 @@ describe("pfsd", () => {
       file === three[index - 1]?.file ? text : ["", `==> ${file} <==`, text],
     );
     const history = historyOfLines({ stdin: lines });
-    expect(reignsIn(history)).toEqual(REIGNS);
+    expect(leadershipsIn(history)).toEqual(LEADERSHIPS);
     const { line } = history.elections[2]!.evidence[0]!;
     expect(lines[line - 1]).toContain("SIGTERM received");
   });
@@ -162,7 +162,10 @@ it("a restored member is the one whose log it continues, though no name says so"
 });
 
 it("a forced cluster leads beside the old one, in the same term", () => {
-  expect(reignsIn(historyIn("force-new-cluster-two-leaders-a")).slice(1)).toEqual(["3:m1", "3:m3"]);
+  expect(leadershipsIn(historyIn("force-new-cluster-two-leaders-a")).slice(1)).toEqual([
+    "3:m1",
+    "3:m3",
+  ]);
 });
 
 it("a vote counts only if it came before the win", () => {
@@ -192,7 +195,7 @@ it("a learner is no voter", () => {
 it("a new RabbitMQ node that leads a store of its own replaces no leader", () => {
   const history = historyOfLines(sampleLogs("outages/rabbitmq4-metadata-store"));
   const joined = { ...history, leaders: history.leaders.filter(({ isAlone }) => !isAlone) };
-  expect(reignsIn(joined)).toEqual(["1:mq-0@localhost 02:11:07", "3:mq-1@localhost"]);
+  expect(leadershipsIn(joined)).toEqual(["1:mq-0@localhost 02:11:07", "3:mq-1@localhost"]);
   expect(history.leaders).toHaveLength(8);
   expect(history.elections.at(-1)).toMatchObject({ cause: "shutdown", culprit: "mq-0@localhost" });
   const restarts = history.events.filter(({ type }) => type === "restarted");
@@ -202,10 +205,10 @@ it("a new RabbitMQ node that leads a store of its own replaces no leader", () =>
 it.each([
   ["kafka4-no-quorum", "1:node 1 10:02:00"],
   ["ovsdb-pre-vote", "5:1a2b 10:02:01"],
-])("%s: a refused connection or a pre-vote gives the leader up", (name, reign) => {
+])("%s: a refused connection or a pre-vote gives the leader up", (name, leadership) => {
   const logs = sampleLogs(`outages/${name}`);
   expect(readLines(logs).unread).toEqual([]);
-  expect(reignsIn(historyOfLines(logs))).toEqual([reign]);
+  expect(leadershipsIn(historyOfLines(logs))).toEqual([leadership]);
 });
 
 it("a shutdown ends a leadership, though no line of Raft says so", () => {

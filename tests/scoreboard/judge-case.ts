@@ -62,12 +62,12 @@ function ofList(said: readonly string[], real: readonly string[]): Mark {
 }
 
 function* ofLeaders(truth: CaseTruth, { leaders }: Said): Generator<Mark> {
-  const reigns = leaders.map(({ term, name }) => `${term ?? "?"}:${name}`);
+  const leaderships = leaders.map(({ term, name }) => `${term ?? "?"}:${name}`);
   const leading = leaders.filter(lasts).map(({ name }) => name);
   const last = truth.lastLeaders?.split(",");
   if (truth.leads !== undefined) yield ofList(leading.toSorted(), truth.leads);
-  if (truth.leaders !== undefined) yield ofList(reigns, truth.leaders.split(","));
-  if (last !== undefined) yield ofList(reigns.slice(-last.length), last);
+  if (truth.leaders !== undefined) yield ofList(leaderships, truth.leaders.split(","));
+  if (last !== undefined) yield ofList(leaderships.slice(-last.length), last);
   for (const { term, until, untilLatest = until } of leaders) {
     const [end = "the end", latest] = [untilLatest?.slice(11, 19), truth.endsBy?.[String(term)]];
     if (latest !== undefined && end > latest) yield ["leader", "false", `term ${term} to ${end}`];

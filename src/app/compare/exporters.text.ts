@@ -1,7 +1,7 @@
 /** Texts of the comparison with other exporters. */
 import type { Duration } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
-import { formatCount } from "../parts/format.text.ts";
+import { formatCount } from "../ui/format.text.ts";
 
 export const exportersText = {
   title: "Compare with other exporters",

@@ -1,20 +1,20 @@
 /** The buttons that lead from a simulated exporter to another cluster. */
 import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { isDemo, sourceTitle } from "../header/source-items.ts";
-import { Button, StatusGlyph } from "../parts/controls/index.ts";
-import { useActions, usePage, useView } from "../parts/page/index.ts";
-import type { View } from "../store/index.ts";
+import { Button, StatusGlyph } from "../ui/controls/index.ts";
+import { useActions, usePage, useAppStore } from "../ui/page/index.ts";
+import type { AppState } from "../store/index.ts";
 import { demoText as text } from "./demo.text.ts";
 
 /** Beside a leader that was cut off, the one of the highest term counts. */
-function leaderOf({ cluster }: View) {
+function leaderOf({ cluster }: AppState) {
   return leadersOf(cluster).toSorted((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))[0];
 }
 
 /** Opens the playground as a copy, with the leader crashed: nothing is sent to the exporter. */
 export function CrashLeader() {
   const { view, actions } = usePage();
-  if (!useView((state) => isDemo(state) && !state.stageOnly)) return null;
+  if (!useAppStore((state) => isDemo(state) && !state.stageOnly)) return null;
   const crash = (): void => {
     const leader = Number(/\d+$/.exec(leaderOf(view.getState())?.commonName ?? "")?.[0] ?? 1);
     void actions.openPlayground({ leader, crashLeader: true });
@@ -34,7 +34,7 @@ export function ExporterOffer() {
     'meta[name="raftglass-offered-port"]',
   )?.content;
   const address = `${window.location.hostname}:${port}`;
-  const isShown = useView(sourceTitle) === address;
+  const isShown = useAppStore(sourceTitle) === address;
   if (port === undefined || isShown) return null;
   const watch = (): void => void actions.connect(`ws://${address}/`);
   return (

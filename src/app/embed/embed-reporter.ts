@@ -10,11 +10,11 @@ import {
   statusOf,
 } from "../../core/stream/cluster/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
-import type { Timeline } from "../../core/stream/timeline/index.ts";
+import type { EventLog } from "../../core/stream/event-log/index.ts";
 import {
-  type View,
+  type AppState,
   type ViewHealth,
-  type ViewStore,
+  type AppStore,
   lastingProblems,
   leadershipSentence,
   viewHealth,
@@ -63,16 +63,16 @@ const TEXT = 200;
 const SENTENCE = 600;
 
 export class EmbedReporter {
-  readonly #view: ViewStore;
+  readonly #view: AppStore;
   readonly #send: (update: EmbedUpdate) => void;
-  #last: Pick<View, "session" | "cluster"> | undefined;
+  #last: Pick<AppState, "session" | "cluster"> | undefined;
   #time: Extract<EmbedUpdate, { type: "time" }> | undefined;
-  #timeline: Timeline | undefined;
+  #eventLog: EventLog | undefined;
   #reportedUntil = 0;
   /** Level, confirmation and problems as last reported: time alone changes them. */
   #health = "";
 
-  constructor(view: ViewStore, send: (update: EmbedUpdate) => void) {
+  constructor(view: AppStore, send: (update: EmbedUpdate) => void) {
     this.#view = view;
     this.#send = send;
   }
@@ -85,22 +85,22 @@ export class EmbedReporter {
       return;
     }
     const at = session.playheadTime();
-    this.#sendChanges(session.timeline);
+    this.#sendChanges(session.eventLog);
     this.#sendState(view, at);
     this.#sendTime(view, at);
     this.#last = view;
   }
 
-  #sendChanges(timeline: Timeline): void {
-    const { next } = timeline;
-    const isOther = timeline !== this.#timeline;
+  #sendChanges(eventLog: EventLog): void {
+    const { next } = eventLog;
+    const isOther = eventLog !== this.#eventLog;
     const from =
-      isOther || next < this.#reportedUntil ? next : Math.max(this.#reportedUntil, timeline.first);
-    this.#timeline = timeline;
+      isOther || next < this.#reportedUntil ? next : Math.max(this.#reportedUntil, eventLog.first);
+    this.#eventLog = eventLog;
     this.#reportedUntil = next;
     const updates: EmbedUpdate[] = [];
     for (let seq = next - 1; seq >= from && updates.length < CHANGES_MOST; seq--) {
-      const note = timeline.noteAt(seq);
+      const note = eventLog.noteAt(seq);
       if (note?.type !== "change" || note.sentence === "") continue;
       const node = note.change.after ?? note.change.before;
       updates.push({
@@ -113,7 +113,7 @@ export class EmbedReporter {
     for (const change of updates.toReversed()) this.#send(change);
   }
 
-  #sendState(view: View, at: Instant): void {
+  #sendState(view: AppState, at: Instant): void {
     const { session, cluster } = view;
     const last = this.#last;
     if (session === undefined) return;
@@ -136,7 +136,7 @@ export class EmbedReporter {
     });
   }
 
-  #sendTime({ session, simulation, time }: View, at: Instant): void {
+  #sendTime({ session, simulation, time }: AppState, at: Instant): void {
     if (session === undefined) return;
     const playing = time?.playing ?? simulation?.playing ?? true;
     const speed = time?.speed ?? simulation?.speed ?? 1;

@@ -1,6 +1,6 @@
 /** Runs the page inside another one, controlled by the messages in docs/embedding.md. */
 import { readAddress } from "../browser/index.ts";
-import type { Actions, ViewStore } from "../store/index.ts";
+import type { Actions, AppStore } from "../store/index.ts";
 import { type RequestId, PROTOCOL, readRequest } from "./embed-request.ts";
 import { performRequest } from "./perform-request.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
@@ -12,7 +12,7 @@ import {
 } from "./trusted-origins.ts";
 
 export interface EmbedDeps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   /** `raftglass-embed-from`, as the server wrote it. */
   readonly allowedOrigins: string | undefined;

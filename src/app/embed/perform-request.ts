@@ -1,11 +1,11 @@
 /** Performs a request of the embedding page; returns a sentence if that is impossible. */
 import { instant } from "../../core/base/index.ts";
 import { parseExporters } from "../sources/index.ts";
-import type { Actions, LessonPlace, ViewStore } from "../store/index.ts";
+import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 
 export interface RequestDeps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   /** A page of our own origin may connect without asking the viewer. */
   readonly isSameOrigin: boolean;
@@ -62,7 +62,7 @@ async function open(
       ...(seed !== undefined && { seed }),
     });
   }
-  return view.getState().complaint;
+  return view.getState().errorMessage;
 }
 
 /** On a slow network, loading and preparing a lesson takes seconds. */
@@ -71,7 +71,7 @@ const LESSON_MS = 30_000;
 /** Resolves once the page has opened the step, or has found that it does not exist. */
 function openLesson(
   place: LessonPlace,
-  view: ViewStore,
+  view: AppStore,
   actions: Actions,
 ): Promise<string | undefined> {
   return new Promise((resolve) => {
@@ -80,9 +80,9 @@ function openLesson(
       clearTimeout(timer);
       resolve(sentence);
     };
-    const stop = view.subscribe(({ lesson, openedStep, complaint }) => {
+    const stop = view.subscribe(({ lesson, openedStep, errorMessage }) => {
       if (openedStep === place) end(undefined);
-      else if (lesson !== place) end(complaint ?? "Something else was opened meanwhile.");
+      else if (lesson !== place) end(errorMessage ?? "Something else was opened meanwhile.");
     });
     const timer = setTimeout(
       () => end("The lesson can't be loaded: the page's server does not answer. Try again."),

@@ -1,6 +1,6 @@
 /** The button that undoes dragging and zooming. It shows only after either. */
 import { useSyncExternalStore } from "react";
-import { Button } from "../parts/controls/index.ts";
+import { Button } from "../ui/controls/index.ts";
 import type { StageControls } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 

@@ -3,12 +3,12 @@ import { type ReactNode, useEffect, useMemo, useSyncExternalStore } from "react"
 import { displayText } from "../../core/base/index.ts";
 import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
-import type { MountedStage, View, StageControls } from "../store/index.ts";
+import type { MountedStage, AppState, StageControls } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
-import { setPointed } from "../parts/reading/reading-line.ts";
-import { usePage, useView, useConnection } from "../parts/page/index.ts";
-import { useFailure } from "../parts/status/index.ts";
-import { Canvas, MarkedText } from "../parts/controls/index.ts";
+import { setPointed } from "../ui/reading/reading-line.ts";
+import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
+import { useFailure } from "../ui/status/index.ts";
+import { Canvas, MarkedText } from "../ui/controls/index.ts";
 import { ConnectionAdvice } from "../incidents/alarms/index.ts";
 import { LegendRow } from "./legend/LegendRow.tsx";
 
@@ -20,7 +20,7 @@ export function StageView<Mounted extends MountedStage>(props: {
   children?: ReactNode;
 }) {
   const { mountStage, onStage, stage } = props;
-  const stageOnly = useView((view) => view.stageOnly);
+  const stageOnly = useAppStore((view) => view.stageOnly);
   return (
     <div className="stage">
       <Canvas
@@ -48,7 +48,7 @@ export function StageView<Mounted extends MountedStage>(props: {
  */
 function SelectionAnnouncement() {
   const { view } = usePage();
-  const uuid = useView(({ selected }) => selected);
+  const uuid = useAppStore(({ selected }) => selected);
   const text = useMemo(() => selectionText(view.getState(), uuid), [view, uuid]);
   return (
     <p className="hidden" role="status" aria-label={pictureText.selection}>
@@ -57,14 +57,14 @@ function SelectionAnnouncement() {
   );
 }
 
-/** Names the node under the pointer in full, in the line above the tape. */
+/** Names the node under the pointer in full, in the line above the timeline. */
 function PointedNode({ stage }: { stage: StageControls }) {
   const { view } = usePage();
   const uuid = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.hovered,
   );
-  const text = useView(({ cluster, isLastKnown }) => {
+  const text = useAppStore(({ cluster, isLastKnown }) => {
     const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
     if (node === undefined) return undefined;
     const status = nodeStatusText(node, cluster, isLastKnown);
@@ -77,7 +77,7 @@ function PointedNode({ stage }: { stage: StageControls }) {
   return null;
 }
 
-function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined): string {
+function selectionText({ cluster, isLastKnown }: AppState, uuid: string | undefined): string {
   const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
   if (node === undefined) return "";
   return pictureText.selected(nameOf(node), nodeStatusText(node, cluster, isLastKnown));
@@ -85,8 +85,8 @@ function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined)
 
 /** A note in place of the picture while there is no node to draw. */
 function EmptyNote() {
-  const isEmpty = useView((view) => view.cluster.nodes.size === 0);
-  const isDescribed = useView((view) => view.cluster.isDescribed);
+  const isEmpty = useAppStore((view) => view.cluster.nodes.size === 0);
+  const isDescribed = useAppStore((view) => view.cluster.isDescribed);
   const { state, sentence, advice } = useConnection();
   const isRetrying = useFailure() !== undefined;
   if (!isEmpty) return null;

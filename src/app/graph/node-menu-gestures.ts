@@ -1,6 +1,6 @@
 /** Asking for a node's menu on the graph: a right click, a long press, or the menu key. */
 import { type Point, distance } from "../../core/base/index.ts";
-import type { StageControls, ViewStore } from "../store/index.ts";
+import type { StageControls, AppStore } from "../store/index.ts";
 import { actionOf } from "../keys/key-table.ts";
 import { SIMULATION_KEYS } from "../keys/lazy-keys.ts";
 
@@ -11,7 +11,7 @@ const SLIP = 10;
 
 /** Selects the node, and calls `open` with its place in the window. Returns a function to stop. */
 export function listenToNodeMenu(
-  view: ViewStore,
+  view: AppStore,
   stage: StageControls,
   open: (at: Point) => void,
 ): () => void {

@@ -1,6 +1,6 @@
 /** When the watched exporter is gone: why no other took over, and buttons to try more. */
-import { Button } from "../parts/controls/index.ts";
-import { useSampled, useView } from "../parts/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { useSampled, useAppStore } from "../ui/page/index.ts";
 import { hostOf } from "../sources/index.ts";
 import { headerText } from "./header.text.ts";
 import { describeOtherExporters, findMemberAt, offerExporters } from "./other-exporters.ts";
@@ -8,7 +8,7 @@ import { describeOtherExporters, findMemberAt, offerExporters } from "./other-ex
 const SENTENCES_LIMIT = 4;
 
 export function ExporterOffers() {
-  const exporters = useView((view) => (view.time ? undefined : view.session?.exporters));
+  const exporters = useAppStore((view) => (view.time ? undefined : view.session?.exporters));
   // As texts, so that nothing is rendered again while they stay the same.
   const others = useSampled((view) =>
     describeOtherExporters(view).slice(-SENTENCES_LIMIT).join(" "),
@@ -30,8 +30,8 @@ export function ExporterOffers() {
 }
 
 export function ExporterOffer({ url, className }: { url: string; className: string }) {
-  const exporters = useView((view) => view.session?.exporters);
-  const member = useView((view) => findMemberAt(view.cluster, url));
+  const exporters = useAppStore((view) => view.session?.exporters);
+  const member = useAppStore((view) => findMemberAt(view.cluster, url));
   const label = headerText.exporters.offer(hostOf(url), member);
   return (
     <Button className={className} title={label} onClick={() => exporters?.moveTo(url)}>

@@ -1,9 +1,9 @@
 /** The header of the page: what is going on now, the source, and buttons for the whole page. */
 import { useState } from "react";
 import { headerText } from "./header.text.ts";
-import { pageText } from "../parts/page.text.ts";
-import { useActions, useView } from "../parts/page/index.ts";
-import { Button, Icon, Logo } from "../parts/controls/index.ts";
+import { pageText } from "../ui/page.text.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
+import { Button, Icon, Logo } from "../ui/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
 import { Status } from "./Status.tsx";
 import type { StageControls, StatusLine } from "../store/index.ts";
@@ -12,7 +12,7 @@ import { isDemo, originKind, sourceTitle } from "./source-items.ts";
 import { AlarmSettingsDialog } from "../incidents/AlarmSettingsDialog.tsx";
 import { OwnRaftButton } from "./OwnRaftButton.tsx";
 import { ExporterOffer } from "../demo/DemoButtons.tsx";
-import { lazyPart } from "../parts/lazy/lazy-part.tsx";
+import { lazyPart } from "../ui/lazy/lazy-part.tsx";
 
 const OperatorTools = lazyPart(
   async () => (await import("../teach/playground/more/OperatorTools.tsx")).OperatorTools,
@@ -25,11 +25,11 @@ export function Header(props: {
   onHelp: () => void;
 }) {
   const actions = useActions();
-  const stageOnly = useView((view) => view.stageOnly);
-  const isSharing = useView((view) => view.isSharing);
-  const isSimulation = useView((view) => view.simulation !== undefined);
-  const isPrinted = useView((view) => view.session?.name.isPrinted);
-  const isSimulated = useView(isDemo);
+  const stageOnly = useAppStore((view) => view.stageOnly);
+  const isSharing = useAppStore((view) => view.isSharing);
+  const isSimulation = useAppStore((view) => view.simulation !== undefined);
+  const isPrinted = useAppStore((view) => view.session?.name.isPrinted);
+  const isSimulated = useAppStore(isDemo);
   const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
   return (
@@ -81,9 +81,9 @@ export function Header(props: {
 
 /** A live source may be a simulation: then its stream says so. */
 function SourceName() {
-  const title = useView(sourceTitle);
-  const kind = useView(originKind);
-  const isAddress = useView((view) => view.session?.name.type === "live");
+  const title = useAppStore(sourceTitle);
+  const kind = useAppStore(originKind);
+  const isAddress = useAppStore((view) => view.session?.name.type === "live");
   return (
     <>
       <bdi className={isAddress ? "mono ellipsis" : "header-title"}>{title}</bdi>{" "}

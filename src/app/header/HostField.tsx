@@ -1,8 +1,8 @@
 /** The header's address bar: the connection, the hosts to watch, and a menu of other sources. */
 import { useId, useState } from "react";
-import { Icon } from "../parts/controls/index.ts";
-import { MenuButton } from "../parts/menu/MenuButton.tsx";
-import { usePage, useSampled, useView } from "../parts/page/index.ts";
+import { Icon } from "../ui/controls/index.ts";
+import { MenuButton } from "../ui/menu/MenuButton.tsx";
+import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import type { StatusLine } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { listHosts, restoreTokens } from "./host-list.ts";
@@ -13,8 +13,8 @@ const text = headerText.source;
 
 export function HostField({ line, onSource }: { line: StatusLine; onSource: () => void }) {
   const { view, actions } = usePage();
-  const title = useView(sourceTitle);
-  const kind = useView(originKind);
+  const title = useAppStore(sourceTitle);
+  const kind = useAppStore(originKind);
   const hosts = useSampled(listHosts, Object.is, undefined, ({ status }) => status);
   const isLive = hosts !== undefined;
   return (

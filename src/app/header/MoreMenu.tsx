@@ -2,12 +2,12 @@
 import { useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
-import type { Actions, StageControls, Theme, View } from "../store/index.ts";
+import type { Actions, StageControls, Theme, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
-import { MenuButton } from "../parts/menu/MenuButton.tsx";
-import type { MenuGroup } from "../parts/menu/MenuList.tsx";
-import { usePage } from "../parts/page/index.ts";
-import { Icon } from "../parts/controls/index.ts";
+import { MenuButton } from "../ui/menu/MenuButton.tsx";
+import type { MenuGroup } from "../ui/menu/MenuList.tsx";
+import { usePage } from "../ui/page/index.ts";
+import { Icon } from "../ui/controls/index.ts";
 import { pictureText } from "../graph/picture.text.ts";
 
 const text = headerText.more;
@@ -65,7 +65,7 @@ function zoomGroups(stage: StageControls | undefined): readonly MenuGroup[] {
   return [{ items }];
 }
 
-function pageGroups(view: View, actions: Actions, props: MoreMenuProps): readonly MenuGroup[] {
+function pageGroups(view: AppState, actions: Actions, props: MoreMenuProps): readonly MenuGroup[] {
   const { theme, panelOpen, session } = view;
   return [
     {

@@ -1,8 +1,8 @@
 /** In the operator's view of printed lines: the way back to the picture of the test. */
 import { forgetOperatorView } from "../browser/index.ts";
-import { Button } from "../parts/controls/index.ts";
-import { takeFocus } from "../parts/lazy/take-focus.ts";
-import { useActions } from "../parts/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { takeFocus } from "../ui/lazy/take-focus.ts";
+import { useActions } from "../ui/page/index.ts";
 
 export function OwnRaftButton() {
   const actions = useActions();

@@ -1,8 +1,8 @@
 /** Changes to another source, compares with another recording, or closes the source. */
 import { startText } from "../start/start.text.ts";
-import { Dialog } from "../parts/Dialog.tsx";
-import { usePage, useView } from "../parts/page/index.ts";
-import { Button, ChoiceButton } from "../parts/controls/index.ts";
+import { Dialog } from "../ui/Dialog.tsx";
+import { usePage, useAppStore } from "../ui/page/index.ts";
+import { Button, ChoiceButton } from "../ui/controls/index.ts";
 import { RealElectionButton } from "../slow-motion/index.ts";
 import { SourceForm } from "../start/index.ts";
 
@@ -10,8 +10,8 @@ const { change } = startText;
 
 export function SourceDialog({ onClose }: { onClose: () => void }) {
   const { view, actions } = usePage();
-  const isRecording = useView(({ session }) => session?.name.type === "recording");
-  const canSimulate = useView(
+  const isRecording = useAppStore(({ session }) => session?.name.type === "recording");
+  const canSimulate = useAppStore(
     ({ session, cluster }) => session?.name.type !== "simulation" && cluster.nodes.size > 0,
   );
   const closeAnd = (action: () => void) => (): void => {
@@ -33,10 +33,10 @@ export function SourceDialog({ onClose }: { onClose: () => void }) {
         {canSimulate && (
           <Button
             className="button quiet"
-            title={change.sandboxHint}
-            onClick={closeAnd(() => void actions.continueInSandbox())}
+            title={change.playgroundHint}
+            onClick={closeAnd(() => void actions.continueInPlayground())}
           >
-            {change.sandbox}
+            {change.playground}
           </Button>
         )}
         <Button className="button quiet" onClick={closeAnd(() => actions.closeSource())}>

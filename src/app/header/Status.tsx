@@ -2,15 +2,15 @@
 import {
   type Connection,
   type StatusLine,
-  type View,
+  type AppState,
   connectionOf,
   instantFormat,
 } from "../store/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import { headerText } from "./header.text.ts";
-import { useActions, useSampled, useView } from "../parts/page/index.ts";
-import { Button } from "../parts/controls/index.ts";
-import { StatusSentence } from "../parts/status/index.ts";
+import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { StatusSentence } from "../ui/status/index.ts";
 import { sourceTitle } from "./source-items.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
 
@@ -49,7 +49,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
 }
 
 /** In slow motion the picture shows another moment than the header. */
-function nameMoment(view: View, now: Instant): string {
+function nameMoment(view: AppState, now: Instant): string {
   if (view.slowMotion === undefined) return "";
   const isPresent = view.time === undefined && view.session?.name.type !== "recording";
   return isPresent ? headerText.health.now : headerText.health.at(instantFormat(view)(now));
@@ -69,9 +69,9 @@ function Facts({ line: { age, facts, risk } }: { line: StatusLine }) {
 
 /** What the pill says in the fewest words, screen readers hear exactly: “recording paused”. */
 export function Pill({ line: { pill, tone } }: { line: StatusLine }) {
-  const isRecording = useView((view) => view.session?.name.type === "recording");
+  const isRecording = useAppStore((view) => view.session?.name.type === "recording");
   const badge = useSampled((view, now) => badgeOf(connectionOf(view, now), isRecording));
-  const title = useView(sourceTitle);
+  const title = useAppStore(sourceTitle);
   return (
     <div className={`pill pill-${tone}`} role="group" aria-label={headerText.source.name}>
       <span className="hidden">

@@ -1,17 +1,17 @@
 /** The text of the host field, which never shows a secret token. */
 import { splitAddresses } from "../../core/base/index.ts";
 import { hostOf, parseExporters, withoutToken } from "../sources/index.ts";
-import type { View } from "../store/index.ts";
+import type { AppState } from "../store/index.ts";
 
 /** The watched exporter, then the others that were named. Undefined unless the source is live. */
-export function listHosts({ session }: View): string | undefined {
+export function listHosts({ session }: AppState): string | undefined {
   if (session?.name.type !== "live") return undefined;
   const urls = new Set([session.name.url, ...(session.exporters?.named() ?? []).map(withoutToken)]);
   return [...urls].map((url) => (url === `ws://${hostOf(url)}/` ? hostOf(url) : url)).join(", ");
 }
 
 /** An address that stays in an edited list keeps its token. */
-export function restoreTokens({ session }: View, typed: string): string {
+export function restoreTokens({ session }: AppState, typed: string): string {
   const parsed = parseExporters(typed);
   if (!parsed.ok) return typed;
   const named = session?.exporters?.named() ?? [];

@@ -2,20 +2,20 @@
 import { nameOf } from "../../core/stream/cluster/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
 import { hostOf, validExporters } from "../sources/index.ts";
-import type { View } from "../store/index.ts";
+import type { AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 
 const OFFERS_LIMIT = 3;
 
 /** One sentence for each named exporter that can't take over. */
-export function describeOtherExporters({ session }: View): readonly string[] {
+export function describeOtherExporters({ session }: AppState): readonly string[] {
   return [...(session?.exporters?.others() ?? [])].flatMap(([url, state]) =>
     state === "ready" || state === "reserve" ? [] : headerText.exporters[state](hostOf(url)),
   );
 }
 
 /** These addresses come from the stream, so the page connects to one only after a click. */
-export function offerExporters({ session, cluster }: View): readonly string[] {
+export function offerExporters({ session, cluster }: AppState): readonly string[] {
   if (session?.name.type !== "live" || session.exporters === undefined) return [];
   const { url } = session.name;
   const named = new Set([url, ...session.exporters.others().keys()].map(hostOf));
@@ -24,7 +24,10 @@ export function offerExporters({ session, cluster }: View): readonly string[] {
 }
 
 /** The other members' hosts with the watched exporter's port, and never with its token. */
-function guessExporters({ nodes, origin }: View["cluster"], watched: string): readonly string[] {
+function guessExporters(
+  { nodes, origin }: AppState["cluster"],
+  watched: string,
+): readonly string[] {
   const { isDirect, reportsEachChange } = originTraits(origin);
   // The members behind a bridge, logs or a simulation have no exporters.
   if (!isDirect || reportsEachChange || origin?.kind === "recording") return [];
@@ -37,7 +40,7 @@ function guessExporters({ nodes, origin }: View["cluster"], watched: string): re
 }
 
 /** The name of the member on that exporter's host, if there is exactly one. */
-export function findMemberAt({ nodes }: View["cluster"], url: string): string | undefined {
+export function findMemberAt({ nodes }: AppState["cluster"], url: string): string | undefined {
   const { hostname } = new URL(url);
   const [member, other] = [...nodes.values()].filter(({ addr }) => hostnameOf(addr) === hostname);
   return member === undefined || other !== undefined ? undefined : nameOf(member);

@@ -1,9 +1,9 @@
 /** The menu items of the source: choose another one, or leave it. */
 import { displayText, splitAddresses } from "../../core/base/index.ts";
 import { hostOf } from "../sources/index.ts";
-import type { Actions, View } from "../store/index.ts";
+import type { Actions, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
-import type { MenuGroup } from "../parts/menu/MenuList.tsx";
+import type { MenuGroup } from "../ui/menu/MenuList.tsx";
 
 const text = headerText.source;
 const TITLE_LENGTH = 80;
@@ -11,25 +11,25 @@ const ORIGIN_LENGTH = 40;
 const RECENT = 5;
 
 /** “pfsd-1:10100”, “Three crashes”. */
-export function sourceTitle({ session }: View): string {
+export function sourceTitle({ session }: AppState): string {
   const name = session?.name;
   if (name === undefined) return "";
   return displayText(name.type === "live" ? hostOf(name.url) : name.title, TITLE_LENGTH);
 }
 
 /** What the stream says of its own origin: a live one may be a simulation. */
-export function originKind({ session, cluster }: View): string {
+export function originKind({ session, cluster }: AppState): string {
   const kind = session?.name.type === "simulation" ? undefined : cluster.origin?.kind;
   if (kind === "recording" && session?.name.type === "live") return text.replayed;
   return kind === undefined ? "" : displayText(kind, ORIGIN_LENGTH);
 }
 
 /** The exporter calls itself a simulation, as the one of `npm start` does. */
-export function isDemo({ session, cluster }: View): boolean {
+export function isDemo({ session, cluster }: AppState): boolean {
   return session?.name.type === "live" && cluster.origin?.kind === "simulation";
 }
 
-export function originTitle(view: View): string {
+export function originTitle(view: AppState): string {
   const { name, version } = view.cluster.origin ?? {};
   return [sourceTitle(view), originKind(view), name, version]
     .filter((part) => part !== undefined && part !== "")
@@ -38,7 +38,7 @@ export function originTitle(view: View): string {
 }
 
 export function sourceGroups(
-  view: View,
+  view: AppState,
   actions: Actions,
   onSource: () => void,
 ): readonly MenuGroup[] {

@@ -4,27 +4,27 @@ import { GRAPH_KEYS, PAGE_KEYS } from "../keys/keys.ts";
 import {
   COMPARISON_KEYS,
   COMPARISON_SEEK_KEYS,
-  DIAGRAM_KEYS,
+  SEQUENCE_KEYS,
   LESSON_KEYS,
   OWN_RAFT_KEYS,
   PLAYGROUND_KEYS,
   SIMULATION_KEYS,
   SEEK_KEYS,
   SLOW_MOTION_KEYS,
-  TAPE_KEYS,
+  TIMELINE_KEYS,
   TIME_KEYS,
 } from "../keys/lazy-keys.ts";
 import { helpText } from "./help.text.ts";
-import { Dialog } from "../parts/Dialog.tsx";
+import { Dialog } from "../ui/Dialog.tsx";
 
 type KeyList = readonly [title: string, keys: KeyTable];
 
 const TABLES = {
   graph: GRAPH_KEYS,
-  diagram: DIAGRAM_KEYS,
+  diagram: SEQUENCE_KEYS,
   time: TIME_KEYS,
   seek: SEEK_KEYS,
-  tape: TAPE_KEYS,
+  timeline: TIMELINE_KEYS,
   page: PAGE_KEYS,
   slowMotion: SLOW_MOTION_KEYS,
   simulation: SIMULATION_KEYS,

@@ -10,7 +10,7 @@ export const helpText = {
     playground: "In the playground",
     ownRaft: "In the picture of a test",
     simulation: "In a simulation, when the graph, the timeline or its buttons have the focus",
-    tape: "When the timeline has the focus",
+    timeline: "When the timeline has the focus",
     lesson: "In a lesson",
     page: "Anywhere on the page",
     comparison: "Two recordings side by side",

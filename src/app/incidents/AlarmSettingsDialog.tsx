@@ -1,8 +1,8 @@
 /** When an alarm is raised, and how it is announced. */
 import { useId, useState } from "react";
 import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../core/history/alarms/index.ts";
-import { Dialog } from "../parts/Dialog.tsx";
-import { Button } from "../parts/controls/index.ts";
+import { Dialog } from "../ui/Dialog.tsx";
+import { Button } from "../ui/controls/index.ts";
 import {
   type AlarmMonitor,
   type AlarmSettings,

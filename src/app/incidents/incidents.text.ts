@@ -1,7 +1,7 @@
 /** Texts of the list of incidents and their figures. */
 import type { Duration, Instant } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
-import { formatCount } from "../parts/format.text.ts";
+import { formatCount } from "../ui/format.text.ts";
 
 export const incidentsText = {
   title: "Incidents",
@@ -32,7 +32,7 @@ export const incidentsText = {
     total: "total",
     longest: "longest",
     median: "median",
-    tenure: "Time as leader",
+    leadership: "Time as leader",
     changesPerHour: "changes per hour",
     counts: (elections: number, changes: number, watched: Duration) =>
       `${formatCount(elections, "election")} and ${formatCount(changes, "change")} of leader in ` +

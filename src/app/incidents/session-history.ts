@@ -1,6 +1,6 @@
 /** The history of the open source, and the ways from it to an instant. */
 import { type Instant, START, instant } from "../../core/base/index.ts";
-import { type TimelineHistory, timelineHistory } from "../../core/history/fold/index.ts";
+import { type EventLogHistory, eventLogHistory } from "../../core/history/fold/index.ts";
 import {
   type Incident,
   type IncidentGroup,
@@ -8,21 +8,21 @@ import {
   kindOf,
   worstProblem,
 } from "../../core/history/incidents/index.ts";
-import { instantOf } from "../../core/stream/timeline/index.ts";
+import { instantOf } from "../../core/stream/event-log/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
-import { shortLabel } from "../parts/controls/index.ts";
+import { shortLabel } from "../ui/controls/index.ts";
 import type { Actions, Session } from "../store/index.ts";
 
 /** An incident is shown from so long before its beginning to so long after its end. */
 const AROUND_MS = 2_000;
 
 /** All that happened up to now, wherever the playhead is. */
-export function sessionHistory(session: Session): TimelineHistory {
-  const { fullTimeline, journal } = session;
-  const history = timelineHistory(fullTimeline);
+export function sessionHistory(session: Session): EventLogHistory {
+  const { fullEventLog, journal } = session;
+  const history = eventLogHistory(fullEventLog);
   history.reported = session;
   return history.read(
-    { cluster: journal.observer.cluster, until: fullTimeline.next },
+    { cluster: journal.observer.cluster, until: fullEventLog.next },
     session.liveTime(),
   );
 }
@@ -54,7 +54,7 @@ export function mayBeByTest(incident: Incident): boolean {
 }
 
 /** From a little before the incident to a little after it, as far as there is anything. */
-export function stretchAround(
+export function timeRangeAround(
   session: Session,
   { begin, end, incidents: [first] = [] }: Pick<IncidentGroup, "begin"> & Partial<IncidentGroup>,
 ): { readonly from: Instant; readonly to: Instant } {
@@ -68,13 +68,13 @@ export function stretchAround(
 /** Shows how an incident began: a little before its cause, paused, with its card open. */
 export function jumpToStart(actions: Actions, begin: Instant, session?: Session): void {
   actions.openIncident(begin);
-  const from = session === undefined ? begin - AROUND_MS : stretchAround(session, { begin }).from;
+  const from = session === undefined ? begin - AROUND_MS : timeRangeAround(session, { begin }).from;
   void actions.seek(instant(Math.max(START, from)));
 }
 
 /** The instant of the oldest record that says something of the cluster. */
-function firstMessageAt({ fullTimeline }: Session): Instant {
-  let { first } = fullTimeline;
-  while (fullTimeline.noteAt(first)?.type === "connection") first += 1;
-  return instantOf(fullTimeline, first);
+function firstMessageAt({ fullEventLog }: Session): Instant {
+  let { first } = fullEventLog;
+  while (fullEventLog.noteAt(first)?.type === "connection") first += 1;
+  return instantOf(fullEventLog, first);
 }

@@ -4,7 +4,7 @@ import type { KeyTable } from "./key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
 import * as lazyKeys from "./lazy-keys.ts";
 
-const { DIAGRAM_KEYS, TIME_KEYS } = lazyKeys;
+const { SEQUENCE_KEYS, TIME_KEYS } = lazyKeys;
 
 const keysOf = (table: KeyTable): string[] =>
   table.flatMap(([, , actions]) => Object.keys(actions));
@@ -12,7 +12,7 @@ const keysOf = (table: KeyTable): string[] =>
 test.each([
   // Space inspects the selected node, else it plays and pauses.
   ["graph", GRAPH_KEYS, ["Escape", " "]],
-  ["diagram", DIAGRAM_KEYS, ["Escape"]],
+  ["diagram", SEQUENCE_KEYS, ["Escape"]],
 ] as const)("no key does two things at once on the %s", (_, table, allowed) => {
   const all = [PAGE_KEYS, table, TIME_KEYS].flatMap(keysOf);
   const twice = all.filter((key, index) => all.indexOf(key) !== index);

@@ -1,7 +1,7 @@
-/** The keys of parts that are loaded on first use: time, tape, diagram, simulation, comparison. */
+/** The keys of parts that are loaded on first use: time, timeline, diagram, simulation, comparison. */
 import { type KeyTable, arrows } from "./key-table.ts";
 
-/** With the focus on the graph, the diagram, the transport or the tape. */
+/** With the focus on the graph, the diagram, the transport or the timeline. */
 export const TIME_KEYS = [
   [["Space"], "Pause or play", { " ": "toggle" }],
   [[",", "."], "One message back or forward", { ",": "previousMessage", ".": "nextMessage" }],
@@ -27,7 +27,7 @@ const TENTHS = Object.fromEntries(
   Array.from({ length: 10 }, (_, digit) => [String(digit), "seekTenth"]),
 ) as Readonly<Record<string, "seekTenth">>;
 
-/** With the focus on the transport or the tape, but not on a picture. */
+/** With the focus on the transport or the timeline, but not on a picture. */
 export const SEEK_KEYS = [
   [["←", "→"], "5 s back or forward; with Shift 30 s", SKIP],
   [["0", "…", "9"], "To that tenth of the history", TENTHS],
@@ -35,7 +35,7 @@ export const SEEK_KEYS = [
   [["End"], "To the present", { End: "goLive" }],
 ] as const satisfies KeyTable;
 
-export const TAPE_KEYS = [
+export const TIMELINE_KEYS = [
   [
     ["←", "→"],
     "Back or forward; with Shift ten times as far",
@@ -78,7 +78,7 @@ export const TAPE_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
-export const DIAGRAM_KEYS = [
+export const SEQUENCE_KEYS = [
   [
     ["←", "→"],
     "To the previous or the next message, of the selected node if there is one",

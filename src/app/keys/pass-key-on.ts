@@ -6,7 +6,7 @@ const DRAWN = ":has(canvas[width])";
 /** Each matches once its part listens to keys and has been drawn. */
 const PARTS = {
   picture: ":is([data-view=diagram] #diagram, [data-view]:not([data-view=diagram]) #graph)" + DRAWN,
-  tape: ".tape-host[aria-valuetext]",
+  timeline: ".timeline-host[aria-valuetext]",
 };
 const MOST_FRAMES = 600;
 

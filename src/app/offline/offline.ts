@@ -1,7 +1,7 @@
 /// <reference types="vite/client" />
 /** The page as an installed app: its offline copy, and the files that the system passes to it. */
 import { type Storages, readAddress, readStored, writeStored } from "../browser/index.ts";
-import { trustScript } from "../parts/open-worker.ts";
+import { trustScript } from "../ui/open-worker.ts";
 
 const SCRIPT = "sw.js";
 const POLICY = "raftglass-offline";

@@ -8,9 +8,9 @@ import {
   firstToShow,
   openingOf,
 } from "../../core/own-raft/index.ts";
-import { Button, Icon } from "../parts/controls/index.ts";
-import { addStyles } from "../parts/lazy/lazy-styles.ts";
-import { useActions, useView } from "../parts/page/index.ts";
+import { Button, Icon } from "../ui/controls/index.ts";
+import { addStyles } from "../ui/lazy/lazy-styles.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
 import type { SourceName } from "../store/index.ts";
 import { playgroundText } from "../teach/playground/playground.text.ts";
 import { OwnRaftBar } from "./OwnRaftBar.tsx";
@@ -29,7 +29,7 @@ export function OwnRaft({ name }: { name: SourceName }) {
   const actions = useActions();
   const store = runsOf(name);
   const { checked, isOpened } = useStore(store);
-  const isStageOnly = useView((view) => view.stageOnly);
+  const isStageOnly = useAppStore((view) => view.stageOnly);
   useLayoutEffect(() => {
     if (isOpened) return;
     const first = firstToShow(checked?.runs ?? []);
@@ -57,8 +57,8 @@ export function OwnRaft({ name }: { name: SourceName }) {
 
 function Runs({ checked: { runs, report } }: { checked: CheckedRuns }) {
   const actions = useActions();
-  const at = useView(({ session }) => session?.playheadTime() ?? START);
-  const isPlaying = useView(({ time }) => time?.playing === true);
+  const at = useAppStore(({ session }) => session?.playheadTime() ?? START);
+  const isPlaying = useAppStore(({ time }) => time?.playing === true);
   const run = runs.findLast(({ from }) => from <= at) ?? runs[0];
   const played = useRef(run);
   // Playing stops at the end of a test.
@@ -79,7 +79,7 @@ function Runs({ checked: { runs, report } }: { checked: CheckedRuns }) {
 function Run(props: { run: TestRun; at: Instant; isPlaying: boolean; rules: CheckedRules }) {
   const { run, at, isPlaying } = props;
   const actions = useActions();
-  const speed = useView(({ time }) => time?.speed ?? 1);
+  const speed = useAppStore(({ time }) => time?.speed ?? 1);
   const [chosen, setChosen] = useState(() =>
     Math.max(
       0,

@@ -6,15 +6,15 @@ import { sourceTitle } from "../header/source-items.ts";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { passKeyOn } from "../keys/pass-key-on.ts";
-import { Button, IconButton, Logo, Select } from "../parts/controls/index.ts";
-import { pageText } from "../parts/page.text.ts";
-import { useActions, useView } from "../parts/page/index.ts";
+import { Button, IconButton, Logo, Select } from "../ui/controls/index.ts";
+import { pageText } from "../ui/page.text.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
 import { SourceDialog } from "../header/SourceDialog.tsx";
 
 export function OwnRaftBar({ runs, run }: { runs: readonly TestRun[]; run: TestRun | undefined }) {
   const actions = useActions();
-  const title = useView(sourceTitle);
+  const title = useAppStore(sourceTitle);
   const [isChoosing, setChoosing] = useState(false);
   const failure = run && failureOf(run);
   const sequenceKey = shortcutOf(PAGE_KEYS, "nextViewMode");

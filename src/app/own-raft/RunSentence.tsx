@@ -8,8 +8,8 @@ import {
   countUntil,
   lastUntil,
 } from "../../core/own-raft/index.ts";
-import { Button } from "../parts/controls/index.ts";
-import { useActions } from "../parts/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { useActions } from "../ui/page/index.ts";
 import { playgroundText } from "../teach/playground/playground.text.ts";
 import { namesIn, ownRaftText as text, saidOf, sentSaid } from "./own-raft.text.ts";
 

@@ -2,7 +2,7 @@
 import { type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../core/base/index.ts";
 import { type TestRun, type TestStep, joinedSteps } from "../../core/own-raft/index.ts";
-import { useActions } from "../parts/page/index.ts";
+import { useActions } from "../ui/page/index.ts";
 import { em, termClass, useSize } from "../teach/lessons/index.ts";
 import { playgroundText } from "../teach/playground/playground.text.ts";
 import { namesIn, ownRaftText as text, stepLabel } from "./own-raft.text.ts";

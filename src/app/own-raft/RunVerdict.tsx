@@ -5,9 +5,9 @@ import type { CheckReport } from "../../core/check/index.ts";
 import { type Evidence, evidenceText } from "../../core/history/violations/violation.ts";
 import { type TestRun, failureOf } from "../../core/own-raft/index.ts";
 import { testMarkOf } from "../../core/stream/printed/index.ts";
-import { Button } from "../parts/controls/index.ts";
-import { Dialog } from "../parts/Dialog.tsx";
-import { useActions } from "../parts/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { Dialog } from "../ui/Dialog.tsx";
+import { useActions } from "../ui/page/index.ts";
 import { type NameOfNode, kindName, namesIn, ownRaftText as text } from "./own-raft.text.ts";
 
 export type CheckedRules = CheckReport["rules"];

@@ -1,10 +1,10 @@
 /** The tests in an open file of printed lines. They are known once it has been read. */
 import { createStore } from "zustand/vanilla";
-import type { Finding } from "../../core/check/index.ts";
+import type { CheckResult } from "../../core/check/index.ts";
 import type { Violation } from "../../core/history/violations/violation.ts";
 import { type CheckedRuns, RunReader } from "../../core/own-raft/index.ts";
 import type { Frame } from "../../core/stream/protocol/index.ts";
-import type { Session, SourceName, ViewStore } from "../store/index.ts";
+import type { Session, SourceName, AppStore } from "../store/index.ts";
 
 interface RunsState {
   readonly checked?: CheckedRuns;
@@ -22,7 +22,7 @@ export function runsOf(name: SourceName): ReturnType<typeof createRunsStore> {
 }
 
 /** Other findings are about the file, not about a rule of Raft. */
-function isViolation(finding: Finding): finding is Violation {
+function isViolation(finding: CheckResult): finding is Violation {
   return finding.title !== undefined && finding.proof !== undefined;
 }
 
@@ -31,7 +31,7 @@ export function createRunsReader() {
   return {
     addFrame: (frame: Frame): void => reader.addFrame(frame),
     /** The operator's view gets the same findings. */
-    finish(view: ViewStore, session: Session): void {
+    finish(view: AppStore, session: Session): void {
       const checked = reader.finish();
       const brokenRules = checked.report.findings.filter(isViolation);
       view.setState({ session: { ...session, brokenRules } });

@@ -5,9 +5,9 @@ import type { TestRun } from "../../core/own-raft/index.ts";
 import { actionOf } from "../keys/key-table.ts";
 import { OWN_RAFT_KEYS } from "../keys/lazy-keys.ts";
 import { isForPicture, passKeyOn } from "../keys/pass-key-on.ts";
-import { usePage } from "../parts/page/index.ts";
-import { useTimeControls } from "../time/transport/time-controls.ts";
-import { runTimeKey } from "../time/transport/time-keys.ts";
+import { usePage } from "../ui/page/index.ts";
+import { useTimeControls } from "../timeline/transport/time-controls.ts";
+import { runTimeKey } from "../timeline/transport/time-keys.ts";
 
 /** Returns the function that plays or pauses. */
 export function useRunControls(run: TestRun, toFinding: (by: number) => void): () => void {

@@ -1,12 +1,12 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
 import { flushSync } from "react-dom";
-import { ErrorBoundary } from "../parts/lazy/lazy-part.tsx";
+import { ErrorBoundary } from "../ui/lazy/lazy-part.tsx";
 import { openedLogsOf } from "../logs/opened/opened-logs.ts";
 import type { PanelTab } from "../store/index.ts";
-import { pageText } from "../parts/page.text.ts";
-import { useActions, useView } from "../parts/page/index.ts";
-import { Button, IconButton } from "../parts/controls/index.ts";
+import { pageText } from "../ui/page.text.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
+import { Button, IconButton } from "../ui/controls/index.ts";
 import { tabAfter } from "./tab-after.ts";
 
 const text = pageText.panels;
@@ -17,7 +17,7 @@ const TABS_OF_LOGS = ["incidents", "nodes", "events", "logs"] as const;
 export function Panel(props: { tab: PanelTab; children: ReactNode }) {
   // The inspector belongs to the nodes.
   const tab = props.tab === "inspector" ? "nodes" : props.tab;
-  const hasLogs = useView((view) => openedLogsOf(view.session?.name) !== undefined);
+  const hasLogs = useAppStore((view) => openedLogsOf(view.session?.name) !== undefined);
   const tabs = hasLogs ? TABS_OF_LOGS : TABS;
   const actions = useActions();
   const prefix = useId();

@@ -1,8 +1,8 @@
 /** Shows something in the side panel's place until it is closed, such as a full legend. */
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import { createPortal } from "react-dom";
-import { IconButton } from "../parts/controls/index.ts";
-import { usePage } from "../parts/page/index.ts";
+import { IconButton } from "../ui/controls/index.ts";
+import { usePage } from "../ui/page/index.ts";
 
 export function PanelCover(props: {
   id: string;

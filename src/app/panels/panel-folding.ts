@@ -1,8 +1,8 @@
 /** When the side panel is unfolded: for files but not live, unless the viewer chose otherwise. */
 import type { Preferences } from "../browser/index.ts";
-import type { Actions, ViewStore } from "../store/index.ts";
+import type { Actions, AppStore } from "../store/index.ts";
 
-export function createPanelActions(view: ViewStore, preferences: Preferences) {
+export function createPanelActions(view: AppStore, preferences: Preferences) {
   // Kept here too, because the browser may refuse to store them.
   const chosen = {
     live: preferences.loadPanelOpen("live"),

@@ -1,14 +1,14 @@
 /** Texts of the panel that shares a link, an image, a video, a replay file, or data. */
 import type { Duration } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
-import { formatBytes, formatCount, formatInstant } from "../parts/format.text.ts";
+import { formatBytes, formatCount, formatInstant } from "../ui/format.text.ts";
 import type { RunRecording } from "../store/index.ts";
 
 export const shareText = {
   title: "Share",
   preview: "Preview of the image",
   name: "Title",
-  stretch: {
+  timeRange: {
     name: "What to share",
     titles: { marked: "Marked", incident: "Incident", recent: "Last 10 s", all: "All" },
     range: (from: string, to: string, length: Duration) =>
@@ -53,8 +53,8 @@ export const shareText = {
     text: "PNG or SVG",
     graphPng: "Graph, PNG",
     graphSvg: "Graph, SVG",
-    diagramPng: "Sequence, PNG",
-    diagramSvg: "Sequence, SVG",
+    sequencePng: "Sequence, PNG",
+    sequenceSvg: "Sequence, SVG",
   },
   video: {
     title: "Video",

@@ -2,9 +2,9 @@
 import { useEffect, useState } from "react";
 import { formatOffset } from "../../core/history/replay/index.ts";
 import { SLOW_MOTION_KEYS } from "../keys/lazy-keys.ts";
-import { Dialog } from "../parts/Dialog.tsx";
-import { Button, Icon, IconButton, StepDots } from "../parts/controls/index.ts";
-import { usePage, useStepKeys, useView } from "../parts/page/index.ts";
+import { Dialog } from "../ui/Dialog.tsx";
+import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
+import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 import { StepList } from "./StepList.tsx";
 import { slowMotionText as text } from "./slow-motion.text.ts";
@@ -14,9 +14,9 @@ const STEP_MS = 2_500;
 
 export function StepDock() {
   const { view, actions } = usePage();
-  const slowMotion = useView((state) => state.slowMotion);
-  const isLive = useView(({ session }) => session?.name.type === "live");
-  const isSharing = useView((state) => state.isSharing);
+  const slowMotion = useAppStore((state) => state.slowMotion);
+  const isLive = useAppStore(({ session }) => session?.name.type === "live");
+  const isSharing = useAppStore((state) => state.isSharing);
   const move = (by: number) => actions.showStep((view.getState().slowMotion?.step ?? 0) + by);
   const last = (slowMotion?.replay.steps.length ?? 0) - 1;
   useStepKeys(SLOW_MOTION_KEYS, {
@@ -87,7 +87,7 @@ function takeFocus(button: HTMLElement | null): void {
 /** It opens the list of steps, for which a phone and the sequence leave no room. */
 function Progress({ replay: { steps, isTimedAsReceived }, step }: SlowMotion) {
   const [isListed, setListed] = useState(false);
-  const isSimulation = useView(({ simulation }) => simulation !== undefined);
+  const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
   const { offset = 0, waited } = steps[step] ?? {};
   const close = (): void => setListed(false);
   return (

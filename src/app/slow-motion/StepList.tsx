@@ -1,14 +1,14 @@
 /** All steps of the election, by term and with their times. It takes the side panel's place. */
 import { Fragment } from "react";
 import { type ElectionStep, formatOffset } from "../../core/history/replay/index.ts";
-import { Button, Icon, StatusGlyph, VoteMark } from "../parts/controls/index.ts";
-import { useActions, useSampled, useView } from "../parts/page/index.ts";
-import { type View, instantFormat } from "../store/index.ts";
+import { Button, Icon, StatusGlyph, VoteMark } from "../ui/controls/index.ts";
+import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
+import { type AppState, instantFormat } from "../store/index.ts";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 
 export function StepList({ onChoose }: { onChoose?: () => void }) {
   const actions = useActions();
-  const slowMotion = useView((view) => view.slowMotion);
+  const slowMotion = useAppStore((view) => view.slowMotion);
   const when = useSampled(describeTime);
   if (slowMotion === undefined) return null;
   const { title, steps, sections, notes } = slowMotion.replay;
@@ -62,7 +62,7 @@ function keepInView(row: HTMLElement | null): void {
 }
 
 /** "12:09:29 · 15 s ago · 7.7 s in all" */
-function describeTime(view: View): string {
+function describeTime(view: AppState): string {
   const { steps = [], isTimedAsReceived } = view.slowMotion?.replay ?? {};
   const [first, last, { session }] = [steps[0], steps.at(-1), view];
   if (first === undefined || last === undefined) return "";

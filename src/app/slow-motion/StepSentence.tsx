@@ -1,6 +1,6 @@
 /** The step in view, in a sentence above the picture. */
-import { WholeNames } from "../parts/controls/index.ts";
-import { useView } from "../parts/page/index.ts";
+import { WholeNames } from "../ui/controls/index.ts";
+import { useAppStore } from "../ui/page/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
 /** It stands in the sentence's row, where it can't cover the graph. */
@@ -9,7 +9,7 @@ export function SlowMotionBadge() {
 }
 
 export function StepSentence() {
-  const step = useView(({ slowMotion }) => slowMotion?.replay.steps[slowMotion.step]);
+  const step = useAppStore(({ slowMotion }) => slowMotion?.replay.steps[slowMotion.step]);
   return (
     <p className="step-sentence" aria-live="polite" aria-atomic="true">
       <bdi dir="ltr">

@@ -1,15 +1,15 @@
 /** The buttons that start slow motion: for an election of the open source, and for the sample. */
 import type { ComponentProps } from "react";
 import type { ElectionSpan } from "../../core/history/replay/index.ts";
-import { Button, ChoiceButton, Icon } from "../parts/controls/index.ts";
-import { usePage, useSampled } from "../parts/page/index.ts";
-import type { View } from "../store/index.ts";
+import { Button, ChoiceButton, Icon } from "../ui/controls/index.ts";
+import { usePage, useSampled } from "../ui/page/index.ts";
+import type { AppState } from "../store/index.ts";
 import { openSampleElection } from "./election-links.ts";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 import { sessionElections, watchElection } from "./slow-motion.ts";
 
 /** The last election that was won by the instant in view. */
-function latestElection({ session }: View): ElectionSpan | undefined {
+function latestElection({ session }: AppState): ElectionSpan | undefined {
   const now = session?.playheadTime() ?? 0;
   return (
     session &&
@@ -17,8 +17,8 @@ function latestElection({ session }: View): ElectionSpan | undefined {
   );
 }
 
-const hasElection = (view: View): boolean => latestElection(view) !== undefined;
-const clusterOf = (view: View): unknown => view.tableCluster;
+const hasElection = (view: AppState): boolean => latestElection(view) !== undefined;
+const clusterOf = (view: AppState): unknown => view.tableCluster;
 
 /** Replays the latest election, if there is one. */
 export function WatchButton({ label = text.watch }: { label?: string | undefined }) {

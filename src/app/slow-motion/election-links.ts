@@ -2,13 +2,13 @@
 import { instant } from "../../core/base/index.ts";
 import type { ElectionSpan } from "../../core/history/replay/index.ts";
 import { SAMPLE_ELECTION, readAddress, updateAddress } from "../browser/index.ts";
-import { pageText } from "../parts/page.text.ts";
-import type { Actions, Session, View, ViewStore } from "../store/index.ts";
+import { pageText } from "../ui/page.text.ts";
+import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
 import { sessionElections, watchElection } from "./slow-motion.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
 interface LinkedPage {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
 }
 
@@ -19,7 +19,7 @@ const TOLERANCE_MS = 50;
  * An election is named by when it ended: in Unix milliseconds, or without a clock in milliseconds
  * since `start`, the instant at which the linked recording begins.
  */
-export function electionParameters({ session, slowMotion }: View, start = 0) {
+export function electionParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined)
     return { election: undefined, step: undefined };
   const { from, to = from } = slowMotion.replay.span;
@@ -57,7 +57,7 @@ function isSample(session: Session | undefined): boolean {
 export async function openSampleElection(page: LinkedPage, step?: number): Promise<void> {
   const { view, actions } = page;
   const sample = await import("./pfsd-election.ndjson?raw").catch(() => undefined);
-  if (sample === undefined) return view.setState({ complaint: pageText.partMissing });
+  if (sample === undefined) return view.setState({ errorMessage: pageText.partMissing });
   await actions.openRecording(slowMotionText.sample.source, sample.default);
   if (isSample(view.getState().session)) watchWhenRead(page, undefined, step);
 }

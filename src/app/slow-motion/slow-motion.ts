@@ -6,7 +6,7 @@ import {
   replayElection,
 } from "../../core/history/replay/index.ts";
 import { memberNames, sessionHistory } from "../incidents/session-history.ts";
-import type { Session, ViewStore } from "../store/index.ts";
+import type { Session, AppStore } from "../store/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
 export function sessionElections(session: Session): readonly ElectionSpan[] {
@@ -15,18 +15,14 @@ export function sessionElections(session: Session): readonly ElectionSpan[] {
 
 export function replayOf(session: Session, span: ElectionSpan): ElectionReplay | undefined {
   const { cluster } = session.journal.observer;
-  return replayElection(session.fullTimeline, cluster, span, memberNames(session, cluster));
+  return replayElection(session.fullEventLog, cluster, span, memberNames(session, cluster));
 }
 
 /** With `step` it waits there, as it does for a viewer who wants reduced motion. */
-export function watchElection(
-  view: ViewStore,
-  span: ElectionSpan | undefined,
-  step?: number,
-): void {
+export function watchElection(view: AppStore, span: ElectionSpan | undefined, step?: number): void {
   const { session } = view.getState();
   const replay = session && span && replayOf(session, span);
-  if (replay === undefined) return view.setState({ complaint: slowMotionText.gone });
+  if (replay === undefined) return view.setState({ errorMessage: slowMotionText.gone });
   session?.playhead?.pause();
   const isPlaying = step === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   const last = replay.steps.length - 1;
@@ -37,7 +33,7 @@ export function watchElection(
 }
 
 /** Adds what has arrived since: the election may go on, and votes may be reported after the win. */
-export function updateReplay(view: ViewStore): void {
+export function updateReplay(view: AppStore): void {
   const { session, slowMotion } = view.getState();
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
   const { span, steps } = slowMotion.replay;
@@ -53,7 +49,7 @@ export function updateReplay(view: ViewStore): void {
 }
 
 /** At the end, it begins again. */
-export function togglePlaying(view: ViewStore): void {
+export function togglePlaying(view: AppStore): void {
   const { slowMotion } = view.getState();
   if (slowMotion === undefined) return;
   const { replay, step, isPlaying } = slowMotion;
@@ -63,7 +59,7 @@ export function togglePlaying(view: ViewStore): void {
   });
 }
 
-export function playNextStep(view: ViewStore): void {
+export function playNextStep(view: AppStore): void {
   const { slowMotion } = view.getState();
   if (slowMotion?.isPlaying !== true) return;
   const { replay } = slowMotion;
@@ -71,7 +67,7 @@ export function playNextStep(view: ViewStore): void {
   view.setState({ slowMotion: { replay, step, isPlaying: step < replay.steps.length - 1 } });
 }
 
-export function leaveSlowMotion(view: ViewStore): void {
+export function leaveSlowMotion(view: AppStore): void {
   const { session } = view.getState();
   view.setState({ slowMotion: undefined });
   if (session?.name.type === "live") session.playhead?.goLive();

@@ -1,5 +1,5 @@
 /** The parts of the browser that the page uses (clock, network, sockets); tests replace them. */
-import type { Refusal } from "../../core/stream/protocol/index.ts";
+import type { DecodeError } from "../../core/stream/protocol/index.ts";
 import type { ExporterLink, StreamPosition } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import type { Close } from "./source.ts";
@@ -17,7 +17,7 @@ export interface SocketHandlers {
   onOpen(link?: ExporterLink): void;
   onText(wire: string): void;
   /** Something arrived that can't be understood, or was left out. `bytes`: its length. */
-  onRefusal(refusal: Refusal, bytes: number, data?: ArrayBuffer): void;
+  onRefusal(refusal: DecodeError, bytes: number, data?: ArrayBuffer): void;
   /** The state of a relay's connection to its exporter: after each `state`, and on a change. */
   onExporterLink?(link: ExporterLink): void;
   /** The connection is over, or could not be made. Called once. */
@@ -71,7 +71,7 @@ export const PROBE_MS = 3_000;
 const BYTES_SHOWN = 16;
 
 /** Describes a binary frame, so that the exporter's author can find what sends it. */
-export function binaryRefusal(bytes: ArrayBuffer): Refusal {
+export function binaryRefusal(bytes: ArrayBuffer): DecodeError {
   const head = new Uint8Array(bytes, 0, Math.min(BYTES_SHOWN, bytes.byteLength));
   return {
     reason: "not-text",

@@ -1,6 +1,6 @@
 /** A connection to a relay in its own sub-protocol, which resumes where the last one ended. */
 import { countOf, displayText } from "../../core/base/index.ts";
-import { EXCERPT_LENGTH, type Refusal } from "../../core/stream/protocol/index.ts";
+import { EXCERPT_LENGTH, type DecodeError } from "../../core/stream/protocol/index.ts";
 import {
   type ExporterLink,
   type FramesPacket,
@@ -145,7 +145,7 @@ export class RelayedSocket {
     this.#refuse("left-out", sentence, wire);
   }
 
-  #refuse(reason: Refusal["reason"], sentence: string, wire: string): void {
+  #refuse(reason: DecodeError["reason"], sentence: string, wire: string): void {
     this.#handlers.onRefusal(
       { reason, sentence, excerpt: displayText(wire, EXCERPT_LENGTH) },
       wire.length,

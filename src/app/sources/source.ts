@@ -1,7 +1,7 @@
 /** The interface of a source: a live exporter, a recording or a simulation, which emits frames. */
 import type { Duration, Instant } from "../../core/base/index.ts";
 import type { ExporterState } from "../../core/stream/failover/index.ts";
-import type { DecodeResult, Frame, Refusal } from "../../core/stream/protocol/index.ts";
+import type { DecodeResult, Frame, DecodeError } from "../../core/stream/protocol/index.ts";
 
 /** Ends what the call that returned it began. Calling it twice is harmless. */
 export type Close = () => void;
@@ -49,7 +49,7 @@ export interface Sink {
   /** From this instant on, and without a gap, the frames are those of another exporter. */
   onSwitch?(at: Instant): void;
   /** Something other than text arrived, or was left out; `data`: its content, if complete. */
-  onRefusal(at: Instant, refusal: Refusal, bytes: number, data?: ArrayBuffer): void;
+  onRefusal(at: Instant, refusal: DecodeError, bytes: number, data?: ArrayBuffer): void;
   onStatus(status: SourceStatus): void;
   /**
    * Everything after this instant is void: a simulation went back, or later lines of a log have

@@ -2,8 +2,8 @@
 import { useId, useRef, useState } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { startText } from "./start.text.ts";
-import { useActions, useView } from "../parts/page/index.ts";
-import { Button, IconButton, MarkedText } from "../parts/controls/index.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
+import { Button, IconButton, MarkedText } from "../ui/controls/index.ts";
 
 const text = startText.connect;
 const URL_LENGTH = 80;
@@ -64,7 +64,7 @@ export function ConnectForm({ onConnected }: { onConnected: () => void }) {
 }
 
 function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
-  const recent = useView((view) => view.recent);
+  const recent = useAppStore((view) => view.recent);
   const actions = useActions();
   const title = useId();
   const list = useRef<HTMLUListElement>(null);

@@ -3,9 +3,9 @@ import { useEffect, useId, useRef } from "react";
 import { displayText, splitAddresses } from "../../core/base/index.ts";
 import { withoutToken } from "../sources/index.ts";
 import { startText } from "./start.text.ts";
-import { Dialog } from "../parts/Dialog.tsx";
-import { useActions } from "../parts/page/index.ts";
-import { Button } from "../parts/controls/index.ts";
+import { Dialog } from "../ui/Dialog.tsx";
+import { useActions } from "../ui/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
 
 const { link } = startText;
 const URL_LENGTH = 200;

@@ -2,8 +2,8 @@
 import { type ReactNode, useRef, useState } from "react";
 import { openedFiles } from "../files/drop/index.ts";
 import { openFileText } from "../files/open-file.text.ts";
-import { Button, Icon, MarkedText } from "../parts/controls/index.ts";
-import { useActions } from "../parts/page/index.ts";
+import { Button, Icon, MarkedText } from "../ui/controls/index.ts";
+import { useActions } from "../ui/page/index.ts";
 import type { OpenedFile } from "../store/index.ts";
 import { ConnectForm } from "./ConnectForm.tsx";
 import { startText } from "./start.text.ts";

@@ -2,23 +2,23 @@
 import { useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
-import { pageText } from "../parts/page.text.ts";
+import { pageText } from "../ui/page.text.ts";
 import { startText } from "./start.text.ts";
 import { ThemeButton } from "../header/ThemeButton.tsx";
-import { Complaint } from "../parts/Complaint.tsx";
-import { usePassFocusOn } from "../parts/lazy/pass-focus-on.ts";
-import { useView } from "../parts/page/index.ts";
-import { Button, Logo } from "../parts/controls/index.ts";
+import { ErrorMessage } from "../ui/ErrorMessage.tsx";
+import { usePassFocusOn } from "../ui/lazy/pass-focus-on.ts";
+import { useAppStore } from "../ui/page/index.ts";
+import { Button, Logo } from "../ui/controls/index.ts";
 import { RealElectionButton } from "../slow-motion/index.ts";
 import { LinkQuestion } from "./LinkQuestion.tsx";
 import { SourceForm } from "./SourceForm.tsx";
-import { Tableau } from "../graph/Tableau.tsx";
+import { ClusterPreview } from "../graph/ClusterPreview.tsx";
 
 /** The workbench replaces this page by itself once a source is open. */
 const doNothing = (): void => {};
 
 export function StartPage({ onHelp }: { onHelp: () => void }) {
-  const urlToConfirm = useView((view) => view.urlToConfirm);
+  const urlToConfirm = useAppStore((view) => view.urlToConfirm);
   const start = useRef<HTMLDivElement>(null);
   usePassFocusOn(start);
   return (
@@ -42,10 +42,10 @@ export function StartPage({ onHelp }: { onHelp: () => void }) {
           <h2>{startText.headline}</h2>
           <p className="muted">{startText.introduction}</p>
           <RealElectionButton />
-          <Tableau />
+          <ClusterPreview />
         </section>
         <div className="start-choices">
-          <Complaint
+          <ErrorMessage
             className="here"
             returnFocus={() => start.current?.querySelector("input")?.focus()}
           />

@@ -71,8 +71,8 @@ export const startText = {
       title: "Compare with another recording…",
       text: "Side by side with the one that is shown, on one clock",
     },
-    sandbox: "Copy to the playground",
-    sandboxHint: "A simulation with these names and this leader; the logs begin empty",
+    playground: "Copy to the playground",
+    playgroundHint: "A simulation with these names and this leader; the logs begin empty",
     leave: "Disconnect",
   },
 };

@@ -42,7 +42,7 @@ export interface Actions {
   /** Starts the open simulation again, with the setup in view. */
   restartSimulation(): Promise<void>;
   /** Simulates the cluster in view, with its nodes' names and leader, but empty logs. */
-  continueInSandbox(): Promise<void>;
+  continueInPlayground(): Promise<void>;
   closeSource(): void;
   /** Closes a lesson or the playground, and returns to what was watched before. */
   leaveClassroom(): void;

@@ -3,7 +3,7 @@ import { type Instant, since } from "../../core/base/index.ts";
 import { isFromLogs, mayBeIdle, sourceFreshness } from "../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { connectionOf } from "./connection.ts";
-import type { Session, SourceName, View } from "./view-state.ts";
+import type { Session, SourceName, AppState } from "./app-state.ts";
 
 /** While it says nothing, nothing has changed. */
 function needsNoConfirmation(name: SourceName | undefined, cluster: Cluster): boolean {
@@ -24,13 +24,13 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
 }
 
 /** How much of the state in view is out of date at that instant. */
-export function outdatedAt(view: View, now: Instant): Pick<View, "greyed" | "isLastKnown"> {
+export function outdatedAt(view: AppState, now: Instant): Pick<AppState, "greyed" | "isLastKnown"> {
   const greyed = connectionOf(view, now).isStale;
   return { greyed, isLastKnown: greyed || lastConfirmation(view, now) !== undefined };
 }
 
 /** When the last message confirmed the state in view; undefined while messages still do. */
-export function lastConfirmation(view: View, now: Instant): Instant | undefined {
+export function lastConfirmation(view: AppState, now: Instant): Instant | undefined {
   const { session, usualPause, lastFrameAt, lastMessageAt } = view;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
   if (needsNoConfirmation(session?.name, view.cluster) || arrivedAt === undefined) return undefined;
@@ -42,7 +42,7 @@ export function lastConfirmation(view: View, now: Instant): Instant | undefined 
 const IDLE_MS = 4_000;
 
 /** The last message of an exporter without heartbeats, once it is old enough to mention. */
-export function idleSince(view: View, now: Instant): Instant | undefined {
+export function idleSince(view: AppState, now: Instant): Instant | undefined {
   const { session, usualPause, cluster, lastMessageAt = now } = view;
   if (session?.name.type !== "live" || !mayBeIdle(usualPause, cluster)) return undefined;
   return since(lastMessageAt, now) < IDLE_MS ? undefined : lastMessageAt;

@@ -4,8 +4,8 @@ import type { BlockedReason, OfflineReason, SourceStatus } from "../sources/inde
 import {
   type Connection,
   type SourceName,
-  type View,
-  INITIAL_VIEW,
+  type AppState,
+  INITIAL_STATE,
   connectionOf,
 } from "./index.ts";
 import { NO_COUNTS } from "../../core/stream/observer/index.ts";
@@ -13,21 +13,21 @@ import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 
 const RECORDING: SourceName = { type: "recording", title: "Three crashes" };
 
-function at(now: number, view: Partial<View>, name: SourceName = LIVE): Connection {
+function at(now: number, view: Partial<AppState>, name: SourceName = LIVE): Connection {
   const session = fakeSession(() => instant(now), name);
-  return connectionOf({ ...INITIAL_VIEW, session, ...view }, instant(now));
+  return connectionOf({ ...INITIAL_STATE, session, ...view }, instant(now));
 }
 
 const OPEN: SourceStatus = { type: "open", at: instant(1_000) };
 /** A source that usually pauses for a second; its last message came at 5 s. */
-const RECEIVED: Partial<View> = {
+const RECEIVED: Partial<AppState> = {
   status: OPEN,
   openedAt: instant(1_000),
   lastFrameAt: instant(5_000),
   lastMessageAt: instant(5_000),
   usualPause: duration(1_000),
 };
-const REFUSED: Partial<View> = {
+const REFUSED: Partial<AppState> = {
   ...RECEIVED,
   lastMessageAt: undefined,
   counts: {
@@ -250,5 +250,8 @@ describe("a recording", () => {
 });
 
 test("with nothing open there is nothing to grey and nothing to retry", () => {
-  expect(connectionOf(INITIAL_VIEW, instant(0))).toMatchObject({ canRetry: false, isStale: false });
+  expect(connectionOf(INITIAL_STATE, instant(0))).toMatchObject({
+    canRetry: false,
+    isStale: false,
+  });
 });

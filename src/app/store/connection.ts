@@ -11,18 +11,18 @@ import { type SourceStatus, hostOf } from "../sources/index.ts";
 import { connectionText as text } from "./connection.text.ts";
 import type { Connection } from "./connection-state.ts";
 import { blockedText, endedText, offlineText } from "./connection-text.ts";
-import type { Session, View } from "./view-state.ts";
+import type { Session, AppState } from "./app-state.ts";
 
 /** The connection as the page shows it; at an earlier instant, as it was then. */
-export function connectionOf(view: View, now: Instant): Connection {
+export function connectionOf(view: AppState, now: Instant): Connection {
   return view.time?.connection ?? describeConnection(view, now);
 }
 
 export type ConnectionFacts = Pick<
-  View,
+  AppState,
   "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause" | "counts"
 > &
-  Partial<Pick<View, "cluster">> & { readonly session: Pick<Session, "name"> | undefined };
+  Partial<Pick<AppState, "cluster">> & { readonly session: Pick<Session, "name"> | undefined };
 
 /** Describes these facts as if `now` were live. */
 export function describeConnection(view: ConnectionFacts, now: Instant): Connection {

@@ -1,21 +1,21 @@
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { type Message, encode } from "../../core/stream/protocol/index.ts";
-import { createTimeline } from "../../core/stream/timeline/index.ts";
-import { Inbox, createViewStore } from "./index.ts";
+import { createEventLog } from "../../core/stream/event-log/index.ts";
+import { Inbox, createAppStore } from "./index.ts";
 
 function opened() {
-  const timeline = createTimeline();
-  const view = createViewStore();
-  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+  const eventLog = createEventLog();
+  const view = createAppStore();
+  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
   return {
-    timeline,
+    eventLog,
     view,
     inbox,
     say: (at: number, message: Message): void =>
       inbox.onFrame({ at: instant(at), wire: encode(message) }),
     notes: (): readonly string[] =>
-      Array.from({ length: timeline.next }, (_, seq) => timeline.noteAt(seq)?.sentence ?? "event"),
+      Array.from({ length: eventLog.next }, (_, seq) => eventLog.noteAt(seq)?.sentence ?? "event"),
   };
 }
 
@@ -31,7 +31,7 @@ function leads(uuid: string): Message {
 const BEAT: Message = { type: "event", source: "a", target: "b", details: "heartbeat" };
 
 it("a cut rebuilds the cluster from the next state, without events", () => {
-  const { inbox, say, view, notes, timeline } = opened();
+  const { inbox, say, view, notes, eventLog } = opened();
   say(0, state("a", "b"));
   say(10, leads("a"));
   const before = notes();
@@ -45,7 +45,7 @@ it("a cut rebuilds the cluster from the next state, without events", () => {
   expect([...nodes.keys()]).toEqual(["a", "c"]);
   expect(nodes.get("a")?.role).toBe("follower");
   expect(notes()).toEqual(before);
-  expect(timeline.traffic.byKind).toEqual([0]);
+  expect(eventLog.traffic.byKind).toEqual([0]);
   say(20, leads("c"));
   expect(notes().at(-1)).toBe("c became leader");
 });

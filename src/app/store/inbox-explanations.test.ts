@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import { createTimeline } from "../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../core/stream/event-log/index.ts";
 import { Inbox } from "./inbox.ts";
-import { createViewStore } from "./view-state.ts";
+import { createAppStore } from "./app-state.ts";
 
 it("a later explanation replaces the one with its id, and the oldest are dropped", () => {
   const inbox = new Inbox({
-    timeline: createTimeline(),
-    view: createViewStore(),
+    eventLog: createEventLog(),
+    view: createAppStore(),
     onArrival: () => undefined,
   });
   const say = (at: number, ...explanations: readonly object[]): void =>

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { usedBytes } from "../../../tests/support/core/index.ts";
-import { createTimeline } from "../../core/stream/timeline/index.ts";
-import { Inbox, createViewStore } from "./index.ts";
+import { createEventLog } from "../../core/stream/event-log/index.ts";
+import { Inbox, createAppStore } from "./index.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
 
 const CAPACITY = 262_144;
@@ -49,8 +49,8 @@ it.each<[string, (n: number) => string]>([
   ["origins", (n) => encode({ type: "state", nodes: [], origin: { kind: `${n}${LONG}` } })],
   ["states of 1,000 nodes", stateOf],
 ])("long frames do not pile up: %s", (_what, frame) => {
-  const timeline = createTimeline(CAPACITY);
-  const inbox = new Inbox({ timeline, view: createViewStore(), onArrival: () => undefined });
+  const eventLog = createEventLog(CAPACITY);
+  const inbox = new Inbox({ eventLog, view: createAppStore(), onArrival: () => undefined });
   inbox.onStatus({ type: "open", at: instant(0) });
   const before = usedBytes();
   for (let n = 1; n <= FRAMES; n += 1) inbox.onFrame({ at: instant(n * 100), wire: frame(n) });

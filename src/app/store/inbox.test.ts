@@ -4,15 +4,15 @@ import { instant } from "../../core/base/index.ts";
 import { EMPTY_CLUSTER, markStale, reduce } from "../../core/stream/cluster/index.ts";
 import { type Message, type NodeReport, encode } from "../../core/stream/protocol/index.ts";
 import { anyMessage } from "../../../tests/support/core/index.ts";
-import { createTimeline } from "../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../core/stream/event-log/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
-import { REFUSALS_LIMIT, Inbox, createViewStore } from "./index.ts";
+import { REFUSALS_LIMIT, Inbox, createAppStore } from "./index.ts";
 
 function opened(capacity?: number) {
-  const timeline = createTimeline(capacity);
-  const view = createViewStore();
+  const eventLog = createEventLog(capacity);
+  const view = createAppStore();
   let arrivals = 0;
-  const inbox = new Inbox({ timeline, view, onArrival: () => void (arrivals += 1), isLive: true });
+  const inbox = new Inbox({ eventLog, view, onArrival: () => void (arrivals += 1), isLive: true });
   let updates = 0;
   view.subscribe(() => void (updates += 1));
   const status = (type: "open" | "connecting" | "ended", at: number): void => {
@@ -20,7 +20,7 @@ function opened(capacity?: number) {
     inbox.onStatus(type === "connecting" ? attempt : { type, at: instant(at) });
   };
   return {
-    timeline,
+    eventLog,
     inbox,
     status,
     lost: (at: number): void => {
@@ -41,8 +41,8 @@ function opened(capacity?: number) {
     arrivals: () => arrivals,
     notes: (): string[] => {
       const notes = [];
-      for (let seq = timeline.first; seq < timeline.next; seq++) {
-        const note = timeline.noteAt(seq);
+      for (let seq = eventLog.first; seq < eventLog.next; seq++) {
+        const note = eventLog.noteAt(seq);
         if (note !== undefined) notes.push(note.sentence);
       }
       return notes;
@@ -146,12 +146,12 @@ describe("what arrives", () => {
   });
 
   it("is refused after too many names, and the cluster goes on", { tags: "long" }, () => {
-    const { say, view, publish, timeline } = opened();
+    const { say, view, publish, eventLog } = opened();
     say(0, state("a", "b"));
     for (let n = 0; n < 65_540; n++) say(1, { ...BEAT, target: `node ${n}` });
     say(2, update("a", "leader"));
     publish(300);
-    expect(timeline.uuids.size).toBe(65_536);
+    expect(eventLog.uuids.size).toBe(65_536);
     expect(view().counts.refusedBy.get("too-many-names")).toBe(5);
     expect(view().cluster.nodes.get("a")?.role).toBe("leader");
   });
@@ -192,7 +192,7 @@ describe("what arrives", () => {
   });
 
   it("as a flood keeps to its bounds and loses no change of state", { tags: "long" }, () => {
-    const { wire, say, view, publish, timeline, inbox } = opened(4_096);
+    const { wire, say, view, publish, eventLog, inbox } = opened(4_096);
     say(0, state("a", "b"));
     const beat = encode(BEAT, "go");
     for (let n = 1; n <= 100_000; n++) {
@@ -201,8 +201,8 @@ describe("what arrives", () => {
       if (n % 333 === 0) publish(n / 20);
     }
     publish(6_000);
-    expect(timeline.next - timeline.first).toBeGreaterThan(3_000);
-    expect(inbox.journal.byteSize).toBeLessThan(timeline.spareBytes);
+    expect(eventLog.next - eventLog.first).toBeGreaterThan(3_000);
+    expect(inbox.journal.byteSize).toBeLessThan(eventLog.spareBytes);
     expect(view().cluster.nodes.get("a")).toMatchObject({ role: "leader", changedAt: 5_000 });
     expect(view().counts).toMatchObject({ frames: 100_101, refused: 10_000 });
     expect(view().counts.messages).toEqual({ state: 1, nodechange: 100, event: 90_000 });

@@ -1,5 +1,5 @@
 /**
- * Receives frames: decodes each at once, adds it to cluster and timeline, and updates the store at
+ * Receives frames: decodes each at once, adds it to cluster and event log, and updates the store at
  * most once an animation frame. There is no queue: while the page is busy, the socket's own
  * back-pressure slows the exporter down, so that a flood can't fill the memory.
  */
@@ -17,14 +17,14 @@ import {
   FrameDecoder,
   type Frame,
   type Message,
-  type Refusal,
+  type DecodeError,
 } from "../../core/stream/protocol/index.ts";
-import type { Timeline } from "../../core/stream/timeline/index.ts";
+import type { EventLog } from "../../core/stream/event-log/index.ts";
 import type { Sink, SourceStatus, Tap } from "../sources/index.ts";
 import { connectionText } from "./connection.text.ts";
 import { createAnnouncer } from "./announcer.ts";
 import type { SourceClock } from "./source-clock.ts";
-import type { View, ViewStore } from "./view-state.ts";
+import type { AppState, AppStore } from "./app-state.ts";
 
 /** Receives each message that was understood. */
 export interface MessageListener {
@@ -36,8 +36,8 @@ export interface MessageListener {
 }
 
 export interface InboxDeps {
-  readonly timeline: Timeline;
-  readonly view: ViewStore;
+  readonly eventLog: EventLog;
+  readonly view: AppStore;
   readonly onArrival: () => void;
   readonly listener?: MessageListener;
   /** Watched for hours: lists and figures are updated seldom. */
@@ -54,8 +54,8 @@ const BEYOND_ASCII = /[\u0080-\uffff]/;
 const encoder = new TextEncoder();
 
 export class Inbox implements Sink {
-  readonly #timeline: Timeline;
-  readonly #view: ViewStore;
+  readonly #eventLog: EventLog;
+  readonly #view: AppStore;
   readonly #onArrival: () => void;
   readonly #listener: MessageListener | undefined;
   readonly #clock: SourceClock | undefined;
@@ -81,21 +81,21 @@ export class Inbox implements Sink {
   #hasChange = false;
   #publishedAt = -Infinity;
 
-  constructor({ timeline, view, onArrival, listener, isLive = false, clock }: InboxDeps) {
-    this.#timeline = timeline;
+  constructor({ eventLog, view, onArrival, listener, isLive = false, clock }: InboxDeps) {
+    this.#eventLog = eventLog;
     this.#view = view;
     this.#onArrival = onArrival;
     this.#listener = listener;
     this.#clock = clock;
     this.#usualUpdateMs = isLive ? LIVE_UPDATE_MS : TABLE_UPDATE_MS;
-    this.journal = new ObserverJournal(this.#observer, timeline);
+    this.journal = new ObserverJournal(this.#observer, eventLog);
   }
 
   /** `known`: what the frame says, if the caller has decoded it. */
   onFrame(arrived: Frame, known = this.#decoder.decode(arrived.wire)): void {
     const frame = this.#clock?.date(arrived, known) ?? arrived;
     const { at, wire } = frame;
-    if (this.#isRestoring && this.#firstFrameAt === undefined) this.#timeline.begin = at;
+    if (this.#isRestoring && this.#firstFrameAt === undefined) this.#eventLog.begin = at;
     this.#firstFrameAt ??= at;
     const observer = this.#observer;
     const bytes = bytesOf(wire);
@@ -129,7 +129,7 @@ export class Inbox implements Sink {
         observer.tally.message("event");
         events += 1;
       } else take(decoded);
-      if (!this.#timeline.appendEvent(at, message)) take(TOO_MANY_NAMES);
+      if (!this.#eventLog.appendEvent(at, message)) take(TOO_MANY_NAMES);
     }
     if (understood) observer.onMessage(at);
     this.journal.addFrame(at, bytes, events, more, understood);
@@ -137,7 +137,7 @@ export class Inbox implements Sink {
     this.#markDirty();
   }
 
-  onRefusal(at: Instant, refusal: Refusal, bytes: number, data?: ArrayBuffer): void {
+  onRefusal(at: Instant, refusal: DecodeError, bytes: number, data?: ArrayBuffer): void {
     this.#observer.onFrame(at, bytes);
     const decoded = fail(refusal);
     this.#observer.apply(decoded, at);
@@ -164,7 +164,7 @@ export class Inbox implements Sink {
       const { lastFrameAt = at, pace } = this.#observer;
       const knownUntil = instant(lastFrameAt + silenceLimits(pace.usualPause).quiet);
       const quiet = state === "lost" && knownUntil < at && { knownUntil };
-      this.#timeline.appendNote(at, { type: "connection", at, state, sentence, ...quiet });
+      this.#eventLog.appendNote(at, { type: "connection", at, state, sentence, ...quiet });
     }
     this.#markDirty();
   }
@@ -177,7 +177,7 @@ export class Inbox implements Sink {
 
   onCut(at: Instant): void {
     if (this.#firstFrameAt !== undefined && at < this.#firstFrameAt) this.#firstFrameAt = undefined;
-    this.#timeline.cut(at);
+    this.#eventLog.cut(at);
     this.#observer.forgetCluster();
     this.journal.cut(at);
     this.#listener?.onCut(at);
@@ -238,7 +238,7 @@ export class Inbox implements Sink {
     if (silentSince === undefined) return;
     this.#narrator.forgetLoss();
     const sentence = connectionText.nothingCame(since(silentSince, at));
-    this.#timeline.appendNote(at, { type: "connection", at, state: "open", silentSince, sentence });
+    this.#eventLog.appendNote(at, { type: "connection", at, state: "open", silentSince, sentence });
   }
 
   #markDirty(): void {
@@ -250,16 +250,16 @@ export class Inbox implements Sink {
     const sentence = this.#narrator.describe(change);
     if (this.#isRestoring || (sentence === undefined && !isConfirmation(change))) return;
     const note = { type: "change", change, ts: this.#ts, sentence: sentence?.text ?? "" } as const;
-    this.#timeline.appendNote(change.at, note);
+    this.#eventLog.appendNote(change.at, note);
     if (sentence?.isAboutLeadership === true) this.#announcer.say(sentence.text);
   }
 
-  #snapshot(now: Instant, isDue: boolean): Partial<View> {
+  #snapshot(now: Instant, isDue: boolean): Partial<AppState> {
     const { cluster, tally, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.#observer;
     return {
       ...(isDue && {
         counts: tally.counts(now, cluster.nodes.values()),
-        version: this.#timeline.next,
+        version: this.#eventLog.next,
         tableCluster: cluster,
       }),
       cluster,
@@ -272,7 +272,7 @@ export class Inbox implements Sink {
   }
 }
 
-const TOO_MANY_NAMES = fail<Refusal>({
+const TOO_MANY_NAMES = fail<DecodeError>({
   reason: "too-many-names",
   sentence: "The stream has named more nodes than are kept; this event is not.",
   excerpt: "",

@@ -34,7 +34,7 @@ export type {
 export type { TimeMarker, Playhead, TimeView } from "./time-view.ts";
 export {
   type SideBySide,
-  INITIAL_VIEW,
+  INITIAL_STATE,
   type LoadingState,
   type Session,
   type TestFault,
@@ -42,8 +42,8 @@ export {
   type PaneApp,
   type SlowMotion,
   type SourceName,
-  type View,
-  type ViewStore,
-  createViewStore,
-} from "./view-state.ts";
+  type AppState,
+  type AppStore,
+  createAppStore,
+} from "./app-state.ts";
 export { SourceClock } from "./source-clock.ts";

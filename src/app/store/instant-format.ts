@@ -1,8 +1,8 @@
 /** Writes instants as the viewer wants them: as time of day, or since the source began. */
 import type { Instant } from "../../core/base/index.ts";
-import { formatElapsed, formatTimeOfDay, zoneName } from "../parts/format.text.ts";
+import { formatElapsed, formatTimeOfDay, zoneName } from "../ui/format.text.ts";
 import type { TimeFormat } from "./view-choices.ts";
-import type { View } from "./view-state.ts";
+import type { AppState } from "./app-state.ts";
 
 export interface FormatInstant {
   /** “14:31:49.8” with one decimal. None by default. */
@@ -23,7 +23,7 @@ export function instantFormat({ session, timeFormat }: FormatChoice): FormatInst
   return format;
 }
 
-type FormatChoice = Pick<View, "session" | "timeFormat">;
+type FormatChoice = Pick<AppState, "session" | "timeFormat">;
 const NO_SESSION = {};
 /** By session: side by side, the page shows several at once. */
 const lastFormats = new WeakMap<object, { timeFormat: TimeFormat; format: FormatInstant }>();

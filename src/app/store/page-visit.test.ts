@@ -110,7 +110,7 @@ describe("a page that is opened", () => {
     (requestedExporter) => {
       const decision = decideVisit({ ...TYPED, requestedExporter });
       expect(decision.type).toBe("wait");
-      expect("complaint" in decision && decision.complaint).toMatch(/\.$/);
+      expect("errorMessage" in decision && decision.errorMessage).toMatch(/\.$/);
     },
   );
 });

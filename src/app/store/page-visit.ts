@@ -18,7 +18,7 @@ export interface PageVisit {
 }
 
 export type VisitDecision =
-  | { readonly type: "wait"; readonly complaint?: string }
+  | { readonly type: "wait"; readonly errorMessage?: string }
   | { readonly type: "connect"; readonly url: string }
   | { readonly type: "ask"; readonly url: string };
 
@@ -47,7 +47,7 @@ function decideUnframedVisit(visit: PageVisit): VisitDecision {
     return served.length > 0 ? { type: "connect", url: joinAddresses(served) } : { type: "wait" };
   }
   const parsed = parseExporters(requestedExporter);
-  if (!parsed.ok) return { type: "wait", complaint: parsed.error };
+  if (!parsed.ok) return { type: "wait", errorMessage: parsed.error };
   const approved = new Set([...served, ...exportersIn(visit.approvedUrl)]);
   const earlier = new Set(recent.flatMap(splitAddresses));
   // Typed, bookmarked or reloaded. Anything but the viewer's own machine and earlier exporters may

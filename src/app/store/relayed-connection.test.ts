@@ -1,16 +1,16 @@
-import { STATUS_BY_PRIORITY, TimelineHistory } from "../../core/history/fold/index.ts";
+import { STATUS_BY_PRIORITY, EventLogHistory } from "../../core/history/fold/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import { Tape } from "../../core/picture/tape/index.ts";
-import { createTimeline } from "../../core/stream/timeline/index.ts";
+import { Timeline } from "../../core/picture/timeline/index.ts";
+import { createEventLog } from "../../core/stream/event-log/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { liveSource } from "../sources/index.ts";
 import { describeConnection } from "./connection.ts";
 import type { Connection } from "./connection-state.ts";
 import { LIVE } from "../../../tests/support/app/fake-session.ts";
-import { Inbox, createViewStore } from "./index.ts";
+import { Inbox, createAppStore } from "./index.ts";
 
-const statusesOf = (history: TimelineHistory, uuid: string) => {
+const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;
   return Array.from(
     { length: track.length },
@@ -23,9 +23,9 @@ const HEARTBEAT = '{"type":"event","data":{"source":"a","target":"b","details":"
 
 /** A page that has just been opened at a relay, and got its state. */
 function openAtRelay() {
-  const view = createViewStore();
-  const timeline = createTimeline();
-  const inbox = new Inbox({ timeline, view, onArrival: () => {} });
+  const view = createAppStore();
+  const eventLog = createEventLog();
+  const inbox = new Inbox({ eventLog, view, onArrival: () => {} });
   const environment = new FakeEnvironment();
   const source = liveSource("ws://relay.example:10100/", environment).open(inbox);
   environment.pass(0);
@@ -37,7 +37,7 @@ function openAtRelay() {
     inbox.publish(now);
     return describeConnection({ ...view.getState(), session: { name: LIVE } }, now);
   };
-  return { environment, socket, connection, view, timeline };
+  return { environment, socket, connection, view, eventLog };
 }
 
 test("behind a relay, the stream is as old as the exporter's last frame", () => {
@@ -73,7 +73,7 @@ test.each([
 ] as const)(
   "a late page keeps a silence as not known if there were events: %j",
   (events, leader, statuses, atRiskMs) => {
-    const { environment, socket, connection, view, timeline } = openAtRelay();
+    const { environment, socket, connection, view, eventLog } = openAtRelay();
     const link = { connected: true, quietMs: 30_000, usualPauseMs: 1_000, ...events };
     const nodes = ["leader", "follower", "inactive"].map((state, at) => ({
       uuid: "abc"[at],
@@ -85,12 +85,12 @@ test.each([
     environment.pass(30_000);
     socket.send(HEARTBEAT);
     expect(connection().state).toBe("live");
-    const snapshot = { cluster: view.getState().cluster, until: timeline.next };
-    const tape = new Tape(new TimelineHistory(timeline));
-    tape.catchUp(snapshot, undefined, instant(30_001));
-    expect(tape.leadership.factOf(tape.leadership.indexAt(15_000))).toBe(leader);
-    expect(statusesOf(tape.history, "a")).toEqual(statuses);
-    const lengths = tape.history.incidents.map(({ begin, end = 30_000 }) => end - begin);
+    const snapshot = { cluster: view.getState().cluster, until: eventLog.next };
+    const timeline = new Timeline(new EventLogHistory(eventLog));
+    timeline.catchUp(snapshot, undefined, instant(30_001));
+    expect(timeline.leadership.factOf(timeline.leadership.indexAt(15_000))).toBe(leader);
+    expect(statusesOf(timeline.history, "a")).toEqual(statuses);
+    const lengths = timeline.history.incidents.map(({ begin, end = 30_000 }) => end - begin);
     expect(Math.max(...lengths)).toBe(atRiskMs);
   },
 );
@@ -149,7 +149,7 @@ test("the relay's own state is no message of an exporter that is back and silent
 });
 
 test("an outage lasts while the page finds the relay again without its exporter", () => {
-  const { environment, socket, connection, timeline } = openAtRelay();
+  const { environment, socket, connection, eventLog } = openAtRelay();
   socket.close(1_013);
   environment.pass(1_000);
   environment.socket.accept({ connected: false });
@@ -157,7 +157,7 @@ test("an outage lasts while the page finds the relay again without its exporter"
   expect(connection().sentence).toMatch(/is not connected to its exporter/);
   environment.pass(4_000);
   environment.socket.reportLink({ connected: true });
-  const notes = Array.from({ length: timeline.next }, (_, seq) => timeline.noteAt(seq));
+  const notes = Array.from({ length: eventLog.next }, (_, seq) => eventLog.noteAt(seq));
   expect(
     notes.flatMap((note) => (note?.type === "connection" ? `${note.state} at ${note.at}` : [])),
   ).toEqual(["open at 0", "lost at 0", "open at 5000"]);

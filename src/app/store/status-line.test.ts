@@ -6,7 +6,7 @@ import { connectionOf } from "./connection.ts";
 import { LIVE, fakeSession } from "../../../tests/support/app/fake-session.ts";
 import { type StatusLine, statusLineOf } from "./status-line.ts";
 import type { TimeView } from "./time-view.ts";
-import { INITIAL_VIEW, type SourceName, type View } from "./view-state.ts";
+import { INITIAL_STATE, type SourceName, type AppState } from "./app-state.ts";
 
 const DOWN = "inactive";
 const OPEN: SourceStatus = { type: "open", at: instant(500) };
@@ -24,10 +24,10 @@ function clusterOf(...states: readonly string[]): Cluster {
   return states.length === 0 ? first : after(first, states, 2_000);
 }
 
-function lineAt(now: number, view: Partial<View>, name: SourceName = LIVE): StatusLine {
+function lineAt(now: number, view: Partial<AppState>, name: SourceName = LIVE): StatusLine {
   const session = { ...fakeSession(() => instant(now), name), liveTime: () => instant(now) };
-  const state: View = {
-    ...INITIAL_VIEW,
+  const state: AppState = {
+    ...INITIAL_STATE,
     timeFormat: "elapsed",
     session,
     status: OPEN,
@@ -143,7 +143,7 @@ describe("the past", () => {
     loop: undefined,
     newMessages: 0,
     from: instant(0),
-    connection: connectionOf(INITIAL_VIEW, instant(0)),
+    connection: connectionOf(INITIAL_STATE, instant(0)),
   });
 
   test.each([
@@ -212,7 +212,7 @@ describe("a source that sends nothing", () => {
       17_000,
       "Ended | 12 s ago | Last known: node-1 led | host:10100 ended the stream. | Reconnect",
     ],
-  ] satisfies [string, Partial<View>, number, string][])("%s", (_, view, now, text) => {
+  ] satisfies [string, Partial<AppState>, number, string][])("%s", (_, view, now, text) => {
     const line = lineAt(now, { ...lastReceived, ...view });
     expect(written(line)).toBe(text);
     expect(line).toMatchObject({ isBad: false, isAlarm: false });

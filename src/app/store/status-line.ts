@@ -10,14 +10,14 @@ import {
   isOutageState,
 } from "../../core/stream/analysis/index.ts";
 import { connectionText } from "./connection.text.ts";
-import { formatColumnAge } from "../parts/format.text.ts";
+import { formatColumnAge } from "../ui/format.text.ts";
 import { headerText } from "../header/header.text.ts";
 import { idleSince, lastConfirmation } from "./confirmation.ts";
 import type { Connection, ConnectionState } from "./connection-state.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type ViewHealth, viewHealth } from "./view-health.ts";
 import { lastingProblems } from "./view-problems.ts";
-import { type View, testFaultAt } from "./view-state.ts";
+import { type AppState, testFaultAt } from "./app-state.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;
@@ -61,7 +61,7 @@ export interface StatusLine {
 const { health: text, pill } = headerText;
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
-export function statusLineOf(view: View, now: Instant, connection: Connection): StatusLine {
+export function statusLineOf(view: AppState, now: Instant, connection: Connection): StatusLine {
   const health = viewHealth(view, now, isStill(view) ? formatDuration : formatWholeSeconds);
   const isBroken = isNow(view) && connection.isStale && connection.state !== "playing";
   const isUnconfirmed = health.age !== "";
@@ -106,7 +106,7 @@ function isTrouble({ trouble, state }: ViewHealth): boolean {
 }
 
 /** The state in view is the present one, or that in which a diagnosed recording ends. */
-function isLastWord(view: View, now: Instant, { trouble }: ViewHealth): boolean {
+function isLastWord(view: AppState, now: Instant, { trouble }: ViewHealth): boolean {
   const { session, cluster } = view;
   if (session?.name.type !== "recording") return isNow(view) && session?.name.type === "live";
   const isRead = session.journal.observer.status?.type === "ended";
@@ -115,16 +115,16 @@ function isLastWord(view: View, now: Instant, { trouble }: ViewHealth): boolean 
   return isAtEnd && (trouble === "problem" || isFromLogs(cluster));
 }
 
-function isNow({ time }: View): boolean {
+function isNow({ time }: AppState): boolean {
   return time === undefined;
 }
 
 /** Nothing moves: then tenths of a second can be read. */
-function isStill({ time, session }: View): boolean {
+function isStill({ time, session }: AppState): boolean {
   return time === undefined ? session?.isPaused?.() === true : !time.playing;
 }
 
-function headlineOf(view: View, health: ViewHealth, isBroken: boolean): string {
+function headlineOf(view: AppState, health: ViewHealth, isBroken: boolean): string {
   if (view.cluster.counts.members === 0) {
     const isTrying = view.status === undefined || view.status.type === "connecting";
     return isBroken && !isTrying && view.status.type !== "open"
@@ -137,7 +137,7 @@ function headlineOf(view: View, health: ViewHealth, isBroken: boolean): string {
 }
 
 /** No message confirms the state in view, though the page is, or was, connected. */
-function unconfirmedText(view: View, now: Instant): string {
+function unconfirmedText(view: AppState, now: Instant): string {
   const { session, status, usualPause } = view;
   const isLost = status !== undefined && status.type !== "open";
   if (isLost && session?.name.type !== "simulation") return text.notConnectedThen;
@@ -163,7 +163,7 @@ function factsOf(health: ViewHealth, isTight: boolean): string {
   return isTight || isTrouble(health) ? voters : quorum;
 }
 
-function ageText(view: View, now: Instant, { lastKnown }: ViewHealth): string {
+function ageText(view: AppState, now: Instant, { lastKnown }: ViewHealth): string {
   const isLive = isNow(view) && view.session?.name.type === "live";
   // The pill says how long logs have been quiet.
   const isQuietLog = view.status?.type === "open" && isFromLogs(view.cluster);
@@ -181,7 +181,7 @@ function sentenceOf(health: ViewHealth): string {
 }
 
 /** An exporter without heartbeats may also be frozen, so the header says how old its word is. */
-function withIdleTime(sentence: string, view: View, now: Instant): string {
+function withIdleTime(sentence: string, view: AppState, now: Instant): string {
   const lastMessageAt = idleSince(view, now);
   if (lastMessageAt === undefined) return sentence;
   const idle = connectionText.noChange(wholeAge(lastMessageAt, now));
@@ -191,7 +191,7 @@ function withIdleTime(sentence: string, view: View, now: Instant): string {
 }
 
 /** Omits “since” after a reconnect: the leader may have changed meanwhile. */
-function sinceText(view: View, health: ViewHealth): string {
+function sinceText(view: AppState, health: ViewHealth): string {
   const { trouble, ledSince } = health;
   if (ledSince === undefined || isTrouble(health) || trouble === "problem") return "";
   if (view.openedAt !== undefined && ledSince < view.openedAt) return "";
@@ -199,7 +199,7 @@ function sinceText(view: View, health: ViewHealth): string {
 }
 
 function pillOf(
-  view: View,
+  view: AppState,
   now: Instant,
   connection: Connection,
 ): Pick<StatusLine, "pill" | "tone"> {

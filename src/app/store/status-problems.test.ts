@@ -5,7 +5,7 @@ import { problem, stateWith } from "../../../tests/support/core/problem-fixture.
 import { instant } from "../../core/base/index.ts";
 import { connectionOf } from "./connection.ts";
 import { statusLineOf } from "./status-line.ts";
-import type { SourceName } from "./view-state.ts";
+import type { SourceName } from "./app-state.ts";
 
 const UP = "leader follower follower";
 const ALONE = "inactive pre-candidate|leaderless unknown|unreachable";

@@ -11,7 +11,7 @@ import { headerText } from "../header/header.text.ts";
 import { lastConfirmation } from "./confirmation.ts";
 import { connectionOf } from "./connection.ts";
 import { lastingProblems } from "./view-problems.ts";
-import type { View } from "./view-state.ts";
+import type { AppState } from "./app-state.ts";
 
 export interface ViewHealth extends Health {
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
@@ -27,7 +27,7 @@ export function leadershipSentence({ age, headline, lastKnown, viewer }: ViewHea
 
 /** When nothing came for longer than usual, only the last known leader is still said. */
 export function viewHealth(
-  view: View,
+  view: AppState,
   now: Instant,
   write: (span: Duration) => string = formatDuration,
 ): ViewHealth {

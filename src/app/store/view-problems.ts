@@ -1,12 +1,12 @@
 /** The problems that the open source reports. Each list stays the same object until it changes. */
 import type { Instant } from "../../core/base/index.ts";
 import type { ReportedProblem } from "../../core/stream/observer/index.ts";
-import type { View } from "./view-state.ts";
+import type { AppState } from "./app-state.ts";
 
 const NONE: readonly ReportedProblem[] = [];
 
 /** All of them, wherever the playhead is, by their beginnings. */
-export function allProblems({ session }: Pick<View, "session">): readonly ReportedProblem[] {
+export function allProblems({ session }: Pick<AppState, "session">): readonly ReportedProblem[] {
   return session?.problems?.list ?? NONE;
 }
 
@@ -15,7 +15,7 @@ export function allProblems({ session }: Pick<View, "session">): readonly Report
  * and only last known, like the cluster: `View.isLastKnown` says so.
  */
 export function lastingProblems(
-  view: Pick<View, "session" | "status" | "lastFrameAt" | "lastMessageAt">,
+  view: Pick<AppState, "session" | "status" | "lastFrameAt" | "lastMessageAt">,
   now: Instant | undefined = view.session?.playheadTime(),
 ): readonly ReportedProblem[] {
   const isHeard = view.status?.type === "open" && view.lastMessageAt !== undefined;

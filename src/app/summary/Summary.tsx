@@ -7,23 +7,23 @@ import { ExporterOffer } from "../header/ExporterOffers.tsx";
 import { offerExporters } from "../header/other-exporters.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { sessionHistory } from "../incidents/session-history.ts";
-import { Button, Icon } from "../parts/controls/index.ts";
-import { pageText } from "../parts/page.text.ts";
+import { Button, Icon } from "../ui/controls/index.ts";
+import { pageText } from "../ui/page.text.ts";
 import {
   formatNumber,
   useActions,
   useConnection,
   useSampled,
-  useView,
-} from "../parts/page/index.ts";
-import { useFailure } from "../parts/status/index.ts";
+  useAppStore,
+} from "../ui/page/index.ts";
+import { useFailure } from "../ui/status/index.ts";
 import { SlowMotionBadge, StepSentence, WatchButton } from "../slow-motion/index.ts";
-import type { View } from "../store/index.ts";
+import type { AppState } from "../store/index.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import { summaryText } from "./summary.text.ts";
 
 /** The history is read each second and when the cluster changes, not for every message. */
-function useHistory<T>(read: (view: View, now: Instant) => T): T {
+function useHistory<T>(read: (view: AppState, now: Instant) => T): T {
   return useSampled(read, shallow, undefined, (view) => view.time ?? view.tableCluster);
 }
 
@@ -33,8 +33,10 @@ export function Summary({ line }: { line: ExplainedLine }) {
   const { lead, rest, isAboutElection } = useHistory(
     useCallback((view, now) => summarize(view, now, line, connection), [line, connection]),
   );
-  const isFolded = useView((view) => !view.panelOpen && !view.isSharing);
-  const isLive = useView((view) => view.session?.name.type === "live" && view.time === undefined);
+  const isFolded = useAppStore((view) => !view.panelOpen && !view.isSharing);
+  const isLive = useAppStore(
+    (view) => view.session?.name.type === "live" && view.time === undefined,
+  );
   const mayRetry = isLive && line.isUnconfirmed && connection.canRetry;
   // Present trouble needs the room, and the attention.
   const mayWatch = !line.isBad && !line.isUnconfirmed && line.problem + line.cause === "";
@@ -56,7 +58,7 @@ export function Summary({ line }: { line: ExplainedLine }) {
 
 /** The same row in slow motion. Its longest sentence sets the size of the text for all steps. */
 export function StepSummary() {
-  const steps = useView((view) => view.slowMotion?.replay.steps) ?? [];
+  const steps = useAppStore((view) => view.slowMotion?.replay.steps) ?? [];
   const [longest = ""] = steps
     .map(({ headline, explanation }) => `${headline} ${explanation}`)
     .toSorted((a, b) => b.length - a.length);
@@ -91,7 +93,7 @@ function Remedy({ retryLabel }: { retryLabel: string }) {
   );
 }
 
-function countIncidents({ session }: View): number {
+function countIncidents({ session }: AppState): number {
   return session === undefined ? 0 : sessionHistory(session).groups.length;
 }
 
@@ -100,7 +102,7 @@ function IncidentsButton() {
   const count = useHistory(countIncidents);
   const isLasting = useHistory(hasLastingProblem);
   // The task of an exercise is in the panel.
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
   useEffect(() => {
     if (isLasting || isExercise) queueMicrotask(() => unfold(() => actions.suggestPanel()));
   }, [isLasting, isExercise, actions]);

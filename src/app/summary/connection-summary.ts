@@ -5,9 +5,9 @@ import { formatDuration, isFromLogs } from "../../core/stream/analysis/index.ts"
 import { isSingleExporter, nameOf } from "../../core/stream/cluster/index.ts";
 import { findMemberAt } from "../header/other-exporters.ts";
 import { sessionHistory } from "../incidents/session-history.ts";
-import { formatColumnAge } from "../parts/format.text.ts";
+import { formatColumnAge } from "../ui/format.text.ts";
 import { hostOf } from "../sources/index.ts";
-import type { Connection, View } from "../store/index.ts";
+import type { Connection, AppState } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /** A move to another exporter is news for this long. */
@@ -15,7 +15,7 @@ const MOVE_NEWS_MS = 15_000;
 
 /** Undefined where the connection's own sentence says it better. */
 export function describeSilence(
-  view: View,
+  view: AppState,
   now: Instant,
   connection: Connection,
 ): SummarySentence | undefined {
@@ -38,7 +38,7 @@ export function describeSilence(
 }
 
 export function describeMove(
-  { session, cluster, time }: View,
+  { session, cluster, time }: AppState,
   now: Instant,
 ): SummarySentence | undefined {
   const move = session?.exporters?.lastMove();

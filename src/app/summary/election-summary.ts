@@ -3,8 +3,8 @@ import type { Instant } from "../../core/base/index.ts";
 import { type Incident, LOSS_TEXTS, kindOf } from "../../core/history/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { memberNames, sessionHistory } from "../incidents/session-history.ts";
-import { formatColumnAge } from "../parts/format.text.ts";
-import { type View, instantFormat } from "../store/index.ts";
+import { formatColumnAge } from "../ui/format.text.ts";
+import { type AppState, instantFormat } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 export interface ElectionSentence extends SummarySentence {
@@ -12,7 +12,7 @@ export interface ElectionSentence extends SummarySentence {
   readonly lost?: string;
 }
 
-export function describeElection(view: View, now: Instant): ElectionSentence | undefined {
+export function describeElection(view: AppState, now: Instant): ElectionSentence | undefined {
   const { session, cluster, time } = view;
   if (session === undefined) return undefined;
   const { incidents } = sessionHistory(session);

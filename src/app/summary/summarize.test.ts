@@ -4,12 +4,12 @@ import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { START, requireValue } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { listHosts, restoreTokens } from "../header/host-list.ts";
-import { type View, connectionOf, statusLineOf } from "../store/index.ts";
+import { type AppState, connectionOf, statusLineOf } from "../store/index.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 
-const nowIn = ({ session }: View) => session?.liveTime() ?? START;
+const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 
-function read(view: View, alarm?: string): string {
+function read(view: AppState, alarm?: string): string {
   const now = nowIn(view);
   const connection = connectionOf(view, now);
   const line = { ...statusLineOf(view, now, connection), alarm };

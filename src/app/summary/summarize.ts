@@ -9,16 +9,16 @@ import { isDemo, sourceTitle } from "../header/source-items.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { sessionHistory } from "../incidents/session-history.ts";
 import { openedLogsOf } from "../logs/opened/opened-logs.ts";
-import { shortLabel } from "../parts/controls/index.ts";
-import { formatColumnAge } from "../parts/format.text.ts";
-import { type Connection, type View, confirmedTime, idleSince } from "../store/index.ts";
+import { shortLabel } from "../ui/controls/index.ts";
+import { formatColumnAge } from "../ui/format.text.ts";
+import { type Connection, type AppState, confirmedTime, idleSince } from "../store/index.ts";
 import { describeMove, describeSilence } from "./connection-summary.ts";
 import { describeElection } from "./election-summary.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
 export function summarize(
-  view: View,
+  view: AppState,
   now: Instant,
   line: ExplainedLine,
   connection: Connection,
@@ -41,12 +41,12 @@ export function summarize(
 }
 
 /** A reported problem says more: it names the cause. */
-function describeSplit(view: View, { problem }: ExplainedLine): SummarySentence | undefined {
+function describeSplit(view: AppState, { problem }: ExplainedLine): SummarySentence | undefined {
   const split = problem === "" ? splitInView({ ...view, slowMotion: undefined }) : undefined;
   return split && splitSentence(split, view.cluster);
 }
 
-function describeTrouble(view: View, line: ExplainedLine): SummarySentence | undefined {
+function describeTrouble(view: AppState, line: ExplainedLine): SummarySentence | undefined {
   const { headline, remark, cause, problem, outlook, trouble } = line;
   const told = view.cluster.origin?.status;
   if (problem === headline) {
@@ -67,7 +67,7 @@ function describeTrouble(view: View, line: ExplainedLine): SummarySentence | und
 
 /** Members that are missing now come first, then an alarm about the last minutes. */
 function describeWorking(
-  view: View,
+  view: AppState,
   now: Instant,
   { risk, alarm }: ExplainedLine,
 ): SummarySentence | undefined {
@@ -100,7 +100,7 @@ function absenceOf(node: ClusterNode): string | undefined {
 }
 
 /** `hasRemark`: another sentence follows. */
-function describeCalm(view: View, line: ExplainedLine, hasRemark: boolean): SummarySentence {
+function describeCalm(view: AppState, line: ExplainedLine, hasRemark: boolean): SummarySentence {
   const { session, time } = view;
   const state = line.headline;
   const isHealthy = line.state === "healthy";
@@ -120,7 +120,7 @@ function sentences(...parts: readonly (string | undefined)[]): string {
 const LASTING_MS = 10_000;
 
 /** Whether a live problem has lasted long enough to unfold the panel. A demo stages its own. */
-export function hasLastingProblem(view: View, now: Instant): boolean {
+export function hasLastingProblem(view: AppState, now: Instant): boolean {
   const { session, time, slowMotion, cluster } = view;
   if (session?.name.type !== "live" || time !== undefined || slowMotion !== undefined) return false;
   if (cluster.nodes.size === 0 || isDemo(view)) return false;

@@ -1,7 +1,7 @@
 /** Texts around the lessons; what a lesson itself says is in core/teach/lessons. */
 import { type Instant, countOf, displayText } from "../../core/base/index.ts";
-import { formatCount, formatInstant } from "../parts/format.text.ts";
-import { pageText } from "../parts/page.text.ts";
+import { formatCount, formatInstant } from "../ui/format.text.ts";
+import { pageText } from "../ui/page.text.ts";
 
 /** Enough of a wrong name to recognise it. */
 const NAME_LENGTH = 40;

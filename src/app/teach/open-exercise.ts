@@ -9,7 +9,7 @@ import { type SimulationHost, showSimulation } from "./simulation/index.ts";
 export function openExercise(host: SimulationHost, id: string, run: string | undefined): void {
   const exercise = EXERCISES.find((known) => known.id === id);
   if (exercise === undefined) {
-    return host.view.setState({ complaint: `There is no exercise "${displayText(id)}".` });
+    return host.view.setState({ errorMessage: `There is no exercise "${displayText(id)}".` });
   }
   host.view.setState({ lesson: undefined });
   playground.setState({ side: undefined, isCopyOfLive: false });

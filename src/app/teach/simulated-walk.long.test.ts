@@ -2,7 +2,7 @@
  * What is seen of a simulation after any walk through its time, forks too, is what a fresh run up
  * to there shows: the picture, every figure, and all that is true in it.
  */
-import { TimelineHistory } from "../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../core/history/fold/index.ts";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { controlsOf, simulationOf } from "./simulation-view.ts";
@@ -15,15 +15,15 @@ import {
   encodeRun,
   setupOf,
 } from "../../core/teach/simulation/index.ts";
-import { Tape } from "../../core/picture/tape/index.ts";
+import { Timeline } from "../../core/picture/timeline/index.ts";
 import { SessionController } from "../session-controller.ts";
 import { fakePort } from "../../../tests/support/app/fake-port.ts";
 import { type SimulationStart, openSimulation } from "./simulation/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
-import { createViewStore } from "../store/index.ts";
-import { openPlayhead } from "../time/playback/index.ts";
+import { createAppStore } from "../store/index.ts";
+import { openPlayhead } from "../timeline/playback/index.ts";
 import { createPictureSummary, summarizeFigures } from "../../../tests/support/app/fake-viewer.ts";
-import { initialMembers } from "../../core/stream/timeline/index.ts";
+import { initialMembers } from "../../core/stream/event-log/index.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
 
 /** Longer than the pause between two reports of tables and truth. */
@@ -31,7 +31,7 @@ const SOON_MS = 300;
 
 function opened(begun: SimulationStart) {
   const environment = new FakeEnvironment();
-  const view = createViewStore();
+  const view = createAppStore();
   const keeper = new SessionController(view, environment, undefined);
   const openPort = fakePort((ms, fire) => environment.timer(ms, fire));
   const simulated = openSimulation(begun, { environment, view, openPort });
@@ -84,7 +84,7 @@ function withoutLogs({ nodes, ...cluster }: Cluster) {
 /** How often the whole cluster was said again, when it paused or forked, is no matter. */
 function seen({ view, session }: Page) {
   const open = session();
-  const { timeline } = open;
+  const { eventLog } = open;
   const at = open.playheadTime();
   const simulation = simulationOf(view.getState());
   const {
@@ -93,14 +93,14 @@ function seen({ view, session }: Page) {
     records: __,
     lastAt: ___,
     ...counted
-  } = summarizeFigures(view, timeline, at);
+  } = summarizeFigures(view, eventLog, at);
   const { cluster, listed, status } = observed;
   return {
     counted,
     cluster: withoutLogs(cluster),
     listed: withoutLogs(listed),
     status: status?.type,
-    picture: createPictureSummary(timeline)(view, at),
+    picture: createPictureSummary(eventLog)(view, at),
     truth: simulation?.state,
     explained: simulation?.explanations,
     fallen: simulation?.violation,
@@ -137,8 +137,8 @@ const act: Move = (page, part) => {
   const action = ACTS[Math.floor(part * ACTS.length)];
   const now = session().playheadTime();
   // Of two things at one instant a viewer has seen both, a fresh run tells what came of them.
-  const { fullTimeline } = session();
-  const isFirst = fullTimeline.seqAt(instant(now)) === fullTimeline.seqAt(instant(now + 1e-9));
+  const { fullEventLog } = session();
+  const isFirst = fullEventLog.seqAt(instant(now)) === fullEventLog.seqAt(instant(now + 1e-9));
   // A run that ends at its very beginning is opened as it was before anything was done.
   if (action !== undefined && now >= 1 && isFirst) session().controls.act(action);
 };
@@ -276,13 +276,16 @@ describe("a run that is opened far from its beginning", () => {
     ]);
     expect(both(page).pictured).toEqual(both(page).truth);
     expect(both(page).pictured).toContain("leader");
-    // Tape and incidents say nothing of the time before.
-    const { fullTimeline } = page.session();
-    const known = { cluster: page.view.getState().cluster, until: fullTimeline.next };
-    const tape = new Tape(new TimelineHistory(fullTimeline));
-    tape.catchUp(known);
-    expect([tape.from, tape.lanes[0]?.track.beginOf(0)]).toEqual([completeFrom, completeFrom]);
-    expect(initialMembers(fullTimeline, known).from).toBe(completeFrom);
+    // Timeline and incidents say nothing of the time before.
+    const { fullEventLog } = page.session();
+    const known = { cluster: page.view.getState().cluster, until: fullEventLog.next };
+    const timeline = new Timeline(new EventLogHistory(fullEventLog));
+    timeline.catchUp(known);
+    expect([timeline.from, timeline.lanes[0]?.track.beginOf(0)]).toEqual([
+      completeFrom,
+      completeFrom,
+    ]);
+    expect(initialMembers(fullEventLog, known).from).toBe(completeFrom);
 
     page.playhead().fork(false);
     page.pass(1_000);

@@ -19,7 +19,7 @@ import type {
   PlaybackControls,
   Session,
   SimulationPlayback,
-  View,
+  AppState,
 } from "../store/index.ts";
 import type { Violation } from "../../core/teach/invariants/index.ts";
 
@@ -196,7 +196,7 @@ export interface SimulationControls extends PlaybackControls {
  * The store declares only what the rest of the page reads of a simulation. `openSimulation` is its
  * only writer and puts the whole view there, so that both change in one update.
  */
-export function simulationOf({ simulation }: View): SimulationView | undefined {
+export function simulationOf({ simulation }: AppState): SimulationView | undefined {
   return simulation as SimulationView | undefined;
 }
 

@@ -9,6 +9,6 @@ export { placeText } from "./parts/places.ts";
 export { warningsOf } from "./parts/unexplained.ts";
 export { reportOfLogs } from "./sources/log-report.ts";
 export { reportOfRecording } from "./sources/recording-report.ts";
-export { tenuresIn } from "./sources/recording-elections.ts";
+export { leadershipsIn } from "./sources/recording-elections.ts";
 export { RecordingHistory } from "./sources/recording-history.ts";
 export { statusToKeep } from "./parts/status.ts";

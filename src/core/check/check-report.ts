@@ -1,7 +1,7 @@
 /** The result of checking a stream. */
 import type { Instant } from "../base/index.ts";
 import type { CheckedRule } from "../history/rules/index.ts";
-import type { Finding } from "./findings.ts";
+import type { CheckResult } from "./findings.ts";
 import type { CheckedTest } from "./tests.ts";
 
 export interface CheckReport {
@@ -19,7 +19,7 @@ export interface CheckReport {
   readonly wrong: number;
   readonly noted: number;
   /** Sorted by time. Only the first of each kind are listed. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly CheckResult[];
   /** The rules of Raft, and whether the messages allowed each to be checked. */
   readonly rules: readonly CheckedRule[];
   /** The kinds of message that were not understood. */

@@ -11,7 +11,7 @@ export type FindingKind =
   | "refusal"
   | "unreadable";
 
-export interface Finding {
+export interface CheckResult {
   /** `wrong`: should never happen. `noted`: unusual, but may be right. */
   readonly level: "wrong" | "noted";
   readonly kind: FindingKind;
@@ -32,11 +32,11 @@ export interface Finding {
 }
 
 export interface Findings {
-  readonly list: readonly Finding[];
+  readonly list: readonly CheckResult[];
   /** The total, listed or not. */
   readonly wrong: number;
   readonly noted: number;
-  readonly add: (finding: Finding) => void;
+  readonly add: (finding: CheckResult) => void;
   /** Takes back the findings on rules of the paper. */
   readonly withdrawRules: () => void;
 }
@@ -45,7 +45,7 @@ export interface Findings {
 export const LISTED_LIMIT = 100;
 
 export function createFindings(): Findings {
-  let list: Finding[] = [];
+  let list: CheckResult[] = [];
   const listed = new Map<FindingKind, number>();
   let ofRules = { wrong: 0, noted: 0 };
   const others = { wrong: 0, noted: 0 };
@@ -76,7 +76,7 @@ export function createFindings(): Findings {
 
 /** Writes a finding for the terminal: what is wrong, and below it the messages that prove it. */
 export function findingLines(
-  finding: Finding,
+  finding: CheckResult,
   names: ReadonlyMap<string, string>,
 ): readonly string[] {
   const { level, at, sentence, section, kind } = finding;
@@ -91,7 +91,7 @@ export function findingLines(
 
 /** Without `names`, nodes are called by their uuids. */
 export function proofLines(
-  { proof = [] }: Pick<Finding, "proof">,
+  { proof = [] }: Pick<CheckResult, "proof">,
   names?: ReadonlyMap<string, string>,
 ): readonly { atMs: number; message: string }[] {
   const nameOf = (uuid: string): string => names?.get(uuid) ?? uuid;

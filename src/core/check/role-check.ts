@@ -8,7 +8,7 @@ import {
   isCandidate,
   nameOf,
 } from "../stream/cluster/index.ts";
-import { type Finding, type Findings, LISTED_LIMIT } from "./findings.ts";
+import { type CheckResult, type Findings, LISTED_LIMIT } from "./findings.ts";
 
 export interface RoleCheck {
   /**
@@ -31,7 +31,7 @@ export interface RoleCheck {
 
 export function createRoleCheck(all: Findings): RoleCheck {
   /** The nodes whose stopped instances may report too, and the first findings about each. */
-  const mixed = new Map<string, Finding[]>();
+  const mixed = new Map<string, CheckResult[]>();
   const findings: Pick<Findings, "add"> = {
     add(finding) {
       const held = mixed.get(finding.nodes[0] ?? "");
@@ -39,8 +39,8 @@ export function createRoleCheck(all: Findings): RoleCheck {
       else if (held.length < LISTED_LIMIT) held.push(finding);
     },
   };
-  const jumps: Finding[] = [];
-  const doubleVotes: Finding[] = [];
+  const jumps: CheckResult[] = [];
+  const doubleVotes: CheckResult[] = [];
   let jumped = 0;
   let candidates = false;
   const checkRole = (at: Instant, before: ClusterNode, after: ClusterNode): void => {
@@ -81,7 +81,7 @@ export function createRoleCheck(all: Findings): RoleCheck {
       for (const vote of doubleVotes) {
         if (!vote.nodes.some((uuid) => doubleVoters.has(uuid))) findings.add(vote);
       }
-      const levelOf = ({ level }: Finding): Finding["level"] =>
+      const levelOf = ({ level }: CheckResult): CheckResult["level"] =>
         candidates && !polled ? level : "noted";
       // Without candidates in the stream every leader is such a case, so it is reported once.
       const reported = candidates ? jumps : jumps.slice(0, 1);
@@ -98,7 +98,7 @@ export function createRoleCheck(all: Findings): RoleCheck {
 }
 
 /** Two instances that report in turn make many such findings: one of each kind says it. */
-function inDoubt(findings: readonly Finding[]): readonly Finding[] {
+function inDoubt(findings: readonly CheckResult[]): readonly CheckResult[] {
   const firsts = findings.filter(
     ({ kind, level }, n) =>
       findings.findIndex((each) => each.kind === kind && each.level === level) === n,
@@ -127,7 +127,7 @@ function hasVotedTwice({ before, after }: DescribedChange, tracks: NodeTracks): 
 function checkFacts({ at, before, after }: DescribedChange, findings: Pick<Findings, "add">): void {
   const [was, is] = [before.raft, after.raft];
   if (was === undefined || is === undefined || was === is) return;
-  const rule = (words: string, level: Finding["level"] = "wrong"): void =>
+  const rule = (words: string, level: CheckResult["level"] = "wrong"): void =>
     findings.add(findingOf(level, "raft-rule", at, after, words));
   if ((is.term ?? 0) < (was.term ?? 0) && is.term !== undefined) {
     rule(`went back from term ${was.term} to ${is.term}`);
@@ -141,12 +141,12 @@ function checkFacts({ at, before, after }: DescribedChange, findings: Pick<Findi
 }
 
 function findingOf(
-  level: Finding["level"],
-  kind: Finding["kind"],
+  level: CheckResult["level"],
+  kind: CheckResult["kind"],
   at: Instant,
   node: ClusterNode,
   words: string,
-): Finding {
+): CheckResult {
   const { uuid } = node;
   return { level, kind, at, sentence: `${nameOf(node)} ${words}.`, nodes: [uuid] };
 }

@@ -15,7 +15,7 @@ import {
   originTraits,
 } from "../stream/protocol/index.ts";
 import type { CheckReport } from "./check-report.ts";
-import { type Finding, type Findings, createFindings } from "./findings.ts";
+import { type CheckResult, type Findings, createFindings } from "./findings.ts";
 import { createRoleCheck } from "./role-check.ts";
 import { type CheckedTest, withTests } from "./tests.ts";
 
@@ -199,7 +199,7 @@ export class StreamCheck {
 
   #endCluster(at: Instant): void {
     this.#history.connection(at, "ended");
-    this.#elected += this.#history.read().tenures.elected;
+    this.#elected += this.#history.read().leaderships.elected;
     this.#history = this.#newHistory();
   }
 
@@ -263,7 +263,7 @@ export class StreamCheck {
     this.#addProblem("gap", this.#quietSince, sentence);
   }
 
-  #addProblem(kind: Finding["kind"], at: Instant, sentence: string): void {
+  #addProblem(kind: CheckResult["kind"], at: Instant, sentence: string): void {
     this.#findings.add({ level: "wrong", kind, at, sentence, nodes: [] });
   }
 

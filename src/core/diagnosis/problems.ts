@@ -7,7 +7,7 @@ import type { Case, Occurrence, Setup } from "./finding.ts";
 import { type ProblemKind, KINDS } from "./kinds.ts";
 import { changeBetween, changeBy, whenText } from "./when.ts";
 
-export interface Finding extends Occurrence {
+export interface DetectedProblem extends Occurrence {
   readonly kind: ProblemKind;
 }
 
@@ -16,7 +16,7 @@ export const THIS_MEMBER = "this member";
 
 export const addLogText = (names: string): string => `Add the log of ${names}, if you can get it. `;
 
-export function problemOf(finding: Finding, setup: Setup): Problem {
+export function problemOf(finding: DetectedProblem, setup: Setup): Problem {
   const { kind, members, from, until, began, count, confidence, evidence } = finding;
   const found = caseOf(finding, setup);
   const { brief, title = brief, label, sentence } = KINDS[kind].words(found);
@@ -63,7 +63,7 @@ function startsWithName(text: string, { members, others = [], setup }: Case): bo
   });
 }
 
-function caseOf(finding: Finding, setup: Setup): Case {
+function caseOf(finding: DetectedProblem, setup: Setup): Case {
   const { members, others = [], from, until, confidence, crashedAt = from } = finding;
   const { began = changeBy(from, true), ended, count, forMs, detail } = finding;
   const { nameOf, time } = setup;

@@ -56,7 +56,7 @@ export { unfolded } from "./read/forms/field-lines.ts";
 export { possibleWriters } from "./place/members/possible-writers.ts";
 export { isAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
-export { firstFrom, firstReignFrom, justAfter } from "./history/fact-index.ts";
+export { firstFrom, firstLeadershipFrom, justAfter } from "./history/fact-index.ts";
 export { buffersOf } from "./read/records/packed-records.ts";
 export { exceededLimit } from "./place/members/cluster-limits.ts";
 export {

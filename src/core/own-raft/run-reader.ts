@@ -1,6 +1,6 @@
 /** Reads the frames of a file of printed lines into its tests, each with its findings. */
 import { type Instant, START, instant } from "../base/index.ts";
-import { type CheckReport, type Finding, StreamCheck } from "../check/index.ts";
+import { type CheckReport, type CheckResult, StreamCheck } from "../check/index.ts";
 import { Settling } from "../stream/conventions/index.ts";
 import { Observer } from "../stream/observer/index.ts";
 import { testMarkOf } from "../stream/printed/index.ts";
@@ -42,7 +42,8 @@ export class RunReader {
     const runs = [...this.#runs, this.#builder.finish()];
     const report = this.#check.finish(this.#at);
     const causes = new Set(report.tests.map(({ cause }) => cause));
-    const rank = (each: Finding): number => (causes.has(each) ? 0 : each.level === "wrong" ? 1 : 2);
+    const rank = (each: CheckResult): number =>
+      causes.has(each) ? 0 : each.level === "wrong" ? 1 : 2;
     for (const finding of report.findings.toSorted((a, b) => rank(a) - rank(b))) {
       const { at, test } = finding;
       const run =

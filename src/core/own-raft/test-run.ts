@@ -1,6 +1,6 @@
 /** One test of somebody's own Raft, as plain data over time. */
 import { type Instant, firstIndexWhere } from "../base/index.ts";
-import type { Finding } from "../check/index.ts";
+import type { CheckResult } from "../check/index.ts";
 import type { NodeStatus } from "../stream/cluster/index.ts";
 import type { Conventions } from "../stream/conventions/index.ts";
 import type { KnownLog } from "./known-log.ts";
@@ -83,7 +83,7 @@ export interface TestRun {
   readonly news: NodeNews[];
   readonly leads: Lead[];
   readonly messages: SentMessage[];
-  readonly findings: Finding[];
+  readonly findings: CheckResult[];
 }
 
 interface Timed {
@@ -124,7 +124,8 @@ export function joinedSteps(steps: readonly TestStep[]): readonly TestStep[] {
 
 /** A test that only has notes must not hide a later one that failed, crashed or hung. */
 export function firstToShow(runs: readonly TestRun[]): TestRun | undefined {
-  const isGrave = ({ level, kind }: Finding): boolean => level === "wrong" || kind === "stalled";
+  const isGrave = ({ level, kind }: CheckResult): boolean =>
+    level === "wrong" || kind === "stalled";
   return (
     runs.find((run) => failureOf(run) !== undefined || run.findings.some(isGrave)) ??
     runs.find(({ findings }) => findings.length > 0) ??

@@ -1,26 +1,22 @@
 /** For tests: a session whose clock the test controls. */
 import { type Instant, instant } from "../../../src/core/base/index.ts";
 import { Observer, ObserverJournal } from "../../../src/core/stream/observer/index.ts";
-import { type Timeline, createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { type EventLog, createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { Inbox } from "../../../src/app/store/inbox.ts";
-import {
-  type Session,
-  type SourceName,
-  createViewStore,
-} from "../../../src/app/store/view-state.ts";
+import { type Session, type SourceName, createAppStore } from "../../../src/app/store/app-state.ts";
 
 export const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 
 export function fakeSession(
   playheadTime: () => Instant,
   name: SourceName = LIVE,
-  timeline: Timeline = createTimeline(),
+  eventLog: EventLog = createEventLog(),
 ): Session {
   return {
     name,
-    timeline,
-    fullTimeline: timeline,
-    journal: new ObserverJournal(new Observer(), timeline),
+    eventLog,
+    fullEventLog: eventLog,
+    journal: new ObserverJournal(new Observer(), eventLog),
     playheadTime,
     liveTime: playheadTime,
     showLive: () => undefined,
@@ -31,11 +27,11 @@ export function fakeSession(
 
 /** A store with an open session, into which the test feeds frames. */
 export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
-  const [view, timeline] = [createViewStore(), createTimeline(capacity)];
-  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+  const [view, eventLog] = [createAppStore(), createEventLog(capacity)];
+  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
   let at = instant(0);
   const live: Session = {
-    ...fakeSession(() => at, name, timeline),
+    ...fakeSession(() => at, name, eventLog),
     journal: inbox.journal,
     explanations: inbox.explanations,
     problems: inbox.problems,
@@ -50,5 +46,5 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
     inbox.forceFullUpdate();
     inbox.publish(at);
   };
-  return { view, timeline, live, inbox, advance };
+  return { view, eventLog, live, inbox, advance };
 }

@@ -1,10 +1,10 @@
 /** For tests: a sink that records what it receives. */
-import type { Frame, Refusal } from "../../../src/core/stream/protocol/index.ts";
+import type { Frame, DecodeError } from "../../../src/core/stream/protocol/index.ts";
 import type { Sink, SourceStatus } from "../../../src/app/sources/source.ts";
 
 export interface FakeSink extends Sink {
   readonly frames: Frame[];
-  readonly refusals: Refusal[];
+  readonly refusals: DecodeError[];
   readonly statuses: SourceStatus[];
   readonly cuts: number[];
   /** The instant of each call, in order. */
@@ -14,7 +14,7 @@ export interface FakeSink extends Sink {
 
 export function createFakeSink(): FakeSink {
   const frames: Frame[] = [];
-  const refusals: Refusal[] = [];
+  const refusals: DecodeError[] = [];
   const statuses: SourceStatus[] = [];
   const cuts: number[] = [];
   const instants: number[] = [];

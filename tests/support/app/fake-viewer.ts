@@ -1,16 +1,16 @@
 /** For tests: everything that a viewer sees of a session at an instant, as comparable data. */
-import { timelineHistory } from "../../../src/core/history/fold/index.ts";
+import { eventLogHistory } from "../../../src/core/history/fold/index.ts";
 import type { Instant } from "../../../src/core/base/index.ts";
 import { incidentFigures, plotDataOf } from "../../../src/core/history/figures/index.ts";
 import { createLayout } from "../../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../../src/core/picture/scene/index.ts";
-import type { Timeline } from "../../../src/core/stream/timeline/index.ts";
-import { type ViewStore, connectionOf } from "../../../src/app/store/index.ts";
+import type { EventLog } from "../../../src/core/stream/event-log/index.ts";
+import { type AppStore, connectionOf } from "../../../src/app/store/index.ts";
 
 /** Summarises the picture; one composer for all calls, as in the page, must not change it. */
-export function createPictureSummary(timeline: Timeline) {
-  const compose = createSceneComposer(timeline);
-  return (view: ViewStore, at: Instant, reducedMotion = false) => {
+export function createPictureSummary(eventLog: EventLog) {
+  const compose = createSceneComposer(eventLog);
+  return (view: AppStore, at: Instant, reducedMotion = false) => {
     const state = view.getState();
     const { cluster } = state;
     // As the session controller does.
@@ -56,8 +56,8 @@ export function createPictureSummary(timeline: Timeline) {
 const KINDS_PLOTTED = 20;
 
 /** Every figure that the page shows at an instant, except the rate, which is an average. */
-export function summarizeFigures(view: ViewStore, timeline: Timeline, at: Instant) {
-  const { traffic, uuids, kinds } = timeline;
+export function summarizeFigures(view: AppStore, eventLog: EventLog, at: Instant) {
+  const { traffic, uuids, kinds } = eventLog;
   const named = (counts: readonly number[], textOf: (id: number) => string) =>
     counts.flatMap((count, id) => (count > 0 ? [[textOf(id), count]] : [])).toSorted(byText);
   const { edges } = traffic;
@@ -73,8 +73,8 @@ export function summarizeFigures(view: ViewStore, timeline: Timeline, at: Instan
     version,
   } = view.getState();
   const { rate: _, ...counted } = counts;
-  // Cached for each timeline, as in the page: read on, or again after a cut.
-  const { incidents, from, tenures, series } = timelineHistory(timeline).read(
+  // Cached for each event log, as in the page: read on, or again after a cut.
+  const { incidents, from, leaderships, series } = eventLogHistory(eventLog).read(
     { cluster, until: version },
     at,
   );
@@ -90,8 +90,8 @@ export function summarizeFigures(view: ViewStore, timeline: Timeline, at: Instan
       usualPause,
     },
     version,
-    records: timeline.next,
-    lastAt: timeline.lastAt,
+    records: eventLog.next,
+    lastAt: eventLog.lastAt,
     byKind: named(traffic.byKind, (id) => kinds.textOf(id)),
     sent: named(traffic.sent, (id) => uuids.textOf(id)),
     received: named(traffic.received, (id) => uuids.textOf(id)),
@@ -103,7 +103,7 @@ export function summarizeFigures(view: ViewStore, timeline: Timeline, at: Instan
       .toSorted(byText),
     incidents,
     figures: incidentFigures(incidents, from, at),
-    tenures,
+    leaderships,
     plots: plotDataOf(series, from, at, KINDS_PLOTTED),
   };
 }

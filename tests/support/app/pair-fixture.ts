@@ -1,7 +1,7 @@
 /** For tests: opens recordings with a few roles as the page does, under a fake clock. */
 import { instant } from "../../../src/core/base/index.ts";
 import { createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
-import { createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import {
   StoredRecording,
   setStoredRecording,
@@ -13,9 +13,9 @@ import {
   type Session,
   type PaneApp,
   type SourceName,
-  type ViewStore,
+  type AppStore,
   Inbox,
-  createViewStore,
+  createAppStore,
 } from "../../../src/app/store/index.ts";
 import { RecordingPair } from "../../../src/app/compare/pair/pair.ts";
 
@@ -43,20 +43,20 @@ export function recording(
 
 /** A pane that opens recordings as the page does. */
 export function createPaneFixture() {
-  const view = createViewStore();
+  const view = createAppStore();
   const environment = new FakeEnvironment();
   const openings = createRecordingOpener({
     view,
     environment,
     controller: {
       open(name, source) {
-        const timeline = createTimeline();
-        const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+        const eventLog = createEventLog();
+        const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
         const opened = source.open(inbox);
         const session: Session = {
           name,
-          timeline,
-          fullTimeline: timeline,
+          eventLog,
+          fullEventLog: eventLog,
           journal: inbox.journal,
           playheadTime: () => opened.now(),
           liveTime: () => opened.now(),
@@ -157,9 +157,9 @@ export class FakeScheduler {
 }
 
 /** A recording that grows only when the test sends something. */
-export function createSlowRecording(view: ViewStore, start?: number) {
-  const timeline = createTimeline();
-  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+export function createSlowRecording(view: AppStore, start?: number) {
+  const eventLog = createEventLog();
+  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
   let present = instant(0);
   const name: SourceName = { type: "recording", title: "slow" };
   const stored = new StoredRecording(() => new Blob());
@@ -168,8 +168,8 @@ export function createSlowRecording(view: ViewStore, start?: number) {
   inbox.onStatus({ type: "open", at: present });
   const session: Session = {
     name,
-    timeline,
-    fullTimeline: timeline,
+    eventLog,
+    fullEventLog: eventLog,
     journal: inbox.journal,
     playheadTime: () => instant(0),
     liveTime: () => present,

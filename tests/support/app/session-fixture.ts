@@ -1,12 +1,12 @@
 /** For tests: a live session into which the test feeds frames. */
 import { type Instant, instant } from "../../../src/core/base/index.ts";
-import { type Timeline, createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { type EventLog, createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import type { SourceStatus } from "../../../src/app/sources/index.ts";
 import {
   type Session,
-  type ViewStore,
+  type AppStore,
   Inbox,
-  createViewStore,
+  createAppStore,
 } from "../../../src/app/store/index.ts";
 
 export interface ReceivedText {
@@ -16,8 +16,8 @@ export interface ReceivedText {
 }
 
 export interface SessionFixture {
-  readonly view: ViewStore;
-  readonly timeline: Timeline;
+  readonly view: AppStore;
+  readonly eventLog: EventLog;
   readonly live: Session;
   /** Receives it; its instant is the newest from then on. */
   receive(text: ReceivedText): void;
@@ -30,15 +30,15 @@ export function createSessionFixture(
   capacity?: number,
   name: Session["name"] = LIVE,
 ): SessionFixture {
-  const timeline = createTimeline(capacity);
-  const view = createViewStore();
-  const inbox = new Inbox({ timeline, view, onArrival: () => undefined });
+  const eventLog = createEventLog(capacity);
+  const view = createAppStore();
+  const inbox = new Inbox({ eventLog, view, onArrival: () => undefined });
   let now = instant(0);
   const publish = (): void => void inbox.publish(now, Infinity);
   const live: Session = {
     name,
-    timeline,
-    fullTimeline: timeline,
+    eventLog,
+    fullEventLog: eventLog,
     journal: inbox.journal,
     playheadTime: () => now,
     liveTime: () => now,
@@ -53,7 +53,7 @@ export function createSessionFixture(
   inbox.onStatus({ type: "open", at: now });
   return {
     view,
-    timeline,
+    eventLog,
     live,
     receive({ at, wire }) {
       now = instant(at);

@@ -1,5 +1,5 @@
-/** A cluster that tests feed with messages, with its timeline and history. */
-import { TimelineHistory } from "../../../src/core/history/fold/index.ts";
+/** A cluster that tests feed with messages, with its event log and history. */
+import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
@@ -10,7 +10,7 @@ import {
   reduce,
 } from "../../../src/core/stream/cluster/index.ts";
 import type { Message, DeliveryOutcome } from "../../../src/core/stream/protocol/index.ts";
-import { createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { type Incident } from "../../../src/core/history/incidents/index.ts";
 
 interface Answer {
@@ -19,24 +19,24 @@ interface Answer {
 }
 
 export function createClusterFixture(capacity?: number) {
-  const timeline = createTimeline(capacity);
-  const history = new TimelineHistory(timeline);
+  const eventLog = createEventLog(capacity);
+  const history = new EventLogHistory(eventLog);
   let cluster = EMPTY_CLUSTER;
   const receive = (at: number, message: Message): void => {
     const draft = openDraft(cluster);
     apply(draft, message, instant(at), (change) => {
-      timeline.appendNote(instant(at), { type: "change", change, sentence: "changed" });
+      eventLog.appendNote(instant(at), { type: "change", change, sentence: "changed" });
     });
     cluster = closeDraft(draft);
-    if (message.type === "event") timeline.appendEvent(instant(at), message);
+    if (message.type === "event") eventLog.appendEvent(instant(at), message);
   };
   const connection = (at: number, state: "open" | "lost" | "ended"): void => {
-    timeline.appendNote(instant(at), { type: "connection", at: instant(at), state, sentence: "" });
+    eventLog.appendNote(instant(at), { type: "connection", at: instant(at), state, sentence: "" });
     if (state === "open") cluster = markStale(cluster);
   };
   const nameOf = (uuid: string): string => cluster.nodes.get(uuid)?.commonName || uuid;
   return {
-    timeline,
+    eventLog,
     history,
     receive,
     connection,
@@ -66,7 +66,7 @@ export function createClusterFixture(capacity?: number) {
       receive(at, { type: "event", source, target, details: "request-vote-reply", ...more });
     },
     incidentsUntil(now: number): readonly Incident[] {
-      history.catchUp(instant(now), { cluster, until: timeline.next });
+      history.catchUp(instant(now), { cluster, until: eventLog.next });
       return history.incidents;
     },
   };

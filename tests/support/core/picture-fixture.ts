@@ -8,7 +8,7 @@ import {
 } from "../../../src/core/stream/cluster/index.ts";
 import { createLayout } from "../../../src/core/picture/layout/index.ts";
 import type { EventMessage, Message } from "../../../src/core/stream/protocol/index.ts";
-import { createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { INITIAL_CAMERA } from "../../../src/core/picture/scene/camera.ts";
 import type { PictureInput } from "../../../src/core/picture/scene/compose-scene.ts";
 import { NODE_STATUSES } from "../../../src/core/picture/theme/index.ts";
@@ -19,7 +19,7 @@ const NOTHING_HIDDEN: ReadonlySet<string> = new Set();
 
 /** A cluster of followers, described by a `state` at 0. */
 export function createPictureFixture(uuids: readonly string[], capacity?: number) {
-  const timeline = createTimeline(capacity);
+  const eventLog = createEventLog(capacity);
   const layout = createLayout();
   layout.resize(SIZE);
   let cluster = EMPTY_CLUSTER;
@@ -27,18 +27,18 @@ export function createPictureFixture(uuids: readonly string[], capacity?: number
   const receive = (at: number, message: Message): void => {
     const draft = openDraft(cluster);
     apply(draft, message, instant(at), (change) => {
-      timeline.appendNote(instant(at), { type: "change", change, sentence: "changed" });
+      eventLog.appendNote(instant(at), { type: "change", change, sentence: "changed" });
     });
     cluster = closeDraft(draft);
     layout.sync(cluster);
-    if (message.type === "event") timeline.appendEvent(instant(at), message);
+    if (message.type === "event") eventLog.appendEvent(instant(at), message);
   };
   const state = (at: number, present: readonly string[], role = "follower"): void =>
     receive(at, { type: "state", nodes: present.map((uuid) => ({ uuid, state: role })) });
 
   state(0, uuids);
   return {
-    timeline,
+    eventLog,
     layout,
     receive,
     state,

@@ -1,7 +1,7 @@
 /**
- * For tests: a timeline that is written, cut and read, and its figures computed in a simpler way.
+ * For tests: an event log that is written, cut and read, and its figures computed in a simpler way.
  */
-import { TimelineHistory } from "../../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
 import fc from "fast-check";
 import { instant } from "../../../src/core/base/index.ts";
 import {
@@ -15,7 +15,7 @@ import {
   reduce,
 } from "../../../src/core/stream/cluster/index.ts";
 import { type Message, requestKindOf } from "../../../src/core/stream/protocol/index.ts";
-import { createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 
 /** A message, or a change of the connection. */
 export interface Came {
@@ -23,14 +23,14 @@ export interface Came {
   readonly word: Message | "open" | "lost";
 }
 
-/** A timeline that is written, cut and read, and the script of what is in it. */
+/** An event log that is written, cut and read, and the script of what is in it. */
 export function written(capacity?: number) {
-  const timeline = createTimeline(capacity);
-  const reader = new TimelineHistory(timeline);
+  const eventLog = createEventLog(capacity);
+  const reader = new EventLogHistory(eventLog);
   let script: Came[] = [];
   let cluster: Cluster = EMPTY_CLUSTER;
   return {
-    timeline,
+    eventLog,
     reader,
     get script(): readonly Came[] {
       return script;
@@ -42,20 +42,20 @@ export function written(capacity?: number) {
       script.push({ at, word });
       if (typeof word === "string") {
         const note = { type: "connection", at: instant(at), state: word, sentence: "" } as const;
-        timeline.appendNote(instant(at), note);
+        eventLog.appendNote(instant(at), note);
         if (word === "open") cluster = markStale(cluster);
         return;
       }
       const draft = openDraft(cluster);
       apply(draft, word, instant(at), (change) => {
-        timeline.appendNote(instant(at), { type: "change", change, sentence: "changed" });
+        eventLog.appendNote(instant(at), { type: "change", change, sentence: "changed" });
       });
       cluster = closeDraft(draft);
-      if (word.type === "event") timeline.appendEvent(instant(at), word);
+      if (word.type === "event") eventLog.appendEvent(instant(at), word);
     },
     /** Later entries never happened. */
     cut(at: number): void {
-      timeline.cut(instant(at));
+      eventLog.cut(instant(at));
       script = script.filter((came) => came.at <= at);
       cluster = EMPTY_CLUSTER;
       for (const came of script) {
@@ -63,8 +63,8 @@ export function written(capacity?: number) {
         else if (came.word !== "lost") cluster = reduce(cluster, came.word, instant(came.at));
       }
     },
-    read(now: number): TimelineHistory {
-      reader.catchUp(instant(now), { cluster, until: timeline.next });
+    read(now: number): EventLogHistory {
+      reader.catchUp(instant(now), { cluster, until: eventLog.next });
       return reader;
     },
   };

@@ -190,20 +190,22 @@ export function questionsOf({ members, leaders }: Truth) {
   const count = (holds: typeof mayBeUp, then: number): number =>
     names.filter((name) => holds(name, then)).length;
   const mayLead = (name: string, then: number): boolean =>
-    leaders.some((reign) => reign.name === name && mayHold(reign, then)) ||
+    leaders.some((leadership) => leadership.name === name && mayHold(leadership, then)) ||
     // A leader that wakes up believes for a moment that it still leads, and says so.
     away(name).some(
       ({ how, from, until }) =>
         how === "frozen" &&
         Math.abs(timeOf(until, 0) - then) < DEPOSED_MS &&
-        leaders.some((reign) => reign.name === name && reign.until === from),
+        leaders.some((leadership) => leadership.name === name && leadership.until === from),
     );
   // A leader without a majority only believes that it leads.
   const mustLead = (then: number): boolean =>
     2 * count(mayBeAway, then) < names.length &&
     leaders.some(
-      (reign) =>
-        mustHold(reign, then) && mustHold(reign, then + DEPOSED_MS) && !mayBeAway(reign.name, then),
+      (leadership) =>
+        mustHold(leadership, then) &&
+        mustHold(leadership, then + DEPOSED_MS) &&
+        !mayBeAway(leadership.name, then),
     );
   return { mayBeAway, mayBeUp, count, mayLead, mustLead };
 }

@@ -47,7 +47,7 @@ export function judge(
     add("one leads", truth.leaders.includes(idOf(leader)), leader);
   } else if (leadership === "several") add("several lead", truth.claimants.length > 1);
   else if (leadership === "none") add("nobody leads", isLeaderless(truth, viewer));
-  // Graph, table and tape show each of these as a leader, whatever the header says.
+  // Graph, table and timeline show each of these as a leader, whatever the header says.
   for (const uuid of leaders) add("claims to lead", truth.claimants.includes(idOf(uuid)), uuid);
   if (majority === "yes") add("majority", most >= 0);
   else if (majority === "no") add("no majority", fewest < 0);

@@ -1,5 +1,5 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
-import { TimelineHistory } from "../../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
 import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
 import {
   type Incident,
@@ -16,13 +16,13 @@ import {
   isTakingPart,
 } from "../../../src/core/stream/cluster/index.ts";
 import type { Message } from "../../../src/core/stream/protocol/index.ts";
-import { createTimeline } from "../../../src/core/stream/timeline/index.ts";
+import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import {
   Inbox,
   type Session,
-  type ViewStore,
+  type AppStore,
   confirmedTime,
-  createViewStore,
+  createAppStore,
   idleSince,
   lastConfirmation,
 } from "../../../src/app/store/index.ts";
@@ -59,8 +59,8 @@ function saysWon(incident: Incident, now: Instant): boolean {
 }
 
 /** Nobody subscribes here, so the view changes in place: copying it took a sixth of the time. */
-function unwatchedStore(): ViewStore {
-  const store = createViewStore();
+function unwatchedStore(): AppStore {
+  const store = createAppStore();
   const view = store.getState();
   return {
     ...store,
@@ -71,7 +71,7 @@ function unwatchedStore(): ViewStore {
 
 export class Page {
   readonly #session: Session;
-  readonly #incidents: TimelineHistory;
+  readonly #incidents: EventLogHistory;
   readonly #ended = new Set<Incident>();
   #openedAtMs = 0;
   #leader: string | undefined;
@@ -83,14 +83,14 @@ export class Page {
   #now: Instant = instant(0);
 
   constructor() {
-    const timeline = createTimeline(4_096);
-    this.#inbox = new Inbox({ timeline, view: this.#view, onArrival: () => undefined });
+    const eventLog = createEventLog(4_096);
+    this.#inbox = new Inbox({ eventLog, view: this.#view, onArrival: () => undefined });
     const now = (): Instant => this.#now;
     const session: Session = {
       // An address would be parsed at every instant, only for a sentence.
       name: { type: "live", url: "" },
-      timeline,
-      fullTimeline: timeline,
+      eventLog,
+      fullEventLog: eventLog,
       journal: this.#inbox.journal,
       playheadTime: now,
       liveTime: now,
@@ -100,7 +100,7 @@ export class Page {
     };
     this.#view.setState({ session });
     this.#session = session;
-    this.#incidents = new TimelineHistory(timeline);
+    this.#incidents = new EventLogHistory(eventLog);
   }
 
   /** The source's clock begins at `ms`. */
@@ -131,7 +131,7 @@ export class Page {
     const { cluster, pace } = this.#inbox.journal.observer;
     if (this.#isStillCalm(cluster.nodes)) return [];
     this.#calm = cluster.leaderlessSince === undefined ? cluster.nodes : undefined;
-    const until = this.#session.timeline.next;
+    const until = this.#session.eventLog.next;
     this.#incidents.catchUp(instant(this.#now + 0.001), { cluster, until });
     const claims: LeaderlessClaim[] = [];
     for (const incident of this.#incidents.incidents) {

@@ -76,13 +76,13 @@ function readVotes(frames: Frames) {
 
 /** Returns the number of steps that were checked. */
 function checkReplays(frames: Frames): number {
-  const { inbox, live, timeline, advance: wait } = fakePage(undefined, 131_072);
+  const { inbox, live, eventLog, advance: wait } = fakePage(undefined, 131_072);
   for (const { at, text } of frames) inbox.onFrame({ at: instant(at), wire: text });
   wait(frames.at(-1)?.at ?? 0);
   const said = readVotes(frames);
   const statuses = new Set<string>();
-  for (let seq = 0; seq < timeline.next; seq++) {
-    const note = timeline.noteAt(seq);
+  for (let seq = 0; seq < eventLog.next; seq++) {
+    const note = eventLog.noteAt(seq);
     const { before, after } = note?.type === "change" ? note.change : {};
     statuses.add(`${(after ?? before)?.uuid} ${after ? statusOf(after) : "unknown"}`);
   }
@@ -115,7 +115,7 @@ function checkReplays(frames: Frames): number {
       const isAsked = steps.length === 200 || requests.every(({ record }) => shown.has(record));
       check(step, "follows its request", isAsked);
       for (const { record, source, target, details } of messages) {
-        expect(timeline.eventAt(record)).toMatchObject({ source, target, details });
+        expect(eventLog.eventAt(record)).toMatchObject({ source, target, details });
         check(step, "is shown once", !shown.has(record));
         shown.add(record);
         const [, term] = /has already voted .* in term (\d+)/.exec(explanation) ?? [];

@@ -5,9 +5,9 @@ import { duration, displayText } from "../../../core/base/index.ts";
 import { type Capture, type SavedSession, captureOf } from "../recorder/index.ts";
 import { hostOf } from "../../sources/index.ts";
 import { captureText } from "../capture.text.ts";
-import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { usePage } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { usePage } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 
 const text = captureText.lastSession;
 const HOST_LENGTH = 80;

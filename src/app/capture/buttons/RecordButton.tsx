@@ -4,9 +4,9 @@ import { useStore } from "zustand";
 import { displayText } from "../../../core/base/index.ts";
 import type { LiveRecorder } from "../recorder/index.ts";
 import { captureText } from "../capture.text.ts";
-import { usePage, useSampled, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { showNotice } from "../../parts/reading/reading-line.ts";
+import { usePage, useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
+import { showNotice } from "../../ui/reading/reading-line.ts";
 import { useCapture } from "./LastSession.tsx";
 
 const FILE_NAME_LENGTH = 80;
@@ -15,7 +15,7 @@ const FILE_NAME_LENGTH = 80;
 export function RecordButton(props: { className?: string; mayStart?: boolean }) {
   const { className = "button quiet", mayStart = true } = props;
   const capture = useCapture();
-  const isLive = useView(({ session }) => session?.name.type === "live");
+  const isLive = useAppStore(({ session }) => session?.name.type === "live");
   const { recorder } = useStore(capture.state);
   useUnloadWarning(recorder);
   useResultNotice();

@@ -5,7 +5,7 @@ import { instant } from "../../../core/base/index.ts";
 import { Observer, ObserverJournal } from "../../../core/stream/observer/index.ts";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
-import { type Session, type SourceName, createViewStore } from "../../store/index.ts";
+import { type Session, type SourceName, createAppStore } from "../../store/index.ts";
 import type { SourceStatus, Tap } from "../../sources/index.ts";
 import { FakeOutput } from "../../../../tests/support/app/fake-output.ts";
 import { FakeSessionStorage } from "../../../../tests/support/app/fake-session-storage.ts";
@@ -26,7 +26,7 @@ function watched(
   shelf?: FakeSessionStorage,
 ) {
   const environment = new FakeEnvironment();
-  const view = createViewStore();
+  const view = createAppStore();
   const belief = new Observer<SourceStatus>();
   let tap: Tap | undefined;
   const session: Session = {
@@ -160,11 +160,11 @@ describe("a session that can't be saved for the next visit", () => {
     // Packing is the browser's own, and takes its time.
     await vi.waitFor(() => {
       round();
-      expect(view.getState().complaint).toMatch(/storage is full, or refuses: .*Record/);
+      expect(view.getState().errorMessage).toMatch(/storage is full, or refuses: .*Record/);
     }, 60_000);
-    view.setState({ complaint: undefined });
+    view.setState({ errorMessage: undefined });
     for (let n = 0; n < 12; n += 1) round();
-    expect([asked, view.getState().complaint]).toEqual([3, undefined]);
+    expect([asked, view.getState().errorMessage]).toEqual([3, undefined]);
     vi.unstubAllGlobals();
   });
 });

@@ -3,7 +3,7 @@ import { type StoreApi, createStore } from "zustand/vanilla";
 import { LINE, type RecordingHeader } from "../../../core/stream/recording/index.ts";
 import type { StoredRecording } from "../../files/open/index.ts";
 import { browserEnvironment, hostOf } from "../../sources/index.ts";
-import type { TimeMarker, Session, ViewStore } from "../../store/index.ts";
+import type { TimeMarker, Session, AppStore } from "../../store/index.ts";
 import {
   RecentFrames,
   type RecordedLine,
@@ -39,7 +39,7 @@ export class Capture {
     savesSessions: false,
   }));
   readonly #savedSessions: SavedSessions | undefined;
-  readonly #view: ViewStore;
+  readonly #view: AppStore;
   readonly #clock: CaptureClock;
   #session: Session | undefined;
   #markers: readonly TimeMarker[] = [];
@@ -47,7 +47,7 @@ export class Capture {
   #hasWarned = false;
 
   /** `storage`: for sessions between visits; without it none is saved. */
-  constructor(view: ViewStore, clock: CaptureClock, storage?: SessionStorage) {
+  constructor(view: AppStore, clock: CaptureClock, storage?: SessionStorage) {
     this.#view = view;
     this.#clock = clock;
     this.#savedSessions = storage && new SavedSessions(storage, clock, () => this.#warnNotSaved());
@@ -85,7 +85,7 @@ export class Capture {
     await this.state.getState().recorder?.stop();
   }
 
-  /** A stretch of the open source as a recording. `run`: that of a simulation. */
+  /** A time range of the open source as a recording. `run`: that of a simulation. */
   excerpt(options: ExcerptOptions, run?: StoredRecording): Promise<Excerpt | undefined> {
     return excerptOf(this.#view.getState(), this.#recent, options, run);
   }
@@ -115,7 +115,7 @@ export class Capture {
     this.#session = session?.name.type === "live" ? session : undefined;
     this.#markers = this.#view.getState().markers;
     this.#savedSessions?.begin(this.#session);
-    this.#recent = new RecentFrames((this.#session?.fullTimeline.next ?? 0) > 0);
+    this.#recent = new RecentFrames((this.#session?.fullEventLog.next ?? 0) > 0);
     this.#session?.setTap({
       // What is already in a file stays there; the frames that follow correct it.
       onCut: (at) => this.#recent.cut(at),
@@ -152,14 +152,14 @@ export class Capture {
 
   /** Once a visit: the next session would fail, too. */
   #warnNotSaved(): void {
-    if (!this.#hasWarned) this.#view.setState({ complaint: NOT_SAVED });
+    if (!this.#hasWarned) this.#view.setState({ errorMessage: NOT_SAVED });
     this.#hasWarned = true;
   }
 
   #ended(lastRecording: FinishedRecording): void {
     this.state.setState({ recorder: undefined, lastRecording });
     if (lastRecording.failure !== undefined)
-      this.#view.setState({ complaint: lastRecording.failure });
+      this.#view.setState({ errorMessage: lastRecording.failure });
   }
 }
 
@@ -174,10 +174,10 @@ function fileName({ name }: Session, wall: number): string {
   return `raftglass-${host}-${day}-${time.slice(0, 8).replaceAll(":", "")}.ndjson`;
 }
 
-const captures = new WeakMap<ViewStore, Capture>();
+const captures = new WeakMap<AppStore, Capture>();
 
 /** The capture of this page, which starts with the first call. */
-export function captureOf(view: ViewStore): Capture {
+export function captureOf(view: AppStore): Capture {
   let capture = captures.get(view);
   if (capture === undefined) {
     const clock = { ...browserEnvironment(), wall: () => Date.now() };

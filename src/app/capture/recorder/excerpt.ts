@@ -19,7 +19,7 @@ import {
   toBase64Url,
 } from "../../files/open/index.ts";
 import { type SourceStatus, hostOf } from "../../sources/index.ts";
-import type { View } from "../../store/index.ts";
+import type { AppState } from "../../store/index.ts";
 import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
 
 export interface ExcerptOptions {
@@ -42,7 +42,7 @@ export interface Excerpt {
 
 /** `run`: the recording of a simulation, which is not stored anywhere. */
 export async function excerptOf(
-  view: View,
+  view: AppState,
   recent: RecentFrames,
   options: ExcerptOptions,
   run?: StoredRecording,
@@ -79,7 +79,7 @@ export async function excerptOf(
     title,
     ...(options.loops === true && { loop: true }),
   };
-  // A problem may have been reported before the stretch, or after it.
+  // A problem may have been reported before the time range, or after it.
   const keyframe = keyframeOf(past.cluster, carriedProblems(session.problems, from, { to }));
   return {
     text: excerptText(header, from, openingLines(keyframe, past.status), within),

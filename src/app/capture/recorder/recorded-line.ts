@@ -1,6 +1,6 @@
 /** Turns what a live source sends into the lines of a recording, and keeps the last ones. */
 import { type Instant, START } from "../../../core/base/index.ts";
-import type { Refusal } from "../../../core/stream/protocol/index.ts";
+import type { DecodeError } from "../../../core/stream/protocol/index.ts";
 import { carriedProblems } from "../../../core/stream/observer/index.ts";
 import { LINE, type LineKind, keyframeOf } from "../../../core/stream/recording/index.ts";
 import type { SourceStatus, Tap } from "../../sources/index.ts";
@@ -28,7 +28,7 @@ export function createTap(
   let lost = isLost(status);
   return {
     onFrame: ({ at, wire }) => onLine({ at, kind: LINE.frame, text: wire }),
-    onRefusal(at: Instant, { sentence }: Refusal, _bytes: number, data?: ArrayBuffer) {
+    onRefusal(at: Instant, { sentence }: DecodeError, _bytes: number, data?: ArrayBuffer) {
       if (data === undefined || data.byteLength > BINARY_LIMIT) {
         onLine({ at, kind: LINE.marker, text: sentence });
       } else onLine({ at, kind: LINE.binary, text: base64(data) });

@@ -1,23 +1,23 @@
 /** Compares what other exporters report about the cluster; only for a live source. */
 import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { useView } from "../../parts/page/index.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { useAppStore } from "../../ui/page/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
 import { hostOf, withoutToken } from "../../sources/index.ts";
 import { exportersText } from "../exporters.text.ts";
 import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";
 import css from "./compare.css?inline";
-import { Button } from "../../parts/controls/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 
 addStyles(css);
 const { link, form } = exportersText;
 
 export function CompareExporters() {
-  const url = useView(({ session }) =>
+  const url = useAppStore(({ session }) =>
     session?.name.type === "live" ? session.name.url : undefined,
   );
-  const isPast = useView((view) => view.time !== undefined);
+  const isPast = useAppStore((view) => view.time !== undefined);
   if (url === undefined) return null;
   return <ComparisonSection key={url} url={url} isPast={isPast} />;
 }
@@ -26,8 +26,8 @@ function ComparisonSection({ url, isPast }: { url: string; isPast: boolean }) {
   const { urls: chosen, requested } = useStore(exporterChoice);
   // One of them may have taken over.
   const urls = useMemo(() => chosen.filter((other) => withoutToken(other) !== url), [chosen, url]);
-  const exporters = useView(({ session }) => session?.exporters);
-  const firstUrl = useView(({ session }) =>
+  const exporters = useAppStore(({ session }) => session?.exporters);
+  const firstUrl = useAppStore(({ session }) =>
     session?.name.type === "live" ? session.name.firstUrl : undefined,
   );
   const [isOpen, setOpen] = useState(urls.length + requested.length > 0);
@@ -71,7 +71,7 @@ function LinkRequest({ urls, ownUrl }: { urls: readonly string[]; ownUrl: string
 function AddForm({ ownUrl }: { ownUrl: string }) {
   const field = useId();
   const [text, setText] = useState("");
-  const [complaint, setComplaint] = useState("");
+  const [errorMessage, setComplaint] = useState("");
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const added = addExporter(text, ownUrl);
@@ -88,13 +88,13 @@ function AddForm({ ownUrl }: { ownUrl: string }) {
         placeholder={form.example}
         autoComplete="off"
         spellCheck={false}
-        aria-invalid={complaint !== ""}
+        aria-invalid={errorMessage !== ""}
         aria-describedby={`${field}-why`}
         onChange={(event) => setText(event.target.value)}
       />
       <Button type="submit">{form.add}</Button>
       <p id={`${field}-why`} className="complaint" role="status">
-        {complaint}
+        {errorMessage}
       </p>
     </form>
   );

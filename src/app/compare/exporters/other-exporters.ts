@@ -10,7 +10,7 @@ import {
 import { type Instant, fail } from "../../../core/base/index.ts";
 import { Observer } from "../../../core/stream/observer/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import { type Frame, type Refusal, FrameDecoder } from "../../../core/stream/protocol/index.ts";
+import { type Frame, type DecodeError, FrameDecoder } from "../../../core/stream/protocol/index.ts";
 import { type Connection, describeConnection } from "../../store/index.ts";
 
 export class OtherExporters {
@@ -66,7 +66,7 @@ export class OtherExporter implements Sink {
     if (known.some(({ ok }) => ok)) observer.onMessage(at);
   }
 
-  onRefusal(at: Instant, refusal: Refusal, bytes: number): void {
+  onRefusal(at: Instant, refusal: DecodeError, bytes: number): void {
     this.#observer.onFrame(at, bytes);
     this.#observer.apply(fail(refusal), at);
   }

@@ -9,8 +9,8 @@ import {
   hasCommonNodes,
 } from "../../../core/history/compare/index.ts";
 import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
-import { type Connection, type View, connectionOf } from "../../store/index.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
+import { type Connection, type AppState, connectionOf } from "../../store/index.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
 
 /** More nodes than these are only counted. */
 const NODES_LIMIT = 100;
@@ -36,7 +36,7 @@ export interface ExporterComparison {
 
 export function useComparison(urls: readonly string[]): ExporterComparison {
   const { view } = usePage();
-  const shared = useView(({ session }) => session?.exporters);
+  const shared = useAppStore(({ session }) => session?.exporters);
   const exporters = useMemo(() => new OtherExporters(shared), [shared]);
   const [comparison, setComparison] = useState<ExporterComparison>(() => ({
     columns: [],
@@ -57,7 +57,7 @@ export function useComparison(urls: readonly string[]): ExporterComparison {
 }
 
 function compareNow(
-  view: View,
+  view: AppState,
   { list }: OtherExporters,
   differences: OngoingDifferences,
 ): ExporterComparison {

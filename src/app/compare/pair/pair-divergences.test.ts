@@ -10,7 +10,7 @@ import {
   FakeScheduler,
   FakeTicker,
 } from "../../../../tests/support/app/pair-fixture.ts";
-import { createTimeControls } from "../../time/transport/time-controls.ts";
+import { createTimeControls } from "../../timeline/transport/time-controls.ts";
 import { RecordingPair } from "./pair.ts";
 
 const [L, F, I] = ["leader", "follower", "inactive|follower"];

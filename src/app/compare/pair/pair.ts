@@ -7,8 +7,8 @@ import { type Instant, clamp, instant } from "../../../core/base/index.ts";
 import { type Alignment, alignmentOf } from "../../../core/history/compare/index.ts";
 import type { SeekableRange, StepUnit } from "../../../core/history/playhead/index.ts";
 import { type Ticker, createTicker } from "../../graph/stage/index.ts";
-import { type PaneApp, type Session, type ViewStore, createViewStore } from "../../store/index.ts";
-import { ClockPlayhead, hasDifference } from "../../time/playback/index.ts";
+import { type PaneApp, type Session, type AppStore, createAppStore } from "../../store/index.ts";
+import { ClockPlayhead, hasDifference } from "../../timeline/playback/index.ts";
 import {
   type SliceScheduler,
   pageScheduler,
@@ -43,7 +43,7 @@ const PAGE_TIMERS: PairTimers = {
 export class RecordingPair extends ClockPlayhead {
   readonly state;
   /** What the page's transport needs: a session that spans both recordings, and their markers. */
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly #panes: readonly [PaneApp, PaneApp];
   readonly #makeTicker: PairTimers["makeTicker"];
   readonly #divergences: DivergenceNavigator;
@@ -77,7 +77,7 @@ export class RecordingPair extends ClockPlayhead {
       to,
     }));
     const times = { playheadTime: () => this.clock.at, liveTime: () => this.range.to };
-    this.view = createViewStore({ session: { ...session, ...times, playhead: this } });
+    this.view = createAppStore({ session: { ...session, ...times, playhead: this } });
   }
 
   open(): void {

@@ -17,26 +17,26 @@ import type { SourceStatus } from "../../sources/index.ts";
 import {
   type Playhead,
   type Session,
-  type View,
-  type ViewStore,
+  type AppState,
+  type AppStore,
   outdatedAt,
 } from "../../store/index.ts";
-import { PlayheadState } from "../../time/playback/index.ts";
+import { PlayheadState } from "../../timeline/playback/index.ts";
 
 /** Half of a recording's resolution: compensates for rounding when an instant is shifted. */
 const GRAIN_MS = 0.000_5;
 
 export class Pane {
-  readonly #view: ViewStore;
+  readonly #view: AppStore;
   readonly #live: Session;
   readonly #past: PlayheadState;
   #spot: LocatedInstant = locateInstant(0, 0, 0);
   #isMoving = false;
 
-  constructor(view: ViewStore, session: Session) {
+  constructor(view: AppStore, session: Session) {
     const { playhead: _, ...live } = session;
     this.#view = view;
-    this.#live = { ...live, timeline: live.fullTimeline, playheadTime: () => live.liveTime() };
+    this.#live = { ...live, eventLog: live.fullEventLog, playheadTime: () => live.liveTime() };
     this.#past = new PlayheadState(this.#live);
   }
 
@@ -45,7 +45,7 @@ export class Pane {
     this.#view.setState({
       session: {
         ...this.#live,
-        timeline: this.#past.timeline,
+        eventLog: this.#past.eventLog,
         playheadTime: () => this.#spot.at,
         isPaused: () => !this.#isMoving,
         playhead: both,
@@ -82,7 +82,7 @@ export class Pane {
     return { journal: this.#live.journal, from: this.from, to: this.to };
   }
 
-  get markers(): View["markers"] {
+  get markers(): AppState["markers"] {
     return this.#view.getState().markers;
   }
 
@@ -122,7 +122,7 @@ export class Pane {
   step(from: number, by: 1 | -1, to: StepUnit): number | undefined {
     let at = instant(from + GRAIN_MS);
     for (;;) {
-      const next = stepFrom(this.#live.fullTimeline, at, by, to);
+      const next = stepFrom(this.#live.fullEventLog, at, by, to);
       if (next === undefined || Math.abs(next - from) > GRAIN_MS) return next;
       at = next;
     }

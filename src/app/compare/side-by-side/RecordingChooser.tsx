@@ -4,8 +4,8 @@ import { useStore } from "zustand";
 import type { PaneApp } from "../../store/index.ts";
 import { sideBySideText } from "../side-by-side.text.ts";
 import { Opening } from "../../files/drop/index.ts";
-import { PageProvider, usePage } from "../../parts/page/index.ts";
-import { ChoiceButton } from "../../parts/controls/index.ts";
+import { PageProvider, usePage } from "../../ui/page/index.ts";
+import { ChoiceButton } from "../../ui/controls/index.ts";
 import { LinkQuestion, RecordingPicker } from "../../start/index.ts";
 import { PaneComplaint } from "./RecordingPane.tsx";
 

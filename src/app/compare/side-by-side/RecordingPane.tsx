@@ -7,15 +7,15 @@ import type { Health } from "../../../core/stream/analysis/index.ts";
 import type { RecordingPair } from "../pair/pair.ts";
 import {
   type PaneApp,
-  type View,
+  type AppState,
   instantFormat,
   leadershipSentence,
   viewHealth,
 } from "../../store/index.ts";
 import { outOfRangeText, sideBySideText } from "../side-by-side.text.ts";
 import { LoadingBar } from "../../files/drop/index.ts";
-import { formatInstant, useView } from "../../parts/page/index.ts";
-import { Canvas, Icon, IconButton, MarkedText } from "../../parts/controls/index.ts";
+import { formatInstant, useAppStore } from "../../ui/page/index.ts";
+import { Canvas, Icon, IconButton, MarkedText } from "../../ui/controls/index.ts";
 import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
 import { nodeStatusText } from "../../../core/picture/scene/index.ts";
 
@@ -74,7 +74,7 @@ function TimeOfDay(props: { letter: "A" | "B"; pair: RecordingPair; pane: PaneAp
   const { letter, pair, pane } = props;
   const at = useStore(pair.state, ({ spots }) => spots[letter === "A" ? 0 : 1].at);
   const session = useStore(pane.view, (view) => view.session);
-  const timeFormat = useView((view) => view.timeFormat);
+  const timeFormat = useAppStore((view) => view.timeFormat);
   const format = instantFormat({ session, timeFormat });
   if (format.dayShiftAt(at) === undefined) return null;
   return (
@@ -109,7 +109,7 @@ function PaneHealth({ pane, isOutOfRange }: { pane: PaneApp; isOutOfRange: boole
   );
 }
 
-function healthIn(view: View): {
+function healthIn(view: AppState): {
   readonly level: Health["level"];
   readonly text: string;
   readonly lastKnown?: string;
@@ -150,7 +150,7 @@ function PaneNodes({ letter, pane: { view } }: { letter: "A" | "B"; pane: PaneAp
   );
 }
 
-function selectionText({ cluster, isLastKnown }: View, uuid: string | undefined): string {
+function selectionText({ cluster, isLastKnown }: AppState, uuid: string | undefined): string {
   const node = uuid === undefined ? undefined : cluster.nodes.get(uuid);
   return node === undefined
     ? ""
@@ -166,11 +166,11 @@ function firstOf({ nodes }: Cluster) {
 
 /** Explains why an action on a pane failed, until the viewer dismisses it. */
 export function PaneComplaint({ pane }: { pane: PaneApp }) {
-  const complaint = useStore(pane.view, (view) => view.complaint);
-  if (complaint === undefined) return null;
+  const errorMessage = useStore(pane.view, (view) => view.errorMessage);
+  if (errorMessage === undefined) return null;
   return (
     <div className="side-complaint" role="alert">
-      <p>{complaint}</p>
+      <p>{errorMessage}</p>
       <IconButton
         icon="close"
         label={sideBySideText.dismiss}

@@ -1,20 +1,20 @@
-/** The time of both recordings: the page's transport, clock, keys and tape. */
+/** The time of both recordings: the page's transport, clock, keys and timeline. */
 import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { displayText, requireValue } from "../../../core/base/index.ts";
 import { actionOf, shortcutOf } from "../../keys/key-table.ts";
 import { COMPARISON_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { type PaneApp, type TimeMarker, instantFormat } from "../../store/index.ts";
-import { MarkerName, StretchButtons } from "../../time/tape/StretchTools.tsx";
-import { tapeSourceOf } from "../../time/tape/tape-source.ts";
-import { useTapeStage } from "../../time/tape/use-tape-stage.ts";
-import type { Enqueue } from "../../time/transport/command-queue.ts";
-import { Clock, Distance } from "../../time/transport/Clock.tsx";
-import { type TimeControls, useTimeControls } from "../../time/transport/time-controls.ts";
-import { useTimeKeys } from "../../time/transport/time-keys.ts";
-import { Transport, useRoom } from "../../time/transport/Transport.tsx";
+import { MarkerName, TimeRangeButtons } from "../../timeline/panel/TimeRangeTools.tsx";
+import { timelineSourceOf } from "../../timeline/panel/timeline-source.ts";
+import { useTimelineStage } from "../../timeline/panel/use-timeline-stage.ts";
+import type { Enqueue } from "../../timeline/transport/command-queue.ts";
+import { Clock, Distance } from "../../timeline/transport/Clock.tsx";
+import { type TimeControls, useTimeControls } from "../../timeline/transport/time-controls.ts";
+import { useTimeKeys } from "../../timeline/transport/time-keys.ts";
+import { Transport, useRoom } from "../../timeline/transport/Transport.tsx";
 import type { RecordingPair } from "../pair/pair.ts";
 import { sideBySideText } from "../side-by-side.text.ts";
 
@@ -53,7 +53,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
             <Distance />
           </div>
         </Transport>
-        <SharedTape pair={pair} a={a} enqueue={enqueue} />
+        <SharedTimeline pair={pair} a={a} enqueue={enqueue} />
       </section>
     </>
   );
@@ -62,7 +62,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
 /** Steps from marker to marker, and names those at the playhead. */
 function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeControls }) {
   const { view } = usePage();
-  const markers = useView((state) => state.markers);
+  const markers = useAppStore((state) => state.markers);
   const at = useStore(pair.state, (state) => state.at);
   if (markers.length === 0) return null;
   const here = markers.filter((marker) => marker.at === at);
@@ -93,16 +93,24 @@ function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeCont
   );
 }
 
-/** The tape of A, whose clock both share, from the earlier beginning to the later end. */
-function SharedTape({ pair, a, enqueue }: { pair: RecordingPair; a: PaneApp; enqueue: Enqueue }) {
+/** The timeline of A, whose clock both share, from the earlier beginning to the later end. */
+function SharedTimeline({
+  pair,
+  a,
+  enqueue,
+}: {
+  pair: RecordingPair;
+  a: PaneApp;
+  enqueue: Enqueue;
+}) {
   const { view } = usePage();
   const session = useStore(a.view, (state) => requireValue(state.session, "A is open"));
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const from = useStore(pair.state, (state) => state.from);
   const to = useStore(pair.state, (state) => state.to);
   const source = useMemo(
     () => ({
-      ...tapeSourceOf(view, session, format),
+      ...timelineSourceOf(view, session, format),
       owner: pair,
       playheadTime: () => pair.state.getState().at,
       begin: from,
@@ -110,23 +118,23 @@ function SharedTape({ pair, a, enqueue }: { pair: RecordingPair; a: PaneApp; enq
     }),
     [view, session, format, pair, from, to],
   );
-  const { host, stage } = useTapeStage({ session, source, enqueue });
-  // The tape's own keys are for a selection. Without one, Esc closes the dialog.
-  const hasStretch = useView((state) => state.stretch !== undefined);
+  const { host, stage } = useTimelineStage({ session, source, enqueue });
+  // The timeline's own keys are for a selection. Without one, Esc closes the dialog.
+  const hasTimeRange = useAppStore((state) => state.timeRange !== undefined);
   const keepEscape = (event: Pick<KeyboardEvent, "key" | "stopPropagation">): void => {
-    if (event.key === "Escape" && !hasStretch) event.stopPropagation();
+    if (event.key === "Escape" && !hasTimeRange) event.stopPropagation();
   };
   return (
-    <div className="tape" onKeyDownCapture={keepEscape}>
-      {stage !== undefined && <StretchButtons stage={stage} />}
+    <div className="timeline" onKeyDownCapture={keepEscape}>
+      {stage !== undefined && <TimeRangeButtons stage={stage} />}
       <div
         ref={host}
-        className="tape-host"
+        className="timeline-host"
         tabIndex={0}
         role="slider"
         aria-label={sideBySideText.playhead}
         aria-valuenow={0}
-        data-own-keys={hasStretch || undefined}
+        data-own-keys={hasTimeRange || undefined}
       />
       <span className="side-letter">A</span>
     </div>

@@ -19,14 +19,14 @@ import {
   divergenceText,
   searchProgressText,
 } from "../side-by-side.text.ts";
-import { Dialog } from "../../parts/Dialog.tsx";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { passFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { type PageContextValue, usePage, PageProvider, useView } from "../../parts/page/index.ts";
+import { Dialog } from "../../ui/Dialog.tsx";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { passFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { type PageContextValue, usePage, PageProvider, useAppStore } from "../../ui/page/index.ts";
 import css from "./side.css?inline";
 import { SharedTime, StepButton } from "./SharedTime.tsx";
 import { useStore } from "zustand";
-import { Icon, Observed, Button, IconButton } from "../../parts/controls/index.ts";
+import { Icon, Observed, Button, IconButton } from "../../ui/controls/index.ts";
 import { RecordingChooser } from "./RecordingChooser.tsx";
 import { RecordingPane } from "./RecordingPane.tsx";
 import { alignmentText } from "../../../core/history/compare/index.ts";
@@ -83,8 +83,8 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
   const { pair, panes } = props;
   const page = usePage();
   const sharedPage = useMemo(() => pageOf(pair, page), [page, pair]);
-  const timeFormat = useView((view) => view.timeFormat);
-  const theme = useView((view) => view.theme);
+  const timeFormat = useAppStore((view) => view.timeFormat);
+  const theme = useAppStore((view) => view.theme);
   useLayoutEffect(() => pair.view.setState({ timeFormat, theme }), [pair, timeFormat, theme]);
   const hasBoth = useStore(pair.state, (view) => view.hasBoth);
   const [a, b] = panes;
@@ -110,7 +110,7 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
   );
 }
 
-/** The page as its transport and tape see it in the dialog: they move both recordings. */
+/** The page as its transport and timeline see it in the dialog: they move both recordings. */
 function pageOf(pair: RecordingPair, page: PageContextValue): PageContextValue {
   const actions: Actions = {
     ...page.actions,
@@ -126,7 +126,7 @@ function pageOf(pair: RecordingPair, page: PageContextValue): PageContextValue {
 function DifferenceSummary({ pair }: { pair: RecordingPair }) {
   const differences = useStore(pair.state, (view) => view.differences);
   const located = useStore(pair.state, (view) => view.spots);
-  const playing = useView((view) => view.time?.playing === true);
+  const playing = useAppStore((view) => view.time?.playing === true);
   const differs = differences.type === "differ";
   return (
     <p

@@ -2,8 +2,8 @@
 import { useEffect, useRef, useState } from "react";
 import type { OpenedFile } from "../../store/index.ts";
 import { openFileText } from "../open-file.text.ts";
-import { Icon } from "../../parts/controls/index.ts";
-import { type PageContextValue, usePage } from "../../parts/page/index.ts";
+import { Icon } from "../../ui/controls/index.ts";
+import { type PageContextValue, usePage } from "../../ui/page/index.ts";
 
 /** In a comparison it becomes the second recording, if that is still missing. */
 function open(
@@ -15,7 +15,7 @@ function open(
   if (second === undefined) void actions.openRecording(title, data);
   else if (second.view.getState().session === undefined) {
     void second.actions.openRecording(title, data);
-  } else second.view.setState({ complaint: openFileText.noThird });
+  } else second.view.setState({ errorMessage: openFileText.noThird });
 }
 
 export function DropTarget() {
@@ -37,7 +37,7 @@ export function DropTarget() {
     const openFiles = (files: readonly OpenedFile[]): void => {
       const [first] = files;
       if (first !== undefined) open(page, openFileText.titleOf(first.name, files.length), files);
-      else page.view.setState({ complaint: openFileText.emptyFolder });
+      else page.view.setState({ errorMessage: openFileText.emptyFolder });
     };
     const drop = (event: DragEvent): void => {
       allowDrop(event);
@@ -46,7 +46,7 @@ export function DropTarget() {
       const { dataTransfer } = event;
       if (dataTransfer?.types.includes("Files") !== true) return;
       droppedFiles(dataTransfer).then(openFiles, () =>
-        page.view.setState({ complaint: openFileText.unreadableFolder }),
+        page.view.setState({ errorMessage: openFileText.unreadableFolder }),
       );
     };
     const paste = ({ target, clipboardData }: ClipboardEvent): void => {

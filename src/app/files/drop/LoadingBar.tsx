@@ -2,14 +2,14 @@
 import { displayText } from "../../../core/base/index.ts";
 import type { LoadingState } from "../../store/index.ts";
 import { openFileText } from "../open-file.text.ts";
-import { useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 
 const TITLE_LENGTH = 80;
 
 /** Until the first messages of the recording are shown. */
 export function OpeningNotice() {
-  const loading = useView((view) => view.loading);
+  const loading = useAppStore((view) => view.loading);
   if (loading === undefined || loading.hasFirstPart) return null;
   return <Opening className="complaint loading-bar" loading={loading} />;
 }

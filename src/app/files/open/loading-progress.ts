@@ -1,6 +1,6 @@
 /** Shows the progress of a recording that is being loaded, and lets the viewer stop it. */
 import type { BrowserEnvironment } from "../../sources/index.ts";
-import type { LoadingState, ViewStore } from "../../store/index.ts";
+import type { LoadingState, AppStore } from "../../store/index.ts";
 
 const UPDATE_MS = 200;
 
@@ -17,7 +17,7 @@ export interface LoadingTask {
 
 /** Stops an earlier recording of which nothing is on the page yet. */
 export function startLoading(
-  view: ViewStore,
+  view: AppStore,
   clock: Pick<BrowserEnvironment, "timer">,
   title: string,
 ): LoadingTask {
@@ -74,7 +74,7 @@ export function startLoading(
     },
     end,
   };
-  view.setState({ complaint: undefined });
+  view.setState({ errorMessage: undefined });
   show();
   return task;
 }

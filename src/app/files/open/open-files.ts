@@ -13,7 +13,7 @@ import {
   type ReadHistory,
   openedLogsOf,
 } from "../../logs/opened/opened-logs.ts";
-import { openPlayhead } from "../../time/playback/index.ts";
+import { openPlayhead } from "../../timeline/playback/index.ts";
 
 export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "environment"> {
   readonly play: (title: string, input: RecordingInput) => Promise<void>;
@@ -36,11 +36,11 @@ export async function openFiles(
   loading.end();
   if (read?.type === "logs" && (isStopped || !isWanted())) read.reading.close();
   if (read === undefined || isStopped || !isWanted()) return;
-  if (read.type === "refused") return view.setState({ complaint: read.sentence });
+  if (read.type === "refused") return view.setState({ errorMessage: read.sentence });
   const { notes } = read;
   await playLogs({ view, environment, play, isWanted }, title, read);
   if (notes.length > 0)
-    view.setState({ complaint: `${displayText(title, 80)}: ${notes.join(" ")}` });
+    view.setState({ errorMessage: `${displayText(title, 80)}: ${notes.join(" ")}` });
 }
 
 /** Files with the same name would be mistaken for one member's log. */
@@ -98,7 +98,9 @@ async function playLogs(
     const read = await reading.ask({ type: "choose", choice });
     if (!isStillWanted()) return;
     if (read !== undefined) return show(read, choice, isStillWanted);
-    view.setState({ complaint: `${displayText(title, 80)} must be opened again to change that.` });
+    view.setState({
+      errorMessage: `${displayText(title, 80)} must be opened again to change that.`,
+    });
   };
   await show(first, {}, isWanted);
   const isShown = (): boolean => openedLogsOf(view.getState().session?.name)?.lines === lines;

@@ -2,7 +2,7 @@
 import { isPlainRecording, openPlainRecording } from "../../../core/inputs/index.ts";
 import { readRecordingLine } from "../../../core/stream/recording/index.ts";
 import { readAddress } from "../../browser/index.ts";
-import type { OpenedFile, ViewStore } from "../../store/index.ts";
+import type { OpenedFile, AppStore } from "../../store/index.ts";
 import { fetchRecording, parseRecordingUrl, titleOfUrl } from "./fetch-recording.ts";
 import { inflateLink } from "./link-encoding.ts";
 import {
@@ -42,7 +42,7 @@ export interface RecordingOpener {
 
 export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpener {
   const { view, environment } = deps;
-  const complain = (complaint: string): void => view.setState({ complaint });
+  const complain = (errorMessage: string): void => view.setState({ errorMessage });
   const play = createRecordingPlayer(deps);
 
   /** For recordings that are not named in the page's address. */
@@ -111,7 +111,7 @@ async function openData(deps: FileOpenerDeps, title: string, data: OpenedData): 
 }
 
 /** Returns a check that fails once the viewer has opened something else. */
-function wantedCheck(view: ViewStore): () => boolean {
+function wantedCheck(view: AppStore): () => boolean {
   const name = view.getState().session?.name;
   return () => view.getState().session?.name === name;
 }
@@ -162,7 +162,7 @@ async function openUrls(deps: FileOpenerDeps, urls: readonly URL[]): Promise<voi
       const isUnwanted = loading.signal.aborted || !isWanted();
       loading.end();
       if (read.ok) read.value.cancel();
-      else if (!isUnwanted) view.setState({ complaint: read.error });
+      else if (!isUnwanted) view.setState({ errorMessage: read.error });
       return;
     }
     const download = read.value;
@@ -175,7 +175,7 @@ async function openUrls(deps: FileOpenerDeps, urls: readonly URL[]): Promise<voi
     }
     const isWhole = await readToEnd(bytes);
     if (!isWhole && !loading.signal.aborted)
-      view.setState({ complaint: `${titles[at] ?? ""} was not fully downloaded. Try again.` });
+      view.setState({ errorMessage: `${titles[at] ?? ""} was not fully downloaded. Try again.` });
     if (!isWhole || !isWanted()) return loading.end();
     files.push({ name: titles[at] ?? "", data: download.blob });
   }

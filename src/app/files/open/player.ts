@@ -2,15 +2,15 @@
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
 import { type OpenedLogs, setOpenedLogs } from "../../logs/opened/opened-logs.ts";
 import type { BrowserEnvironment, Source } from "../../sources/index.ts";
-import type { SourceName, ViewStore } from "../../store/index.ts";
-import { openPlayhead } from "../../time/playback/index.ts";
+import type { SourceName, AppStore } from "../../store/index.ts";
+import { openPlayhead } from "../../timeline/playback/index.ts";
 import type { LoadingTask } from "./loading-progress.ts";
 import { EntryReader, type EntrySource } from "./reading/entry-reader.ts";
 import { recordingSource } from "./recording-source.ts";
 import { StoredRecording, setStoredRecording } from "./stored-recordings.ts";
 
 export interface RecordingPlayerDeps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly environment: BrowserEnvironment;
   readonly controller: {
     open(name: SourceName, source: Source): void;
@@ -57,7 +57,7 @@ export function createRecordingPlayer({
   environment,
   controller,
 }: RecordingPlayerDeps): PlayRecording {
-  const complain = (complaint: string): void => view.setState({ complaint });
+  const complain = (errorMessage: string): void => view.setState({ errorMessage });
   return async (title, input, start) => {
     const { entries, stored, loading, isWanted } = input;
     const safeTitle = displayText(title, 80);
@@ -90,8 +90,8 @@ export function createRecordingPlayer({
         const { session } = view.getState();
         if (!ended || session?.name !== name) return;
         runs?.finish(view, session);
-        const { fullTimeline } = session;
-        const lostText = fullTimeline.from > fullTimeline.begin ? TOO_LARGE : "";
+        const { fullEventLog } = session;
+        const lostText = fullEventLog.from > fullEventLog.begin ? TOO_LARGE : "";
         const text = [skippedText, lostText].filter((sentence) => sentence !== "").join(" ");
         if (text !== "") complain(`${safeTitle}: ${text}`);
       },

@@ -2,10 +2,10 @@
 import { PanelCover } from "../../panels/PanelCover.tsx";
 import { NODE_STATUSES, graphKind, statusText } from "../../../core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
-import { useActions, useView, formatNumber } from "../../parts/page/index.ts";
-import { KindName, kindLabel } from "../../parts/kinds/KindName.tsx";
-import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
-import { Button, DataSourceMark, StatusGlyph } from "../../parts/controls/index.ts";
+import { useActions, useAppStore, formatNumber } from "../../ui/page/index.ts";
+import { KindName, kindLabel } from "../../ui/kinds/KindName.tsx";
+import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { Button, DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
 import { VOTE_ENTRIES, signEntry } from "./legend-entries.ts";
 import { LegendSigns } from "./LegendSigns.tsx";
 import { type LegendRow, legendRows } from "./legend-rows.ts";
@@ -27,15 +27,15 @@ export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
 }
 
 function Kinds() {
-  const timeline = useView((view) => view.session?.timeline);
-  const hidden = useView((view) => view.hiddenKinds);
-  // The timeline grows in place: only its version changes.
-  useView((view) => view.version);
-  if (timeline === undefined || timeline.kinds.size === 0) {
+  const eventLog = useAppStore((view) => view.session?.eventLog);
+  const hidden = useAppStore((view) => view.hiddenKinds);
+  // The event log grows in place: only its version changes.
+  useAppStore((view) => view.version);
+  if (eventLog === undefined || eventLog.kinds.size === 0) {
     return <p className="legend-none muted">{text.noMessage}</p>;
   }
-  const rows = legendRows(timeline);
-  const more = timeline.kinds.size - rows.length;
+  const rows = legendRows(eventLog);
+  const more = eventLog.kinds.size - rows.length;
   return (
     <>
       <ul className="legend-kinds" aria-label={text.kinds}>

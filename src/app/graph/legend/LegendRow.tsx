@@ -4,8 +4,8 @@ import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.
 import type { StageControls } from "../../store/index.ts";
 import { ResetLayout } from "../ResetLayout.tsx";
 import { pictureText } from "../picture.text.ts";
-import { useSampled, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 import { LegendSigns } from "./LegendSigns.tsx";
 import { legendEntries } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
@@ -17,7 +17,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const id = useId();
-  const isSlow = useView((view) => view.slowMotion !== undefined);
+  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
   const close = (): void => {
     setOpen(false);
     button.current?.focus();
@@ -62,7 +62,7 @@ function Entries({ stage }: { stage: StageControls }) {
 
 /** In a small cluster learners stand among the others. */
 function Rings() {
-  const hasRings = useView(({ cluster }) => hasLearnerRing(cluster));
+  const hasRings = useAppStore(({ cluster }) => hasLearnerRing(cluster));
   if (!hasRings) return null;
   return (
     <span className="legend-rings">
@@ -82,7 +82,7 @@ function PacketsNote({ stage }: { stage: StageControls }) {
 }
 
 function SharedNames() {
-  const cluster = useView((view) => view.cluster);
+  const cluster = useAppStore((view) => view.cluster);
   const { prefix, suffix } = shortNamesOf(cluster);
   const sentence = text.names(prefix, suffix);
   if (sentence === undefined) return null;

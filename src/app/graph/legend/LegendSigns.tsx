@@ -1,12 +1,12 @@
 /** Entries of the legend, each with its sign: in the row below the graph, and in the full one. */
-import { DataSourceMark, VoteMark } from "../../parts/controls/index.ts";
-import { KindName } from "../../parts/kinds/KindName.tsx";
-import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
-import { useView } from "../../parts/page/index.ts";
+import { DataSourceMark, VoteMark } from "../../ui/controls/index.ts";
+import { KindName } from "../../ui/kinds/KindName.tsx";
+import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { useAppStore } from "../../ui/page/index.ts";
 import { type LegendEntry, SIGNS } from "./legend-entries.ts";
 
 export function LegendSigns({ entries }: { entries: readonly LegendEntry[] }) {
-  const hidden = useView((view) => view.hiddenKinds);
+  const hidden = useAppStore((view) => view.hiddenKinds);
   return entries.map((entry) => {
     const { type, text } = entry;
     return (

@@ -3,7 +3,7 @@ import type { Instant } from "../../../core/base/index.ts";
 import type { ElectionStep } from "../../../core/history/replay/index.ts";
 import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
 import { VOTE_MARKS, voteOfKind } from "../../../core/picture/theme/index.ts";
-import type { View } from "../../store/index.ts";
+import type { AppState } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { recentKinds } from "./legend-rows.ts";
 
@@ -44,13 +44,13 @@ export const VOTE_ENTRIES = (["granted", "refused", undefined] as const).map(vot
 const CURRENT: LegendEntry = { type: "current", text: text.exporter };
 
 export function legendEntries(
-  { session, cluster, slowMotion }: View,
+  { session, cluster, slowMotion }: AppState,
   now: Instant,
   hasFailingLinks: boolean,
 ): readonly LegendEntry[] {
   if (slowMotion !== undefined) return electionEntries(slowMotion.replay.steps);
   if (session === undefined) return [];
-  const { kinds, hasReplies, hasLost } = recentKinds(session.timeline, now);
+  const { kinds, hasReplies, hasLost } = recentKinds(session.eventLog, now);
   const hasArrows = cluster.nodes.size <= CIRCLE_LIMIT;
   return [
     hasFailingLinks && signEntry("failing"),

@@ -1,14 +1,14 @@
 import { expect, it, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { LEGEND_LIMIT, legendRows, recentKinds } from "./legend-rows.ts";
 
 function seen(...words: string[]) {
-  const timeline = createTimeline();
+  const eventLog = createEventLog();
   for (const details of words) {
-    timeline.appendEvent(instant(0), { type: "event", source: "a", target: "b", details });
+    eventLog.appendEvent(instant(0), { type: "event", source: "a", target: "b", details });
   }
-  return timeline;
+  return eventLog;
 }
 
 test("a reply follows its request, though another kind was seen between them", () => {
@@ -46,8 +46,8 @@ test("the protocol's own kinds are listed, however many others were seen before"
 });
 
 it("lists elections first, and all replies as one entry", () => {
-  const timeline = seen("heartbeat-reply", "heartbeat", "VoteGranted", "RequestVote");
-  expect(recentKinds(timeline, instant(2))).toEqual({
+  const eventLog = seen("heartbeat-reply", "heartbeat", "VoteGranted", "RequestVote");
+  expect(recentKinds(eventLog, instant(2))).toEqual({
     kinds: ["request-vote", "vote-granted", "heartbeat"],
     hasReplies: true,
     hasLost: false,
@@ -55,9 +55,9 @@ it("lists elections first, and all replies as one entry", () => {
 });
 
 it("gives all unknown texts one entry, for ten seconds", () => {
-  const timeline = seen("put x", "put y", "write", "gossip");
-  expect(recentKinds(timeline, instant(10_000)).kinds).toEqual(["write", "other"]);
-  expect(recentKinds(timeline, instant(10_001)).kinds).toEqual([]);
+  const eventLog = seen("put x", "put y", "write", "gossip");
+  expect(recentKinds(eventLog, instant(10_000)).kinds).toEqual(["write", "other"]);
+  expect(recentKinds(eventLog, instant(10_001)).kinds).toEqual([]);
 });
 
 it("lists rare kinds before routine ones", () => {

@@ -1,13 +1,13 @@
 /** The kinds of message in the legend: all, or the recent ones. Replies follow requests. */
 import { KNOWN_KINDS, isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
 import {
-  type Timeline,
+  type EventLog,
   NO_EDGE,
   OUTCOME,
   RECORD,
   RESERVED_KINDS,
   VOTE,
-} from "../../../core/stream/timeline/index.ts";
+} from "../../../core/stream/event-log/index.ts";
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { RECENT_MS } from "../../../core/picture/scene/index.ts";
 import {
@@ -26,7 +26,7 @@ export interface LegendRow {
 export const LEGEND_LIMIT = 200;
 
 /** In the order in which they were first seen: a row that moves is hard to click. */
-export function legendRows({ kinds, traffic }: Timeline): readonly LegendRow[] {
+export function legendRows({ kinds, traffic }: EventLog): readonly LegendRow[] {
   const groups = new Map<string, LegendRow[]>();
   for (let number = 0; number < kinds.size; number += 1) {
     const kind = kinds.textOf(number);
@@ -56,15 +56,15 @@ const ORDER = [
 ].toSorted((a, b) => ROUTINE.indexOf(a) - ROUTINE.indexOf(b));
 
 /** The kinds of message that flew just now, for the row of the legend. */
-export function recentKinds(timeline: Timeline, now: Instant): RecentKinds {
-  const { columns, kinds } = timeline;
-  const end = timeline.seqAt(instant(now + 0.001));
-  const begin = Math.max(timeline.seqAt(instant(now - RECENT_MS)), end - RECORDS_READ);
+export function recentKinds(eventLog: EventLog, now: Instant): RecentKinds {
+  const { columns, kinds } = eventLog;
+  const end = eventLog.seqAt(instant(now + 0.001));
+  const begin = Math.max(eventLog.seqAt(instant(now - RECENT_MS)), end - RECORDS_READ);
   const seen = new Set<number>();
   const looks = new Set<string>();
   let hasLost = false;
   for (let seq = end - 1; seq >= begin; seq--) {
-    const index = timeline.indexOf(seq);
+    const index = eventLog.indexOf(seq);
     if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
     if (columns.vote[index] === VOTE.refused) looks.add(REFUSED_VOTE);
     else if (columns.vote[index] === VOTE.granted) looks.add(GRANTED_VOTE);

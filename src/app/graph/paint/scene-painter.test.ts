@@ -32,8 +32,8 @@ interface Seen {
   readonly sweep: number | undefined;
   readonly theme: "light" | "dark";
   readonly radius: number;
-  /** Which timeline: the same number is another kind in each. */
-  readonly timeline: number;
+  /** Which event log: the same number is another kind in each. */
+  readonly eventLog: number;
 }
 
 const NOTHING: Seen = {
@@ -43,16 +43,16 @@ const NOTHING: Seen = {
   sweep: undefined,
   theme: "dark",
   radius: 12,
-  timeline: 0,
+  eventLog: 0,
 };
 
-function sceneOf({ nodes, edges, packets, sweep, theme, radius, timeline }: Seen): Scene {
+function sceneOf({ nodes, edges, packets, sweep, theme, radius, eventLog }: Seen): Scene {
   const scene = createScene();
   return {
     ...scene,
     size: SIZE,
     theme,
-    kindName: (kind) => `kind ${kind + timeline}`,
+    kindName: (kind) => `kind ${kind + eventLog}`,
     nodes: {
       count: nodes.length,
       x: Float32Array.from(nodes, ({ x }) => x),
@@ -142,7 +142,7 @@ const seen: fc.Arbitrary<Seen> = fc.record({
   sweep: fc.option(fc.double({ min: 0, max: 1, noNaN: true }), { nil: undefined, freq: 2 }),
   theme: fc.constantFrom("light", "dark"),
   radius: fc.constantFrom(3, 12, 22),
-  timeline: fc.nat(2),
+  eventLog: fc.nat(2),
 });
 /** What comes next: only packets moved, or all did. */
 const step = fc.oneof(

@@ -1,13 +1,13 @@
 /** Turns gestures and keys on the stage into actions: select, pin, and move the camera. */
 import type { Point, Size } from "../../../core/base/index.ts";
-import type { Actions, ViewStore } from "../../store/index.ts";
+import type { Actions, AppStore } from "../../store/index.ts";
 import { bindKeys } from "../../keys/key-table.ts";
 import { GRAPH_KEYS } from "../../keys/keys.ts";
 import { type PointerIntents, listenToPointer } from "./pointer.ts";
 import type { StagedSession } from "./staged-session.ts";
 
 export interface IntentDeps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   readonly staged: () => StagedSession | undefined;
   readonly size: () => Size;

@@ -3,14 +3,14 @@ import { START } from "../../../core/base/index.ts";
 import type { Layout, Link } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import type { Session, View } from "../../store/index.ts";
+import type { Session, AppState } from "../../store/index.ts";
 import { splitInView } from "./view-split.ts";
 
 const LINK_MS = 10_000;
 
 type Moment = Pick<PictureInput, "cluster" | "at" | "step" | "greyed" | "isLastKnown">;
 
-function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: View): Moment {
+function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: AppState): Moment {
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
   return step === undefined
@@ -19,7 +19,7 @@ function momentOf({ session, slowMotion, cluster, greyed, isLastKnown }: View): 
 }
 
 /** Brings the layout to the moment in view, and returns that moment. */
-export function layOutMoment(layout: Layout, view: View) {
+export function layOutMoment(layout: Layout, view: AppState) {
   const moment = momentOf(view);
   const split = splitInView(view);
   // A large cluster has its leader in the middle: the winner stands there through all steps.
@@ -33,7 +33,7 @@ export function layOutMoment(layout: Layout, view: View) {
 
 /** The pairs of nodes that have exchanged messages lately, each once. */
 export function linksOf(session: Session): readonly Link[] {
-  const { traffic, uuids } = session.timeline;
+  const { traffic, uuids } = session.eventLog;
   const since = session.playheadTime() - LINK_MS;
   const links = new Map<string, Link>();
   for (const [edge, lastAt] of traffic.edges.lastAt.entries()) {

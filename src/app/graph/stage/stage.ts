@@ -6,7 +6,7 @@
 import { type Instant, type NodePosition, clamp } from "../../../core/base/index.ts";
 import { type Layout, createLayout } from "../../../core/picture/layout/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
-import type { Actions, MountedStage, Session, SourceName, ViewStore } from "../../store/index.ts";
+import type { Actions, MountedStage, Session, SourceName, AppStore } from "../../store/index.ts";
 import { GraphCanvas } from "./graph-canvas.ts";
 import { type StageIntents, createIntents, listenToHost } from "./intents.ts";
 import { type StagedSession, looksDifferent, stageSession } from "./staged-session.ts";
@@ -16,7 +16,7 @@ import { nextSplitAt } from "./view-split.ts";
 import { createViewport } from "./viewport.ts";
 
 export interface StageDeps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   /** Publishes new messages in the store. */
   publishArrivals(): void;
@@ -202,7 +202,7 @@ class CanvasStage implements Stage {
     const { session } = state;
     const { size, reducedMotion, systemTheme } = this.#environment;
     if (session === undefined || size.width === 0 || size.height === 0) return false;
-    if (isLive(session) && this.#skipsFrame(session.timeline.next)) return true;
+    if (isLive(session) && this.#skipsFrame(session.eventLog.next)) return true;
     const elapsed = clamp(
       now - this.#lastFrameAt,
       0,

@@ -11,7 +11,7 @@ import {
   nodeUnder,
   toWorld,
 } from "../../../core/picture/scene/index.ts";
-import { type Session, type View, allProblems, lastingProblems } from "../../store/index.ts";
+import { type Session, type AppState, allProblems, lastingProblems } from "../../store/index.ts";
 import { layOutMoment, linksOf } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
@@ -22,9 +22,9 @@ export interface StagedSession {
   readonly layout: Layout;
   readonly viewport: Viewport;
   /** Composes the current frame. `isSettling`: the layout or the camera is moving. */
-  compose(view: View, surroundings: StageSurroundings, elapsedMs: number): StagedFrame;
+  compose(view: AppState, surroundings: StageSurroundings, elapsedMs: number): StagedFrame;
   /** Other problems last than in the last frame. */
-  hasOtherProblems(view: View): boolean;
+  hasOtherProblems(view: AppState): boolean;
   /** Shows all nodes, without gaps between them. */
   fit(): void;
   /** Keeps a node there; it pulls those with which it has exchanged messages. */
@@ -34,7 +34,7 @@ export interface StagedSession {
   /** The next node in a direction; the first one if none is selected. */
   nodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
   /** The first or the last node by name. */
-  nodeAtEnd(view: View, last: boolean): string | undefined;
+  nodeAtEnd(view: AppState, last: boolean): string | undefined;
   worldOf(at: Point, size: Size): Point;
 }
 
@@ -56,7 +56,7 @@ export function stageSession(
   { layout, viewport }: Pick<StagedSession, "layout" | "viewport">,
   redraw: () => void,
 ): StagedSession {
-  const compose = createSceneComposer(session.timeline);
+  const compose = createSceneComposer(session.eventLog);
   let nodes: SceneNodes | undefined;
   let lasting: ReturnType<typeof lastingProblems> | undefined;
   let loading: Promise<void> | undefined;
@@ -128,10 +128,14 @@ const PICTURED = [
   "hiddenKinds",
   "theme",
   "stageOnly",
-] as const satisfies readonly (keyof View)[];
+] as const satisfies readonly (keyof AppState)[];
 
 /** `drawnAt`: the instant that the picture shows. */
-export function looksDifferent(view: View, before: View, drawnAt: Instant | undefined): boolean {
+export function looksDifferent(
+  view: AppState,
+  before: AppState,
+  drawnAt: Instant | undefined,
+): boolean {
   return (
     PICTURED.some((key) => view[key] !== before[key]) ||
     view.time?.playing !== before.time?.playing ||

@@ -9,10 +9,10 @@ import {
   splitAt,
   splitDuring,
 } from "../../../core/stream/splits/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { type View, lastingProblems } from "../../store/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { type AppState, lastingProblems } from "../../store/index.ts";
 
-/** While time runs, the timeline is read this often. */
+/** While time runs, the event log is read this often. */
 const READ_MS = 500;
 
 interface SplitReading {
@@ -23,42 +23,48 @@ interface SplitReading {
   readonly next: number;
 }
 
-const readings = new WeakMap<Timeline, SplitReading>();
+const readings = new WeakMap<EventLog, SplitReading>();
 const ofElections = new WeakMap<ElectionReplay, Split | undefined>();
 
 /** The same object until it changes. Slow motion has that of its election, through all steps. */
-export function splitInView(view: View): Split | undefined {
+export function splitInView(view: AppState): Split | undefined {
   const { session, cluster, slowMotion } = view;
   if (session === undefined || !canSplit(cluster)) return undefined;
-  if (slowMotion !== undefined) return splitOfElection(slowMotion.replay, session.fullTimeline);
-  const { timeline } = session;
+  if (slowMotion !== undefined) return splitOfElection(slowMotion.replay, session.fullEventLog);
+  const { eventLog } = session;
   // A source that has gone quiet neither ends a split nor prolongs it.
-  const at = view.greyed || view.isLastKnown ? timeline.lastAt : session.playheadTime();
-  const last = readings.get(timeline);
+  const at = view.greyed || view.isLastKnown ? eventLog.lastAt : session.playheadTime();
+  const last = readings.get(eventLog);
   const problems = lastingProblems(view);
   if (last?.problems === problems && hasSameStatuses(last.cluster, cluster)) {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
-    if (isRecent || (at === last.at && timeline.next === last.next)) return last.split;
+    if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
   }
-  const found = splitAmong(problems, cluster) ?? splitAt(timeline, cluster, at);
+  const found = splitAmong(problems, cluster) ?? splitAt(eventLog, cluster, at);
   const split = JSON.stringify(found) === JSON.stringify(last?.split) ? last?.split : found;
-  readings.set(timeline, { split, cluster, problems, at, next: timeline.next });
+  readings.set(eventLog, { split, cluster, problems, at, next: eventLog.next });
   return split;
 }
 
 /** When `splitInView` may have another answer, even if nothing more arrives. */
-export function nextSplitAt({ session, slowMotion, greyed, isLastKnown, cluster }: View): Instant {
-  const last = session && readings.get(session.timeline);
+export function nextSplitAt({
+  session,
+  slowMotion,
+  greyed,
+  isLastKnown,
+  cluster,
+}: AppState): Instant {
+  const last = session && readings.get(session.eventLog);
   if (last === undefined || slowMotion || greyed || isLastKnown) return instant(Infinity);
-  const isOpen = last.split !== undefined || last.next !== session?.timeline.next;
+  const isOpen = last.split !== undefined || last.next !== session?.eventLog.next;
   const mayChange = canSplit(cluster) && (isOpen || [...cluster.nodes.values()].some(isCutOff));
   return instant(mayChange ? last.at + READ_MS : Infinity);
 }
 
-function splitOfElection(replay: ElectionReplay, timeline: Timeline): Split | undefined {
+function splitOfElection(replay: ElectionReplay, eventLog: EventLog): Split | undefined {
   const end = replay.steps.at(-1);
   if (end && !ofElections.has(replay))
-    ofElections.set(replay, splitDuring(timeline, end.cluster, end.at));
+    ofElections.set(replay, splitDuring(eventLog, end.cluster, end.at));
   return ofElections.get(replay);
 }
 

@@ -3,14 +3,14 @@ import { useState } from "react";
 import { type Alarm, isUrgent } from "../../../core/history/alarms/index.ts";
 import { type StatusLine, allProblems } from "../../store/index.ts";
 import { alarmsText } from "../alarms.text.ts";
-import { useView } from "../../parts/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 import { type AlarmState, alarmKey, useAlarmText, useAlarms } from "./alarm-monitor.ts";
 import { isWarning, useAttention } from "./use-explained-line.ts";
 
 export function Announcements({ line }: { line: StatusLine }) {
   const alarms = useAlarms();
   const [first] = useAttention();
-  const hasProblems = useView((view) => allProblems(view).length > 0);
+  const hasProblems = useAppStore((view) => allProblems(view).length > 0);
   return (
     <>
       <StateAnnouncement line={line} isOn={hasProblems} />

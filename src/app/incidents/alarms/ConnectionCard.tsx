@@ -2,9 +2,9 @@
 import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
 import { ExporterOffers } from "../../header/ExporterOffers.tsx";
 import { alarmsText } from "../alarms.text.ts";
-import { useActions, useConnection, useSampled, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { useFailure } from "../../parts/status/index.ts";
+import { useActions, useConnection, useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
+import { useFailure } from "../../ui/status/index.ts";
 
 const text = alarmsText.connection;
 /** The header says enough of these. */
@@ -18,9 +18,9 @@ const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
 
 /** Nothing while there is nothing to say; or no node, for then it stands in the empty picture. */
 export function ConnectionCard() {
-  const isEmpty = useView((view) => view.cluster.nodes.size === 0);
+  const isEmpty = useAppStore((view) => view.cluster.nodes.size === 0);
   // It can be longer than the summary has room for.
-  const warning = useView((view) => (view.greyed ? undefined : view.cluster.origin?.warning));
+  const warning = useAppStore((view) => (view.greyed ? undefined : view.cluster.origin?.warning));
   return (
     <>
       {!isEmpty && <ConnectionAdvice className="connection-card" />}

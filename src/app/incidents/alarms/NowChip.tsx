@@ -1,14 +1,14 @@
 /** A trouble of now, while the past is in view: “Now: two leaders ›”. Choosing it goes there. */
 import { useRef } from "react";
 import { alarmsText } from "../alarms.text.ts";
-import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
-import { Button, Icon } from "../../parts/controls/index.ts";
+import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
+import { Button, Icon } from "../../ui/controls/index.ts";
 import { type LiveTrouble, useAlarms } from "./alarm-monitor.ts";
 
 export function NowChip() {
   const { trouble } = useAlarms();
-  const isPast = useView((view) => view.time !== undefined);
+  const isPast = useAppStore((view) => view.time !== undefined);
   return isPast && trouble !== undefined ? <Chip trouble={trouble} /> : null;
 }
 

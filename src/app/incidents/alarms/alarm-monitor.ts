@@ -15,23 +15,23 @@ import {
   kindOf,
 } from "../../../core/history/incidents/index.ts";
 import { healthOf, isOutageState, silenceLimits } from "../../../core/stream/analysis/index.ts";
-import type { TimelineHistory } from "../../../core/history/fold/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
+import type { EventLogHistory } from "../../../core/history/fold/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import {
   type ConnectionState,
   type Session,
-  type ViewStore,
+  type AppStore,
   confirmedTime,
   describeConnection,
   testFaultAt,
 } from "../../store/index.ts";
 import { alarmsText } from "../alarms.text.ts";
 import { incidentAt, mayBeByTest, sessionHistory } from "../session-history.ts";
-import { nodeLabel, shortLabel } from "../../parts/controls/index.ts";
+import { nodeLabel, shortLabel } from "../../ui/controls/index.ts";
 import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";
 import { useSyncExternalStore } from "react";
-import { usePage, useView } from "../../parts/page/index.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
 
 export interface LiveTrouble {
   /** “two leaders”. */
@@ -53,22 +53,22 @@ export interface AlarmState {
 
 const CHECK_EVERY_MS = 1_000;
 
-const monitors = new WeakMap<ViewStore, AlarmMonitor>();
+const monitors = new WeakMap<AppStore, AlarmMonitor>();
 
-export function alarmMonitorOf(view: ViewStore): AlarmMonitor {
+export function alarmMonitorOf(view: AppStore): AlarmMonitor {
   const monitor = monitors.get(view) ?? new AlarmMonitor(view);
   monitors.set(view, monitor);
   return monitor;
 }
 
 export class AlarmMonitor {
-  readonly #view: ViewStore;
-  readonly #folds = new WeakMap<Timeline, AlarmFold>();
+  readonly #view: AppStore;
+  readonly #folds = new WeakMap<EventLog, AlarmFold>();
   readonly #listeners = new Set<() => void>();
   #stopChecks: (() => void) | undefined;
   #state: AlarmState;
 
-  constructor(view: ViewStore) {
+  constructor(view: AppStore) {
     this.#view = view;
     this.#state = {
       session: undefined,
@@ -111,14 +111,14 @@ export class AlarmMonitor {
       }
       return;
     }
-    const fold = this.#folds.get(session.fullTimeline) ?? new AlarmFold(START);
-    this.#folds.set(session.fullTimeline, fold);
+    const fold = this.#folds.get(session.fullEventLog) ?? new AlarmFold(START);
+    this.#folds.set(session.fullEventLog, fold);
     const { learnedThreshold, ...input } = this.#inputOf(session);
     const update = fold.update(input);
     const { active, ended } = fold;
     const { now, lastMessageAt = now } = input;
     const trouble = liveTroubleOf(session, active, input.connection === "stale");
-    const isOther = this.#state.session?.fullTimeline !== session.fullTimeline;
+    const isOther = this.#state.session?.fullEventLog !== session.fullEventLog;
     if (
       isOther ||
       active.length > 0 ||
@@ -183,7 +183,7 @@ export class AlarmMonitor {
 }
 
 /** Voters that are lost raise no alarm beside the reported problem that explains it. */
-function alarmingIncidents({ incidents, groups }: TimelineHistory): readonly Incident[] {
+function alarmingIncidents({ incidents, groups }: EventLogHistory): readonly Incident[] {
   const explained = new Set(
     groups.flatMap((group) => (group.incidents.some(isProblem) ? group.incidents : [])),
   );
@@ -271,7 +271,7 @@ export function useAlarms(): AlarmState & { readonly monitor: AlarmMonitor } {
 
 /** An unconfirmed alarm has lasted until the last message: nothing is known since. */
 export function useAlarmText(): (alarm: Alarm, state: AlarmState) => AlarmText {
-  const cluster = useView((view) => view.tableCluster);
+  const cluster = useAppStore((view) => view.tableCluster);
   return (alarm, { now, lastMessageAt }) =>
     alarmText(alarm, alarm.isUnconfirmed ? lastMessageAt : now, (uuid) =>
       shortLabel(cluster, uuid),

@@ -5,7 +5,7 @@
  * (https://developer.chrome.com/blog/timer-throttling-in-chrome-88).
  */
 import { default as workerUrl } from "./interval-worker.ts?worker&url";
-import { workerOpener } from "../../parts/open-worker.ts";
+import { workerOpener } from "../../ui/open-worker.ts";
 
 const openWorker = workerOpener("raftglass-interval", workerUrl);
 

@@ -2,10 +2,10 @@
 import { useMemo } from "react";
 import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alarms/index.ts";
 import { LOSS_TEXTS, kindOf } from "../../../core/history/incidents/index.ts";
-import { nodeLabel, withShortNames } from "../../parts/controls/index.ts";
-import { useView } from "../../parts/page/index.ts";
-import { useStatusLine } from "../../parts/status/index.ts";
-import type { Session, StatusLine, View } from "../../store/index.ts";
+import { nodeLabel, withShortNames } from "../../ui/controls/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
+import { useStatusLine } from "../../ui/status/index.ts";
+import type { Session, StatusLine, AppState } from "../../store/index.ts";
 import { alarmsText } from "../alarms.text.ts";
 import { incidentAt } from "../session-history.ts";
 import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
@@ -19,8 +19,8 @@ export function useExplainedLine(): ExplainedLine {
   const line = useStatusLine();
   const alarms = useAlarms();
   const textOf = useAlarmText();
-  const session = useView((view) => view.session);
-  const cluster = useView((view) => view.tableCluster);
+  const session = useAppStore((view) => view.session);
+  const cluster = useAppStore((view) => view.tableCluster);
   const attention = useAttention();
   const churn = line.trouble === undefined ? attention.find(isWarning) : undefined;
   const alarm = churn && textOf(churn, alarms).title;
@@ -36,7 +36,7 @@ export function useExplainedLine(): ExplainedLine {
 /** Confirmed alarms that need attention, the most urgent first; none while the past is in view. */
 export function useAttention(): readonly Alarm[] {
   const { active } = useAlarms();
-  const isNow = useView((view) => view.time === undefined);
+  const isNow = useAppStore((view) => view.time === undefined);
   return active
     .filter((alarm) => isNow && alarm.type !== "gap" && alarm.isUnconfirmed !== true)
     .filter((alarm) => isUrgent(alarm) || isWarning(alarm))
@@ -47,7 +47,7 @@ export function isWarning(alarm: Alarm): boolean {
   return kindOf(alarm).severity === "warning";
 }
 
-function describeLoss(session: Session, cluster: View["cluster"]): string {
+function describeLoss(session: Session, cluster: AppState["cluster"]): string {
   const incident = incidentAt(session, "leaderless", session.playheadTime());
   if (incident?.type !== "leaderless" || incident.lost === undefined) return "";
   const { uuid, how, transferredTo } = incident.lost;

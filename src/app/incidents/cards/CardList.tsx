@@ -1,12 +1,12 @@
 /** The cards of all incidents up to now, also while the past is shown: to go there. */
 import { type IncidentGroup, isOutage } from "../../../core/history/incidents/index.ts";
-import { type Session, type View, instantFormat, lastConfirmation } from "../../store/index.ts";
+import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
 import { needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, memberNames, sessionHistory } from "../session-history.ts";
-import { useActions, useSampled, useView } from "../../parts/page/index.ts";
-import { Icon } from "../../parts/controls/index.ts";
-import { useStatusLine } from "../../parts/status/index.ts";
+import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Icon } from "../../ui/controls/index.ts";
+import { useStatusLine } from "../../ui/status/index.ts";
 import { electionsIn } from "../../../core/history/replay/index.ts";
 import { sessionElections } from "../../slow-motion/index.ts";
 import { CardView } from "./CardView.tsx";
@@ -21,12 +21,12 @@ const EVERY_MS = 1_000;
 
 export function CardList({ session }: { session: Session }) {
   // Renders when messages arrive, also while the past is shown.
-  useView((view) => view.version);
-  useView((view) => view.time?.newMessages);
-  const cluster = useView((view) => view.tableCluster);
-  const format = useView(instantFormat);
+  useAppStore((view) => view.version);
+  useAppStore((view) => view.time?.newMessages);
+  const cluster = useAppStore((view) => view.tableCluster);
+  const format = useAppStore(instantFormat);
   const playheadTime = useSampled((_view, now) => now, Object.is, EVERY_MS, viewedSession);
-  const isLive = useView((view) => view.time === undefined);
+  const isLive = useAppStore((view) => view.time === undefined);
   // While a source is silent, nobody knows whether the cluster is healthy.
   const isConfirmed = useSampled((view, now) => lastConfirmation(view, now) === undefined);
   // Renders together with the header, so that both count the same seconds.
@@ -79,12 +79,12 @@ export function CardList({ session }: { session: Session }) {
   );
 }
 
-const viewedSession = ({ session, time }: View): unknown => time ?? session;
+const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 
 /** Opening a card shows how its incident began, unless that is going on live. */
 function useOpenCard(session: Session, groups: readonly IncidentGroup[]) {
   const actions = useActions();
-  const incidentAt = useView((view) => view.incidentAt);
+  const incidentAt = useAppStore((view) => view.incidentAt);
   const chosen = incidentAt === undefined ? undefined : cardAt(groups, incidentAt);
   const isOpen = ({ begin }: IncidentGroup): boolean => begin === chosen?.begin;
   const toggle = (card: IncidentGroup): void => {

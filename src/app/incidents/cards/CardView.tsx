@@ -14,11 +14,11 @@ import { type Actions, type Session, instantFormat } from "../../store/index.ts"
 import { CardText } from "./CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
-import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { dayOf, useActions, usePage, useView } from "../../parts/page/index.ts";
-import { Button, StatusGlyph } from "../../parts/controls/index.ts";
+import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { dayOf, useActions, usePage, useAppStore } from "../../ui/page/index.ts";
+import { Button, StatusGlyph } from "../../ui/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
-import { jumpToStart, stretchAround } from "../session-history.ts";
+import { jumpToStart, timeRangeAround } from "../session-history.ts";
 import { LogEvidence } from "../../logs/lazy-panel.ts";
 import { ProblemDetails } from "../lazy-problems.ts";
 import { feedViewOf } from "../../panels/events/index.ts";
@@ -37,7 +37,7 @@ export function CardView(props: {
 }) {
   const { card, sentence, isOpen, isLater, isNow } = props;
   const { begin, since, title } = card;
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const id = useId();
   const { view } = usePage();
   const election =
@@ -149,9 +149,9 @@ const ELECTIONS = 50;
 function Elections(props: { session: Session; elections: readonly ElectionSpan[] }) {
   const { session, elections } = props;
   const { view } = usePage();
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const span = elections.length === 1 ? elections[0] : undefined;
-  // A replay reads the timeline back from its end: too much for every render.
+  // A replay reads the event log back from its end: too much for every render.
   const told = useMemo(
     () => (span?.to === undefined ? undefined : replayOf(session, span)),
     [session, span],
@@ -197,7 +197,7 @@ function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"
 
 /** The actions of a card: play the incident in a loop, or list its messages. */
 async function replay(session: Session, actions: Actions, card: IncidentCard) {
-  const loop = stretchAround(session, card);
+  const loop = timeRangeAround(session, card);
   actions.openIncident(card.begin);
   const playhead = await actions.openPlayhead();
   if (playhead === undefined || loop.from >= loop.to) return;
@@ -208,8 +208,8 @@ async function replay(session: Session, actions: Actions, card: IncidentCard) {
 }
 
 function showMessages(session: Session, actions: Actions, card: IncidentCard) {
-  feedViewOf(session.fullTimeline).showStretch({
-    ...stretchAround(session, card),
+  feedViewOf(session.fullEventLog).showTimeRange({
+    ...timeRangeAround(session, card),
     opensAt: card.begin,
   });
   // The card goes, and its button with it.

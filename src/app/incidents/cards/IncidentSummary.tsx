@@ -3,9 +3,9 @@ import type { Duration } from "../../../core/base/index.ts";
 import type { SummaryFigures } from "../../../core/history/figures/index.ts";
 import { formatDuration } from "../../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { Observed, Tile } from "../../parts/controls/index.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { Observed, Tile } from "../../ui/controls/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { TrafficShares } from "./TrafficShares.tsx";
 import css from "./figures.css?inline";
@@ -20,12 +20,12 @@ const HOURLY_AFTER_MS = 60_000;
 /** Figures of all incidents up to the playhead: time without a leader, time as leader, traffic. */
 export function IncidentSummary(props: {
   figures: SummaryFigures;
-  timeline: Timeline;
+  eventLog: EventLog;
   cluster: Cluster;
   isSettled: boolean;
 }) {
-  const { timeline, cluster, isSettled } = props;
-  const { incidents, tenure, ledPart, isUnknown } = props.figures;
+  const { eventLog, cluster, isSettled } = props;
+  const { incidents, leadership, ledPart, isUnknown } = props.figures;
   const { leaderless, elections, watched } = incidents;
   const isHourly = !isUnknown && watched >= HOURLY_AFTER_MS;
   const longest = leaderless.total === 0 ? undefined : leaderless.longest;
@@ -41,21 +41,21 @@ export function IncidentSummary(props: {
         <Tile title={text.median}>{durationText(leaderless.median)}</Tile>
       </dl>
       <h2>
-        {text.tenure} <Observed />
+        {text.leadership} <Observed />
       </h2>
       <dl className="tiles">
-        <Tile title={text.longest}>{durationText(tenure.longest)}</Tile>
-        <Tile title={text.median}>{durationText(tenure.median)}</Tile>
+        <Tile title={text.longest}>{durationText(leadership.longest)}</Tile>
+        <Tile title={text.median}>{durationText(leadership.median)}</Tile>
         <Tile title={text.changesPerHour}>
-          {isHourly ? Math.round(tenure.changesPerHour) : "–"}
+          {isHourly ? Math.round(leadership.changesPerHour) : "–"}
         </Tile>
       </dl>
       <p className="hint">
         {!isUnknown && ledPart === undefined && text.onlySeen}
-        {isUnknown ? text.nothingKnown : text.counts(elections, tenure.changes, watched)}
+        {isUnknown ? text.nothingKnown : text.counts(elections, leadership.changes, watched)}
         {!isUnknown && !isHourly && text.hourlyLater}
       </p>
-      <TrafficShares timeline={timeline} cluster={cluster} />
+      <TrafficShares eventLog={eventLog} cluster={cluster} />
     </section>
   );
 }

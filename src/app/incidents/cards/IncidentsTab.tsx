@@ -3,13 +3,13 @@ import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import type { Session } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { ConnectionCard } from "../alarms/index.ts";
-import { useView } from "../../parts/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 import { CardList } from "./CardList.tsx";
 import { LeaderFigures } from "./LeaderFigures.tsx";
 import { GapNotes, LogGroups } from "../../logs/lazy-panel.ts";
 
 export function IncidentsTab() {
-  const session = useView((view) => view.session);
+  const session = useAppStore((view) => view.session);
   return session === undefined ? null : <Incidents session={session} />;
 }
 

@@ -2,39 +2,39 @@
 import { useEffect, useState } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import { type SummaryFigures, summaryOf } from "../../../core/history/figures/index.ts";
-import { timelineHistory } from "../../../core/history/fold/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { type Session, type View, lastConfirmation } from "../../store/index.ts";
+import { eventLogHistory } from "../../../core/history/fold/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { type Session, type AppState, lastConfirmation } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { useSampled, useView } from "../../parts/page/index.ts";
-import { Icon } from "../../parts/controls/index.ts";
+import { useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Icon } from "../../ui/controls/index.ts";
 import { sessionHistory } from "../session-history.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
 
 const { figures: text } = incidentsText;
 /** The figures run with the clock. */
 const EVERY_MS = 1_000;
-const lastFigures = new WeakMap<Timeline, SummaryFigures>();
+const lastFigures = new WeakMap<EventLog, SummaryFigures>();
 
 export function LeaderFigures({ session }: { session: Session }) {
   const [isOpen, setOpen] = useState(false);
-  const cluster = useView((view) => view.tableCluster);
-  const until = useView((view) => view.version);
+  const cluster = useAppStore((view) => view.tableCluster);
+  const until = useAppStore((view) => view.version);
   const watched = useSampled(lastWatched, Object.is, EVERY_MS);
   // Nobody knows who led while the source was silent.
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
-  const isPast = session.timeline !== session.fullTimeline;
-  let figures = lastFigures.get(session.timeline);
+  const isPast = session.eventLog !== session.fullEventLog;
+  let figures = lastFigures.get(session.eventLog);
   // Reading can take long: not while the playhead is dragged.
   if (figures === undefined || isSettled) {
     const history = isPast
-      ? timelineHistory(session.timeline).read({ cluster, until }, now)
+      ? eventLogHistory(session.eventLog).read({ cluster, until }, now)
       : sessionHistory(session);
     history.reported = session;
     figures = summaryOf(history, now, watched);
-    lastFigures.set(session.timeline, figures);
+    lastFigures.set(session.eventLog, figures);
   }
   const { ledPart } = figures;
   return (
@@ -51,7 +51,7 @@ export function LeaderFigures({ session }: { session: Session }) {
       {isOpen && (
         <IncidentSummary
           figures={figures}
-          timeline={session.timeline}
+          eventLog={session.eventLog}
           cluster={cluster}
           isSettled={isSettled}
         />
@@ -61,7 +61,7 @@ export function LeaderFigures({ session }: { session: Session }) {
 }
 
 /** A source that has ended tells nothing of the time after it. */
-function lastWatched({ status }: View, now: Instant): Instant {
+function lastWatched({ status }: AppState, now: Instant): Instant {
   return status?.type === "ended" && status.at < now ? status.at : now;
 }
 
@@ -75,9 +75,9 @@ const LONG_SEEK = 20_000;
 const REST_MS = 200;
 
 /** False until the playhead has rested for `REST_MS` after a long seek. */
-function useSettled({ playhead, timeline, fullTimeline }: Session): boolean {
-  const isShort = playhead === undefined || fullTimeline.next < LONG_SEEK;
-  const value = isShort ? "" : `${timeline.cuts} ${Math.floor(timeline.next / LONG_SEEK)}`;
+function useSettled({ playhead, eventLog, fullEventLog }: Session): boolean {
+  const isShort = playhead === undefined || fullEventLog.next < LONG_SEEK;
+  const value = isShort ? "" : `${eventLog.cuts} ${Math.floor(eventLog.next / LONG_SEEK)}`;
   const [settled, setSettled] = useState(value);
   useEffect(() => {
     const timer = window.setTimeout(() => setSettled(value), REST_MS);

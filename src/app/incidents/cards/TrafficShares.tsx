@@ -2,17 +2,17 @@
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import { type Shares, edgeShares, kindShares } from "../../../core/history/figures/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { KindName } from "../../parts/kinds/KindName.tsx";
-import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
-import { formatShortNumber } from "../../parts/page/index.ts";
-import { NodeName, Observed } from "../../parts/controls/index.ts";
+import { KindName } from "../../ui/kinds/KindName.tsx";
+import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { formatShortNumber } from "../../ui/page/index.ts";
+import { NodeName, Observed } from "../../ui/controls/index.ts";
 
 const { traffic } = incidentsText;
 const LISTED = 5;
 
-export function TrafficShares({ timeline, cluster }: { timeline: Timeline; cluster: Cluster }) {
+export function TrafficShares({ eventLog, cluster }: { eventLog: EventLog; cluster: Cluster }) {
   const [open, setOpen] = useState(false);
   return (
     <details className="shares" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -21,7 +21,7 @@ export function TrafficShares({ timeline, cluster }: { timeline: Timeline; clust
       </summary>
       {open && (
         <>
-          <ShareList title={traffic.byKind} shares={kindShares(timeline, LISTED)}>
+          <ShareList title={traffic.byKind} shares={kindShares(eventLog, LISTED)}>
             {(kind) => (
               <>
                 <KindSwatch kind={kind} />
@@ -29,7 +29,7 @@ export function TrafficShares({ timeline, cluster }: { timeline: Timeline; clust
               </>
             )}
           </ShareList>
-          <ShareList title={traffic.byLink} shares={edgeShares(timeline, LISTED)}>
+          <ShareList title={traffic.byLink} shares={edgeShares(eventLog, LISTED)}>
             {({ source, target }) => (
               <>
                 <NodeName cluster={cluster} uuid={source} />

@@ -1,6 +1,6 @@
 /** Since when there was no problem, where that is known. */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import type { TimelineHistory } from "../../../core/history/fold/index.ts";
+import type { EventLogHistory } from "../../../core/history/fold/index.ts";
 import { isHandover, kindOf } from "../../../core/history/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";
 import type { Session } from "../../store/index.ts";
@@ -28,15 +28,15 @@ export function calmSince(session: Session): Instant | undefined {
 }
 
 /** Since when a leader is known without a break. A silence is a break, and a handover is none. */
-function ledSince({ tenures, groups, from }: TimelineHistory): Instant {
+function ledSince({ leaderships, groups, from }: EventLogHistory): Instant {
   const handovers = groups
     .filter(isHandover)
     .flatMap(({ incidents }) => incidents.filter((each) => kindOf(each).severity === "outage"));
   const wasHandedOver = (at: Instant): boolean =>
     handovers.some(({ begin, end = at }) => begin <= at && at <= end);
-  const first = tenures.findLast(
+  const first = leaderships.findLast(
     ({ begin }, index) =>
-      index === 0 || tenures[index - 1]?.cutOff === true || !wasHandedOver(begin),
+      index === 0 || leaderships[index - 1]?.cutOff === true || !wasHandedOver(begin),
   );
   return first?.begin ?? from;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
-import { Inbox, type Session, createViewStore } from "../../store/index.ts";
+import { Inbox, type Session, createAppStore } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
@@ -10,14 +10,14 @@ import { encode } from "../../../core/stream/protocol/index.ts";
 
 /** A live session that the test feeds. */
 function openSession() {
-  const timeline = createTimeline();
-  const inbox = new Inbox({ timeline, view: createViewStore(), onArrival: () => undefined });
+  const eventLog = createEventLog();
+  const inbox = new Inbox({ eventLog, view: createAppStore(), onArrival: () => undefined });
   let now = instant(0);
   inbox.onStatus({ type: "open", at: now });
   const live: Session = {
     name: { type: "live", url: "ws://127.0.0.1:10100/" },
-    timeline,
-    fullTimeline: timeline,
+    eventLog,
+    fullEventLog: eventLog,
     journal: inbox.journal,
     playheadTime: () => now,
     liveTime: () => now,

@@ -90,8 +90,8 @@ function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
     isSilent: isSilent(session),
     nameOf,
     wasSplitOff: (uuid, at) =>
-      wasSplitOff(session.fullTimeline, session.journal.observer.cluster, uuid, at),
-    lossesOf: (uuid, since, until) => countLosses(session.fullTimeline, uuid, since, until),
+      wasSplitOff(session.fullEventLog, session.journal.observer.cluster, uuid, at),
+    lossesOf: (uuid, since, until) => countLosses(session.fullEventLog, uuid, since, until),
   };
 }
 

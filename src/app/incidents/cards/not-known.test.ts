@@ -1,9 +1,9 @@
 /** Header, cards and figures of streams that leave something open. */
-import { STATUS_BY_PRIORITY, TimelineHistory } from "../../../core/history/fold/index.ts";
+import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/fold/index.ts";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";
-import { Tape } from "../../../core/picture/tape/index.ts";
+import { Timeline } from "../../../core/picture/timeline/index.ts";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
 import { type SourceName, connectionOf, statusLineOf } from "../../store/index.ts";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
@@ -11,7 +11,7 @@ import { summaryOf } from "../../../core/history/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
 
-const statusesOf = (history: TimelineHistory, uuid: string) => {
+const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;
   return Array.from(
     { length: track.length },
@@ -43,7 +43,7 @@ const UNKNOWN = state("unknown", "unknown", "unknown");
 
 function shown(steps: readonly Step[], name?: SourceName) {
   const page = fakePage(name);
-  const { live, timeline } = page;
+  const { live, eventLog } = page;
   let at = instant(0);
   for (const step of steps) {
     if (typeof step === "number") at = instant(at + step);
@@ -56,20 +56,20 @@ function shown(steps: readonly Step[], name?: SourceName) {
   const connection = connectionOf(view, at);
   const { headline, sentence } = statusLineOf(view, at, connection);
   const cards = incidentCards(live, String);
-  const tape = new Tape(new TimelineHistory(timeline));
-  tape.catchUp({ cluster: view.cluster, until: timeline.next }, undefined, at);
+  const timeline = new Timeline(new EventLogHistory(eventLog));
+  timeline.catchUp({ cluster: view.cluster, until: eventLog.next }, undefined, at);
   return {
-    tape,
-    diagram: tape.history,
+    timeline,
+    diagram: timeline.history,
     header: `${headline}; ${sentence}`,
     isGrey: connection.isStale,
     lastNote: Array.from(
-      { length: timeline.next },
-      (_, seq) => timeline.noteAt(seq)?.sentence,
+      { length: eventLog.next },
+      (_, seq) => eventLog.noteAt(seq)?.sentence,
     ).findLast(Boolean),
     cards: cards.map((card) => `${card.title}: ${cardSentence(live, card, String)}`),
     steps: cards.flatMap((card) => cardSteps(live, card, String).map(({ text }) => text)),
-    ...summaryOf(tape.history, at),
+    ...summaryOf(timeline.history, at),
   };
 }
 
@@ -118,12 +118,12 @@ describe("a long silence", () => {
     expect(shown([...CALM, ...SILENT, become("b", "candidate"), 1_000]).header).toMatch(
       /^No leader for 1 s;/,
     );
-    expect(shown([...CALM, 600_000, ...sends("a")]).tenure.longest).toBe(5_000);
+    expect(shown([...CALM, 600_000, ...sends("a")]).leadership.longest).toBe(5_000);
   });
 
-  it("has no leader on the tape and in the diagram", () => {
-    const { tape, diagram } = shown([...CALM, 600_000, ...sends("a")]);
-    const leaderAt = (at: number) => tape.leadership.factOf(tape.leadership.indexAt(at));
+  it("has no leader on the timeline and in the diagram", () => {
+    const { timeline, diagram } = shown([...CALM, 600_000, ...sends("a")]);
+    const leaderAt = (at: number) => timeline.leadership.factOf(timeline.leadership.indexAt(at));
     expect([4_000, 300_000, 607_000].map(leaderAt)).toEqual(["a", undefined, "a"]);
     expect(statusesOf(diagram, "a")).toEqual(["leader", "unknown", "leader"]);
   });
@@ -160,7 +160,7 @@ describe("a node that no state names", () => {
       header: "Leader not known; 3 of 4 reachable, 1 not known",
       cards: [],
     });
-    expect(shown(steps).tape.laneOf("x")).toBeDefined();
+    expect(shown(steps).timeline.laneOf("x")).toBeDefined();
     expect(shown([...steps, 10, state("", "", "")]).cards).toHaveLength(1);
   });
 

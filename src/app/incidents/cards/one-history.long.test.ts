@@ -47,26 +47,26 @@ describe.each(trueOutages())("$name", ({ lines }) => {
       const told = history.leaders
         .filter(({ isAlone, isResumed, from, until }) => !isAlone && !isResumed && from !== until)
         .map(({ leader, term, from }) => [leader.name, term, Math.round(from - start)]);
-      const shown = page.tenures
+      const shown = page.leaderships
         .toSorted((a, b) => a.begin - b.begin)
         .map(({ uuid, term, begin }) => [uuid, term, Math.round(begin)]);
       expect(shown).toEqual(expect.arrayContaining(told));
-      // A leader that has lost its majority, and got it back, has a second tenure.
+      // A leader that has lost its majority, and got it back, has a second leadership.
       const leaders = history.leaders.map(({ leader, term }) => [leader.name, term]);
       for (const [uuid, term] of shown) expect(leaders).toContainEqual([uuid, term]);
-      // A tenure ends with its reign, or where the majority is lost.
+      // A leadership ends with its leadership, or where the majority is lost.
       const ends = [
         ...history.leaders.map(({ until = Infinity }) => until - start),
         ...page.incidents.flatMap(({ type, begin }) => (type === "quorum-lost" ? begin : [])),
       ];
-      for (const { end = Infinity } of page.tenures)
+      for (const { end = Infinity } of page.leaderships)
         expect(
           ends.some((at) => at === end || Math.abs(at - end) < 0.01),
           `${end}`,
         ).toBe(true);
       const explained = new Set(cards.flatMap(groupExplanations).map(({ id }) => id));
       expect(explained).toEqual(new Set(explanationsOf(history).map(({ id }) => id)));
-      expect(commandLine.tenures.list).toEqual(page.tenures);
+      expect(commandLine.leaderships.list).toEqual(page.leaderships);
       const outages = (incidents: typeof page.incidents) =>
         incidents.flatMap(({ type, begin, end }) =>
           /^(leaderless|two|quorum)/.test(type) ? [[type, begin, end]] : [],

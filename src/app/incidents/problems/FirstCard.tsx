@@ -18,9 +18,9 @@ import type { Problem, SourceStatus } from "../../../core/stream/protocol/index.
 import { type Session, confirmedTime, instantFormat } from "../../store/index.ts";
 import { CardText } from "../cards/CardText.tsx";
 import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { dayOf, useActions, useSampled, useView } from "../../parts/page/index.ts";
-import { Button, shortLabel } from "../../parts/controls/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Button, shortLabel } from "../../ui/controls/index.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "../cards/incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, sessionHistory } from "../session-history.ts";
@@ -38,7 +38,7 @@ const LINKS_LIMIT = 40;
 
 /** `isAbovePicture`: the copy that only a phone shows, in place of the one in the panel. */
 export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean }) {
-  const session = useView((view) => view.session);
+  const session = useAppStore((view) => view.session);
   if (session === undefined) return null;
   const card = <Card session={session} isFolded={isAbovePicture} />;
   return isAbovePicture ? (
@@ -54,9 +54,9 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   // It tells of the newest instant, also while the past is shown.
   useSampled((view) => view.session?.problems?.list);
   useSampled((view) => Math.floor((view.session?.liveTime() ?? 0) / 1_000));
-  useView((view) => view.tableCluster);
-  const format = useView(instantFormat);
-  const incidentAt = useView((view) => view.incidentAt);
+  useAppStore((view) => view.tableCluster);
+  const format = useAppStore(instantFormat);
+  const incidentAt = useAppStore((view) => view.incidentAt);
   const id = useId();
   const element = useRef<HTMLElement>(null);
   const { cluster } = session.journal.observer;

@@ -6,14 +6,14 @@ import { showsMetadata } from "../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
 import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
-import { dayOf, useView } from "../../parts/page/index.ts";
-import { StatusGlyph, shortLabel } from "../../parts/controls/index.ts";
+import { dayOf, useAppStore } from "../../ui/page/index.ts";
+import { StatusGlyph, shortLabel } from "../../ui/controls/index.ts";
 import { memberRows } from "./member-rows.ts";
 import { problemsText as text } from "./problems.text.ts";
 
 export function MemberList(props: { session: Session; problems: readonly Problem[] }) {
   const { session, problems } = props;
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const { cluster, lastMessageAt } = session.journal.observer;
   const { history, answer } = openedLogsOf(session.name) ?? {};
   const start = session.problems?.clockStart ?? 0;

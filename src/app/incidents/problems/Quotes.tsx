@@ -4,8 +4,8 @@ import type { Evidence, Problem } from "../../../core/stream/protocol/index.ts";
 import { addressOfLogLine } from "../../browser/index.ts";
 import { type OpenedLogs, openedLogsOf } from "../../logs/opened/opened-logs.ts";
 import type { Actions } from "../../store/index.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 import { problemsText as text } from "./problems.text.ts";
 
 export const QUOTES = 2;
@@ -24,7 +24,7 @@ function keyOf({ file, line, text: whole, note }: Evidence): string {
 
 export function Quotes({ quotes, title }: { quotes: readonly Evidence[]; title?: string }) {
   const actions = useActions();
-  const logs = useView((view) => openedLogsOf(view.session?.name));
+  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
   return (
     <>
       <div className="card-part">

@@ -1,5 +1,5 @@
 /** Texts around what a source says of its problems. */
-import { formatCount } from "../../parts/format.text.ts";
+import { formatCount } from "../../ui/format.text.ts";
 
 export const problemsText = {
   name: "What is wrong",

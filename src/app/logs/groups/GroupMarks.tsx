@@ -2,8 +2,8 @@
 import type { CSSProperties } from "react";
 import { displayText, groupBy } from "../../../core/base/index.ts";
 import type { GroupChange } from "../../../core/logs/index.ts";
-import { formatNumber } from "../../parts/page/index.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { formatNumber } from "../../ui/page/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
 import css from "./group-marks.css?inline";
 import { groupsText as text } from "./groups.text.ts";
 

@@ -11,10 +11,10 @@ import {
 } from "../../../core/logs/index.ts";
 import { causesFirst } from "../../../core/stream/analysis/index.ts";
 import { isTakingPart, statusOf } from "../../../core/stream/cluster/index.ts";
-import { StatusGlyph, shortLabel } from "../../parts/controls/index.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { usePassFocusOn } from "../../parts/lazy/pass-focus-on.ts";
-import { dayOf, useSampled, useView } from "../../parts/page/index.ts";
+import { StatusGlyph, shortLabel } from "../../ui/controls/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { dayOf, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { instantFormat, lastingProblems } from "../../store/index.ts";
 import { instantIn, timeIn } from "../opened/log-times.ts";
 import type { OpenedLogs } from "../opened/opened-logs.ts";
@@ -39,8 +39,8 @@ export function GroupsStage({ logs, groups }: GroupsProps) {
   const id = useId();
   const part = useRef<HTMLDivElement>(null);
   usePassFocusOn(part);
-  const session = useView((view) => view.session);
-  const format = useView(instantFormat);
+  const session = useAppStore((view) => view.session);
+  const format = useAppStore(instantFormat);
   const now = useSampled((_view, at) => at, Object.is, EVERY_MS);
   const write = (at: Instant): string => `${dayOf(format, at, session)}${format(at)}`;
   const time = (at: number): string => write(instantIn(history, at));
@@ -91,7 +91,7 @@ function LeaderTable(
   props: GroupsProps & { columns: readonly Column[]; states: readonly ("none" | "unknown")[] },
 ) {
   const { logs, groups, columns, states } = props;
-  const cluster = useView((view) => view.tableCluster);
+  const cluster = useAppStore((view) => view.tableCluster);
   const problems = problemsByMember(causesFirst(useSampled(lastingProblems, isSameList, EVERY_MS)));
   const most = Math.max(1, ...columns.flatMap(({ tally }) => sizesIn(tally)));
   const cells = (pick: (tally: GroupTally) => readonly GroupChange[] | undefined) =>

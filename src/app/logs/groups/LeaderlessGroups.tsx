@@ -2,7 +2,7 @@
 import { useId } from "react";
 import { capital, displayText } from "../../../core/base/index.ts";
 import type { GroupTally } from "../../../core/logs/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { groupsText as text } from "./groups.text.ts";
 

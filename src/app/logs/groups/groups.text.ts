@@ -1,6 +1,6 @@
 /** Texts of the view of all Raft groups. */
 import type { AllGroups } from "../../../core/logs/index.ts";
-import { formatNumber } from "../../parts/format.text.ts";
+import { formatNumber } from "../../ui/format.text.ts";
 
 type Noun = AllGroups["noun"];
 
@@ -27,7 +27,7 @@ export const groupsText = {
     none: "no leader",
     unknown: "no known leader",
   },
-  tape: {
+  timeline: {
     label: "groups",
     noneYet: (one: string) => `no ${one} is known yet`,
     leads: (count: number) => [`leads ${formatNumber(count)}`, formatNumber(count)],

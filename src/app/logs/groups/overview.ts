@@ -1,4 +1,4 @@
-/** What the header and the tape say of all Raft groups, in place of one group's leader. */
+/** What the header and the timeline say of all Raft groups, in place of one group's leader. */
 import { groupsStatusOf } from "../../../core/answer/index.ts";
 import { displayText } from "../../../core/base/index.ts";
 import {
@@ -13,11 +13,11 @@ import { causesFirst, isOutageState } from "../../../core/stream/analysis/index.
 import { instantFormat, lastingProblems } from "../../store/index.ts";
 import { instantIn, timeIn } from "../opened/log-times.ts";
 import type { GroupsOverview } from "../opened/opened-logs.ts";
-import { tapeGroupsOf } from "./tape-groups.ts";
+import { timelineGroupsOf } from "./timeline-groups.ts";
 
 export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOverview {
   return {
-    tape: tapeGroupsOf(history, groups),
+    timeline: timelineGroupsOf(history, groups),
     statusLine(line, view, now) {
       const lasting = causesFirst(lastingProblems(view, now));
       const tally = rememberedTally(groups, changesUpTo(groups, timeIn(history, now)));

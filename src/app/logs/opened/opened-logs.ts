@@ -2,8 +2,8 @@
 import type { Answer } from "../../../core/answer/index.ts";
 import type { Instant } from "../../../core/base/index.ts";
 import type { LogHistory, ReadLogs } from "../../../core/logs/index.ts";
-import type { TapeGroups } from "../../../core/picture/tape/index.ts";
-import type { SourceName, StatusLine, View } from "../../store/index.ts";
+import type { TimelineGroups } from "../../../core/picture/timeline/index.ts";
+import type { SourceName, StatusLine, AppState } from "../../store/index.ts";
 
 export interface LogLine {
   /** From 1 on, as `LinePlace` counts. */
@@ -31,8 +31,8 @@ export interface ReadHistory extends Pick<ReadLogs, "unread" | "unreadCount" | "
 
 /** For a history of all Raft groups. `logs/groups` makes it, and is loaded only then. */
 export interface GroupsOverview {
-  readonly statusLine: (line: StatusLine, view: View, now: Instant) => StatusLine;
-  readonly tape: TapeGroups;
+  readonly statusLine: (line: StatusLine, view: AppState, now: Instant) => StatusLine;
+  readonly timeline: TimelineGroups;
 }
 
 export interface OpenedLogs extends ReadHistory {

@@ -5,12 +5,12 @@ import { logGapsOf } from "../opened/log-times.ts";
 import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { instantFormat } from "../../store/index.ts";
 import { logsText } from "../logs.text.ts";
-import { useView } from "../../parts/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 
 const LENGTH = 400;
 
 export function GapNotes({ logs }: { logs: OpenedLogs }) {
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const gaps = logGapsOf(logs);
   const vague = gaps.filter(({ why }) => why === "seconds").map(({ member }) => member);
   const notes = gaps.map((gap) => {

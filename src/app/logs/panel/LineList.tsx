@@ -4,10 +4,10 @@ import { displayText, firstIndexWhere } from "../../../core/base/index.ts";
 import type { LinePlace } from "../../../core/logs/index.ts";
 import type { OpenedLogs } from "../opened/opened-logs.ts";
 import type { TimedLine } from "../lines/index.ts";
-import { type View, instantFormat } from "../../store/index.ts";
+import { type AppState, instantFormat } from "../../store/index.ts";
 import { logsText } from "../logs.text.ts";
-import { dayOf, useActions, useRowWindow, useSampled, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { dayOf, useActions, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 import { chooseLine, isSameLine } from "./line-choice.ts";
 import { useMessages } from "./use-messages.ts";
 
@@ -24,8 +24,8 @@ export function LineList(props: {
 }) {
   const { logs, lines, chosen, isWhole } = props;
   const actions = useActions();
-  const format = useView(instantFormat);
-  const session = useView((view) => view.session);
+  const format = useAppStore(instantFormat);
+  const session = useAppStore((view) => view.session);
   const scroller = useRef<HTMLDivElement>(null);
   const { from, to, rowPx, measure } = useRowWindow(scroller, lines.length, "--feed-row");
   const current = useCurrentLine(lines, chosen);
@@ -102,4 +102,4 @@ function useCurrentLine(lines: readonly TimedLine[], chosen: LinePlace | undefin
   return last;
 }
 
-const viewedSession = ({ session, time }: View): unknown => time ?? session;
+const viewedSession = ({ session, time }: AppState): unknown => time ?? session;

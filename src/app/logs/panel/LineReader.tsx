@@ -5,9 +5,9 @@ import type { LinePlace } from "../../../core/logs/index.ts";
 import type { LogLine, OpenedLogs } from "../opened/opened-logs.ts";
 import { LineTimes } from "../lines/index.ts";
 import { logsText } from "../logs.text.ts";
-import { CopyButton } from "../../parts/copy/CopyButton.tsx";
-import { useActions } from "../../parts/page/index.ts";
-import { Button, IconButton } from "../../parts/controls/index.ts";
+import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { useActions } from "../../ui/page/index.ts";
+import { Button, IconButton } from "../../ui/controls/index.ts";
 import { chooseLine, lineChoice } from "./line-choice.ts";
 
 const AROUND = 20;

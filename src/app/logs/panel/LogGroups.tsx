@@ -3,8 +3,8 @@ import { useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { Button, Icon, SearchField } from "../../parts/controls/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
 import css from "./log-groups.css?inline";
 
 addStyles(css);

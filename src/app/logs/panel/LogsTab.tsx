@@ -5,9 +5,9 @@ import { readAddress } from "../../browser/index.ts";
 import { type SearchProgress, type TimedLine, raftLinesOf, searchLines } from "../lines/index.ts";
 import { type OpenedLogs, openedLogsOf } from "../opened/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
-import { SearchField, Select } from "../../parts/controls/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
+import { SearchField, Select } from "../../ui/controls/index.ts";
 import { LineList } from "./LineList.tsx";
 import { LineReader } from "./LineReader.tsx";
 import { MemberLogs } from "./MemberLogs.tsx";
@@ -20,7 +20,7 @@ addStyles(css);
 let isLinkFollowed = false;
 
 export function LogsTab() {
-  const logs = useView((view) => openedLogsOf(view.session?.name));
+  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
   return logs === undefined ? null : <LogLines logs={logs} />;
 }
 

@@ -6,8 +6,8 @@ import { instantIn } from "../opened/log-times.ts";
 import type { OpenedLogs } from "../opened/opened-logs.ts";
 import { instantFormat } from "../../store/index.ts";
 import { logsText } from "../logs.text.ts";
-import { useView } from "../../parts/page/index.ts";
-import { Button, Icon } from "../../parts/controls/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
+import { Button, Icon } from "../../ui/controls/index.ts";
 import { GapNotes } from "./GapNotes.tsx";
 
 const text = logsText.members;
@@ -15,7 +15,7 @@ const text = logsText.members;
 export function MemberLogs({ logs }: { logs: OpenedLogs }) {
   const reopen = (clocks: ReadonlyMap<string, number> | undefined): void =>
     void logs.reopen({ ...logs.choice, clocks });
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const { members, clocks, clockJumps } = logs.history;
   const corrected = [...clocks.values()].filter(({ offsetMs }) => offsetMs !== 0).length;
   const unchecked = [...clocks.values()].filter(

@@ -1,10 +1,10 @@
 /** The time of something shown. In a history of logs, it opens the line that says so. */
 import type { ReactNode } from "react";
-import { pageText } from "../../parts/page.text.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { pageText } from "../../ui/page.text.ts";
+import { Button } from "../../ui/controls/index.ts";
 import type { Instant } from "../../../core/base/index.ts";
 import { openedLogsOf } from "../opened/opened-logs.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
 
 export interface LogTimeProps extends LoggedFact {
   readonly className?: string;
@@ -33,7 +33,7 @@ interface LoggedFact {
 /** Opens the log line behind a fact. Undefined if the source was not made of logs. */
 export function useLogLine(): ((fact: LoggedFact) => void) | undefined {
   const actions = useActions();
-  const logs = useView((view) => openedLogsOf(view.session?.name));
+  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
   if (logs === undefined) return undefined;
   const show = async (fact: LoggedFact): Promise<void> => {
     const { showLineOf } = await import("../panel/index.ts");

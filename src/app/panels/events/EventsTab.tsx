@@ -2,10 +2,10 @@
 import { useMemo, useReducer } from "react";
 import { compareNames } from "../../../core/base/index.ts";
 import { nameOf } from "../../../core/stream/cluster/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { Button, Icon, Select, nodeLabel } from "../../parts/controls/index.ts";
-import { kindLabel } from "../../parts/kinds/KindName.tsx";
-import { useView } from "../../parts/page/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { Button, Icon, Select, nodeLabel } from "../../ui/controls/index.ts";
+import { kindLabel } from "../../ui/kinds/KindName.tsx";
+import { useAppStore } from "../../ui/page/index.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { FeedList } from "./FeedList.tsx";
 import { eventsText } from "./events.text.ts";
@@ -21,18 +21,18 @@ import { type FeedFilter, createFeedIndex } from "./feed-index.ts";
 import { type FeedViewState, feedViewOf } from "./feed-view.ts";
 
 export function EventsTab() {
-  const session = useView((view) => view.session);
+  const session = useAppStore((view) => view.session);
   return session === undefined ? null : <Feed session={session} />;
 }
 
 function Feed({ session }: { session: Session }) {
-  // The same for the live timeline and for that of the past.
-  const [viewState, change] = useFeedView(session.fullTimeline);
-  const isStretch = viewState.stretch !== undefined;
+  // The same for the live event log and for that of the past.
+  const [viewState, change] = useFeedView(session.fullEventLog);
+  const isTimeRange = viewState.timeRange !== undefined;
   return (
     <div className="feed">
       <Messages
-        timeline={isStretch ? session.fullTimeline : session.timeline}
+        eventLog={isTimeRange ? session.fullEventLog : session.eventLog}
         viewState={viewState}
         change={change}
       />
@@ -42,29 +42,29 @@ function Feed({ session }: { session: Session }) {
 }
 
 interface MessagesProps {
-  readonly timeline: Timeline;
+  readonly eventLog: EventLog;
   readonly viewState: FeedViewState;
   readonly change: (part: Partial<FeedViewState>) => void;
 }
 
 function Messages(props: MessagesProps) {
-  const { timeline, viewState, change } = props;
-  // The timeline grows in place: only its version changes.
-  useView((view) => view.version);
-  const selected = useView((view) => view.selected);
-  const { choice, pausedAt, stretch } = viewState;
+  const { eventLog, viewState, change } = props;
+  // The event log grows in place: only its version changes.
+  useAppStore((view) => view.version);
+  const selected = useAppStore((view) => view.selected);
+  const { choice, pausedAt, timeRange } = viewState;
   const { show } = choice;
   const node = choice.node === SELECTED_NODE ? selected : choice.node;
   const index = useMemo(() => {
-    const filter: FeedFilter = { show, node, stretch };
-    return createFeedIndex(timeline, filter);
-  }, [timeline, show, node, stretch]);
+    const filter: FeedFilter = { show, node, timeRange };
+    return createFeedIndex(eventLog, filter);
+  }, [eventLog, show, node, timeRange]);
   // This is idempotent, so it is safe to call while rendering.
   index.catchUp(pausedAt);
   return (
     <>
       <FeedFilters
-        timeline={timeline}
+        eventLog={eventLog}
         choice={choice}
         onChoice={(next) => change({ choice: next })}
       />
@@ -72,9 +72,9 @@ function Messages(props: MessagesProps) {
       {choice.node === SELECTED_NODE && selected === undefined && (
         <p className="hint feed-hint">{eventsText.noSelection}</p>
       )}
-      <FeedList index={index} timeline={timeline} opensAt={stretch?.opensAt} />
-      {timeline.first > 0 && (
-        <p className="hint feed-memory">{eventsText.historyLimit(timeline.capacity)}</p>
+      <FeedList index={index} eventLog={eventLog} opensAt={timeRange?.opensAt} />
+      {eventLog.first > 0 && (
+        <p className="hint feed-memory">{eventsText.historyLimit(eventLog.capacity)}</p>
       )}
     </>
   );
@@ -82,28 +82,28 @@ function Messages(props: MessagesProps) {
 
 /** How much is listed, with a button: to pause, or to list more than an incident. */
 function ListState(props: MessagesProps & { listed: number }) {
-  const { timeline, viewState, change, listed } = props;
-  const format = useView(instantFormat);
-  const { pausedAt, stretch } = viewState;
+  const { eventLog, viewState, change, listed } = props;
+  const format = useAppStore(instantFormat);
+  const { pausedAt, timeRange } = viewState;
   const isPaused = pausedAt !== undefined;
-  const isStretch = stretch !== undefined;
-  const toggle = (): void => change({ pausedAt: isPaused ? undefined : timeline.next });
-  const stored = timeline.next - timeline.first;
+  const isTimeRange = timeRange !== undefined;
+  const toggle = (): void => change({ pausedAt: isPaused ? undefined : eventLog.next });
+  const stored = eventLog.next - eventLog.first;
   return (
     <div className="feed-state row muted small">
       {/* One button for both: it keeps the focus. */}
       <Button
-        aria-pressed={isStretch ? undefined : isPaused}
-        onClick={isStretch ? () => change({ stretch: undefined }) : toggle}
+        aria-pressed={isTimeRange ? undefined : isPaused}
+        onClick={isTimeRange ? () => change({ timeRange: undefined }) : toggle}
       >
-        {!isStretch && <Icon name={isPaused ? "play" : "pause"} />}
-        {isStretch ? eventsText.showAll : isPaused ? eventsText.resume : eventsText.pause}
+        {!isTimeRange && <Icon name={isPaused ? "play" : "pause"} />}
+        {isTimeRange ? eventsText.showAll : isPaused ? eventsText.resume : eventsText.pause}
       </Button>
       <p>
-        {isStretch
-          ? eventsText.stretch(format(stretch.from), format(stretch.to))
+        {isTimeRange
+          ? eventsText.timeRange(format(timeRange.from), format(timeRange.to))
           : isPaused
-            ? eventsText.paused(Math.max(0, timeline.next - pausedAt))
+            ? eventsText.paused(Math.max(0, eventLog.next - pausedAt))
             : eventsText.listed(listed, stored)}
       </p>
     </div>
@@ -111,10 +111,10 @@ function ListState(props: MessagesProps & { listed: number }) {
 }
 
 function useFeedView(
-  timeline: Timeline,
+  eventLog: EventLog,
 ): readonly [FeedViewState, (part: Partial<FeedViewState>) => void] {
   const [, render] = useReducer((count: number) => count + 1, 0);
-  const feedView = feedViewOf(timeline);
+  const feedView = feedViewOf(eventLog);
   const change = (part: Partial<FeedViewState>): void => {
     feedView.change(part);
     render();
@@ -124,8 +124,8 @@ function useFeedView(
 
 /** For a simulation that was opened far from its beginning. */
 function SkippedNote() {
-  const from = useView((view) => view.simulation?.completeFrom);
-  const format = useView(instantFormat);
+  const from = useAppStore((view) => view.simulation?.completeFrom);
+  const format = useAppStore(instantFormat);
   if (from === undefined || from === 0) return null;
   return <p className="hint feed-memory">{eventsText.skipped(format(from))}</p>;
 }
@@ -138,11 +138,11 @@ type Option = readonly [value: string, text: string];
 
 /** The filters of the events panel. */
 function FeedFilters(props: {
-  timeline: Timeline;
+  eventLog: EventLog;
   choice: FeedChoice;
   onChoice: (choice: FeedChoice) => void;
 }) {
-  const { timeline, choice, onChoice } = props;
+  const { eventLog, choice, onChoice } = props;
   const nodes = useNodeOptions(choice.node);
   return (
     <div className="feed-filters">
@@ -150,7 +150,7 @@ function FeedFilters(props: {
         aria-label={filters.kind}
         value={showToOption(choice.show)}
         onChoice={(value) => onChoice({ ...choice, show: showFromOption(value) })}
-        options={[["a", filters.allKinds], ["n", filters.changesOnly], ...kindOptions(timeline)]}
+        options={[["a", filters.allKinds], ["n", filters.changesOnly], ...kindOptions(eventLog)]}
       />
       <Select
         aria-label={filters.node}
@@ -166,7 +166,7 @@ function FeedFilters(props: {
   );
 }
 
-function kindOptions({ kinds }: Timeline): readonly Option[] {
+function kindOptions({ kinds }: EventLog): readonly Option[] {
   return Array.from({ length: Math.min(kinds.size, OPTIONS_LIMIT) }, (_, number) => {
     const kind = kinds.textOf(number);
     return [showToOption({ kind }), kindLabel(kind)];
@@ -174,7 +174,7 @@ function kindOptions({ kinds }: Timeline): readonly Option[] {
 }
 
 function useNodeOptions(chosen: FeedChoice["node"]): readonly Option[] {
-  const cluster = useView((view) => view.cluster);
+  const cluster = useAppStore((view) => view.cluster);
   const options = useMemo(
     () =>
       [...cluster.nodes.values()]

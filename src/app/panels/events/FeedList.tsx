@@ -3,12 +3,12 @@ import { type ReactNode, memo, useLayoutEffect, useRef, useState } from "react";
 import { type Instant, displayText } from "../../../core/base/index.ts";
 import { shortNamesOf } from "../../../core/picture/scene/index.ts";
 import { type Cluster, statusOf } from "../../../core/stream/cluster/index.ts";
-import type { Note, Timeline, TimelineEvent } from "../../../core/stream/timeline/index.ts";
+import type { Note, EventLog, EventLogEvent } from "../../../core/stream/event-log/index.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
-import { Button, Icon, StatusGlyph, nodeLabel, shortLabel } from "../../parts/controls/index.ts";
-import { KindName } from "../../parts/kinds/KindName.tsx";
-import { KindSwatch } from "../../parts/kinds/KindSwatch.tsx";
-import { useRowWindow, useView } from "../../parts/page/index.ts";
+import { Button, Icon, StatusGlyph, nodeLabel, shortLabel } from "../../ui/controls/index.ts";
+import { KindName } from "../../ui/kinds/KindName.tsx";
+import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { useRowWindow, useAppStore } from "../../ui/page/index.ts";
 import { type FormatInstant, instantFormat } from "../../store/index.ts";
 import { eventsText } from "./events.text.ts";
 import type { FeedIndex } from "./feed-index.ts";
@@ -17,12 +17,12 @@ const { list } = eventsText;
 
 export function FeedList(props: {
   index: FeedIndex;
-  timeline: Timeline;
+  eventLog: EventLog;
   opensAt: Instant | undefined;
 }) {
-  const { index, timeline, opensAt } = props;
-  const cluster = useView((view) => view.cluster);
-  const format = useView(instantFormat);
+  const { index, eventLog, opensAt } = props;
+  const cluster = useAppStore((view) => view.cluster);
+  const format = useAppStore(instantFormat);
   const scroller = useRef<HTMLDivElement>(null);
   const [isScrolled, setScrolled] = useState(false);
   const part = useRowWindow(scroller, index.records, "--feed-row");
@@ -46,7 +46,7 @@ export function FeedList(props: {
     const seq = index.seqAt(row);
     if (seq === undefined) continue;
     const key = (index.added - row) % elements;
-    rows.push(<FeedRow key={key} {...{ seq, row, timeline, cluster, format }} />);
+    rows.push(<FeedRow key={key} {...{ seq, row, eventLog, cluster, format }} />);
   }
   return (
     <div className="feed-frame message-list">
@@ -111,13 +111,13 @@ const NAME_LENGTH = 13;
 const FeedRow = memo(function FeedRow(props: {
   seq: number;
   row: number;
-  timeline: Timeline;
+  eventLog: EventLog;
   cluster: Cluster;
   format: FormatInstant;
 }) {
-  const { seq, row, timeline, cluster, format } = props;
-  const event = timeline.eventAt(seq);
-  const note = event === undefined ? timeline.noteAt(seq) : undefined;
+  const { seq, row, eventLog, cluster, format } = props;
+  const event = eventLog.eventAt(seq);
+  const note = event === undefined ? eventLog.noteAt(seq) : undefined;
   const position = { transform: `translateY(calc(var(--feed-row) * ${row}))` };
   if (event !== undefined) {
     return (
@@ -134,7 +134,7 @@ const FeedRow = memo(function FeedRow(props: {
   );
 });
 
-function EventLine(props: { event: TimelineEvent; cluster: Cluster; format: FormatInstant }) {
+function EventLine(props: { event: EventLogEvent; cluster: Cluster; format: FormatInstant }) {
   const { event, cluster, format } = props;
   const { at, source, target, details, outcome, latencyMs, isGranted } = event;
   const tag = outcome === "delivered" ? isGranted === false && "refused" : outcome;

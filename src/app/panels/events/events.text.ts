@@ -1,5 +1,5 @@
 /** Texts of the panel of messages: filters and list. */
-import { formatCount, formatNumber } from "../../parts/format.text.ts";
+import { formatCount, formatNumber } from "../../ui/format.text.ts";
 
 export const eventsText = {
   pause: "Pause the list",
@@ -10,7 +10,7 @@ export const eventsText = {
       ? formatCount(listed, "message")
       : `${formatNumber(listed)} of ${formatCount(stored, "message")}`,
   showAll: "Show all",
-  stretch: (from: string, to: string) => `Messages from ${from} to ${to}`,
+  timeRange: (from: string, to: string) => `Messages from ${from} to ${to}`,
   noSelection: "No node is selected: messages of all nodes are listed.",
   historyLimit: (capacity: number) =>
     `Only the last ${formatNumber(capacity)} messages are stored.`,

@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { instant, randomFrom } from "../../../core/base/index.ts";
 import { type ClusterNode, EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
-import { type Timeline, createTimeline } from "../../../core/stream/timeline/index.ts";
+import { type EventLog, createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type FeedFilter, type FeedIndex, createFeedIndex } from "./feed-index.ts";
 
 const ALL: FeedFilter = { show: "all", node: undefined };
 
-function event(timeline: Timeline, source: string, target: string, details: string): void {
-  timeline.appendEvent(instant(timeline.next), { type: "event", source, target, details });
+function event(eventLog: EventLog, source: string, target: string, details: string): void {
+  eventLog.appendEvent(instant(eventLog.next), { type: "event", source, target, details });
 }
 
 function nodeCalled(uuid: string): ClusterNode {
@@ -18,10 +18,10 @@ function nodeCalled(uuid: string): ClusterNode {
   return node;
 }
 
-function change(timeline: Timeline, uuid: string): void {
-  const at = instant(timeline.next);
+function change(eventLog: EventLog, uuid: string): void {
+  const at = instant(eventLog.next);
   const after = nodeCalled(uuid);
-  timeline.appendNote(at, { type: "change", change: { at, after }, sentence: `${uuid} joined` });
+  eventLog.appendNote(at, { type: "change", change: { at, after }, sentence: `${uuid} joined` });
 }
 
 function seqs(index: FeedIndex): number[] {
@@ -31,11 +31,11 @@ function seqs(index: FeedIndex): number[] {
 }
 
 test("the newest record is first, and an instant has its row", () => {
-  const timeline = createTimeline();
-  event(timeline, "a", "b", "x");
-  change(timeline, "a");
-  event(timeline, "b", "a", "x");
-  const index = createFeedIndex(timeline, ALL);
+  const eventLog = createEventLog();
+  event(eventLog, "a", "b", "x");
+  change(eventLog, "a");
+  event(eventLog, "b", "a", "x");
+  const index = createFeedIndex(eventLog, ALL);
   index.catchUp();
   expect(seqs(index)).toEqual([2, 1, 0]);
   expect([0, 1, 2, 3].map((at) => index.rowsSince(instant(at)))).toEqual([3, 2, 1, 0]);
@@ -43,45 +43,45 @@ test("the newest record is first, and an instant has its row", () => {
 });
 
 test("a kind that appears only after the filter was set is found", () => {
-  const timeline = createTimeline();
-  event(timeline, "a", "b", "x");
-  const index = createFeedIndex(timeline, { show: { kind: "late" }, node: undefined });
+  const eventLog = createEventLog();
+  event(eventLog, "a", "b", "x");
+  const index = createFeedIndex(eventLog, { show: { kind: "late" }, node: undefined });
   index.catchUp();
   expect(index.records).toBe(0);
-  event(timeline, "a", "b", "late");
+  event(eventLog, "a", "b", "late");
   index.catchUp();
   expect(seqs(index)).toEqual([1]);
 });
 
 test("a filter by node lists its messages and changes, and nothing else", () => {
-  const timeline = createTimeline();
-  event(timeline, "a", "b", "x");
-  event(timeline, "b", "c", "x");
-  event(timeline, "c", "a", "x");
-  change(timeline, "a");
-  change(timeline, "b");
+  const eventLog = createEventLog();
+  event(eventLog, "a", "b", "x");
+  event(eventLog, "b", "c", "x");
+  event(eventLog, "c", "a", "x");
+  change(eventLog, "a");
+  change(eventLog, "b");
   const at = instant(9);
-  timeline.appendNote(at, { type: "connection", at, state: "lost", sentence: "Lost" });
-  const index = createFeedIndex(timeline, { show: "all", node: "a" });
+  eventLog.appendNote(at, { type: "connection", at, state: "lost", sentence: "Lost" });
+  const index = createFeedIndex(eventLog, { show: "all", node: "a" });
   index.catchUp();
   expect(seqs(index)).toEqual([3, 2, 0]);
 });
 
 test("the filter for notes leaves out all messages", () => {
-  const timeline = createTimeline();
-  event(timeline, "a", "b", "x");
-  change(timeline, "a");
-  const index = createFeedIndex(timeline, { show: "notes", node: undefined });
+  const eventLog = createEventLog();
+  event(eventLog, "a", "b", "x");
+  change(eventLog, "a");
+  const index = createFeedIndex(eventLog, { show: "notes", node: undefined });
   index.catchUp();
   expect(seqs(index)).toEqual([1]);
 });
 
 test("a paused list stays the same while the timeline grows", () => {
-  const timeline = createTimeline();
-  event(timeline, "a", "b", "x");
-  const index = createFeedIndex(timeline, ALL);
+  const eventLog = createEventLog();
+  event(eventLog, "a", "b", "x");
+  const index = createFeedIndex(eventLog, ALL);
   index.catchUp(1);
-  event(timeline, "a", "b", "x");
+  event(eventLog, "a", "b", "x");
   index.catchUp(1);
   expect(seqs(index)).toEqual([0]);
   index.catchUp();
@@ -89,11 +89,11 @@ test("a paused list stays the same while the timeline grows", () => {
 });
 
 test("records that the timeline drops leave the list, also while it is paused", () => {
-  const timeline = createTimeline(1_024);
-  for (let i = 0; i < 10; i += 1) event(timeline, "a", "b", "x");
-  const index = createFeedIndex(timeline, ALL);
+  const eventLog = createEventLog(1_024);
+  for (let i = 0; i < 10; i += 1) event(eventLog, "a", "b", "x");
+  const index = createFeedIndex(eventLog, ALL);
   index.catchUp(10);
-  for (let i = 0; i < 1_020; i += 1) event(timeline, "a", "b", "x");
+  for (let i = 0; i < 1_020; i += 1) event(eventLog, "a", "b", "x");
   index.catchUp(10);
   expect(seqs(index)).toEqual([9, 8, 7, 6]);
   expect(index.records).toBe(4);
@@ -116,16 +116,16 @@ test(
       fc.property(fc.integer(), bursts, fc.constantFrom(...filters), (seed, sizes, filter) => {
         const random = randomFrom(seed);
         const word = (): string => words[Math.floor(random() * 3)] ?? "x";
-        const timeline = createTimeline(1_024);
-        const index = createFeedIndex(timeline, filter);
+        const eventLog = createEventLog(1_024);
+        const index = createFeedIndex(eventLog, filter);
         for (const size of sizes) {
           for (let i = 0; i < size; i += 1) {
-            if (random() < 0.2) change(timeline, word());
-            else event(timeline, word(), word(), word());
+            if (random() < 0.2) change(eventLog, word());
+            else event(eventLog, word(), word(), word());
           }
           index.catchUp();
         }
-        const whole = createFeedIndex(timeline, filter);
+        const whole = createFeedIndex(eventLog, filter);
         whole.catchUp();
         expect(seqs(index)).toEqual(seqs(whole));
         expect(index.records).toBe(new Set(seqs(whole)).size);
@@ -136,30 +136,30 @@ test(
 );
 
 test("a pause beyond the end of the timeline lists no row that does not exist", () => {
-  const timeline = createTimeline();
-  event(timeline, "a", "b", "x");
-  const index = createFeedIndex(timeline, ALL);
+  const eventLog = createEventLog();
+  event(eventLog, "a", "b", "x");
+  const index = createFeedIndex(eventLog, ALL);
   index.catchUp(500);
   expect(seqs(index)).toEqual([0]);
-  event(timeline, "b", "a", "x");
+  event(eventLog, "b", "a", "x");
   index.catchUp();
   expect(seqs(index)).toEqual([1, 0]);
 });
 
 test("after a cut the new records replace the old ones", () => {
-  const timeline = createTimeline();
-  for (let n = 0; n < 6; n += 1) event(timeline, "a", "b", "x");
-  const index = createFeedIndex(timeline, ALL);
+  const eventLog = createEventLog();
+  for (let n = 0; n < 6; n += 1) event(eventLog, "a", "b", "x");
+  const index = createFeedIndex(eventLog, ALL);
   index.catchUp();
-  timeline.cut(instant(2));
-  change(timeline, "a");
+  eventLog.cut(instant(2));
+  change(eventLog, "a");
   const { added } = index;
   index.catchUp();
-  const fresh = createFeedIndex(timeline, ALL);
+  const fresh = createFeedIndex(eventLog, ALL);
   fresh.catchUp();
   expect(seqs(index)).toEqual(seqs(fresh));
   expect([index.records, index.added]).toEqual([fresh.records, added]);
-  event(timeline, "b", "a", "x");
+  event(eventLog, "b", "a", "x");
   index.catchUp();
-  expect(index.seqAt(0)).toBe(timeline.next - 1);
+  expect(index.seqAt(0)).toBe(eventLog.next - 1);
 });

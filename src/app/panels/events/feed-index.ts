@@ -4,7 +4,7 @@
  */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
-import { type Note, RECORD, type Timeline } from "../../../core/stream/timeline/index.ts";
+import { type Note, RECORD, type EventLog } from "../../../core/stream/event-log/index.ts";
 
 export interface FeedFilter {
   /** `all`, the `notes` alone, or the events of one kind. */
@@ -12,7 +12,7 @@ export interface FeedFilter {
   /** Only messages to and from this node, and its changes. */
   readonly node: string | undefined;
   /** Only what happened from one instant to another. */
-  readonly stretch?: Loop | undefined;
+  readonly timeRange?: Loop | undefined;
 }
 
 export interface FeedIndex {
@@ -30,13 +30,13 @@ export interface FeedIndex {
 const FIRST_CAPACITY = 1_024;
 const NOTE = RECORD.note;
 
-export function createFeedIndex(timeline: Timeline, filter: FeedFilter): FeedIndex {
+export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedIndex {
   let slots = new Float64Array(FIRST_CAPACITY);
   let head = 0;
   let tail = 0;
   let added = 0;
   let read = 0;
-  let cuts = timeline.cuts;
+  let cuts = eventLog.cuts;
 
   const push = (seq: number): void => {
     if (tail === slots.length) {
@@ -66,41 +66,41 @@ export function createFeedIndex(timeline: Timeline, filter: FeedFilter): FeedInd
     },
     seqAt: (row) => (row < 0 || row >= tail - head ? undefined : slots[tail - 1 - row]),
     rowsSince(at) {
-      const first = timeline.seqAt(at);
+      const first = eventLog.seqAt(at);
       return tail - head - 1 - slots.subarray(head, tail).findLastIndex((seq) => seq < first);
     },
-    catchUp(until = timeline.next) {
-      const { stretch } = filter;
-      const last = stretch && timeline.seqAt(instant(stretch.to + 0.001));
-      const end = Math.min(until, timeline.next, last ?? Infinity);
+    catchUp(until = eventLog.next) {
+      const { timeRange } = filter;
+      const last = timeRange && eventLog.seqAt(instant(timeRange.to + 0.001));
+      const end = Math.min(until, eventLog.next, last ?? Infinity);
       const addedBefore = added;
-      const isCut = timeline.cuts !== cuts;
+      const isCut = eventLog.cuts !== cuts;
       if (isCut) {
         // A simulation went back in time, and gives the numbers after the cut again.
-        cuts = timeline.cuts;
+        cuts = eventLog.cuts;
         head = tail = read = 0;
       }
-      const isListed = recordFilter(timeline, filter);
-      forget(timeline.first);
-      const first = stretch ? timeline.seqAt(stretch.from) : timeline.first;
+      const isListed = recordFilter(eventLog, filter);
+      forget(eventLog.first);
+      const first = timeRange ? eventLog.seqAt(timeRange.from) : eventLog.first;
       for (read = Math.max(read, first); read < end; read += 1) {
-        if (isListed(read, timeline.indexOf(read))) push(read);
+        if (isListed(read, eventLog.indexOf(read))) push(read);
       }
       if (isCut) added = addedBefore;
     },
   };
 }
 
-/** Made again for each burst of messages: only now may the timeline know the kind or the node. */
-function recordFilter(timeline: Timeline, { show, node }: FeedFilter) {
-  const { kinds, uuids } = timeline;
-  const { record, kind: kindOf, source, target } = timeline.columns;
+/** Made again for each burst of messages: only now may the event log know the kind or the node. */
+function recordFilter(eventLog: EventLog, { show, node }: FeedFilter) {
+  const { kinds, uuids } = eventLog;
+  const { record, kind: kindOf, source, target } = eventLog.columns;
   const kind = typeof show === "object" ? kinds.find(show.kind) : undefined;
   const uuid = node === undefined ? undefined : uuids.find(node);
   return (seq: number, index: number): boolean => {
     if (record[index] === NOTE) {
       if (typeof show === "object") return false;
-      return node === undefined || isAbout(timeline.noteAt(seq), node);
+      return node === undefined || isAbout(eventLog.noteAt(seq), node);
     }
     if (record[index] === RECORD.confirmation) return false;
     if (show === "notes") return false;

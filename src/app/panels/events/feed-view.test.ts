@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { FIRST_CHOICE } from "./feed-choice.ts";
 import { feedViewOf } from "./feed-view.ts";
 
 it("the filter, a pause and a stretch outlast the panel, and belong to one timeline", () => {
-  const [one, other] = [createTimeline(), createTimeline()];
+  const [one, other] = [createEventLog(), createEventLog()];
   const choice = { show: "notes", node: undefined } as const;
   feedViewOf(one).change({ pausedAt: 7 });
   feedViewOf(one).change({ choice });
-  expect(feedViewOf(one).state).toEqual({ choice, pausedAt: 7, stretch: undefined });
-  const first = { choice: FIRST_CHOICE, pausedAt: undefined, stretch: undefined };
+  expect(feedViewOf(one).state).toEqual({ choice, pausedAt: 7, timeRange: undefined });
+  const first = { choice: FIRST_CHOICE, pausedAt: undefined, timeRange: undefined };
   expect(feedViewOf(other).state).toEqual(first);
-  const stretch = { from: instant(1), to: instant(2) };
-  feedViewOf(one).showStretch(stretch);
-  expect(feedViewOf(one).state).toEqual({ ...first, stretch });
+  const timeRange = { from: instant(1), to: instant(2) };
+  feedViewOf(one).showTimeRange(timeRange);
+  expect(feedViewOf(one).state).toEqual({ ...first, timeRange });
 });

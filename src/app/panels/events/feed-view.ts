@@ -1,10 +1,10 @@
 /** The state of the messages panel, which outlasts a visit to another panel. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { type FeedChoice, FIRST_CHOICE } from "./feed-choice.ts";
 
-interface FeedStretch extends Loop {
+interface FeedTimeRange extends Loop {
   /** The list is scrolled to this instant: where the incident began. */
   readonly opensAt?: Instant;
 }
@@ -14,25 +14,26 @@ export interface FeedViewState {
   /** The first record that a paused list leaves out; absent while it follows the stream. */
   readonly pausedAt: number | undefined;
   /** Lists only this time, such as that of an incident. */
-  readonly stretch: FeedStretch | undefined;
+  readonly timeRange: FeedTimeRange | undefined;
 }
 
 const FIRST_STATE: FeedViewState = {
   choice: FIRST_CHOICE,
   pausedAt: undefined,
-  stretch: undefined,
+  timeRange: undefined,
 };
-const states = new WeakMap<Timeline, FeedViewState>();
+const states = new WeakMap<EventLog, FeedViewState>();
 
-/** Each source has its own, which ends with its timeline. */
-export function feedViewOf(timeline: Timeline) {
-  const read = (): FeedViewState => states.get(timeline) ?? FIRST_STATE;
+/** Each source has its own, which ends with its event log. */
+export function feedViewOf(eventLog: EventLog) {
+  const read = (): FeedViewState => states.get(eventLog) ?? FIRST_STATE;
   return {
     get state() {
       return read();
     },
-    change: (part: Partial<FeedViewState>) => void states.set(timeline, { ...read(), ...part }),
+    change: (part: Partial<FeedViewState>) => void states.set(eventLog, { ...read(), ...part }),
     /** Lists all messages of that time, whatever was chosen before. */
-    showStretch: (stretch: FeedStretch) => void states.set(timeline, { ...FIRST_STATE, stretch }),
+    showTimeRange: (timeRange: FeedTimeRange) =>
+      void states.set(eventLog, { ...FIRST_STATE, timeRange }),
   };
 }

@@ -1,22 +1,22 @@
 /** The inspector: everything that is known about the selected node. */
 import { nameOf } from "../../../core/stream/cluster/index.ts";
-import { Button, Icon } from "../../parts/controls/index.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
+import { Button, Icon } from "../../ui/controls/index.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
 import type { MountedStage } from "../../store/index.ts";
 import { NodeFacts, RaftSection } from "./NodeFacts.tsx";
 import { NodeHead } from "./NodeHead.tsx";
 import { Peers } from "./Peers.tsx";
 import { RoleHistory } from "./RoleHistory.tsx";
 import { inspectorText } from "./inspector.text.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
 import css from "./inspector.css?inline";
 
 addStyles(css);
 
 export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
-  const selected = useView((view) => view.selected);
-  const cluster = useView((view) => view.cluster);
-  const timeline = useView((view) => view.session?.timeline);
+  const selected = useAppStore((view) => view.selected);
+  const cluster = useAppStore((view) => view.cluster);
+  const eventLog = useAppStore((view) => view.session?.eventLog);
   const node = selected === undefined ? undefined : cluster.nodes.get(selected);
   if (node === undefined) {
     const { title, text } = inspectorText[selected === undefined ? "noSelection" : "nodeLeft"];
@@ -30,12 +30,12 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
   return (
     <div className="pane inspector">
       <NodeHead node={node} stage={stage} />
-      <NodeFacts node={node} timeline={timeline} />
+      <NodeFacts node={node} eventLog={eventLog} />
       {node.raft !== undefined && <RaftSection raft={node.raft} cluster={cluster} />}
-      {timeline !== undefined && (
+      {eventLog !== undefined && (
         <>
-          <RoleHistory key={`history ${node.uuid}`} timeline={timeline} uuid={node.uuid} />
-          <Peers timeline={timeline} uuid={node.uuid} cluster={cluster} />
+          <RoleHistory key={`history ${node.uuid}`} eventLog={eventLog} uuid={node.uuid} />
+          <Peers eventLog={eventLog} uuid={node.uuid} cluster={cluster} />
         </>
       )}
     </div>
@@ -45,7 +45,7 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
 /** Opens the inspector of the selected node below the table, and goes back to the table. */
 export function InspectorSwitch({ isOpen }: { isOpen: boolean }) {
   const actions = useActions();
-  const name = useView(({ selected, cluster }) => {
+  const name = useAppStore(({ selected, cluster }) => {
     const node = selected === undefined ? undefined : cluster.nodes.get(selected);
     return node && nameOf(node);
   });

@@ -2,10 +2,10 @@
 import { displayText, since } from "../../../core/base/index.ts";
 import type { Cluster, ClusterNode } from "../../../core/stream/cluster/index.ts";
 import { RAFT_NUMBERS, type RaftFacts } from "../../../core/stream/protocol/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { DataSourceMark, Fact, NodeName } from "../../parts/controls/index.ts";
-import { CopyButton } from "../../parts/copy/CopyButton.tsx";
-import { formatAge, formatNumber, useSampled, useView } from "../../parts/page/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { DataSourceMark, Fact, NodeName } from "../../ui/controls/index.ts";
+import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { formatAge, formatNumber, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 
@@ -13,11 +13,11 @@ const { facts } = inspectorText;
 const TEXT_LENGTH = 200;
 const WORD_LENGTH = 60;
 
-export function NodeFacts(props: { node: ClusterNode; timeline: Timeline | undefined }) {
-  const { node, timeline } = props;
-  // The timeline grows in place: only its version changes.
-  useView((view) => view.version);
-  const number = timeline?.uuids.find(node.uuid);
+export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undefined }) {
+  const { node, eventLog } = props;
+  // The event log grows in place: only its version changes.
+  useAppStore((view) => view.version);
+  const number = eventLog?.uuids.find(node.uuid);
   const countOf = (counts: readonly number[] | undefined): string =>
     formatNumber((number === undefined ? 0 : counts?.[number]) ?? 0);
   return (
@@ -54,10 +54,10 @@ export function NodeFacts(props: { node: ClusterNode; timeline: Timeline | undef
         <LastChange node={node} />
       </Fact>
       <Fact title={facts.received} observed>
-        {countOf(timeline?.traffic.received)}
+        {countOf(eventLog?.traffic.received)}
       </Fact>
       <Fact title={facts.sent} observed>
-        {countOf(timeline?.traffic.sent)}
+        {countOf(eventLog?.traffic.sent)}
       </Fact>
     </dl>
   );
@@ -70,7 +70,7 @@ function remarksOn({ flags, otherWords }: ClusterNode): readonly string[] {
 
 function LastChange({ node }: { node: ClusterNode }) {
   const { changedAt } = node;
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const text = useSampled((_, now) =>
     changedAt === undefined ? facts.noChange : formatAge(since(changedAt, now)),
   );

@@ -9,15 +9,15 @@ import {
 } from "../../../core/stream/cluster/index.ts";
 import type { MountedStage } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
-import { useView } from "../../parts/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 import { nodeStatusText } from "../../../core/picture/scene/index.ts";
-import { Button, Icon, StatusGlyph } from "../../parts/controls/index.ts";
+import { Button, Icon, StatusGlyph } from "../../ui/controls/index.ts";
 
 export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undefined }) {
   const { node, stage } = props;
   const status = statusOf(node);
-  const isOld = useView((view) => view.isLastKnown) || node.isStale;
-  const text = useView(({ cluster }) => nodeStatusText(node, cluster, isOld));
+  const isOld = useAppStore((view) => view.isLastKnown) || node.isStale;
+  const text = useAppStore(({ cluster }) => nodeStatusText(node, cluster, isOld));
   return (
     <header className={isOld ? "node-head row stale" : "node-head row"}>
       <StatusGlyph status={status} />

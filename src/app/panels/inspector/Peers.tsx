@@ -1,17 +1,17 @@
 /** A table of the messages that the node exchanged with each other node. */
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import type { Timeline } from "../../../core/stream/timeline/index.ts";
-import { Button, NodeName, Observed } from "../../parts/controls/index.ts";
-import { formatNumber, useActions, useView } from "../../parts/page/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+import { Button, NodeName, Observed } from "../../ui/controls/index.ts";
+import { formatNumber, useActions, useAppStore } from "../../ui/page/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 
 const text = inspectorText.peers;
 const LISTED = 8;
 
-export function Peers(props: { timeline: Timeline; uuid: string; cluster: Cluster }) {
-  useView((view) => view.version);
+export function Peers(props: { eventLog: EventLog; uuid: string; cluster: Cluster }) {
+  useAppStore((view) => view.version);
   const actions = useActions();
-  const peers = peersOf(props.timeline, props.uuid);
+  const peers = peersOf(props.eventLog, props.uuid);
   if (peers.length === 0) return null;
   return (
     <section className="section">
@@ -65,7 +65,7 @@ interface Peer {
  * How many messages a node exchanged with each other node. The busiest first. A node that sends to
  * itself is its own peer.
  */
-export function peersOf({ uuids, traffic }: Timeline, uuid: string): readonly Peer[] {
+export function peersOf({ uuids, traffic }: EventLog, uuid: string): readonly Peer[] {
   const number = uuids.find(uuid);
   const peers = new Map<number, Peer>();
   const add = (peer: number, sent: number, received: number): void => {

@@ -2,29 +2,29 @@
 import { useMemo } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import { statusOf } from "../../../core/stream/cluster/index.ts";
-import type { Note, Timeline } from "../../../core/stream/timeline/index.ts";
+import type { Note, EventLog } from "../../../core/stream/event-log/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 import { createFeedIndex } from "../events/index.ts";
 import { LogTime } from "../../logs/time/LogTime.tsx";
-import { useView } from "../../parts/page/index.ts";
-import { Icon, Observed, StatusGlyph } from "../../parts/controls/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
+import { Icon, Observed, StatusGlyph } from "../../ui/controls/index.ts";
 
 const text = inspectorText.history;
 const LISTED = 12;
 const SENTENCE_LENGTH = 240;
 
-export function RoleHistory({ timeline, uuid }: { timeline: Timeline; uuid: string }) {
-  useView((view) => view.version);
+export function RoleHistory({ eventLog, uuid }: { eventLog: EventLog; uuid: string }) {
+  useAppStore((view) => view.version);
   const index = useMemo(
-    () => createFeedIndex(timeline, { show: "notes", node: uuid }),
-    [timeline, uuid],
+    () => createFeedIndex(eventLog, { show: "notes", node: uuid }),
+    [eventLog, uuid],
   );
   index.catchUp();
   const notes: { readonly seq: number; readonly note: Note }[] = [];
   for (let row = 0; row < Math.min(index.records, LISTED); row += 1) {
     const seq = index.seqAt(row);
-    const note = seq === undefined ? undefined : timeline.noteAt(seq);
+    const note = seq === undefined ? undefined : eventLog.noteAt(seq);
     if (seq !== undefined && note !== undefined) notes.push({ seq, note });
   }
   return (
@@ -47,7 +47,7 @@ export function RoleHistory({ timeline, uuid }: { timeline: Timeline; uuid: stri
 }
 
 function HistoryLine({ note }: { note: Note }) {
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   if (note.type !== "change") return null;
   const { after, at } = note.change;
   return (

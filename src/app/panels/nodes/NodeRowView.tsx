@@ -2,7 +2,7 @@
 import { type KeyboardEvent, memo } from "react";
 import { shallow } from "zustand/shallow";
 import { instantFormat } from "../../store/index.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { NODE_COLUMNS, type NodeColumn, type NodeRowState, cellClass } from "./node-columns.tsx";
 import type { NodeRow } from "./node-rows.ts";
 
@@ -23,7 +23,7 @@ function NodeTableRow({ row, rowIndex, columns, ...state }: NodeRowProps) {
   const { node } = row;
   const { isSelected, isOld } = state;
   const actions = useActions();
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   const looks = `${isSelected ? " selected" : ""}${node.isStale ? " stale" : ""}`;
   return (
     <tr

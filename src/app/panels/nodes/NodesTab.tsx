@@ -1,9 +1,9 @@
 /** The picture as a table: everything that it shows, readable without seeing it. */
 import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { Button, Icon, SearchField } from "../../parts/controls/index.ts";
-import { MenuButton } from "../../parts/menu/MenuButton.tsx";
-import { formatColumnAge, useRowWindow, useSampled, useView } from "../../parts/page/index.ts";
+import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
+import { MenuButton } from "../../ui/menu/MenuButton.tsx";
+import { formatColumnAge, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";
 import { type NodeOrder, captionOf, nextOrder, sortedLines } from "./node-order.ts";
@@ -46,15 +46,15 @@ export function NodesTab() {
 }
 
 function useNodeRows(now: Instant): readonly NodeRow[] {
-  const cluster = useView((view) => view.tableCluster);
-  const timeline = useView((view) => view.session?.timeline);
-  const version = useView((view) => view.version);
+  const cluster = useAppStore((view) => view.tableCluster);
+  const eventLog = useAppStore((view) => view.session?.eventLog);
+  const version = useAppStore((view) => view.version);
   const nodes = useMemo(() => nodesByName(cluster), [cluster]);
-  // The timeline is filled in place: each version of it counts as another one.
-  const seen = useMemo(() => ({ timeline, version }), [timeline, version]);
+  // The event log is filled in place: each version of it counts as another one.
+  const seen = useMemo(() => ({ eventLog, version }), [eventLog, version]);
   return useMemo(() => {
-    const rates = seen.timeline && nodeRates(seen.timeline, now);
-    return nodeRows(cluster, nodes, seen.timeline, rates);
+    const rates = seen.eventLog && nodeRates(seen.eventLog, now);
+    return nodeRows(cluster, nodes, seen.eventLog, rates);
   }, [nodes, cluster, seen, now]);
 }
 
@@ -97,8 +97,8 @@ function NodeTable(props: {
   onOrder: (column: NodeColumn) => void;
 }) {
   const { lines, columns, order, now, caption, onOrder } = props;
-  const selected = useView((view) => view.selected);
-  const isLastKnown = useView((view) => view.isLastKnown);
+  const selected = useAppStore((view) => view.selected);
+  const isLastKnown = useAppStore((view) => view.isLastKnown);
   const scroller = useRef<HTMLDivElement>(null);
   const part = useRowWindow(scroller, lines.length, "--node-row");
   const fittedTexts = useFittedTexts(scroller, columns);

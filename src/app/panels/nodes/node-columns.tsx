@@ -5,8 +5,8 @@ import type { ClusterNode } from "../../../core/stream/cluster/index.ts";
 import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
 import type { FormatInstant } from "../../store/index.ts";
 import { nodesText } from "./nodes.text.ts";
-import { formatNumber, formatShortNumber } from "../../parts/page/index.ts";
-import { DataSourceMark, StatusGlyph } from "../../parts/controls/index.ts";
+import { formatNumber, formatShortNumber } from "../../ui/page/index.ts";
+import { DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
 import type { NodeRow } from "./node-rows.ts";
 
 const ADDRESS_LENGTH = 120;

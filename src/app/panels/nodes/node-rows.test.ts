@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type NodeOrder, captionOf, nextOrder, sortedLines } from "./node-order.ts";
 import { foundRows, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
 
@@ -19,8 +19,8 @@ const cluster = reduce(
 );
 
 /** The names in the table, and the titles of its groups. */
-function names(order?: NodeOrder, timeline = createTimeline()): string[] {
-  const rows = nodeRows(cluster, nodesByName(cluster), timeline);
+function names(order?: NodeOrder, eventLog = createEventLog()): string[] {
+  const rows = nodeRows(cluster, nodesByName(cluster), eventLog);
   return sortedLines(rows, order).map((line) => ("node" in line ? line.name : line.title));
 }
 
@@ -50,11 +50,11 @@ test("a search finds names, addresses and uuids", () => {
 });
 
 test("rates are those of the last five seconds", () => {
-  const timeline = createTimeline();
+  const eventLog = createEventLog();
   const event = { type: "event", source: "b", target: "a", details: "x" } as const;
-  for (let at = 0; at < 20_000; at += 100) timeline.appendEvent(instant(at), event);
-  const { sent, received } = nodeRates(timeline, instant(19_999));
-  const numberOf = (uuid: string): number => timeline.uuids.find(uuid) ?? -1;
+  for (let at = 0; at < 20_000; at += 100) eventLog.appendEvent(instant(at), event);
+  const { sent, received } = nodeRates(eventLog, instant(19_999));
+  const numberOf = (uuid: string): number => eventLog.uuids.find(uuid) ?? -1;
   expect([sent[numberOf("b")], received[numberOf("a")]]).toEqual([
     expect.closeTo(10, 0),
     expect.closeTo(10, 0),
@@ -71,11 +71,11 @@ test("roles sort as in the legend: the leader first, inactive nodes after follow
 });
 
 test("messages are counted by node, and rows with the same count sort by name", () => {
-  const timeline = createTimeline();
+  const eventLog = createEventLog();
   const event = { type: "event", source: "b", target: "a", details: "x" } as const;
-  timeline.appendEvent(instant(0), event);
-  expect(names({ column: "sent", descending: true }, timeline)[0]).toBe("node-2");
-  expect(names({ column: "received", descending: true }, timeline)).toEqual([
+  eventLog.appendEvent(instant(0), event);
+  expect(names({ column: "sent", descending: true }, eventLog)[0]).toBe("node-2");
+  expect(names({ column: "received", descending: true }, eventLog)).toEqual([
     "node-10",
     // Descending order keeps names ascending among equals.
     "node-1",
@@ -84,9 +84,9 @@ test("messages are counted by node, and rows with the same count sort by name", 
 });
 
 test("reading a node's traffic does not add it to the timeline", () => {
-  const timeline = createTimeline();
-  nodeRows(cluster, nodesByName(cluster), timeline);
-  expect(timeline.uuids.size).toBe(0);
+  const eventLog = createEventLog();
+  nodeRows(cluster, nodesByName(cluster), eventLog);
+  expect(eventLog.uuids.size).toBe(0);
 });
 
 test("a second click on a column reverses it, a third one brings the groups back", () => {

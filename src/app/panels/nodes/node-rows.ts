@@ -10,7 +10,7 @@ import {
   obstacleOf,
   statusOf,
 } from "../../../core/stream/cluster/index.ts";
-import { RECORD, type Timeline } from "../../../core/stream/timeline/index.ts";
+import { RECORD, type EventLog } from "../../../core/stream/event-log/index.ts";
 
 export interface NodeRow {
   readonly node: ClusterNode;
@@ -38,22 +38,22 @@ export function nodesByName(cluster: Cluster): readonly ClusterNode[] {
 export function nodeRows(
   cluster: Cluster,
   nodes: readonly ClusterNode[],
-  timeline: Timeline | undefined,
+  eventLog: EventLog | undefined,
   rates?: NodeRates,
 ): readonly NodeRow[] {
   const { names } = shortNamesOf(cluster);
   const figureOf = (figures: ArrayLike<number> | undefined, number: number | undefined): number =>
     (number === undefined ? 0 : figures?.[number]) ?? 0;
   return nodes.map((node) => {
-    const number = timeline?.uuids.find(node.uuid);
+    const number = eventLog?.uuids.find(node.uuid);
     return {
       node,
       name: names.get(node.uuid) ?? nameOf(node),
       fullName: fullName(node),
       status: statusOf(node),
       obstacle: obstacleOf(node, cluster),
-      received: figureOf(timeline?.traffic.received, number),
-      sent: figureOf(timeline?.traffic.sent, number),
+      received: figureOf(eventLog?.traffic.received, number),
+      sent: figureOf(eventLog?.traffic.sent, number),
       receivedRate: Math.round(figureOf(rates?.received, number)),
       sentRate: Math.round(figureOf(rates?.sent, number)),
       changedAt: node.changedAt,
@@ -73,7 +73,7 @@ export function foundRows(rows: readonly NodeRow[], text: string): readonly Node
 }
 
 interface NodeRates {
-  /** By the number of the node in the timeline. */
+  /** By the number of the node in the event log. */
   readonly received: Float64Array;
   readonly sent: Float64Array;
 }
@@ -84,17 +84,17 @@ const RECORDS_READ = 50_000;
 const SHORTEST_MS = 1_000;
 
 /** How many messages each node received and sent per second, over the last seconds. */
-export function nodeRates(timeline: Timeline, now: Instant): NodeRates {
-  const { columns, uuids } = timeline;
+export function nodeRates(eventLog: EventLog, now: Instant): NodeRates {
+  const { columns, uuids } = eventLog;
   const received = new Float64Array(uuids.size);
   const sent = new Float64Array(uuids.size);
-  const end = timeline.seqAt(instant(now + 0.001));
-  const since = timeline.seqAt(instant(now - SPAN_MS));
-  const begin = Math.max(since, end - RECORDS_READ, timeline.first);
-  const first = begin === since ? now - SPAN_MS : (columns.at[timeline.indexOf(begin)] ?? 0);
+  const end = eventLog.seqAt(instant(now + 0.001));
+  const since = eventLog.seqAt(instant(now - SPAN_MS));
+  const begin = Math.max(since, end - RECORDS_READ, eventLog.first);
+  const first = begin === since ? now - SPAN_MS : (columns.at[eventLog.indexOf(begin)] ?? 0);
   const perSecond = 1_000 / Math.max(SHORTEST_MS, now - Math.max(0, first));
   for (let seq = begin; seq < end; seq++) {
-    const index = timeline.indexOf(seq);
+    const index = eventLog.indexOf(seq);
     if (columns.record[index] !== RECORD.event) continue;
     const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
     if (source < sent.length) sent[source] = (sent[source] ?? 0) + perSecond;

@@ -3,7 +3,7 @@ import { type RefObject, useLayoutEffect, useMemo, useState } from "react";
 import { shallow } from "zustand/shallow";
 import { shortNamesOf } from "../../../core/picture/scene/index.ts";
 import { type CutName, lettersThatFit, nameCutter } from "../../../core/stream/cluster/index.ts";
-import { useView } from "../../parts/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 import { type NodeColumn, type NodeRowState, addressOf } from "./node-columns.tsx";
 import type { NodeRow } from "./node-rows.ts";
 
@@ -17,7 +17,7 @@ export function useFittedTexts(
   table: RefObject<HTMLElement | null>,
   columns: readonly NodeColumn[],
 ): (row: NodeRow) => Pick<NodeRowState, "fittedName" | "fittedAddress"> {
-  const cluster = useView((view) => view.tableCluster);
+  const cluster = useAppStore((view) => view.tableCluster);
   const [room, setRoom] = useState({ name: 0, address: 0, em: 0, family: "" });
   useLayoutEffect(() => {
     const heads = table.current?.querySelectorAll("thead th");

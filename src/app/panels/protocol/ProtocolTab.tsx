@@ -1,19 +1,25 @@
 /** Counts of what the exporter sent, for people who write one. */
 import { protocolText } from "./protocol.text.ts";
 import { CompareExporters } from "../../compare/exporters/CompareExporters.tsx";
-import { formatBytes, formatRate, usePage, useView, formatNumber } from "../../parts/page/index.ts";
-import { CopyButton } from "../../parts/copy/CopyButton.tsx";
-import { Tile, Icon } from "../../parts/controls/index.ts";
+import {
+  formatBytes,
+  formatRate,
+  usePage,
+  useAppStore,
+  formatNumber,
+} from "../../ui/page/index.ts";
+import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { Tile, Icon } from "../../ui/controls/index.ts";
 import { protocolReport } from "./protocol-report.ts";
 import { displayText } from "../../../core/base/index.ts";
 import { type NumberedRefusal, type ProtocolCounts, instantFormat } from "../../store/index.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
 import css from "./protocol.css?inline";
 
 addStyles(css);
 
 export function ProtocolTab() {
-  const counts = useView((view) => view.counts);
+  const counts = useAppStore((view) => view.counts);
   const { view, now } = usePage();
   return (
     <div className="pane protocol">
@@ -44,31 +50,31 @@ export function ProtocolTab() {
         </dl>
       </section>
       <CompareExporters />
-      <TimelineMeter />
+      <EventLogMeter />
       <Refusals counts={counts} />
     </div>
   );
 }
 
-function TimelineMeter() {
-  const timeline = useView((view) => view.session?.timeline);
-  useView((view) => view.version);
-  if (timeline === undefined) return null;
-  const text = protocolText.timeline;
-  const stored = timeline.next - timeline.first;
+function EventLogMeter() {
+  const eventLog = useAppStore((view) => view.session?.eventLog);
+  useAppStore((view) => view.version);
+  if (eventLog === undefined) return null;
+  const text = protocolText.eventLog;
+  const stored = eventLog.next - eventLog.first;
   return (
     <section className="section">
       <h2>{text.title}</h2>
       <meter
         className="meter"
         min={0}
-        max={timeline.capacity}
+        max={eventLog.capacity}
         value={stored}
         aria-label={text.meter}
       />
       <p className="hint">
-        {text.stored(stored, timeline.capacity)}
-        {timeline.first > 0 && text.dropped(timeline.first)}
+        {text.stored(stored, eventLog.capacity)}
+        {eventLog.first > 0 && text.dropped(eventLog.first)}
       </p>
     </section>
   );
@@ -116,7 +122,7 @@ function Refusals({ counts }: { counts: ProtocolCounts }) {
 
 function RefusedFrame({ refusal }: { refusal: NumberedRefusal }) {
   const { at, reason, sentence, excerpt } = refusal;
-  const format = useView(instantFormat);
+  const format = useAppStore(instantFormat);
   return (
     <details className="refusal">
       <summary>

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
-import { INITIAL_VIEW, NO_COUNTS, type View } from "../../store/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
+import { INITIAL_STATE, NO_COUNTS, type AppState } from "../../store/index.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { protocolReport } from "./protocol-report.ts";
 
-const timeline = createTimeline();
-timeline.appendEvent(instant(1), { type: "event", source: "a", target: "b", details: "x" });
+const eventLog = createEventLog();
+eventLog.appendEvent(instant(1), { type: "event", source: "a", target: "b", details: "x" });
 
-const view: View = {
-  ...INITIAL_VIEW,
-  session: fakeSession(() => instant(5), { type: "live", url: "ws://h:10100/" }, timeline),
+const view: AppState = {
+  ...INITIAL_STATE,
+  session: fakeSession(() => instant(5), { type: "live", url: "ws://h:10100/" }, eventLog),
   counts: {
     ...NO_COUNTS,
     frames: 2,
@@ -31,7 +31,7 @@ test("the report counts what was received and refused, and says when it was copi
     frames: 2,
     refused: 1,
     refusedBy: { "not-json": 1 },
-    timeline: { kept: 1, received: 1, capacity: 2_097_152 },
+    eventLog: { kept: 1, received: 1, capacity: 2_097_152 },
   });
 });
 
@@ -41,5 +41,5 @@ test("a refused frame is copied unchanged, unlike on the page", () => {
 });
 
 test("there is a report without a source, too", () => {
-  expect(JSON.parse(protocolReport(INITIAL_VIEW, 0))).toMatchObject({ frames: 0, nodes: 0 });
+  expect(JSON.parse(protocolReport(INITIAL_STATE, 0))).toMatchObject({ frames: 0, nodes: 0 });
 });

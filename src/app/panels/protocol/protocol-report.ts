@@ -1,7 +1,7 @@
 /** The protocol panel as JSON, for bug reports of people who write an exporter. */
-import type { View } from "../../store/index.ts";
+import type { AppState } from "../../store/index.ts";
 
-export function protocolReport(view: View, copiedAt: number): string {
+export function protocolReport(view: AppState, copiedAt: number): string {
   const { counts, session, cluster } = view;
   const { frames, bytes, messages, connections, rate, contradictions, refused } = counts;
   const report = {
@@ -18,10 +18,10 @@ export function protocolReport(view: View, copiedAt: number): string {
     refusedBy: Object.fromEntries(counts.refusedBy),
     contradictions,
     nodes: cluster.nodes.size,
-    timeline: session && {
-      kept: session.timeline.next - session.timeline.first,
-      received: session.timeline.next,
-      capacity: session.timeline.capacity,
+    eventLog: session && {
+      kept: session.eventLog.next - session.eventLog.first,
+      received: session.eventLog.next,
+      capacity: session.eventLog.capacity,
     },
     lastRefusals: counts.refusals.map(({ number, at, reason, sentence, excerpt }) => ({
       number,

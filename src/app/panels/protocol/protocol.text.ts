@@ -1,5 +1,5 @@
 /** Texts of the protocol panel. */
-import { formatCount, formatNumber } from "../../parts/format.text.ts";
+import { formatCount, formatNumber } from "../../ui/format.text.ts";
 
 export const protocolText = {
   received: "Received",
@@ -9,7 +9,7 @@ export const protocolText = {
   bytes: "received",
   connections: "Connections",
   contradictions: "Nodes claiming two roles",
-  timeline: {
+  eventLog: {
     title: "Timeline",
     meter: "Stored messages",
     stored: (count: number, capacity: number) =>

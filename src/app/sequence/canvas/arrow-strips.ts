@@ -5,22 +5,22 @@
 import { type Point, instant } from "../../../core/base/index.ts";
 import {
   type Arrows,
-  type DiagramAxes,
-  type DiagramComposer,
-  type DiagramInput,
+  type SequenceAxes,
+  type SequenceComposer,
+  type SequenceInput,
   type ArrowLabels,
   type TimeWindow,
   arrowUnder,
   axesOf,
   createArrows,
   divisionMs,
-} from "../../../core/picture/diagram/index.ts";
+} from "../../../core/picture/sequence/index.ts";
 import { type ArrowStyle, paintArrows } from "./paint-arrows.ts";
 import { type StripImage, StaleStrips } from "./stale-strips.ts";
 
 interface ArrowStrip extends StripImage {
   readonly arrows: Arrows;
-  /** The timeline's next record and last instant when the strip was drawn. */
+  /** The event log's next record and last instant when the strip was drawn. */
   readonly next: number;
   readonly last: number;
   usedAt: number;
@@ -28,8 +28,8 @@ interface ArrowStrip extends StripImage {
 
 export interface StripFrame {
   readonly context: CanvasRenderingContext2D;
-  readonly composer: DiagramComposer;
-  readonly input: DiagramInput;
+  readonly composer: SequenceComposer;
+  readonly input: SequenceInput;
   readonly style: ArrowStyle;
   /** Device pixels per CSS pixel. */
   readonly ratio: number;
@@ -55,7 +55,7 @@ const DIVISIONS = 8;
 const PAD_PX = 16;
 /** The number of strips that are kept outside of the window. */
 const SPARE = 6;
-/** With more arrows than this a zoom stretches the strips, and draws them again when it rests. */
+/** With more arrows than this a zoom time ranges the strips, and draws them again when it rests. */
 const HEAVY = 1_500;
 const REST_MS = 90;
 /** The time in each frame for replacing stretched strips. */
@@ -105,7 +105,7 @@ export class ArrowStrips {
         counts.isWhole = false;
         const shift = (first: number): number => Math.round((axes.firstLane - first) * ratio);
         const into = { at, long: to - from, fromMs: from * devicePx, devicePx, shift };
-        this.#stretch(context, strip, into);
+        this.#timeRange(context, strip, into);
         continue;
       }
       strip.usedAt = this.#frame;
@@ -141,14 +141,14 @@ export class ArrowStrips {
     from: number,
     to: number,
     frame: StripFrame,
-    axes: DiagramAxes,
+    axes: SequenceAxes,
     mayDraw: boolean,
   ): ArrowStrip | readonly StripImage[] {
-    const { timeline } = frame.input;
+    const { eventLog } = frame.input;
     const devicePx = axes.msPerPx / frame.ratio;
     const known = this.#strips.get(n);
     // New events can only be later than the old ones.
-    const isCurrent = known?.next === timeline.next || (known && known.to <= known.last);
+    const isCurrent = known?.next === eventLog.next || (known && known.to <= known.last);
     if (known !== undefined && isCurrent === true) return known;
     if (known === undefined && !(mayDraw && frame.now - this.#zoomedAt > REST_MS)) {
       const pieces = this.#stale.covering(from * devicePx, to * devicePx);
@@ -159,7 +159,7 @@ export class ArrowStrips {
     return strip;
   }
 
-  #stretch(
+  #timeRange(
     context: CanvasRenderingContext2D,
     pieces: readonly StripImage[],
     into: StripTarget,
@@ -181,7 +181,7 @@ export class ArrowStrips {
     context.restore();
   }
 
-  #forget(key: readonly unknown[], { msPerPx, firstLane }: DiagramAxes, now: number): void {
+  #forget(key: readonly unknown[], { msPerPx, firstLane }: SequenceAxes, now: number): void {
     const isOther = !key.every((part, i) => part === this.#key[i]);
     if (isOther) this.#stale.clear();
     else if (msPerPx !== this.#scale || firstLane !== this.#firstLane) {
@@ -224,11 +224,11 @@ function drawn(
   from: number,
   to: number,
   frame: StripFrame,
-  axes: DiagramAxes,
+  axes: SequenceAxes,
   old?: ArrowStrip,
 ): ArrowStrip {
   const { composer, input, style, ratio } = frame;
-  const { timeline, size } = input;
+  const { eventLog, size } = input;
   const devicePx = axes.msPerPx / ratio;
   const isAcross = axes.orientation === "across";
   const canvas = old?.canvas ?? document.createElement("canvas");
@@ -250,17 +250,17 @@ function drawn(
     from: from * devicePx,
     to: to * devicePx,
     firstLane: axes.firstLane,
-    next: timeline.next,
-    last: timeline.lastAt,
+    next: eventLog.next,
+    last: eventLog.lastAt,
     usedAt: 0,
   };
 }
 
 /** Everything that changes the look of the arrows, apart from their position. */
-function keyOf({ input, style, ratio }: StripFrame, axes: DiagramAxes): readonly unknown[] {
-  const { timeline, order, matcher, size } = input;
+function keyOf({ input, style, ratio }: StripFrame, axes: SequenceAxes): readonly unknown[] {
+  const { eventLog, order, matcher, size } = input;
   const across = axes.orientation === "across" ? size.height : size.width;
   const { orientation, spacing } = axes;
   const { theme } = style;
-  return [timeline, timeline.cuts, order, matcher, across, orientation, spacing, theme, ratio];
+  return [eventLog, eventLog.cuts, order, matcher, across, orientation, spacing, theme, ratio];
 }

@@ -1,8 +1,8 @@
 export {
-  DiagramPainter,
-  type DiagramTarget,
-  type PaintedDiagram,
+  SequencePainter,
+  type SequenceTarget,
+  type PaintedSequence,
   nodeUnder,
-} from "./diagram-painter.ts";
-export { diagramSvg, rowsSvg } from "./diagram-svg.ts";
-export type { DiagramStyle } from "./paint-diagram.ts";
+} from "./sequence-painter.ts";
+export { sequenceSvg, rowsSvg } from "./sequence-svg.ts";
+export type { SequenceStyle } from "./paint-sequence.ts";

@@ -3,12 +3,12 @@ import {
   ARROW_FLAG,
   REPLY_DASH,
   type Arrows,
-  type DiagramOrientation,
+  type SequenceOrientation,
   outcomeStrokes,
   loopCurve,
   footRing,
   arrowShape,
-} from "../../../core/picture/diagram/index.ts";
+} from "../../../core/picture/sequence/index.ts";
 import { type Pen, type Tracer, traceLine } from "../../../core/picture/pen/pen.ts";
 import { PALETTES, type ThemeName, kindStyle } from "../../../core/picture/theme/index.ts";
 import { isReply } from "../../../core/stream/protocol/index.ts";
@@ -17,7 +17,7 @@ import { canvasPen } from "../../graph/paint/index.ts";
 export interface ArrowStyle {
   readonly theme: ThemeName;
   readonly kindName: (kind: number) => string;
-  readonly orientation: DiagramOrientation;
+  readonly orientation: SequenceOrientation;
 }
 
 /** With more arrows than this on a strip, all are hairlines. */
@@ -115,7 +115,7 @@ function traceShaft(
   path: Tracer,
   arrows: Arrows,
   n: number,
-  orientation: DiagramOrientation,
+  orientation: SequenceOrientation,
 ): void {
   path.moveTo(arrows.x1[n] ?? 0, arrows.y1[n] ?? 0);
   if (has(arrows, n, ARROW_FLAG.self)) {

@@ -1,11 +1,11 @@
 /** Paints the sequence with idle time folded, live and in slow motion. */
 import {
-  type DiagramLane,
+  type SequenceLane,
   type PlacedRow,
   type RowWord,
   type RowsScene,
   laneText,
-} from "../../../core/picture/diagram/index.ts";
+} from "../../../core/picture/sequence/index.ts";
 import { type Pen, type Tracer, traceLine } from "../../../core/picture/pen/pen.ts";
 import { paintStatusIcon, paintVoteMark } from "../../../core/picture/pen/symbols.ts";
 import {
@@ -15,11 +15,11 @@ import {
   statusText,
 } from "../../../core/picture/theme/index.ts";
 import { measuredWidth, paintEye } from "../../graph/paint/index.ts";
-import { diagramText } from "../diagram.text.ts";
-import { type DiagramStyle, fitted, paintLane } from "./paint-diagram.ts";
+import { sequenceText } from "../sequence.text.ts";
+import { type SequenceStyle, fitted, paintLane } from "./paint-sequence.ts";
 
 /** The background is already painted. */
-export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: DiagramStyle): void {
+export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: SequenceStyle): void {
   const { size, plot, rows, rowHeight, playheadY } = scene;
   const palette = PALETTES[theme];
   const clip = { ...size, x: 0, y: plot.y - 1 };
@@ -42,7 +42,7 @@ export function paintRows(pen: Pen, scene: RowsScene, { theme, greyed }: Diagram
   const named = scene.lanes.filter(({ position: x }) => x > plot.x + edge && x < size.width - edge);
   if (named.length < scene.laneCount) {
     const look = { size: 11, color: palette.muted, maxWidth: plot.x - 14 };
-    pen.text(diagramText.someLanes(named.length, scene.laneCount), 8, plot.y - 8, look);
+    pen.text(sequenceText.someLanes(named.length, scene.laneCount), 8, plot.y - 8, look);
   }
   for (const lane of named) {
     pen.group({ title: laneText(lane) }, () => paintName(pen, scene, lane, theme));
@@ -164,7 +164,7 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
 }
 
 /** The name, with the role below it unless the rows are a replay, and the eye. */
-function paintName(pen: Pen, scene: RowsScene, lane: DiagramLane, theme: ThemeName): void {
+function paintName(pen: Pen, scene: RowsScene, lane: SequenceLane, theme: ThemeName): void {
   const { spacing, plot, isReplay } = scene;
   const { position: x, status } = lane;
   const palette = PALETTES[theme];
@@ -181,7 +181,7 @@ function paintName(pen: Pen, scene: RowsScene, lane: DiagramLane, theme: ThemeNa
   const place = eye > spacing / 2 ? { x, y: y - size / 2 - 6 } : { x: x + eye, y };
   pen.group(place, () => paintEye(pen, 24, palette.status.follower, 0));
   if (eye + 50 < spacing / 2)
-    pen.text(diagramText.exporter, x + eye + 13, y, {
+    pen.text(sequenceText.exporter, x + eye + 13, y, {
       ...look,
       anchor: "start",
       color: palette.muted,

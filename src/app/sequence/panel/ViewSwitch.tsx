@@ -2,25 +2,25 @@
 import { useEffect, useRef } from "react";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
-import { diagramText } from "../diagram.text.ts";
-import { usePageKey, useView } from "../../parts/page/index.ts";
-import { lazyPart } from "../../parts/lazy/lazy-part.tsx";
+import { sequenceText } from "../sequence.text.ts";
+import { usePageKey, useAppStore } from "../../ui/page/index.ts";
+import { lazyPart } from "../../ui/lazy/lazy-part.tsx";
 import {
   VIEW_MODES,
-  diagramSettings,
+  sequenceSettings,
   setViewMode,
-  useDiagramSettings,
-} from "./diagram-settings.ts";
-import { Button } from "../../parts/controls/index.ts";
+  useSequenceSettings,
+} from "./sequence-settings.ts";
+import { Button } from "../../ui/controls/index.ts";
 
-const DiagramView = lazyPart(async () => (await import("./DiagramView.tsx")).DiagramView);
+const SequenceView = lazyPart(async () => (await import("./SequenceView.tsx")).SequenceView);
 
 export function ViewSwitch() {
-  const viewMode = useDiagramSettings((state) => state.viewMode);
-  const stageOnly = useView((view) => view.stageOnly);
+  const viewMode = useSequenceSettings((state) => state.viewMode);
+  const stageOnly = useAppStore((view) => view.stageOnly);
   const group = useRef<HTMLDivElement>(null);
   usePageKey("nextViewMode", () => {
-    const index = VIEW_MODES.indexOf(diagramSettings.getState().viewMode);
+    const index = VIEW_MODES.indexOf(sequenceSettings.getState().viewMode);
     setViewMode(VIEW_MODES[(index + 1) % VIEW_MODES.length] ?? "graph");
   });
   useEffect(() => {
@@ -32,12 +32,12 @@ export function ViewSwitch() {
   }, [viewMode]);
   return (
     <>
-      {viewMode !== "graph" && <DiagramView />}
+      {viewMode !== "graph" && <SequenceView />}
       <div
         ref={group}
         className="view-switch switch"
         role="group"
-        aria-label={diagramText.view}
+        aria-label={sequenceText.view}
         hidden={stageOnly}
       >
         {VIEW_MODES.map((mode) => (
@@ -47,7 +47,7 @@ export function ViewSwitch() {
             aria-keyshortcuts={shortcutOf(PAGE_KEYS, "nextViewMode")}
             onClick={() => setViewMode(mode)}
           >
-            {diagramText.viewModes[mode]}
+            {sequenceText.viewModes[mode]}
           </Button>
         ))}
       </div>

@@ -7,26 +7,30 @@ import {
   formatOffset,
   replayElection,
 } from "../../../core/history/replay/index.ts";
-import { EMPTY_SEARCH, RowWindow, composeRows } from "../../../core/picture/diagram/index.ts";
+import { EMPTY_SEARCH, RowWindow, composeRows } from "../../../core/picture/sequence/index.ts";
 import { sessionHistory } from "../../incidents/session-history.ts";
-import { DiagramLines } from "./diagram-lines.ts";
+import { SequenceLines } from "./sequence-lines.ts";
 import { ViewWindow } from "./view-window.ts";
 
 const { live } = watchRun("pfsd-five-host-2");
 const replays = findElections(sessionHistory(live)).flatMap(
   (span) =>
-    replayElection(live.fullTimeline, live.journal.observer.cluster, span, (uuid) => uuid) ?? [],
+    replayElection(live.fullEventLog, live.journal.observer.cluster, span, (uuid) => uuid) ?? [],
 );
 const measure = (text: string, { size }: { size: number }): number => text.length * size * 0.6;
 
 /** The scene of each step. */
 function play(replay: ElectionReplay, width: number) {
   const size = { width, height: 320 };
-  const [lines, rows, view] = [new DiagramLines(live), new RowWindow(), new ViewWindow(() => size)];
+  const [lines, rows, view] = [
+    new SequenceLines(live),
+    new RowWindow(),
+    new ViewWindow(() => size),
+  ];
   lines.update(view, replay);
-  const { timeline, history, order } = lines;
+  const { eventLog, history, order } = lines;
   const { window, orientation, scrolled } = view;
-  const source = { timeline, history, order, matcher: lines.matcher(EMPTY_SEARCH, new Set()) };
+  const source = { eventLog, history, order, matcher: lines.matcher(EMPTY_SEARCH, new Set()) };
   const selection = { selectedNode: undefined, selectedEvent: undefined };
   const times = { liveTime: live.liveTime(), playheadTime: live.liveTime() };
   const input = { ...source, ...selection, ...times, window, orientation, scrolled, size };

@@ -1,16 +1,16 @@
 /** The sequence with idle time folded: its scene, what it holds, and what is under the pointer. */
 import type { Point } from "../../../core/base/index.ts";
 import {
-  type DiagramInput,
+  type SequenceInput,
   type SequenceRow,
   RowWindow,
   type RowsScene,
   composeRows,
   rowText,
-} from "../../../core/picture/diagram/index.ts";
+} from "../../../core/picture/sequence/index.ts";
 import { measuredWidth } from "../../graph/paint/index.ts";
-import type { View } from "../../store/index.ts";
-import { type DiagramTarget, nodeUnder } from "../canvas/index.ts";
+import type { AppState } from "../../store/index.ts";
+import { type SequenceTarget, nodeUnder } from "../canvas/index.ts";
 import type { ShownMessages } from "./view-state.ts";
 
 /** One view serves one timeline. */
@@ -20,7 +20,7 @@ export class FoldedView {
   rows: readonly SequenceRow[] = [];
   #scene: RowsScene | undefined;
 
-  compose(input: DiagramInput, { time, slowMotion, cluster }: View, isFollowing: boolean) {
+  compose(input: SequenceInput, { time, slowMotion, cluster }: AppState, isFollowing: boolean) {
     const playback = { isLive: time === undefined, isPlaying: time?.playing === true };
     const view = this.window.update(input, { ...playback, isFollowing, slowMotion });
     const { nodes } = view.outlined?.step?.cluster ?? cluster;
@@ -30,7 +30,7 @@ export class FoldedView {
     return { scene, shown: shownIn(view.rows, slowMotion ? undefined : view.outlined, input) };
   }
 
-  under(at: Point): DiagramTarget | undefined {
+  under(at: Point): SequenceTarget | undefined {
     if (this.#scene === undefined) return undefined;
     const { rows, rowHeight, plot } = this.#scene;
     const index = rows.findIndex(({ y }) => at.y >= plot.y && Math.abs(y - at.y) <= rowHeight / 2);
@@ -44,7 +44,7 @@ export class FoldedView {
 function shownIn(
   rows: readonly SequenceRow[],
   row: SequenceRow | undefined,
-  input: DiagramInput,
+  input: SequenceInput,
 ): ShownMessages {
   const events = rows.reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
   const span = Math.max(0, ...rows.map(({ last }) => last - (rows[0]?.at ?? 0)));

@@ -1,3 +1,3 @@
-export { type DiagramFormat, diagramSaver } from "./diagram-saver.ts";
+export { type SequenceFormat, sequenceSaver } from "./sequence-saver.ts";
 export { ViewSwitch } from "./ViewSwitch.tsx";
-export { useDiagramSettings } from "./diagram-settings.ts";
+export { useSequenceSettings } from "./sequence-settings.ts";

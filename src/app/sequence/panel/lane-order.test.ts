@@ -1,14 +1,14 @@
-import { TimelineHistory } from "../../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../../core/history/fold/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { laneOrder } from "./lane-order.ts";
 
 /** Thirty nodes, of which n-03 leads; n-20 goes down and comes back. */
 function thirty() {
-  const timeline = createTimeline();
-  const history = new TimelineHistory(timeline);
+  const eventLog = createEventLog();
+  const history = new EventLogHistory(eventLog);
   let cluster = EMPTY_CLUSTER;
   const become = (at: number, uuid: string, state: string): void => {
     const before = cluster.nodes.get(uuid);
@@ -16,14 +16,14 @@ function thirty() {
     cluster = reduce(cluster, message, instant(at));
     const after = cluster.nodes.get(uuid);
     const change = { at: instant(at), ...(before && { before }), ...(after && { after }) };
-    timeline.appendNote(instant(at), { type: "change", change, sentence: "" });
+    eventLog.appendNote(instant(at), { type: "change", change, sentence: "" });
   };
   for (let n = 1; n <= 30; n++) {
     become(0, `n-${String(n).padStart(2, "0")}`, n === 3 ? "leader" : "follower");
   }
   become(5_000, "n-20", "inactive");
   become(6_000, "n-20", "follower");
-  history.read({ cluster, until: timeline.next });
+  history.read({ cluster, until: eventLog.next });
   return history;
 }
 

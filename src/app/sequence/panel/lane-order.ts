@@ -1,9 +1,9 @@
 /**
- * Orders the diagram's lanes by name. If not all of them fit, the ones that the tape would show
+ * Orders the diagram's lanes by name. If not all of them fit, the ones that the timeline would show
  * come first, and the viewer can scroll to the others.
  */
-import { type TimeWindow } from "../../../core/picture/diagram/index.ts";
-import { chooseLanes } from "../../../core/picture/tape/index.ts";
+import { type TimeWindow } from "../../../core/picture/sequence/index.ts";
+import { chooseLanes } from "../../../core/picture/timeline/index.ts";
 import { ABSENT, type NodeTracks } from "../../../core/history/fold/index.ts";
 import type { ElectionReplay } from "../../../core/history/replay/index.ts";
 

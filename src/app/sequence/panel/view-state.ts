@@ -1,19 +1,19 @@
 /** The state of the diagram that the parts around its canvas show. */
 import type { Instant } from "../../../core/base/index.ts";
 import {
-  type DiagramInput,
-  type DiagramOrientation,
+  type SequenceInput,
+  type SequenceOrientation,
   arrowText,
   lanesThatFit,
   plotOf,
   spanOf,
-} from "../../../core/picture/diagram/index.ts";
-import type { PaintedDiagram } from "../canvas/index.ts";
+} from "../../../core/picture/sequence/index.ts";
+import type { PaintedSequence } from "../canvas/index.ts";
 import { createStore } from "zustand/vanilla";
 
-export interface DiagramViewState {
+export interface SequenceViewState {
   readonly isFollowing: boolean;
-  readonly orientation: DiagramOrientation;
+  readonly orientation: SequenceOrientation;
   readonly selected: SelectedArrow | undefined;
   /** Events in view, and how many of them are not drawn. */
   readonly events: number;
@@ -42,15 +42,15 @@ export interface SelectedArrow {
 }
 
 /** The messages in view, in rows or on the axis. */
-export interface ShownMessages extends Pick<DiagramViewState, "events" | "leftOut" | "span"> {
+export interface ShownMessages extends Pick<SequenceViewState, "events" | "leftOut" | "span"> {
   readonly selected: Pick<SelectedArrow, "text" | "repeats" | "first" | "last"> | undefined;
 }
 
 /** Counts change at most this often, so that they can be read. */
 export const COUNT_EVERY_MS = 300;
 
-export function createDiagramViewStore() {
-  return createStore<DiagramViewState>()(() => ({
+export function createSequenceViewStore() {
+  return createStore<SequenceViewState>()(() => ({
     isFollowing: true,
     orientation: "down",
     selected: undefined,
@@ -67,10 +67,10 @@ export function createDiagramViewStore() {
  * Stores what was painted. Returns whether a changed count is waiting for `COUNT_EVERY_MS`, which
  * it does only if `now` is given.
  */
-export function viewStateUpdater(store: ReturnType<typeof createDiagramViewStore>) {
+export function viewStateUpdater(store: ReturnType<typeof createSequenceViewStore>) {
   let countedAt = -Infinity;
   return (
-    input: DiagramInput,
+    input: SequenceInput,
     painted: ShownMessages,
     isFollowing: boolean,
     now?: number,
@@ -98,24 +98,24 @@ export function viewStateUpdater(store: ReturnType<typeof createDiagramViewStore
   };
 }
 
-function lanesInView({ order, orientation, size }: DiagramInput): number {
+function lanesInView({ order, orientation, size }: SequenceInput): number {
   const plot = plotOf(size, orientation);
   const room = orientation === "across" ? plot.height : plot.width;
   return lanesThatFit(order.length, room, orientation);
 }
 
 function selectedOf(
-  { timeline, history, selectedEvent: seq }: DiagramInput,
+  { eventLog, history, selectedEvent: seq }: SequenceInput,
   { selected }: ShownMessages,
 ): SelectedArrow | undefined {
-  const event = seq === undefined ? undefined : timeline.eventAt(seq);
+  const event = seq === undefined ? undefined : eventLog.eventAt(seq);
   if (selected === undefined || event === undefined || seq === undefined) return undefined;
   const { at, source, target, details: kind } = event;
   const from = history.tracks.nodes.get(source)?.name ?? "";
   return { ...selected, seq, at, source, target, kind, from };
 }
 
-export function shownOnAxis({ scene, selected, events, leftOut }: PaintedDiagram): ShownMessages {
+export function shownOnAxis({ scene, selected, events, leftOut }: PaintedSequence): ShownMessages {
   const counts = { events, leftOut, span: spanOf(scene.window) };
   if (selected === undefined) return { ...counts, selected };
   const { arrows, arrow } = selected;

@@ -13,12 +13,12 @@ import {
   zoomWindow,
 } from "../../../core/picture/axis/time-window.ts";
 import {
-  type DiagramOrientation,
+  type SequenceOrientation,
   furthestScroll,
   laneSpacing,
   lanesThatFit,
   plotOf,
-} from "../../../core/picture/diagram/index.ts";
+} from "../../../core/picture/sequence/index.ts";
 
 /** Short enough to tell the messages of an election apart, long enough to show its cause. */
 const FIRST_SPAN_MS = 6_000;
@@ -42,7 +42,7 @@ export class ViewWindow {
   /** Rows are shown instead of the proportional axis. */
   isFolded = false;
   scrolled = 0;
-  orientation: DiagramOrientation = "down";
+  orientation: SequenceOrientation = "down";
   readonly #size: () => Size;
   #playheadTime: Instant | undefined;
   #selected: string | undefined;

@@ -2,7 +2,7 @@
 import { displayText } from "../../../core/base/index.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "../../../core/picture/theme/index.ts";
-import { type View, instantFormat, leadershipSentence, viewHealth } from "../../store/index.ts";
+import { type AppState, instantFormat, leadershipSentence, viewHealth } from "../../store/index.ts";
 import { legendEntries } from "../../graph/legend/legend-entries.ts";
 import type { Caption } from "./paint-caption.ts";
 import { sessionTitle } from "./session-title.ts";
@@ -10,7 +10,7 @@ import { sessionTitle } from "./session-title.ts";
 const RECORDS_SEARCHED = 2_000;
 
 /** Adds who leads or what is wrong, unless the title has it. The title may be of another time. */
-export function captionOf(view: View, title: string, scene?: Scene): Caption {
+export function captionOf(view: AppState, title: string, scene?: Scene): Caption {
   const step = view.slowMotion?.replay.steps[view.slowMotion.step];
   if (step !== undefined) {
     const details = joined([timeText(view, 1, step.at), "slow motion", sourceText(view)]);
@@ -24,14 +24,14 @@ export function captionOf(view: View, title: string, scene?: Scene): Caption {
 }
 
 /** All frames have the same lines. */
-export function filmCaptionOf(view: View, title: string, scene: Scene): Caption {
+export function filmCaptionOf(view: AppState, title: string, scene: Scene): Caption {
   const details = joined([timeText(view, 1), sourceText(view)]);
   const state = joined([stateText(view), lastChangeText(view)]);
   return { title, details, state, legend: legendOf(view, scene), isFilm: true };
 }
 
 /** The page's legend, and the roles that no label names: an image has no full legend to open. */
-function legendOf(view: View, scene: Scene | undefined): Caption["legend"] {
+function legendOf(view: AppState, scene: Scene | undefined): Caption["legend"] {
   if (scene === undefined || view.session === undefined) return [];
   const { nodes, labels, failing } = scene;
   const named = new Set(labels.map(({ node, detail }) => detail !== "" && node));
@@ -49,34 +49,34 @@ function joined(parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" · ");
 }
 
-function timeText(view: View, decimals: 0 | 1, at = view.session?.playheadTime()): string {
+function timeText(view: AppState, decimals: 0 | 1, at = view.session?.playheadTime()): string {
   const format = instantFormat(view);
   return at === undefined ? "" : `${format(at, decimals)} ${format.zone}`;
 }
 
-function sourceText({ session }: View): string {
+function sourceText({ session }: AppState): string {
   return session === undefined ? "" : sessionTitle(session);
 }
 
-function stateText(view: View): string {
+function stateText(view: AppState): string {
   const { session } = view;
   return session === undefined ? "" : leadershipSentence(viewHealth(view, session.playheadTime()));
 }
 
 /** The state without its duration: “No leader”. A state that is only last known stays whole. */
-function stateGist(view: View): string {
+function stateGist(view: AppState): string {
   const { session } = view;
   if (session === undefined) return "";
   const { age, headline } = viewHealth(view, session.playheadTime(), () => "");
   return age === "" ? headline : stateText(view);
 }
 
-function lastChangeText({ session }: View): string {
+function lastChangeText({ session }: AppState): string {
   if (session === undefined) return "";
-  const { timeline } = session;
-  const oldest = Math.max(timeline.first, timeline.next - RECORDS_SEARCHED);
-  for (let seq = timeline.next - 1; seq >= oldest; seq -= 1) {
-    const sentence = timeline.noteAt(seq)?.sentence ?? "";
+  const { eventLog } = session;
+  const oldest = Math.max(eventLog.first, eventLog.next - RECORDS_SEARCHED);
+  for (let seq = eventLog.next - 1; seq >= oldest; seq -= 1) {
+    const sentence = eventLog.noteAt(seq)?.sentence ?? "";
     if (sentence !== "") return displayText(sentence, 120);
   }
   return "";

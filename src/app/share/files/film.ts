@@ -2,11 +2,11 @@
 import { instant } from "../../../core/base/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "../../graph/paint/index.ts";
-import type { Actions, ViewStore } from "../../store/index.ts";
+import type { Actions, AppStore } from "../../store/index.ts";
 import { filmCaptionOf } from "./caption.ts";
 import type { ImageComposer } from "./image-scene.ts";
 import { captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
-import type { Stretch } from "./stretch.ts";
+import type { TimeRange } from "./time-range.ts";
 import { withDuration } from "./webm-duration.ts";
 
 export interface Film {
@@ -17,7 +17,7 @@ export interface Film {
 }
 
 export interface FilmDeps {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   readonly composer: ImageComposer;
   readonly theme: ThemeName;
@@ -43,15 +43,15 @@ export function filmType(): string | undefined {
   return TYPES.find((type) => MediaRecorder.isTypeSupported(type));
 }
 
-/** The part of a stretch that fits into a film. */
-export function filmedStretch({ from, to }: Stretch): Stretch {
+/** The part of a time range that fits into a film. */
+export function filmedTimeRange({ from, to }: TimeRange): TimeRange {
   return { from, to: instant(Math.min(to, from + LONGEST_MS)) };
 }
 
-export function startFilm(stretch: Stretch, deps: FilmDeps): Film {
+export function startFilm(timeRange: TimeRange, deps: FilmDeps): Film {
   const over = new AbortController();
   const stop = (): void => over.abort();
-  return { stop, done: restorePlayheadAfter(deps, () => record(stretch, deps, over.signal)) };
+  return { stop, done: restorePlayheadAfter(deps, () => record(timeRange, deps, over.signal)) };
 }
 
 /** Filming changes speed and loop, which are restored afterwards. */
@@ -72,9 +72,9 @@ async function restorePlayheadAfter(
   }
 }
 
-async function record(stretch: Stretch, deps: FilmDeps, over: AbortSignal): Promise<Blob> {
+async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): Promise<Blob> {
   const { view, actions, onProgress } = deps;
-  const { from, to } = filmedStretch(stretch);
+  const { from, to } = filmedTimeRange(timeRange);
   const type = filmType();
   if (type === undefined) throw new Error("This browser can't record WebM videos.");
   const playhead = await actions.openPlayhead();

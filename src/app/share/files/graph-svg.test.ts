@@ -3,7 +3,7 @@ import { instant } from "../../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../core/stream/cluster/index.ts";
 import { createLayout } from "../../../core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../../core/picture/scene/index.ts";
-import { createTimeline } from "../../../core/stream/timeline/index.ts";
+import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
 import { problem } from "../../../../tests/support/core/problem-fixture.ts";
@@ -13,7 +13,7 @@ const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;
 
 /** The picture of three nodes: the first leads, the second has a hostile name, one failed. */
 function picture(first = "leader", problems: readonly Problem[] = []) {
-  const timeline = createTimeline();
+  const eventLog = createEventLog();
   const layout = createLayout();
   const nodes = [
     { uuid: "a", state: first },
@@ -23,11 +23,11 @@ function picture(first = "leader", problems: readonly Problem[] = []) {
   const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0));
   layout.sync(cluster);
   const send = (source: string, target: string, details: string): void => {
-    timeline.appendEvent(instant(20), { type: "event", source, target, details });
+    eventLog.appendEvent(instant(20), { type: "event", source, target, details });
   };
   send("a", "b", "append-entries");
   send("c", "a", `${HOSTILE}-reply`);
-  const { scene } = createSceneComposer(timeline)({
+  const { scene } = createSceneComposer(eventLog)({
     cluster,
     layout,
     at: instant(120),

@@ -3,7 +3,7 @@ import { extendedSvg, sizeOfSvg } from "../../../core/picture/pen/svg-pen.ts";
 import type { Scene } from "../../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "../../graph/paint/index.ts";
-import { type View, leadershipSentence, viewHealth } from "../../store/index.ts";
+import { type AppState, leadershipSentence, viewHealth } from "../../store/index.ts";
 import { captionOf } from "./caption.ts";
 import { pictureSvg } from "./graph-svg.ts";
 import { type Caption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
@@ -56,7 +56,7 @@ export async function canvasAsPng(canvas: HTMLCanvasElement): Promise<Blob> {
   return blob;
 }
 
-export function graphSvg(scene: Scene, view: View, title: string): string {
+export function graphSvg(scene: Scene, view: AppState, title: string): string {
   const { session } = view;
   const status = session && viewHealth(view, session.playheadTime());
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;

@@ -13,7 +13,7 @@ import {
 import { picturedProblems } from "../../../core/picture/problems/pictured-problems.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { layOutMoment } from "../../graph/stage/index.ts";
-import { type Session, type View, lastingProblems } from "../../store/index.ts";
+import { type Session, type AppState, lastingProblems } from "../../store/index.ts";
 
 /** The stage in a window of 1280x720. */
 const SIZE: Size = { width: 1_280, height: 500 };
@@ -22,7 +22,7 @@ const STEP_SIZE: Size = { width: 920, height: 516 };
 
 export interface ImageComposer {
   /** Composes the moment in view. With `elapsedMs` since the last frame, nodes glide. */
-  compose(view: View, theme: ThemeName, elapsedMs?: number): ComposedScene | undefined;
+  compose(view: AppState, theme: ThemeName, elapsedMs?: number): ComposedScene | undefined;
 }
 
 /** `pageLayout` returns the layout of the picture on the page; undefined before its first frame. */
@@ -37,7 +37,7 @@ export function createImageComposer(pageLayout: () => Layout | undefined): Image
       const { session } = view;
       if (session === undefined) return undefined;
       if (composer?.session !== session) {
-        composer = { session, compose: createSceneComposer(session.timeline) };
+        composer = { session, compose: createSceneComposer(session.eventLog) };
       }
       const page = pageLayout() ?? fallback;
       const size = view.slowMotion === undefined ? SIZE : STEP_SIZE;

@@ -1,5 +1,5 @@
 export { captionOf } from "./caption.ts";
-export { type Film, startFilm, filmType, filmedStretch } from "./film.ts";
+export { type Film, startFilm, filmType, filmedTimeRange } from "./film.ts";
 export { type ImageComposer, createImageComposer } from "./image-scene.ts";
 export {
   PNG_RATIO,
@@ -12,13 +12,13 @@ export {
 export { reportOf } from "./session-report.ts";
 export { sessionTitle } from "./session-title.ts";
 export {
-  STRETCH_NAMES,
-  type Stretch,
-  type StretchName,
-  type Stretches,
+  TIME_RANGE_NAMES,
+  type TimeRange,
+  type TimeRangeName,
+  type TimeRanges,
   instantInIncident,
-  isSameStretch,
-  proposedStretch,
-  stretchesOf,
-} from "./stretch.ts";
+  isSameTimeRange,
+  proposedTimeRange,
+  timeRangesOf,
+} from "./time-range.ts";
 export { LOG_LINES, quotedLines } from "./log-lines.ts";

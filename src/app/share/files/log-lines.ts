@@ -5,7 +5,7 @@ import type { SourceName } from "../../store/index.ts";
 
 const LEFT_OUT = "(log line left out)";
 
-/** Each different line that the source quotes: the report covers it all, whatever the stretch. */
+/** Each different line that the source quotes: the report covers it all, whatever the time range. */
 export function quotedLines(
   name: SourceName,
   problems: readonly Problem[] = [],

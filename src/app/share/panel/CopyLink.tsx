@@ -2,10 +2,10 @@
 import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
 import { isLoopback } from "../../sources/index.ts";
 import { shareText } from "../export.text.ts";
-import { copyText } from "../../parts/copy/copy-text.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { showNotice } from "../../parts/reading/reading-line.ts";
+import { copyText } from "../../ui/copy/copy-text.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
+import { showNotice } from "../../ui/reading/reading-line.ts";
 import { withEachRun, withParameters, withRun } from "../../browser/index.ts";
 import { type ExcerptLink, captureOf, createExcerptLink } from "../../capture/recorder/index.ts";
 import { type Shared, asChosen } from "./save-files.ts";
@@ -85,36 +85,36 @@ type SharedLink =
   | { readonly type: "impossible" }
   | { readonly type: "pending" }
   | { readonly type: "ready"; readonly href: string; readonly from?: number }
-  /** `bytes` is missing if the stretch is obviously too long, and was not compressed. */
+  /** `bytes` is missing if the time range is obviously too long, and was not compressed. */
   | { readonly type: "too-long"; readonly bytes?: number; readonly limit?: number };
 
-/** A delay, so that typing a title or dragging an end of the stretch stays smooth. */
+/** A delay, so that typing a title or dragging an end of the time range stays smooth. */
 const REST_MS = 200;
-/** While the stretch goes on with the live view, so does the link. */
+/** While the time range goes on with the live view, so does the link. */
 const EVERY_MS = 1_000;
 /** More messages than this never fit into a link. */
 const MESSAGES_LIMIT = 20_000;
 const PENDING: SharedLink = { type: "pending" };
 
 /**
- * Keeps a link to the stretch ready, and knows in advance if the stretch is too long for one.
- * `goesOn`: the stretch follows the live view, and changes every second.
+ * Keeps a link to the time range ready, and knows in advance if the time range is too long for one.
+ * `goesOn`: the time range follows the live view, and changes every second.
  */
 export function useLink(
-  shared: Pick<Shared, "session" | "stretch" | "title" | "goesOn" | "hasLines">,
+  shared: Pick<Shared, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
 ): SharedLink {
-  const { session, stretch, title, goesOn, hasLines } = shared;
+  const { session, timeRange, title, goesOn, hasLines } = shared;
   const { view } = usePage();
-  const runText = useView(({ simulation }) => simulation?.runText);
+  const runText = useAppStore(({ simulation }) => simulation?.runText);
   // The link opens at the step in view.
-  useView(({ slowMotion }) => slowMotion);
+  useAppStore(({ slowMotion }) => slowMotion);
   const isRun = session.controls !== undefined;
   const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
-  const key = JSON.stringify([goesOn ? "" : stretch, title, hasLines]);
-  const { fullTimeline } = session;
+  const key = JSON.stringify([goesOn ? "" : timeRange, title, hasLines]);
+  const { fullEventLog } = session;
   const build = useEffectEvent(async (): Promise<SharedLink> => {
-    const { from, to } = stretch;
-    if (fullTimeline.seqAt(to) - fullTimeline.seqAt(from) > MESSAGES_LIMIT) {
+    const { from, to } = timeRange;
+    if (fullEventLog.seqAt(to) - fullEventLog.seqAt(from) > MESSAGES_LIMIT) {
       return { type: "too-long" };
     }
     const excerpt = await captureOf(view).excerpt({ from, to, title, loops: true });

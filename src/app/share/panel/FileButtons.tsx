@@ -1,11 +1,11 @@
-/** Saves the stretch as image, video, replay file or data, and copies the report. */
+/** Saves the time range as image, video, replay file or data, and copies the report. */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { since } from "../../../core/base/index.ts";
-import { filmType, filmedStretch } from "../files/index.ts";
+import { filmType, filmedTimeRange } from "../files/index.ts";
 import { shareText } from "../export.text.ts";
-import { type DiagramFormat, diagramSaver } from "../../sequence/panel/index.ts";
-import { MenuButton } from "../../parts/menu/MenuButton.tsx";
+import { type SequenceFormat, sequenceSaver } from "../../sequence/panel/index.ts";
+import { MenuButton } from "../../ui/menu/MenuButton.tsx";
 import { ShareIcon } from "./ShareIcon.tsx";
 import { type Shared, copyReport, saveRecording, saveReport, saveVideo } from "./save-files.ts";
 import { type ImageKind, saveImage } from "./save-images.ts";
@@ -17,12 +17,12 @@ const IMAGES = [
   { id: "diagramSvg", kind: "diagram", format: "svg" },
   { id: "graphPng", kind: "graph", format: "png" },
   { id: "graphSvg", kind: "graph", format: "svg" },
-] as const satisfies readonly { id: string; kind: ImageKind; format: DiagramFormat }[];
+] as const satisfies readonly { id: string; kind: ImageKind; format: SequenceFormat }[];
 
 interface FileButtonsProps {
   readonly shared: Shared;
   readonly jobs: Jobs;
-  /** A video is about to be recorded: the page plays its stretch. */
+  /** A video is about to be recorded: the page plays its time range. */
   readonly onVideo: () => void;
   readonly onReplay: () => void;
 }
@@ -42,9 +42,9 @@ export function FileButtons(props: FileButtonsProps) {
 }
 
 function ImageButton({ shared, jobs }: FileButtonsProps) {
-  const hasDiagram = useStore(diagramSaver, ({ save }) => save !== undefined);
+  const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
   // What is in view comes first.
-  const images = hasDiagram ? IMAGES : IMAGES.filter(({ kind }) => kind === "graph");
+  const images = hasSequence ? IMAGES : IMAGES.filter(({ kind }) => kind === "graph");
   const items = images.map(({ id, kind, format }) => ({
     id,
     label: image[id],
@@ -58,7 +58,7 @@ function ImageButton({ shared, jobs }: FileButtonsProps) {
 }
 
 function VideoButton({ shared, jobs, onVideo }: FileButtonsProps) {
-  const { from, to } = filmedStretch(shared.stretch);
+  const { from, to } = filmedTimeRange(shared.timeRange);
   const canFilm = filmType() !== undefined;
   const texts = { title: video.running, stopLabel: video.stop };
   return (

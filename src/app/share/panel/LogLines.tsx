@@ -1,8 +1,8 @@
 /** Says that log lines are shared, shows them, and lets the viewer leave them out. */
 import { useMemo, useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { useView } from "../../parts/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 import type { Session } from "../../store/index.ts";
 import { shareText } from "../export.text.ts";
 import { quotedLines } from "../files/index.ts";
@@ -18,8 +18,8 @@ interface LogLinesProps {
 }
 
 export function LogLines({ session: { name }, areIncluded, onChange }: LogLinesProps) {
-  const problems = useView((view) => view.session?.problems?.list);
-  const explanations = useView((view) => view.session?.explanations?.list);
+  const problems = useAppStore((view) => view.session?.problems?.list);
+  const explanations = useAppStore((view) => view.session?.explanations?.list);
   const lines = useMemo(
     () => quotedLines(name, problems, explanations),
     [name, problems, explanations],

@@ -2,15 +2,15 @@
 import { useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { shareText } from "../export.text.ts";
-import { diagramSaver } from "../../sequence/panel/index.ts";
+import { sequenceSaver } from "../../sequence/panel/index.ts";
 import type { Instant } from "../../../core/base/index.ts";
-import { type Stretch, type StretchName, instantInIncident } from "../files/index.ts";
-import type { View, ViewStore } from "../../store/index.ts";
-import { viewAt } from "../../time/playback/index.ts";
-import { usePage } from "../../parts/page/index.ts";
+import { type TimeRange, type TimeRangeName, instantInIncident } from "../files/index.ts";
+import type { AppState, AppStore } from "../../store/index.ts";
+import { viewAt } from "../../timeline/playback/index.ts";
+import { usePage } from "../../ui/page/index.ts";
 import { drawImage, viewOfImage } from "./save-images.ts";
 import type { Shared } from "./save-files.ts";
-import { type SharedStretch, openCard } from "./use-stretch.ts";
+import { type SharedTimeRange, openCard } from "./use-time-range.ts";
 
 /** A delay before drawing, so that typing a title stays fast. */
 const FIRST_MS = 100;
@@ -21,11 +21,11 @@ const RATIO = 0.5;
 export function Preview({ shared }: { shared: Shared }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { view, pictured, composer, title, theme } = shared;
-  const hasDiagram = useStore(diagramSaver, ({ save }) => save !== undefined);
+  const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
   useEffect(() => {
     let drawnAt: unknown;
     const draw = (): void => {
-      const kind = hasDiagram ? "diagram" : "graph";
+      const kind = hasSequence ? "diagram" : "graph";
       const image = { view, pictured, composer, title, theme };
       const { session, slowMotion } = viewOfImage(image, kind);
       const at = slowMotion ?? session?.playheadTime();
@@ -39,7 +39,7 @@ export function Preview({ shared }: { shared: Shared }) {
       window.clearTimeout(first);
       window.clearInterval(next);
     };
-  }, [view, pictured, composer, title, theme, hasDiagram]);
+  }, [view, pictured, composer, title, theme, hasSequence]);
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>
       <canvas ref={canvas} />
@@ -48,12 +48,12 @@ export function Preview({ shared }: { shared: Shared }) {
 }
 
 /**
- * The instant that an image shows: the one in view, if it is in the stretch, else its end. The
+ * The instant that an image shows: the one in view, if it is in the time range, else its end. The
  * image of an incident is of the incident itself, not of the seconds around it.
  */
-export function usePictured({ name, stretch, goesOn }: SharedStretch): () => View {
+export function usePictured({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
   const { view } = usePage();
-  const { from, to } = stretch;
+  const { from, to } = timeRange;
   return useMemo(
     () => createPictured(view, name, { from, to }, goesOn),
     [view, name, from, to, goesOn],
@@ -61,20 +61,20 @@ export function usePictured({ name, stretch, goesOn }: SharedStretch): () => Vie
 }
 
 function createPictured(
-  view: ViewStore,
-  name: StretchName,
-  { from, to }: Stretch,
+  view: AppStore,
+  name: TimeRangeName,
+  { from, to }: TimeRange,
   goesOn: boolean,
-): () => View {
-  let past: { readonly at: Instant; readonly view: View } | undefined;
+): () => AppState {
+  let past: { readonly at: Instant; readonly view: AppState } | undefined;
   return () => {
     const state = view.getState();
     const { session } = state;
     if (session === undefined || state.slowMotion !== undefined) return state;
     const inView = session.playheadTime();
     const card = name === "incident" ? openCard(state, session) : undefined;
-    const inStretch = goesOn || (from <= inView && inView <= to) ? inView : to;
-    const at = card === undefined ? inStretch : instantInIncident(card, inView, to);
+    const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
+    const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
     if (at === inView) return state;
     if (past?.at !== at) past = { at, view: viewAt(state, at) };
     return past.view;

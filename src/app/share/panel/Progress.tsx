@@ -1,5 +1,5 @@
 /** How far a job has come, with a button that stops it, or why it failed. */
-import { Button } from "../../parts/controls/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 import { shareText } from "../export.text.ts";
 import type { Jobs } from "./use-job.ts";
 

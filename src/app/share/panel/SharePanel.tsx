@@ -4,11 +4,11 @@ import type { Stage } from "../../graph/stage/index.ts";
 import { createImageComposer } from "../files/index.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { shareText } from "../export.text.ts";
-import { pageText } from "../../parts/page.text.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
-import { Button, IconButton } from "../../parts/controls/index.ts";
-import { useMatches } from "../../parts/use-matches.ts";
+import { pageText } from "../../ui/page.text.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
+import { Button, IconButton } from "../../ui/controls/index.ts";
+import { useMatches } from "../../ui/use-matches.ts";
 import type { ThemeName } from "../../../core/picture/theme/index.ts";
 import { instant, since } from "../../../core/base/index.ts";
 import { CopyLink, useLink } from "./CopyLink.tsx";
@@ -20,7 +20,7 @@ import { proposedTitle } from "./proposed-title.ts";
 import { type Shared, saveReplay } from "./save-files.ts";
 import css from "./share.css?inline";
 import { useJobs } from "./use-job.ts";
-import { type SharedStretch, useStretch } from "./use-stretch.ts";
+import { type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
 
 addStyles(css);
 
@@ -28,7 +28,7 @@ const TITLE_LENGTH = 200;
 
 export function SharePanel({ stage }: { stage: Stage | undefined }) {
   const { actions } = usePage();
-  const session = useView((view) => view.session);
+  const session = useAppStore((view) => view.session);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = panel.current;
@@ -57,11 +57,11 @@ export function SharePanel({ stage }: { stage: Stage | undefined }) {
 
 function ShareForm({ session, stage }: { session: Session; stage: Stage | undefined }) {
   const { view, actions } = usePage();
-  const stretch = useStretch(session);
-  const { name } = stretch;
-  const range = stretch.stretch;
-  const pictured = usePictured(stretch);
-  // Fixed while the stretch is: nobody can edit a title that keeps changing.
+  const timeRange = useTimeRange(session);
+  const { name } = timeRange;
+  const range = timeRange.timeRange;
+  const pictured = usePictured(timeRange);
+  // Fixed while the time range is: nobody can edit a title that keeps changing.
   const proposed = useMemo(
     () => proposedTitle(pictured(), session, name, range),
     [pictured, session, name, range],
@@ -71,8 +71,8 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const jobs = useJobs();
   const title = typed ?? proposed;
   const [hasLines, setHasLines] = useState(true);
-  const link = useLink({ session, stretch: range, title, goesOn: stretch.goesOn, hasLines });
-  // Keep the composer, because it remembers what it has read of the timeline.
+  const link = useLink({ session, timeRange: range, title, goesOn: timeRange.goesOn, hasLines });
+  // Keep the composer, because it remembers what it has read of the event log.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
   const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
   const shared = {
@@ -85,8 +85,8 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     title,
     theme,
     name,
-    stretch: range,
-    goesOn: stretch.goesOn,
+    timeRange: range,
+    goesOn: timeRange.goesOn,
     hasLines,
   };
   const saveReplayFile = (): void =>
@@ -104,15 +104,15 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         maxLength={TITLE_LENGTH}
         onChange={({ currentTarget }) => {
           setTyped(currentTarget.value);
-          // Hold the stretch that is being named, however long the viewer types.
-          stretch.hold();
+          // Hold the time range that is being named, however long the viewer types.
+          timeRange.hold();
         }}
       />
-      <StretchSwitch shared={stretch} begins={link.type === "ready" ? link.from : undefined} />
+      <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />
       <LogLines session={session} areIncluded={hasLines} onChange={setHasLines} />
       {/* The key discards a link that was shown for the other choice. */}
       <CopyLink key={`${hasLines}`} link={link} isRun={isRun} onReplay={saveReplayFile} />
-      <FileButtons shared={shared} jobs={jobs} onVideo={stretch.hold} onReplay={saveReplayFile} />
+      <FileButtons shared={shared} jobs={jobs} onVideo={timeRange.hold} onReplay={saveReplayFile} />
       <Progress jobs={jobs} />
       <p className="small muted">{isRun ? shareText.link.holdsRun : shareText.link.holds}</p>
     </div>
@@ -123,7 +123,7 @@ const DARK = "(prefers-color-scheme: dark)";
 
 /** The theme that the page shows: that of the system, unless the viewer has chosen one. */
 function useTheme(): ThemeName {
-  const chosen = useView((view) => view.theme);
+  const chosen = useAppStore((view) => view.theme);
   const isDark = useMatches(DARK);
   if (chosen !== "system") return chosen;
   return isDark ? "dark" : "light";
@@ -132,14 +132,14 @@ function useTheme(): ThemeName {
 /** Smaller differences may be due to rounding. */
 const LATER_MS = 100;
 
-/** Shows and changes the shared stretch. `begins`: where links begin, if older data is gone. */
-function StretchSwitch(props: { shared: SharedStretch; begins: number | undefined }) {
+/** Shows and changes the shared time range. `begins`: where links begin, if older data is gone. */
+function TimeRangeSwitch(props: { shared: SharedTimeRange; begins: number | undefined }) {
   const { shared, begins = 0 } = props;
-  const text = shareText.stretch;
-  const { names, name: chosen, stretch } = shared;
-  const format = useView(instantFormat);
-  const { from, to } = stretch;
-  const hasTimeline = useView((view) => view.slowMotion === undefined);
+  const text = shareText.timeRange;
+  const { names, name: chosen, timeRange } = shared;
+  const format = useAppStore(instantFormat);
+  const { from, to } = timeRange;
+  const hasEventLog = useAppStore((view) => view.slowMotion === undefined);
   const isTruncated = begins > from + LATER_MS;
   return (
     <div className="share-part">
@@ -151,7 +151,7 @@ function StretchSwitch(props: { shared: SharedStretch; begins: number | undefine
         ))}
       </div>
       <p className="small muted">
-        {text.range(format(from), format(to), since(from, to))} {hasTimeline && text.drag}
+        {text.range(format(from), format(to), since(from, to))} {hasEventLog && text.drag}
       </p>
       {isTruncated && <p className="small">{text.truncated(format(instant(begins)))}</p>}
     </div>

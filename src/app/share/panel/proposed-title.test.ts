@@ -23,25 +23,25 @@ const card = {
   title: "No leader for 3.7 s",
 };
 const nameOf = (uuid: string): string => `node-${uuid}`;
-const stretch = { from: instant(8_000), to: instant(15_700) };
+const timeRange = { from: instant(8_000), to: instant(15_700) };
 
 describe("the proposed title", () => {
   test("says what happened, and why", () => {
-    expect(incidentTitle(stretch, [{ ...card, incidents: [outage] }], nameOf)).toBe(
+    expect(incidentTitle(timeRange, [{ ...card, incidents: [outage] }], nameOf)).toBe(
       "node-4 went down: no leader for 3.7 s",
     );
   });
 
   test("says that the lead was handed over", () => {
     const lost = { uuid: "4", how: "stepped down", transferredTo: "2" } as const;
-    expect(incidentTitle(stretch, [{ ...card, incidents: [{ ...outage, lost }] }], nameOf)).toBe(
+    expect(incidentTitle(timeRange, [{ ...card, incidents: [{ ...outage, lost }] }], nameOf)).toBe(
       "node-4 handed the lead to node-2",
     );
   });
 
   test("gives no cause that nobody saw", () => {
     const { lost: _, ...unexplained } = outage;
-    expect(incidentTitle(stretch, [{ ...card, incidents: [unexplained] }], nameOf)).toBe(
+    expect(incidentTitle(timeRange, [{ ...card, incidents: [unexplained] }], nameOf)).toBe(
       card.title,
     );
   });

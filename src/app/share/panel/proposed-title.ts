@@ -1,28 +1,28 @@
-/** The title that is proposed for a stretch: an incident in it, else who leads. */
+/** The title that is proposed for a time range: an incident in it, else who leads. */
 import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../../core/history/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../../incidents/cards/incident-cards.ts";
-import { nodeLabel } from "../../parts/controls/index.ts";
-import { type Session, type View, leadershipSentence, viewHealth } from "../../store/index.ts";
-import { type Stretch, type StretchName, sessionTitle } from "../files/index.ts";
+import { nodeLabel } from "../../ui/controls/index.ts";
+import { type Session, type AppState, leadershipSentence, viewHealth } from "../../store/index.ts";
+import { type TimeRange, type TimeRangeName, sessionTitle } from "../files/index.ts";
 
-/** `state`: the view as an image of the stretch shows it. */
+/** `state`: the view as an image of the time range shows it. */
 export function proposedTitle(
-  state: View,
+  state: AppState,
   session: Session,
-  name: StretchName,
-  stretch: Stretch,
+  name: TimeRangeName,
+  timeRange: TimeRange,
 ): string {
   if (name === "all") return sessionTitle(session);
   const nameOf = (uuid: string): string => nodeLabel(state.tableCluster, uuid);
   return (
-    incidentTitle(stretch, incidentCards(session, nameOf), nameOf) ??
-    leadershipSentence(viewHealth(state, state.session?.playheadTime() ?? stretch.to))
+    incidentTitle(timeRange, incidentCards(session, nameOf), nameOf) ??
+    leadershipSentence(viewHealth(state, state.session?.playheadTime() ?? timeRange.to))
   );
 }
 
 /** “node-4 went down: no leader for 3.7 s”; undefined where nothing happened. */
 export function incidentTitle(
-  { from, to }: Stretch,
+  { from, to }: TimeRange,
   cards: readonly IncidentCard[],
   nameOf: NameOfUuid,
 ): string | undefined {

@@ -9,16 +9,16 @@ import { captureOf } from "../../capture/recorder/index.ts";
 import {
   type ImageComposer,
   createImageComposer,
-  type Stretch,
-  type StretchName,
+  type TimeRange,
+  type TimeRangeName,
   reportOf,
   startFilm,
   LOG_LINES,
 } from "../files/index.ts";
 import { StoredRecording, storedRecordingOf } from "../../files/open/index.ts";
-import type { Actions, Session, PlaybackControls, View, ViewStore } from "../../store/index.ts";
+import type { Actions, Session, PlaybackControls, AppState, AppStore } from "../../store/index.ts";
 import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
-import { copyText } from "../../parts/copy/copy-text.ts";
+import { copyText } from "../../ui/copy/copy-text.ts";
 import { shareText } from "../export.text.ts";
 import { type ReplayRecording, createReplayPage } from "../page-file.ts";
 import { pageFileLoader, recordedRun, saveFile } from "../saving.ts";
@@ -26,18 +26,18 @@ import type { JobControl } from "./use-job.ts";
 
 /** Everything that a file is made of. */
 export interface Shared {
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly actions: Actions;
   /** The view that an image shows. */
-  readonly pictured: () => View;
+  readonly pictured: () => AppState;
   /** The layout of the graph on the page. */
   readonly pageLayout: () => Layout | undefined;
   readonly composer: ImageComposer;
   readonly session: Session;
   readonly title: string;
   readonly theme: ThemeName;
-  readonly name: StretchName;
-  readonly stretch: Stretch;
+  readonly name: TimeRangeName;
+  readonly timeRange: TimeRange;
   /** It reaches up to now. */
   readonly goesOn: boolean;
   /** Quoted log lines are included. */
@@ -52,24 +52,24 @@ export function asChosen<Recording extends ReplayRecording>(
   return hasLines ? recording : { ...recording, text: redactRecording(recording.text, LOG_LINES) };
 }
 
-/** The page draws a stretch that goes on once a second; a file has all up to the click. */
-function stretchOf({ session, stretch, goesOn }: Shared): Stretch {
-  return goesOn ? { ...stretch, to: session.liveTime() } : stretch;
+/** The page draws a time range that goes on once a second; a file has all up to the click. */
+function timeRangeOf({ session, timeRange, goesOn }: Shared): TimeRange {
+  return goesOn ? { ...timeRange, to: session.liveTime() } : timeRange;
 }
 
 export function saveReport(shared: Shared, format: "csv" | "json"): string {
-  const whole = rewriteJson(reportOf(shared.session, stretchOf(shared)), SECRETS);
+  const whole = rewriteJson(reportOf(shared.session, timeRangeOf(shared)), SECRETS);
   const report = shared.hasLines ? whole : rewriteJson(whole, LOG_LINES);
   if (format === "csv") return saveFile("raftglass-episodes.csv", reportCsv(report), "text/csv");
   return saveFile("raftglass-episodes.json", reportJson(report), "application/json");
 }
 
 export async function saveVideo(shared: Shared, control: JobControl): Promise<string> {
-  const { view, actions, title, theme, stretch } = shared;
+  const { view, actions, title, theme, timeRange } = shared;
   const { onProgress, signal } = control;
   // The film needs its own composer, to see every change while the preview runs too.
   const composer = createImageComposer(shared.pageLayout);
-  const film = startFilm(stretch, { view, actions, title, theme, composer, onProgress });
+  const film = startFilm(timeRange, { view, actions, title, theme, composer, onProgress });
   signal.addEventListener("abort", () => film.stop());
   return saveFile("raftglass.webm", await film.done, "video/webm");
 }
@@ -90,14 +90,14 @@ export async function saveRecording(
   return saveFile("raftglass-stretch.ndjson", recording.text, "application/x-ndjson");
 }
 
-/** The report covers all that is open, whatever stretch is chosen. */
+/** The report covers all that is open, whatever time range is chosen. */
 export async function copyReport(shared: Shared, control: JobControl): Promise<string | undefined> {
   const { markdownOfLogs, markdownOfRecording } = await import("./markdown-report.ts");
   const logs = openedLogsOf(shared.session.name);
-  const stretch = { from: START, to: shared.session.liveTime() };
+  const timeRange = { from: START, to: shared.session.liveTime() };
   const recording = logs
     ? undefined
-    : await recordingOf({ ...shared, name: "all", stretch }, control, false);
+    : await recordingOf({ ...shared, name: "all", timeRange }, control, false);
   if (control.signal.aborted) return undefined;
   const report = logs
     ? markdownOfLogs(logs, shared.hasLines)
@@ -114,13 +114,13 @@ async function recordingOf(
   loops: boolean,
 ): Promise<ReplayRecording | undefined> {
   const { view, session, title, name, hasLines } = shared;
-  const stretch = stretchOf(shared);
+  const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
   const stored = run ?? storedRecordingOf(session.name);
   if (name === "all" && stored !== undefined)
     return asChosen({ title, text: redactRecording(await stored.text()) }, hasLines);
-  const excerpt = await captureOf(view).excerpt({ ...stretch, title, loops }, run);
+  const excerpt = await captureOf(view).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
   return asChosen(excerpt, hasLines);
 }

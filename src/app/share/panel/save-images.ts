@@ -8,9 +8,9 @@ import {
   graphSvg,
   withCaption,
 } from "../files/index.ts";
-import type { View } from "../../store/index.ts";
+import type { AppState } from "../../store/index.ts";
 import { shareText } from "../export.text.ts";
-import { type DiagramFormat, diagramSaver } from "../../sequence/panel/index.ts";
+import { type SequenceFormat, sequenceSaver } from "../../sequence/panel/index.ts";
 import { saveFile } from "../saving.ts";
 import type { Shared } from "./save-files.ts";
 
@@ -20,7 +20,7 @@ type ImageDeps = Pick<Shared, "view" | "pictured" | "composer" | "title" | "them
 export async function saveImage(
   shared: ImageDeps,
   kind: ImageKind,
-  format: DiagramFormat,
+  format: SequenceFormat,
 ): Promise<string> {
   const name = `raftglass${kind === "diagram" ? "-diagram" : ""}.${format}`;
   if (format === "svg") return saveFile(name, await imageSvg(shared, kind), "image/svg+xml");
@@ -30,7 +30,7 @@ export async function saveImage(
 }
 
 /** The diagram is saved as the page shows it, so its caption is of the instant in view. */
-export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): View {
+export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): AppState {
   return kind === "diagram" ? view.getState() : pictured();
 }
 
@@ -44,7 +44,7 @@ export async function drawImage(
   const { composer, title, theme } = shared;
   const state = viewOfImage(shared, kind);
   if (kind === "diagram") {
-    const image = await createImageBitmap(await diagramFile("png"));
+    const image = await createImageBitmap(await sequenceFile("png"));
     drawCaptioned(canvas, image, captionOf(state, title), theme);
     return;
   }
@@ -61,12 +61,12 @@ async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
     if (scene === undefined) throw new Error(shareText.nothing);
     return graphSvg(scene, state, title);
   }
-  const svg = await (await diagramFile("svg")).text();
+  const svg = await (await sequenceFile("svg")).text();
   return withCaption(svg, captionOf(state, title), theme);
 }
 
-async function diagramFile(format: DiagramFormat): Promise<Blob> {
-  const diagram = await diagramSaver.getState().save?.(format);
+async function sequenceFile(format: SequenceFormat): Promise<Blob> {
+  const diagram = await sequenceSaver.getState().save?.(format);
   if (diagram === undefined) throw new Error(shareText.nothing);
   return diagram.file;
 }

@@ -1,8 +1,8 @@
 /** Runs what takes a while: one thing at a time, with progress, and a way to stop it. */
 import { useEffect, useState } from "react";
 import { shareText } from "../export.text.ts";
-import { usePage } from "../../parts/page/index.ts";
-import { showNotice } from "../../parts/reading/reading-line.ts";
+import { usePage } from "../../ui/page/index.ts";
+import { showNotice } from "../../ui/reading/reading-line.ts";
 
 export interface JobControl {
   /** Aborted when the viewer stops it, or closes the panel. */

@@ -8,12 +8,12 @@ import {
   withEachRun,
   withRun,
 } from "../../browser/index.ts";
-import { Dialog } from "../../parts/Dialog.tsx";
-import { Button, Icon } from "../../parts/controls/index.ts";
-import { CopyButton } from "../../parts/copy/CopyButton.tsx";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
-import type { PlaybackControls, View } from "../../store/index.ts";
+import { Dialog } from "../../ui/Dialog.tsx";
+import { Button, Icon } from "../../ui/controls/index.ts";
+import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
+import type { PlaybackControls, AppState } from "../../store/index.ts";
 import {
   classroomShareText,
   classroomShareText as text,
@@ -141,8 +141,8 @@ function SaveButton(props: {
 
 export function ClassroomShare() {
   const { view, actions } = usePage();
-  const controls = useView(({ session }) => session?.controls);
-  const hasLink = useView((state) => classroomLink(state) !== undefined);
+  const controls = useAppStore(({ session }) => session?.controls);
+  const hasLink = useAppStore((state) => classroomLink(state) !== undefined);
   const link = useLinkNow();
   const ownLink = (): string => classroomLink(view.getState()) ?? "";
   const isAuthor = link() !== ownLink();
@@ -194,7 +194,7 @@ function Way({ hint, children }: { hint: string; children: ReactNode }) {
 }
 
 /** Undefined for a run that is too long for a link. */
-function classroomLink({ lesson, simulation, exercise }: View): string | undefined {
+function classroomLink({ lesson, simulation, exercise }: AppState): string | undefined {
   const { href } = window.location;
   if (lesson !== undefined) return href;
   // The address lags behind the run, and keeps its end while the past is in view.

@@ -10,10 +10,10 @@ import {
 } from "../../../core/teach/exercises/index.ts";
 import { type Microseconds, decodeRun } from "../../../core/teach/simulation/index.ts";
 import { setHash, withRun } from "../../browser/index.ts";
-import { Button, IconButton } from "../../parts/controls/index.ts";
-import { CopyButton } from "../../parts/copy/CopyButton.tsx";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
+import { Button, IconButton } from "../../ui/controls/index.ts";
+import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { exerciseText } from "../exercises.text.ts";
 import { markSolved } from "./solved-exercises.ts";
 import css from "./exercises.css?inline";
@@ -21,7 +21,7 @@ import css from "./exercises.css?inline";
 addStyles(css);
 
 function useExercise(): Exercise | undefined {
-  return useView((view) => EXERCISES.find(({ id }) => id === view.exercise));
+  return useAppStore((view) => EXERCISES.find(({ id }) => id === view.exercise));
 }
 
 export function ExerciseTitle() {
@@ -43,9 +43,9 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
   const { id, task, level, section, hints } = exercise;
   const [shownHints, setShownHints] = useState(0);
   const { view, actions } = usePage();
-  const runText = useView(({ simulation }) => simulation?.runText);
+  const runText = useAppStore(({ simulation }) => simulation?.runText);
   const { judgement, conditions } = useJudgement(exercise, runText);
-  const isPaused = useView(({ simulation }) => simulation?.playing === false);
+  const isPaused = useAppStore(({ simulation }) => simulation?.playing === false);
   const isDone = judgement?.type === "done";
   /** A solved run ends where it was solved, so that whoever opens the link sees that moment. */
   const link = (at: Microseconds): string =>

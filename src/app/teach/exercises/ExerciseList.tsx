@@ -2,9 +2,9 @@
 import { EXERCISES } from "../../../core/teach/exercises/index.ts";
 import { forgetOperatorView } from "../../browser/index.ts";
 import { exerciseText } from "../exercises.text.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { useActions } from "../../parts/page/index.ts";
-import { Button } from "../../parts/controls/index.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { useActions } from "../../ui/page/index.ts";
+import { Button } from "../../ui/controls/index.ts";
 import css from "./exercises.css?inline";
 import { useSolvedExercises } from "./solved-exercises.ts";
 

@@ -1,12 +1,12 @@
 /** Which actions the page offers: all of them, unless an exercise is open. */
 import { EXERCISES, allows } from "../../../core/teach/exercises/index.ts";
 import type { Action } from "../../../core/teach/simulation/index.ts";
-import { useView } from "../../parts/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 
 export type IsOffered = (type: Action["type"]) => boolean;
 
 /** Controls of the basic actions, which every exercise allows, need not ask. */
 export function useIsOffered(): IsOffered {
-  const exercise = useView((view) => EXERCISES.find(({ id }) => id === view.exercise));
+  const exercise = useAppStore((view) => EXERCISES.find(({ id }) => id === view.exercise));
   return (type) => exercise === undefined || allows(exercise, type);
 }

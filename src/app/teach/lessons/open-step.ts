@@ -10,8 +10,8 @@ import {
   inMilliseconds,
 } from "../../../core/teach/simulation/index.ts";
 import { LECTURE_RUN, readAddress } from "../../browser/index.ts";
-import { type PageContextValue, usePage, useView } from "../../parts/page/index.ts";
-import type { LessonPlace, Session, View } from "../../store/index.ts";
+import { type PageContextValue, usePage, useAppStore } from "../../ui/page/index.ts";
+import type { LessonPlace, Session, AppState } from "../../store/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../simulation-view.ts";
 import { findStep, instantOfPlace, isStill, missingStepText } from "./lesson-plans.ts";
@@ -50,7 +50,7 @@ function wasReplaced(session: Session | undefined): boolean {
 }
 
 /** The end of a lecture's last step, while the playground that Finish led to is open. */
-export function finishedStep({ lesson, session }: View): LessonPlace | undefined {
+export function finishedStep({ lesson, session }: AppState): LessonPlace | undefined {
   const { session: own, requested } = openStepState.getState();
   if (lesson !== undefined || own === undefined || wasReplaced(session)) return undefined;
   const last = readAddress().lecture.at(-1);
@@ -124,14 +124,14 @@ async function openCluster(
 /** The viewer may have gone on meanwhile. */
 const isWanted = (place: LessonPlace): boolean => openStepState.getState().requested === place;
 
-function complain(complaint: string, { view }: PageContextValue): false {
-  view.setState({ complaint });
+function complain(errorMessage: string, { view }: PageContextValue): false {
+  view.setState({ errorMessage });
   return false;
 }
 
 function waitUntil(
   view: PageContextValue["view"],
-  condition: (state: View) => boolean,
+  condition: (state: AppState) => boolean,
 ): Promise<void> {
   return new Promise((resolve) => {
     if (condition(view.getState())) return resolve();
@@ -145,8 +145,8 @@ function waitUntil(
 
 export function LessonDriver() {
   const page = usePage();
-  const place = useView((view) => view.lesson);
-  const session = useView((view) => view.session);
+  const place = useAppStore((view) => view.lesson);
+  const session = useAppStore((view) => view.session);
   useEffect(() => {
     if (place === undefined) return;
     // The simulation of an earlier lesson may have been closed since.

@@ -2,9 +2,9 @@
 import type { MouseEvent, ReactNode } from "react";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { PLAYGROUND_KEYS } from "../../keys/lazy-keys.ts";
-import { Button, Icon } from "../../parts/controls/index.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
-import { useTimeControls } from "../../time/transport/time-controls.ts";
+import { Button, Icon } from "../../ui/controls/index.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
+import { useTimeControls } from "../../timeline/transport/time-controls.ts";
 import { ServerIcon } from "../lessons/index.ts";
 import { TimeStrip } from "./TimeStrip.tsx";
 import { type MoveName, makeMove, movesOf } from "./moves.ts";
@@ -54,13 +54,13 @@ export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
   const { view } = usePage();
   const { controls } = useTimeControls();
   // Renders only when a name changes.
-  useView((state) =>
+  useAppStore((state) =>
     Object.values(movesOf(state) ?? {})
       .map(({ label }) => label.join(" "))
       .join(),
   );
-  const isPlaying = useView(({ simulation, time }) => (time ?? simulation)?.playing === true);
-  const speed = useView(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
+  const isPlaying = useAppStore(({ simulation, time }) => (time ?? simulation)?.playing === true);
+  const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
   const moves = movesOf(view.getState());
   return (
     <div className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}>

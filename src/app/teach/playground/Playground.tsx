@@ -1,10 +1,10 @@
 /** The page of every simulation but a lesson step: a sentence, ring and logs, the actions. */
 import { addressOfRun, readAddress } from "../../browser/index.ts";
-import { addStyles } from "../../parts/lazy/lazy-styles.ts";
-import { Button } from "../../parts/controls/index.ts";
-import { pageText } from "../../parts/page.text.ts";
-import { useActions, useView } from "../../parts/page/index.ts";
-import { useMatches } from "../../parts/use-matches.ts";
+import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { Button } from "../../ui/controls/index.ts";
+import { pageText } from "../../ui/page.text.ts";
+import { useActions, useAppStore } from "../../ui/page/index.ts";
+import { useMatches } from "../../ui/use-matches.ts";
 import { exerciseText } from "../exercises.text.ts";
 import { ExerciseTitle, ExerciseBox } from "../exercises/index.ts";
 import { lessonText } from "../lessons.text.ts";
@@ -37,12 +37,12 @@ export function Playground() {
   const projector = useProjector();
   const { isEmbedded } = readAddress();
   const opened = usePlayground((state) => state.side);
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
   const { isCaptioned, hasCaption, hasQuestion, isQuestionOpen } = useCaptions(projector);
   const hasSide = isExercise || opened !== undefined;
   const isTaskOnTop = projector.isOn && isExercise && opened === undefined && !hasQuestion;
   const isBand = useMatches(UPRIGHT) || isTaskOnTop;
-  const isStageOnly = useView((view) => view.stageOnly);
+  const isStageOnly = useAppStore((view) => view.stageOnly);
   usePlaygroundKeys(projector, !isQuestionOpen);
   const shape = [
     projector.className,
@@ -95,7 +95,7 @@ export function Playground() {
 /** A frame adds nothing to the browser's history, so it has its own way back. */
 function BackToLesson() {
   const actions = useActions();
-  const name = useView(({ session }) => session?.name);
+  const name = useAppStore(({ session }) => session?.name);
   const from = usePlayground((state) => state.continues);
   if (from === undefined || from.name !== name) return null;
   return (
@@ -107,7 +107,7 @@ function BackToLesson() {
 
 /** Opens what a frame shows in a tab of its own. */
 function OpenOutside() {
-  const runText = useView(({ simulation }) => simulation?.runText ?? "");
+  const runText = useAppStore(({ simulation }) => simulation?.runText ?? "");
   return (
     <a className="muted" href={addressOfRun(runText)} target="_blank" rel="noreferrer">
       {pageText.name}&nbsp;↗
@@ -116,10 +116,10 @@ function OpenOutside() {
 }
 
 function PlaygroundBar({ onProject }: { onProject: () => void }) {
-  const isLecture = useView((view) => view.lesson !== undefined);
-  const isExercise = useView((view) => view.exercise !== undefined);
-  const title = useView(lessonTitleOf);
-  const untitled = useView(isStudentsView) ? captionText.untitled : text.title;
+  const isLecture = useAppStore((view) => view.lesson !== undefined);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  const title = useAppStore(lessonTitleOf);
+  const untitled = useAppStore(isStudentsView) ? captionText.untitled : text.title;
   return (
     <ClassroomBar
       listLabel={isExercise ? exerciseText.all : text.learn}

@@ -1,8 +1,8 @@
 /** Who led when, and what was done. Clicking or dragging it goes to the past. */
 import { useRef } from "react";
 import { instant } from "../../../core/base/index.ts";
-import { usePage, useView } from "../../parts/page/index.ts";
-import type { View } from "../../store/index.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
+import type { AppState } from "../../store/index.ts";
 import { termClass, useSize } from "../lessons/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { instantOf } from "../simulation/index.ts";
@@ -18,7 +18,7 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const strip = useRef<HTMLDivElement>(null);
   const { width } = useSize(strip);
   // While it plays, once a simulated second is enough.
-  useView((state) => {
+  useAppStore((state) => {
     const { playing, state: now, allExplanations, end } = simulationOf(state) ?? {};
     const at = playing ? Math.floor((now?.at ?? 0) / 1_000) : `${now?.at} ${end}`;
     return `${at} ${allExplanations?.length}`;
@@ -66,7 +66,7 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
 }
 
 /** `letter`: the time that one letter covers. Labels appear only where they have room. */
-function partsOf(view: View, end: number, letter: number) {
+function partsOf(view: AppState, end: number, letter: number) {
   const simulation = simulationOf(view);
   const all = (simulation?.allExplanations ?? []).filter(({ at }) => at <= end);
   const played = Math.max(simulation?.state.at ?? 0, view.session?.liveTime() ?? 0);

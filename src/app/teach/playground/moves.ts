@@ -1,6 +1,6 @@
 /** What each button and key of the playground does now, and to which server. */
 import type { HostActionType } from "../../../core/teach/simulation/index.ts";
-import type { View } from "../../store/index.ts";
+import type { AppState } from "../../store/index.ts";
 import {
   type SimulatedNode,
   type SimulationState,
@@ -21,7 +21,7 @@ export interface Move {
   readonly action: ViewerAction | undefined;
 }
 
-export function movesOf(view: View): Readonly<Record<MoveName, Move>> | undefined {
+export function movesOf(view: AppState): Readonly<Record<MoveName, Move>> | undefined {
   const simulation = simulationOf(view);
   if (simulation === undefined) return undefined;
   const { state, explanations } = simulation;
@@ -61,7 +61,7 @@ export function hasCut({ groups, isolated, cuts = [] }: SimulationState): boolea
   return groups.length + isolated.length + cuts.length > 0;
 }
 
-export function makeMove(view: View, name: MoveName): void {
+export function makeMove(view: AppState, name: MoveName): void {
   const action = movesOf(view)?.[name].action;
   const at = simulationOf(view)?.state.at;
   if (action !== undefined) controlsOf(view.session)?.act(action);

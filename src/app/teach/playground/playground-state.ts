@@ -4,7 +4,7 @@
  */
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { usePage, useView } from "../../parts/page/index.ts";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { LessonPlace, SourceName } from "../../store/index.ts";
 import { type SimulationState, type TimedExplanation, simulationOf } from "../simulation-view.ts";
 
@@ -48,7 +48,7 @@ export function closeSide(): void {
 export function useStateBy(
   keyOf: (state: SimulationState) => unknown,
 ): SimulationState | undefined {
-  useView((view) => {
+  useAppStore((view) => {
     const state = simulationOf(view)?.state;
     return state && JSON.stringify(keyOf(state));
   });

@@ -1,11 +1,11 @@
 /** The playground's keys. They come last, so that menus, captions and lectures can take a key. */
 import { useEffect, useEffectEvent } from "react";
 import { actionOf } from "../../keys/key-table.ts";
-import { PLAYGROUND_KEYS, TAPE_KEYS } from "../../keys/lazy-keys.ts";
+import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../keys/lazy-keys.ts";
 import { isForPicture, passKeyOn } from "../../keys/pass-key-on.ts";
-import { usePage } from "../../parts/page/index.ts";
-import { useTimeControls } from "../../time/transport/time-controls.ts";
-import { runTimeKey } from "../../time/transport/time-keys.ts";
+import { usePage } from "../../ui/page/index.ts";
+import { useTimeControls } from "../../timeline/transport/time-controls.ts";
+import { runTimeKey } from "../../timeline/transport/time-keys.ts";
 import { type ProjectorView, shownState } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
@@ -30,10 +30,11 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     const isOnStrip = target.matches(".play-strip *");
     if (!event.altKey && runTimeKey(event, isOnStrip ? "controls" : "picture", controls))
       return true;
-    const isForTape = isOnStrip && name === undefined && actionOf(TAPE_KEYS, event) !== undefined;
-    if (isForTape || isForPicture(event)) {
+    const isForTimeline =
+      isOnStrip && name === undefined && actionOf(TIMELINE_KEYS, event) !== undefined;
+    if (isForTimeline || isForPicture(event)) {
       actions.setOperatorView(true);
-      passKeyOn(event, isForTape ? "tape" : "picture");
+      passKeyOn(event, isForTimeline ? "timeline" : "picture");
     } else if (name === undefined) return false;
     else if (name === "toggleProjector") projector.toggle();
     else if (name === "toggleProgress") toggleProgress();

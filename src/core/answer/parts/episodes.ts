@@ -5,7 +5,7 @@ import {
   failedCount,
   failedRuns,
   firstFrom,
-  firstReignFrom,
+  firstLeadershipFrom,
   placesOf,
   isEpisode,
   hasCauseNear,
@@ -67,7 +67,7 @@ export function historyIn(report: Report): AnswerHistory {
 
 /** When the leader that follows this time began to lead. */
 function nextWin({ leaders }: Report, at: number): number | undefined {
-  return leaders[firstReignFrom(leaders, at)]?.from;
+  return leaders[firstLeadershipFrom(leaders, at)]?.from;
 }
 
 export function linesOf(all: readonly { place?: Place | undefined }[], { logs }: Report) {
@@ -139,9 +139,11 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): re
 /** A member that starts or returns hears of a leader that may have been elected long before. */
 function ofWin(election: ReportElection, { logs }: Report): Episode {
   const { at, term, winner, votes, candidates, confidence, reason, evidence } = election;
-  const reign = logs?.leaders[firstReignFrom(logs.leaders, at)];
+  const leadership = logs?.leaders[firstLeadershipFrom(logs.leaders, at)];
   const isHearsay =
-    reign?.isHearsay === true && reign.from === at && votes.length + candidates.length === 1;
+    leadership?.isHearsay === true &&
+    leadership.from === at &&
+    votes.length + candidates.length === 1;
   if (!isHearsay) return ofElection(election);
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const sentence = `${winner} was leader${inTerm}. The logs don't show its election.`;

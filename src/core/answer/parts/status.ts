@@ -82,7 +82,7 @@ const WORDS: Readonly<Record<ClusterState, (found: StatusCase) => StatusWords>> 
   split(found) {
     const who = found.leaders.length > 2 ? "All" : "Both";
     const sentence = `${leadersText(found.leaders)}. ${who} may be taking writes.`;
-    return { sentence, since: reignOf(found)?.from };
+    return { sentence, since: leadershipOf(found)?.from };
   },
   "no-leader": ({ report, lasting }) => {
     const { since, isSeen } = leaderlessIn(report);
@@ -158,18 +158,18 @@ function degraded(found: StatusCase): StatusWords {
 function healthy(found: StatusCase): StatusWords {
   const { report, leaders, working, lost } = found;
   const { voters, listed } = report.cluster.counts;
-  const reign = reignOf(found);
+  const leadership = leadershipOf(found);
   const leads =
-    reign === undefined
+    leadership === undefined
       ? "leads"
-      : `has led since ${timeOf(reign.from, !reign.beganUnseen, report)}`;
+      : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
   const up = working + lost === voters ? "up" : "known to be up";
   const among = voters === 1 ? "as the only voter" : `with ${working} of ${voters} voters ${up}`;
   // Followers that are well may log nothing, and a minority would read as an outage.
   const count = listed === 0 || 2 * working <= voters ? "" : `, ${among}`;
   // It has been healthy only since its last problem ended.
   const ends = report.problems.flatMap(({ until }) => until ?? []);
-  const since = reign && latest([reign.from, ...ends]);
+  const since = leadership && latest([leadership.from, ...ends]);
   // What the source has not checked is part of the answer.
   const warning = report.isOfLogs ? undefined : report.cluster.origin?.warning;
   const but = warning === undefined ? "" : ` But ${warning.replace(/\.$/, "")}.`;
@@ -202,7 +202,7 @@ function logsToAdd(missing: readonly string[] | undefined, { logs, system }: Rep
 }
 
 function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
-  const { cluster, nameOf, witnesses, leaders: reigns } = report;
+  const { cluster, nameOf, witnesses, leaders: leaderships } = report;
   const cause = knownFirst(cluster, lasting);
   const { inconclusive, warning = "" } = cluster.origin ?? {};
   if (inconclusive)
@@ -221,7 +221,7 @@ function unknown({ report, leaders, lasting }: StatusCase): StatusWords {
     const sentence = `${nameOf(viewer.uuid)} can reach only ${reach}, counting itself.`;
     return { sentence: `${sentence} The others may have a leader.` };
   }
-  const last = reigns.at(-1);
+  const last = leaderships.at(-1);
   const led =
     last?.until !== undefined && last.mayHaveLedOn !== true
       ? ` ${begun(last.name)} led until about ${timeOf(last.until, !last.endedUnseen, report)}.`
@@ -266,8 +266,8 @@ function ofWitnesses(
   return { sentence: `${own} ${listOf(named) || unnamed} may have one${more}; add ${add}.`, since };
 }
 
-/** The newest reign of those who lead. */
-function reignOf({ report, leaders }: Pick<StatusCase, "report" | "leaders">) {
+/** The newest leadership of those who lead. */
+function leadershipOf({ report, leaders }: Pick<StatusCase, "report" | "leaders">) {
   return report.leaders.findLast(
     ({ name, until }) => until === undefined && leaders.includes(name),
   );
@@ -303,8 +303,9 @@ export function endingOf(report: Report, status: AnswerStatus): string {
   if (isOfLogs && logs !== undefined && isUndated(end))
     return "No line has a date and time that Raftglass can read.";
   // “Later” refers to the time that the first line names.
-  const reign = state === "healthy" && !headline ? reignOf({ report, leaders }) : undefined;
-  const led = isOfLogs && reign?.beganUnseen ? undefined : reign?.from;
+  const leadership =
+    state === "healthy" && !headline ? leadershipOf({ report, leaders }) : undefined;
+  const led = isOfLogs && leadership?.beganUnseen ? undefined : leadership?.from;
   const named = state === "no-leader" ? since : led;
   const span = named === undefined ? "" : formatWholeSeconds(duration(end - named));
   const later = span === "" ? "" : ` ${span.replace(/ 0 (?:s|min)$/, "")} later,`;

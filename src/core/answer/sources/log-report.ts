@@ -16,7 +16,7 @@ import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { type UnreadLines, notesOn } from "./log-notes.ts";
 
-type Reign = LogHistory["leaders"][number];
+type Leadership = LogHistory["leaders"][number];
 
 /** Followed logs bring their own diagnosis, and `now`: the time up to which they are quiet. */
 export function reportOfLogs(
@@ -32,9 +32,9 @@ export function reportOfLogs(
   const status = statusAt(history, problems, Math.max(end, now));
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, !status.cluster.origin?.zoneAssumed);
-  const spanOf = (reign: Reign): string =>
-    spanText(reign, minorities, clock) +
-    (reign.leader === diedLater && reign.until === end ? " or later" : "");
+  const spanOf = (leadership: Leadership): string =>
+    spanText(leadership, minorities, clock) +
+    (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
   return {
     system,
     isOfLogs: true,
@@ -47,17 +47,20 @@ export function reportOfLogs(
     lastSigns,
     elections: electionsOf(history),
     attempts: history.attempts,
-    leaders: history.leaders.map((reign) => ({
-      name: reign.leader.name,
-      term: reign.term,
-      from: reign.from,
-      until: latestEnd(reign) ?? reign.until,
-      beganUnseen: isOnlyHeardOf(reign, history),
-      endedUnseen: latestEnd(reign) !== undefined,
-      mayHaveLedOn: mayHaveLedOn(reign),
-      remark: reign.isAlone ? " (in its own one-member cluster)" : "",
+    leaders: history.leaders.map((leadership) => ({
+      name: leadership.leader.name,
+      term: leadership.term,
+      from: leadership.from,
+      until: latestEnd(leadership) ?? leadership.until,
+      beganUnseen: isOnlyHeardOf(leadership, history),
+      endedUnseen: latestEnd(leadership) !== undefined,
+      mayHaveLedOn: mayHaveLedOn(leadership),
+      remark: leadership.isAlone ? " (in its own one-member cluster)" : "",
       span: () =>
-        spanOf(reign).replace(" to ", isOnlyHeardOf(reign, history) ? " or earlier to " : " to "),
+        spanOf(leadership).replace(
+          " to ",
+          isOnlyHeardOf(leadership, history) ? " or earlier to " : " to ",
+        ),
     })),
     events: history.events.map((event) => eventOf(event, history)),
     notes: notesOn(history, outline, unread, clock),
@@ -97,9 +100,13 @@ function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
   return { ...told, at: times[last] ?? at, wasShutDown: true };
 }
 
-function spanText(reign: Reign, minorities: Report["problems"], { exact }: AnswerClock): string {
-  const { from, until = Infinity } = reign;
-  const span = `${exact(from)} ${endText(reign, exact)}`;
+function spanText(
+  leadership: Leadership,
+  minorities: Report["problems"],
+  { exact }: AnswerClock,
+): string {
+  const { from, until = Infinity } = leadership;
+  const span = `${exact(from)} ${endText(leadership, exact)}`;
   const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
   const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
   if (lost === undefined || lost.from >= until) return span;
@@ -107,10 +114,10 @@ function spanText(reign: Reign, minorities: Report["problems"], { exact }: Answe
   return `${span}; no majority from ${exact(begin)}${end < until ? ` to ${exact(end)}` : ""}`;
 }
 
-function endText(reign: Reign, time: AnswerClock["exact"]): string {
-  const [{ until, end }, untilLatest] = [reign, latestEnd(reign)];
+function endText(leadership: Leadership, time: AnswerClock["exact"]): string {
+  const [{ until, end }, untilLatest] = [leadership, latestEnd(leadership)];
   if (until === undefined) return "to the end of the logs";
-  if (mayHaveLedOn(reign))
+  if (mayHaveLedOn(leadership))
     return `to ${time(until)}; these logs don't show whether it stayed leader`;
   if (untilLatest === undefined) return `to ${time(until)}`;
   const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
@@ -118,7 +125,7 @@ function endText(reign: Reign, time: AnswerClock["exact"]): string {
 }
 
 /** No line shows its election, so it may be much older. */
-function isOnlyHeardOf({ isHearsay, from }: Reign, { elections: all }: LogHistory): boolean {
+function isOnlyHeardOf({ isHearsay, from }: Leadership, { elections: all }: LogHistory): boolean {
   const won = isHearsay && all[firstIndexWhere(0, all.length, (it) => (all[it]?.at ?? 0) >= from)];
   return !!won && won.at === from && won.votes.length + won.candidates.length === 1;
 }

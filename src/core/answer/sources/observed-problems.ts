@@ -1,7 +1,7 @@
 /** The problems that roles alone show, for a source that reports none: pfsd, an old recording. */
 import { groupBy, listOf, plural } from "../../base/index.ts";
 import {
-  type Finding,
+  type DetectedProblem,
   type Setup,
   churnRuns,
   problemOf,
@@ -10,7 +10,7 @@ import {
 } from "../../diagnosis/index.ts";
 import {
   type NodeTrack,
-  type Tenure,
+  type Leadership,
   CUT_OFF,
   STATUS_BY_PRIORITY,
 } from "../../history/fold/index.ts";
@@ -19,7 +19,7 @@ import { isLearner, isSingleExporter, majorityOf } from "../../stream/cluster/in
 import { type Problem, lastsAt, originTraits } from "../../stream/protocol/index.ts";
 import { standingOf } from "../../stream/analysis/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
-import { tenuresIn } from "./recording-elections.ts";
+import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { SEEN } from "./recording-findings.ts";
 
@@ -60,7 +60,7 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   const { nodes, counts, origin } = history.observer.cluster;
   const { incidents, tracks } = history.read();
   const viewer = [...nodes.values()].find(isSingleExporter)?.uuid;
-  const tenures = tenuresIn(recording);
+  const leaderships = leadershipsIn(recording);
   // A bridge gives the addresses for clients, not those for peers.
   const program = programOf(recording);
   const setup: Setup = {
@@ -75,7 +75,9 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
     settingsOf: (uuid) => (program ? {} : { peerAddress: nodes.get(uuid)?.addr ?? "" }),
     time,
   };
-  const downfalls = new Set(tenures.map((tenure) => `${tenure.end} ${tenure.uuid}`));
+  const downfalls = new Set(
+    leaderships.map((leadership) => `${leadership.end} ${leadership.uuid}`),
+  );
   const candidacies = incidents.flatMap((each) =>
     each.type === "leaderless" ? each.candidacies : [],
   );
@@ -100,12 +102,12 @@ function absencesOf(
   { uuid, track }: NodeTrack,
   viewer: string | undefined,
   downfalls: ReadonlySet<string>,
-): readonly Finding[] {
+): readonly DetectedProblem[] {
   const detailOf = (index: number): string | undefined => {
     const code = track.codeOf(index);
     return code === INACTIVE ? "down" : code >= CUT_OFF ? "cut off" : undefined;
   };
-  const found: Finding[] = [];
+  const found: DetectedProblem[] = [];
   for (let index = 0; index < track.length; index += 1) {
     const [detail, from] = [detailOf(index), track.beginOf(index)];
     if (detail === undefined) continue;
@@ -125,7 +127,10 @@ function absencesOf(
   return found;
 }
 
-function ofIncident(incident: Incident, triesIn: (of: Incident) => number): readonly Finding[] {
+function ofIncident(
+  incident: Incident,
+  triesIn: (of: Incident) => number,
+): readonly DetectedProblem[] {
   const { begin: from, end: until, beganUnseen = false } = incident;
   const span = { ...SEEN, from, until, began: changeBy(from, !beganUnseen) };
   if (incident.type === "quorum-lost") {
@@ -142,14 +147,14 @@ function ofIncident(incident: Incident, triesIn: (of: Incident) => number): read
   return [{ ...span, kind: "split-brain", members: incident.leaders, confidence }];
 }
 
-/** The tenures that took the lead from another node, other than by a handover. */
-export function leaderChangesIn(recording: RecordingHistory): readonly Tenure[] {
-  const [tenures, { incidents }] = [tenuresIn(recording), recording.history.read()];
+/** The leaderships that took the lead from another node, other than by a handover. */
+export function leaderChangesIn(recording: RecordingHistory): readonly Leadership[] {
+  const [leaderships, { incidents }] = [leadershipsIn(recording), recording.history.read()];
   const { isDirect } = originTraits(recording.history.observer.cluster.origin);
   const handovers = incidents.filter((each) => kindOf(each).isHandover?.(each) === true);
   const handed = new Set(handovers.flatMap((each) => [each.begin, each.end]));
   // An old leader that comes back, and has yet to step down, takes nothing.
-  const elected = tenures.filter(({ hasReturned, term }) => !hasReturned || term === undefined);
+  const elected = leaderships.filter(({ hasReturned, term }) => !hasReturned || term === undefined);
   return elected.filter(({ uuid, begin }, index) => {
     const before = elected[index - 1];
     if (before === undefined || before.uuid === uuid || handed.has(begin)) return false;
@@ -158,7 +163,7 @@ export function leaderChangesIn(recording: RecordingHistory): readonly Tenure[] 
   });
 }
 
-function churnsIn(changes: readonly Tenure[], end: number): readonly Finding[] {
+function churnsIn(changes: readonly Leadership[], end: number): readonly DetectedProblem[] {
   return churnRuns(changes, ({ begin }) => begin).map((run) => {
     const [from = 0, last = 0] = [run[0]?.begin, run.at(-1)?.begin];
     const span = { from, until: end - last >= QUIET_MS ? last : undefined, forMs: last - from };

@@ -1,6 +1,6 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
 import { groupBy } from "../../base/index.ts";
-import { type Election, type Tenure, electionsOf } from "../../history/fold/index.ts";
+import { type Election, type Leadership, electionsOf } from "../../history/fold/index.ts";
 import { type NameOfUuid, CAUSE_UNKNOWN, groupSentence } from "../../history/incidents/index.ts";
 import { isFromMembers } from "../../stream/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
@@ -20,10 +20,10 @@ export function electionsIn(recording: RecordingHistory): readonly ReportElectio
 const STALE_CLAIM_MS = 1_000;
 
 /** By their beginnings, without the last claim of a leader that comes back only to step down. */
-export function tenuresIn({ history }: RecordingHistory): readonly Tenure[] {
-  const tenures = history.read().tenures.list.toSorted((a, b) => a.begin - b.begin);
-  if (!isFromMembers(history.observer.cluster.origin)) return tenures;
-  return tenures.filter(
+export function leadershipsIn({ history }: RecordingHistory): readonly Leadership[] {
+  const leaderships = history.read().leaderships.list.toSorted((a, b) => a.begin - b.begin);
+  if (!isFromMembers(history.observer.cluster.origin)) return leaderships;
+  return leaderships.filter(
     ({ hasReturned, term, begin, end = Infinity }) =>
       !hasReturned || term === undefined || end - begin >= STALE_CLAIM_MS,
   );
@@ -45,33 +45,35 @@ function observedElections(recording: RecordingHistory): readonly ReportElection
   const { nameOf } = recording;
   const ongoing = recording.history.read().incidents.filter(({ end }) => end === undefined);
   const votesByTerm = groupBy(recording.votes.values(), ({ term }): number | undefined => term);
-  return electionsOf(tenuresIn(recording), [...recording.outages, ...ongoing]).map((election) => {
-    const { at, tenure, candidates, isCauseKnown } = election;
-    return {
-      at,
-      term: tenure?.term,
-      candidates: candidates.map(nameOf),
-      votes: (votesByTerm.get(tenure?.term) ?? []).map((vote) => ({
-        from: nameOf(vote.from),
-        for: nameOf(vote.for),
-        granted: vote.granted,
-      })),
-      winner: tenure && nameOf(tenure.uuid),
-      reason: reasonOf(election, nameOf),
-      confidence: isCauseKnown ? "proven" : "unknown",
-      evidence: [],
-    };
-  });
+  return electionsOf(leadershipsIn(recording), [...recording.outages, ...ongoing]).map(
+    (election) => {
+      const { at, leadership, candidates, isCauseKnown } = election;
+      return {
+        at,
+        term: leadership?.term,
+        candidates: candidates.map(nameOf),
+        votes: (votesByTerm.get(leadership?.term) ?? []).map((vote) => ({
+          from: nameOf(vote.from),
+          for: nameOf(vote.for),
+          granted: vote.granted,
+        })),
+        winner: leadership && nameOf(leadership.uuid),
+        reason: reasonOf(election, nameOf),
+        confidence: isCauseKnown ? "proven" : "unknown",
+        evidence: [],
+      };
+    },
+  );
 }
 
-function reasonOf({ incident, tenure, downLeader }: Election, nameOf: NameOfUuid): string {
+function reasonOf({ incident, leadership, downLeader }: Election, nameOf: NameOfUuid): string {
   if (incident !== undefined) {
     const { begin, end } = incident;
     // Heartbeats are not stored, so lost ones explain nothing here.
     const context = { now: end ?? begin, isSilent: true, nameOf };
     return groupSentence({ incidents: [incident], begin, end }, context);
   }
-  const winner = nameOf(tenure?.uuid ?? "");
+  const winner = nameOf(leadership?.uuid ?? "");
   return downLeader === undefined
     ? `${winner} became leader. ${CAUSE_UNKNOWN}`
     : `${nameOf(downLeader)} went down while it was leader. ${winner} was elected.`;

@@ -1,5 +1,5 @@
 /** Collects, message by message, the findings that a recording's history doesn't keep. */
-import { type Finding, changeBy } from "../../diagnosis/index.ts";
+import { type DetectedProblem, changeBy } from "../../diagnosis/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -11,7 +11,7 @@ import { farBehindIn } from "../../stream/analysis/index.ts";
 import type { Message } from "../../stream/protocol/index.ts";
 import type { Instant } from "../../base/index.ts";
 import { splitAt } from "../../stream/splits/index.ts";
-import { createTimeline } from "../../stream/timeline/index.ts";
+import { createEventLog } from "../../stream/event-log/index.ts";
 
 /** `ended`: the oldest is dropped first. `nodes`: each look for lags takes time for each node. */
 const LIMITS = { ended: 10_000, nodes: 100, records: 16_384 } as const;
@@ -19,10 +19,10 @@ export const SEEN = { count: 1, confidence: "proven", evidence: [] } as const;
 const SPLIT = "split";
 
 class Findings {
-  protected readonly open = new Map<string, Finding>();
-  protected readonly ended: Finding[] = [];
+  protected readonly open = new Map<string, DetectedProblem>();
+  protected readonly ended: DetectedProblem[] = [];
 
-  get findings(): readonly Finding[] {
+  get findings(): readonly DetectedProblem[] {
     return [...this.ended, ...this.open.values()];
   }
 
@@ -87,10 +87,10 @@ export class RecordingLags extends Findings {
 
 /** Collects the partitions that the graph would show, as findings. */
 export class RecordingSplits extends Findings {
-  readonly timeline = createTimeline(LIMITS.records);
+  readonly eventLog = createEventLog(LIMITS.records);
 
   look(cluster: Cluster, at: Instant): void {
-    const [split, open] = [splitAt(this.timeline, cluster, at), this.open.get(SPLIT)];
+    const [split, open] = [splitAt(this.eventLog, cluster, at), this.open.get(SPLIT)];
     // It ends on evidence: when a member that was apart takes part again, or stops.
     const apart = open?.members.flatMap((uuid) => cluster.nodes.get(uuid) ?? []) ?? [];
     const isOut = (node: ClusterNode): boolean => !node.isInactive && isTakingPart(node) !== "yes";
@@ -117,13 +117,16 @@ export class RecordingSplits extends Findings {
   }
 
   /** A partition takes the place of what was found about each of its members. */
-  merged(findings: readonly Finding[]): readonly Finding[] {
+  merged(findings: readonly DetectedProblem[]): readonly DetectedProblem[] {
     const splits = this.findings;
-    const isPartOf = (split: Finding, { members: [uuid = ""], from, until }: Finding): boolean =>
+    const isPartOf = (
+      split: DetectedProblem,
+      { members: [uuid = ""], from, until }: DetectedProblem,
+    ): boolean =>
       split.members.includes(uuid) &&
       from < (split.until ?? Infinity) &&
       (until === undefined ? split.until === undefined : until > split.from);
-    const isOwn = (each: Finding): boolean =>
+    const isOwn = (each: DetectedProblem): boolean =>
       each.detail === "down" || !splits.some((split) => isPartOf(split, each));
     return [...splits, ...findings.filter(isOwn)];
   }

@@ -1,6 +1,6 @@
 /** Feeds the entries of a recording to the history, and keeps the votes that it does not. */
 import { type Instant, START, displayText, instant } from "../../base/index.ts";
-import { INCIDENTS_LIMIT, MessageHistory, TENURES_LIMIT } from "../../history/fold/index.ts";
+import { INCIDENTS_LIMIT, MessageHistory, LEADERSHIPS_LIMIT } from "../../history/fold/index.ts";
 import type { Incident } from "../../history/incidents/index.ts";
 import { isIsolated } from "../../stream/cluster/index.ts";
 import { EXPLANATIONS_LIMIT, Explanations, Problems } from "../../stream/observer/index.ts";
@@ -60,16 +60,16 @@ export class RecordingHistory {
     else if (entry.type === "gap") {
       if (!this.isOfLogs) this.#at = entry.at;
       this.history.connection(this.#at, entry.text === "lost" ? "lost" : "open");
-      this.splits.timeline.forgetBefore(this.#at);
+      this.splits.eventLog.forgetBefore(this.#at);
     } else if (entry.type === "frame") {
       for (const decoded of decode(entry.text)) {
         if (decoded.ok) this.#addMessage(decoded.value, entry.at);
         else this.unread += 1;
       }
     }
-    const { tenures, tracks } = this.history.fold;
+    const { leaderships, tracks } = this.history.fold;
     this.isFull =
-      tenures.count >= TENURES_LIMIT - 1 ||
+      leaderships.count >= LEADERSHIPS_LIMIT - 1 ||
       this.outages.length >= INCIDENTS_LIMIT ||
       this.explanations.size >= EXPLANATIONS_LIMIT ||
       tracks.nodes.size >= NODES_LIMIT ||
@@ -89,14 +89,14 @@ export class RecordingHistory {
       this.history.add(each, this.#at, (change) => {
         this.unreachable.add(change);
         if (change.before && change.after && isIsolated(change.before) !== isIsolated(change.after))
-          this.splits.timeline.appendNote(this.#at, { type: "change", change, ts, sentence: "" });
+          this.splits.eventLog.appendNote(this.#at, { type: "change", change, ts, sentence: "" });
       });
     this.explanations.add(message, this.#at);
     this.problems.add(message, this.#at);
     this.reportsProblems ||= message.type !== "event" && message.problems !== undefined;
     if (!this.reportsProblems) this.lags.add(message, this.history.observer, this.#at);
     if (!this.isOfLogs) {
-      if (message.type === "event") this.splits.timeline.appendEvent(this.#at, message);
+      if (message.type === "event") this.splits.eventLog.appendEvent(this.#at, message);
       const isNextSecond = Math.floor(this.#at / 1_000) > Math.floor(this.end / 1_000);
       if (isNextSecond) this.splits.look(this.history.observer.cluster, this.#at);
     }

@@ -12,7 +12,7 @@ import { type Problem, readStatus } from "../../stream/protocol/index.ts";
 import type { Report } from "../report.ts";
 import { clockOf } from "../answer-clock.ts";
 import { leaderChangesIn, problemsIn } from "./observed-problems.ts";
-import { electionsIn, tenuresIn } from "./recording-elections.ts";
+import { electionsIn, leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 
 const UNREAD = "Some lines or messages can't be read: raftglass check lists them.";
@@ -28,7 +28,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
   const running = [...cluster.nodes.values()].filter((node) => isTakingPart(node) === "yes");
   const problems = problemsIn(recording, clock);
   const lasting = problems.filter(({ until }) => until === undefined);
-  const tenures = tenuresIn(recording);
+  const leaderships = leadershipsIn(recording);
   return {
     system: cluster.origin?.kind,
     isOfLogs,
@@ -42,13 +42,13 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     problems,
     // A member may be up in logs, and have been quiet for long.
     lastSigns: isOfLogs ? [] : running.map(({ uuid }) => ({ member: uuid, at: end })),
-    witnesses: isOfLogs ? witnessesIn(cluster, lasting, tenures) : undefined,
+    witnesses: isOfLogs ? witnessesIn(cluster, lasting, leaderships) : undefined,
     ...(isOfLogs && keptStatusOf(recording)),
     elections: electionsIn(recording),
     ...(!recording.reportsProblems && { leaderChanges: leaderChangesIn(recording) }),
     attempts: [],
-    leaders: tenures.map((tenure) => {
-      const { uuid, term, begin, end: until, beganUnseen, cutOff, endedUnseen } = tenure;
+    leaders: leaderships.map((leadership) => {
+      const { uuid, term, begin, end: until, beganUnseen, cutOff, endedUnseen } = leadership;
       const unsure = cutOff ? " or later" : endedUnseen ? " or earlier" : "";
       const from = `${clock.exact(begin)}${beganUnseen ? " or earlier" : ""}`;
       const to = until === undefined ? last : `${clock.exact(until)}${unsure}`;
@@ -74,7 +74,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
 function witnessesIn(
   cluster: Cluster,
   lasting: readonly Problem[],
-  tenures: ReturnType<typeof tenuresIn>,
+  leaderships: ReturnType<typeof leadershipsIn>,
 ): Report["witnesses"] {
   const since = lasting.find(({ kind }) => kind === "no-majority")?.from;
   const names = [...cluster.nodes.values()]
@@ -82,7 +82,7 @@ function witnessesIn(
     .filter((node, _, all) => all.length === 1 || isCandidate(node) || saysLeaderless(node))
     .map(({ uuid }) => uuid);
   if (since === undefined || names.length === 0) return undefined;
-  return { names, since, isSeen: tenures.some(({ end }) => end === since), isSole: false };
+  return { names, since, isSeen: leaderships.some(({ end }) => end === since), isSole: false };
 }
 
 /** That of the header holds only if the recording ends where its logs did. */

@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
-import { createTimeline } from "../../stream/timeline/index.ts";
+import { createEventLog } from "../../stream/event-log/index.ts";
 import { OTHER_KINDS, SPANS_LIMIT } from "../fold/index.ts";
 import { edgeShares, kindShares } from "./shares.ts";
-import { tenureFigures } from "./summary.ts";
+import { leadershipFigures } from "./summary.ts";
 import { UUIDS, moves, naive, written } from "../../../../tests/support/core/written-fixture.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
@@ -84,10 +84,10 @@ describe("tenures", () => {
           if (next === "read") film.read(at);
         }
         const now = at + 1;
-        const { tenures } = film.read(now);
+        const { leaderships } = film.read(now);
         const { stands } = naive(film.script, now, 1_000);
         const leads = (at: number): string[] =>
-          tenures
+          leaderships
             .filter(({ begin, end }) => begin <= at && at < (end ?? Infinity))
             .map(({ uuid }) => uuid)
             .toSorted();
@@ -105,12 +105,12 @@ describe("tenures", () => {
     for (const { at, wire } of captureFrames()) {
       for (const message of decode(wire)) if (message.ok) film.come({ at, word: message.value });
     }
-    const { tenures } = film.read(74_000);
-    const figures = tenureFigures(tenures, instant(74_000), duration(74_000));
-    expect(tenures).toHaveLength(4);
+    const { leaderships } = film.read(74_000);
+    const figures = leadershipFigures(leaderships, instant(74_000), duration(74_000));
+    expect(leaderships).toHaveLength(4);
     expect(figures).toMatchObject({ changes: 3, changesPerHour: (3 * 3_600) / 74 });
     // node-1, node-3 and node-4 were seen to lose it; node-3 led to the end.
-    const [first, second, third, last] = tenures.map(({ begin, end = 74_000 }) => end - begin);
+    const [first, second, third, last] = leaderships.map(({ begin, end = 74_000 }) => end - begin);
     expect(figures.median).toBe([first, second, third].toSorted((a = 0, b = 0) => a - b)[1]);
     expect(figures.longest).toBe(Math.max(first ?? 0, second ?? 0, third ?? 0, last ?? 0));
   });
@@ -122,12 +122,12 @@ describe("tenures", () => {
     film.come({ at: 1_000, word: "lost" });
     film.come({ at: 3_000, word: "open" });
     film.come({ at: 3_000, word: { type: "state", nodes: [{ uuid: "a", state: "leader" }] } });
-    const { tenures, series } = film.read(9_000);
-    expect(tenures).toMatchObject([
+    const { leaderships, series } = film.read(9_000);
+    expect(leaderships).toMatchObject([
       { uuid: "a", begin: 0, end: 1_000, cutOff: true },
       { uuid: "a", begin: 3_000 },
     ]);
-    expect(tenureFigures(tenures, instant(9_000), duration(7_000))).toEqual({
+    expect(leadershipFigures(leaderships, instant(9_000), duration(7_000))).toEqual({
       changes: 0,
       changesPerHour: 0,
       longest: 6_000,
@@ -153,15 +153,15 @@ describe("shares", () => {
     send("a", "b", "heartbeat", 5);
     send("b", "a", "heartbeat-reply", 3);
     send("a", "c", "request-vote", 2);
-    const kinds = kindShares(film.timeline, 1);
+    const kinds = kindShares(film.eventLog, 1);
     expect(kinds.largest).toEqual([{ of: "heartbeat", count: 8, part: 0.8 }]);
     expect(kinds).toMatchObject({ rest: { items: 1, count: 2, part: 0.2 }, total: 10 });
-    expect(edgeShares(film.timeline, 5).largest).toEqual([
+    expect(edgeShares(film.eventLog, 5).largest).toEqual([
       { of: { source: "a", target: "b" }, count: 5, part: 0.5 },
       { of: { source: "b", target: "a" }, count: 3, part: 0.3 },
       { of: { source: "a", target: "c" }, count: 2, part: 0.2 },
     ]);
-    expect(kindShares(createTimeline(), 3)).toEqual({
+    expect(kindShares(createEventLog(), 3)).toEqual({
       largest: [],
       rest: { items: 0, count: 0, part: 0 },
       total: 0,

@@ -1,6 +1,6 @@
 /** Computes the largest shares of all messages, by kind and by edge. */
 import { requestKindOf } from "../../stream/protocol/index.ts";
-import type { Timeline } from "../../stream/timeline/index.ts";
+import type { EventLog } from "../../stream/event-log/index.ts";
 
 export interface Share<T> {
   readonly of: T;
@@ -16,7 +16,7 @@ export interface Shares<T> {
 }
 
 /** A request and its reply are one kind. */
-export function kindShares({ traffic, kinds }: Timeline, most: number): Shares<string> {
+export function kindShares({ traffic, kinds }: EventLog, most: number): Shares<string> {
   const counts = new Map<string, number>();
   for (const [kind, count] of traffic.byKind.entries()) {
     // Kinds without messages leave holes.
@@ -29,7 +29,7 @@ export function kindShares({ traffic, kinds }: Timeline, most: number): Shares<s
 
 /** Edges are directed, and given by the uuids of their ends. */
 export function edgeShares(
-  { traffic, uuids }: Timeline,
+  { traffic, uuids }: EventLog,
   most: number,
 ): Shares<{ readonly source: string; readonly target: string }> {
   const { source, target, count } = traffic.edges;

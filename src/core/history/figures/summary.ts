@@ -1,11 +1,11 @@
 /** Sums up a history in figures: the time without a leader, and the time as leader. */
 import { type Duration, type Instant, duration, instant, median, since } from "../../base/index.ts";
-import type { Tenure, TimelineHistory } from "../fold/index.ts";
+import type { Leadership, EventLogHistory } from "../fold/index.ts";
 import type { Incident } from "../incidents/index.ts";
 
 export interface SummaryFigures {
   readonly incidents: IncidentFigures;
-  readonly tenure: TenureFigures;
+  readonly leadership: LeadershipFigures;
   /** The part of the time with a leader, 0 to 1; undefined if it is not known of all of it. */
   readonly ledPart: number | undefined;
   /** Whether somebody led is known of none of the time. */
@@ -17,11 +17,11 @@ const KNOWN_PART = 0.99;
 
 /** Up to `now`, from which the source is silent until `silentUntil`. */
 export function summaryOf(
-  history: TimelineHistory,
+  history: EventLogHistory,
   now: Instant,
   silentUntil = now,
 ): SummaryFigures {
-  const { from, tenures } = history;
+  const { from, leaderships } = history;
   const list = history.incidents.filter(({ begin }) => begin <= now);
   const incidents = incidentFigures(list, from, now);
   // A single node that reaches no majority can't tell whether somebody leads.
@@ -29,32 +29,32 @@ export function summaryOf(
     (one) =>
       one.type === "leaderless" || (one.type === "quorum-lost" && one.exporter === undefined),
   );
-  const led = coveredDuration(tenures, from, now);
+  const led = coveredDuration(leaderships, from, now);
   const known = led + coveredDuration(unled, from, now);
   // Nothing is said of the time before the first report.
-  const firstAt = Math.min(...[...tenures, ...list].map(({ begin }) => Math.max(begin, from)));
+  const firstAt = Math.min(...[...leaderships, ...list].map(({ begin }) => Math.max(begin, from)));
   // "All the time" would also speak of the time in which the first leader was awaited.
   const countedFrom = led === known ? firstRoleAt(history, firstAt) : firstAt;
   const watched = incidents.watched - (countedFrom - from) + (silentUntil - now);
-  const tenure = tenureFigures(tenures, now, incidents.watched);
+  const leadership = leadershipFigures(leaderships, now, incidents.watched);
   // A leader was lost, and nothing says for how long.
   const isUntimed =
-    (incidents.leaderless.total === 0 && incidents.leaderless.times + tenure.changes > 0) ||
-    (led === known && tenures.some(({ wentDown }) => wentDown === true));
+    (incidents.leaderless.total === 0 && incidents.leaderless.times + leadership.changes > 0) ||
+    (led === known && leaderships.some(({ wentDown }) => wentDown === true));
   return {
     incidents,
-    tenure,
+    leadership,
     isUnknown: known === 0,
     ledPart: known > 0 && !isUntimed && known >= KNOWN_PART * watched ? led / known : undefined,
   };
 }
 
 /** When the first role was reported, or `latest` if none was before that. */
-function firstRoleAt({ timeline, from }: TimelineHistory, latest: number): number {
+function firstRoleAt({ eventLog, from }: EventLogHistory, latest: number): number {
   if (latest === Infinity) return latest;
-  const end = timeline.seqAt(instant(latest));
-  for (let seq = timeline.seqAt(from); seq < end; seq += 1) {
-    const note = timeline.noteAt(seq);
+  const end = eventLog.seqAt(instant(latest));
+  for (let seq = eventLog.seqAt(from); seq < end; seq += 1) {
+    const note = eventLog.noteAt(seq);
     if (note?.type === "change" && note.change.after?.role !== "unknown") return note.change.at;
   }
   return latest;
@@ -111,18 +111,18 @@ function sum(spans: readonly Duration[]): number {
   return total;
 }
 
-export interface TenureFigures {
+export interface LeadershipFigures {
   readonly changes: number;
   readonly changesPerHour: number;
-  /** Counts only tenures whose end was seen; absent if there is none. */
+  /** Counts only leaderships whose end was seen; absent if there is none. */
   readonly median?: Duration;
-  /** Includes ongoing tenures. */
+  /** Includes ongoing leaderships. */
   readonly longest?: Duration;
 }
 
 /** The time that the spans cover; where two overlap, it counts once. */
 export function coveredDuration(
-  spans: readonly Pick<Tenure, "begin" | "end">[],
+  spans: readonly Pick<Leadership, "begin" | "end">[],
   from: Instant,
   now: Instant,
 ): Duration {
@@ -136,19 +136,19 @@ export function coveredDuration(
 }
 
 /** `watched`: the time with a connection. */
-export function tenureFigures(
-  tenures: readonly Tenure[],
+export function leadershipFigures(
+  leaderships: readonly Leadership[],
   now: Instant,
   watched: Duration,
-): TenureFigures {
-  const lengthOf = ({ begin, end }: Tenure): Duration => since(begin, end ?? now);
-  const byBegin = tenures.toSorted((a, b) => a.begin - b.begin);
+): LeadershipFigures {
+  const lengthOf = ({ begin, end }: Leadership): Duration => since(begin, end ?? now);
+  const byBegin = leaderships.toSorted((a, b) => a.begin - b.begin);
   const changes = byBegin.filter(
     ({ uuid }, place) => place > 0 && uuid !== byBegin[place - 1]?.uuid,
   ).length;
-  const complete = tenures.filter(({ end, cutOff }) => end !== undefined && !cutOff);
+  const complete = leaderships.filter(({ end, cutOff }) => end !== undefined && !cutOff);
   const usual = median(complete.map(lengthOf));
-  const longest = tenures
+  const longest = leaderships
     .map(lengthOf)
     .toSorted((a, b) => a - b)
     .at(-1);

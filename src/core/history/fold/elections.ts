@@ -1,12 +1,12 @@
-/** The elections in a history: each tenure that began with one, and those that nobody won. */
+/** The elections in a history: each leadership that began with one, and those that nobody won. */
 import type { Instant } from "../../base/index.ts";
 import type { Incident, LeaderlessIncident } from "../incidents/index.ts";
-import type { Tenure } from "./tenures.ts";
+import type { Leadership } from "./leaderships.ts";
 
 export interface Election {
   readonly at: Instant;
   /** Absent if nobody is known to have won. */
-  readonly tenure?: Tenure;
+  readonly leadership?: Leadership;
   /** The uuids of the nodes that were seen as candidates. */
   readonly candidates: readonly string[];
   /** The time without a leader, or with two, that explains it. */
@@ -17,9 +17,9 @@ export interface Election {
   readonly isCauseKnown: boolean;
 }
 
-/** `tenures`: by their beginnings. The elections that nobody won come last. */
+/** `leaderships`: by their beginnings. The elections that nobody won come last. */
 export function electionsOf(
-  tenures: readonly Tenure[],
+  leaderships: readonly Leadership[],
   incidents: readonly Incident[],
 ): readonly Election[] {
   const leaderless = incidents.filter((incident) => incident.type === "leaderless");
@@ -27,19 +27,19 @@ export function electionsOf(
   const overlaps = new Map(
     incidents.filter((each) => each.type === "two-leaders").map((each) => [each.begin, each]),
   );
-  const won = tenures.flatMap((tenure, index): readonly Election[] => {
-    const { uuid, begin: at } = tenure;
+  const won = leaderships.flatMap((leadership, index): readonly Election[] => {
+    const { uuid, begin: at } = leadership;
     const incident = unmatched.get(`${at} ${uuid}`);
-    if (!wasElected(tenure, incident)) return [];
+    if (!wasElected(leadership, incident)) return [];
     unmatched.delete(`${at} ${uuid}`);
-    if (incident !== undefined) return [{ ...electionIn(incident), tenure }];
+    if (incident !== undefined) return [{ ...electionIn(incident), leadership }];
     // No time without a leader is seen between two polls, or while a node's role is unknown.
-    const before = tenures[index - 1];
+    const before = leaderships[index - 1];
     if (before?.wentDown === true && (before.end ?? Infinity) <= at)
-      return [{ at, tenure, candidates: [], downLeader: before.uuid, isCauseKnown: true }];
+      return [{ at, leadership, candidates: [], downLeader: before.uuid, isCauseKnown: true }];
     const overlap = overlaps.get(at);
     const isCauseKnown = overlap?.transferredTo === uuid;
-    return [{ at, tenure, candidates: [], incident: overlap, isCauseKnown }];
+    return [{ at, leadership, candidates: [], incident: overlap, isCauseKnown }];
   });
   const undecided = [...unmatched.values()].filter(
     // A leader that was missed for a moment faced no election, unless one began then.
@@ -56,7 +56,7 @@ export function electionsOf(
 
 /** A leader that is only seen for the first time, or seen again, has won nothing then. */
 function wasElected(
-  { uuid, beganUnseen, hasReturned }: Tenure,
+  { uuid, beganUnseen, hasReturned }: Leadership,
   incident: LeaderlessIncident | undefined,
 ): boolean {
   if (incident?.candidacies.some((candidacy) => candidacy.uuid === uuid) === true) return true;

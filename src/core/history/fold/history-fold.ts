@@ -17,7 +17,7 @@ import {
 } from "../incidents/index.ts";
 import { NodeTracks } from "./node-tracks.ts";
 import { Series } from "./series.ts";
-import { Tenures } from "./tenures.ts";
+import { Leaderships } from "./leaderships.ts";
 
 /** The most incidents in memory; the oldest is dropped first. */
 export const INCIDENTS_LIMIT = 10_000;
@@ -26,7 +26,7 @@ type ElectionEvent = Pick<EventMessage, "source" | "target" | "details" | "outco
 
 export class HistoryFold {
   readonly tracks = new NodeTracks();
-  readonly tenures = new Tenures();
+  readonly leaderships = new Leaderships();
   readonly series = new Series();
   /** Grows when the incidents may have changed. */
   version = 0;
@@ -135,7 +135,7 @@ export class HistoryFold {
   }
 
   #cutOff(at: Instant): void {
-    this.tenures.cutOff(at);
+    this.leaderships.cutOff(at);
     for (const detector of this.#detectors) {
       for (const incident of detector.ongoing) {
         this.#keep({ ...incident, end: instant(Math.max(at, incident.begin)), cutOff: true });
@@ -150,8 +150,8 @@ export class HistoryFold {
     this.#pending = undefined;
     this.version += 1;
     for (const detector of this.#detectors) detector.update(update);
-    this.tenures.update(update);
-    this.tracks.setLeaders(update.at, this.tenures.leaders);
+    this.leaderships.update(update);
+    this.tracks.setLeaders(update.at, this.leaderships.leaders);
     this.series.setActive(update.at, this.#members.active);
   }
 }

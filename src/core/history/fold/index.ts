@@ -16,6 +16,6 @@ export {
   withoutCutOff,
 } from "./node-tracks.ts";
 export { MIN_SPAN_MS, OTHER_KINDS, SPANS_LIMIT, type Series } from "./series.ts";
-export { TENURES_LIMIT, type Tenure } from "./tenures.ts";
-export { TimelineHistory, timelineHistory } from "./timeline-history.ts";
+export { LEADERSHIPS_LIMIT, type Leadership } from "./leaderships.ts";
+export { EventLogHistory, eventLogHistory } from "./event-log-history.ts";
 export { Track } from "./track.ts";

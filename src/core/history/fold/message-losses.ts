@@ -1,27 +1,27 @@
 /** Counts the messages to and from a node while it was cut off, and how many of them were lost. */
 import type { Instant } from "../../base/index.ts";
 import { isIsolated } from "../../stream/cluster/index.ts";
-import { OUTCOME, RECORD, type Timeline } from "../../stream/timeline/index.ts";
+import { OUTCOME, RECORD, type EventLog } from "../../stream/event-log/index.ts";
 import type { MessageLosses } from "../incidents/index.ts";
 
 const counted = new WeakMap<
-  Timeline,
+  EventLog,
   { readonly cuts: number; readonly counters: Map<string, LossCounter> }
 >();
 
 /** Each message is counted once. Both are 0 if the messages are no longer in memory. */
 export function countLosses(
-  timeline: Timeline,
+  eventLog: EventLog,
   uuid: string,
   since: Instant,
   until: Instant,
 ): MessageLosses {
-  const { cuts } = timeline;
-  let known = counted.get(timeline);
-  if (known?.cuts !== cuts) counted.set(timeline, (known = { cuts, counters: new Map() }));
+  const { cuts } = eventLog;
+  let known = counted.get(eventLog);
+  if (known?.cuts !== cuts) counted.set(eventLog, (known = { cuts, counters: new Map() }));
   const key = `${since} ${uuid}`;
-  if (!known.counters.has(key) && since < timeline.from) return { total: 0, lost: 0 };
-  const counter = known.counters.get(key) ?? new LossCounter(timeline, uuid, since);
+  if (!known.counters.has(key) && since < eventLog.from) return { total: 0, lost: 0 };
+  const counter = known.counters.get(key) ?? new LossCounter(eventLog, uuid, since);
   known.counters.set(key, counter);
   counter.catchUp(until);
   return { total: counter.total, lost: counter.lost };
@@ -30,25 +30,25 @@ export function countLosses(
 class LossCounter implements MessageLosses {
   total = 0;
   lost = 0;
-  readonly #timeline: Timeline;
+  readonly #eventLog: EventLog;
   readonly #uuid: string;
   #seq: number;
   #wasCutOff = false;
   #isOver = false;
 
-  constructor(timeline: Timeline, uuid: string, from: Instant) {
-    this.#timeline = timeline;
+  constructor(eventLog: EventLog, uuid: string, from: Instant) {
+    this.#eventLog = eventLog;
     this.#uuid = uuid;
-    this.#seq = timeline.seqAt(from);
+    this.#seq = eventLog.seqAt(from);
   }
 
   /** Reads on up to the instant, or until the node is connected again. */
   catchUp(until: Instant): void {
-    const timeline = this.#timeline;
-    const { at, record, source, target, outcome } = timeline.columns;
-    const node = timeline.uuids.find(this.#uuid);
-    for (; !this.#isOver && this.#seq < timeline.next; this.#seq += 1) {
-      const index = timeline.indexOf(this.#seq);
+    const eventLog = this.#eventLog;
+    const { at, record, source, target, outcome } = eventLog.columns;
+    const node = eventLog.uuids.find(this.#uuid);
+    for (; !this.#isOver && this.#seq < eventLog.next; this.#seq += 1) {
+      const index = eventLog.indexOf(this.#seq);
       if ((at[index] ?? 0) > until) return;
       if (record[index] !== RECORD.event) this.#readNote(this.#seq);
       else if (source[index] === node || target[index] === node) {
@@ -59,7 +59,7 @@ class LossCounter implements MessageLosses {
   }
 
   #readNote(seq: number): void {
-    const note = this.#timeline.noteAt(seq);
+    const note = this.#eventLog.noteAt(seq);
     const after = note?.type === "change" ? note.change.after : undefined;
     if (after?.uuid !== this.#uuid) return;
     const isCutOff = isIsolated(after);

@@ -12,10 +12,10 @@ type Fixture = ReturnType<typeof createClusterFixture>;
 
 function cardsOf(cluster: Fixture, until: number) {
   const now = instant(until);
-  const { timeline } = cluster;
+  const { eventLog } = cluster;
   const nameOf = (uuid: string): string => cluster.nameOf(uuid) || uuid;
   const lossesOf = (uuid: string, from: Instant, end: Instant) =>
-    countLosses(timeline, uuid, from, end);
+    countLosses(eventLog, uuid, from, end);
   return groupIncidents(cluster.incidentsUntil(until)).map((group) => ({
     title: groupTitle(group, { now, nameOf }),
     sentence: groupSentence(group, { now, nameOf, lossesOf }),

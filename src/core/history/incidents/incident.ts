@@ -49,7 +49,7 @@ export interface IncidentKind<Own> {
   steps?(incident: Own, story: Pick<Story, "group" | "nameOf">): readonly RankedStep[];
   /** Its row in a report, where that says more than its card. */
   row?(incident: Own, now: Instant, nameOf: NameOfUuid): { title: string; sentence: string };
-  /** Its mark on the tape: it takes the look of one of the four, and has a text of its own. */
+  /** Its mark on the timeline: it takes the look of one of the four, and has a text of its own. */
   band?(incident: Own): { readonly look: BandLook; readonly text: string };
   /** Where to read more. */
   link?(incident: Own): { readonly url: string; readonly text: string };

@@ -8,4 +8,4 @@ export {
   stepFrom,
 } from "./playhead-clock.ts";
 export { PastObserver } from "./past-observer.ts";
-export { type PastTimeline, createPastTimeline } from "./past-timeline.ts";
+export { type PastEventLog, createPastEventLog } from "./past-event-log.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
-import { createTimeline } from "../../stream/timeline/index.ts";
+import { createEventLog } from "../../stream/event-log/index.ts";
 import { PastTraffic } from "./past-traffic.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
@@ -11,7 +11,7 @@ it(
   "counts what a naive count counts, wherever it goes, while the oldest are forgotten",
   { tags: "long" },
   () => {
-    const timeline = createTimeline(65_536);
+    const eventLog = createEventLog(65_536);
     const sent: (readonly [number, number])[] = [];
     const say = (count: number): void => {
       for (let n = 0; n < count; n += 1) {
@@ -19,12 +19,12 @@ it(
         const ends = [(i * 7) % 5, (i * i + 3) % 5] as const;
         sent.push(ends);
         const [source, target] = [NAMES[ends[0]] ?? "", NAMES[ends[1]] ?? ""];
-        timeline.appendEvent(instant(i), { type: "event", source, target, details: "x" });
+        eventLog.appendEvent(instant(i), { type: "event", source, target, details: "x" });
       }
     };
-    const past = new PastTraffic(timeline);
+    const past = new PastTraffic(eventLog);
     const look = (part: number): void => {
-      const next = timeline.first + Math.floor((timeline.next - timeline.first) * part);
+      const next = eventLog.first + Math.floor((eventLog.next - eventLog.first) * part);
       past.moveTo(next);
       const naive = new Map<string, number>();
       for (const [from, to] of sent.slice(0, next)) {
@@ -35,7 +35,7 @@ it(
       const counted = new Map<string, number>();
       for (const [edge, times] of count.entries()) {
         if (times === 0) continue;
-        const textOf = (id = 0) => timeline.uuids.textOf(id);
+        const textOf = (id = 0) => eventLog.uuids.textOf(id);
         counted.set(`${textOf(source[edge])} ${textOf(target[edge])}`, times);
         // Never later than what is shown.
         expect(lastAt[edge]).toBeLessThan(Math.max(1, next));

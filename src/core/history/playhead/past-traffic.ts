@@ -4,9 +4,9 @@ import {
   NO_EDGE,
   OUTCOME,
   RECORD,
-  type Timeline,
+  type EventLog,
   type TrafficCounts,
-} from "../../stream/timeline/index.ts";
+} from "../../stream/event-log/index.ts";
 
 const NEVER = -Infinity as Instant;
 /** Records between two checkpoints; more if there are many edges. */
@@ -24,14 +24,14 @@ interface CountsAt {
 }
 
 export class PastTraffic implements TrafficCounts {
-  readonly #whole: Timeline;
+  readonly #whole: EventLog;
   #counts: CountsAt = { next: 0, byKind: [], sent: [], received: [], count: [], lastAt: [] };
   /** In order, at least `#step` records apart. */
   #checkpoints: CountsAt[] = [];
   #step = STEP;
   #cuts = -1;
 
-  constructor(whole: Timeline) {
+  constructor(whole: EventLog) {
     this.#whole = whole;
   }
 
@@ -73,7 +73,7 @@ export class PastTraffic implements TrafficCounts {
     }
   }
 
-  /** Counts what the timeline has forgotten: all traffic minus the records in memory. */
+  /** Counts what the event log has forgotten: all traffic minus the records in memory. */
   #begin(): void {
     const { traffic, first, next, cuts } = this.#whole;
     this.#cuts = cuts;

@@ -1,6 +1,6 @@
 /** Moves the playhead: at a speed, or by steps. The wall clock is passed in. */
 import { type Instant, clamp, instant } from "../../base/index.ts";
-import { type Timeline, RECORD } from "../../stream/timeline/index.ts";
+import { type EventLog, RECORD } from "../../stream/event-log/index.ts";
 
 export interface Loop {
   readonly from: Instant;
@@ -87,16 +87,16 @@ export type StepUnit = "message" | "change";
 
 /** The nearest such instant after (`by` 1) or before (`by` -1) `at`. */
 export function stepFrom(
-  timeline: Timeline,
+  eventLog: EventLog,
   at: Instant,
   by: 1 | -1,
   to: StepUnit,
 ): Instant | undefined {
-  const { columns, first, next } = timeline;
-  let seq = timeline.seqAt(at);
+  const { columns, first, next } = eventLog;
+  let seq = eventLog.seqAt(at);
   if (by < 0) seq -= 1;
   for (; seq >= first && seq < next; seq += by) {
-    const index = timeline.indexOf(seq);
+    const index = eventLog.indexOf(seq);
     const there = columns.at[index] ?? 0;
     if (there === at) continue;
     if (to === "message" || columns.record[index] === RECORD.note) return instant(there);

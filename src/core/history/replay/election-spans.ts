@@ -1,6 +1,6 @@
 /** Finds the elections of a history, and the time range that each one is replayed from. */
 import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
-import { type TimelineHistory, electionsOf } from "../fold/index.ts";
+import { type EventLogHistory, electionsOf } from "../fold/index.ts";
 import type { Incident, IncidentGroup } from "../incidents/index.ts";
 
 export interface ElectionSpan {
@@ -19,23 +19,25 @@ export interface ElectionSpan {
 const known = new WeakMap<readonly Incident[], readonly ElectionSpan[]>();
 
 /** Oldest first. */
-export function findElections(history: TimelineHistory): readonly ElectionSpan[] {
+export function findElections(history: EventLogHistory): readonly ElectionSpan[] {
   const spans = known.get(history.incidents) ?? listElections(history);
   known.set(history.incidents, spans);
   return spans;
 }
 
-function listElections(history: TimelineHistory): readonly ElectionSpan[] {
+function listElections(history: EventLogHistory): readonly ElectionSpan[] {
   const { incidents } = history;
-  const tenures = history.tenures.toSorted((a, b) => a.begin - b.begin);
-  const predecessors = new Map(tenures.map((tenure, index) => [tenure, tenures[index - 1]]));
-  const seen = electionsOf(tenures, incidents).map(({ at, tenure, incident }) => {
-    const before = tenure && predecessors.get(tenure);
+  const leaderships = history.leaderships.toSorted((a, b) => a.begin - b.begin);
+  const predecessors = new Map(
+    leaderships.map((leadership, index) => [leadership, leaderships[index - 1]]),
+  );
+  const seen = electionsOf(leaderships, incidents).map(({ at, leadership, incident }) => {
+    const before = leadership && predecessors.get(leadership);
     const lostAt = incident?.type === "leaderless" ? incident.lost?.at : before?.end;
     return {
       from: instant(Math.min(at, incident?.begin ?? at, lostAt ?? at)),
-      to: tenure?.begin ?? incident?.end,
-      winner: tenure?.uuid,
+      to: leadership?.begin ?? incident?.end,
+      winner: leadership?.uuid,
       incident,
     };
   });

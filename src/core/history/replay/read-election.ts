@@ -1,4 +1,4 @@
-/** Reads the records of one election from the timeline, with the members as they were before it. */
+/** Reads the records of one election from the event log, with the members as they were before it. */
 import { type Instant, instant } from "../../base/index.ts";
 import { type Cluster, type ClusterNode, isLeading } from "../../stream/cluster/index.ts";
 import {
@@ -9,7 +9,7 @@ import {
   preVoteKindOf,
   requestKindOf,
 } from "../../stream/protocol/index.ts";
-import { RECORD, type Timeline, type VoteFacts } from "../../stream/timeline/index.ts";
+import { RECORD, type EventLog, type VoteFacts } from "../../stream/event-log/index.ts";
 import type { StepMessage } from "./election-replay.ts";
 import type { ElectionSpan } from "./election-spans.ts";
 
@@ -54,31 +54,31 @@ const SAME_CHANGE_MS = 100;
 /** Of an outage with more vote messages than this, only the end is read. */
 const MESSAGES_LIMIT = 50_000;
 
-/** `cluster`: the state after the timeline's last record. */
+/** `cluster`: the state after the event log's last record. */
 export function readElection(
-  timeline: Timeline,
+  eventLog: EventLog,
   cluster: Cluster,
-  { after, from, to = timeline.lastAt, winner }: ElectionSpan,
+  { after, from, to = eventLog.lastAt, winner }: ElectionSpan,
 ): ElectionRecords {
-  const first = timeline.seqAt(instant(Math.max(after, from - EARLY_MS)));
-  const end = timeline.seqAt(instant(to + LATE_MS));
-  const { columns, kinds } = timeline;
+  const first = eventLog.seqAt(instant(Math.max(after, from - EARLY_MS)));
+  const end = eventLog.seqAt(instant(to + LATE_MS));
+  const { columns, kinds } = eventLog;
   const kindsById = Array.from({ length: kinds.size }, (_, id) => classify(kinds.textOf(id)));
   const nodes = new Map(cluster.nodes);
   const [changes, messages]: [ChangeRecord[], MessageRecord[]] = [[], []];
   let [hasEvents, hasGap] = [false, false];
   let win: ChangeRecord | undefined;
-  for (let record = timeline.next - 1; record >= first; record -= 1) {
-    const index = timeline.indexOf(record);
+  for (let record = eventLog.next - 1; record >= first; record -= 1) {
+    const index = eventLog.indexOf(record);
     if (columns.record[index] === RECORD.event) {
       if (record >= end) continue;
       hasEvents = true;
       const kind = kindsById[columns.kind[index] ?? 0];
       if (kind !== undefined && messages.length < MESSAGES_LIMIT)
-        messages.push(...readMessage(timeline, record, kind));
+        messages.push(...readMessage(eventLog, record, kind));
       continue;
     }
-    const note = timeline.noteAt(record);
+    const note = eventLog.noteAt(record);
     if (note?.type === "connection")
       hasGap ||= note.state === "open" && note.at > from && note.at <= to;
     if (note?.type !== "change") continue;
@@ -153,14 +153,14 @@ function classify(details: string): MessageRecord["kind"] | undefined {
 }
 
 function readMessage(
-  timeline: Timeline,
+  eventLog: EventLog,
   record: number,
   kind: MessageRecord["kind"],
 ): MessageRecord[] {
-  const event = timeline.eventAt(record);
+  const event = eventLog.eventAt(record);
   if (!event?.source || !event.target || event.source === event.target) return [];
   const { at, source, target, details, outcome, latencyMs } = event;
-  const facts = kind === "unknown" ? undefined : timeline.voteFactsAt(record);
+  const facts = kind === "unknown" ? undefined : eventLog.voteFactsAt(record);
   const isGranted = kind === "reply" ? (event.isGranted ?? facts?.isGranted) : undefined;
   return [
     {

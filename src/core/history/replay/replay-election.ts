@@ -1,8 +1,8 @@
-/** Makes the steps of one election from a timeline. Every step rests on records of the stream. */
+/** Makes the steps of one election from an event log. Every step rests on records of the stream. */
 import { countOf, duration } from "../../base/index.ts";
 import { formatDuration } from "../../stream/analysis/index.ts";
 import { type Cluster, countVoters } from "../../stream/cluster/index.ts";
-import type { Timeline } from "../../stream/timeline/index.ts";
+import type { EventLog } from "../../stream/event-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
 import { findCampaigns } from "./campaigns.ts";
 import { type StepDraft, orderSteps } from "./causal-order.ts";
@@ -18,14 +18,14 @@ export const LAST_STEPS = 150;
 
 type TimeOfRecord = (record: TimedRecord | undefined) => number;
 
-/** `cluster`: the state after the timeline's last record. Undefined if the records are gone. */
+/** `cluster`: the state after the event log's last record. Undefined if the records are gone. */
 export function replayElection(
-  timeline: Timeline,
+  eventLog: EventLog,
   cluster: Cluster,
   span: ElectionSpan,
   nameOf: NameOfUuid,
 ): ElectionReplay | undefined {
-  const records = readElection(timeline, cluster, span);
+  const records = readElection(eventLog, cluster, span);
   const drafts = orderSteps(records, findCampaigns(records), span, votersAtEnd(records));
   const all = drafts.filter(({ kind }) => kind !== "silent");
   if (all.length === 0) return undefined;
@@ -46,7 +46,7 @@ export function replayElection(
   return {
     span,
     title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
-    isComplete: timeline.lastAt >= (span.to ?? Infinity) + LATE_MS,
+    isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_MS,
     steps,
     sections: createSections(shown, steps, span, { state, nameOf }),
     isTimedAsReceived: !isStamped,

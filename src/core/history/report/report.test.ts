@@ -23,7 +23,7 @@ const report: Report = {
   from: instant(0),
   until: instant(10_000),
   incidents: EPISODES,
-  tenures: [
+  leaderships: [
     { uuid: "a", begin: instant(0), end: instant(1_000.25) },
     { uuid: "b", begin: instant(3_000) },
   ],

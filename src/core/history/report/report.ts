@@ -9,8 +9,8 @@ import {
   incidentDuration,
   incidentRow,
 } from "../incidents/index.ts";
-import { incidentFigures, tenureFigures } from "../figures/index.ts";
-import type { Tenure } from "../fold/index.ts";
+import { incidentFigures, leadershipFigures } from "../figures/index.ts";
+import type { Leadership } from "../fold/index.ts";
 
 export interface Report {
   readonly source: string;
@@ -18,7 +18,7 @@ export interface Report {
   readonly from: Instant;
   readonly until: Instant;
   readonly incidents: readonly Incident[];
-  readonly tenures: readonly Tenure[];
+  readonly leaderships: readonly Leadership[];
   readonly nameOf: NameOfUuid;
   readonly lossesOf: NonNullable<GroupContext["lossesOf"]>;
   readonly wasSplitOff?: GroupContext["wasSplitOff"];
@@ -38,9 +38,9 @@ const COLUMNS = [
   "cause",
 ];
 
-/** One line for each incident and each tenure, by their beginnings. */
+/** One line for each incident and each leadership, by their beginnings. */
 export function reportCsv(report: Report): string {
-  const { incidents, tenures, until, nameOf } = report;
+  const { incidents, leaderships, until, nameOf } = report;
   const causes = causesOf(report);
   const rows = [
     ...incidents.map((incident) => ({
@@ -51,7 +51,7 @@ export function reportCsv(report: Report): string {
       ...incidentRow(incident, { ...report, now: until }),
       cause: causes.get(incident) ?? "",
     })),
-    ...tenures.map(({ uuid, begin, end }) => ({
+    ...leaderships.map(({ uuid, begin, end }) => ({
       begin,
       end,
       type: "tenure",
@@ -77,7 +77,7 @@ export function reportCsv(report: Report): string {
 }
 
 export function reportJson(report: Report): string {
-  const { source, from, until, incidents, tenures, nameOf } = report;
+  const { source, from, until, incidents, leaderships, nameOf } = report;
   const figures = incidentFigures(incidents, from, until);
   const causes = causesOf(report);
   const json = {
@@ -87,7 +87,7 @@ export function reportJson(report: Report): string {
     observed: true,
     fromMs: round(from),
     untilMs: round(until),
-    figures: { ...figures, tenures: tenureFigures(tenures, until, figures.watched) },
+    figures: { ...figures, tenures: leadershipFigures(leaderships, until, figures.watched) },
     episodes: incidents.map((incident) => ({
       ...incident,
       // The timeline's own number means nothing to a reader, and `cause` says the rest.
@@ -98,10 +98,10 @@ export function reportJson(report: Report): string {
       beginTime: report.dateAt(incident.begin),
       cause: causes.get(incident),
     })),
-    tenures: tenures.map((tenure) => ({
-      ...tenure,
-      name: nameOf(tenure.uuid),
-      beginTime: report.dateAt(tenure.begin),
+    tenures: leaderships.map((leadership) => ({
+      ...leadership,
+      name: nameOf(leadership.uuid),
+      beginTime: report.dateAt(leadership.begin),
     })),
   };
   return `${JSON.stringify(json, undefined, 2)}\n`;

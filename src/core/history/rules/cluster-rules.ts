@@ -80,8 +80,14 @@ export class ClusterRules {
 
   get end(): EndOfTest {
     const { test, nodes } = this;
-    const { reigns } = this.#replication;
-    return { test, nodeCount: nodes.size, terms: this.#seen.terms, reigns, applies: this.#applies };
+    const { leaderships } = this.#replication;
+    return {
+      test,
+      nodeCount: nodes.size,
+      terms: this.#seen.terms,
+      leaderships,
+      applies: this.#applies,
+    };
   }
 
   onMark(mark: TestMark, proof: Evidence): void {

@@ -67,7 +67,7 @@ export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Abse
     const stays = late - from > NOTICE_MS / 2 || (lookup.leads(peer, soon) && lookup.end > soon);
     const isWithLeader =
       lookup.leads(by, late) ||
-      ((lookup.reignsAt(late).length > 1 || (peerLeads && isHeard())) &&
+      ((lookup.leadershipsAt(late).length > 1 || (peerLeads && isHeard())) &&
         lookup.isWithLeader(by, late));
     const runs = (stays || !peerLeads) && peerRuns(link, late, lookup);
     const end = endToBlame(
@@ -86,7 +86,7 @@ function peerRuns({ peer, from, until }: Link, late: number, lookup: Lookup): bo
     lookup.next(`complains ${peer}`, early),
   );
   // A follower may be quiet. Any other member would complain too, unless it is frozen.
-  const mayFollow = lookup.reignAt(late) !== undefined && !lookup.leads(peer, late);
+  const mayFollow = lookup.leadershipAt(late) !== undefined && !lookup.leads(peer, late);
   return logs < until - CLOCK_ERROR_MS || (mayFollow && lookup.endOf(peer) > late - NOTICE_MS);
 }
 
@@ -157,7 +157,9 @@ function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
     const near = sides.filter((side) => !side.some((each) => missedBy.has(each)));
     if (near.length === 1) near[0]?.push(name);
   }
-  const leader = lookup.reignAt(Math.min(at + RETRY_MS, lookup.lastMoment(lastEnd(links))))?.leader;
+  const leader = lookup.leadershipAt(
+    Math.min(at + RETRY_MS, lookup.lastMoment(lastEnd(links))),
+  )?.leader;
   const leads = (side: readonly string[]): number => Number(side.includes(leader?.name ?? ""));
   return sides.toSorted((a, b) => a.length - b.length || leads(a) - leads(b));
 }

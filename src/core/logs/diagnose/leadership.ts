@@ -1,8 +1,8 @@
 /** Finds the problems that show in who led: two at once, many in a row, terms that start again. */
 import { during, mapSome } from "../../base/index.ts";
-import { type Finding, churnRuns } from "../../diagnosis/index.ts";
+import { type DetectedProblem, churnRuns } from "../../diagnosis/index.ts";
 import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
-import type { CauseKind, Reign, TimedSign } from "../history/log-history.ts";
+import type { CauseKind, Leadership, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";
 import { between, evidenceOf } from "./evidence.ts";
@@ -17,27 +17,30 @@ const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
 ]);
 
 /** `causes`: the problems of single members. */
-export function findInReigns(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
+export function findInLeaderships(
+  lookup: Lookup,
+  causes: readonly DetectedProblem[],
+): readonly DetectedProblem[] {
   const forced = causes.filter(({ kind }) => kind === "forced-cluster");
   return [...splits(lookup, forced), ...restores(lookup, forced), ...churns(lookup, causes)];
 }
 
-function winsOf(reigns: readonly Reign[], lookup: Lookup): readonly TimedSign[] {
-  return mapSome(reigns, ({ leader, from }) => {
+function winsOf(leaderships: readonly Leadership[], lookup: Lookup): readonly TimedSign[] {
+  return mapSome(leaderships, ({ leader, from }) => {
     const near = between(lookup.signs("leads"), from - CLOCK_ERROR_MS, from + CLOCK_ERROR_MS);
     return near.find(({ by }) => by === leader.name);
   });
 }
 
 /** A deposed leader that hasn't noticed yet has an older term, and soon steps down. */
-function splits(lookup: Lookup, forced: readonly Finding[]): readonly Finding[] {
-  return lookup.reigns.flatMap((reign, index): Finding | [] => {
-    const { leader, term, from } = reign;
-    const rival = lookup.reigns
+function splits(lookup: Lookup, forced: readonly DetectedProblem[]): readonly DetectedProblem[] {
+  return lookup.leaderships.flatMap((leadership, index): DetectedProblem | [] => {
+    const { leader, term, from } = leadership;
+    const rival = lookup.leaderships
       .slice(Math.max(0, index - 2), index)
       .findLast((other) => other.leader !== leader && (other.until ?? Infinity) > from);
     if (rival === undefined) return [];
-    const until = Math.min(reign.until ?? Infinity, rival.until ?? Infinity);
+    const until = Math.min(leadership.until ?? Infinity, rival.until ?? Infinity);
     const isSameTerm = term !== undefined && term === rival.term;
     if (!isSameTerm && until < Infinity && until - from <= NOTICED_MS) return [];
     const sides = [rival.leader.name, leader.name].toSorted();
@@ -52,22 +55,23 @@ function splits(lookup: Lookup, forced: readonly Finding[]): readonly Finding[] 
       until: unlessLasting(until),
       count: 2,
       confidence: isSameTerm ? "proven" : "probable",
-      evidence: winsOf([rival, reign], lookup).flatMap((win) => evidenceOf([win], lookup)),
+      evidence: winsOf([rival, leadership], lookup).flatMap((win) => evidenceOf([win], lookup)),
     };
   });
 }
 
 /** Members that start with data, and yet in an earlier term. */
-function restores(lookup: Lookup, forced: readonly Finding[]): readonly Finding[] {
-  return lookup.reigns.flatMap((reign, index): Finding | [] => {
-    const before = lookup.reigns[index - 1];
-    if (before?.until === undefined || before.until > reign.from || reign.isResumed) return [];
-    if ((reign.term ?? Infinity) > (before.term ?? -1)) return [];
-    const own = between(lookup.signs("restored"), before.until, reign.from);
+function restores(lookup: Lookup, forced: readonly DetectedProblem[]): readonly DetectedProblem[] {
+  return lookup.leaderships.flatMap((leadership, index): DetectedProblem | [] => {
+    const before = lookup.leaderships[index - 1];
+    if (before?.until === undefined || before.until > leadership.from || leadership.isResumed)
+      return [];
+    if ((leadership.term ?? Infinity) > (before.term ?? -1)) return [];
+    const own = between(lookup.signs("restored"), before.until, leadership.from);
     const from = own.at(-1)?.at;
-    const isForced = forced.some((one) => one.from > before.from && one.from < reign.from);
+    const isForced = forced.some((one) => one.from > before.from && one.from < leadership.from);
     if (from === undefined || isForced) return [];
-    const evidence = [own, winsOf([reign], lookup)].flatMap((signs) =>
+    const evidence = [own, winsOf([leadership], lookup)].flatMap((signs) =>
       evidenceOf(signs, lookup).slice(0, 1),
     );
     return {
@@ -84,7 +88,7 @@ function restores(lookup: Lookup, forced: readonly Finding[]): readonly Finding[
 }
 
 /** Rule 11: a handover, a shutdown, a restart or a removal is history, not instability. */
-function isOperated({ leader, from }: Reign, next: Reign, lookup: Lookup): boolean {
+function isOperated({ leader, from }: Leadership, next: Leadership, lookup: Lookup): boolean {
   const own = between(lookup.history.elections, from + 1, next.from + 1);
   return (
     own.some(({ cause }) => HANDOVERS.has(cause)) ||
@@ -93,12 +97,16 @@ function isOperated({ leader, from }: Reign, next: Reign, lookup: Lookup): boole
   );
 }
 
-function churns(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
-  const changes = lookup.reigns.filter((reign, index) => {
-    const before = lookup.reigns[index - 1];
-    if (before === undefined || reign.isResumed || (reign.term ?? Infinity) <= (before.term ?? -1))
+function churns(lookup: Lookup, causes: readonly DetectedProblem[]): readonly DetectedProblem[] {
+  const changes = lookup.leaderships.filter((leadership, index) => {
+    const before = lookup.leaderships[index - 1];
+    if (
+      before === undefined ||
+      leadership.isResumed ||
+      (leadership.term ?? Infinity) <= (before.term ?? -1)
+    )
       return false;
-    return !isOperated(before, reign, lookup);
+    return !isOperated(before, leadership, lookup);
   });
   return churnRuns(changes, ({ from }) => from).map((run) => {
     const [from, lastAt] = [run[0]?.from ?? 0, run.at(-1)?.from ?? 0];
@@ -108,7 +116,7 @@ function churns(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] 
     const cuts = near.filter(({ times }) => times !== undefined);
     const behind =
       cuts.length > 0 ? cuts : near.filter(({ kind, detail }) => kind === "slow-disk" && !detail);
-    const first = lookup.reignsBefore(from)[0]?.leader;
+    const first = lookup.leadershipsBefore(from)[0]?.leader;
     return {
       kind: "churn",
       members: [],

@@ -1,7 +1,7 @@
 /** Gives the findings of logs their words. Answers and recordings carry the same problems. */
 import { displayText, extended } from "../../base/index.ts";
 import {
-  type Finding,
+  type DetectedProblem,
   type Setup,
   inAnswerOrder,
   problemOf,
@@ -23,7 +23,7 @@ export function diagnosisOf({ allGroups, diagnosis }: LogHistory): LogDiagnosis 
   return allGroups ?? diagnosis;
 }
 
-export function diagnosisFrom(all: readonly Finding[], lookup: Lookup): LogDiagnosis {
+export function diagnosisFrom(all: readonly DetectedProblem[], lookup: Lookup): LogDiagnosis {
   const setup = { ...setupOf(lookup), ...whomToAsk(all, lookup) };
   const problems = withReach(all, setup.members.length).map((finding) => {
     // A member that is added again is a learner at first.
@@ -52,7 +52,10 @@ function mayBeOwnRoute(name: string, lookup: Lookup): boolean {
   return lookup.complaintsOf(name).some(({ sign }) => sign.fault === "unknown host");
 }
 
-function whomToAsk(all: readonly Finding[], lookup: Lookup): Pick<Setup, "leaders" | "isOut"> {
+function whomToAsk(
+  all: readonly DetectedProblem[],
+  lookup: Lookup,
+): Pick<Setup, "leaders" | "isOut"> {
   const lasting = all.filter(({ until, kind }) => until === undefined && kind !== "behind");
   const out = new Set(
     lasting.flatMap(({ effect, members, sides }) =>
@@ -62,7 +65,7 @@ function whomToAsk(all: readonly Finding[], lookup: Lookup): Pick<Setup, "leader
   const isOut = (name: string): boolean =>
     out.has(name) || ["down", "absent"].includes(lookup.statusAt(name, lookup.end)?.life ?? "");
   const isLed = lasting.every(({ kind }) => kind !== "no-majority");
-  const leaders = lookup.reignsAt(lookup.end).map(({ leader }) => leader.name);
+  const leaders = lookup.leadershipsAt(lookup.end).map(({ leader }) => leader.name);
   return { isOut, leaders: leaders.filter((name) => isLed && !isOut(name)) };
 }
 

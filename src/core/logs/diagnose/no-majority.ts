@@ -1,6 +1,6 @@
 /** Finds when too few voters were left, or when members went on asking for votes in vain. */
 import { during } from "../../base/index.ts";
-import { type Finding, changeBy } from "../../diagnosis/index.ts";
+import { type DetectedProblem, changeBy } from "../../diagnosis/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
@@ -26,7 +26,10 @@ interface Outage extends Period {
 }
 
 /** `causes`: the problems of single members. */
-export function findNoMajority(lookup: Lookup, causes: readonly Finding[]): readonly Finding[] {
+export function findNoMajority(
+  lookup: Lookup,
+  causes: readonly DetectedProblem[],
+): readonly DetectedProblem[] {
   // Members that have come back unseen would add up.
   const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
   const all = [...counted, ...unanswered(lookup, causes)];
@@ -40,13 +43,13 @@ export function findNoMajority(lookup: Lookup, causes: readonly Finding[]): read
   });
 }
 
-function lastingAt(causes: readonly Finding[], at: number): readonly Finding[] {
+function lastingAt(causes: readonly DetectedProblem[], at: number): readonly DetectedProblem[] {
   return during(causes, at).filter(({ until }) => until !== at);
 }
 
 /** Those that can't vote. Under a leader, a failing link counts only if it is the leader's. */
-function outAt(causes: readonly Finding[], at: number, lookup: Lookup): readonly string[] {
-  const leader = lookup.reignAt(at)?.leader.name;
+function outAt(causes: readonly DetectedProblem[], at: number, lookup: Lookup): readonly string[] {
+  const leader = lookup.leadershipAt(at)?.leader.name;
   return lastingAt(causes, at).flatMap(({ kind, effect, members, others = [] }) => {
     if (effect !== "no-vote") return [];
     if (kind !== "unreachable" || leader === undefined || others.includes(leader)) return members;
@@ -60,7 +63,7 @@ function leavesTooFew(names: readonly string[], at: number, lookup: Lookup): boo
   return out > 0 && majorityAmong(voters, { out }) === "no";
 }
 
-function tooFewVoters(lookup: Lookup, all: readonly Finding[]): readonly Outage[] {
+function tooFewVoters(lookup: Lookup, all: readonly DetectedProblem[]): readonly Outage[] {
   const causes = all
     .filter(({ effect }) => effect === "no-vote")
     .toSorted((a, b) => a.from - b.from);
@@ -77,12 +80,12 @@ function tooFewVoters(lookup: Lookup, all: readonly Finding[]): readonly Outage[
     const mustStepDown =
       lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
     const limitMs = mustStepDown ? NOTICE_MS : isWhole ? Infinity : REPEAT_MS;
-    const leader = lookup.reignAt(late)?.leader.name;
+    const leader = lookup.leadershipAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
     // A member that forms a cluster of its own drops the others, but they go on with their leader.
-    const isDropped = ({ kind, others }: Finding): boolean =>
+    const isDropped = ({ kind, others }: DetectedProblem): boolean =>
       kind === "forced-cluster" && others?.includes(leader ?? "") === true;
-    if (during(all, lookup.reignAt(late)?.from ?? from, late).some(isDropped)) continue;
+    if (during(all, lookup.leadershipAt(late)?.from ?? from, late).some(isDropped)) continue;
     // A cluster that is shut down or restarted as a whole lacks nothing.
     const settled = from + EXIT_MS;
     const isShutDown = open.every(({ detail }) => detail === "shutdown");
@@ -104,7 +107,7 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
 }
 
 /** Without a known leader, members that have no problem of their own keep saying so. */
-function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage[] {
+function unanswered(lookup: Lookup, causes: readonly DetectedProblem[]): readonly Outage[] {
   const { views, habits } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
   const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
@@ -112,7 +115,7 @@ function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage
     ({ at, by, sign }) =>
       sign.basis !== "supporting" &&
       !(isSlow && sign.detail === "stalls") &&
-      lookup.reignAt(at) === undefined &&
+      lookup.leadershipAt(at) === undefined &&
       // A member that is leaving hears from no leader.
       lookup.statusAt(by, at)?.why !== "shutdown" &&
       !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
@@ -120,7 +123,7 @@ function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage
   // These tell of a leader without naming it. Only its entries show a member that it lacks some.
   const news = lookup.history.signs.filter(({ sign }) =>
     sign.kind === "leads"
-      ? sign.needsNoLeader && lookup.reigns.length === 0
+      ? sign.needsNoLeader && lookup.leaderships.length === 0
       : sign.kind === "behind" && !("peer" in sign),
   );
   const outages: Outage[] = [];
@@ -142,7 +145,7 @@ function unanswered(lookup: Lookup, causes: readonly Finding[]): readonly Outage
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
     // A member loses its leader a while before it first complains.
     const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
-    const ended = lookup.reignsBefore(from).at(-1)?.end?.latest ?? from;
+    const ended = lookup.leadershipsBefore(from).at(-1)?.end?.latest ?? from;
     outages.push({ from: Math.min(from, Math.max(lost, ended)), until });
   }
   return outages;
@@ -162,14 +165,17 @@ function isOverUnsaid(by: string, lastAt: number, lookup: Lookup): boolean {
 function isOrdinary(
   outage: Outage,
   run: readonly TimedSign[],
-  causes: readonly Finding[],
+  causes: readonly DetectedProblem[],
   lookup: Lookup,
 ): boolean {
   const { from, until } = outage;
   const lastAt = run.at(-1)?.lastAt ?? from;
   if (until < Infinity && lastAt - from < NOTICE_MS) return true;
   // The members of a new cluster wait for the last one to start.
-  const [wasLed, started] = [lookup.reignsBefore(from).length > 0, lookup.last("start", lastAt)];
+  const [wasLed, started] = [
+    lookup.leadershipsBefore(from).length > 0,
+    lookup.last("start", lastAt),
+  ];
   const isStarting = !wasLed && lookup.last("start", from) > -Infinity;
   if (run.length > 1 && lastAt - Math.max(from, isStarting ? started : from) >= NOTICE_MS)
     return false;
@@ -184,7 +190,10 @@ function isOrdinary(
 
 /** The attempt that first shows members to be gone begins just before. */
 function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[] {
-  const first = Math.max(from - NOTICE_MS, lookup.reignsBefore(from).at(-1)?.from ?? -Infinity);
+  const first = Math.max(
+    from - NOTICE_MS,
+    lookup.leadershipsBefore(from).at(-1)?.from ?? -Infinity,
+  );
   const all = between(lookup.history.attempts, first, justAfter(until));
   return all.filter(({ outcome }) => outcome === "failed" || outcome === "open");
 }
@@ -197,7 +206,10 @@ function staleTerms({ from, until }: Outage, lookup: Lookup): number | undefined
 }
 
 /** The members out of reach that may be why these writers have no majority. */
-function blocking(lasting: readonly Finding[], writers: readonly string[]): readonly Finding[] {
+function blocking(
+  lasting: readonly DetectedProblem[],
+  writers: readonly string[],
+): readonly DetectedProblem[] {
   return lasting.filter(({ kind, detail, members }) => {
     // A member that shows only by its elections or its term does get through.
     if (kind !== "unreachable" || detail === "disrupts" || detail === "higher term") return false;
@@ -212,7 +224,11 @@ function shownBy(signs: readonly TimedSign[], attempts: number, hasSteppedDown: 
   return signs.every(({ sign }) => sign.detail === "stalls") ? "stalls" : "no leader";
 }
 
-function findingOf(outage: Outage, causes: readonly Finding[], lookup: Lookup): Finding {
+function findingOf(
+  outage: Outage,
+  causes: readonly DetectedProblem[],
+  lookup: Lookup,
+): DetectedProblem {
   const [{ from, until, isCounted }, { history }] = [outage, lookup];
   const signs = between(lookup.signs("no-majority"), from, until);
   const late = lookup.lastMoment(until);
@@ -273,7 +289,7 @@ function findingOf(outage: Outage, causes: readonly Finding[], lookup: Lookup): 
 function isBeginningSeen(from: number, first: TimedSign | undefined, lookup: Lookup): boolean {
   if (first === undefined || (first.sign.detail === undefined && !isProbable(first.sign)))
     return true;
-  const before = lookup.reignsBefore(from).at(-1);
+  const before = lookup.leadershipsBefore(from).at(-1);
   if (before !== undefined) return before.end?.isInGap !== true;
   return lookup.last("start", from) > -Infinity && !lookup.beginsAmid(first.by, from);
 }

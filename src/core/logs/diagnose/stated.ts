@@ -1,5 +1,5 @@
 /** Finds which of the history's conditions are problems, and how bad. */
-import { type Finding, KINDS } from "../../diagnosis/index.ts";
+import { type DetectedProblem, KINDS } from "../../diagnosis/index.ts";
 import type { FailingLink } from "../../stream/protocol/index.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
@@ -12,7 +12,7 @@ import type { BlamedSign, Condition } from "../history/log-history.ts";
 /** A line that only suggests slowness must come in so many different seconds. */
 const SUGGESTIONS = 3;
 
-export function findStated(lookup: Lookup): readonly Finding[] {
+export function findStated(lookup: Lookup): readonly DetectedProblem[] {
   const hasFaded = ({ until, fadesAt }: Condition): boolean =>
     until === Infinity && lookup.now > lookup.end && lookup.now >= fadesAt;
   return lookup.history.conditions
@@ -100,7 +100,7 @@ function isReplayed({ kind, from, until, lines }: Condition, lookup: Lookup): bo
     );
 }
 
-function findingOf(condition: Condition, lookup: Lookup): Finding {
+function findingOf(condition: Condition, lookup: Lookup): DetectedProblem {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");
@@ -126,7 +126,7 @@ function findingOf(condition: Condition, lookup: Lookup): Finding {
   // Those whom a lone member rejects may get on with each other. A sole voter needs nobody.
   const mayWork =
     KINDS[kind].fault !== undefined &&
-    (lookup.reigns.length === 0
+    (lookup.leaderships.length === 0
       ? lookup.endOf(member ?? "") === -Infinity && mayOutvote(lookup)
       : lookup.history.members.length === 1 && crashes.length === 0);
   return {

@@ -1,6 +1,6 @@
 /** Joins the findings that have one fault behind them. */
 import { compareNames, during, groupBy } from "../../base/index.ts";
-import { type Finding, changeBy } from "../../diagnosis/index.ts";
+import { type DetectedProblem, changeBy } from "../../diagnosis/index.ts";
 import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";
@@ -11,13 +11,16 @@ import { between, countIn, evidenceOf } from "./evidence.ts";
 const REPEATS = 3;
 
 /** A finding, and those that it replaces. */
-type Joined = readonly [whole: Finding, parts: readonly Finding[]];
+type Joined = readonly [whole: DetectedProblem, parts: readonly DetectedProblem[]];
 
 /**
  * Rule 12: links that fail together are one problem, and so is a cut that keeps coming back. What
  * only fits the trouble, and began with it, is no cause beside it. `partitionsIn` finds the sides.
  */
-export function together(findings: readonly Finding[], lookup: Lookup): readonly Finding[] {
+export function together(
+  findings: readonly DetectedProblem[],
+  lookup: Lookup,
+): readonly DetectedProblem[] {
   return [lostEverybody, repeatedCuts].reduce((all, join) => {
     const joined = join(all, lookup);
     const replaced = new Set(joined.flatMap(([, parts]) => parts));
@@ -26,7 +29,7 @@ export function together(findings: readonly Finding[], lookup: Lookup): readonly
 }
 
 /** A member that had a leader hears from nobody, and no other log says who is at fault. */
-function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly Joined[] {
+function lostEverybody(findings: readonly DetectedProblem[], lookup: Lookup): readonly Joined[] {
   const unconfirmed = findings.filter(
     ({ kind, detail, members: [peer], others = [], links = [], from }) =>
       others.length === 1 &&
@@ -38,7 +41,7 @@ function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly J
         : kind === "unreachable" &&
           links.some(({ fault }) => fault === undefined || isSilent({ fault })) &&
           [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(
-            (ms) => lookup.reignAt(from - ms) !== undefined,
+            (ms) => lookup.leadershipAt(from - ms) !== undefined,
           )),
   );
   return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
@@ -50,7 +53,7 @@ function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly J
       if (rest.some(({ name }) => lookup.statusAt(name, first.from)?.life !== "absent")) return [];
       const ends = parts.flatMap(({ until }) => until ?? []);
       if (ends.length % parts.length > 0) return [];
-      const whole: Finding = {
+      const whole: DetectedProblem = {
         ...first,
         kind: "unreachable",
         detail: "everybody",
@@ -67,9 +70,9 @@ function lostEverybody(findings: readonly Finding[], lookup: Lookup): readonly J
   );
 }
 
-function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Joined[] {
+function repeatedCuts(findings: readonly DetectedProblem[], lookup: Lookup): readonly Joined[] {
   const sorted = findings.toSorted((a, b) => a.from - b.from);
-  const isSymptom = ({ kind, confidence, detail }: Finding): boolean =>
+  const isSymptom = ({ kind, confidence, detail }: DetectedProblem): boolean =>
     kind === "unreachable"
       ? detail !== "stopped" && detail !== "shutdown"
       : kind === "slow-network" || (kind === "slow-disk" && confidence === "probable");
@@ -77,9 +80,9 @@ function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Jo
     if (type !== "lost-contact" || until - at > REPEAT_MS) return [];
     // The others went on without it, and nothing else was wrong with it or with their leader.
     const leader = [at, until - 1]
-      .map((time) => lookup.reignAt(time)?.leader.name ?? name)
+      .map((time) => lookup.leadershipAt(time)?.leader.name ?? name)
       .find((each) => each !== name);
-    const explains = (each: Finding): boolean =>
+    const explains = (each: DetectedProblem): boolean =>
       !isSymptom(each) &&
       each.kind !== "clock-drift" &&
       each.members.some((one) => one === name || one === leader);
@@ -108,7 +111,7 @@ function repeatedCuts(findings: readonly Finding[], lookup: Lookup): readonly Jo
     const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
     // It is over once the next cut is well overdue.
     const overdue = until + Math.min(QUIET_MS, (3 * (until - from)) / times.length);
-    const whole: Finding = {
+    const whole: DetectedProblem = {
       kind: "unreachable",
       effect: "risk",
       members,

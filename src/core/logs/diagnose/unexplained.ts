@@ -93,7 +93,7 @@ export function hasCauseNear(problems: readonly Problem[], begin: number, end: n
   return during(problems, span.from, span.to).some(({ kind }) => !EFFECTS.has(kind));
 }
 
-/** The last one. `isSeen`: the logs show the reign that ended. */
+/** The last one. `isSeen`: the logs show the leadership that ended. */
 export function unexplainedLoss(history: LogHistory, problems: readonly Problem[]) {
   const { elections, leaders } = history;
   for (const { at, term, confidence, winner } of elections.toReversed()) {

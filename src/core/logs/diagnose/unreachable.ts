@@ -1,6 +1,6 @@
 /** Finds the members that were down or out of reach. */
 import { groupBy } from "../../base/index.ts";
-import { type Finding, changeBetween, changeBy } from "../../diagnosis/index.ts";
+import { type DetectedProblem, changeBetween, changeBy } from "../../diagnosis/index.ts";
 import type { FailingLink } from "../../stream/protocol/index.ts";
 import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
@@ -11,7 +11,7 @@ import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import { type Absence, blamedFor, partitionsIn } from "./failing-links.ts";
 
-export function findUnreachable(lookup: Lookup): readonly Finding[] {
+export function findUnreachable(lookup: Lookup): readonly DetectedProblem[] {
   const partitions = partitionsIn(lookup);
   const across = new Set(partitions.flatMap(({ absences }) => absences.map(({ link }) => link)));
   const rest = lookup.history.links.filter((link) => !across.has(link));
@@ -23,7 +23,7 @@ export function findUnreachable(lookup: Lookup): readonly Finding[] {
     .flatMap((episode) => splitAtDowntime(episode, lookup))
     .flatMap((episode) => findingOf(episode, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
-    findingOf(absences, lookup, true).map((finding): Finding => {
+    findingOf(absences, lookup, true).map((finding): DetectedProblem => {
       const [members, others = []] = [sides.slice(0, -1).flat(), sides.at(-1)];
       const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
       return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
@@ -83,7 +83,7 @@ function findingOf(
   absences: readonly Absence[],
   lookup: Lookup,
   isSplit = false,
-): readonly Finding[] {
+): readonly DetectedProblem[] {
   const { member = "", from = 0 } = absences[0] ?? {};
   const until = lastEnd(absences);
   const current = absences.filter((absence) => until < Infinity || absence.until === until);
@@ -101,9 +101,9 @@ function findingOf(
   const since = addedAt ?? Math.max(from, isFirstStart ? lookup.last("start", until) : from);
   // If no line shows the time before, only the end of it may be in the logs.
   const isTail =
-    lookup.reignsBefore(until).length === 0 && lookup.last("start", until) === -Infinity;
+    lookup.leadershipsBefore(until).length === 0 && lookup.last("start", until) === -Infinity;
   const settled = since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
-  const deposes = isSplit && lookup.reignAt(from) !== lookup.reignAt(until + NOTICE_MS);
+  const deposes = isSplit && lookup.leadershipAt(from) !== lookup.leadershipAt(until + NOTICE_MS);
   const isGrave = deposes || (how === "stopped" && addedAt === undefined);
   if (until <= (isGrave ? from + CLOCK_ERROR_MS : settled)) return [];
   const signs = absences.flatMap((absence) => absence.signs).toSorted((a, b) => a.at - b.at);
@@ -116,7 +116,7 @@ function findingOf(
   );
   const unsure = lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
   const last = absences.findLast(({ link }) => link?.until === until)?.link;
-  const finding: Finding = {
+  const finding: DetectedProblem = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
     others,
@@ -159,7 +159,7 @@ function losesVote(
 ): boolean {
   if (signs.length > 0 && signs.every((each) => isHint(each.sign) || isAnswer(each))) return false;
   const late = lookup.lastMoment(until);
-  const leader = lookup.reignAt(late)?.leader.name;
+  const leader = lookup.leadershipAt(late)?.leader.name;
   // Running members replace a closed connection at once, and a lone witness may be the one cut off.
   const mayPass =
     (leader === undefined && others.length === 1) ||
@@ -181,7 +181,7 @@ function additionOf(member: string, from: number, lookup: Lookup): number | unde
   return added && lookup.next(`heard ${member}`, added.at) > from ? added.at : undefined;
 }
 
-function notJoined(finding: Finding, from: number, lookup: Lookup): Finding {
+function notJoined(finding: DetectedProblem, from: number, lookup: Lookup): DetectedProblem {
   const lines = lookup
     .signs("added")
     .filter(({ peer, at }) => peer === finding.members[0] && at >= from - CLOCK_ERROR_MS);

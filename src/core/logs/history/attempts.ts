@@ -5,8 +5,8 @@ import { isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { candidateIn } from "./elections.ts";
-import { firstReignFrom, timeAfter } from "./fact-index.ts";
-import type { Attempt, LogHistory, MemberEvent, Reign, TimedFact } from "./log-history.ts";
+import { firstLeadershipFrom, timeAfter } from "./fact-index.ts";
+import type { Attempt, LogHistory, MemberEvent, Leadership, TimedFact } from "./log-history.ts";
 
 /** Every count of failed elections is this one. */
 export function failedAmong(attempts: readonly Attempt[]): number {
@@ -69,10 +69,10 @@ export function attemptsOf(
 }
 
 /** `overAt`: it is known to be over by then. */
-function settle(attempt: Attempt, leaders: readonly Reign[], overAt?: number): void {
+function settle(attempt: Attempt, leaders: readonly Leadership[], overAt?: number): void {
   const { at, term, candidate, stage, outcome } = attempt;
   if (outcome !== "open") return;
-  const index = firstReignFrom(leaders, at);
+  const index = firstLeadershipFrom(leaders, at);
   // By another member's clock, the win may come first.
   const win = leaders[term !== undefined && leaders[index - 1]?.term === term ? index - 1 : index];
   const isOfWin =

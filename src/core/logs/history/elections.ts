@@ -3,9 +3,9 @@ import { entryOf, groupBy, only } from "../../base/index.ts";
 import type { LogMember, Members } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
-import { firstFrom, firstReignFrom, justAfter } from "./fact-index.ts";
-import type { LogElection, LogVote, Reason, Reign, TimedFact } from "./log-history.ts";
-import type { ReignSources } from "./open-reign.ts";
+import { firstFrom, firstLeadershipFrom, justAfter } from "./fact-index.ts";
+import type { LogElection, LogVote, Reason, Leadership, TimedFact } from "./log-history.ts";
+import type { LeadershipSources } from "./open-leadership.ts";
 
 export type PlainElection = Omit<LogElection, keyof Reason>;
 
@@ -14,20 +14,20 @@ const SHARED_LISTS = 100;
 type Named = Members["named"];
 
 export function findElections(
-  all: readonly Reign[],
-  sources: ReignSources,
+  all: readonly Leadership[],
+  sources: LeadershipSources,
 ): readonly PlainElection[] {
   const leaders = all.filter(({ isResumed }) => isResumed !== true);
   const [{ facts }, { named }, { resets }] = [sources, sources.members, sources.roster];
   const keyOf = (term: number | undefined, at: number): unknown =>
     resets.length === 0 ? term : `${firstFrom(resets, justAfter(at))} ${term}`;
-  const reigns = groupBy(leaders, ({ term, from }) => keyOf(term, from));
-  const explained = new Set<Reign | undefined>();
+  const leaderships = groupBy(leaders, ({ term, from }) => keyOf(term, from));
+  const explained = new Set<Leadership | undefined>();
   // A few members have only so many ways to stand and to vote.
   const shared = sharing<LogVote>((a, b) => isSameVote(a, b) && a.granted === b.granted);
   const sharedMembers = sharing<LogMember>((a, b) => a === b);
   const inTerms: PlainElection[] = [];
-  const add = (term: number, attempt: readonly TimedFact[], won: Reign | undefined): void => {
+  const add = (term: number, attempt: readonly TimedFact[], won: Leadership | undefined): void => {
     const counted = only(attempt, (timed) => !isLateVote(timed, won));
     const candidates = sharedMembers(candidatesIn(counted, named));
     // Lines may begin after the win, while the losers' requests still arrive.
@@ -41,15 +41,16 @@ export function findElections(
     );
   };
   byTerm(sources, keyOf).forEach(({ term, own }, key) => {
-    const winners = reigns.get(key) ?? [reignWithoutTerm(own, leaders, named)];
+    const winners = leaderships.get(key) ?? [leadershipWithoutTerm(own, leaders, named)];
     // A term has several winners if a cluster was forced apart.
-    const wonAfter = ({ at }: TimedFact): Reign | undefined =>
-      winners.find((reign) => at <= (reign?.from ?? 0) + CLOCK_ERROR_MS) ?? winners.at(-1);
+    const wonAfter = ({ at }: TimedFact): Leadership | undefined =>
+      winners.find((leadership) => at <= (leadership?.from ?? 0) + CLOCK_ERROR_MS) ??
+      winners.at(-1);
     const parts = winners.length === 1 ? [[winners[0], own] as const] : groupBy(own, wonAfter);
-    for (const [reign, part] of parts) {
-      const begin = lastAttemptIn(part, reign);
+    for (const [leadership, part] of parts) {
+      const begin = lastAttemptIn(part, leadership);
       if (begin > 0) add(term, part.slice(0, begin), undefined);
-      add(term, begin > 0 ? part.slice(begin) : part, reign);
+      add(term, begin > 0 ? part.slice(begin) : part, leadership);
     }
   });
   const answers = besideElections(facts).filter(({ fact }) => fact.type === "pre-voted");
@@ -76,7 +77,7 @@ export function findElections(
     return { ...wonBy(next), at, candidates: [...new Set([...candidates, next.leader])] };
   });
   // If no candidacy was logged, each new leader counts as an election.
-  const others = leaders.filter((reign) => !explained.has(reign)).map(wonBy);
+  const others = leaders.filter((leadership) => !explained.has(leadership)).map(wonBy);
   return [...sorted, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
 }
 
@@ -99,14 +100,17 @@ interface Campaign {
   readonly at: number;
   lastAt: number;
   readonly candidates: Set<LogMember>;
-  /** The first reign that begins after it. */
-  readonly next: Reign | undefined;
+  /** The first leadership that begins after it. */
+  readonly next: Leadership | undefined;
   /** There were only pre-votes, and the candidate soon had a leader again. */
   isBrief: boolean;
 }
 
 /** Groups pre-votes and candidacies that log no term. Each shows that a member has no leader. */
-function campaignsIn(facts: readonly TimedFact[], leaders: readonly Reign[]): readonly Campaign[] {
+function campaignsIn(
+  facts: readonly TimedFact[],
+  leaders: readonly Leadership[],
+): readonly Campaign[] {
   const campaigns: Campaign[] = [];
   let open: Campaign | undefined;
   let place = 0;
@@ -130,13 +134,16 @@ function campaignsIn(facts: readonly TimedFact[], leaders: readonly Reign[]): re
   return campaigns;
 }
 
-function wonBy({ leader, from, term }: Reign): PlainElection {
+function wonBy({ leader, from, term }: Leadership): PlainElection {
   const inTerm = term === undefined ? {} : { term };
   return { at: from, ...inTerm, candidates: [leader], votes: [], winner: leader };
 }
 
 /** The candidacies and ballots of each election whose term is known. */
-function byTerm({ facts, members }: ReignSources, keyOf: (term: number, at: number) => unknown) {
+function byTerm(
+  { facts, members }: LeadershipSources,
+  keyOf: (term: number, at: number) => unknown,
+) {
   const candidacies = new Map<LogMember, TimedFact>();
   const terms = new Map<unknown, { readonly term: number; readonly own: TimedFact[] }>();
   facts.forEach((timed) => {
@@ -154,22 +161,22 @@ function byTerm({ facts, members }: ReignSources, keyOf: (term: number, at: numb
 }
 
 /** A vote counts only if it came before the win. */
-function isLateVote({ fact, at, time }: TimedFact, won: Reign | undefined): boolean {
+function isLateVote({ fact, at, time }: TimedFact, won: Leadership | undefined): boolean {
   if (won === undefined || (fact.type !== "voted" && fact.type !== "received-vote")) return false;
   const errorMs = fact.type === "voted" ? Math.max(AT_ONCE_MS, time.precisionMs) : 0;
   return fact.granted && at > won.from + errorMs;
 }
 
-function winAfter(at: number, leaders: readonly Reign[]): Reign | undefined {
-  return leaders[firstReignFrom(leaders, at)];
+function winAfter(at: number, leaders: readonly Leadership[]): Leadership | undefined {
+  return leaders[firstLeadershipFrom(leaders, at)];
 }
 
 /** Followers may log the term of a vote request but not the term of the resulting leader. */
-function reignWithoutTerm(
+function leadershipWithoutTerm(
   facts: readonly TimedFact[],
-  leaders: readonly Reign[],
+  leaders: readonly Leadership[],
   named: Members["named"],
-): Reign | undefined {
+): Leadership | undefined {
   const at = facts[0]?.at ?? 0;
   const next = winAfter(at, leaders);
   const isAtOnce =
@@ -178,7 +185,7 @@ function reignWithoutTerm(
 }
 
 /** A member may fail to win a term that another member wins days later, for another reason. */
-function lastAttemptIn(facts: readonly TimedFact[], won: Reign | undefined): number {
+function lastAttemptIn(facts: readonly TimedFact[], won: Leadership | undefined): number {
   return facts.findLastIndex(
     ({ fact, at }, index) =>
       fact.type === "role" &&
@@ -200,7 +207,7 @@ function candidatesIn(facts: readonly TimedFact[], named: Named): readonly LogMe
 /** Lists each vote once, even if both ends logged it. */
 function votesIn(
   facts: readonly TimedFact[],
-  won: Reign | undefined,
+  won: Leadership | undefined,
   named: Named,
 ): readonly LogVote[] {
   const votes: LogVote[] = [];

@@ -4,12 +4,12 @@ import type { LogMember } from "../place/members/members.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, STARTING_MS } from "../read/times.ts";
-import { firstReignFrom } from "./fact-index.ts";
+import { firstLeadershipFrom } from "./fact-index.ts";
 import { isSilent, lostPeers } from "./links.ts";
 import type { LifeSources } from "./lives.ts";
 import type { LogHistory, MemberEvent, Period, Voters } from "./log-history.ts";
 import { majorityAmong, votersAt } from "./majority.ts";
-import type { ReignSources } from "./open-reign.ts";
+import type { LeadershipSources } from "./open-leadership.ts";
 
 export function eventsOf(sources: LifeSources): readonly MemberEvent[] {
   const starts = startsIn(sources);
@@ -75,7 +75,7 @@ interface Cut extends Period {
 }
 
 /** When members had no contact with a majority, because they were cut off or frozen. */
-export function cutsIn(history: LogHistory, sources: ReignSources): readonly MemberEvent[] {
+export function cutsIn(history: LogHistory, sources: LeadershipSources): readonly MemberEvent[] {
   const { lives } = sources;
   // A member that starts again was down, not cut off.
   const ran = ({ member, from, until }: Cut): boolean =>
@@ -120,11 +120,12 @@ function withoutPeers(history: LogHistory): readonly Cut[] {
 }
 
 /** A member lost a leader that stayed leader, or a leader could not reach a majority. */
-function withoutLeader(history: LogHistory, { index }: ReignSources): Cut[] {
+function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[] {
   const { views, leaders, habits } = history;
   const wasLeftOut = (owner: LogMember, at: number, backAt: number): boolean => {
     if (backAt - at < STARTING_MS) return false;
-    const { leader = owner, until = Infinity } = leaders[firstReignFrom(leaders, at) - 1] ?? {};
+    const { leader = owner, until = Infinity } =
+      leaders[firstLeadershipFrom(leaders, at) - 1] ?? {};
     // Otherwise it was only the first to notice that the leader had failed.
     const ledOn =
       until > backAt ||
@@ -149,7 +150,8 @@ function withoutLeader(history: LogHistory, { index }: ReignSources): Cut[] {
     if (gaveUp === undefined && !(isSeen && wasLeftOut(member, from, until))) return [];
     const lines = [gaveUp ?? index.next(member, from), index.next(member, until)];
     // Some systems don't log whom they follow, so nothing shows when the member was back.
-    const isReplaced = (leaders[firstReignFrom(leaders, until) - 1]?.leader ?? member) !== member;
+    const isReplaced =
+      (leaders[firstLeadershipFrom(leaders, until) - 1]?.leader ?? member) !== member;
     const isUnsaid = !habits.namesLeader && isReplaced && !isBack(member, until);
     return { member, from, until: isUnsaid ? from : until, lines: lines.filter((one) => !!one) };
   });

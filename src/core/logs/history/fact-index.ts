@@ -141,13 +141,19 @@ export function firstFrom(sorted: readonly Moment[], time: number): number {
   return (lastFound[length % lastFound.length] = from);
 }
 
-let lastReign = 0;
+let lastLeadership = 0;
 
-/** The same for reigns, by their beginnings. */
-export function firstReignFrom(reigns: readonly { readonly from: number }[], time: number): number {
-  const low = lastReign > 2 && (reigns[lastReign - 2]?.from ?? time) < time ? lastReign - 1 : 0;
-  const isLater = (index: number): boolean => (reigns[index]?.from ?? time) >= time;
-  return (lastReign = firstIndexWhere(low, reigns.length, isLater));
+/** The same for leaderships, by their beginnings. */
+export function firstLeadershipFrom(
+  leaderships: readonly { readonly from: number }[],
+  time: number,
+): number {
+  const low =
+    lastLeadership > 2 && (leaderships[lastLeadership - 2]?.from ?? time) < time
+      ? lastLeadership - 1
+      : 0;
+  const isLater = (index: number): boolean => (leaderships[index]?.from ?? time) >= time;
+  return (lastLeadership = firstIndexWhere(low, leaderships.length, isLater));
 }
 
 /** The last item at or before that time. */

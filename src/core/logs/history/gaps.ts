@@ -3,9 +3,9 @@ import type { LogMember } from "../place/members/members.ts";
 import { CLOCK_ERROR_MS, SETTLE_MS } from "../read/times.ts";
 import type { Lives } from "./lives.ts";
 import { type LogHistory, type MemberGap, type TimeSpan, historyEnd } from "./log-history.ts";
-import type { ReignSources } from "./open-reign.ts";
+import type { LeadershipSources } from "./open-leadership.ts";
 
-export function gapsOf(sources: ReignSources): readonly MemberGap[] {
+export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
   const { members, facts, begins, ends } = sources;
   const [start, last] = [facts[0]?.at ?? 0, historyEnd(sources)];
   // Logs that were collected together do not end together.

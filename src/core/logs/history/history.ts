@@ -21,7 +21,7 @@ import { Lives } from "./lives.ts";
 import type { LogHistory } from "./log-history.ts";
 import { Lookup } from "./lookup.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
-import { reignsOf } from "./reigns.ts";
+import { leadershipsOf } from "./leaderships.ts";
 import { Roster } from "./roster.ts";
 import { statusesOf } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
@@ -76,7 +76,7 @@ export function historyIn(
   const lives = new Lives(lines);
   const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
   const sources = { ...lines, ...covered, lives, roster: new Roster(facts, evidence, ends) };
-  const leaders = reignsOf(sources);
+  const leaders = leadershipsOf(sources);
   const signs = signsBeside(facts, evidence);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
   const history: LogHistory = {

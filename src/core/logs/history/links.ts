@@ -146,10 +146,10 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
     (each, index) => (each.sign.amount ?? 0) < (waits[index - 1]?.sign.amount ?? 0),
   );
   const overdue = (renewed ?? waits[0])?.at ?? at;
-  const reign = lookup.reignsBefore(at).findLast(({ leader }) => leader.name === peer);
-  if (reign === undefined) return overdue;
-  const led = Math.min(at, reign.until ?? at);
-  const together = Math.max(lookup.last(`joins ${by}`, led), heard, reign.from, at - RETRY_MS);
+  const leadership = lookup.leadershipsBefore(at).findLast(({ leader }) => leader.name === peer);
+  if (leadership === undefined) return overdue;
+  const led = Math.min(at, leadership.until ?? at);
+  const together = Math.max(lookup.last(`joins ${by}`, led), heard, leadership.from, at - RETRY_MS);
   const alone = lookup.next(`alone ${by}`, Math.max(together, lookup.last(`start ${peer}`, at)));
   return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
 }
@@ -197,7 +197,7 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
     const isWhole = lookup.last("start", lastAt) > -Infinity;
     const due = isWhole ? lastAt + complainsEveryMs : (signs.at(-1)?.lastAt ?? lastAt) + QUIET_MS;
     if (
-      lookup.reigns.length > 0
+      lookup.leaderships.length > 0
         ? lookup.end > lastAt + complainsEveryMs
         : silenceTells(coverage.get(by), lastAt, due)
     )

@@ -83,7 +83,7 @@ export interface MemberGap {
   readonly others: readonly LogMember[];
 }
 
-export interface Reign {
+export interface Leadership {
   readonly leader: LogMember;
   readonly term?: number;
   readonly from: number;
@@ -100,12 +100,12 @@ export interface Reign {
 }
 
 /** Nobody confirms it after `until`, but too few members lost it to be sure that it ended. */
-export function mayHaveLedOn({ end }: Reign): boolean {
+export function mayHaveLedOn({ end }: Leadership): boolean {
   return end?.latest === Infinity;
 }
 
 /** When it had certainly ended, if that is later than `until`. */
-export function latestEnd({ end }: Reign): number | undefined {
+export function latestEnd({ end }: Leadership): number | undefined {
   return end && end.earliest < end.latest && end.latest < Infinity ? end.latest : undefined;
 }
 
@@ -258,7 +258,7 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   readonly facts: readonly TimedFact[];
   /** In the order of time. */
   readonly signs: readonly TimedSign[];
-  readonly leaders: readonly Reign[];
+  readonly leaders: readonly Leadership[];
   readonly elections: readonly LogElection[];
   /** The last ones may lie after the end of the logs, and take effect then. */
   readonly statuses: StatusChanges;

@@ -11,7 +11,7 @@ import { NOTICE_MS } from "../read/times.ts";
 import {
   type FactIndex,
   type Moment,
-  firstReignFrom,
+  firstLeadershipFrom,
   justAfter,
   lastBy,
   timeAfter,
@@ -22,7 +22,7 @@ import {
   type HowDown,
   type LogHistory,
   type MemberStatus,
-  type Reign,
+  type Leadership,
   type TimedFact,
   type TimedSign,
   changesWhere,
@@ -50,7 +50,7 @@ export class Lookup {
   /** Up to this time nothing more was logged: the end, unless the logs are followed. */
   readonly now: number;
   /** Without those of a member that led only itself before it joined. */
-  readonly reigns: readonly Reign[];
+  readonly leaderships: readonly Leadership[];
   /** The indexes of each member's changes in the history's statuses. */
   readonly #statuses: ReadonlyMap<string, readonly number[]>;
   readonly #signs: ReadonlyMap<string, readonly TimedSign[]>;
@@ -67,7 +67,7 @@ export class Lookup {
     this.begin = Math.min(facts[0]?.at ?? Infinity, signs[0]?.at ?? Infinity);
     this.end = signs.reduce((end, { lastAt }) => Math.max(end, lastAt), historyEnd(history));
     this.now = Math.max(this.end, present);
-    this.reigns = only(leaders, ({ isAlone }) => !isAlone);
+    this.leaderships = only(leaders, ({ isAlone }) => !isAlone);
     this.#statuses = groupBy(statuses.kinds.keys(), (at) => statuses.kinds[at]?.member.name ?? "");
     const telling = tellingSigns(signs, leaders.length > 0, history.coverage);
     this.#signs = groupBy(telling, ({ sign }) => sign.kind);
@@ -136,34 +136,34 @@ export class Lookup {
   }
 
   /** Two in a split brain, the newer last. */
-  reignsAt(at: number): readonly Reign[] {
-    return this.reignsBefore(at).filter(({ until = Infinity }) => at < until);
+  leadershipsAt(at: number): readonly Leadership[] {
+    return this.leadershipsBefore(at).filter(({ until = Infinity }) => at < until);
   }
 
   /** The last two that had begun: after a split, the older may be the one that lasts. */
-  reignsBefore(at: number): readonly Reign[] {
-    const next = firstReignFrom(this.reigns, justAfter(at));
-    return this.reigns.slice(Math.max(0, next - 2), next);
+  leadershipsBefore(at: number): readonly Leadership[] {
+    const next = firstLeadershipFrom(this.leaderships, justAfter(at));
+    return this.leaderships.slice(Math.max(0, next - 2), next);
   }
 
-  /** When the first reign at or after that time begins. */
+  /** When the first leadership at or after that time begins. */
   nextWin(at: number): number {
-    return this.reigns[firstReignFrom(this.reigns, at)]?.from ?? Infinity;
+    return this.leaderships[firstLeadershipFrom(this.leaderships, at)]?.from ?? Infinity;
   }
 
-  reignAt(at: number): Reign | undefined {
-    return this.reignsAt(at).at(-1);
+  leadershipAt(at: number): Leadership | undefined {
+    return this.leadershipsAt(at).at(-1);
   }
 
   leads(name: string, at: number): boolean {
-    return this.reignsAt(at).some(({ leader }) => leader.name === name);
+    return this.leadershipsAt(at).some(({ leader }) => leader.name === name);
   }
 
   /** It leads or follows a leader, as its own log says. */
   isWithLeader(name: string, at: number): boolean {
     if (this.leads(name, at)) return true;
     const since = Math.max(this.last(`start ${name}`, at), this.last(`alone ${name}`, at));
-    return this.reignAt(at) !== undefined && this.last(`joins ${name}`, at) > since;
+    return this.leadershipAt(at) !== undefined && this.last(`joins ${name}`, at) > since;
   }
 
   /** Its last word is that it has no leader. */

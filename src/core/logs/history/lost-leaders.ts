@@ -5,7 +5,7 @@ import { AT_ONCE_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
 import type { PlainElection } from "./elections.ts";
 import { type FactIndex, justAfter } from "./fact-index.ts";
 import { votersAt } from "./majority.ts";
-import { type LogHistory, type Reign, type TimedFact, latestEnd } from "./log-history.ts";
+import { type LogHistory, type Leadership, type TimedFact, latestEnd } from "./log-history.ts";
 
 export interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" | "voters"> {
   readonly index: FactIndex;
@@ -18,24 +18,31 @@ const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
 export function leadersBefore(
   elections: readonly PlainElection[],
   sources: LeaderSources,
-): readonly (Reign | undefined)[] {
+): readonly (Leadership | undefined)[] {
   const { index, members } = sources;
-  const reigns = [...earlierReign(sources), ...sources.leaders.filter(({ isAlone }) => !isAlone)];
+  const leaderships = [
+    ...earlierLeadership(sources),
+    ...sources.leaders.filter(({ isAlone }) => !isAlone),
+  ];
   const haveNoVoterInCommon = (then: number, now: number): boolean => {
     const [old, { names }] = [votersAt(sources, then).names, votersAt(sources, now)];
     return old !== names && old.length > 0 && !old.some((name) => names.includes(name));
   };
   let next = 0;
-  let seen: Reign | undefined;
-  let before: Reign | undefined;
+  let seen: Leadership | undefined;
+  let before: Leadership | undefined;
   return elections.map(({ at, term = 0, candidates: [candidate] }, place) => {
-    // By another member's clock, the reign that this election began may seem to precede it.
-    const isEarlier = (reign: Reign | undefined): boolean =>
-      reign !== undefined &&
-      reign.from < at &&
-      !(reign.term === term && reign.leader === candidate && at - reign.from < RETRY_MS);
-    while (isEarlier(reigns[next])) next += 1;
-    const latest = reigns[next - 1];
+    // By another member's clock, the leadership that this election began may seem to precede it.
+    const isEarlier = (leadership: Leadership | undefined): boolean =>
+      leadership !== undefined &&
+      leadership.from < at &&
+      !(
+        leadership.term === term &&
+        leadership.leader === candidate &&
+        at - leadership.from < RETRY_MS
+      );
+    while (isEarlier(leaderships[next])) next += 1;
+    const latest = leaderships[next - 1];
     const failed = latest === seen ? elections[place - 1] : undefined;
     if (latest !== seen) before = seen = latest;
     const { until = Infinity } = before ?? { until: -Infinity };
@@ -82,7 +89,12 @@ export function formerLeaderIn(
 }
 
 /** Logs usually begin after their first leader was elected. A member names it on losing it. */
-function earlierReign({ facts, leaders, members, habits }: LeaderSources): readonly Reign[] {
+function earlierLeadership({
+  facts,
+  leaders,
+  members,
+  habits,
+}: LeaderSources): readonly Leadership[] {
   const [first] = leaders;
   for (const timed of facts) {
     const { at } = timed;

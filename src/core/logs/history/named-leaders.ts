@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { placeOf } from "./events.ts";
-import { firstFrom, firstReignFrom } from "./fact-index.ts";
+import { firstFrom, firstLeadershipFrom } from "./fact-index.ts";
 import {
   type LogHistory,
   type NamedLeader,
@@ -35,7 +35,7 @@ export function namedLeadersIn(
     found.push({ how, name, by: sign.by, at: sign.at, until, ...placeOf(sign) });
   for (const each of signs) {
     const { kind, detail } = each.sign;
-    if (kind === "leads" && detail && !isOfReign(detail, each.at, leaders))
+    if (kind === "leads" && detail && !isOfLeadership(detail, each.at, leaders))
       add("announced", detail, each, isUnled ? nextRole(each) : each.at);
   }
   const follower = signs.findLast(({ sign }) => sign.leader);
@@ -59,13 +59,13 @@ export function namedLeadersIn(
 }
 
 /** Gossip is late and clocks differ, and it may have another name for a member than Raft. */
-function isOfReign(name: string, at: number, leaders: LogHistory["leaders"]): boolean {
+function isOfLeadership(name: string, at: number, leaders: LogHistory["leaders"]): boolean {
   const lagMs = 2 * CLOCK_ERROR_MS;
-  const next = firstReignFrom(leaders, at + lagMs + 1);
-  return leaders.slice(Math.max(0, next - 2), next).some((reign) => {
-    const { leader, from, until } = reign;
+  const next = firstLeadershipFrom(leaders, at + lagMs + 1);
+  return leaders.slice(Math.max(0, next - 2), next).some((leadership) => {
+    const { leader, from, until } = leadership;
     const isNamed = leader.name === name || leader.names.includes(name);
-    const end = latestEnd(reign) ?? until ?? Infinity;
+    const end = latestEnd(leadership) ?? until ?? Infinity;
     return at <= end + (isNamed ? lagMs : 0) || at - from <= lagMs;
   });
 }

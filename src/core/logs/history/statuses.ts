@@ -11,12 +11,12 @@ import { heardIn } from "./lives.ts";
 import type {
   LogHistory,
   MemberStatus,
-  Reign,
+  Leadership,
   StatusKind,
   TimedFact,
   Voters,
 } from "./log-history.ts";
-import type { ReignSources } from "./open-reign.ts";
+import type { LeadershipSources } from "./open-leadership.ts";
 import { OwnViews } from "./views.ts";
 
 /** A member's status at an instant, with its term. */
@@ -61,8 +61,8 @@ class Witnessed {
 }
 
 export function statusesOf(
-  leaders: readonly Reign[],
-  sources: ReignSources,
+  leaders: readonly Leadership[],
+  sources: LeadershipSources,
 ): Pick<LogHistory, "statuses" | "voters" | "views"> {
   const { facts } = sources;
   const reader = new StatusReader(leaders, sources);
@@ -87,7 +87,7 @@ export function statusesOf(
 }
 
 /** When a status may change without a line. Signs of life expire only while some log continues. */
-function instantsOf(leaders: readonly Reign[], sources: ReignSources): Float64Array {
+function instantsOf(leaders: readonly Leadership[], sources: LeadershipSources): Float64Array {
   const { facts, members, lives, habits } = sources;
   const instants: number[] = [];
   const add = (at: number): unknown => at <= lives.end && at > 0 && instants.push(at);
@@ -115,15 +115,15 @@ function instantsOf(leaders: readonly Reign[], sources: ReignSources): Float64Ar
 class StatusReader {
   readonly statuses = { times: [] as number[], kinds: [] as StatusKind[], terms: [] as number[] };
   readonly voters: Voters[] = [];
-  readonly #leaders: readonly Reign[];
-  readonly #sources: ReignSources;
+  readonly #leaders: readonly Leadership[];
+  readonly #sources: LeadershipSources;
   readonly known = new PerMember(() => new Witnessed());
-  #open: Reign[] = [];
-  #nextReign = 0;
-  /** The reign that ended last. */
-  #ended: Reign | undefined;
+  #open: Leadership[] = [];
+  #nextLeadership = 0;
+  /** The leadership that ended last. */
+  #ended: Leadership | undefined;
 
-  constructor(leaders: readonly Reign[], sources: ReignSources) {
+  constructor(leaders: readonly Leadership[], sources: LeadershipSources) {
     this.#leaders = leaders;
     this.#sources = sources;
     for (const { leader, isAlone } of leaders) if (isAlone) this.known.of(leader).isAlone = true;
@@ -221,7 +221,11 @@ class StatusReader {
   }
 
   #advance(at: number): void {
-    for (let next; (next = this.#leaders[this.#nextReign]) && next.from <= at; this.#nextReign++) {
+    for (
+      let next;
+      (next = this.#leaders[this.#nextLeadership]) && next.from <= at;
+      this.#nextLeadership++
+    ) {
       if (next.isAlone === true) continue;
       this.#open.push(next);
       this.known.of(next.leader).isAlone = false;
@@ -233,24 +237,29 @@ class StatusReader {
         known.views.end(at);
       }
     }
-    const isOver = ({ until = Infinity }: Reign): boolean => until <= at;
+    const isOver = ({ until = Infinity }: Leadership): boolean => until <= at;
     if (!this.#open.some(isOver)) return;
     this.#ended = this.#open.findLast(isOver);
-    this.#open = this.#open.filter((reign) => !isOver(reign));
+    this.#open = this.#open.filter((leadership) => !isOver(leadership));
   }
 
   #stateOf(member: LogMember, known: Witnessed, at: number): State {
-    const reign = this.#open.find(({ leader }) => leader === member);
+    const leadership = this.#open.find(({ leader }) => leader === member);
     const isMember = this.#sources.roster.present.has(member) && !known.isAlone;
-    if (!isMember && reign === undefined) return stateOf("absent");
+    if (!isMember && leadership === undefined) return stateOf("absent");
     const { lives, habits } = this.#sources;
     const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
     const isUnfetched = lives.isUnfetched(member, at);
     const writes = !isUnfetched && Math.min(at, lives.end) < last + lives.freshMs;
     const isHeard = Math.min(at, lives.end) < known.heardAt + lives.freshMs;
     const why = isUnfetched ? "unfetched" : member.files.length > 0 ? "silent" : "no log";
-    if (reign !== undefined)
-      return stateOf(writes ? "up" : "unknown", writes ? undefined : why, "leader", reign.term);
+    if (leadership !== undefined)
+      return stateOf(
+        writes ? "up" : "unknown",
+        writes ? undefined : why,
+        "leader",
+        leadership.term,
+      );
     const down = lives.downtimeAt(member, at);
     // It may have restarted while we can't read its log.
     if (down !== undefined && !isUnfetched) return stateOf("down", down.how);
@@ -305,7 +314,7 @@ class StatusReader {
     const isLone = members.all.length < 3 && members.all.filter(({ files }) => files[0]).length < 2;
     if (!members.all.some(mayLead)) return roster.isWhole || (isJustOver && !isLone);
     // The logs that show the next leader would also have shown one in between.
-    const next = this.#leaders[this.#nextReign];
+    const next = this.#leaders[this.#nextLeadership];
     if (!isJustOver || next === undefined) return false;
     const withinMs = next.leader.files.length > 0 ? NOTICED_MS : SETTLE_MS;
     return next.from - (ended.until ?? 0) <= withinMs;

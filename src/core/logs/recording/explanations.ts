@@ -2,8 +2,8 @@
 import { extended, groupBy } from "../../base/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
 import { withoutRepeats } from "../history/elections.ts";
-import { firstReignFrom, firstFrom, justAfter } from "../history/fact-index.ts";
-import type { LogElection, LogHistory, MemberEvent, Reign } from "../history/log-history.ts";
+import { firstLeadershipFrom, firstFrom, justAfter } from "../history/fact-index.ts";
+import type { LogElection, LogHistory, MemberEvent, Leadership } from "../history/log-history.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { type TimedMessage, mapChanges } from "./to-recording.ts";
@@ -26,13 +26,13 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
     ({ type, evidence }) =>
       type !== "started" && evidence.every((place) => uncited.has(keyOf(place))),
   );
-  const reigns = history.leaders.filter(({ isAlone }) => !isAlone);
+  const leaderships = history.leaders.filter(({ isAlone }) => !isAlone);
   const unwon = history.attempts.filter(({ outcome }) => outcome !== "won" && outcome !== "lost");
   const all: Explanation[] = [
     ...withoutRepeats(history.elections).map((election, index, kept) => {
       const first = index === 0 ? 0 : firstFrom(unwon, election.at);
       const own = unwon.slice(first, firstFrom(unwon, kept[index + 1]?.at ?? Infinity));
-      const told = ofElection(election, reigns, history);
+      const told = ofElection(election, leaderships, history);
       if (own.length === 0 && (election.winner || history.attempts.length === 0)) return told;
       return { ...told, tries: { all: own.length, failed: failedAmong(own) } };
     }),
@@ -51,23 +51,24 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
   return all;
 }
 
-/** `reigns`: in the order of time. */
+/** `leaderships`: in the order of time. */
 function ofElection(
   election: LogElection,
-  reigns: readonly Reign[],
+  leaderships: readonly Leadership[],
   history: LogHistory,
 ): Explanation {
   const { at, term, candidates, votes, winner, reason, confidence, evidence } = election;
-  const next = firstReignFrom(reigns, at);
-  const before = reigns[next - 1]?.leader;
-  const isWon = (reign: Reign): boolean => reign.leader === winner && reign.term === term;
-  const reign = reigns.slice(next, next + WINNERS_TRIED).find(isWon);
+  const next = firstLeadershipFrom(leaderships, at);
+  const before = leaderships[next - 1]?.leader;
+  const isWon = (leadership: Leadership): boolean =>
+    leadership.leader === winner && leadership.term === term;
+  const leadership = leaderships.slice(next, next + WINNERS_TRIED).find(isWon);
   const voters = votes.filter((vote) => vote.granted && vote.for === winner);
   return {
     id: `election ${term ?? winner?.name ?? ""} ${Math.round(at)}`,
     type: "election",
     at,
-    ...(reign !== undefined && { until: reign.from }),
+    ...(leadership !== undefined && { until: leadership.from }),
     ...(winner !== undefined && { node: winner.name }),
     ...(term !== undefined && { term }),
     ...(before !== undefined && { before: before.name }),

@@ -1,7 +1,7 @@
 /** Finds places for plates, where they cover no node, name or other plate, and few arrows. */
 import { type Point, clamp } from "../../base/index.ts";
 import { isFree, nameSizeFor } from "../labels/index.ts";
-import type { Box, Room } from "../layout/index.ts";
+import type { Box, Bounds } from "../layout/index.ts";
 import { PALETTES, type ThemeName, graphKind, kindStyle } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
 import { type Curve, headingOn, pointOn, touches } from "./curve.ts";
@@ -69,7 +69,7 @@ export class Board {
   #nodes: readonly number[] | undefined;
 
   /** Begins with the crosses of lost arrows. */
-  constructor(ground: Ground, free: Room, taken: readonly { readonly box: Box }[]) {
+  constructor(ground: Ground, free: Bounds, taken: readonly { readonly box: Box }[]) {
     const { nodes, arrows, theme, greyed } = ground;
     this.ground = ground;
     this.size = nameSizeFor(nodes.radius);

@@ -1,5 +1,5 @@
 /** The latest messages on one directed edge, and what they make of its arrow. */
-import { OUTCOME, type Timeline } from "../../stream/timeline/index.ts";
+import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
 
 /** Traffic is measured over this time, and an edge that is unused for as long turns grey. */
 export const RECENT_MS = 10_000;
@@ -37,11 +37,11 @@ export class EdgeLog {
   }
 
   /** Measured back from the last message, so that silence changes nothing and needs no painting. */
-  use(timeline: Timeline, isReply: (kind: number) => boolean): EdgeUse {
-    return (this.#use ??= this.#measure(timeline, isReply));
+  use(eventLog: EventLog, isReply: (kind: number) => boolean): EdgeUse {
+    return (this.#use ??= this.#measure(eventLog, isReply));
   }
 
-  #measure({ columns, first }: Timeline, isReply: (kind: number) => boolean): EdgeUse {
+  #measure({ columns, first }: EventLog, isReply: (kind: number) => boolean): EdgeUse {
     const records = this.#records;
     const mask = columns.at.length - 1;
     const kinds: number[] = [];

@@ -4,7 +4,7 @@
  */
 import { type Instant, instant } from "../../base/index.ts";
 import { electionKindOf, isHeartbeat, isReply } from "../../stream/protocol/index.ts";
-import { NO_EDGE, OUTCOME, RECORD, type Timeline } from "../../stream/timeline/index.ts";
+import { NO_EDGE, OUTCOME, RECORD, type EventLog } from "../../stream/event-log/index.ts";
 import { EdgeLog, GONE_MS, RECENT_MS } from "./edge-log.ts";
 import { Timetable } from "./timetable.ts";
 
@@ -39,7 +39,7 @@ interface KindLog {
 export type Focus = number | "all";
 
 export class RecentTraffic {
-  readonly timeline: Timeline;
+  readonly eventLog: EventLog;
   timetable = new Timetable();
   edges = new Map<number, EdgeLog>();
   /** Each of these has the oldest first. */
@@ -52,26 +52,26 @@ export class RecentTraffic {
   #hidden: ReadonlySet<string> = new Set();
   #focus: Focus = "all";
 
-  constructor(timeline: Timeline) {
-    this.timeline = timeline;
+  constructor(eventLog: EventLog) {
+    this.eventLog = eventLog;
   }
 
   /** Returns true if anything may have changed. */
   update(at: Instant, hidden: ReadonlySet<string>, focus: Focus): boolean {
-    const { timeline } = this;
-    const end = timeline.seqAt(instant(at + 0.001));
-    const first = Math.max(timeline.first, end - READ_AT_ONCE);
-    const isSame = this.#cuts === timeline.cuts && this.#hidden === hidden && this.#focus === focus;
+    const { eventLog } = this;
+    const end = eventLog.seqAt(instant(at + 0.001));
+    const first = Math.max(eventLog.first, end - READ_AT_ONCE);
+    const isSame = this.#cuts === eventLog.cuts && this.#hidden === hidden && this.#focus === focus;
     if (isSame && end === this.#end) return false;
     if (!isSame || end < this.#end || this.#end < first) {
-      [this.#cuts, this.#hidden, this.#focus] = [timeline.cuts, hidden, focus];
+      [this.#cuts, this.#hidden, this.#focus] = [eventLog.cuts, hidden, focus];
       [this.#kinds, this.rare, this.votes, this.lost] = [[], [], [], []];
       this.timetable = new Timetable();
       this.edges = new Map();
       // From a round instant before the last record, so that nearby instants get one timetable.
-      const lastAt = timeline.columns.at[timeline.indexOf(end - 1)] ?? 0;
+      const lastAt = eventLog.columns.at[eventLog.indexOf(end - 1)] ?? 0;
       const since = Math.floor((lastAt - GONE_MS) / RECENT_MS - 1) * RECENT_MS;
-      this.#end = Math.max(first, timeline.seqAt(instant(since)));
+      this.#end = Math.max(first, eventLog.seqAt(instant(since)));
     }
     this.#read(end);
     for (const list of ["rare", "votes", "lost"] as const) {
@@ -83,7 +83,7 @@ export class RecentTraffic {
   readonly isReply = (kind: number): boolean => this.#kinds[kind]?.isReply === true;
 
   #read(end: number): void {
-    const { columns, first } = this.timeline;
+    const { columns, first } = this.eventLog;
     const focus = this.#focus;
     const mask = columns.at.length - 1;
     for (let seq = this.#end; seq < end; seq++) {
@@ -121,7 +121,7 @@ export class RecentTraffic {
   }
 
   #open(kind: number): KindLog {
-    const text = this.timeline.kinds.textOf(kind);
+    const text = this.eventLog.kinds.textOf(kind);
     const election = electionKindOf(text);
     return {
       isHidden: this.#hidden.has(text),

@@ -3,7 +3,7 @@
  * much longer, so a packet waits until the preceding one in the other direction has landed.
  */
 import { clamp } from "../../base/index.ts";
-import { OUTCOME, type TimelineColumns } from "../../stream/timeline/index.ts";
+import { OUTCOME, type EventLogColumns } from "../../stream/event-log/index.ts";
 
 /** Long enough to follow with the eye. */
 export const DEFAULT_FLIGHT_MS = 600;
@@ -76,7 +76,7 @@ export class Timetable {
   }
 
   /** Takes the events in their order. */
-  add(columns: TimelineColumns, seq: number, isReply: boolean, mustFly: boolean): void {
+  add(columns: EventLogColumns, seq: number, isReply: boolean, mustFly: boolean): void {
     const index = seq & (columns.at.length - 1);
     const at = columns.at[index] ?? 0;
     const latency = columns.latency[index] ?? 0;
@@ -107,7 +107,7 @@ export class Timetable {
     this.#flights[slot] = flightMs;
   }
 
-  #open(columns: TimelineColumns, index: number): Lane {
+  #open(columns: EventLogColumns, index: number): Lane {
     const [source, target] = [columns.source[index] ?? 0, columns.target[index] ?? 0];
     const back = this.#byEnds.get((target << 16) | source);
     const lane = {

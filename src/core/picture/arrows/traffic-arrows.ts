@@ -1,7 +1,7 @@
 /** The arrows that traffic leaves in the graph, and the texts on them. */
 import type { Instant } from "../../base/index.ts";
 import type { Vote } from "../../history/replay/index.ts";
-import { OUTCOME, VOTE } from "../../stream/timeline/index.ts";
+import { OUTCOME, VOTE } from "../../stream/event-log/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { VOTE_MARKS, voteOfKind } from "../theme/index.ts";
 import type { Arrow, ArrowLook } from "./arrow.ts";
@@ -38,9 +38,9 @@ export function edgeLooksAt(
   at: Instant,
   { isVisible, downSince, waitMs }: EdgeFacts,
 ): { readonly looks: readonly EdgeLook[]; readonly nextAt: number } {
-  const { timeline } = traffic;
-  const { kinds, columns } = timeline;
-  const { source, target } = timeline.traffic.edges;
+  const { eventLog } = traffic;
+  const { kinds, columns } = eventLog;
+  const { source, target } = eventLog.traffic.edges;
   const looks = new Map<number, EdgeLook>();
   let nextAt = Infinity;
   const isBefore = (change: number): boolean => {
@@ -50,7 +50,7 @@ export function edgeLooksAt(
   for (const [edge, log] of traffic.edges) {
     if (looks.size === MOST_ARROWS) break;
     if (!isVisible(edge)) continue;
-    const { lastAt, kind, width, hasOnlyReplies, isLost } = log.use(timeline, traffic.isReply);
+    const { lastAt, kind, width, hasOnlyReplies, isLost } = log.use(eventLog, traffic.isReply);
     const lasts = source[edge] === target[edge] ? EVENT_MS : isLost ? RECENT_MS : GONE_MS;
     if (!isBefore(lastAt + lasts)) continue;
     // A node that went down must not seem to go on sending and receiving.
@@ -67,10 +67,10 @@ export function edgeLooksAt(
     });
   }
   for (const { seq, edge, kind: number, at: sentAt } of traffic.rare) {
-    if (seq < timeline.first || !isVisible(edge)) continue;
+    if (seq < eventLog.first || !isVisible(edge)) continue;
     const leavesAt = sentAt + waitMs(seq);
     if (isBefore(leavesAt) || !isBefore(leavesAt + EVENT_MS)) continue;
-    const [index, kind, usual] = [timeline.indexOf(seq), kinds.textOf(number), looks.get(edge)];
+    const [index, kind, usual] = [eventLog.indexOf(seq), kinds.textOf(number), looks.get(edge)];
     const vote = (["granted", "refused"] as const).find((v) => columns.vote[index] === VOTE[v]);
     const isLost = columns.outcome[index] === OUTCOME.dropped;
     const earlier = usual?.events.filter((event) => event.kind !== kind) ?? [];

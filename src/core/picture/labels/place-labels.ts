@@ -5,7 +5,7 @@
  */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../stream/cluster/index.ts";
-import type { Box, NameSide as Side, Room } from "../layout/index.ts";
+import type { Box, NameSide as Side, Bounds } from "../layout/index.ts";
 import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf } from "./label-size.ts";
 import { NARROWEST, ON_KEPT_SIDE, VARIANTS, type Variant } from "./label-variants.ts";
 import { textWidth } from "./text-width.ts";
@@ -40,7 +40,7 @@ export interface LabelRequest extends LabelTexts {
 
 export interface LabelRoom {
   readonly size: Size;
-  readonly free: Room;
+  readonly free: Bounds;
   /** The nodes: middle, and how far each reaches, its ring included. */
   readonly x: Float32Array;
   readonly y: Float32Array;

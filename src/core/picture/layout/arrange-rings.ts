@@ -1,6 +1,6 @@
 /** Many nodes: the leader in the middle, voters on ellipses around it, and learners outside. */
 import { type Point, type Size, clamp } from "../../base/index.ts";
-import type { Arrangement, Orbit, Place } from "./room.ts";
+import type { Arrangement, Orbit, Place } from "./bounds.ts";
 
 const NARROW_WIDTH = 600;
 const RADIUS = { middle: 28, voter: 14, learner: 7, manyLearners: 4, least: 1.5 };

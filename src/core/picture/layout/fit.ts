@@ -1,6 +1,6 @@
 /** Fits a shape into the stage, with nodes as large as their labels leave room for. */
 import { type Point, type Size, clamp, distance } from "../../base/index.ts";
-import type { NameSide } from "./room.ts";
+import type { NameSide } from "./bounds.ts";
 import type { RestingNode, Shape } from "./shape.ts";
 
 /** Five nodes have this radius on a stage of this size. The other measures are for that radius. */

@@ -5,7 +5,7 @@
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { Link, Plan } from "./plan.ts";
-import type { NameSide, Orbit, Place, Room } from "./room.ts";
+import type { NameSide, Orbit, Place, Bounds } from "./bounds.ts";
 import { Planner, type Sides } from "./planner.ts";
 import { CIRCLE_LIMIT } from "./shape.ts";
 
@@ -26,7 +26,7 @@ export interface Layout {
   /** Names stand beside their nodes; above or below them in a narrow room. */
   readonly hasNamesBeside: boolean;
   /** Where nodes and names may lie, in pixels of the stage. */
-  readonly room: Room;
+  readonly room: Bounds;
   /** Nodes that the viewer has put somewhere. */
   readonly pins: ReadonlySet<string>;
   /** Grows whenever a node moves, joins or leaves. */
@@ -84,7 +84,7 @@ class GlidingLayout implements Layout {
   dividers: readonly number[] = [];
   orbits: readonly Orbit[] = [];
   hasNamesBeside = true;
-  room: Room = { ...USUAL_SIZE, tools: [] };
+  room: Bounds = { ...USUAL_SIZE, tools: [] };
   pins: ReadonlySet<string> = new Set();
   version = 0;
   #planner = new Planner();

@@ -2,8 +2,8 @@
 import { type Point, type Size, clamp, distance } from "../../base/index.ts";
 import { fitShape } from "./fit.ts";
 import { type Body, COLLISION, settle } from "./forces.ts";
-import type { Orbit, Place } from "./room.ts";
-import type { Seats } from "./seats.ts";
+import type { Orbit, Place } from "./bounds.ts";
+import type { RingSlots } from "./ring-slots.ts";
 import type { Shape } from "./shape.ts";
 
 /** Two nodes that have exchanged messages lately, by uuid. */
@@ -77,7 +77,7 @@ export function planShape(uuids: readonly string[], shape: Shape, size: Size): P
 }
 
 /** Many nodes keep their seats on the ellipses, and only make way for pinned ones. */
-export function planRings(seats: Seats, size: Size): Plan {
+export function planRings(seats: RingSlots, size: Size): Plan {
   const { places: seated, orbits, hasNamesBeside } = seats.arrange(size);
   const centred = <T extends Point>(at: T): T => ({
     ...at,

@@ -2,14 +2,14 @@
 import type { Size } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import { type Plan, planRings, planShape } from "./plan.ts";
-import { Seats, byName } from "./seats.ts";
+import { RingSlots, byName } from "./ring-slots.ts";
 import { CIRCLE_LIMIT, type Shape, shapeOf } from "./shape.ts";
 
 /** Empty without a split. Nodes that are on no side stand apart, on the right. */
 export type Sides = readonly { readonly members: readonly string[] }[];
 
 export class Planner {
-  seats = new Seats();
+  seats = new RingSlots();
   /** A small cluster's nodes in the order of their names, and whether each had a name by then. */
   #order: ReadonlyMap<string, boolean> = new Map();
   /** Undefined for a large cluster. */

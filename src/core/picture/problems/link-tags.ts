@@ -4,14 +4,14 @@
  */
 import type { Point } from "../../base/index.ts";
 import { DETAIL_SIZE, isFree, textWidth } from "../labels/index.ts";
-import type { Box, Room } from "../layout/index.ts";
+import type { Box, Bounds } from "../layout/index.ts";
 import type { LineEnds, Pen } from "../pen/pen.ts";
 import type { LinkTag, Scene, SceneLink, SceneStamp } from "../scene/index.ts";
 import { PALETTES } from "../theme/index.ts";
 import { PROBLEM_COLORS } from "./problem-look.ts";
 
 export interface TagRoom {
-  readonly free: Room;
+  readonly free: Bounds;
   readonly crosses: readonly SceneStamp[];
   /** How far a cross reaches from its middle. */
   readonly cross: number;

@@ -25,7 +25,7 @@ function sceneOf(states: string, problems: readonly Problem[], more: Partial<Pic
   for (const [index, uuid] of uuids.entries()) fixture.become(0, uuid, all[index] ?? "");
   if (more.size !== undefined) fixture.layout.resize(more.size);
   const picture = fixture.at(0, { problems: picturedProblems(problems), ...more });
-  const compose = createSceneComposer(fixture.timeline);
+  const compose = createSceneComposer(fixture.eventLog);
   return { ...compose(picture), compose, picture };
 }
 

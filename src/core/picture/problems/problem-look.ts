@@ -1,4 +1,4 @@
-/** What the graph and the tape share in showing problems: words and colours. */
+/** What the graph and the timeline share in showing problems: words and colours. */
 import { displayText } from "../../base/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { ThemeName } from "../theme/index.ts";

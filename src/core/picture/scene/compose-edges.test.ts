@@ -9,7 +9,7 @@ describe("the edges of a large cluster", () => {
     const fixture = createPictureFixture(SIXTEEN);
     fixture.send(0, "a", "b");
     fixture.send(0, "b", "b");
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const edgesAt = (at: number) => edgesOf(compose(fixture.at(at)).scene);
     expect(edgesAt(599)).toEqual(["0-1 level 0 flow 0", "1-1 level 0 flow 0"]);
     expect(edgesAt(600)).toEqual(["0-1 level 0 flow 0"]);
@@ -22,7 +22,7 @@ describe("the edges of a large cluster", () => {
   it("are not drawn where all messages are lost, until one arrives", () => {
     const fixture = createPictureFixture(SIXTEEN);
     fixture.send(0, "a", "b", { outcome: "dropped" });
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     expect(edgesOf(compose(fixture.at(1)).scene)).toEqual([]);
     fixture.send(10, "a", "b");
     expect(edgesOf(compose(fixture.at(10)).scene)).toEqual(["0-1 level 0 flow 0"]);
@@ -33,7 +33,7 @@ describe("the edges of a large cluster", () => {
     fixture.send(0, "a", "b");
     fixture.send(0, "b", "a");
     fixture.send(0, "b", "b");
-    expect(edgesOf(createSceneComposer(fixture.timeline)(fixture.at(1)).scene)).toEqual([
+    expect(edgesOf(createSceneComposer(fixture.eventLog)(fixture.at(1)).scene)).toEqual([
       "0-1 level 0 flow 0",
       "1-1 level 0 flow 0",
     ]);
@@ -46,7 +46,7 @@ describe("the edges of a large cluster", () => {
       const flowOf = (count: number): number => {
         const fixture = createPictureFixture(SIXTEEN);
         for (let n = 0; n < count; n++) fixture.send(0, "a", "b");
-        return createSceneComposer(fixture.timeline)(fixture.at(1)).scene.edges.flow[0] ?? 0;
+        return createSceneComposer(fixture.eventLog)(fixture.at(1)).scene.edges.flow[0] ?? 0;
       };
       const flows = [10, 40, 160, 5_000].map(flowOf);
       expect(flows[0]).toBe(0);
@@ -56,7 +56,7 @@ describe("the edges of a large cluster", () => {
 
       const fixture = createPictureFixture(SIXTEEN);
       for (let n = 0; n < 100; n++) fixture.send(0, "a", "b");
-      const compose = createSceneComposer(fixture.timeline);
+      const compose = createSceneComposer(fixture.eventLog);
       compose(fixture.at(590));
       const over = compose(fixture.at(601));
       expect(over.isMoving).toBe(false);

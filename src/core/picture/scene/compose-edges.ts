@@ -1,6 +1,6 @@
 /** The edges of a large cluster: a line for each pair that exchanged messages within `WIRE_MS`. */
 import type { Instant } from "../../base/index.ts";
-import type { Edges, Timeline } from "../../stream/timeline/index.ts";
+import type { Edges, EventLog } from "../../stream/event-log/index.ts";
 import type { PacketsInFlight } from "./packets-in-flight.ts";
 import { EDGE_LEVEL, type Scene, type SceneEdges } from "./scene.ts";
 
@@ -14,7 +14,7 @@ const FLOW_STEP = 2;
 const WIDEST_FLOW = 19;
 
 export interface EdgeInput {
-  readonly timeline: Timeline;
+  readonly eventLog: EventLog;
   readonly at: Instant;
   readonly pairs: NodePairs;
   readonly nodeIndexOf: Int32Array;
@@ -26,9 +26,9 @@ const QUIET_RADIUS = 10;
 
 /** Returns the instant at which the next edge disappears. */
 export function composeEdges(scene: Scene, input: EdgeInput): Instant {
-  const { timeline, at, pairs, nodeIndexOf, flights } = input;
+  const { eventLog, at, pairs, nodeIndexOf, flights } = input;
   const { edges, nodes } = scene;
-  const { lastAt } = timeline.traffic.edges;
+  const { lastAt } = eventLog.traffic.edges;
   const count = pairs.a.length;
   resize(edges, count);
   const newest = new Float64Array(count).fill(-Infinity);

@@ -10,7 +10,7 @@ describe("what need not be drawn", () => {
     const fixture = createPictureFixture(FIVE);
     fixture.send(0, "a", "b");
     fixture.send(100, "a", "b");
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     expect(compose(fixture.at(110)).backdropChanged).toBe(true);
     for (let at = 120; at < 690; at += 16) {
       expect(compose(fixture.at(at))).toMatchObject({ backdropChanged: false, isMoving: true });
@@ -23,7 +23,7 @@ describe("what need not be drawn", () => {
   it("a moment, as long as no time goes by", () => {
     const fixture = createPictureFixture(["a", "b"]);
     fixture.state(1_000, ["a"]);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     expect(compose(fixture.at(1_400)).backdropChanged).toBe(true);
     expect(compose(fixture.at(1_400)).backdropChanged).toBe(false);
     expect(compose(fixture.at(1_500)).backdropChanged).toBe(true);
@@ -31,7 +31,7 @@ describe("what need not be drawn", () => {
 
   it("anything at all, ever, in a cluster that said nothing", () => {
     const fixture = createPictureFixture(FIVE);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     compose(fixture.at(10));
     expect(compose(fixture.at(20))).toMatchObject({ backdropChanged: false, isMoving: false });
     expect(compose(fixture.at(20)).nextChangeAt).toBe(Infinity);
@@ -52,7 +52,7 @@ describe("what need not be drawn", () => {
     ],
   ])("but all, when %s", (_, change) => {
     const fixture = createPictureFixture(FIVE);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     compose(fixture.at(10));
     expect(compose(change(fixture)).backdropChanged).toBe(true);
     expect(compose(change(fixture)).scene.nodes.count).toBe(5);
@@ -64,7 +64,7 @@ describe("what need not be drawn", () => {
     ["an edge is new", (fixture: Fixture) => fixture.send(15, "d", "e")],
   ])("and all, when %s", (_, happen) => {
     const fixture = createPictureFixture(FIVE);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     compose(fixture.at(10));
     happen(fixture);
     expect(compose(fixture.at(20)).backdropChanged).toBe(true);

@@ -10,7 +10,7 @@ function pair() {
   const fixture = createPictureFixture(["a", "b"]);
   fixture.layout.pin("a", { x: -200, y: 0 });
   fixture.layout.pin("b", { x: 200, y: 0 });
-  const compose = createSceneComposer(fixture.timeline);
+  const compose = createSceneComposer(fixture.eventLog);
   return { ...fixture, sceneAt: (at: number) => compose(fixture.at(at)).scene };
 }
 
@@ -54,10 +54,10 @@ describe("a packet", () => {
   });
 
   it("that is dropped ends half way, and is crossed out there for half a second", () => {
-    const { send, at, timeline } = pair();
+    const { send, at, eventLog } = pair();
     send(0, "a", "b", { latencyMs: 1 });
     send(0, "a", "b", { outcome: "dropped" });
-    const compose = createSceneComposer(timeline);
+    const compose = createSceneComposer(eventLog);
     const packetAt = (instant: number) => {
       const { scene, isMoving, nextChangeAt } = compose(at(instant));
       return { x: only(scene)?.x.toFixed(), crossed: scene.crosses.length, isMoving, nextChangeAt };
@@ -146,9 +146,9 @@ describe("too much to be read", () => {
   });
 
   it("still shows something of each lane when a kind is switched off", () => {
-    const { send, at, timeline } = pair();
+    const { send, at, eventLog } = pair();
     for (let n = 0; n < 80; n++) send(n, "a", "b", { details: n % 2 ? "append" : "heartbeat" });
-    const compose = createSceneComposer(timeline);
+    const compose = createSceneComposer(eventLog);
     for (const hidden of ["append", "heartbeat"]) {
       const { scene } = compose(at(90, { hiddenKinds: new Set([hidden]) }));
       expect(scene.inFlight).toBe(40);
@@ -163,7 +163,7 @@ describe("too much to be read", () => {
     for (const source of uuids) {
       for (const target of uuids) if (source < target) fixture.send(0, source, target);
     }
-    const { scene } = createSceneComposer(fixture.timeline)(fixture.at(10));
+    const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(10));
     expect(scene.inFlight).toBe((250 * 249) / 2);
     expect(scene.packets.count).toBeGreaterThan(1_000);
     expect(scene.packets.count).toBeLessThanOrEqual(MAX_PACKETS);
@@ -179,7 +179,7 @@ describe("too much to be read", () => {
           const [source = "", target = ""] = pairs[lane] ?? "";
           for (let n = 0; n < count; n++) fixture.send(0, source, target);
         }
-        const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1));
+        const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1));
         const all = counts.reduce((sum, count) => sum + count, 0);
         expect(scene.inFlight).toBe(all);
         expect(scene.packets.count).toBeLessThanOrEqual(all);

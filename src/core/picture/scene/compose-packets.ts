@@ -3,7 +3,7 @@
  * instant can be drawn. Where an edge has too many to read, only some are drawn.
  */
 import { clamp } from "../../base/index.ts";
-import { NO_EDGE, type Timeline, VOTE } from "../../stream/timeline/index.ts";
+import { NO_EDGE, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { pointOn } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
@@ -21,11 +21,11 @@ export interface PacketInput extends FlightInput {
   readonly areFixed: boolean;
 }
 
-/** A vote has its own look. No kind in a timeline has this number, or a higher one. */
+/** A vote has its own look. No kind in an event log has this number, or a higher one. */
 const VOTE_KINDS = 8_000;
 
 /** The name of a kind in `ScenePackets`. */
-export function packetKindName({ kinds }: Timeline, kind: number): string {
+export function packetKindName({ kinds }: EventLog, kind: number): string {
   if (kind < VOTE_KINDS) return kinds.textOf(kind);
   return kind - VOTE_KINDS === VOTE.granted ? GRANTED_VOTE : REFUSED_VOTE;
 }
@@ -46,7 +46,7 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
   // Votes and rare events fly however busy their edge is.
   if (drawnCount < inFlight) {
     const kept = [...rare, ...votes].filter(
-      ({ seq, edge }) => seq >= input.timeline.first && input.paths.visible[edge] === 1,
+      ({ seq, edge }) => seq >= input.eventLog.first && input.paths.visible[edge] === 1,
     );
     place(
       scene.packets,
@@ -67,11 +67,11 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
 function place(
   packets: ScenePackets,
   flights: PacketsInFlight,
-  { timeline, paths, at, areFixed }: PacketInput,
+  { eventLog, paths, at, areFixed }: PacketInput,
   candidates: Float64Array,
   areLeftOut: boolean,
 ): void {
-  const { columns } = timeline;
+  const { columns } = eventLog;
   const { thinning, drawnCount } = flights;
   const mask = columns.at.length - 1;
   // Every edge shows at least its first packet, so many edges can need more room than there is.

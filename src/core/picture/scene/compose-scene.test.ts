@@ -29,7 +29,7 @@ describe("a node that can't do the work of its role", () => {
   const shown = (states: Readonly<Record<string, string>>, isLastKnown = false) => {
     const fixture = createPictureFixture(["a", "b", "c"]);
     for (const [uuid, state] of Object.entries(states)) fixture.become(0, uuid, state);
-    const { scene } = createSceneComposer(fixture.timeline)(fixture.at(0, { isLastKnown }));
+    const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(0, { isLastKnown }));
     const { labels, nodes } = scene;
     const ring = (node: number) => ((nodes.flags[node] ?? 0) & NODE_FLAG.hindered ? "(ring) " : "");
     return labels
@@ -66,7 +66,7 @@ describe("the picture", () => {
     const fixture = createPictureFixture(["a", "b", "c"]);
     const size = { width: 390, height: 328 };
     fixture.layout.resize(size);
-    const { scene } = createSceneComposer(fixture.timeline)(fixture.at(0, { size }));
+    const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(0, { size }));
     expect(scene.labels.map(({ size: font, detail }) => `${font} ${detail}`)).toEqual(
       Array.from({ length: 3 }, () => "18 follower"),
     );
@@ -82,7 +82,7 @@ describe("the picture", () => {
     fixture.send(1_700, "b", "a", { details: "heartbeat-reply" });
     fixture.send(1_750, "d", "d", { details: "write" });
     fixture.send(1_750, "d", "ghost-1", { details: "request-vote" });
-    const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1_800, { selected: "b" }));
+    const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1_800, { selected: "b" }));
     expect(all(scene)).toMatchInlineSnapshot(`
       {
         "arrows": [
@@ -149,10 +149,10 @@ describe("the picture", () => {
           }
           fixture.become(3_100, "c", "leader");
           fixture.state(3_200, ["a", "b", "c", "d"]);
-          const walked = createSceneComposer(fixture.timeline);
+          const walked = createSceneComposer(fixture.eventLog);
           for (const { at, ...more } of looks) {
             const there = all(walked(fixture.at(at, more)).scene);
-            const fresh = all(createSceneComposer(fixture.timeline)(fixture.at(at, more)).scene);
+            const fresh = all(createSceneComposer(fixture.eventLog)(fixture.at(at, more)).scene);
             expect(there).toEqual(fresh);
           }
         }),
@@ -166,7 +166,7 @@ describe("the picture", () => {
     fixture.send(0, "a", "somebody-unknown");
     fixture.layout.pin("a", { x: 0, y: 0 });
     const looked = fixture.at(10, { selected: "a", hovered: "a" });
-    const { nodes } = createSceneComposer(fixture.timeline)(looked).scene;
+    const { nodes } = createSceneComposer(fixture.eventLog)(looked).scene;
     expect([nodes.count, nodes.status[1]]).toEqual([2, NODE_STATUSES.indexOf("ghost")]);
     expect((nodes.flags[0] ?? 0) & ~NODE_FLAG.labelAbove).toBe(
       NODE_FLAG.selected | NODE_FLAG.hovered | NODE_FLAG.pinned,
@@ -177,8 +177,8 @@ describe("the picture", () => {
     const fixture = createPictureFixture(FIVE);
     fixture.send(0, "a", "b", { details: "write" });
     fixture.send(0, "a", "b", { details: "heartbeat" });
-    const compose = createSceneComposer(fixture.timeline);
-    const before = [fixture.timeline.next, ...fixture.timeline.traffic.byKind];
+    const compose = createSceneComposer(fixture.eventLog);
+    const before = [fixture.eventLog.next, ...fixture.eventLog.traffic.byKind];
     const kindsWithout = (...hidden: string[]) =>
       packetsOf(compose(fixture.at(100, { hiddenKinds: new Set(hidden) })).scene).map(
         (packet) => packet.split(" ")[0],
@@ -186,7 +186,7 @@ describe("the picture", () => {
     expect(kindsWithout("write")).toEqual(["heartbeat"]);
     expect(kindsWithout("write", "heartbeat")).toEqual([]);
     expect(kindsWithout()).toEqual(["write", "heartbeat"]);
-    expect([fixture.timeline.next, ...fixture.timeline.traffic.byKind]).toEqual(before);
+    expect([fixture.eventLog.next, ...fixture.eventLog.traffic.byKind]).toEqual(before);
   });
 });
 
@@ -195,7 +195,7 @@ describe("with reduced motion", () => {
     const fixture = createPictureFixture(["a", "b", "c"]);
     fixture.send(1_000, "a", "b");
     fixture.become(1_000, "c", "leader");
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const middle = packetsOf(compose(fixture.at(1_300)).scene);
     for (const at of [1_010, 1_300, 1_599]) {
       const { scene } = compose(fixture.at(at, { reducedMotion: true }));
@@ -208,7 +208,7 @@ describe("with reduced motion", () => {
 
 describe("moments", () => {
   const sweeps = (fixture: Fixture, at: number) =>
-    createSceneComposer(fixture.timeline)(fixture.at(at)).scene.sweeps.length;
+    createSceneComposer(fixture.eventLog)(fixture.at(at)).scene.sweeps.length;
 
   it("a leader that won before our eyes sweeps once", () => {
     const fixture = createPictureFixture(["a", "b"]);
@@ -216,7 +216,7 @@ describe("moments", () => {
     fixture.become(1_200, "a", "current|leader");
     expect([999, 1_000, 1_599, 1_600].map((at) => sweeps(fixture, at))).toEqual([0, 1, 1, 0]);
     const paused = fixture.at(1_300, { standsStill: true });
-    expect(createSceneComposer(fixture.timeline)(paused).scene.sweeps).toEqual([]);
+    expect(createSceneComposer(fixture.eventLog)(paused).scene.sweeps).toEqual([]);
   });
 
   it.each([
@@ -242,7 +242,7 @@ describe("moments", () => {
   it("a node that left fades where it was, and then the picture rests", () => {
     const fixture = createPictureFixture(["a", "b"]);
     fixture.state(1_000, ["a"]);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const during = compose(fixture.at(1_400));
     expect(effectsOf(during.scene)).toEqual(["b follower leaves, 0.5"]);
     expect([during.isMoving, during.backdropChanged]).toEqual([true, true]);
@@ -260,7 +260,7 @@ describe("moments", () => {
   it("are bounded when thousands leave at once", () => {
     const fixture = createPictureFixture(Array.from({ length: 3_000 }, (_, n) => `n${n}`));
     fixture.state(100, ["n0"]);
-    const { departures } = createSceneComposer(fixture.timeline)(fixture.at(110)).scene;
+    const { departures } = createSceneComposer(fixture.eventLog)(fixture.at(110)).scene;
     expect(departures.length).toBeGreaterThan(0);
     expect(departures.length).toBeLessThanOrEqual(64);
   });

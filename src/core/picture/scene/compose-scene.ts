@@ -1,12 +1,12 @@
 /**
- * Composes the scene of the graph from timeline, instant, positions and selection. It keeps only
+ * Composes the scene of the graph from event log, instant, positions and selection. It keeps only
  * caches: what does not change between frames is not computed again.
  */
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
 import type { Layout } from "../layout/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
-import type { Timeline } from "../../stream/timeline/index.ts";
+import type { EventLog } from "../../stream/event-log/index.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
 import { composeDivide } from "./compose-divide.ts";
 import { composeNodes } from "./compose-nodes.ts";
@@ -54,14 +54,14 @@ export interface ComposedScene {
   readonly nextChangeAt: Instant;
 }
 
-/** One composer serves one timeline. */
-export function createSceneComposer(timeline: Timeline): (picture: PictureInput) => ComposedScene {
-  const composer = new SceneComposer(timeline);
+/** One composer serves one event log. */
+export function createSceneComposer(eventLog: EventLog): (picture: PictureInput) => ComposedScene {
+  const composer = new SceneComposer(eventLog);
   return (picture) => composer.compose(picture);
 }
 
 class SceneComposer {
-  readonly #timeline: Timeline;
+  readonly #eventLog: EventLog;
   readonly #scene = createScene();
   readonly #traffic: TrafficComposer;
   readonly #effects = createTransientEffects();
@@ -76,19 +76,19 @@ class SceneComposer {
   /** The number of effects in the last frame. */
   #lastEffectCount = 0;
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
-    this.#traffic = new TrafficComposer(timeline, this.#scene);
-    this.#scene.kindName = (kind) => packetKindName(timeline, kind);
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+    this.#traffic = new TrafficComposer(eventLog, this.#scene);
+    this.#scene.kindName = (kind) => packetKindName(eventLog, kind);
   }
 
   compose(picture: PictureInput): ComposedScene {
     const scene = this.#scene;
-    const { edges } = this.#timeline.traffic;
+    const { edges } = this.#eventLog.traffic;
     scene.size = picture.size;
     scene.theme = picture.theme;
     scene.greyed = picture.greyed;
-    this.#effects.read(this.#timeline);
+    this.#effects.read(this.#eventLog);
     const isRenamed =
       this.#setNodeIndexes(picture.layout) ||
       picture.cluster !== this.#last?.cluster ||
@@ -119,7 +119,7 @@ class SceneComposer {
 
   /** True when the set of drawn nodes has changed. */
   #setNodeIndexes(layout: Layout): boolean {
-    const { uuids } = this.#timeline;
+    const { uuids } = this.#eventLog;
     if (this.#nodeIndexOf.length === uuids.size && this.#lastUuids === layout.uuids) return false;
     this.#nodeIndexOf = new Int32Array(uuids.size);
     for (let id = 0; id < uuids.size; id++) {

@@ -58,7 +58,7 @@ function election(more: Partial<ElectionStep> = {}, count = 3, size = WIDE) {
     explanation: "",
     ...more,
   };
-  const compose = createSceneComposer(fixture.timeline);
+  const compose = createSceneComposer(fixture.eventLog);
   return (at = 1, other?: Partial<PictureInput>) =>
     compose(fixture.at(at, { size, step, ...other }));
 }
@@ -146,7 +146,7 @@ it.each([9, 15, 20, 60, 200])("says “leader” on a phone with %i nodes", (cou
   fixture.layout.resize(PHONE);
   fixture.receive(0, { type: "state", nodes });
   fixture.layout.tick(Infinity);
-  const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1, { size: PHONE }));
+  const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1, { size: PHONE }));
   expect(scene.labels.filter(({ detail }) => detail.startsWith("leader"))).toHaveLength(2);
 });
 
@@ -157,6 +157,6 @@ it("keeps a pinned node whole when the stage narrows", () => {
   layout.pin("leader", { x: 400, y: 0 });
   layout.resize(PHONE);
   const camera = fitCamera(layout.x, layout.y, PHONE, layout.radius);
-  const { scene } = createSceneComposer(fixture.timeline)(fixture.at(1, { size: PHONE, camera }));
+  const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1, { size: PHONE, camera }));
   expect((scene.nodes.x[0] ?? NaN) + (scene.nodes.reach[0] ?? NaN)).toBeLessThan(PHONE.width);
 });

@@ -13,7 +13,7 @@ import { DIRECTIONS } from "./scene.ts";
 
 function cluster(names = "abc") {
   const fixture = createPictureFixture(names.split(""));
-  const composer = createSceneComposer(fixture.timeline);
+  const composer = createSceneComposer(fixture.eventLog);
   const compose = (at: number, more?: Partial<PictureInput>) => composer(fixture.at(at, more));
   return {
     ...fixture,
@@ -30,7 +30,7 @@ function cluster(names = "abc") {
       for (let at = 0; at < Infinity;) {
         const composed = compose(at);
         for (const flight of composed.flights()) seen.set(flight.seq, flight);
-        at = Math.min(composed.nextChangeAt, at < fixture.timeline.lastAt ? at + 30 : Infinity);
+        at = Math.min(composed.nextChangeAt, at < fixture.eventLog.lastAt ? at + 30 : Infinity);
       }
       return [...seen.values()].toSorted((a, b) => a.seq - b.seq);
     },
@@ -178,14 +178,14 @@ describe("causal order", () => {
   });
 
   it("leaves out whole exchanges that are over 1.5 s late, but no vote and no rare event", () => {
-    const { call, flights, timeline } = cluster();
+    const { call, flights, eventLog } = cluster();
     for (let at = 0; at < 3_000; at += 50) call(at);
     for (let n = 0; n < 5; n++) call(3_000 + 2 * n, "request-vote");
     call(3_020, "write");
     const flown = flights();
     const of = (kind: string) => flown.filter((flight) => flight.kind === kind);
     for (const { seq, startsAt } of of("heartbeat")) {
-      expect(startsAt - (timeline.eventAt(seq)?.at ?? 0)).toBeLessThanOrEqual(1_500);
+      expect(startsAt - (eventLog.eventAt(seq)?.at ?? 0)).toBeLessThanOrEqual(1_500);
     }
     expect(of("heartbeat-reply").map(({ seq }) => seq - 1)).toEqual(
       of("heartbeat").map(({ seq }) => seq),

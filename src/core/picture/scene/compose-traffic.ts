@@ -2,7 +2,7 @@
 import type { Instant } from "../../base/index.ts";
 import type { ElectionStep } from "../../history/replay/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
-import type { Timeline } from "../../stream/timeline/index.ts";
+import type { EventLog } from "../../stream/event-log/index.ts";
 import {
   Board,
   type EdgeLook,
@@ -50,7 +50,7 @@ const FLOW_MS = 250;
 export class TrafficComposer {
   /** When the scene will change without a new message. */
   nextChangeAt = Infinity;
-  readonly #timeline: Timeline;
+  readonly #eventLog: EventLog;
   readonly #scene: Scene;
   readonly #packets: PacketsInFlight;
   readonly #pairs = createNodePairs();
@@ -66,10 +66,10 @@ export class TrafficComposer {
   #flowsAt = 0;
   #hasFlow = false;
 
-  constructor(timeline: Timeline, scene: Scene) {
-    this.#timeline = timeline;
+  constructor(eventLog: EventLog, scene: Scene) {
+    this.#eventLog = eventLog;
     this.#scene = scene;
-    this.#packets = new PacketsInFlight(new RecentTraffic(timeline));
+    this.#packets = new PacketsInFlight(new RecentTraffic(eventLog));
   }
 
   /** `isNew`: nodes or names have changed. Returns true if anything under the packets has. */
@@ -79,7 +79,7 @@ export class TrafficComposer {
       if (isNew) this.#composeStep(step, layout);
       return isNew;
     }
-    const [scene, packets, timeline] = [this.#scene, this.#packets, this.#timeline];
+    const [scene, packets, eventLog] = [this.#scene, this.#packets, this.#eventLog];
     if (isNew) this.#layPaths(nodeIndexOf);
     this.#setHidden(hiddenKinds);
     const isLarge = layout.count > CIRCLE_LIMIT;
@@ -87,7 +87,7 @@ export class TrafficComposer {
     const focus = isLarge ? (picked === undefined ? -1 : nodeIndexOf.indexOf(picked)) : "all";
     const hasNews = packets.traffic.update(at, hiddenKinds, focus);
     const [paths, hidden] = [this.#paths, this.#hidden];
-    composePackets(scene, packets, { timeline, at, paths, hidden, areFixed: input.reducedMotion });
+    composePackets(scene, packets, { eventLog, at, paths, hidden, areFixed: input.reducedMotion });
     const isStale = isNew || at < (this.#last?.at ?? 0);
     const arrowsDiffer = (isStale || hasNews || at >= this.#looksAt) && this.#setLooks(input);
     if (isNew || arrowsDiffer) this.#composeArrows(input, nodeIndexOf);
@@ -113,7 +113,7 @@ export class TrafficComposer {
 
   flights({ step, at, reducedMotion }: TrafficInput): readonly Flight[] {
     if (step !== undefined) return reducedMotion ? [] : stepFlights(this.#stepArrows, at);
-    return flightsOf(this.#scene, this.#timeline, this.#paths, this.#packets, reducedMotion);
+    return flightsOf(this.#scene, this.#eventLog, this.#paths, this.#packets, reducedMotion);
   }
 
   #composeStep(step: ElectionStep, layout: Layout): void {
@@ -143,7 +143,7 @@ export class TrafficComposer {
   }
 
   #layPaths(nodeIndexOf: Int32Array): void {
-    const { edges } = this.#timeline.traffic;
+    const { edges } = this.#eventLog.traffic;
     this.#pairs.update(edges);
     if (this.#paths.visible.length < edges.source.length) {
       const { version } = this.#paths;
@@ -155,11 +155,11 @@ export class TrafficComposer {
   }
 
   #setHidden(kinds: ReadonlySet<string>): void {
-    const { size } = this.#timeline.kinds;
+    const { size } = this.#eventLog.kinds;
     if (this.#last?.hiddenKinds === kinds && this.#hidden.length === size) return;
     this.#hidden = new Uint8Array(size);
     for (let kind = 0; kind < size; kind++) {
-      if (kinds.has(this.#timeline.kinds.textOf(kind))) this.#hidden[kind] = 1;
+      if (kinds.has(this.#eventLog.kinds.textOf(kind))) this.#hidden[kind] = 1;
     }
   }
 
@@ -169,7 +169,7 @@ export class TrafficComposer {
     const { looks, nextAt } = edgeLooksAt(packets.traffic, at, {
       isVisible: (edge) => this.#paths.visible[edge] === 1,
       downSince: (id) => {
-        const node = cluster.nodes.get(this.#timeline.uuids.textOf(id));
+        const node = cluster.nodes.get(this.#eventLog.uuids.textOf(id));
         return (node?.isInactive ? node.changedAt : undefined) ?? -Infinity;
       },
       waitMs: (seq) => packets.waitMs(seq),
@@ -180,7 +180,7 @@ export class TrafficComposer {
 
   #composeArrows(input: TrafficInput, nodeIndexOf: Int32Array): void {
     const { layout, selected, hovered, standsStill = false } = input;
-    const { source, target, lastAt } = this.#timeline.traffic.edges;
+    const { source, target, lastAt } = this.#eventLog.traffic.edges;
     const all = this.#looks.map((look) => ({
       ...look,
       from: nodeIndexOf[source[look.edge] ?? 0] ?? 0,
@@ -217,10 +217,10 @@ export class TrafficComposer {
 
   /** True when the wires look different. */
   #composeWires(at: Instant, nodeIndexOf: Int32Array): boolean {
-    const [scene, timeline, pairs] = [this.#scene, this.#timeline, this.#pairs];
+    const [scene, eventLog, pairs] = [this.#scene, this.#eventLog, this.#pairs];
     const before = edgeSignature(scene);
     this.#fadesAt = composeEdges(scene, {
-      timeline,
+      eventLog,
       at,
       pairs,
       nodeIndexOf,

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
-import { createTimeline } from "../../stream/timeline/index.ts";
+import { createEventLog } from "../../stream/event-log/index.ts";
 import { type Box, createLayout } from "../layout/index.ts";
 import { INITIAL_CAMERA } from "./camera.ts";
 import { createSceneComposer } from "./compose-scene.ts";
@@ -45,7 +45,7 @@ function composed(
   const layout = createLayout();
   layout.resize(size);
   layout.sync(cluster);
-  const { scene } = createSceneComposer(createTimeline())({
+  const { scene } = createSceneComposer(createEventLog())({
     cluster,
     layout,
     at: instant(59_000),

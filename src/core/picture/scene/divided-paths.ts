@@ -1,5 +1,5 @@
 /** The paths of messages in a split: none crosses the line between two sides. */
-import type { Edges } from "../../stream/timeline/index.ts";
+import type { Edges } from "../../stream/event-log/index.ts";
 import { type Curve, LOST_AT, pointOn } from "../arrows/index.ts";
 import { type PacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
 import type { Divide, SceneNodes } from "./scene.ts";

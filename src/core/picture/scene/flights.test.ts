@@ -20,7 +20,7 @@ describe("flights", () => {
     const fixture = createPictureFixture(["a", "b", "c"]);
     const { source, target, ...more } = message;
     fixture.send(100, source, target, more);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const [flight] = compose(fixture.at(101)).flights();
     if (flight === undefined) throw new Error("Nothing flies.");
     const end = flight.startsAt + flight.durationMs;
@@ -44,7 +44,7 @@ describe("flights", () => {
     const fixture = createPictureFixture(["a", "b"]);
     fixture.send(100, "a", "b", { details: "request-vote" });
     fixture.send(101, "b", "a", { details, payload: { granted } });
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const waiting = compose(fixture.at(699));
     expect(waiting.flights()).toMatchObject([{ kind: "request-vote" }]);
     expect(waiting.nextChangeAt).toBe(700);
@@ -56,7 +56,7 @@ describe("flights", () => {
     const fixture = createPictureFixture(["a", "b"]);
     fixture.send(0, "a", "b", { details: "vote" });
     fixture.send(0, "a", "b");
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const [before] = compose(fixture.at(10, { hiddenKinds: new Set(["vote"]) })).flights();
     const moved = compose(fixture.at(20, { camera: { x: 30, y: 0, scale: 1 } })).flights();
     expect(moved.map(({ kind }) => kind)).toEqual(["vote", "heartbeat"]);
@@ -67,7 +67,7 @@ describe("flights", () => {
   it("stand in the middle of the way where motion is reduced", () => {
     const fixture = createPictureFixture(["a", "b"]);
     fixture.send(0, "a", "b");
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     const [flight] = compose(fixture.at(10, { reducedMotion: true })).flights();
     const { packets } = compose(fixture.at(300)).scene;
     expect(flight?.to).toEqual(flight?.from);

@@ -3,7 +3,7 @@
  * the packets without composing a scene for each frame.
  */
 import { type Instant, instant } from "../../base/index.ts";
-import { OUTCOME, type Timeline } from "../../stream/timeline/index.ts";
+import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
 import { type Curve, LOST_AT, type StepArrow } from "../arrows/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import { FIXED_AT } from "./compose-packets.ts";
@@ -12,7 +12,7 @@ import { type PacketPaths, curveOf, directionOf } from "./packet-paths.ts";
 import { DIRECTIONS, type Scene } from "./scene.ts";
 
 export interface Flight {
-  /** The number of its record in the timeline; negative in slow motion. */
+  /** The number of its record in the event log; negative in slow motion. */
   readonly seq: number;
   /** The name of its kind. */
   readonly kind: string;
@@ -32,15 +32,15 @@ const MOST_IN_STEP = 14;
 
 export function flightsOf(
   { packets, kindName }: Scene,
-  timeline: Timeline,
+  eventLog: EventLog,
   paths: PacketPaths,
   inFlight: PacketsInFlight,
   areFixed: boolean,
 ): readonly Flight[] {
-  const { columns } = timeline;
+  const { columns } = eventLog;
   return Array.from({ length: packets.count }, (_, n) => {
     const seq = packets.seq[n] ?? 0;
-    const index = timeline.indexOf(seq);
+    const index = eventLog.indexOf(seq);
     const curve = curveOf(paths, columns.edge[index] ?? 0);
     const end = columns.outcome[index] === OUTCOME.dropped ? LOST_AT : 1;
     const waitMs = inFlight.waitMs(seq);

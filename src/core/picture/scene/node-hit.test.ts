@@ -7,7 +7,7 @@ import { createScene } from "./scene.ts";
 /** Five nodes on a ring: 0 at the top, then clockwise. */
 function ring() {
   const fixture = createPictureFixture(["a", "b", "c", "d", "e"]);
-  return createSceneComposer(fixture.timeline)(fixture.at(0)).scene.nodes;
+  return createSceneComposer(fixture.eventLog)(fixture.at(0)).scene.nodes;
 }
 
 const [RIGHT, LEFT, DOWN, UP] = [

@@ -2,7 +2,7 @@
  * The path of the packets on each directed edge, in screen pixels. Computed only when the picture
  * moves, so that placing a packet takes a few multiplications.
  */
-import type { Edges } from "../../stream/timeline/index.ts";
+import type { Edges } from "../../stream/event-log/index.ts";
 import type { Curve } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { DIRECTIONS, NODE_FLAG, type SceneNodes } from "./scene.ts";

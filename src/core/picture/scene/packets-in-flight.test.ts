@@ -18,7 +18,7 @@ describe("reading on from frame to frame", () => {
     fc.assert(
       fc.property(fc.array(burst, { maxLength: 40 }), fc.boolean(), (bursts, isLossy) => {
         const fixture = createPictureFixture(["a", "b", "c", "d"]);
-        const compose = createSceneComposer(fixture.timeline);
+        const compose = createSceneComposer(fixture.eventLog);
         const hiddenKinds = new Set<string>();
         let now = 0;
         for (const { edge, count, details, outcome, pause } of bursts) {
@@ -27,7 +27,7 @@ describe("reading on from frame to frame", () => {
           for (let n = 0; n < count; n++) fixture.send(now + n / count, source, target, more);
           now += pause;
           const { scene } = compose(fixture.at(now, { hiddenKinds }));
-          const fresh = createSceneComposer(fixture.timeline)(fixture.at(now, { hiddenKinds }));
+          const fresh = createSceneComposer(fixture.eventLog)(fixture.at(now, { hiddenKinds }));
           expect(packetsOf(scene)).toEqual(packetsOf(fresh.scene));
           expect([scene.inFlight, scene.packetsPerSymbol]).toEqual([
             fresh.scene.inFlight,
@@ -41,7 +41,7 @@ describe("reading on from frame to frame", () => {
 
   it("notices that a kind was switched off, that a node left, and that motion came back", () => {
     const fixture = createPictureFixture(["a", "b", "c"]);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     for (let n = 0; n < 40; n++) {
       fixture.send(n, "a", "b", { details: n % 2 ? "append" : "heartbeat" });
       fixture.send(n, "b", "c");
@@ -59,14 +59,14 @@ describe("reading on from frame to frame", () => {
 
   it("goes on when the ring has forgotten what was in flight", () => {
     const fixture = createPictureFixture(["a", "b"], 1_024);
-    const compose = createSceneComposer(fixture.timeline);
+    const compose = createSceneComposer(fixture.eventLog);
     for (let frame = 0; frame < 20; frame++) {
       for (let n = 0; n < 300; n++) fixture.send(frame * 16, "a", "b");
       const { scene } = compose(fixture.at(frame * 16));
-      const fresh = createSceneComposer(fixture.timeline)(fixture.at(frame * 16));
+      const fresh = createSceneComposer(fixture.eventLog)(fixture.at(frame * 16));
       expect(packetsOf(scene)).toEqual(packetsOf(fresh.scene));
       expect(scene.inFlight).toBe(fresh.scene.inFlight);
     }
-    expect(fixture.timeline.first).toBeGreaterThan(4_000);
+    expect(fixture.eventLog.first).toBeGreaterThan(4_000);
   });
 });

@@ -5,12 +5,12 @@
  */
 import type { Instant } from "../../base/index.ts";
 import {
-  type TimelineColumns,
+  type EventLogColumns,
   NO_EDGE,
   OUTCOME,
   RECORD,
-  type Timeline,
-} from "../../stream/timeline/index.ts";
+  type EventLog,
+} from "../../stream/event-log/index.ts";
 import {
   DEFAULT_FLIGHT_MS,
   LOST_AT,
@@ -33,7 +33,7 @@ const RECORDS_READ = 400_000;
 const SMALLEST = 256;
 
 export interface FlightInput {
-  readonly timeline: Timeline;
+  readonly eventLog: EventLog;
   readonly at: Instant;
   readonly paths: PacketPaths;
   readonly hidden: Uint8Array;
@@ -78,36 +78,36 @@ export class PacketsInFlight {
   }
 
   flightMs(seq: number): number {
-    const { timetable, timeline } = this.traffic;
+    const { timetable, eventLog } = this.traffic;
     const planned = this.#isOrdered ? timetable.flightMs(seq) : undefined;
-    return planned ?? flightMsOf(timeline.columns.latency[timeline.indexOf(seq)] ?? 0);
+    return planned ?? flightMsOf(eventLog.columns.latency[eventLog.indexOf(seq)] ?? 0);
   }
 
   /** As `flightProgress`, by the timetable; negative while it waits. */
-  progress(columns: TimelineColumns, seq: number, index: number, at: number): number {
+  progress(columns: EventLogColumns, seq: number, index: number, at: number): number {
     if (!this.#isOrdered) return flightProgress(columns, index, at);
     return flightProgress(columns, index, at - this.waitMs(seq), this.flightMs(seq));
   }
 
   update(input: FlightInput): void {
-    const { timeline, at, paths, hidden } = input;
-    const end = timeline.seqAt((at + 0.001) as Instant);
-    const since = (at - longestFlightMs(timeline.longestLatency)) as Instant;
-    const recent = timeline.seqAt((since - DEFAULT_FLIGHT_MS) as Instant);
+    const { eventLog, at, paths, hidden } = input;
+    const end = eventLog.seqAt((at + 0.001) as Instant);
+    const since = (at - longestFlightMs(eventLog.longestLatency)) as Instant;
+    const recent = eventLog.seqAt((since - DEFAULT_FLIGHT_MS) as Instant);
     const wasOrdered = this.#isOrdered;
     this.#isOrdered = end - recent <= ORDERED_RECORDS;
     this.nextDepartureAt = Infinity;
     const waitingSince = (since - this.traffic.timetable.longestWaitMs) as Instant;
     const begin = this.#isOrdered
-      ? Math.max(timeline.seqAt(waitingSince), end - TIMED_RECORDS)
-      : Math.max(timeline.seqAt(since), end - RECORDS_READ);
-    const lanesCount = timeline.traffic.edges.source.length;
+      ? Math.max(eventLog.seqAt(waitingSince), end - TIMED_RECORDS)
+      : Math.max(eventLog.seqAt(since), end - RECORDS_READ);
+    const lanesCount = eventLog.traffic.edges.source.length;
     this.#ensure(lanesCount);
     const isNext =
       !(wasOrdered || this.#isOrdered) &&
-      timeline.longestLatency === 0 &&
+      eventLog.longestLatency === 0 &&
       this.#lastLost < this.#begin &&
-      this.#begin >= timeline.first &&
+      this.#begin >= eventLog.first &&
       begin >= this.#begin &&
       begin <= this.#end &&
       end >= this.#end &&
@@ -148,15 +148,15 @@ export class PacketsInFlight {
 
   /** Counts records as in flight (`step` 1) or landed (`step` -1). */
   #countRecords(
-    { timeline, at, paths, hidden }: FlightInput,
+    { eventLog, at, paths, hidden }: FlightInput,
     from: number,
     to: number,
     step: number,
   ): void {
-    const { columns } = timeline;
+    const { columns } = eventLog;
     const { visible } = paths;
     const count = this.#count;
-    const isPlain = timeline.longestLatency === 0 && !this.#isOrdered;
+    const isPlain = eventLog.longestLatency === 0 && !this.#isOrdered;
     const mask = columns.at.length - 1;
     for (let seq = from; seq < to; seq++) {
       const index = seq & mask;
@@ -233,8 +233,8 @@ export class PacketsInFlight {
     this.#addCandidates(input, begin, end);
   }
 
-  #addCandidates({ timeline, paths, hidden }: FlightInput, from: number, to: number): void {
-    const { columns } = timeline;
+  #addCandidates({ eventLog, paths, hidden }: FlightInput, from: number, to: number): void {
+    const { columns } = eventLog;
     const { visible } = paths;
     const candidateThinning = this.#candidateThinning;
     const mask = columns.at.length - 1;
@@ -263,7 +263,7 @@ export class PacketsInFlight {
 
 /** From 0 at the start to 1 when it has landed or is lost. */
 export function flightProgress(
-  columns: TimelineColumns,
+  columns: EventLogColumns,
   index: number,
   at: number,
   flightMs = flightMsOf(columns.latency[index] ?? 0),

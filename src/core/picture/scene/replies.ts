@@ -3,15 +3,15 @@
  * and the pictures would lose the order of cause and effect.
  */
 import { electionKindOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
-import { OUTCOME, RECORD, type Timeline, VOTE } from "../../stream/timeline/index.ts";
+import { OUTCOME, RECORD, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { DEFAULT_FLIGHT_MS } from "../arrows/index.ts";
 
 /** A request is looked for among so many records before its reply. */
 const RECORDS_READ = 64;
 
 /** How long after its request a record was reported; Infinity if it has none, or has a latency. */
-export function replyDelayMs(timeline: Timeline, seq: number): number {
-  const { columns, kinds } = timeline;
+export function replyDelayMs(eventLog: EventLog, seq: number): number {
+  const { columns, kinds } = eventLog;
   const { at, source, target, kind, latency, record, outcome, vote } = columns;
   const mask = at.length - 1;
   const reply = seq & mask;
@@ -19,7 +19,7 @@ export function replyDelayMs(timeline: Timeline, seq: number): number {
   const details = kinds.textOf(kind[reply] ?? 0);
   const isVote = vote[reply] !== VOTE.none;
   if (!isVote && !isReply(details)) return Infinity;
-  const first = Math.max(timeline.first, seq - RECORDS_READ);
+  const first = Math.max(eventLog.first, seq - RECORDS_READ);
   for (let earlier = seq - 1; earlier >= first; earlier--) {
     const index = earlier & mask;
     if (source[index] !== target[reply] || target[index] !== source[reply]) continue;
@@ -32,6 +32,6 @@ export function replyDelayMs(timeline: Timeline, seq: number): number {
 }
 
 /** How long a record waits in the diagram for its request to land. */
-export function replyWaitMs(timeline: Timeline, seq: number): number {
-  return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(timeline, seq));
+export function replyWaitMs(eventLog: EventLog, seq: number): number {
+  return Math.max(0, DEFAULT_FLIGHT_MS - replyDelayMs(eventLog, seq));
 }

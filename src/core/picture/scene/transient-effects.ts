@@ -2,7 +2,7 @@
 import { type Instant, instant } from "../../base/index.ts";
 import { type ClusterNode, isLeading, nameOf, statusOf } from "../../stream/cluster/index.ts";
 import type { Layout } from "../layout/index.ts";
-import { RECORD, type Timeline } from "../../stream/timeline/index.ts";
+import { RECORD, type EventLog } from "../../stream/event-log/index.ts";
 import type { Departure, Sweep } from "./scene.ts";
 
 const SWEEP_MS = 600;
@@ -25,8 +25,8 @@ export function createTransientEffects() {
   let cuts = 0;
   let effects: TransientEffect[] = [];
 
-  const take = (timeline: Timeline, seq: number): void => {
-    const note = timeline.noteAt(seq);
+  const take = (eventLog: EventLog, seq: number): void => {
+    const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
     const { at, before, after } = note.change;
     // Only a change that we have seen counts, not the first description of a node.
@@ -48,17 +48,17 @@ export function createTransientEffects() {
 
   return {
     /** Reads the records that are new. */
-    read(timeline: Timeline): void {
-      if (cuts !== timeline.cuts) {
+    read(eventLog: EventLog): void {
+      if (cuts !== eventLog.cuts) {
         // Older effects are over.
-        const since = instant(timeline.lastAt - Math.max(SWEEP_MS, DEPARTURE_MS));
-        [read, effects, cuts] = [timeline.seqAt(since), [], timeline.cuts];
+        const since = instant(eventLog.lastAt - Math.max(SWEEP_MS, DEPARTURE_MS));
+        [read, effects, cuts] = [eventLog.seqAt(since), [], eventLog.cuts];
       }
-      const from = Math.max(read, timeline.first, timeline.next - READ_AT_ONCE);
-      for (let seq = from; seq < timeline.next; seq++) {
-        if (timeline.columns.record[timeline.indexOf(seq)] === RECORD.note) take(timeline, seq);
+      const from = Math.max(read, eventLog.first, eventLog.next - READ_AT_ONCE);
+      for (let seq = from; seq < eventLog.next; seq++) {
+        if (eventLog.columns.record[eventLog.indexOf(seq)] === RECORD.note) take(eventLog, seq);
       }
-      read = timeline.next;
+      read = eventLog.next;
       if (effects.length > MOST) effects = effects.slice(-MOST);
     },
     sweeps: (at: Instant, positionOf: ScreenPositionOf): readonly Sweep[] =>

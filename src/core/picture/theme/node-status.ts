@@ -1,5 +1,5 @@
 /**
- * The one table of how each status of a node looks and is called: graph, legend, tables, tape,
+ * The one table of how each status of a node looks and is called: graph, legend, tables, timeline,
  * diagram and SVG files derive from it. A new role gets its name in `ROLE_PRIORITY`
  * (core/stream/protocol/node-state.ts) and a row here, which the compiler asks for.
  */
@@ -27,7 +27,7 @@ export interface LineStyle {
   readonly dash: readonly number[];
 }
 
-/** How a run of columns is filled on the tape. */
+/** How a run of columns is filled on the timeline. */
 export type FillPattern =
   | "solid"
   /** A line along its middle. */
@@ -52,8 +52,8 @@ export interface StatusStyle {
   /** The same beside a text: bold, and at most 20 pixels high. */
   readonly icon: readonly ShapePart[];
   readonly line: LineStyle;
-  /** How its lane on the tape is filled. */
-  readonly tapePattern?: FillPattern;
+  /** How its lane on the timeline is filled. */
+  readonly timelinePattern?: FillPattern;
 }
 
 /** The ring around a leader's disc, in radii. */
@@ -76,7 +76,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
       { d: circlePath(7.8), stroke: 1.6 },
     ],
     line: { width: 8, dash: [] },
-    tapePattern: "solid",
+    timelinePattern: "solid",
   },
   candidate: {
     text: "candidate",
@@ -88,7 +88,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     ],
     icon: [{ d: polygonPath(7.6, 4), fill: "color", stroke: 1 }],
     line: { width: 8, dash: [] },
-    tapePattern: "solid",
+    timelinePattern: "solid",
   },
   /** It asks first whether it could win. */
   "pre-candidate": {
@@ -101,7 +101,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     ],
     icon: [{ d: polygonPath(6.8, 4), stroke: 2 }],
     line: { width: 8, dash: [4, 3] },
-    tapePattern: "stripes",
+    timelinePattern: "stripes",
   },
   follower: {
     text: "follower",
@@ -114,7 +114,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
     ],
     icon: [{ d: circlePath(6.2), stroke: 2.4 }],
     line: { width: 2, dash: [] },
-    tapePattern: "line",
+    timelinePattern: "line",
   },
   inactive: {
     text: "down",
@@ -130,7 +130,7 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
       { d: slashPath(6.4), stroke: 2 },
     ],
     line: { width: 2, dash: [4, 4] },
-    tapePattern: "dashes",
+    timelinePattern: "dashes",
   },
   unknown: {
     text: "unknown",
@@ -149,9 +149,9 @@ export const STATUS_STYLES: Readonly<Record<NodeStatus, StatusStyle>> = {
       { d: "M1.4 6.6a1.4 1.4 0 1 1-2.8 0 1.4 1.4 0 1 1 2.8 0z", fill: "color" },
     ],
     line: { width: 2, dash: [2, 4] },
-    tapePattern: "dots",
+    timelinePattern: "dots",
   },
-  /** Named by an event, never described: it has no lane on the tape. */
+  /** Named by an event, never described: it has no lane on the timeline. */
   ghost: {
     text: "not described",
     color: { light: "#6f7580", dark: "#878d99" },

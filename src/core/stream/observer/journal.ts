@@ -7,9 +7,9 @@ import type { DecodeResult } from "../protocol/index.ts";
 import { JournalSegment } from "./journal-segment.ts";
 import type { Observer, ConnectionStatus } from "./observer.ts";
 
-/** The timeline: it shares one limit with the journal, and both begin at the same instant. */
+/** The event log: it shares one limit with the journal, and both begin at the same instant. */
 export interface SharedMemory {
-  /** What the timeline leaves to the journal. */
+  /** What the event log leaves to the journal. */
   readonly spareBytes: number;
   /** Everything after this instant is in memory. */
   readonly from: Instant;
@@ -30,14 +30,14 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
   readonly segments: JournalSegment<Status>[] = [];
   /** The live observer, whose frames are logged here. */
   readonly observer: Observer<Status>;
-  readonly #timeline: SharedMemory;
+  readonly #eventLog: SharedMemory;
   /** Counts all segments but the last. */
   #bytes = 0;
   #lastAt = 0 as Instant;
 
-  constructor(observer: Observer<Status>, timeline = UNLIMITED) {
+  constructor(observer: Observer<Status>, eventLog = UNLIMITED) {
     this.observer = observer;
-    this.#timeline = timeline;
+    this.#eventLog = eventLog;
     this.#beginSegment();
   }
 
@@ -77,8 +77,8 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
 
   /** Starts a new segment when the last one is full, and drops the oldest if there is too much. */
   enforceLimit(): void {
-    const timeline = this.#timeline;
-    if (this.#last.isFull(timeline.spareBytes / SEGMENT_SHARE)) {
+    const eventLog = this.#eventLog;
+    if (this.#last.isFull(eventLog.spareBytes / SEGMENT_SHARE)) {
       this.#last.end();
       this.#bytes += this.#last.byteSize;
       this.#beginSegment();
@@ -86,11 +86,11 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
     for (;;) {
       const [first, second] = this.segments;
       if (first === undefined || second === undefined) return;
-      const isTooMuch = this.byteSize > timeline.spareBytes;
-      if (!isTooMuch && second.at > timeline.from) return;
+      const isTooMuch = this.byteSize > eventLog.spareBytes;
+      if (!isTooMuch && second.at > eventLog.from) return;
       this.segments.shift();
       this.#bytes -= first.byteSize;
-      if (isTooMuch) timeline.forgetBefore(second.at);
+      if (isTooMuch) eventLog.forgetBefore(second.at);
     }
   }
 

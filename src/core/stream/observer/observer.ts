@@ -17,7 +17,7 @@ import {
   openDraft,
   markStale,
 } from "../cluster/index.ts";
-import type { DecodeResult, EventMessage, Message, Refusal } from "../protocol/index.ts";
+import type { DecodeResult, EventMessage, Message, DecodeError } from "../protocol/index.ts";
 import { createTally } from "./tally.ts";
 import { SilentMembers } from "./silent-members.ts";
 
@@ -167,7 +167,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   }
 }
 
-function severalRolesRefusal(node: ClusterNode): Refusal {
+function severalRolesRefusal(node: ClusterNode): DecodeError {
   return {
     reason: "two-roles",
     sentence: `The state of ${nameOf(node)} claims more than one role; the most powerful is shown.`,

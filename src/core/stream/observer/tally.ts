@@ -1,13 +1,13 @@
 /** Counts a session's frames, messages and refusals. Mutable: every message updates it. */
 import { type Instant, duration } from "../../base/index.ts";
 import type { ClusterNode } from "../cluster/index.ts";
-import type { Message, Refusal, RefusalReason } from "../protocol/index.ts";
+import type { Message, DecodeError, RefusalReason } from "../protocol/index.ts";
 
 export interface Tally {
   /** `bytes`: the frame's length as sent. */
   frame(bytes: number): void;
   message(type: Message["type"], count?: number): void;
-  refusal(at: Instant, refusal: Refusal): void;
+  refusal(at: Instant, refusal: DecodeError): void;
   connected(): void;
   /** All messages that were understood. */
   readonly total: number;
@@ -115,7 +115,7 @@ function createRate(): (total: number, now: Instant) => number {
   };
 }
 
-export interface NumberedRefusal extends Refusal {
+export interface NumberedRefusal extends DecodeError {
   readonly at: Instant;
   /** 1 for the first refusal of the session. */
   readonly number: number;

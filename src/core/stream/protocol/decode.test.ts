@@ -1,7 +1,7 @@
 /** What docs/wire-format.md says about reading, as far as one frame can show them. */
 import { describe, expect, it, test } from "vitest";
 import { decode } from "./decode.ts";
-import type { Message, Refusal } from "./message.ts";
+import type { Message, DecodeError } from "./message.ts";
 
 /** The zero-valued siblings that Go's `omitempty` does not omit. */
 const NO_NODE = { uuid: "", commonName: "", state: "", addr: "" };
@@ -13,7 +13,7 @@ function messagesOf(json: unknown): readonly Message[] {
   return decode(JSON.stringify(json)).flatMap((item) => (item.ok ? [item.value] : []));
 }
 
-function refusalsOf(json: unknown): readonly Refusal[] {
+function refusalsOf(json: unknown): readonly DecodeError[] {
   return decode(JSON.stringify(json)).flatMap((item) => (item.ok ? [] : [item.error]));
 }
 

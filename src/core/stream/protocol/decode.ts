@@ -11,7 +11,7 @@ import type {
   NodeChangeMessage,
   NodeReport,
   DeliveryOutcome,
-  Refusal,
+  DecodeError,
   RefusalReason,
   StateMessage,
 } from "./message.ts";
@@ -31,7 +31,7 @@ export const UUID_LIMIT = 1_024;
 /** The most refusals listed for one `state`; one more counts the rest. */
 const REFUSALS_LIMIT = 20;
 
-export type DecodeResult = Result<Message, Refusal>;
+export type DecodeResult = Result<Message, DecodeError>;
 
 /** Decodes one frame, which holds a message or a JSON array of them. */
 export function decode(wire: string): readonly DecodeResult[] {

@@ -23,7 +23,7 @@ export type {
   NodeReport,
   Origin,
   DeliveryOutcome,
-  Refusal,
+  DecodeError,
   RefusalReason,
   StateMessage,
 } from "./message.ts";

@@ -117,7 +117,7 @@ export type RefusalReason =
   | "two-roles";
 
 /** A frame or message that could not be decoded: counted and listed, never thrown. */
-export interface Refusal {
+export interface DecodeError {
   readonly reason: RefusalReason;
   /** Says what is wrong, and where. */
   readonly sentence: string;

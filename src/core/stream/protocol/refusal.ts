@@ -1,12 +1,12 @@
 /** Creates refusals that are small enough to keep in memory. */
 import { copyString, fail } from "../../base/index.ts";
-import type { Refusal, RefusalReason } from "./message.ts";
+import type { DecodeError, RefusalReason } from "./message.ts";
 
 export const EXCERPT_LENGTH = 2_000;
 
 interface Refused {
   readonly ok: false;
-  readonly error: Refusal;
+  readonly error: DecodeError;
 }
 
 /** `raw` is the original text or, inside a batch, the parsed message. */

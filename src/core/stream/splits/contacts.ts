@@ -1,8 +1,8 @@
-/** Reads from the timeline which members have reached each other, and which have tried in vain. */
+/** Reads from the event log which members have reached each other, and which have tried in vain. */
 import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
 import { type ClusterNode, isIsolated } from "../cluster/index.ts";
 import { electionKindOf, isHeartbeat, isReply, requestKindOf } from "../protocol/index.ts";
-import { OUTCOME, RECORD, type Timeline } from "../timeline/index.ts";
+import { OUTCOME, RECORD, type EventLog } from "../event-log/index.ts";
 
 /** The messages from one member to another. Members are given by their indexes. */
 export interface MemberPath {
@@ -29,26 +29,26 @@ const MOST_RECORDS = 100_000;
 
 /** Reads back from `until`, but not beyond a gap in the stream or the reported end of a cut. */
 export function readContacts(
-  timeline: Timeline,
+  eventLog: EventLog,
   members: readonly ClusterNode[],
   since: number,
   until: Instant,
   mostRecords = MOST_RECORDS,
 ): Contacts {
-  const { columns } = timeline;
-  const timeOf = (seq: number): number => columns.at[timeline.indexOf(seq)] ?? 0;
-  const end = firstIndexWhere(timeline.first, timeline.next, (seq) => timeOf(seq) > until);
-  const first = Math.max(timeline.seqAt(instant(since)), end - mostRecords);
-  const memberOf = new Map(members.map(({ uuid }, index) => [timeline.uuids.find(uuid), index]));
-  const traitsOf = kindTraits(timeline);
+  const { columns } = eventLog;
+  const timeOf = (seq: number): number => columns.at[eventLog.indexOf(seq)] ?? 0;
+  const end = firstIndexWhere(eventLog.first, eventLog.next, (seq) => timeOf(seq) > until);
+  const first = Math.max(eventLog.seqAt(instant(since)), end - mostRecords);
+  const memberOf = new Map(members.map(({ uuid }, index) => [eventLog.uuids.find(uuid), index]));
+  const traitsOf = kindTraits(eventLog);
   const paths = new Map<number, MemberPath & { passedAt: number }>();
   const cutOffAt = new Map<string, number>();
   let seq = end - 1;
   for (; seq >= first; seq--) {
-    const index = timeline.indexOf(seq);
+    const index = eventLog.indexOf(seq);
     const at = columns.at[index] ?? 0;
     if (columns.record[index] !== RECORD.event) {
-      const note = timeline.noteAt(seq);
+      const note = eventLog.noteAt(seq);
       if (note?.type === "connection" && note.state === "open") break;
       const { before, after } = note?.type === "change" ? note.change : {};
       if (!before || !after || after.isInactive || isIsolated(before) === isIsolated(after))
@@ -80,7 +80,7 @@ export function readContacts(
   // A source that reports losses has delivered the rest. Others only say what was sent.
   if (all.some(({ lostAt }) => lostAt.length > 0))
     for (const path of all) path.contactAt = path.passedAt;
-  const isWhole = seq < first && seq >= timeline.first && timeOf(seq) < since;
+  const isWhole = seq < first && seq >= eventLog.first && timeOf(seq) < since;
   return { paths: all, cutOffAt, from: isWhole ? since : seq + 1 < end ? timeOf(seq + 1) : until };
 }
 
@@ -100,7 +100,7 @@ const USUAL_NAMES: Readonly<Record<string, string>> = {
   reply: "request-vote-reply",
 };
 
-function kindTraits({ kinds, traffic }: Timeline): (kind: number) => KindTraits {
+function kindTraits({ kinds, traffic }: EventLog): (kind: number) => KindTraits {
   const nameOf = (kind: number): string => {
     const text = kinds.textOf(kind);
     return USUAL_NAMES[electionKindOf(text) ?? ""] ?? text;

@@ -1,39 +1,39 @@
 /** Tells whether a split explains what happened to a member at an earlier instant. */
 import { type Instant, instant } from "../../base/index.ts";
 import { type Cluster, isLearner, majorityOf } from "../cluster/index.ts";
-import type { Timeline } from "../timeline/index.ts";
+import type { EventLog } from "../event-log/index.ts";
 import { FRESH_MS, canSplit, groupsApart } from "./split.ts";
 
 const STEP_MS = 1_000;
 
 /** By question: the next instant to look at, or true once the split is found. */
-const searches = new WeakMap<Timeline, Map<string, number | true>>();
+const searches = new WeakMap<EventLog, Map<string, number | true>>();
 
 /** The member was on a side without a majority at `at`. The evidence may have come later. */
 export function wasSplitOff(
-  timeline: Timeline,
+  eventLog: EventLog,
   cluster: Cluster,
   uuid: string,
   at: Instant,
 ): boolean {
   if (!canSplit(cluster)) return false;
-  const known = searches.get(timeline) ?? new Map<string, number | true>();
-  searches.set(timeline, known);
-  const key = `${timeline.cuts} ${at} ${uuid}`;
+  const known = searches.get(eventLog) ?? new Map<string, number | true>();
+  searches.set(eventLog, known);
+  const key = `${eventLog.cuts} ${at} ${uuid}`;
   // Who is down by now says nothing about that time.
   const members = [...cluster.nodes.values()].flatMap((node) =>
     node.isDescribed ? { ...node, isInactive: false } : [],
   );
   const showsAt = (laterAt: number): boolean =>
-    groupsApart(timeline, members, at, instant(laterAt)).some((group) => {
+    groupsApart(eventLog, members, at, instant(laterAt)).some((group) => {
       const side = group.flatMap((index) => members[index] ?? []);
       const voters = side.filter((node) => !isLearner(node)).length;
       return side.some((node) => node.uuid === uuid) && voters < majorityOf(cluster.counts);
     });
   let next = known.get(key) ?? at;
-  while (next !== true && next <= at + FRESH_MS && next < timeline.lastAt)
+  while (next !== true && next <= at + FRESH_MS && next < eventLog.lastAt)
     next = showsAt(next) || next + STEP_MS;
-  if (next !== true && next <= at + FRESH_MS && showsAt(timeline.lastAt)) next = true;
+  if (next !== true && next <= at + FRESH_MS && showsAt(eventLog.lastAt)) next = true;
   known.set(key, next);
   return next === true;
 }

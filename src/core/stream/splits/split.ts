@@ -14,7 +14,7 @@ import {
   majorityOf,
 } from "../cluster/index.ts";
 import type { Problem } from "../protocol/index.ts";
-import type { Timeline } from "../timeline/index.ts";
+import type { EventLog } from "../event-log/index.ts";
 import { type Contacts, type MemberPath, readContacts } from "./contacts.ts";
 
 export interface SplitSide {
@@ -61,12 +61,12 @@ export function canSplit({ nodes }: Cluster): boolean {
 }
 
 /** `present`: the cluster as of `at`. Records after that instant are ignored. */
-export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Split | undefined {
+export function splitAt(eventLog: EventLog, present: Cluster, at: Instant): Split | undefined {
   if (!canSplit(present)) return undefined;
   const cluster = lastKnownCluster(present);
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
-  if (isPlainlyWhole(timeline, members, at)) return undefined;
-  const recent = readContacts(timeline, members, at - WINDOW_MS, at);
+  if (isPlainlyWhole(eventLog, members, at)) return undefined;
+  const recent = readContacts(eventLog, members, at - WINDOW_MS, at);
   const observed = observedGroups(members, recent.paths, at);
   const reported = reportedGroups(members, recent, at, observed.length > 1);
   const groups = refines(observed, reported) ? observed : reported;
@@ -74,7 +74,7 @@ export function splitAt(timeline: Timeline, present: Cluster, at: Instant): Spli
   const isReported = groups === reported;
   let onset = onsetOf(groups, members, recent, isReported);
   if (onset.beganUnseen)
-    onset = onsetOf(groups, members, readContacts(timeline, members, 0, at), isReported);
+    onset = onsetOf(groups, members, readContacts(eventLog, members, 0, at), isReported);
   const sides = groups.map((group) => group.flatMap((index) => members[index] ?? []));
   return { ...onset, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
 }
@@ -98,9 +98,9 @@ export function splitAmong(lasting: readonly Problem[], present: Cluster): Split
 }
 
 /** The split in which an election ended at `at`. Its evidence may have come in only afterwards. */
-export function splitDuring(timeline: Timeline, cluster: Cluster, at: Instant): Split | undefined {
-  const laterAt = instant(Math.max(at, Math.min(timeline.lastAt, at + 2 * EVIDENCE_MS)));
-  const split = splitAt(timeline, cluster, at) ?? splitAt(timeline, cluster, laterAt);
+export function splitDuring(eventLog: EventLog, cluster: Cluster, at: Instant): Split | undefined {
+  const laterAt = instant(Math.max(at, Math.min(eventLog.lastAt, at + 2 * EVIDENCE_MS)));
+  const split = splitAt(eventLog, cluster, at) ?? splitAt(eventLog, cluster, laterAt);
   return split !== undefined && split.since <= at ? split : undefined;
 }
 
@@ -114,19 +114,19 @@ function refines(observed: readonly MemberGroup[], reported: readonly MemberGrou
 
 /** The groups that messages alone show at `at`, if they have had no contact after `since`. */
 export function groupsApart(
-  timeline: Timeline,
+  eventLog: EventLog,
   members: readonly ClusterNode[],
   since: Instant,
   at: Instant,
 ): readonly MemberGroup[] {
-  const { paths } = readContacts(timeline, members, at - WINDOW_MS, at);
+  const { paths } = readContacts(eventLog, members, at - WINDOW_MS, at);
   const groups = observedGroups(members, paths, at);
   return lastContact(pathsAcross(groups, paths)) <= since ? groups : [];
 }
 
 /** The usual case, which needs few records: the last messages connect all members that run. */
-function isPlainlyWhole(timeline: Timeline, members: readonly ClusterNode[], at: Instant): boolean {
-  const { paths } = readContacts(timeline, members, at - EVIDENCE_MS / 2, at, 16 * members.length);
+function isPlainlyWhole(eventLog: EventLog, members: readonly ClusterNode[], at: Instant): boolean {
+  const { paths } = readContacts(eventLog, members, at - EVIDENCE_MS / 2, at, 16 * members.length);
   const reached = new Set([members.findIndex(({ isInactive }) => !isInactive)]);
   for (const member of reached) {
     for (const { from, to, contactAt } of paths) {

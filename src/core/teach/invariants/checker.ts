@@ -11,9 +11,9 @@ import {
 } from "./leaders.ts";
 import { logMatching, stateMachineSafety } from "./logs.ts";
 import { promisesAreDurable, termsNeverAhead } from "./promises.ts";
-import type { Finding } from "./finding.ts";
+import type { InvariantViolation } from "./finding.ts";
 
-type Check = (step: CheckedStep, history: CheckHistory) => Finding | undefined;
+type Check = (step: CheckedStep, history: CheckHistory) => InvariantViolation | undefined;
 
 /**
  * The five properties of the paper's Figure 3, those of etcd's TLA+ specification that they do not
@@ -37,7 +37,7 @@ export type Invariant = keyof typeof CHECKS;
 
 export const INVARIANTS = Object.keys(CHECKS) as readonly Invariant[];
 
-export interface Violation extends Finding {
+export interface Violation extends InvariantViolation {
   readonly invariant: Invariant | RaftProperty;
   /** When it was noticed, in the clock of the caller. */
   readonly at?: number;

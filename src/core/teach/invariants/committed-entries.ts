@@ -10,7 +10,7 @@ import {
 } from "../raft/index.ts";
 import { type CheckedNode, type CheckedStep, entryText, holds } from "./checked-step.ts";
 import type { CheckHistory } from "./history.ts";
-import { type Finding, nameOf, namesOf } from "./finding.ts";
+import { type InvariantViolation, nameOf, namesOf } from "./finding.ts";
 
 /**
  * QuorumLog of etcd's TLA+ specification: "all committed entries are contained in the log of at
@@ -22,7 +22,7 @@ import { type Finding, nameOf, namesOf } from "./finding.ts";
 export function inEveryQuorum(
   { before, after, nodes }: CheckedStep,
   onDisk: boolean,
-): Finding | undefined {
+): InvariantViolation | undefined {
   const isChanged =
     before === undefined ||
     after.commitIndex !== before.commitIndex ||
@@ -51,7 +51,7 @@ function committedOf(
   node: RaftNode,
   nodes: readonly CheckedNode[],
   onDisk: boolean,
-): Finding | undefined {
+): InvariantViolation | undefined {
   const index = Math.min(node.commitIndex, lastIndex(node.log));
   const term = termAt(node.log, index);
   if (index === 0 || term === undefined) return undefined;
@@ -91,7 +91,10 @@ function committedOf(
  * statement for entries that were committed in a term that the voter's log has reached, where it
  * does hold.
  */
-export function moreUpToDateCorrect(step: CheckedStep, history: CheckHistory): Finding | undefined {
+export function moreUpToDateCorrect(
+  step: CheckedStep,
+  history: CheckHistory,
+): InvariantViolation | undefined {
   const { before, after, nodes } = step;
   if (before?.log === after.log && before.commitIndex === after.commitIndex) return undefined;
   for (const { id, node, disk, hasLostDisk } of nodes) {
@@ -110,7 +113,7 @@ function candidateAndVoter(
   candidate: LogOwner,
   voter: LogOwner,
   history: CheckHistory,
-): Finding | undefined {
+): InvariantViolation | undefined {
   const reached = lastTerm(voter.log);
   const own = lastTerm(candidate.log);
   if (own < reached || (own === reached && lastIndex(candidate.log) < lastIndex(voter.log))) {

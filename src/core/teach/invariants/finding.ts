@@ -3,7 +3,7 @@
 import { listOf } from "../../base/index.ts";
 import type { LogIndex, NodeId } from "../raft/index.ts";
 
-export interface Finding {
+export interface InvariantViolation {
   /** Explains to a student what was violated, and how. */
   readonly sentence: string;
   readonly nodes: readonly NodeId[];

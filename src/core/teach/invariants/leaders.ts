@@ -2,13 +2,16 @@
 import { type LogIndex, type NodeId, entryAt, firstIndex, lastIndex } from "../raft/index.ts";
 import { type CheckedStep, entryText, hasBecomeLeader, holds, sameData } from "./checked-step.ts";
 import type { CheckHistory, CommittedEntry } from "./history.ts";
-import { type Finding, nameOf } from "./finding.ts";
+import { type InvariantViolation, nameOf } from "./finding.ts";
 
 /**
  * Election Safety: "at most one leader can be elected in a given term" (paper, Figure 3); and
  * MoreThanOneLeader, its form in etcd's TLA+ specification, which only compares current leaders.
  */
-export function electionSafety(step: CheckedStep, history: CheckHistory): Finding | undefined {
+export function electionSafety(
+  step: CheckedStep,
+  history: CheckHistory,
+): InvariantViolation | undefined {
   if (!hasBecomeLeader(step)) return undefined;
   const { id, term } = step.after;
   const first = history.leaders.get(term);
@@ -20,7 +23,7 @@ export function electionSafety(step: CheckedStep, history: CheckHistory): Findin
   return { sentence, nodes: first === id ? [id] : [first, id] };
 }
 
-export function moreThanOneLeader(step: CheckedStep): Finding | undefined {
+export function moreThanOneLeader(step: CheckedStep): InvariantViolation | undefined {
   if (!hasBecomeLeader(step)) return undefined;
   const { id, term } = step.after;
   const other = step.nodes.find(
@@ -38,7 +41,7 @@ export function moreThanOneLeader(step: CheckedStep): Finding | undefined {
  * Leader Append-Only: "a leader never overwrites or deletes entries in its log; it only appends new
  * entries" (paper, Figure 3). Compaction keeps the state, so it deletes nothing in this sense.
  */
-export function leaderAppendOnly({ before, after }: CheckedStep): Finding | undefined {
+export function leaderAppendOnly({ before, after }: CheckedStep): InvariantViolation | undefined {
   if (before === undefined || before.log === after.log) return undefined;
   if (before.role !== "leader" || after.role !== "leader" || before.term !== after.term) {
     return undefined;
@@ -66,11 +69,14 @@ export function leaderAppendOnly({ before, after }: CheckedStep): Finding | unde
  * Checked when a leader is elected, against everything committed in older terms; and when a node
  * commits entries, against all leaders of later terms.
  */
-export function leaderCompleteness(step: CheckedStep, history: CheckHistory): Finding | undefined {
+export function leaderCompleteness(
+  step: CheckedStep,
+  history: CheckHistory,
+): InvariantViolation | undefined {
   return newLeader(step, history) ?? newCommits(step);
 }
 
-function newLeader(step: CheckedStep, history: CheckHistory): Finding | undefined {
+function newLeader(step: CheckedStep, history: CheckHistory): InvariantViolation | undefined {
   if (!hasBecomeLeader(step)) return undefined;
   const { id, term, log } = step.after;
   for (let index = history.lastCommitted; index > log.snapshot.index; index--) {
@@ -81,7 +87,7 @@ function newLeader(step: CheckedStep, history: CheckHistory): Finding | undefine
   return undefined;
 }
 
-function newCommits({ before, after, nodes }: CheckedStep): Finding | undefined {
+function newCommits({ before, after, nodes }: CheckedStep): InvariantViolation | undefined {
   const from = (before?.commitIndex ?? 0) + 1;
   const to = Math.min(after.commitIndex, lastIndex(after.log));
   if (from > to) return undefined;
@@ -102,7 +108,7 @@ function findingOf(
   leader: NodeId,
   term: number,
   index: LogIndex,
-): Finding {
+): InvariantViolation {
   const committed = `${entryText(entry)} was committed in term ${inTerm} by ${nameOf(node)}`;
   return {
     sentence: `${committed}, but ${nameOf(leader)}, who leads term ${term}, does not have it.`,

@@ -2,7 +2,7 @@
 import { type Term, entryAt, lastIndex, termAt } from "../raft/index.ts";
 import { type CheckedStep, entryText, sameData } from "./checked-step.ts";
 import { type CheckHistory, type KnownEntry, entryKey } from "./history.ts";
-import { type Finding, nameOf } from "./finding.ts";
+import { type InvariantViolation, nameOf } from "./finding.ts";
 
 /**
  * Log Matching: "if two logs contain an entry with the same index and term, then the logs are
@@ -15,7 +15,7 @@ import { type Finding, nameOf } from "./finding.ts";
 export function logMatching(
   { before, after }: CheckedStep,
   history: CheckHistory,
-): Finding | undefined {
+): InvariantViolation | undefined {
   if (before !== undefined && before.log === after.log) return undefined;
   let previousTerm = after.log.snapshot.term;
   for (const entry of after.log.entries) {
@@ -35,7 +35,7 @@ export function logMatching(
   return undefined;
 }
 
-function mismatchOf(known: KnownEntry, node: number, how: string): Finding {
+function mismatchOf(known: KnownEntry, node: number, how: string): InvariantViolation {
   const { entry, previousTerm } = known;
   const first = `${nameOf(known.node)} has ${entryText(entry)}`;
   return {
@@ -54,7 +54,10 @@ function behind(index: number, term: Term): string {
  * no other server will ever apply a different log entry for the same index" (paper, Figure 3).
  * Entries must be applied in order and without gaps; a snapshot stands for the entries before it.
  */
-export function stateMachineSafety(step: CheckedStep, history: CheckHistory): Finding | undefined {
+export function stateMachineSafety(
+  step: CheckedStep,
+  history: CheckHistory,
+): InvariantViolation | undefined {
   const { before, after, output } = step;
   const name = nameOf(after.id);
   if (after.commitIndex > lastIndex(after.log)) {

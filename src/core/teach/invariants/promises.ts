@@ -7,9 +7,13 @@
 
 import { type NodeId, type RaftMessage, lastIndex } from "../raft/index.ts";
 import type { CheckedStep } from "./checked-step.ts";
-import { type Finding, nameOf } from "./finding.ts";
+import { type InvariantViolation, nameOf } from "./finding.ts";
 
-export function termsNeverAhead({ after, disk, output }: CheckedStep): Finding | undefined {
+export function termsNeverAhead({
+  after,
+  disk,
+  output,
+}: CheckedStep): InvariantViolation | undefined {
   const isIn = `is in term ${after.term}, but`;
   if (disk.term > after.term) {
     return findingOf(after.id, `${isIn} its disk is in ${disk.term}`);
@@ -26,7 +30,11 @@ export function termsNeverAhead({ after, disk, output }: CheckedStep): Finding |
   return undefined;
 }
 
-export function promisesAreDurable({ after, disk, output }: CheckedStep): Finding | undefined {
+export function promisesAreDurable({
+  after,
+  disk,
+  output,
+}: CheckedStep): InvariantViolation | undefined {
   if (output === undefined) return undefined;
   for (const message of output.messages) {
     const missing = notOnDisk(message, disk);
@@ -36,7 +44,7 @@ export function promisesAreDurable({ after, disk, output }: CheckedStep): Findin
   return undefined;
 }
 
-function findingOf(node: NodeId, what: string): Finding {
+function findingOf(node: NodeId, what: string): InvariantViolation {
   return { sentence: `${nameOf(node)} ${what}.`, nodes: [node] };
 }
 

@@ -91,15 +91,17 @@ function leaderDifferences(
 ): readonly string[] {
   const said = truth.leaders.filter(({ from, to }) => from < fault.to && to >= fault.from);
   const missing = said.flatMap(({ name, term }) => {
-    const led = history.leaders.filter((reign) => reign.term === term);
+    const led = history.leaders.filter((leadership) => leadership.term === term);
     if (led.length === 1 && led[0]?.leader.name === name) return [];
     return [
       `${name} led in term ${term}, not ${led.map(({ leader }) => leader.name).join() || "nobody"}`,
     ];
   });
   const late = said.filter(({ name, term, from }) => {
-    const reign = history.leaders.find((each) => each.term === term && each.leader.name === name);
-    return reign !== undefined && reign.from > from + CLOCK_MS;
+    const leadership = history.leaders.find(
+      (each) => each.term === term && each.leader.name === name,
+    );
+    return leadership !== undefined && leadership.from > from + CLOCK_MS;
   });
   return [...missing, ...late.map(({ name, term }) => `${name} led in term ${term} earlier`)];
 }

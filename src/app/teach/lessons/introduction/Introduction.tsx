@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
-import { Button } from "../../../parts/controls/index.ts";
-import { useActions, useStepKeys } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { useActions, useStepKeys } from "../../../ui/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { INTRODUCTION, STEPS, placeInLecture } from "../lesson-plans.ts";
 import { LessonBar } from "../page/ClassroomBar.tsx";

@@ -1,11 +1,11 @@
 /** All lessons with the viewer's progress, in the whole window. */
 import { useState } from "react";
 import { LESSONS, type Lesson } from "../../../../core/teach/lessons/index.ts";
-import { Dialog } from "../../../parts/Dialog.tsx";
-import { Button, ChoiceButton, Logo } from "../../../parts/controls/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { pageText } from "../../../parts/page.text.ts";
-import { useActions } from "../../../parts/page/index.ts";
+import { Dialog } from "../../../ui/Dialog.tsx";
+import { Button, ChoiceButton, Logo } from "../../../ui/controls/index.ts";
+import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { pageText } from "../../../ui/page.text.ts";
+import { useActions } from "../../../ui/page/index.ts";
 import { RealElectionButton } from "../../../slow-motion/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { ExerciseList } from "../../exercises/index.ts";

@@ -4,9 +4,9 @@ import { updateAddress } from "../../../browser/index.ts";
 import { headerText } from "../../../header/header.text.ts";
 import { shortcutOf } from "../../../keys/key-table.ts";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
-import { Button, IconButton, Logo, Select, StepDots } from "../../../parts/controls/index.ts";
-import { pageText } from "../../../parts/page.text.ts";
-import { useActions, useView } from "../../../parts/page/index.ts";
+import { Button, IconButton, Logo, Select, StepDots } from "../../../ui/controls/index.ts";
+import { pageText } from "../../../ui/page.text.ts";
+import { useActions, useAppStore } from "../../../ui/page/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { lessonListText, lessonSheetText, lessonText } from "../../lessons.text.ts";
 import {
@@ -27,7 +27,7 @@ export function ClassroomBar(props: {
   onProject: () => void;
 }) {
   const actions = useActions();
-  const isSharing = useView((view) => view.isSharing);
+  const isSharing = useAppStore((view) => view.isSharing);
   const list = (): void => actions.setListingLessons(true);
   return (
     <header className="lesson-bar">
@@ -128,7 +128,7 @@ function StepChoice({ found }: { found: StepInLesson }) {
 /** Back, next and leave, in the playground's bar. */
 export function LectureRun() {
   const actions = useActions();
-  const { number, count, before, next } = placeInLecture(useView((view) => view.lesson));
+  const { number, count, before, next } = placeInLecture(useAppStore((view) => view.lesson));
   const leave = (): void => {
     actions.setLesson(undefined);
     updateAddress({ lecture: undefined, run: undefined });

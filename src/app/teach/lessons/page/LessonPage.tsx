@@ -1,10 +1,10 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
-import { Button } from "../../../parts/controls/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { useView, useStepKeys } from "../../../parts/page/index.ts";
-import { useMatches } from "../../../parts/use-matches.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { useAppStore, useStepKeys } from "../../../ui/page/index.ts";
+import { useMatches } from "../../../ui/use-matches.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { lessonText } from "../../lessons.text.ts";
@@ -22,7 +22,7 @@ import { LessonSheet } from "../sheet/LessonSheet.tsx";
 addStyles(css);
 
 export function LessonPage() {
-  const place = useView((view) => view.lesson);
+  const place = useAppStore((view) => view.lesson);
   const projector = useProjector();
   if (place === undefined) return null;
   const isIntroduction = place.id === INTRODUCTION.id;

@@ -1,7 +1,7 @@
 /** The buttons that a step has below its picture or, on a phone, below its words. */
 import { setHash } from "../../../browser/index.ts";
-import { Button, Icon } from "../../../parts/controls/index.ts";
-import { usePage } from "../../../parts/page/index.ts";
+import { Button, Icon } from "../../../ui/controls/index.ts";
+import { usePage } from "../../../ui/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
 import type { OpenStep } from "./use-step.ts";

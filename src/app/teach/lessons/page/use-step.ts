@@ -2,9 +2,9 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import { type Instant, duration, since } from "../../../../core/base/index.ts";
 import { setHash } from "../../../browser/index.ts";
-import type { LessonPlace, View } from "../../../store/index.ts";
+import type { LessonPlace, AppState } from "../../../store/index.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../../simulation-view.ts";
-import { useActions, usePage, useView } from "../../../parts/page/index.ts";
+import { useActions, usePage, useAppStore } from "../../../ui/page/index.ts";
 import {
   type StepInLesson,
   type StepScreen,
@@ -46,7 +46,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   const { planned } = found;
   const { view } = usePage();
   const actions = useActions();
-  const simulation = useView((view) => simulationOf(view)?.state);
+  const simulation = useAppStore((view) => simulationOf(view)?.state);
   const isOpen = useIsStepOpen(place, simulation);
   const [answered, setAnswered] = useState<LessonPlace | undefined>(undefined);
   const isAnswered = place.part === "end" || answered === place;
@@ -112,7 +112,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   };
 }
 
-function playTo(view: View, end: Instant): void {
+function playTo(view: AppState, end: Instant): void {
   const now = simulationOf(view);
   const left = now === undefined ? 0 : since(now.state.at, end);
   if (left > 0) controlsOf(view.session)?.playFor(duration(left));

@@ -7,8 +7,8 @@ import { type MouseEvent, useLayoutEffect, useRef } from "react";
 import { type Instant, type Point, clamp, distance } from "../../../../core/base/index.ts";
 import { outlineOf } from "../../../../core/picture/scene/index.ts";
 import { kindStyle, packetPath } from "../../../../core/picture/theme/index.ts";
-import { VoteMark } from "../../../parts/controls/index.ts";
-import { usePage, useView } from "../../../parts/page/index.ts";
+import { VoteMark } from "../../../ui/controls/index.ts";
+import { usePage, useAppStore } from "../../../ui/page/index.ts";
 import { simulationOf, reaches } from "../../simulation-view.ts";
 import { type RingProps, pathOf } from "./Ring.tsx";
 import { type CutLine, between, em } from "./ring-layout.ts";
@@ -125,8 +125,8 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
   const { id, kind, body, sentAt, arrivesAt } = props.message;
   const { view } = usePage();
   const element = useRef<HTMLSpanElement>(null);
-  const speed = useView(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
-  const at = useView(
+  const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
+  const at = useAppStore(
     (state) => fixedAt ?? (state.simulation?.playing ? undefined : simulationOf(state)?.state.at),
   );
   const duration = Math.max(1, arrivesAt - sentAt);
@@ -141,7 +141,7 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
     if (animation === undefined) return undefined;
     const passed = Math.max(0, (view.getState().session?.playheadTime() ?? 0) - sentAt);
     animation.playbackRate = speed;
-    animation.startTime = Number(document.timeline.currentTime) - passed / speed;
+    animation.startTime = Number(document.eventLog.currentTime) - passed / speed;
     return () => animation.cancel();
   }, [at, speed, sentAt, duration, first, last, view]);
   const transform =

@@ -9,10 +9,10 @@ import {
   type Prediction,
 } from "../../../../core/teach/lessons/index.ts";
 import { replay } from "../../../../core/teach/simulation/index.ts";
-import { Button, IconButton, Logo, Select } from "../../../parts/controls/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { pageText } from "../../../parts/page.text.ts";
-import { useActions } from "../../../parts/page/index.ts";
+import { Button, IconButton, Logo, Select } from "../../../ui/controls/index.ts";
+import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { pageText } from "../../../ui/page.text.ts";
+import { useActions } from "../../../ui/page/index.ts";
 import { lessonSheetText, lessonText } from "../../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";

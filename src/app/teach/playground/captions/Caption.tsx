@@ -1,10 +1,10 @@
 /** The caption in view: its words in the place of the sentence, its question, and the way on. */
 import { shortcutOf } from "../../../keys/key-table.ts";
 import { TIME_KEYS } from "../../../keys/lazy-keys.ts";
-import { Button } from "../../../parts/controls/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { passFocusOn } from "../../../parts/lazy/pass-focus-on.ts";
-import { usePage, useReturnFocus, useView } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { passFocusOn } from "../../../ui/lazy/pass-focus-on.ts";
+import { usePage, useReturnFocus, useAppStore } from "../../../ui/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import { StepQuestion, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
@@ -30,12 +30,12 @@ const SHORT = 70;
 export function CaptionButton({ className }: { className: string }) {
   const { edit } = captionControls(usePage());
   const state = useCaptionState();
-  const hasCaption = useView((view) => editableOf(view, state) !== undefined);
+  const hasCaption = useAppStore((view) => editableOf(view, state) !== undefined);
   useReturnFocus(
     usePlayground(({ side }) => side === "caption"),
     passFocusOn,
   );
-  if (useView(isStudentsView)) return null;
+  if (useAppStore(isStudentsView)) return null;
   return (
     <Button className={className} onClick={edit}>
       {hasCaption ? captionText.edit : captionText.add} <kbd>{shortcutOf(TIME_KEYS, "mark")}</kbd>
@@ -45,8 +45,8 @@ export function CaptionButton({ className }: { className: string }) {
 
 /** The caption reached, among all. A lecture counts its own items, so there it is shorter. */
 export function CaptionCount({ isLecture }: { isLecture: boolean }) {
-  const count = useView((view) => simulationOf(view)?.script.captions.length ?? 0);
-  const number = useView((view) => {
+  const count = useAppStore((view) => simulationOf(view)?.script.captions.length ?? 0);
+  const number = useAppStore((view) => {
     const now = simulationOf(view);
     return now?.script.captions.filter(({ at }) => at <= timeOf(now.state.at)).length || 1;
   });
@@ -76,7 +76,7 @@ export function CaptionQuestion() {
   const caption = useCaptionStop((stop) => stop?.caption);
   const isAnswered = useCaptionStop((stop) => stop?.state === "answered");
   const chosen = useCaptionState((state) => caption && state.chosen[caption.at]);
-  const mustChoose = useView(isStudentsView) && chosen === undefined && !isAnswered;
+  const mustChoose = useAppStore(isStudentsView) && chosen === undefined && !isAnswered;
   if (caption?.question === undefined) return null;
   const { onward } = lessonText;
   const asking = chosen === undefined ? onward.asking : onward.chosen;
@@ -111,7 +111,7 @@ export function CaptionQuestion() {
 /** Absent where nothing follows. */
 function Onward({ label }: { label: string }) {
   const { goOn } = captionControls(usePage());
-  const leadsOn = useView((view) => {
+  const leadsOn = useAppStore((view) => {
     const simulation = simulationOf(view);
     if (simulation === undefined) return false;
     const move = moveOn(simulation.script, timeOf(simulation.state.at), stopOf(view), false);

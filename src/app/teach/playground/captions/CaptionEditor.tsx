@@ -6,10 +6,10 @@ import {
   captionLine,
 } from "../../../../core/teach/simulation/index.ts";
 import { addressOfRun } from "../../../browser/index.ts";
-import { Button } from "../../../parts/controls/index.ts";
-import { usePage, useView } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { usePage, useAppStore } from "../../../ui/page/index.ts";
 import { EmbedButton } from "../../classroom/index.ts";
-import type { ViewStore } from "../../../store/index.ts";
+import type { AppStore } from "../../../store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { closeSide } from "../playground-state.ts";
@@ -28,7 +28,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
   const script = () => simulationOf(view.getState())?.script;
   const [draft, setDraft] = useState(() => draftOf(script()?.captions.find((c) => c.at === at)));
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
-  const runText = useView(({ simulation }) => simulation?.runText);
+  const runText = useAppStore(({ simulation }) => simulation?.runText);
   const change = (changes: Partial<Draft>): void => {
     const captions = withDraft(script()?.captions ?? [], at, { ...draft, ...changes });
     if (captions.length > CAPTION_LIMITS.captions) return setRefusal(text.tooMany);
@@ -106,7 +106,7 @@ function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }
   );
 }
 
-function remove(view: ViewStore, at: Microseconds): void {
+function remove(view: AppStore, at: Microseconds): void {
   const all = () => simulationOf(view.getState())?.script.captions ?? [];
   // A lecture's address takes the run as it is when the editor closes.
   const stop = view.subscribe(() => {

@@ -1,11 +1,11 @@
 /** Says when captions have left the run, whatever removed them, and brings them back. */
 import { useEffect, useState } from "react";
 import { setLectureRun } from "../../../browser/index.ts";
-import { IconButton } from "../../../parts/controls/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
-import { usePage, useView } from "../../../parts/page/index.ts";
-import type { View, ViewStore } from "../../../store/index.ts";
-import { OneTimeButton } from "../../../time/transport/Forks.tsx";
+import { IconButton } from "../../../ui/controls/index.ts";
+import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { usePage, useAppStore } from "../../../ui/page/index.ts";
+import type { AppState, AppStore } from "../../../store/index.ts";
+import { OneTimeButton } from "../../../timeline/transport/Forks.tsx";
 import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground } from "../playground-state.ts";
 import { captionText as text } from "./captions.text.ts";
@@ -21,7 +21,7 @@ interface Loss {
 
 export function LostCaptions() {
   const { view } = usePage();
-  const name = useView(({ session }) => session?.name);
+  const name = useAppStore(({ session }) => session?.name);
   const [loss, setLoss] = useState<Loss | undefined>(undefined);
   useEffect(() => name && watchCaptions(view, setLoss), [view, name]);
   if (loss === undefined) return null;
@@ -39,7 +39,7 @@ export function LostCaptions() {
 }
 
 /** Returns a function that ends it. */
-function watchCaptions(view: ViewStore, onLoss: (loss: Loss | undefined) => void): () => void {
+function watchCaptions(view: AppStore, onLoss: (loss: Loss | undefined) => void): () => void {
   let before = simulationOf(view.getState());
   const compare = (): void => {
     // An edit counts as a whole when the editor closes. Undoing an earlier loss would discard it.
@@ -59,7 +59,7 @@ function watchCaptions(view: ViewStore, onLoss: (loss: Loss | undefined) => void
   };
 }
 
-function restore({ session, simulation, lesson }: View, before: SimulationView): void {
+function restore({ session, simulation, lesson }: AppState, before: SimulationView): void {
   const controls = controlsOf(session);
   const saved = simulation?.savedRuns[0];
   if (before.runText !== undefined) {

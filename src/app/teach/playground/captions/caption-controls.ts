@@ -2,8 +2,8 @@
 import { duration, since } from "../../../../core/base/index.ts";
 import { decodeRun } from "../../../../core/teach/simulation/index.ts";
 import { readAddress } from "../../../browser/index.ts";
-import type { PageContextValue } from "../../../parts/page/index.ts";
-import { addMarker } from "../../../time/transport/time-controls.ts";
+import type { PageContextValue } from "../../../ui/page/index.ts";
+import { addMarker } from "../../../timeline/transport/time-controls.ts";
 import { finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf, timeOf } from "../../simulation/index.ts";

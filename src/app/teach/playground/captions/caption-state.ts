@@ -1,8 +1,8 @@
 /** The caption that is being edited, the viewer's answers, and the caption in view. */
 import { create } from "zustand";
 import type { Caption, Microseconds } from "../../../../core/teach/simulation/index.ts";
-import { useView } from "../../../parts/page/index.ts";
-import type { View } from "../../../store/index.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
+import type { AppState } from "../../../store/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { timeOf } from "../../simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
@@ -25,23 +25,29 @@ export const useCaptionState = create<CaptionState>()(() => ({
   triedAt: undefined,
 }));
 
-export function stopOf(view: View, state = useCaptionState.getState()): CaptionStop | undefined {
+export function stopOf(
+  view: AppState,
+  state = useCaptionState.getState(),
+): CaptionStop | undefined {
   const simulation = simulationOf(view);
   const stop = simulation && stopAt(simulation.script, timeOf(simulation.state.at), state.answered);
   return stop && stop.caption.at === state.triedAt ? { ...stop, state: "reading" } : stop;
 }
 
-export function isStudentsView(view: View): boolean {
+export function isStudentsView(view: AppState): boolean {
   return simulationOf(view)?.script.cover?.isForStudents === true;
 }
 
 /** Empty if the teacher gave none. */
-export function lessonTitleOf(view: View): string {
+export function lessonTitleOf(view: AppState): string {
   return simulationOf(view)?.script.cover?.title ?? "";
 }
 
 /** The caption that the editor would open; undefined where it would add one. */
-export function editableOf(view: View, state = useCaptionState.getState()): Caption | undefined {
+export function editableOf(
+  view: AppState,
+  state = useCaptionState.getState(),
+): Caption | undefined {
   const simulation = simulationOf(view);
   if (simulation === undefined) return undefined;
   return captionToEdit(simulation.script, timeOf(simulation.state.at), stopOf(view, state));
@@ -52,5 +58,5 @@ export function useCaptionStop<T>(select: (stop: CaptionStop | undefined) => T):
   const state = useCaptionState();
   const isEditing = usePlayground(({ side }) => side === "caption");
   const shown = isEditing ? { ...state, triedAt: state.editedAt } : state;
-  return useView((view) => select(stopOf(view, shown)));
+  return useAppStore((view) => select(stopOf(view, shown)));
 }

@@ -2,8 +2,8 @@
 import { useEffect } from "react";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import { setLectureRun } from "../../../browser/index.ts";
-import { usePage, useView, useStepKeys } from "../../../parts/page/index.ts";
-import type { View, ViewStore } from "../../../store/index.ts";
+import { usePage, useAppStore, useStepKeys } from "../../../ui/page/index.ts";
+import type { AppState, AppStore } from "../../../store/index.ts";
 import { type ProjectorView, finishedStep } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
@@ -16,11 +16,11 @@ export function useCaptions(projector: ProjectorView) {
   const page = usePage();
   const { view, actions } = page;
   const controls = captionControls(page);
-  const place = useView(({ lesson }) => lesson);
-  const name = useView(({ session }) => session?.name);
-  const isCaptioned = useView((now) => captionsOf(now).length > 0);
+  const place = useAppStore(({ lesson }) => lesson);
+  const name = useAppStore(({ session }) => session?.name);
+  const isCaptioned = useAppStore((now) => captionsOf(now).length > 0);
   const isLed = place !== undefined || isCaptioned;
-  const isFinished = useView((now) => finishedStep(now) !== undefined);
+  const isFinished = useAppStore((now) => finishedStep(now) !== undefined);
   useStepKeys(LESSON_KEYS, {
     ...(isFinished && { goBack: controls.goBack }),
     ...(isLed && {
@@ -57,11 +57,11 @@ export function useCaptions(projector: ProjectorView) {
   return { isCaptioned, hasCaption: state !== undefined, hasQuestion, isQuestionOpen };
 }
 
-function captionsOf(view: View) {
+function captionsOf(view: AppState) {
   return simulationOf(view)?.script.captions ?? [];
 }
 
-function follow(view: ViewStore, now: View, before: View): void {
+function follow(view: AppStore, now: AppState, before: AppState): void {
   const [simulation, earlier] = [simulationOf(now), simulationOf(before)];
   showAsMarkers(
     view,
@@ -80,7 +80,7 @@ function follow(view: ViewStore, now: View, before: View): void {
 }
 
 /** A caption is a marker with words. `outdated`: the instants of the captions so far. */
-function showAsMarkers(view: ViewStore, outdated: readonly number[]): void {
+function showAsMarkers(view: AppStore, outdated: readonly number[]): void {
   const { markers } = view.getState();
   const own = captionsOf(view.getState()).map(({ at, text, question }) => {
     return { at: instantOf(at), name: text || (question?.question ?? "") };

@@ -2,7 +2,7 @@
 import { type ReactNode, type SubmitEvent, useState } from "react";
 import type { Result } from "../../../../core/base/index.ts";
 import type { Action } from "../../../../core/teach/simulation/index.ts";
-import { Button } from "../../../parts/controls/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulationControls } from "../../simulation-view.ts";
 

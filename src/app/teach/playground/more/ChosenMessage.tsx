@@ -2,8 +2,8 @@
 import { useEffect, useRef, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import { Button, IconButton, Select } from "../../../parts/controls/index.ts";
-import { formatInstant, usePage } from "../../../parts/page/index.ts";
+import { Button, IconButton, Select } from "../../../ui/controls/index.ts";
+import { formatInstant, usePage } from "../../../ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulatedMessage } from "../../simulation-view.ts";
 import { messageText as text } from "../../simulation.text.ts";

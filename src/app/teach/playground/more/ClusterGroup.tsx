@@ -7,8 +7,8 @@ import {
   checkSetup,
   setupOf,
 } from "../../../../core/teach/simulation/index.ts";
-import { Select } from "../../../parts/controls/index.ts";
-import { useView } from "../../../parts/page/index.ts";
+import { Select } from "../../../ui/controls/index.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { clusterText as text, runText } from "../../simulation.text.ts";
 import { BreakRule } from "./BreakRule.tsx";
@@ -19,7 +19,7 @@ import type { OpenSimulation } from "./use-simulation.ts";
 export function ClusterGroup(open: OpenSimulation) {
   const { autopilot, setup } = open.simulation.state;
   const isOffered = useIsOffered();
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
   const switches = [
     [text.preVote, "pre-vote", setup.preVote],
     [text.checkQuorum, "check-quorum", setup.checkQuorum],

@@ -1,15 +1,15 @@
 /** Marks a simulation in which a rule of Raft is switched off, so that nobody takes it for Raft. */
 import { simulationOf } from "../../simulation-view.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
-import { useView } from "../../../parts/page/index.ts";
-import { addStyles } from "../../../parts/lazy/lazy-styles.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
+import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
 import css from "./more.css?inline";
 
 // Also for More: wherever that is, this mark is too.
 addStyles(css);
 
 export function ModifiedMark() {
-  const broken = useView((view) => simulationOf(view)?.state.brokenRules);
+  const broken = useAppStore((view) => simulationOf(view)?.state.brokenRules);
   if (broken === undefined || broken.length === 0) return null;
   return (
     <span className="modified-mark small problem" title={brokenRulesText.switchedOff(broken)}>

@@ -1,6 +1,6 @@
 /** Everything that can be done to a simulation beyond the dock, one group at a time. */
 import { useState } from "react";
-import { useView } from "../../../parts/page/index.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
 import { type IsOffered, useIsOffered } from "../../exercises/index.ts";
 import { moreText as text } from "../../simulation.text.ts";
 import { targetOf } from "../targets.ts";
@@ -15,8 +15,8 @@ const GROUPS = ["server", "cluster", "network", "run"] as const;
 
 export function More() {
   const open = useSimulation();
-  const selected = useView((view) => view.selected);
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const selected = useAppStore((view) => view.selected);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
   const isOffered = useIsOffered();
   // Choosing a server opens its group.
   const [chosen, choose] = useState<{ group?: string; selected?: string | undefined }>();

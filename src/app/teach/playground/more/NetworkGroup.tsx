@@ -2,7 +2,7 @@
 import { type SubmitEvent, useId, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import { Button, Select } from "../../../parts/controls/index.ts";
+import { Button, Select } from "../../../ui/controls/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { messageText, networkText as text } from "../../simulation.text.ts";
 import { rpcName } from "../../simulation/index.ts";

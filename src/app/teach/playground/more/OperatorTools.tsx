@@ -4,10 +4,10 @@ import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import type { Point } from "../../../../core/base/index.ts";
 import { forgetOperatorView } from "../../../browser/index.ts";
 import { listenToNodeMenu } from "../../../graph/node-menu-gestures.ts";
-import { Button } from "../../../parts/controls/index.ts";
-import { takeFocus } from "../../../parts/lazy/take-focus.ts";
-import { MenuList } from "../../../parts/menu/MenuList.tsx";
-import { usePage, useView, useStepKeys } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { takeFocus } from "../../../ui/lazy/take-focus.ts";
+import { MenuList } from "../../../ui/menu/MenuList.tsx";
+import { usePage, useAppStore, useStepKeys } from "../../../ui/page/index.ts";
 import type { Actions, StageControls } from "../../../store/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { LectureRun, finishedStep, placeInLecture } from "../../lessons/index.ts";
@@ -23,13 +23,15 @@ import { useSimulation } from "./use-simulation.ts";
 
 export function OperatorTools() {
   const { view, actions } = usePage();
-  const isLecture = useView(({ lesson, stageOnly }) => lesson !== undefined && !stageOnly);
-  const complaint = useView((now) => simulationOf(now)?.refusal);
+  const isLecture = useAppStore(({ lesson, stageOnly }) => lesson !== undefined && !stageOnly);
+  const errorMessage = useAppStore((now) => simulationOf(now)?.refusal);
   useEffect(() => {
-    if (complaint !== undefined) view.setState({ complaint });
+    if (errorMessage !== undefined) view.setState({ errorMessage });
     return () =>
-      view.setState((now) => (now.complaint === complaint ? { complaint: undefined } : now));
-  }, [view, complaint]);
+      view.setState((now) =>
+        now.errorMessage === errorMessage ? { errorMessage: undefined } : now,
+      );
+  }, [view, errorMessage]);
   useClicker();
   return (
     <>
@@ -46,8 +48,8 @@ export function OperatorTools() {
 /** A clicker leads through a lecture here, too. The arrows stay those of graph and timeline. */
 function useClicker(): void {
   const { goOn, goBack } = captionControls(usePage());
-  const isLed = placeInLecture(useView(({ lesson }) => lesson)).number > 0;
-  const isFinished = useView((now) => finishedStep(now) !== undefined);
+  const isLed = placeInLecture(useAppStore(({ lesson }) => lesson)).number > 0;
+  const isFinished = useAppStore((now) => finishedStep(now) !== undefined);
   useStepKeys(LESSON_KEYS, isLed ? { goOn, goBack } : isFinished ? { goBack } : {}, [
     "PageDown",
     "PageUp",

@@ -1,9 +1,9 @@
 /** The run as a whole: replay, the runs that it replaced, its hash, and the operator's view. */
 import { useEffect, useState } from "react";
 import { type Run, decodeRun, encodeRun } from "../../../../core/teach/simulation/index.ts";
-import { Button } from "../../../parts/controls/index.ts";
-import { CopyButton } from "../../../parts/copy/CopyButton.tsx";
-import { useActions, useView } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { CopyButton } from "../../../ui/copy/CopyButton.tsx";
+import { useActions, useAppStore } from "../../../ui/page/index.ts";
 import type { JobEvent } from "../../../store/index.ts";
 import type { RunHash, SimulationControls } from "../../simulation-view.ts";
 import { runText as text } from "../../simulation.text.ts";
@@ -14,7 +14,7 @@ export function RunGroup({ simulation, controls }: OpenSimulation) {
   const run = decodeRun(runText ?? "");
   const actions = useActions();
   // In the past, the run's text ends at the playhead.
-  const isPast = useView(({ time }) => time !== undefined);
+  const isPast = useAppStore(({ time }) => time !== undefined);
   return (
     <>
       <div className="more-choices">

@@ -1,7 +1,7 @@
 /** What can be done to the chosen server, beyond the actions of the dock. */
 import { type Action, checkAction } from "../../../../core/teach/simulation/index.ts";
-import { Button, Select } from "../../../parts/controls/index.ts";
-import { useActions } from "../../../parts/page/index.ts";
+import { Button, Select } from "../../../ui/controls/index.ts";
+import { useActions } from "../../../ui/page/index.ts";
 import type { SimulatedNode } from "../../simulation-view.ts";
 import { serverText as text } from "../../simulation.text.ts";
 import { type OpenSimulation, existingNodes } from "./use-simulation.ts";

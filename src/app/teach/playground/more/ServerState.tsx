@@ -1,7 +1,7 @@
 /** The state of Figure 2 of the paper: all of one server's, or a table of every server's. */
 import { displayText } from "../../../../core/base/index.ts";
-import { Fact } from "../../../parts/controls/index.ts";
-import { useView } from "../../../parts/page/index.ts";
+import { Fact } from "../../../ui/controls/index.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
 import { type SimulatedNode, type SimulationState, simulationOf } from "../../simulation-view.ts";
 import { moreText, stateText as text } from "../../simulation.text.ts";
 import { targetOf } from "../targets.ts";
@@ -23,8 +23,8 @@ function factsOf(server: SimulatedNode, state: SimulationState): readonly (reado
 }
 
 export function ServerState() {
-  const state = useView((view) => simulationOf(view)?.state);
-  const server = useView(({ selected }) => state && targetOf(state, selected));
+  const state = useAppStore((view) => simulationOf(view)?.state);
+  const server = useAppStore(({ selected }) => state && targetOf(state, selected));
   if (state === undefined || server === undefined) return null;
   const { ballot, snapshotIndex, keys, followers, log } = server;
   const facts = [

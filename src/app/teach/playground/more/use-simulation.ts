@@ -7,7 +7,7 @@ import {
   controlsOf,
   simulationOf,
 } from "../../simulation-view.ts";
-import { useView } from "../../../parts/page/index.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
 
 export interface OpenSimulation {
   readonly simulation: SimulationView;
@@ -16,8 +16,8 @@ export interface OpenSimulation {
 
 /** Undefined while another source is open, or until the first state has arrived. */
 export function useSimulation(): OpenSimulation | undefined {
-  const simulation = useView(simulationOf);
-  const controls = useView((view) => controlsOf(view.session));
+  const simulation = useAppStore(simulationOf);
+  const controls = useAppStore((view) => controlsOf(view.session));
   return simulation === undefined || controls === undefined ? undefined : { simulation, controls };
 }
 

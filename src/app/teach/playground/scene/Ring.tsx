@@ -1,7 +1,7 @@
 /** The playground's ring: servers to choose, messages to inspect, and links to cut. */
 import { type MouseEvent, useRef } from "react";
-import { Button } from "../../../parts/controls/index.ts";
-import { useActions, usePage, useView } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { useActions, usePage, useAppStore } from "../../../ui/page/index.ts";
 import { lessonText } from "../../lessons.text.ts";
 import * as picture from "../../lessons/index.ts";
 import {
@@ -33,7 +33,7 @@ interface PlayProps {
 }
 
 export function Ring({ state, target, canAct }: PlayProps) {
-  const controls = useView((view) => controlsOf(view.session));
+  const controls = useAppStore((view) => controlsOf(view.session));
   const host = useRef<HTMLDivElement>(null);
   const layout = picture.ringLayout(state.nodes, picture.useSize(host));
   const { line, aimed, handlers } = useCutting(state, layout);
@@ -93,8 +93,8 @@ export function withoutHeartbeats({ inFlight }: SimulationState): SimulationStat
 /** Renders with each state, while the rest of the ring does not. */
 function Live({ layout, canAct }: { layout: picture.RingLayout; canAct: boolean }) {
   const page = usePage();
-  const chosen = useView((view) => simulationOf(view)?.chosenMessage);
-  const whole = useView((view) => simulationOf(view)?.state);
+  const chosen = useAppStore((view) => simulationOf(view)?.chosenMessage);
+  const whole = useAppStore((view) => simulationOf(view)?.state);
   if (whole === undefined) return null;
   const state = { ...picture.shownState(whole), inFlight: whole.inFlight.slice(0, MOST_MESSAGES) };
   const onMessage = (id: number, event: MouseEvent): void => {
@@ -144,8 +144,8 @@ function Server(
 }
 
 function Restart({ node: { id, name } }: { node: SimulatedNode }) {
-  const controls = useView((view) => controlsOf(view.session));
-  const isLatest = useView((view) => movesOf(view)?.restart.label[1] === name);
+  const controls = useAppStore((view) => controlsOf(view.session));
+  const isLatest = useAppStore((view) => movesOf(view)?.restart.label[1] === name);
   return (
     <Button className="button" onClick={() => controls?.act({ type: "restart", node: id })}>
       {text.verbs.restart} <span className="hidden">{name}</span>

@@ -1,7 +1,7 @@
 /** The ring and the logs, with their key. */
 import { type CSSProperties, useLayoutEffect, useRef, useState } from "react";
-import { Button } from "../../../parts/controls/index.ts";
-import { useActions, useView } from "../../../parts/page/index.ts";
+import { Button } from "../../../ui/controls/index.ts";
+import { useActions, useAppStore } from "../../../ui/page/index.ts";
 import * as picture from "../../lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { stateText } from "../../simulation.text.ts";
@@ -34,7 +34,7 @@ export function Scene({ isQuestionOpen }: { isQuestionOpen: boolean }) {
     keyOf(state),
     isMarked && state.nodes.map(({ followers }) => followers),
   ]);
-  const selected = useView((view) => view.selected);
+  const selected = useAppStore((view) => view.selected);
   if (whole === undefined) return null;
   const state = picture.shownState(whole);
   const target = isQuestionOpen ? undefined : targetOf(state, selected);
@@ -77,7 +77,7 @@ export function ProgressButton(props: { className?: string; leader?: string | un
 function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | undefined>) {
   const { state, target, leader, hasConflicts } = props;
   const actions = useActions();
-  const isExercise = useView((view) => view.exercise !== undefined);
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
   const scroller = useRef<HTMLDivElement>(null);
   const rows = picture.logRows(state, undefined, []);
   const newest = Math.max(

@@ -1,10 +1,10 @@
 /** Opens a message in flight in the side column. */
-import type { View } from "../../../store/index.ts";
+import type { AppState } from "../../../store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground } from "../playground-state.ts";
 
 /** Without an id: the message that arrives after the chosen one, or else the first. */
-export function inspectMessage(view: View, id = nextMessage(view)): void {
+export function inspectMessage(view: AppState, id = nextMessage(view)): void {
   const controls = controlsOf(view.session);
   // It would have arrived before anybody could read it.
   controls?.pause();
@@ -12,7 +12,7 @@ export function inspectMessage(view: View, id = nextMessage(view)): void {
   controls?.chooseMessage(id);
 }
 
-function nextMessage(view: View): number | undefined {
+function nextMessage(view: AppState): number | undefined {
   const simulation = simulationOf(view);
   const now = simulation?.playing === true ? (view.session?.playheadTime() ?? 0) : 0;
   const all = simulation?.state.inFlight.filter(({ arrivesAt }) => arrivesAt >= now) ?? [];

@@ -2,7 +2,7 @@
 import { type MouseEvent, type PointerEvent, useRef, useState } from "react";
 import { type Point, distance } from "../../../../core/base/index.ts";
 import type { Action } from "../../../../core/teach/simulation/index.ts";
-import { useView } from "../../../parts/page/index.ts";
+import { useAppStore } from "../../../ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { CutLine, RingLayout } from "../../lessons/index.ts";
 import { type SimulationState, controlsOf } from "../../simulation-view.ts";
@@ -13,7 +13,7 @@ import { type DrawnWay, linksAcross, toggleOf, wayAt } from "./links.ts";
 const SHORTEST_STROKE = 20;
 
 export function useCutting(state: SimulationState, layout: RingLayout) {
-  const controls = useView((view) => controlsOf(view.session));
+  const controls = useAppStore((view) => controlsOf(view.session));
   const isOffered = useIsOffered();
   const from = useRef<Point | undefined>(undefined);
   const [line, setLine] = useState<CutLine | undefined>(undefined);

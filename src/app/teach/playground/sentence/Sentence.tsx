@@ -1,8 +1,8 @@
 /** The one sentence about what just happened, and the list of the earlier ones. */
 import { useEffect, useState } from "react";
-import { Button, Select } from "../../../parts/controls/index.ts";
-import { usePage, useView } from "../../../parts/page/index.ts";
-import type { ViewStore } from "../../../store/index.ts";
+import { Button, Select } from "../../../ui/controls/index.ts";
+import { usePage, useAppStore } from "../../../ui/page/index.ts";
+import type { AppStore } from "../../../store/index.ts";
 import { type TimedExplanation, simulationOf } from "../../simulation-view.ts";
 import { playground, useStateBy } from "../playground-state.ts";
 import { SideButton } from "../Dock.tsx";
@@ -24,7 +24,7 @@ export function Sentence() {
 }
 
 /** Calls back whenever the words change. Returns a function that ends that. */
-function followWords(view: ViewStore, onWords: (words: Words) => void): () => void {
+function followWords(view: AppStore, onWords: (words: Words) => void): () => void {
   let shown: Shown | undefined;
   let refused: string | undefined;
   let last = "";
@@ -66,8 +66,8 @@ const isStop = ({ kind }: TimedExplanation): boolean => kind === "stopped";
 /** Newest first; each leads to its instant. */
 export function Earlier() {
   const { actions } = usePage();
-  const all = useView((view) => simulationOf(view)?.allExplanations) ?? [];
-  const dropped = useView((view) => simulationOf(view)?.droppedUntil);
+  const all = useAppStore((view) => simulationOf(view)?.allExplanations) ?? [];
+  const dropped = useAppStore((view) => simulationOf(view)?.droppedUntil);
   const nodes = useStateBy((state) => state.nodes.length)?.nodes ?? [];
   const [kind, setKind] = useState("");
   const [uuid, setUuid] = useState("");

@@ -12,7 +12,7 @@ import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import { type SetupOptions, decodeRun } from "../../../../core/teach/simulation/index.ts";
 import type { SessionController } from "../../../session-controller.ts";
 import type { BrowserEnvironment } from "../../../sources/index.ts";
-import type { Session, SourceName, ViewStore } from "../../../store/index.ts";
+import type { Session, SourceName, AppStore } from "../../../store/index.ts";
 import {
   type SimulationControls,
   type SimulationView,
@@ -22,7 +22,7 @@ import {
 import type { OpenPort } from "../protocol/engine-protocol.ts";
 import { jobInWorker, portToWorker } from "../protocol/port-to-worker.ts";
 import { runAddress } from "./run-address.ts";
-import { classroomSetup, sandboxRun } from "./sandbox.ts";
+import { classroomSetup, playgroundRun } from "./playground-run.ts";
 import { type Simulation, createSimulation, newCluster } from "./simulation-source.ts";
 import type { RunStart } from "./simulation-deps.ts";
 
@@ -34,7 +34,7 @@ export type SimulationStart =
 
 interface OpenSimulationDeps {
   readonly environment: BrowserEnvironment;
-  readonly view: ViewStore;
+  readonly view: AppStore;
   readonly openPort?: OpenPort;
   readonly setRunInAddress?: (text: string) => void;
 }
@@ -52,7 +52,7 @@ export function showSimulation(
   exercise?: string,
 ): void {
   const opened = openSimulation(start, host);
-  if (!opened.ok) return host.view.setState({ complaint: opened.error });
+  if (!opened.ok) return host.view.setState({ errorMessage: opened.error });
   const { name, source, controls } = opened.value;
   host.showInAddress(undefined);
   host.controller.open(name, source, controls);
@@ -97,7 +97,7 @@ export function openSimulation(
 }
 
 /** The title has the current number of nodes each time it is read. */
-function nameOf({ run }: RunStart, view: ViewStore): SourceName {
+function nameOf({ run }: RunStart, view: AppStore): SourceName {
   const { voters, learners } = run.setup;
   return {
     type: "simulation",
@@ -111,7 +111,7 @@ function nameOf({ run }: RunStart, view: ViewStore): SourceName {
 }
 
 function runStartOf(start: SimulationStart): Result<RunStart, string> {
-  if ("cluster" in start) return ok({ run: sandboxRun(start.cluster), at: 0, isPlaying: true });
+  if ("cluster" in start) return ok({ run: playgroundRun(start.cluster), at: 0, isPlaying: true });
   if ("setup" in start) return ok(newCluster(classroomSetup(start.setup)));
   const run = decodeRun(start.run);
   if (!run.ok) return { ok: false, error: `The link can't be opened. ${run.error}` };

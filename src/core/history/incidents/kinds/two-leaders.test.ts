@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createTapeFixture } from "../../../../../tests/support/core/tape-fixture.ts";
+import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
 import { read } from "../../../../../tests/support/core/composed-fixture.ts";
 import { instant } from "../../../base/index.ts";
 import { groupSentence, groupTitle } from "../index.ts";
@@ -8,7 +8,7 @@ type RoleReport = readonly [at: number, uuid: string, state: string, term: numbe
 
 /** At first a leads term 1. */
 function cardsAfter(...reports: readonly RoleReport[]): readonly string[] {
-  const fixture = createTapeFixture();
+  const fixture = createTimelineFixture();
   const nodes = ["a", "b", "c"].map((uuid) => ({
     uuid,
     state: uuid === "a" ? "leader" : "follower",
@@ -20,7 +20,7 @@ function cardsAfter(...reports: readonly RoleReport[]): readonly string[] {
     fixture.receive({ at, message: { type: "nodechange", action: "update", node } });
   }
   const context = { now: instant(20_000), nameOf: String };
-  return read(fixture, context.now).tape.history.groups.map(
+  return read(fixture, context.now).timeline.history.groups.map(
     (group) => `${groupTitle(group, context)}: ${groupSentence(group, context)}`,
   );
 }

@@ -3,7 +3,7 @@ import { displayText, listOf } from "../../../base/index.ts";
 import { isReply } from "../../../stream/protocol/index.ts";
 import type { Sent } from "../calls.ts";
 import type { ApplyRules } from "../safety/apply-rules.ts";
-import type { Reign } from "./replication-rules.ts";
+import type { Leadership } from "./replication-rules.ts";
 import type { Stall } from "./stalled-elections.ts";
 import type { TestRun } from "./test-run.ts";
 
@@ -61,7 +61,11 @@ export function beforeFailure(test: TestRun, state: Stall["sentence"]): Stall {
   };
 }
 
-export function lastWords(test: TestRun, applies: ApplyRules, newest: Reign | undefined): Stall {
+export function lastWords(
+  test: TestRun,
+  applies: ApplyRules,
+  newest: Leadership | undefined,
+): Stall {
   const all = test.majority.map((node) => test.activityOf(node));
   const byTime = (list: readonly Sent[]): readonly Sent[] => list.toSorted((a, b) => a.at - b.at);
   const open = byTime(all.flatMap(({ unanswered }) => unanswered?.last ?? []));
@@ -84,7 +88,7 @@ export function lastWords(test: TestRun, applies: ApplyRules, newest: Reign | un
 }
 
 /** The follower that is furthest from applying what it was told is committed. */
-function toldToApply({ followers }: Reign, applies: ApplyRules): Stall | undefined {
+function toldToApply({ followers }: Leadership, applies: ApplyRules): Stall | undefined {
   const gaps = [...followers].flatMap(([node, { accepted }]) => {
     const applied = applies.lastOf(node);
     if (accepted === undefined || applied === undefined) return [];

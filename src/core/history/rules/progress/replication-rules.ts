@@ -24,7 +24,7 @@ export interface Follower {
 }
 
 /** One node's time as leader. */
-export interface Reign {
+export interface Leadership {
   readonly node: string;
   readonly term: number;
   readonly first: Sent;
@@ -47,11 +47,11 @@ export interface Reign {
 /** The commit index stands still after so long, and so many replies of each follower. */
 const STUCK_MS = 1_000;
 const STUCK_REPLIES = 5;
-const REIGNS_LIMIT = 1_000;
+const LEADERSHIPS_LIMIT = 1_000;
 
 export class ReplicationRules {
   /** By term, in the order of their first messages. */
-  readonly reigns = new Map<number, Reign>();
+  readonly leaderships = new Map<number, Leadership>();
   readonly #report: Report;
   readonly #conventions: Conventions;
   readonly #terms: TermRecords;
@@ -72,39 +72,39 @@ export class ReplicationRules {
   /** `isLate`: its sender is known to be in a newer term. */
   onLeaderMessage(sent: Sent, term: number, isLate: boolean): void {
     const { source: node, target } = sent.message;
-    const reign = this.reigns.get(term) ?? this.#begin(sent, term);
-    if (reign.node !== node) return;
-    reign.last = sent;
-    reign.sent += 1;
-    const follower = reign.followers.get(target) ?? {
+    const leadership = this.leaderships.get(term) ?? this.#begin(sent, term);
+    if (leadership.node !== node) return;
+    leadership.last = sent;
+    leadership.sent += 1;
+    const follower = leadership.followers.get(target) ?? {
       lastSent: sent,
       match: 0,
       heard: 0,
       repeats: 0,
     };
-    reign.followers.set(target, follower);
+    leadership.followers.set(target, follower);
     follower.lastSent = sent;
     if (isLate) return;
     const { entries, leaderCommit } = sent.fields;
-    if (!this.#isRead(sent)) reign.hasUnread = true;
+    if (!this.#isRead(sent)) leadership.hasUnread = true;
     const end = endOf(sent);
-    if (end > reign.lastIndex) [reign.lastIndex, reign.grownAt] = [end, sent.at];
+    if (end > leadership.lastIndex) [leadership.lastIndex, leadership.grownAt] = [end, sent.at];
     if (entries.length > 1 && end <= follower.heard) follower.repeats += 1;
-    if (leaderCommit > reign.commit) {
-      const before = reign.commitProof;
-      [reign.commit, reign.commitProof] = [leaderCommit, sent];
-      if (sent.fields.call !== undefined && !reign.hasUnread)
-        this.#checkCommit(reign, before, sent);
+    if (leaderCommit > leadership.commit) {
+      const before = leadership.commitProof;
+      [leadership.commit, leadership.commitProof] = [leaderCommit, sent];
+      if (sent.fields.call !== undefined && !leadership.hasUnread)
+        this.#checkCommit(leadership, before, sent);
     }
-    this.#checkStuck(reign, sent);
+    this.#checkStuck(leadership, sent);
   }
 
   onCall(call: Call): void {
     const { request, reply, isCertain } = call;
     const { term = 0 } = request.fields;
-    const reign = this.reigns.get(term);
-    const follower = reign?.followers.get(reply.message.source);
-    if (reign?.node !== request.message.source || follower === undefined) return;
+    const leadership = this.leaderships.get(term);
+    const follower = leadership?.followers.get(reply.message.source);
+    if (leadership?.node !== request.message.source || follower === undefined) return;
     if ((reply.fields.term ?? 0) > term) return;
     if (reply.fields.isSuccess === false) {
       follower.refused ??= { first: call, last: call, count: 0 };
@@ -121,19 +121,20 @@ export class ReplicationRules {
   /** The leader has got the reply. */
   onArrival({ request, reply, isCertain }: Call): void {
     const { term = 0 } = request.fields;
-    const reign = this.reigns.get(term);
-    const follower = reign?.followers.get(reply.message.source);
-    if (reign?.node !== request.message.source || follower === undefined) return;
+    const leadership = this.leaderships.get(term);
+    const follower = leadership?.followers.get(reply.message.source);
+    if (leadership?.node !== request.message.source || follower === undefined) return;
     if (reply.fields.isSuccess !== true || (reply.fields.term ?? 0) > term) return;
     if (isCertain) follower.heard = Math.max(follower.heard, endOf(request));
-    const heard = [...reign.followers.values()].map((each) => each.heard);
+    const heard = [...leadership.followers.values()].map((each) => each.heard);
     const index = heard.toSorted((a, b) => b - a)[Math.floor(this.#nodes.size / 2) - 1] ?? 0;
-    if (reign.due !== undefined && reign.due.index <= reign.commit) delete reign.due;
-    if (index <= reign.commit || this.#terms.of(term).leaderLog.termAt(index) !== term) return;
-    reign.due ??= { index, proof: reply };
-    if (follower.heard < reign.due.index) return;
-    if (follower.confirmed?.index !== reign.due.index)
-      follower.confirmed = { index: reign.due.index, count: 0 };
+    if (leadership.due !== undefined && leadership.due.index <= leadership.commit)
+      delete leadership.due;
+    if (index <= leadership.commit || this.#terms.of(term).leaderLog.termAt(index) !== term) return;
+    leadership.due ??= { index, proof: reply };
+    if (follower.heard < leadership.due.index) return;
+    if (follower.confirmed?.index !== leadership.due.index)
+      follower.confirmed = { index: leadership.due.index, count: 0 };
     follower.confirmed.count += 1;
   }
 
@@ -146,11 +147,11 @@ export class ReplicationRules {
     );
   }
 
-  #begin(first: Sent, term: number): Reign {
+  #begin(first: Sent, term: number): Leadership {
     const { leaderCommit: commit } = first.fields;
     const node = first.message.source;
     const followers = new Map<string, Follower>();
-    const reign = {
+    const leadership = {
       node,
       term,
       first,
@@ -162,19 +163,19 @@ export class ReplicationRules {
       commitProof: first,
       followers,
     };
-    const [oldest = term] = this.reigns.keys();
-    if (this.reigns.size >= REIGNS_LIMIT) this.reigns.delete(oldest);
-    this.reigns.set(term, reign);
-    return reign;
+    const [oldest = term] = this.leaderships.keys();
+    if (this.leaderships.size >= LEADERSHIPS_LIMIT) this.leaderships.delete(oldest);
+    this.leaderships.set(term, leadership);
+    return leadership;
   }
 
-  #checkCommit({ node, term, commit, followers }: Reign, before: Sent, sent: Sent): void {
+  #checkCommit({ node, term, commit, followers }: Leadership, before: Sent, sent: Sent): void {
     const { leaderLog, start } = this.#terms.of(term);
     const having = [...followers.values()].filter(({ match }) => match >= commit);
     const [count, all] = [having.length + 1, this.#nodes.size];
     const isOld = (leaderLog.termAt(commit) ?? term) < term || commit < (start?.index ?? 0);
     // Some leaders tell each follower only as much as it has, so the index seems to grow.
-    const isNew = ![...this.reigns.values()].some(
+    const isNew = ![...this.leaderships.values()].some(
       (each) => each.term < term && each.commit >= commit,
     );
     if (isOld && isNew && count < all && count * 2 > all) {
@@ -191,7 +192,7 @@ export class ReplicationRules {
     });
   }
 
-  #checkStuck({ node, term, commit, due, followers }: Reign, sent: Sent): void {
+  #checkStuck({ node, term, commit, due, followers }: Leadership, sent: Sent): void {
     if (due === undefined || due.index <= commit || !sent.fields.has("leaderCommit")) return;
     const isLong = since(due.proof.at, sent.at) >= STUCK_MS;
     const having = [...followers.values()].filter(

@@ -2,7 +2,7 @@
 import { type Instant, countOf, listOf, since } from "../../../base/index.ts";
 import type { ApplyRules } from "../safety/apply-rules.ts";
 import { LONG_MS, MANY, beforeFailure, blockedNode, lastWords, seconds } from "./last-signs.ts";
-import { type Follower, type Reign, endOf } from "./replication-rules.ts";
+import { type Follower, type Leadership, endOf } from "./replication-rules.ts";
 import { type Stall, lastElections, whyElectionsFail } from "./stalled-elections.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 import type { TestRun } from "./test-run.ts";
@@ -11,7 +11,7 @@ export interface EndOfTest {
   readonly test: TestRun;
   readonly nodeCount: number;
   readonly terms: TermRecords;
-  readonly reigns: ReadonlyMap<number, Reign>;
+  readonly leaderships: ReadonlyMap<number, Leadership>;
   readonly applies: ApplyRules;
 }
 
@@ -23,10 +23,10 @@ export function findStall(
   end: EndOfTest,
   isLast: boolean,
 ): { kind: "stalled" | "failed-elections"; stall: Stall; isBlocked?: boolean } | undefined {
-  const { test, terms, reigns, nodeCount } = end;
+  const { test, terms, leaderships, nodeCount } = end;
   const { majority, changedAt, result } = test;
   const hasFailed = result.passed === false;
-  const own = [...reigns.values()].filter(({ node }) => majority.includes(node));
+  const own = [...leaderships.values()].filter(({ node }) => majority.includes(node));
   const newest = own.toSorted((a, b) => a.term - b.term).at(-1);
   const failed = lastElections(terms, majority, changedAt);
   const blocked = hasFailed || result.name !== "" ? blockedNode(test) : undefined;
@@ -69,7 +69,7 @@ function notShown({ test, terms }: EndOfTest): Stall | undefined {
   };
 }
 
-function nobodyStands(newest: Reign | undefined, test: TestRun): Stall {
+function nobodyStands(newest: Leadership | undefined, test: TestRun): Stall {
   const { majority } = test;
   const last = majority.flatMap((node) => test.activityOf(node).lastSent ?? []);
   const proof = last.toSorted((a, b) => a.at - b.at).slice(-1);
@@ -91,9 +91,12 @@ function nobodyStands(newest: Reign | undefined, test: TestRun): Stall {
 }
 
 /** A follower that never catches up may also be why the leaders change. */
-function refusesAll(reigns: readonly Reign[], majority: readonly string[]): Stall | undefined {
+function refusesAll(
+  leaderships: readonly Leadership[],
+  majority: readonly string[],
+): Stall | undefined {
   for (const node of majority) {
-    const all = reigns.map(({ followers }) => followers.get(node));
+    const all = leaderships.map(({ followers }) => followers.get(node));
     if (all.some((each) => each === undefined || each.accepted !== undefined)) continue;
     const refused = all.findLast((each) => (each?.refused?.count ?? 0) >= MANY)?.refused;
     if (refused === undefined) continue;
@@ -101,7 +104,7 @@ function refusesAll(reigns: readonly Reign[], majority: readonly string[]): Stal
     return refusals(
       refused,
       (name) =>
-        `${name(node)} accepted no message in the last ${reigns.length} terms with a leader. ` +
+        `${name(node)} accepted no message in the last ${leaderships.length} terms with a leader. ` +
         `In term ${fields.term} it refused ${refused.count} of ${name(message.source)}`,
     );
   }
@@ -127,7 +130,7 @@ function refusals(
   };
 }
 
-function changingLeaders(later: readonly Reign[]): Stall | undefined {
+function changingLeaders(later: readonly Leadership[]): Stall | undefined {
   const [before, last] = later.slice(-2);
   if (before === undefined || last === undefined) return undefined;
   const heard = before.followers.get(last.node)?.lastSent;
@@ -145,17 +148,17 @@ function changingLeaders(later: readonly Reign[]): Stall | undefined {
 }
 
 /** The newest leader still sends. */
-function underLeader(reign: Reign, all: readonly Reign[], end: EndOfTest): Stall {
+function underLeader(leadership: Leadership, all: readonly Leadership[], end: EndOfTest): Stall {
   const { test, applies } = end;
-  const { node: leader, term, commit, followers } = reign;
+  const { node: leader, term, commit, followers } = leadership;
   const old = all.find((each) => each.node !== leader && test.ago(each.last.at) < LONG_MS / 2);
   if (
     old !== undefined &&
-    test.ago(Math.max(reign.first.at, test.changedAt) as Instant) > LONG_MS
+    test.ago(Math.max(leadership.first.at, test.changedAt) as Instant) > LONG_MS
   ) {
     return {
       nodes: [old.node, leader],
-      proof: [reign.first, old.last],
+      proof: [leadership.first, old.last],
       sentence: (name) =>
         `${name(old.node)} went on leading term ${old.term}, ` +
         `though ${name(leader)} led term ${term}.`,
@@ -163,12 +166,12 @@ function underLeader(reign: Reign, all: readonly Reign[], end: EndOfTest): Stall
     };
   }
   const others = test.majority.filter((node) => node !== leader);
-  const behind = others.flatMap((node) => followerBehind(reign, node, test) ?? [])[0];
+  const behind = others.flatMap((node) => followerBehind(leadership, node, test) ?? [])[0];
   if (behind !== undefined) return behind;
   const slow = test.majority.find((node) => (applies.lastOf(node)?.index ?? 0) < commit);
-  if (slow !== undefined && test.ago(reign.commitProof.at) >= LONG_MS) {
+  if (slow !== undefined && test.ago(leadership.commitProof.at) >= LONG_MS) {
     const applied = applies.lastOf(slow);
-    const told = followers.get(slow)?.accepted ?? reign.commitProof;
+    const told = followers.get(slow)?.accepted ?? leadership.commitProof;
     const what = applied === undefined ? "nothing" : `nothing after entry ${applied.index}`;
     return {
       nodes: [slow],
@@ -179,23 +182,25 @@ function underLeader(reign: Reign, all: readonly Reign[], end: EndOfTest): Stall
     };
   }
   const repeats = [...followers.values()].reduce((sum, each) => sum + each.repeats, 0);
-  const sent = reign.lastIndex === 0 ? "no entry" : `entries up to ${reign.lastIndex}`;
+  const sent = leadership.lastIndex === 0 ? "no entry" : `entries up to ${leadership.lastIndex}`;
   const again =
     repeats < MANY ? "" : ` ${countOf(repeats, "message")} had only acknowledged entries.`;
-  const pause = since(reign.first.at, reign.last.at) / (reign.sent / followers.size);
-  const isHasty = reign.sent > HASTY.messages * followers.size && pause < HASTY.pauseMs;
+  const pause = since(leadership.first.at, leadership.last.at) / (leadership.sent / followers.size);
+  const isHasty = leadership.sent > HASTY.messages * followers.size && pause < HASTY.pauseMs;
   const often = isHasty ? ` It sent each follower a message every ${Math.round(pause)} ms.` : "";
-  const still = test.ago(reign.commitProof.at);
+  const still = test.ago(leadership.commitProof.at);
   const isStill =
-    !reign.hasUnread && still >= LONG_MS && commit === reign.last.fields.index("leaderCommit");
+    !leadership.hasUnread &&
+    still >= LONG_MS &&
+    commit === leadership.last.fields.index("leaderCommit");
   const log = isStill
     ? ` It had sent ${sent}, and its commit index had been ${commit} for ${seconds(still)}.`
     : "";
   return beforeFailure(test, (name) => `${name(leader)} led term ${term}.${log}${often}${again}`);
 }
 
-function followerBehind(reign: Reign, node: string, test: TestRun): Stall | undefined {
-  const { node: leader, first, followers, lastIndex } = reign;
+function followerBehind(leadership: Leadership, node: string, test: TestRun): Stall | undefined {
+  const { node: leader, first, followers, lastIndex } = leadership;
   const { lastSent = first, refused, accepted } = followers.get(node) ?? {};
   const nodes = [node, leader];
   if (test.ago(lastSent.at) >= LONG_MS) {
@@ -214,10 +219,10 @@ function followerBehind(reign: Reign, node: string, test: TestRun): Stall | unde
       (name) => `${name(node)} refused the last ${refused.count} messages of ${name(leader)}`,
     );
   }
-  if (reign.hasUnread || accepted === undefined) return undefined;
+  if (leadership.hasUnread || accepted === undefined) return undefined;
   const { prevLog, snapshot } = accepted.fields;
   if ((prevLog ?? snapshot) === undefined || endOf(accepted) >= lastIndex) return undefined;
-  if (test.ago(Math.max(first.at, test.changedAt, reign.grownAt) as Instant) < LONG_MS)
+  if (test.ago(Math.max(first.at, test.changedAt, leadership.grownAt) as Instant) < LONG_MS)
     return undefined;
   return {
     nodes,

@@ -5,12 +5,17 @@ import { lacksLines } from "../../read/unread-lines.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS, NOTICED_MS } from "../../read/times.ts";
 import type { Problem } from "../../../stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import type { Finding } from "../../../diagnosis/index.ts";
+import type { DetectedProblem } from "../../../diagnosis/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
 import type { Cause, Loss } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
 import { firstFrom, justAfter } from "../../history/fact-index.ts";
-import { type Reason, type Reign, type TimedFact, latestEnd } from "../../history/log-history.ts";
+import {
+  type Reason,
+  type Leadership,
+  type TimedFact,
+  latestEnd,
+} from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { leadersBefore } from "../../history/lost-leaders.ts";
 import * as causes from "./causes.ts";
@@ -31,17 +36,18 @@ const ALONE: Reason = {
 
 type Sources = IndexedHistory & Pick<Loss, "starts">;
 
-/** An election, and the reign before it. */
+/** An election, and the leadership before it. */
 interface Turn {
   readonly election: PlainElection;
-  readonly before: Reign | undefined;
+  readonly before: Leadership | undefined;
   cause?: Cause | undefined;
 }
 
 /** Changes the elections in place. `findings`: the problems of single members. */
-export function addReasons(indexed: IndexedHistory, findings: readonly Finding[]): void {
+export function addReasons(indexed: IndexedHistory, findings: readonly DetectedProblem[]): void {
   const { history, lookup } = indexed;
-  const told = (all: Finding[]) => (all.length > 0 ? diagnosisFrom(all, lookup).problems : []);
+  const told = (all: DetectedProblem[]) =>
+    all.length > 0 ? diagnosisFrom(all, lookup).problems : [];
   const out = findings.filter(({ kind, effect }) => effect === "no-vote" && kind !== "unreachable");
   const faults = told(out);
   // Later crashes have not caused the election.
@@ -128,7 +134,7 @@ function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Caus
   if (back !== undefined || first === leader) return back;
   const wonAt = lookup.nextWin(at);
   const isConfirmed =
-    (wonAt - at < RETRY_MS && lookup.reignsBefore(wonAt).at(-1)?.leader !== leader) ||
+    (wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader) ||
     candidates.length > 1 ||
     votes.some((vote) => vote.granted && vote.from !== vote.for);
   return (

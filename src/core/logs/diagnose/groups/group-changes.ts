@@ -1,7 +1,7 @@
 /** Follows the leaders of all Raft groups in one pass over the facts. */
 import { entryOf } from "../../../base/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import type { Finding } from "../../../diagnosis/index.ts";
+import type { DetectedProblem } from "../../../diagnosis/index.ts";
 import { justAfter } from "../../history/fact-index.ts";
 import {
   NOTICED_MS,
@@ -50,7 +50,10 @@ class Server {
 /** `ends`: its process does. `leaves`, `returns`: it is out of reach, and back. */
 type ServerEvent = readonly [at: number, type: "ends" | "leaves" | "returns", server: string];
 
-function serverEventsOf(lookup: Lookup, findings: readonly Finding[]): readonly ServerEvent[] {
+function serverEventsOf(
+  lookup: Lookup,
+  findings: readonly DetectedProblem[],
+): readonly ServerEvent[] {
   const { facts, members, uncovered } = lookup.history;
   const [names, events] = [members.map(({ name }) => name), [] as ServerEvent[]];
   for (const { fact, owner, at } of facts)
@@ -62,7 +65,8 @@ function serverEventsOf(lookup: Lookup, findings: readonly Finding[]): readonly 
   }
   for (const { kind, effect, members: own, from, until = Infinity } of findings) {
     // Without a metadata group, the leaders that are left don't say that they have no majority.
-    const isOfAll = kind === "no-majority" && lookup.reigns.length === 0 && effect === undefined;
+    const isOfAll =
+      kind === "no-majority" && lookup.leaderships.length === 0 && effect === undefined;
     for (const name of isOfAll ? names : effect === "no-vote" ? own : [])
       events.push([from, "leaves", name], [until, "returns", name]);
   }
@@ -79,7 +83,11 @@ export class GroupLeaders {
   readonly #isPartial: boolean;
 
   /** `facts`: of the groups, by time. The rest tells of the servers and their metadata group. */
-  constructor(facts: readonly TimedFact[], known: IndexedHistory, findings: readonly Finding[]) {
+  constructor(
+    facts: readonly TimedFact[],
+    known: IndexedHistory,
+    findings: readonly DetectedProblem[],
+  ) {
     this.#lookup = known.lookup;
     this.#isPartial = mayOutvote(known.lookup);
     const events = serverEventsOf(known.lookup, findings);
@@ -176,7 +184,7 @@ export class GroupLeaders {
   #outlives({ last, deposed }: GroupState, { owner, at }: TimedFact): boolean {
     const { leader, at: since = at } = last ?? {};
     if (leader === undefined || leader === owner.name) return false;
-    // It tells of the end of its own reign.
+    // It tells of the end of its own leadership.
     if (deposed === owner.name) return true;
     const { out, returnedAt } = this.#server(owner.name);
     if (out > 0 || at - returnedAt <= NOTICED_MS || at - since <= NOTICED_MS / 3) return true;

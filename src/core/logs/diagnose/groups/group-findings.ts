@@ -1,5 +1,5 @@
 /** What happened to many groups is one problem: of the server that failed, or of their majority. */
-import { type Finding, changeBy, type GroupNoun } from "../../../diagnosis/index.ts";
+import { type DetectedProblem, changeBy, type GroupNoun } from "../../../diagnosis/index.ts";
 import type { Evidence } from "../../../stream/protocol/index.ts";
 import { unlessLasting, type Lookup } from "../../history/lookup.ts";
 import { NOTICE_MS, NOTICED_MS, STARTING_MS } from "../../read/times.ts";
@@ -20,16 +20,16 @@ const OF_METADATA = "This is about the metadata group.";
 
 /** `found`: of the servers and the metadata group. `quote`: the line, if its text was kept. */
 export function withGroupFindings(
-  found: readonly Finding[],
+  found: readonly DetectedProblem[],
   leaders: GroupLeaders,
   { noun, hasMetadata }: Pick<AllGroups, "noun" | "hasMetadata">,
   quote: (complaint: GroupComplaint) => readonly Evidence[],
-): readonly Finding[] {
-  const absorbed = new Set<Finding>();
-  const stalls = stallsIn(leaders.changes).map(({ from, until, changes }): Finding => {
-    const meets = (other: Finding): boolean =>
+): readonly DetectedProblem[] {
+  const absorbed = new Set<DetectedProblem>();
+  const stalls = stallsIn(leaders.changes).map(({ from, until, changes }): DetectedProblem => {
+    const meets = (other: DetectedProblem): boolean =>
       other.from <= until && from <= (other.until ?? Infinity);
-    const endsAlike = (other: Finding): boolean =>
+    const endsAlike = (other: DetectedProblem): boolean =>
       meets(other) && until < Infinity === (other.until !== undefined);
     const same = found.filter((each) => each.kind === "no-majority" && endsAlike(each));
     for (const each of same) absorbed.add(each);
@@ -60,7 +60,7 @@ export function withGroupFindings(
         .flatMap(quote),
     };
   });
-  const rest = found.flatMap((finding): readonly Finding[] => {
+  const rest = found.flatMap((finding): readonly DetectedProblem[] => {
     const { kind, effect, members } = finding;
     if (absorbed.has(finding)) return [];
     if (["no-majority", "churn", "split-brain"].includes(kind))
@@ -72,7 +72,7 @@ export function withGroupFindings(
 }
 
 /** A server that is only shut out or cut off still has its replicas. */
-function isDown({ isFatal, detail }: Finding): boolean {
+function isDown({ isFatal, detail }: DetectedProblem): boolean {
   return isFatal === true || detail === "stopped" || detail === "shutdown";
 }
 
@@ -110,14 +110,14 @@ const TELLING_GROUPS = 3;
 export function silentServers(
   { changes, servers }: GroupLeaders,
   lookup: Lookup,
-  found: readonly Finding[],
+  found: readonly DetectedProblem[],
   logsStepDown = false,
-): readonly Finding[] {
+): readonly DetectedProblem[] {
   const stalls = changes.filter(({ state }) => state === "none");
   const waves = [...servers].flatMap(([server, own]) =>
     wavesIn(own.losses).map((wave) => ({ server, wave })),
   );
-  return waves.flatMap(({ server, wave }): readonly Finding[] => {
+  return waves.flatMap(({ server, wave }): readonly DetectedProblem[] => {
     const { at: from = 0, led = 0 } = wave[0] ?? {};
     const until = lookup.next(`writes ${server}`, from - STARTING_MS);
     const lost = wave.filter(({ at }) => at < until - STARTING_MS).length;
@@ -138,7 +138,7 @@ export function silentServers(
 
 /** How many of the groups that a server led had a new leader without it, and how soon. */
 function failover(
-  { from, until = Infinity }: Finding,
+  { from, until = Infinity }: DetectedProblem,
   losses: readonly LostLead[],
   { one, many }: GroupNoun,
 ): string | undefined {

@@ -53,7 +53,7 @@ export function withLockout(lines: readonly BlamedSign[], lookup: Lookup): reado
   if (writers.length < 2)
     return lines.filter(
       ({ sign, by, lastAt }) =>
-        !sign.isOwn || lookup.reignAt(lastAt) === undefined || lookup.isAlone(by, lastAt),
+        !sign.isOwn || lookup.leadershipAt(lastAt) === undefined || lookup.isAlone(by, lastAt),
     );
   const odd = writers.filter((own) => countOf(own, "other") > 1).flat();
   const member = countOf(refusals, "other") === 1 ? refusals[0]?.other : undefined;
@@ -73,7 +73,7 @@ function withoutAliases(lines: readonly BlamedSign[], lookup: Lookup): readonly 
 /** The only writer has no leader, and meets several servers of another cluster. */
 function isOddOneOut(lines: readonly BlamedSign[], lookup: Lookup): boolean {
   const isOfKind = lines[0]?.sign.kind === "other-cluster";
-  if (!isOfKind || lookup.reigns.length > 0 || countOf(lines, "by") > 1) return false;
+  if (!isOfKind || lookup.leaderships.length > 0 || countOf(lines, "by") > 1) return false;
   // One server may be among those that it dials, and under another name among those that dial it.
   const sides = groupBy(lines, ({ sign }) => sign.isMember);
   return [...sides.values()].some((side) => countOf(side, "member") > 1);

@@ -59,7 +59,7 @@ function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
     const isInRun = (each: { readonly at: number }): boolean => started < each.at && each.at <= at;
     const isOut =
       lookup.statusAt(by, at)?.life === "absent" &&
-      lookup.reignAt(at) !== undefined &&
+      lookup.leadershipAt(at) !== undefined &&
       removals.some((each) => each.member.name === by && isInRun(each)) &&
       !shutdowns.some((each) => each.by === by && isInRun(each));
     return isOut ? { ...plainSign(timed), sign: { kind: "removed", detail: "unaware" } } : [];
@@ -86,7 +86,7 @@ function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean
     if (sign.isFatal && lookup.next(`writes ${by}`, lastAt + EXIT_MS) < restart) return true;
     const isDown = lookup.statusAt(by, restart === at ? at - 1 : at)?.life === "down";
     const isLastWord =
-      lookup.reigns.length === 0 && (isHint(sign) || lookup.endOf(by) <= lastAt + EXIT_MS);
+      lookup.leaderships.length === 0 && (isHint(sign) || lookup.endOf(by) <= lastAt + EXIT_MS);
     if (sign.needsDowntime && !isDown && !isLastWord) return true;
   }
   if (sign.unlessAt !== undefined) return !isUnlisted(timed, lookup);

@@ -38,7 +38,7 @@ function spansOf(
     const until = isOver ? line.at : overAt(kind, line, lasts, lookup);
     // Where no leader shows, a pause between two complaints is no sign that the member had joined.
     const isPause =
-      until === line.lastAt && KINDS[kind].ends === "rejoined" && lookup.reigns.length === 0;
+      until === line.lastAt && KINDS[kind].ends === "rejoined" && lookup.leaderships.length === 0;
     if (!isOver && nextAt < Infinity && (isPause || nextAt <= until + relapseMs)) continue;
     const [head, ...rest] = all.slice(first, isOver ? index : index + 1);
     if (head !== undefined) spans.push(...spanOf(kind, [head, ...rest], until, lookup));
@@ -69,7 +69,7 @@ function spanOf(
   const isFirst =
     !(kind === "not-joined" && (sign.needsNoLeader || sign.detail === "alone")) &&
     (stretchAt(log, at)?.beginsWithStart === true ||
-      silenceTells(log, from - (lookup.reigns.length > 0 ? NOTICE_MS : QUIET_MS), at));
+      silenceTells(log, from - (lookup.leaderships.length > 0 ? NOTICE_MS : QUIET_MS), at));
   const isEvent = !KINDS[kind].repeats && (isStated || KINDS[kind].ends !== "said");
   const isExact =
     signs.some(({ isFatal }) => isFatal) || (from === earliest && (isEvent || isFirst));
@@ -110,7 +110,7 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
   const isCalled =
     fault !== undefined &&
     sign.peer !== undefined &&
-    lookup.reigns.length > 0 &&
+    lookup.leaderships.length > 0 &&
     lookup.statusAt(member, lookup.end)?.life === "up";
   return Math.min(
     back,

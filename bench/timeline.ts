@@ -1,0 +1,59 @@
+/** Measures the time per frame of the timeline while it is zoomed, from an hour to milliseconds. */
+import { openChromium } from "./chromium.ts";
+import { median, percentile, table, verdict, whole } from "./table.ts";
+import { sized } from "./form.ts";
+
+/** A quarter of a frame: the picture above it wants the rest. */
+const MOST_MS = 4;
+const SPANS: readonly (readonly [words: string, ms: number])[] = [
+  ["an hour", 3_600_000],
+  ["ten minutes", 600_000],
+  ["a minute", 60_000],
+  ["a second", 1_000],
+  ["5 ms", 5],
+];
+
+export async function benchTimeline(pages: string): Promise<boolean> {
+  const chromium = await openChromium({ uncapped: true });
+  const page = await chromium.newPage();
+  await page.goto(`${pages}/timeline.html`);
+  await page.until(() => Reflect.has(window, "timeline"));
+  const { records, changes, readMs } = await page.evaluate(() => {
+    const { records, changes, readMs } = window.timeline;
+    return { records, changes, readMs };
+  });
+  const measure = (span: number, frames: number, isOurs: boolean): Promise<readonly number[]> =>
+    page.evaluate((asked) => window.timeline.zoomed(asked.span, asked.frames, asked.isOurs), {
+      span,
+      frames,
+      isOurs,
+    });
+  // As everywhere: what is measured is what the engine has compiled.
+  for (const [, span] of SPANS) await measure(span, sized({ tiny: 1, full: 100 }), true);
+  await measure(60_000, 5, false);
+  const rows: string[][] = [];
+  let areMet = true;
+  for (const [words, span] of SPANS) {
+    const ours = await measure(span, sized({ tiny: 5, short: 200, full: 1_000 }), true);
+    const plain = await measure(span, sized({ tiny: 1, short: 5, full: 20 }), false);
+    const [a, b] = [median(ours), median(plain)];
+    areMet &&= a < MOST_MS;
+    rows.push([
+      words,
+      a.toFixed(2),
+      percentile(ours, 0.99).toFixed(2),
+      b.toFixed(1),
+      `1/${(b / a).toFixed(0)}`,
+      `< ${MOST_MS}`,
+      verdict(a < MOST_MS),
+    ]);
+  }
+  await page.close();
+  await chromium.close();
+  const head = ["window", "ours ms", "p99 ms", "each change ms", "ratio", "target", ""];
+  const title =
+    `Timeline: composed and painted, 50 nodes, ${whole(records)} records over an hour, ` +
+    `${whole(changes)} changes of standing; first read in ${readMs.toFixed(0)} ms`;
+  console.log(table(title, head, rows));
+  return areMet;
+}

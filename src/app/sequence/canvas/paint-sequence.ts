@@ -1,0 +1,228 @@
+/** Paints the diagram around its arrows: time labels, lanes, names, words and the playhead. */
+import {
+  type ArrowLabel,
+  type CutName,
+  type SequenceLane,
+  type SequenceScene,
+  type RowsScene,
+  endsOf,
+  laneText,
+  lettersThatFit,
+} from "../../../core/picture/sequence/index.ts";
+import { type Pen, type TextFont, type Tracer, traceLine } from "../../../core/picture/pen/pen.ts";
+import { paintKindSymbol, paintStatusIcon } from "../../../core/picture/pen/symbols.ts";
+import {
+  PALETTES,
+  type Palette,
+  lineStyleOf,
+  type ThemeName,
+} from "../../../core/picture/theme/index.ts";
+import { measuredWidth } from "../../graph/paint/index.ts";
+
+export interface SequenceStyle {
+  readonly theme: ThemeName;
+  /** The data is out of date and must not look live. */
+  readonly greyed: boolean;
+}
+
+/** The canvas copies its arrows from strips; an SVG file gives each one a title. */
+export interface ArrowLayer {
+  /** Returns the labels of folded arrows. */
+  paintAll(): readonly ArrowLabel[];
+  paintSelected(): void;
+}
+
+/** Shapes may reach this far beyond the plot. */
+const PAD = 8;
+const ICON_SCALE = 0.7;
+const FLAG = { width: 80, height: 20, corner: 4 };
+/** The middle of the flag: its distance from the left edge, or above the plot. */
+const FLAG_AT = { down: 42, across: 14 } as const;
+
+/** The background is already painted. */
+export function paintSequence(
+  pen: Pen,
+  scene: SequenceScene,
+  { theme, greyed }: SequenceStyle,
+  arrows: ArrowLayer,
+): void {
+  const palette = PALETTES[theme];
+  paintTicks(pen, scene, palette);
+  pen.group({ clip: clipOf(scene) }, () => {
+    const labels = arrows.paintAll();
+    // Lanes go on top, or many arrows would hide them.
+    for (const lane of scene.lanes) paintLane(pen, scene, lane, palette);
+    arrows.paintSelected();
+    const halo = { color: palette.background, width: 3 };
+    const look = { size: 11, color: palette.ink, isCentered: true, halo };
+    for (const { x, y, text } of labels) pen.text(text, x, y, look);
+    fadeFuture(pen, scene, palette);
+    paintRemarks(pen, scene, palette);
+  });
+  if (greyed) pen.rect({ x: 0, y: 0, ...scene.size }, palette.background, 0.5);
+  paintMargins(pen, scene, theme);
+  paintPlayhead(pen, scene, theme);
+}
+
+/** The plot up to the live time, where arrows that are still in flight end. */
+function clipOf({ plot, size, livePosition, orientation }: SequenceScene): SequenceScene["plot"] {
+  const length = (from: number, room: number): number =>
+    Math.max(0, Math.min(room, livePosition - from) + 2 * PAD);
+  const x = plot.x - PAD;
+  return orientation === "across"
+    ? { x, y: plot.y - 4, width: length(plot.x, plot.width), height: size.height }
+    : { x, y: plot.y - PAD, width: size.width, height: length(plot.y, plot.height) };
+}
+
+/** A line over the whole plot, at one position along time. */
+function traceInstant(path: Tracer, { orientation, plot }: SequenceScene, at: number): void {
+  if (orientation === "across") traceLine(path, at, plot.y, at, plot.y + plot.height);
+  else traceLine(path, plot.x, at, plot.x + plot.width, at);
+}
+
+function paintTicks(pen: Pen, scene: SequenceScene, palette: Palette): void {
+  const trace = (path: Tracer): void => {
+    for (const { position } of scene.ticks) traceInstant(path, scene, Math.round(position) + 0.5);
+  };
+  pen.path(trace, { stroke: palette.edge, strokeAlpha: 0.18 });
+}
+
+export function paintLane(
+  pen: Pen,
+  scene: SequenceScene | RowsScene,
+  lane: SequenceLane,
+  palette: Palette,
+  scale = 1,
+): void {
+  const { plot, spacing, size } = scene;
+  const isAcross = scene.orientation === "across";
+  const at = lane.position;
+  if (lane.selected) {
+    const half = Math.min(spacing / 2, 22);
+    const band = isAcross
+      ? { x: 0, y: at - half, width: size.width, height: half * 2 }
+      : { x: at - half, y: 0, width: half * 2, height: plot.y + plot.height };
+    pen.rect(band, palette.selection, 0.08);
+  }
+  for (const { begin, end, status } of lane.segments) {
+    const { width, dash } = lineStyleOf(status);
+    const stroke = status === "blind" ? palette.muted : palette.status[status];
+    const trace = (path: Tracer): void =>
+      isAcross ? traceLine(path, begin, at, end, at) : traceLine(path, at, begin, at, end);
+    pen.path(trace, { stroke, width: Math.min(width * scale, spacing / 3), dash });
+  }
+}
+
+/** Fades what comes after the playhead. */
+function fadeFuture(pen: Pen, scene: SequenceScene, palette: Palette): void {
+  const { playhead, plot, orientation } = scene;
+  if (playhead === undefined) return;
+  const isAcross = orientation === "across";
+  const end = isAcross ? plot.x + plot.width : plot.y + plot.height;
+  const begin = Math.max(playhead.position, isAcross ? plot.x : plot.y);
+  if (begin >= end) return;
+  const length = end - begin + 2 * PAD;
+  const future = isAcross
+    ? { x: begin, y: plot.y - PAD, width: length, height: plot.height + 2 * PAD }
+    : { x: plot.x - PAD, y: begin, width: plot.width + 2 * PAD, height: length };
+  pen.rect(future, palette.background, 0.6);
+}
+
+/** What happens on the lanes: “goes down”, “no heartbeat for 2.8 s”. */
+function paintRemarks(pen: Pen, { remarks }: SequenceScene, palette: Palette): void {
+  const trace = (path: Tracer): void => {
+    for (const { x1, y1, x2, y2 } of remarks.silences) traceLine(path, x1, y1, x2, y2);
+  };
+  pen.path(trace, { stroke: palette.muted });
+  for (const word of remarks.words) {
+    const { text, x, y, isLeft, status } = word;
+    const isRemark = status === undefined || status === "blind";
+    const font = { size: 12, weight: isRemark ? 400 : 600 };
+    // Arrows pass behind the word.
+    const [left, right] = endsOf(word);
+    pen.rect({ x: left - 4, y: y - 8, width: right - left + 10, height: 16 }, palette.background);
+    pen.text(text, x, y, {
+      ...font,
+      color: isRemark ? palette.muted : palette.text[status],
+      anchor: isLeft ? "end" : "start",
+      isCentered: true,
+    });
+  }
+}
+
+/** Paints names and time labels, over whatever extends beyond the plot. */
+function paintMargins(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
+  const { plot, size } = scene;
+  const { background, muted } = PALETTES[theme];
+  const isAcross = scene.orientation === "across";
+  pen.rect({ x: 0, y: 0, width: size.width, height: plot.y - 4 }, background);
+  pen.rect({ x: 0, y: 0, width: plot.x - PAD, height: size.height }, background);
+  const anchor = isAcross ? "middle" : "end";
+  const look = {
+    size: 12,
+    color: muted,
+    anchor,
+    isCentered: true,
+    maxWidth: plot.x - PAD,
+  } as const;
+  for (const { position, label } of scene.ticks) {
+    if (isAcross && position > plot.x - 20) pen.text(label, position, plot.y - 14, look);
+    else if (!isAcross && position > plot.y - 4) pen.text(label, plot.x - PAD, position, look);
+  }
+  for (const lane of scene.lanes) {
+    pen.group({ title: laneText(lane) }, () => paintName(pen, scene, lane, theme));
+  }
+}
+
+function paintName(pen: Pen, scene: SequenceScene, lane: SequenceLane, theme: ThemeName): void {
+  const { plot, spacing } = scene;
+  const { position, status } = lane;
+  const isAcross = scene.orientation === "across";
+  const font = {
+    size: isAcross ? Math.min(12, spacing - 2) : 12,
+    weight: lane.selected ? 700 : 600,
+  };
+  const maxWidth = isAcross ? plot.x - 34 : spacing - 8;
+  const name = fitted(lane.shortName, font, scene.cutName, maxWidth);
+  const look = { ...font, color: PALETTES[theme].ink, isCentered: true, maxWidth };
+  if (isAcross) pen.text(name, plot.x - 28, position, { ...look, anchor: "end" });
+  else pen.text(name, position, plot.y - 36, { ...look, anchor: "middle" });
+  if (status === "absent") return;
+  const place = isAcross ? { x: plot.x - 15, y: position } : { x: position, y: plot.y - 18 };
+  paintStatusIcon(pen, status, { ...place, scale: Math.min(ICON_SCALE, spacing / 20) }, theme);
+}
+
+/** How many letters of each name fit. Measuring them in every frame would be slow. */
+const fits = new Map<string, number>();
+const FITS = 2_000;
+
+export function fitted(name: string, font: TextFont, cut: CutName, room: number): string {
+  const key = `${font.weight} ${font.size} ${room} ${name}`;
+  const known = fits.get(key);
+  if (known !== undefined) return cut(name, known);
+  if (fits.size >= FITS) fits.clear();
+  const letters = lettersThatFit(name, cut, (text) => measuredWidth(text, font) <= room);
+  fits.set(key, letters);
+  return cut(name, letters);
+}
+
+/** The playhead's line, with its time in a flag, and the messages in flight at that time. */
+function paintPlayhead(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
+  const { playhead, plot, orientation } = scene;
+  if (playhead === undefined) return;
+  const { position, label } = playhead;
+  const { ink, background } = PALETTES[theme];
+  const isAcross = orientation === "across";
+  const [low, room] = isAcross ? [plot.x, plot.width] : [plot.y, plot.height];
+  if (position < low || position > low + room) return;
+  pen.path((path) => traceInstant(path, scene, position), { stroke: ink, width: 2 });
+  const x = isAcross ? position : FLAG_AT.down;
+  const y = isAcross ? plot.y - FLAG_AT.across : position;
+  const { width, height, corner } = FLAG;
+  pen.rect({ x: x - width / 2, y: y - height / 2, width, height }, ink, 1, corner);
+  const font = { size: 12, weight: 600 };
+  pen.text(label, x, y, { ...font, color: background, anchor: "middle", isCentered: true });
+  for (const message of scene.inFlight) {
+    paintKindSymbol(pen, scene.kindName(message.kind), { ...message, size: 5, width: 1.5 }, theme);
+  }
+}

@@ -1,0 +1,41 @@
+/** The dock below the picture and the panel: one row, which unfolds into the whole timeline. */
+import { useCallback, useRef, useState } from "react";
+import { CrashLeader } from "../demo/DemoButtons.tsx";
+import { Button, Icon } from "../ui/controls/index.ts";
+import { setFolded, useIsFolded } from "./folding.ts";
+import { timelineText, timeText } from "./time.text.ts";
+import type { TimelineStage } from "./canvas/index.ts";
+import { useReceiveFocus } from "../ui/lazy/pass-focus-on.ts";
+import { SessionTimeline } from "./panel/SessionTimeline.tsx";
+import { useTimeKeys } from "./transport/time-keys.ts";
+import { SourceTransport } from "./transport/SourceTransport.tsx";
+import { useTimeControls } from "./transport/time-controls.ts";
+
+export function TimeBar() {
+  const bar = useRef<HTMLElement>(null);
+  const [timeline, setTimeline] = useState<TimelineStage | undefined>(undefined);
+  const { controls, enqueue } = useTimeControls();
+  const isFolded = useIsFolded();
+  const focus = useCallback((target: HTMLElement) => {
+    if (["graph", "diagram", "groups"].includes(target.id)) return "picture";
+    return bar.current?.contains(target) === true ? "controls" : undefined;
+  }, []);
+  useTimeKeys(focus, controls);
+  useReceiveFocus();
+  return (
+    <section ref={bar} className={isFolded ? "time is-folded" : "time"} aria-label={timeText.label}>
+      <SourceTransport controls={controls} timeline={timeline} isFolded={isFolded} />
+      <SessionTimeline enqueue={enqueue} onStage={setTimeline} isFolded={isFolded} />
+      <Button
+        className="button quiet time-fold"
+        title={timelineText.foldHint}
+        aria-expanded={!isFolded}
+        onClick={() => setFolded(!isFolded)}
+      >
+        {timelineText.label}
+        <Icon name="down" />
+      </Button>
+      <CrashLeader />
+    </section>
+  );
+}

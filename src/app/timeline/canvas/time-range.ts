@@ -1,0 +1,37 @@
+/** The marked time range of time: its ends can be moved, and each has a grip in the page. */
+import { clamp } from "../../../core/base/index.ts";
+import type { TimeBounds } from "../../../core/picture/axis/time-window.ts";
+import type { TimelineScene, TimeRange } from "../../../core/picture/timeline/index.ts";
+
+export type TimeRangeEnd = "begin" | "end";
+
+/** In CSS pixels from the timeline's left edge; what is out of view is cut off. */
+export interface TimeRangeInView extends TimeRange {
+  readonly x0: number;
+  readonly x1: number;
+}
+
+export function isSameRange(a: TimeRange, b: TimeRange | undefined): boolean {
+  return a.begin === b?.begin && a.end === b.end;
+}
+
+/** The ends never change places. */
+export function withEndAt(
+  timeRange: TimeRange,
+  end: TimeRangeEnd,
+  at: number,
+  { from, to }: TimeBounds,
+): TimeRange {
+  const wanted =
+    end === "begin" ? Math.min(at, timeRange.end - 1) : Math.max(at, timeRange.begin + 1);
+  return { ...timeRange, [end]: clamp(wanted, from, to) };
+}
+
+export function timeRangeInView(
+  timeRange: TimeRange | undefined,
+  { timeRange: pixels }: TimelineScene,
+  scale: number,
+): TimeRangeInView | undefined {
+  if (timeRange === undefined || pixels === undefined) return undefined;
+  return { ...timeRange, x0: pixels.x0 * scale, x1: pixels.x1 * scale };
+}

@@ -1,0 +1,191 @@
+/**
+ * The state of the timeline for one event log: its lanes, incidents, window and markers. It lives as
+ * long as the event log, so that the timeline is the same when it opens again.
+ */
+import type { Instant } from "../../../core/base/index.ts";
+import type { Cluster } from "../../../core/stream/cluster/index.ts";
+import { eventLogHistory } from "../../../core/history/fold/index.ts";
+import type { Incident } from "../../../core/history/incidents/index.ts";
+import {
+  type DayShift,
+  type TimelineMarker,
+  type TimelineGroups,
+  type TimelineIncidents,
+  NO_INCIDENTS,
+  NO_PROBLEMS,
+  type TimelineProblems,
+  type TimeRange,
+  Timeline,
+  timelineIncidentsOf,
+  timelineProblemsOf,
+} from "../../../core/picture/timeline/index.ts";
+import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
+import type { Problem } from "../../../core/stream/protocol/index.ts";
+import type { EventLog } from "../../../core/stream/event-log/index.ts";
+
+export interface TimelineSource {
+  /** Everything received. */
+  readonly eventLog: EventLog;
+  /** The cluster at the end of the event log. */
+  cluster(): Cluster;
+  /** All that the source reported, by their beginnings; the same list until one changes. */
+  problems?(): readonly Problem[];
+  /** A test brought it about. */
+  readonly isExpected?: (incident: Incident) => boolean;
+  /** For logs of many Raft groups. */
+  readonly groups?: TimelineGroups | undefined;
+  /** Undefined while live. */
+  playheadTime(): Instant | undefined;
+  /** The first instant that can be shown; the event log may have kept more or less. */
+  from?(): Instant;
+  liveTime(): Instant;
+  /** Up to when messages confirm the state; later, nobody knows whether an incident lasts. */
+  confirmedTime?(): Instant;
+  /** The first instant to seek to, if another recording begins before this one. */
+  readonly begin?: Instant;
+  /** The last instant to seek to: for a simulation that went back it is after `liveTime`. */
+  end(): Instant;
+  /** Time goes on at its end; false for a recording. */
+  readonly hasNow: boolean;
+  /** Turns an instant into the time of day, where that is written. */
+  dayShiftAt?(at: Instant): DayShift;
+  /** What the viewer marked, shared with the page; without it the timeline has its own. */
+  readonly marks?: TimelineMarks;
+  /** A second timeline of the same event log keeps its state under this key. */
+  readonly owner?: object;
+}
+
+export interface TimelineMarks {
+  /** Sorted by their instants. */
+  markers: readonly TimelineMarker[];
+  timeRange: TimeRange | undefined;
+}
+
+export const MARKER_LIMIT = 100;
+
+export interface TimelineState extends TimelineMarks {
+  readonly timeline: Timeline;
+  readonly incidents: TimelineIncidents;
+  readonly problems: TimelineProblems;
+  catchUp(source: TimelineSource): void;
+  /** Undefined before the first frame. */
+  window: TimeWindow | undefined;
+  /** The viewer has moved the window. */
+  isPut: boolean;
+  /** The window follows the live time. */
+  follows: boolean;
+  /** The window shows everything, and grows. */
+  showsAll: boolean;
+  /** The marker whose name can be edited, by its instant. */
+  chosen: number | undefined;
+  /** The chosen marker is new: its name gets the focus. */
+  isNaming: boolean;
+  /** Where a selection by keys began; it ends at the playhead. */
+  anchor: number | undefined;
+}
+
+const states = new WeakMap<object, TimelineState>();
+
+export function timelineStateOf(
+  eventLog: EventLog,
+  marks?: TimelineMarks,
+  owner: object = eventLog,
+): TimelineState {
+  const cached = states.get(owner);
+  if (cached !== undefined) return cached;
+  const state = createTimelineState(eventLog, marks ?? { markers: [], timeRange: undefined });
+  states.set(owner, state);
+  return state;
+}
+
+/** Lasting incidents grow with time: reading them this often is enough. */
+const READ_EVERY_MS = 200;
+
+function createTimelineState(eventLog: EventLog, marks: TimelineMarks): TimelineState {
+  const timeline = new Timeline(eventLogHistory(eventLog));
+  let incidents = NO_INCIDENTS;
+  let problems = NO_PROBLEMS;
+  let version = -1;
+  let readAt = -Infinity;
+  return {
+    timeline,
+    get incidents() {
+      return incidents;
+    },
+    get problems() {
+      return problems;
+    },
+    catchUp(source) {
+      const list = source.problems?.() ?? NO_PROBLEMS.list;
+      if (list !== problems.list) problems = timelineProblemsOf(list);
+      const liveTime = source.liveTime();
+      timeline.catchUp(
+        { cluster: source.cluster(), until: eventLog.next },
+        source.from?.(),
+        liveTime,
+      );
+      const isOld = Math.abs(liveTime - readAt) >= READ_EVERY_MS;
+      if (timeline.version === version && !isOld) return;
+      version = timeline.version;
+      readAt = liveTime;
+      const confirmed = source.confirmedTime?.() ?? liveTime;
+      incidents = timelineIncidentsOf(
+        timeline.history.incidents,
+        confirmed < liveTime ? confirmed : Infinity,
+        source.isExpected,
+      );
+    },
+    window: undefined,
+    isPut: false,
+    follows: true,
+    showsAll: false,
+    get markers() {
+      return marks.markers;
+    },
+    set markers(markers) {
+      marks.markers = markers;
+    },
+    get timeRange() {
+      return marks.timeRange;
+    },
+    set timeRange(timeRange) {
+      marks.timeRange = timeRange;
+    },
+    chosen: undefined,
+    isNaming: false,
+    anchor: undefined,
+  };
+}
+
+/** Adds a marker in its place, unless there is one already or too many. */
+export function withMarker(
+  markers: readonly TimelineMarker[],
+  marker: TimelineMarker,
+): readonly TimelineMarker[] {
+  if (markers.length >= MARKER_LIMIT || markers.some(({ at }) => at === marker.at)) return markers;
+  return [...markers, marker].toSorted((a, b) => a.at - b.at);
+}
+
+/** The next marker after the instant, or the last one before it. */
+export function adjacentMarker(
+  markers: readonly TimelineMarker[],
+  at: number,
+  direction: 1 | -1,
+): TimelineMarker | undefined {
+  return direction === 1
+    ? markers.find((marker) => marker.at > at)
+    : markers.findLast((marker) => marker.at < at);
+}
+
+/** A longer name would cover half of the timeline. */
+const NAME_LIMIT = 40;
+
+/** Renames the chosen marker; without a name it is deleted. */
+export function renameChosenMarker(state: TimelineState, name: string | undefined): void {
+  const { chosen } = state;
+  state.markers = state.markers.flatMap((marker) => {
+    if (marker.at !== chosen) return [marker];
+    return name === undefined ? [] : [{ at: marker.at, name: name.slice(0, NAME_LIMIT) }];
+  });
+  if (name === undefined) state.chosen = undefined;
+}

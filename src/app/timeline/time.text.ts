@@ -1,0 +1,104 @@
+/** Texts of the transport and of the timeline, which the page calls the timeline. */
+import type { Duration, Instant } from "../../core/base/index.ts";
+import { formatDuration } from "../../core/stream/analysis/index.ts";
+import {
+  formatCount,
+  formatInstant,
+  formatNumber,
+  formatRoughDuration,
+} from "../ui/format.text.ts";
+
+interface ReplacedRun {
+  /** How much of it was dropped; all of it, where it was not forked. */
+  readonly dropped: Duration;
+  readonly forkedAt: Instant | undefined;
+  readonly actions: number;
+}
+
+export const timeText = {
+  label: "Time",
+  pastUnavailable: "The past can't be shown: the page's server does not answer.",
+
+  play: "Play",
+  pause: "Pause",
+  playSimulation: "Play the simulation",
+  pauseSimulation: "Pause the simulation",
+  previousChange: "Previous change",
+  nextChange: "Next change",
+  previousMessage: "Previous message",
+  nextMessage: "Next message",
+  stepSimulation: "Next event",
+  rewind: "Play backwards",
+  loop: "Loop",
+  loopHint: "Repeat the marked stretch, or else the last 5 s",
+  mark: "Add marker",
+  restart: "Restart from the beginning",
+  more: "More about time",
+
+  speed: "Speed",
+  /** “0.5×”, “20×”; backwards “−1×”. */
+  speedValue: (speed: number) =>
+    `${speed < 0 ? "−" : ""}${Number(Math.abs(speed).toPrecision(3))}×`,
+  playbackSpeed: "Playback speed",
+  simulationSpeed: "Simulation speed",
+
+  playhead: "Time shown",
+  toElapsed: "Show the time since the start",
+  toTimeOfDay: "Show the time of day",
+  zone: "Time zone",
+  zones: { local: "Local time", utc: "UTC", elapsed: "Since the start" },
+  goLive: "Back to live",
+  toPresent: "Back to now",
+  distance: {
+    live: (behind: string) => `${behind} behind`,
+    recording: (behind: string) => `${behind} left`,
+    simulation: (behind: string) => `${behind} back`,
+  },
+  newMessages: (count: number) => formatCount(count, "new message"),
+
+  continueHere: "Continue from here",
+  continueHint: "The simulation goes on from here; what came after is kept as a run",
+  reopenRun: "Reopen the old run",
+  reopenHint: (run: ReplacedRun) =>
+    `${timeText.replacedRun(run)}. This opens the run as it was; the one that is open is kept.`,
+  replacedRun({ dropped, forkedAt, actions }: ReplacedRun): string {
+    const done = actions === 0 ? "" : `, ${formatCount(actions, "action")}`;
+    const length = formatDuration(dropped);
+    if (forkedAt === undefined) return `A run of ${length}${done} was left`;
+    return `${length}${done} dropped at ${formatInstant(forkedAt)}`;
+  },
+
+  history: "History",
+  /** In binary megabytes, as the memory of a computer is sold. */
+  memory: (bytes: number) => `${formatNumber(Math.round(bytes / 1_048_576))} MB`,
+  /** `lasts`: how long it takes to fill it at the present rate. */
+  historyLimit: (records: number, bytes: number, lasts: Duration | undefined) =>
+    `${timeText.memory(bytes)}: ${formatNumber(records)} messages` +
+    (lasts === undefined ? "" : `, about ${formatRoughDuration(lasts)}`),
+  historyHint: "How much is kept; then the oldest goes",
+};
+
+export const timelineText = {
+  label: "Timeline",
+  foldHint: "Stepping, speed, markers, recording, and a row for each node",
+  tools: "Zoom in time",
+  zoomIn: "Zoom in on time",
+  zoomOut: "Zoom out in time",
+  showAll: "Fit all",
+  hint: "Hover to read a moment. Drag to mark a stretch.",
+  fingerHint: "Tap the timeline to show a moment. Drag to move it.",
+  plots: "Plots",
+  selection: "Marked stretch",
+  /** “14:31:46.2 to 14:31:52.0 · 5.8 s”. */
+  timeRange: (from: string, to: string, length: Duration) =>
+    `${from} to ${to} · ${formatDuration(length)}`,
+  /** While the panel that shares it is open. */
+  toShare: (timeRange: string) => `To share: ${timeRange}`,
+  ends: { begin: "Beginning of the stretch", end: "End of the stretch" },
+  zoomToSelection: "Zoom to selection",
+  loopSelection: "Loop",
+  clearSelection: "Clear selection",
+  marker: "Marker",
+  markerName: "Name of the marker",
+  removeMarker: "Remove the marker",
+};

@@ -1,0 +1,113 @@
+/** The time shown, and how far behind it is. A click switches to the time since the start. */
+import { useRef } from "react";
+import { type Instant, instant } from "../../../core/base/index.ts";
+import { formatColumnAge } from "../../ui/format.text.ts";
+import { timeText } from "../time.text.ts";
+import {
+  type FormatInstant,
+  type TimeFormat,
+  type AppState,
+  instantFormat,
+} from "../../store/index.ts";
+import { MenuButton } from "../../ui/menu/MenuButton.tsx";
+import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
+
+/** Live, whole seconds are enough: decimals would cost frames all day long. */
+const LIVE_MS = 1_000;
+const PLAYING_MS = 100;
+/** The last two of three decimals are for screen readers and for copying. */
+const HIDDEN = 2;
+
+export function Clock() {
+  const actions = useActions();
+  const format = useAppStore(instantFormat);
+  const timeFormat = useAppStore((view) => view.timeFormat);
+  const isLive = useAppStore(isLiveSource);
+  const text = useSampled(
+    (_, now) => clockText(format, now, isLive ? 0 : 3),
+    Object.is,
+    isLive ? LIVE_MS : PLAYING_MS,
+  );
+  const dayFormat = useRef<TimeFormat>(timeFormat === "elapsed" ? "local" : timeFormat);
+  const isElapsed = timeFormat === "elapsed";
+  const hasTimeOfDay = useAppStore(({ session }) => session?.unixTimeAt !== undefined);
+  const choose = (next: TimeFormat): void => {
+    if (next !== "elapsed") dayFormat.current = next;
+    actions.setTimeFormat(next);
+  };
+  const end = isLive ? text.length : text.length - HIDDEN;
+  const digits = (
+    <>
+      {text.slice(0, end)}
+      <span className="clock-rest">{text.slice(end)}</span>
+    </>
+  );
+  return (
+    <div className="clock line">
+      <output className="scrub-now" aria-label={timeText.playhead} aria-live="off">
+        {hasTimeOfDay ? (
+          <button
+            type="button"
+            title={isElapsed ? timeText.toTimeOfDay : timeText.toElapsed}
+            onClick={() => choose(isElapsed ? dayFormat.current : "elapsed")}
+          >
+            {digits}
+          </button>
+        ) : (
+          digits
+        )}
+      </output>
+      {hasTimeOfDay ? (
+        <MenuButton
+          className="clock-zone muted small"
+          name={`${timeText.zone}: ${format.zone}`}
+          groups={[
+            {
+              items: (["local", "utc", "elapsed"] as const).map((id) => ({
+                id,
+                label: timeText.zones[id],
+                isChecked: id === timeFormat,
+                onChoose: () => choose(id),
+              })),
+            },
+          ]}
+        >
+          {format.zone}
+        </MenuButton>
+      ) : (
+        <span className="clock-zone muted small">{format.zone}</span>
+      )}
+    </div>
+  );
+}
+
+/** Side by side, B may begin before A, and the time since the start of A is then negative. */
+function clockText(format: FormatInstant, at: Instant, decimals: 0 | 3): string {
+  const isNegative = at < 0 && format.dayShiftAt(at) === undefined;
+  return isNegative ? `−${format(instant(Math.abs(at)), decimals)}` : format(at, decimals);
+}
+
+const isLiveSource = ({ session, time }: AppState): boolean =>
+  session?.name.type === "live" && time === undefined;
+
+/** “24 s behind”; for a recording, how much is left. */
+export function Distance() {
+  const type = useAppStore((view) => view.session?.name.type ?? "live");
+  const newMessages = useAppStore((view) => view.time?.newMessages ?? 0);
+  const distance = useSampled(
+    ({ session, time }, now) =>
+      session === undefined || time === undefined ? "" : formatColumnAge(now, session.liveTime()),
+    Object.is,
+    LIVE_MS,
+  );
+  if (distance === "") return null;
+  const isLive = type === "live" && newMessages > 0;
+  return (
+    <p
+      className="time-behind muted ellipsis"
+      title={isLive ? timeText.newMessages(newMessages) : undefined}
+    >
+      {timeText.distance[type](distance)}
+    </p>
+  );
+}

@@ -1,0 +1,140 @@
+/** The transport of the page's source: with its clock, the way back to live, and its menu items. */
+import { useRef } from "react";
+import { RecordButton } from "../../capture/buttons/index.ts";
+import { captureText } from "../../capture/capture.text.ts";
+import { captureOf } from "../../capture/recorder/index.ts";
+import { NowChip } from "../../incidents/alarms/index.ts";
+import { shortcutOf } from "../../keys/key-table.ts";
+import { TIMELINE_KEYS } from "../../keys/lazy-keys.ts";
+import type { MenuItem } from "../../ui/menu/MenuList.tsx";
+import { usePage, useAppStore } from "../../ui/page/index.ts";
+import type { Actions, AppStore, Session } from "../../store/index.ts";
+import type { TimelineStage } from "../canvas/index.ts";
+import { togglePlots, usePlots } from "../panel/use-plots.ts";
+import { timelineText, timeText } from "../time.text.ts";
+import { Clock, Distance } from "./Clock.tsx";
+import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";
+import type { TimeControls } from "./time-controls.ts";
+import { type SourceMenu, Transport, useRoom } from "./Transport.tsx";
+import { type Duration, duration } from "../../../core/base/index.ts";
+import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "../../../core/stream/event-log/index.ts";
+import { writeStored } from "../../browser/index.ts";
+
+export function SourceTransport(props: {
+  controls: TimeControls;
+  timeline: TimelineStage | undefined;
+  isFolded: boolean;
+}) {
+  const { controls, timeline, isFolded } = props;
+  const { view, actions } = usePage();
+  const row = useRef<HTMLDivElement>(null);
+  const room = useRoom(row);
+  const isPast = useAppStore(({ time }) => time !== undefined);
+  const type = useAppStore(({ session }) => session?.name.type);
+  const hasPlots = usePlots();
+  // The timeline asks for a new marker's name.
+  const mark = (): void => timeline?.run({ type: "mark" });
+  const menu = (): SourceMenu => ({
+    overflow: room.record ? [] : [...forkItems(view.getState()), ...recordItems(view)],
+    timeline: [
+      {
+        id: "all",
+        label: timelineText.showAll,
+        keys: shortcutOf(TIMELINE_KEYS, "showAll"),
+        onChoose: () => timeline?.run({ type: "all" }),
+      },
+      { id: "plots", label: timelineText.plots, isChecked: hasPlots, onChoose: togglePlots },
+    ],
+    source: sourceItems(view, actions),
+  });
+  return (
+    <Transport
+      ref={row}
+      room={room}
+      controls={{ ...controls, mark }}
+      isFolded={isFolded}
+      tools={<RecordButton mayStart={room.record && !isFolded} />}
+      menu={menu}
+    >
+      <div className={`time-where line${isPast ? " is-past" : ""}`}>
+        <Clock />
+        <Distance />
+        {type === "simulation" && <ForkNotice />}
+      </div>
+      <div className="time-back line">
+        {isPast && type !== "recording" && (
+          <OneTimeButton className="button go-live" onClick={() => actions.goLive()}>
+            {type === "live" ? timeText.goLive : timeText.toPresent}
+          </OneTimeButton>
+        )}
+        {type === "simulation" && room.record && !isFolded && <ForkButtons />}
+      </div>
+      <div className="time-chip">
+        <NowChip />
+      </div>
+    </Transport>
+  );
+}
+
+function recordItems(view: AppStore): readonly MenuItem[] {
+  if (view.getState().session?.name.type !== "live") return [];
+  const capture = captureOf(view);
+  const isRecording = capture.state.getState().recorder !== undefined;
+  const label = isRecording ? captureText.stopHint : captureText.record;
+  return [
+    { id: "record", label, onChoose: () => void (isRecording ? capture.stop() : capture.record()) },
+  ];
+}
+
+function sourceItems(view: AppStore, actions: Actions): readonly MenuItem[] {
+  const { session, simulation } = view.getState();
+  if (session === undefined) return [];
+  if (simulation === undefined) return [historyItem(session)];
+  const onChoose = (): void => void actions.restartSimulation();
+  return [{ id: "restart", label: timeText.restart, onChoose }, historyItem(session)];
+}
+
+/** In messages; each stands for `MEMORY_PER_RECORD`. */
+const CAPACITIES = [65_536, 262_144, 1_048_576, DEFAULT_CAPACITY, 4_194_304] as const;
+/** Over less time a rate would mean nothing. */
+const SHORTEST_RATE_MS = 10_000;
+
+/** Lets the viewer choose how many messages the page keeps. */
+function historyItem(session: Session): MenuItem {
+  const { fullEventLog, journal } = session;
+  const { capacity } = fullEventLog;
+  const choose = (records: number) => (): void => {
+    fullEventLog.setCapacity(records);
+    journal.enforceLimit();
+    writeStored("memory", String(records));
+  };
+  const choices = [...new Set([...CAPACITIES, capacity])].toSorted((a, b) => a - b);
+  return {
+    id: "history",
+    label: `${timeText.history}: ${timeText.memory(capacity * MEMORY_PER_RECORD)}`,
+    hint: timeText.historyHint,
+    submenu: [
+      {
+        title: timeText.historyHint,
+        items: choices.map((records) => ({
+          id: String(records),
+          label: timeText.historyLimit(
+            records,
+            records * MEMORY_PER_RECORD,
+            timeToFill(session, records),
+          ),
+          isChecked: records === capacity,
+          onChoose: choose(records),
+        })),
+      },
+    ],
+  };
+}
+
+/** At the average rate of what is kept. */
+function timeToFill(session: Session, records: number): Duration | undefined {
+  const { first, next, from } = session.fullEventLog;
+  const passed = session.liveTime() - from;
+  if (passed < SHORTEST_RATE_MS || next - first < 2) return undefined;
+  return duration((records / (next - first)) * passed);
+}

@@ -1,0 +1,112 @@
+/** The buttons that play and step. */
+import type { StepUnit } from "../../../core/history/playhead/index.ts";
+import { type KeyAction, shortcutOf } from "../../keys/key-table.ts";
+import { TIME_KEYS } from "../../keys/lazy-keys.ts";
+import { timeText } from "../time.text.ts";
+import { Button, LabelledButton } from "../../ui/controls/index.ts";
+import type { TimeControls } from "./time-controls.ts";
+import type { ComponentProps } from "react";
+
+type StepKeyAction = Extract<KeyAction<typeof TIME_KEYS>, `${"previous" | "next"}${string}`>;
+
+const STEPS = {
+  previousChange: ["first", -1, "change"],
+  previousMessage: ["back", -1, "message"],
+  nextMessage: ["next", 1, "message"],
+  nextChange: ["last", 1, "change"],
+} as const satisfies Partial<Record<StepKeyAction, readonly [ToolIcon, 1 | -1, StepUnit]>>;
+
+export function TransportButtons(props: {
+  time: TimeControls;
+  isPlaying: boolean;
+  /** The buttons control a simulation itself, not its past. */
+  isLiveSimulation: boolean;
+  /** Nothing has come after the instant in view. */
+  isNewest: boolean;
+  hasSteps: boolean;
+  /** There is room for the steps from message to message. */
+  hasMessageSteps: boolean;
+}) {
+  const { time, isPlaying, isLiveSimulation, isNewest, hasSteps, hasMessageSteps } = props;
+  const play = isLiveSimulation ? timeText.playSimulation : timeText.play;
+  const pause = isLiveSimulation ? timeText.pauseSimulation : timeText.pause;
+  const step = (
+    action: keyof typeof STEPS,
+    label: string = timeText[action],
+    isDisabled = false,
+  ) => {
+    if (!hasSteps) return null;
+    const [icon, by, unit] = STEPS[action];
+    return (
+      <ToolButton
+        icon={icon}
+        label={label}
+        keys={shortcutOf(TIME_KEYS, action)}
+        // Not `disabled`: it keeps the focus when the newest instant is reached.
+        aria-disabled={isDisabled}
+        onClick={() => !isDisabled && time.step(by, unit)}
+      />
+    );
+  };
+  return (
+    <div className="transport-buttons line">
+      {step("previousChange")}
+      {hasMessageSteps && step("previousMessage")}
+      <Button
+        className="button play"
+        aria-label={isPlaying ? pause : play}
+        aria-keyshortcuts={shortcutOf(TIME_KEYS, "toggle")}
+        title={`${isPlaying ? pause : play} (${shortcutOf(TIME_KEYS, "toggle")})`}
+        onClick={() => time.toggle()}
+      >
+        <TransportIcon icon={isPlaying ? "pause" : "play"} />
+        {isPlaying ? timeText.pause : timeText.play}
+      </Button>
+      {isLiveSimulation
+        ? step("nextMessage", timeText.stepSimulation)
+        : hasMessageSteps && step("nextMessage", timeText.nextMessage, isNewest)}
+      {/* A simulation has no next change yet: where there is little room, its next event stays. */}
+      {(hasMessageSteps || !isLiveSimulation) && step("nextChange", timeText.nextChange, isNewest)}
+    </div>
+  );
+}
+
+/** Only the transport has these icons, so the rest of the page does not load them. */
+const PATHS = {
+  first: "M3 3v10M13 3v10L5.5 8z",
+  back: "M10 3L5 8l5 5",
+  play: "M4 2.5v11L13.5 8z",
+  pause: "M5 3v10h1.5V3zM9.5 3v10H11V3z",
+  next: "M6 3l5 5-5 5",
+  last: "M13 3v10M3 3v10l7.5-5z",
+} as const;
+
+type ToolIcon = keyof typeof PATHS;
+
+/** Icons that are filled, as on the buttons of a player. */
+const SOLID: ReadonlySet<ToolIcon> = new Set(["first", "play", "pause", "last"]);
+
+function TransportIcon({ icon }: { icon: ToolIcon }) {
+  return (
+    <svg
+      className={SOLID.has(icon) ? "icon icon-solid" : "icon"}
+      viewBox="0 0 16 16"
+      aria-hidden="true"
+      focusable="false"
+    >
+      <path d={PATHS[icon]} />
+    </svg>
+  );
+}
+
+interface ToolButtonProps extends ComponentProps<typeof LabelledButton> {
+  icon: ToolIcon;
+}
+
+function ToolButton({ icon, ...more }: ToolButtonProps) {
+  return (
+    <LabelledButton {...more}>
+      <TransportIcon icon={icon} />
+    </LabelledButton>
+  );
+}

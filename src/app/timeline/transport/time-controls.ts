@@ -1,0 +1,167 @@
+/** Moves through time: the commands of the transport's buttons and keys. */
+import { useMemo } from "react";
+import { type Instant, clamp, instant } from "../../../core/base/index.ts";
+import type { Loop, StepUnit } from "../../../core/history/playhead/index.ts";
+import { usePage } from "../../ui/page/index.ts";
+import type { Actions, Playhead, AppState, AppStore } from "../../store/index.ts";
+import { type Enqueue, createCommandQueue } from "./command-queue.ts";
+import { speedAfter } from "./speed-scale.ts";
+
+export interface TimeControls {
+  toggle(): void;
+  rewind(): void;
+  step(by: 1 | -1, to: StepUnit): void;
+  /** Negative plays backwards. */
+  setSpeed(speed: number): void;
+  /** By steps of the speed scale. */
+  changeSpeed(steps: number): void;
+  skip(milliseconds: number): void;
+  /** 0 is the beginning of the history, 1 the newest instant. */
+  seekFraction(part: number): void;
+  goLive(): void;
+  toMarker(by: 1 | -1): void;
+  mark(): void;
+  /** Repeats the time range, or else the `LOOP_MS` before the playhead; or ends the loop. */
+  toggleLoop(timeRange?: Loop): void;
+}
+
+/** The controls as functions that may answer with a promise, for the queue to wait for. */
+type Commands = {
+  readonly [Name in keyof TimeControls]: (...args: Parameters<TimeControls[Name]>) => unknown;
+};
+
+/** Runs `action` at once if there is a playhead, or else as soon as one has been opened. */
+type MovePlayhead = (action: (playhead: Playhead) => void) => Promise<void> | undefined;
+
+const LOOP_MS = 5_000;
+const OWN_MARKERS_LIMIT = 100;
+
+export function useTimeControls(): { readonly controls: TimeControls; readonly enqueue: Enqueue } {
+  const { view, actions } = usePage();
+  return useMemo(() => {
+    const enqueue = createCommandQueue(view);
+    return { controls: createTimeControls(view, actions, enqueue), enqueue };
+  }, [view, actions]);
+}
+
+/** Every command goes through `enqueue`. */
+export function createTimeControls(
+  view: AppStore,
+  actions: Pick<Actions, "openPlayhead">,
+  enqueue: Enqueue,
+): TimeControls {
+  const move: MovePlayhead = (action) => {
+    const playhead = view.getState().session?.playhead;
+    if (playhead === undefined)
+      return actions.openPlayhead().then((opened) => opened && action(opened));
+    action(playhead);
+    return undefined;
+  };
+  const commands: Commands = { ...playCommands(view, move), ...seekCommands(view, move) };
+  const queued = Object.entries<(...args: never[]) => unknown>(commands).map(([name, run]) => [
+    name,
+    (...args: never[]) => enqueue(() => run(...args)),
+  ]);
+  return Object.fromEntries(queued) as TimeControls;
+}
+
+function playCommands(view: AppStore, move: MovePlayhead) {
+  const replay = (speed: number) =>
+    move((playhead) => {
+      playhead.setSpeed(speed);
+      playhead.play();
+    });
+  const setSpeed = (speed: number) => {
+    const simulator = liveControls(view.getState());
+    return simulator === undefined ? replay(speed) : simulator.setSpeed(speed);
+  };
+  return {
+    setSpeed,
+    toggle: () => {
+      const state = view.getState();
+      const simulator = liveControls(state);
+      const isPlaying = (state.time ?? state.simulation)?.playing ?? true;
+      if (simulator !== undefined) return isPlaying ? simulator.pause() : simulator.play();
+      return move((playhead) => (isPlaying ? playhead.pause() : playhead.play()));
+    },
+    rewind: () => {
+      const { playing = true, speed = 1 } = view.getState().time ?? {};
+      return replay(playing ? -speed : -Math.abs(speed));
+    },
+    changeSpeed: (steps: number) => {
+      const { time, simulation } = view.getState();
+      const speed = (time ?? simulation)?.speed ?? 1;
+      return setSpeed(Math.sign(speed) * speedAfter(Math.abs(speed), steps));
+    },
+    toggleLoop: (timeRange?: Loop) => {
+      const state = view.getState();
+      if (state.time?.loop !== undefined) return move((playhead) => playhead.setLoop(undefined));
+      const at = playheadTime(state);
+      const from = timeRange?.from ?? within(state, at - LOOP_MS);
+      const to = timeRange?.to ?? within(state, Math.max(at, from + LOOP_MS));
+      if (from === to) return undefined;
+      return move((playhead) => {
+        playhead.setLoop({ from, to });
+        playhead.play();
+      });
+    },
+  };
+}
+
+function seekCommands(view: AppStore, move: MovePlayhead) {
+  const seek = (at: number) => {
+    const target = within(view.getState(), at);
+    return move((playhead) => playhead.seek(target));
+  };
+  return {
+    step: (by: 1 | -1, to: StepUnit) => {
+      const simulator = by > 0 && to === "message" ? liveControls(view.getState()) : undefined;
+      if (simulator !== undefined) return simulator.step();
+      return move((playhead) => void playhead.step(by, to));
+    },
+    skip: (milliseconds: number) => seek(playheadTime(view.getState()) + milliseconds),
+    seekFraction: (part: number) => {
+      const { from, to } = rangeOf(view.getState());
+      return seek(from + (to - from) * part);
+    },
+    goLive: () => view.getState().session?.playhead?.goLive(),
+    toMarker: (by: 1 | -1) => {
+      const now = playheadTime(view.getState());
+      const { markers } = view.getState();
+      const marker =
+        by > 0 ? markers.find(({ at }) => at > now) : markers.findLast(({ at }) => at < now);
+      return marker && move((playhead) => playhead.seek(marker.at));
+    },
+    mark: () => addMarker(view),
+  };
+}
+
+/** A marker is named by its number, and an instant has only one of the viewer's own. */
+export function addMarker(view: AppStore, at?: Instant): void {
+  const { session, markers } = view.getState();
+  const own = markers.filter(({ recording }) => recording === undefined);
+  if (session === undefined || own.length >= OWN_MARKERS_LIMIT) return;
+  const marker = { at: at ?? session.playheadTime(), name: `${own.length + 1}` };
+  if (own.some(({ at }) => at === marker.at)) return;
+  view.setState({ markers: [...markers, marker].toSorted((a, b) => a.at - b.at) });
+}
+
+/** While a simulation is live, the transport controls its own clock instead of a playhead. */
+function liveControls({ session, simulation, time }: AppState) {
+  return simulation !== undefined && time === undefined ? session?.controls : undefined;
+}
+
+function playheadTime({ session }: AppState): number {
+  return session?.playheadTime() ?? 0;
+}
+
+/** From the beginning of the history to the newest instant. */
+function rangeOf({ session, time }: AppState) {
+  return { from: time?.from ?? session?.fullEventLog.from ?? 0, to: session?.liveTime() ?? 0 };
+}
+
+/** The nearest instant that the source has. */
+function within(state: AppState, at: number): Instant {
+  const { from, to } = rangeOf(state);
+  return instant(clamp(at, from, Math.max(from, to)));
+}

@@ -1,0 +1,32 @@
+/** Texts of the page's frame, and of parts that all areas use. */
+export const pageText = {
+  name: "Raftglass",
+  skipToPicture: "Skip to the picture",
+  dismiss: "Dismiss",
+  more: "More",
+  errorMessage: "What went wrong",
+  close: "Close",
+  help: "Help",
+  announcements: "What happens in the cluster",
+  partMissing: "This part is missing: the page's server gives no answer. Reload the page.",
+  panels: {
+    name: "Panels",
+    hide: "Fold the panel",
+    titles: {
+      incidents: "Incidents",
+      nodes: "Nodes",
+      events: "Messages",
+      protocol: "Protocol",
+      logs: "Log lines",
+    },
+  },
+  observed: "observed",
+  observedHint: "Inferred by Raftglass from the messages it received",
+  showLogLine: "Show the log line",
+  copied: "Copied",
+  copyRefused: "The browser refused to copy",
+  /** In place of the name of a node that is not known. */
+  noNode: "nobody",
+  /** In place of an empty kind of message. */
+  noKind: "no word",
+};

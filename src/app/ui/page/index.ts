@@ -1,0 +1,23 @@
+export {
+  formatAge,
+  formatBytes,
+  formatInstant,
+  formatColumnAge,
+  formatCount,
+  formatRate,
+  formatShortNumber,
+  formatNumber,
+} from "../format.text.ts";
+export {
+  type PageContextValue,
+  PageProvider,
+  useActions,
+  usePage,
+  useAppStore,
+} from "./page-context.ts";
+export { dayOf } from "./day-of.ts";
+export { useConnection, useSampled } from "./use-sampled.ts";
+export { usePageKey } from "./use-page-key.ts";
+export { useReturnFocus } from "./use-return-focus.ts";
+export { useRowWindow } from "./use-row-window.ts";
+export { useStepKeys } from "./use-step-keys.ts";

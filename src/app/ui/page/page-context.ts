@@ -1,0 +1,28 @@
+/** Gives every component the store, the actions and the clock. */
+import { createContext, useContext } from "react";
+import { useStore } from "zustand";
+import { requireValue } from "../../../core/base/index.ts";
+import type { Actions, AppState, AppStore } from "../../store/index.ts";
+
+export interface PageContextValue {
+  readonly view: AppStore;
+  readonly actions: Actions;
+  /** The wall clock, in milliseconds, for dates in files. */
+  readonly now: () => number;
+}
+
+const PageContext = createContext<PageContextValue | undefined>(undefined);
+export const PageProvider = PageContext.Provider;
+
+export function usePage(): PageContextValue {
+  return requireValue(useContext(PageContext), "the component is inside a PageProvider");
+}
+
+export function useActions(): Actions {
+  return usePage().actions;
+}
+
+/** `selector` must return the same object for the same state. */
+export function useAppStore<T>(selector: (view: AppState) => T): T {
+  return useStore(usePage().view, selector);
+}

@@ -1,0 +1,113 @@
+/**
+ * Computes a value from the view and the source's clock: again when the view changes, and every
+ * second while the clock runs and the page is visible. Renders only when the value changes.
+ */
+import { useCallback, useRef, useSyncExternalStore } from "react";
+import { type Instant, START } from "../../../core/base/index.ts";
+import { type Connection, type AppState, connectionOf } from "../../store/index.ts";
+import { usePage } from "./page-context.ts";
+
+/** Each tick wakes the page, all day long. */
+const SAMPLE_EVERY_MS = 1_000;
+
+function playheadTime(view: AppState): Instant {
+  return view.session?.playheadTime() ?? START;
+}
+
+/** By interval. All components tick together, so that their changes are drawn in one frame. */
+const waiting = new Map<number, Set<() => void>>();
+
+function requestTick(tick: () => void, view: AppState, everyMs: number): void {
+  const ticks = waiting.get(everyMs) ?? new Set();
+  ticks.add(tick);
+  if (waiting.has(everyMs)) return;
+  waiting.set(everyMs, ticks);
+  const tickAll = (): void => {
+    waiting.delete(everyMs);
+    for (const due of ticks) due();
+  };
+  window.setTimeout(tickAll, nextTickIn(view, everyMs));
+}
+
+/** During a live outage, ticks follow its seconds: the picture counts the same ones. */
+function nextTickIn(view: AppState, everyMs: number): number {
+  const since = view.cluster.leaderlessSince;
+  const isLive = view.session?.name.type === "live" && view.time === undefined;
+  const elapsed = isLive && since !== undefined ? playheadTime(view) - since : performance.now();
+  return Math.ceil(everyMs - (elapsed % everyMs)) + 1;
+}
+
+/** `dependsOn`: a part of the view, if other changes of the view do not matter. */
+export function useSampled<T>(
+  read: (view: AppState, now: Instant) => T,
+  isSame: (a: T, b: T) => boolean = Object.is,
+  everyMs: number = SAMPLE_EVERY_MS,
+  dependsOn: (view: AppState) => unknown = (view) => view,
+): T {
+  const { view } = usePage();
+  const last = useRef<Sample<T> | undefined>(undefined);
+  const subscribe = useCallback(
+    (onChange: () => void) => {
+      let clocks: string | undefined;
+      const tick = (): void => {
+        const before = clocks;
+        const state = view.getState();
+        // The present moves on while the playhead is paused, even if the source sends nothing.
+        clocks = `${playheadTime(state)} ${state.session?.liveTime()}`;
+        if (clocks !== before) start();
+        if (last.current !== undefined) last.current.read = undefined;
+        onChange();
+      };
+      const start = (): void => {
+        if (!document.hidden) requestTick(tick, view.getState(), everyMs);
+      };
+      const unsubscribe = view.subscribe(() => {
+        onChange();
+        start();
+      });
+      document.addEventListener("visibilitychange", start);
+      start();
+      return () => {
+        waiting.get(everyMs)?.delete(tick);
+        unsubscribe();
+        document.removeEventListener("visibilitychange", start);
+      };
+    },
+    [view, everyMs],
+  );
+  return useSyncExternalStore(subscribe, () => {
+    const state = view.getState();
+    const source = dependsOn(state);
+    const before = last.current;
+    // The value must not change between ticks: React would render a fast simulation without end.
+    if (before?.read === read && before.source === source) return before.value;
+    const next = read(state, playheadTime(state));
+    const value = before !== undefined && isSame(before.value, next) ? before.value : next;
+    last.current = { value, read, source };
+    return value;
+  });
+}
+
+interface Sample<T> {
+  readonly value: T;
+  /** Undefined after a tick: the value has to be computed again. */
+  read: unknown;
+  readonly source: unknown;
+}
+
+/** The connection's status in words. Renders only when they change. */
+export function useConnection(): Connection {
+  return useSampled(connectionOf, isSameText);
+}
+
+function isSameText(a: Connection, b: Connection): boolean {
+  return (
+    a.state === b.state &&
+    a.badge === b.badge &&
+    a.sentence === b.sentence &&
+    a.advice === b.advice &&
+    a.canRetry === b.canRetry &&
+    a.isStale === b.isStale &&
+    (a.countdownMs === undefined) === (b.countdownMs === undefined)
+  );
+}

@@ -1,0 +1,197 @@
+/** The history of an event log, read as it grows. Everything on the page reads this one. */
+import { type Instant, START, instant } from "../../base/index.ts";
+import type { Cluster } from "../../stream/cluster/index.ts";
+import {
+  type Explanation,
+  type ReportedProblem,
+  originTraits,
+  electionKindOf,
+} from "../../stream/protocol/index.ts";
+import {
+  type ClusterSnapshot,
+  type InitialMembers,
+  type Note,
+  type EventLog,
+  EventLogCursor,
+  type EventLogListener,
+  instantOf,
+} from "../../stream/event-log/index.ts";
+import {
+  type Incident,
+  type IncidentGroup,
+  groupIncidents,
+  withReported,
+} from "../incidents/index.ts";
+import type { Violation } from "../violations/violation.ts";
+import { HistoryFold } from "./history-fold.ts";
+import type { NodeTracks } from "./node-tracks.ts";
+import type { Series } from "./series.ts";
+import type { Leadership } from "./leaderships.ts";
+
+/** What a source has said beside its messages. The lists are in the order of time. */
+export interface Reported {
+  readonly explanations?: { readonly list: readonly Explanation[] };
+  readonly problems?: { readonly list: readonly ReportedProblem[] };
+  readonly brokenRules?: readonly Violation[];
+}
+
+const histories = new WeakMap<EventLog, EventLogHistory>();
+
+/** There is one for each event log. */
+export function eventLogHistory(eventLog: EventLog): EventLogHistory {
+  const history = histories.get(eventLog) ?? new EventLogHistory(eventLog);
+  histories.set(eventLog, history);
+  return history;
+}
+
+export class EventLogHistory implements EventLogListener {
+  reported: Reported = {};
+  /** Where the tracks begin: the event log forgets changes sooner than messages. */
+  tracksFrom: Instant = START;
+  readonly eventLog: EventLog;
+  readonly #cursor: EventLogCursor;
+  #fold = new HistoryFold();
+  #cluster: Cluster | undefined;
+  /** By the number of a kind: whether it matters to elections. */
+  readonly #isOfElection: boolean[] = [];
+  /** The numbers of the notes that were read, from `#notesHead` on. */
+  #notes: number[] = [];
+  #notesHead = 0;
+  #first = -1;
+  /** The incidents, and what they were made of. */
+  #made: { readonly of: readonly unknown[]; readonly incidents: readonly Incident[] } | undefined;
+  readonly #groups = new WeakMap<readonly Incident[], readonly IncidentGroup[]>();
+
+  constructor(eventLog: EventLog) {
+    this.eventLog = eventLog;
+    this.#cursor = new EventLogCursor(eventLog, this);
+  }
+
+  /** Nothing is known of the time before, or it is forgotten. */
+  get from(): Instant {
+    return instant(Math.max(this.#cursor.from, this.eventLog.from));
+  }
+
+  /** There were records before the tracks begin. */
+  get isForgotten(): boolean {
+    return this.#first > 0 || this.tracksFrom > this.eventLog.begin;
+  }
+
+  /** Another object after the event log was cut, as `series` is. */
+  get tracks(): NodeTracks {
+    return this.#fold.tracks;
+  }
+
+  get series(): Series {
+    return this.#fold.series;
+  }
+
+  get leaderships(): readonly Leadership[] {
+    return this.#fold.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
+  }
+
+  /** By their beginnings; the same list until something changes. */
+  get incidents(): readonly Incident[] {
+    const { explanations: { list = NONE } = {}, brokenRules = NONE } = this.reported;
+    const problems = this.reported.problems?.list ?? NONE;
+    const { isLogs } = originTraits(this.#cluster?.origin);
+    const [fold, { from }] = [this.#fold, this];
+    const of = [fold, fold.version, from, isLogs, list, problems, brokenRules.at(-1)];
+    if (this.#made?.of.every((part, index) => part === of[index]) !== true) {
+      // Logs explain each of their elections themselves.
+      const observed = fold.incidents.filter(({ type }) => !isLogs || type !== "leader-change");
+      // An incident without its messages would lead to another instant.
+      const incidents = withReported(observed, list, brokenRules, problems).filter(
+        ({ end = from }) => end >= from,
+      );
+      this.#made = { of, incidents };
+    }
+    return this.#made?.incidents ?? NONE;
+  }
+
+  get groups(): readonly IncidentGroup[] {
+    const { incidents } = this;
+    const groups = this.#groups.get(incidents) ?? groupIncidents(incidents);
+    this.#groups.set(incidents, groups);
+    return groups;
+  }
+
+  /**
+   * Reads what is new, and takes the last instant as over. Reading twice changes nothing, so
+   * components may call it while rendering. All who share a history pass the same cluster.
+   */
+  read(known: ClusterSnapshot, now: Instant = START): this {
+    return this.catchUp(
+      instant(Math.max(now, this.eventLog.lastAt + 0.001)),
+      known,
+      this.eventLog.next,
+    );
+  }
+
+  /** Reads up to the record `end`. `now`: the source's newest instant. */
+  catchUp(
+    now: Instant,
+    known: ClusterSnapshot,
+    end = Math.min(known.until, this.eventLog.next),
+  ): this {
+    if (!this.#cursor.catchUp(known, end)) {
+      this.#cursor.restart(known);
+      this.#cursor.catchUp(known, end);
+    }
+    this.#fold.advance(now);
+    this.series.advance(now);
+    this.#forget();
+    if (known.cluster !== this.#cluster)
+      for (const node of known.cluster.nodes.values()) this.tracks.rename(node);
+    this.#cluster = known.cluster;
+    return this;
+  }
+
+  onRestart({ seq, from, nodes }: InitialMembers): void {
+    this.#fold = new HistoryFold();
+    [this.#notes, this.#notesHead, this.#first, this.tracksFrom] = [[], 0, seq, from];
+    this.#cluster = undefined;
+    for (const after of nodes.values()) this.#fold.change(seq, { at: from, after });
+  }
+
+  onNote(note: Note, seq: number): void {
+    this.#notes.push(seq);
+    if (note.type === "change") this.#fold.change(seq, note.change);
+    else this.#fold.connection(seq, note.at, note.state, note.knownUntil);
+  }
+
+  onSilence(begin: Instant, end: Instant, seq: number): void {
+    this.#notes.push(seq);
+    this.#fold.silence(seq, begin, end);
+  }
+
+  onEvent(index: number, seq: number): void {
+    const { columns, kinds } = this.eventLog;
+    const [at, kind] = [instant(columns.at[index] ?? 0), columns.kind[index] ?? 0];
+    this.#fold.arrive(at);
+    this.series.message(at, kinds.textOf(kind));
+    this.#isOfElection[kind] ??= electionKindOf(kinds.textOf(kind)) !== undefined;
+    const event = this.#isOfElection[kind] ? this.eventLog.eventAt(seq) : undefined;
+    if (event !== undefined) this.#fold.election(at, event);
+  }
+
+  #forget(): void {
+    const { eventLog } = this;
+    let first = Math.max(this.#first, eventLog.first);
+    for (; this.#notesHead < this.#notes.length; this.#notesHead += 1) {
+      const seq = this.#notes[this.#notesHead] ?? 0;
+      if (eventLog.noteAt(seq) !== undefined) break;
+      first = Math.max(first, seq + 1);
+    }
+    if (this.#notesHead > this.#notes.length / 2) {
+      this.#notes = this.#notes.slice(this.#notesHead);
+      this.#notesHead = 0;
+    }
+    const from = instantOf(eventLog, first);
+    if (first === this.#first && from === this.tracksFrom) return;
+    [this.#first, this.tracksFrom] = [first, from];
+    this.tracks.forgetBefore(from);
+  }
+}
+
+const NONE: readonly never[] = [];

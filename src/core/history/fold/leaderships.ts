@@ -1,0 +1,140 @@
+/** Who led from when to when. A leader that is cut off, or has no majority, leads nobody. */
+import { type Instant, instant, extended } from "../../base/index.ts";
+import type { ClusterUpdate } from "../incidents/index.ts";
+import { seesOnlyMinority } from "../../stream/cluster/index.ts";
+
+export interface Leadership {
+  readonly uuid: string;
+  readonly term?: number;
+  readonly begin: Instant;
+  /** Absent while it is ongoing. */
+  readonly end?: Instant;
+  /** It may have led earlier. */
+  readonly beganUnseen?: true;
+  /** It may have led longer: the source lost sight of it. */
+  readonly cutOff?: true;
+  /** It may have ended earlier: the source noticed late that the leader was gone. */
+  readonly endedUnseen?: true;
+  /** It led before, and has had no other role or term since: nobody elected it now. */
+  readonly hasReturned?: true;
+  /** It was reported as down at its end, and nothing was missed before the next leader. */
+  readonly wentDown?: true;
+}
+
+/** The most leaderships in memory; the oldest is dropped first. */
+export const LEADERSHIPS_LIMIT = 10_000;
+
+export class Leaderships {
+  /** How many began with an election, or were seen for the first time. */
+  elected = 0;
+  readonly #ended: Leadership[] = [];
+  readonly #open = new Map<string, Leadership>();
+  /** The last term of each leader that has reported no other role since. */
+  readonly #unresigned = new Map<string, number | undefined>();
+  #wasBlind = false;
+
+  /** By their ends; ongoing leaderships come last. */
+  get list(): readonly Leadership[] {
+    return [...this.#ended, ...this.#open.values()];
+  }
+
+  get count(): number {
+    return this.#ended.length + this.#open.size;
+  }
+
+  get leaders(): readonly string[] {
+    return [...this.#open.keys()];
+  }
+
+  update(update: ClusterUpdate): void {
+    const { members, changes } = update;
+    for (const { before, after } of changes) {
+      if (after?.role !== "leader" && after?.role !== "unknown")
+        this.#unresigned.delete(before?.uuid ?? "");
+    }
+    const canLead = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
+    for (const leadership of this.#open.values()) this.#review(leadership, update, canLead);
+    for (const { before, after } of changes) {
+      const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
+      if (wasLast && after?.absence?.isLeftBehind === true) this.#confirmEnd(after.uuid);
+    }
+    for (const uuid of canLead ? members.leaders : [])
+      if (!this.#open.has(uuid)) this.#begin(uuid, update);
+    this.#wasBlind = false;
+  }
+
+  /** Ends all leaderships because the connection was lost, or silent. */
+  cutOff(at: Instant): void {
+    const last = this.#ended.pop();
+    if (last !== undefined) {
+      const { wentDown: _, ...rest } = last;
+      this.#ended.push(rest);
+    }
+    for (const leadership of this.#open.values())
+      this.#end({ ...leadership, end: instant(Math.max(at, leadership.begin)), cutOff: true });
+    this.#wasBlind = true;
+  }
+
+  #review(leadership: Leadership, { at: end, members }: ClusterUpdate, canLead: boolean): void {
+    const { uuid } = leadership;
+    const node = members.get(uuid);
+    const term = node?.raft?.term;
+    if (node?.isInactive === true) this.#end(extended(leadership, { end, wentDown: true }));
+    else if (node?.absence !== undefined)
+      this.#end({
+        ...leadership,
+        end: instant(Math.max(leadership.begin, node.absence.since)),
+        cutOff: true,
+        ...(node.absence.since === end && { endedUnseen: true }),
+      });
+    else if (!members.leaders.has(uuid))
+      this.#end(extended(leadership, node?.role === "unknown" ? { end, cutOff: true } : { end }));
+    else if (!canLead) {
+      // A single node that reaches no majority may be cut off itself.
+      const isHearsay = (members.exporter ?? uuid) !== uuid || seesOnlyMinority(members.counts);
+      this.#end({ ...leadership, end, ...(isHearsay && { cutOff: true }) });
+    } else if (term !== undefined && leadership.term === undefined) {
+      this.#open.set(uuid, { ...leadership, term });
+      this.#unresigned.set(uuid, term);
+    } else if (term !== undefined && term !== leadership.term) this.#end({ ...leadership, end });
+  }
+
+  #begin(uuid: string, { at, members, changes }: ClusterUpdate): void {
+    const said = members.get(uuid)?.raft?.term;
+    const last = this.#unresigned.get(uuid);
+    const hasReturned = this.#unresigned.has(uuid) && (said ?? last) === (last ?? said);
+    const term = hasReturned ? (said ?? last) : said;
+    const change = changes.findLast(
+      ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
+    );
+    const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
+    const isNew =
+      change !== undefined &&
+      (before === undefined || before.role === "unknown" || change.after?.isFirstSight === true);
+    this.#open.set(uuid, {
+      uuid,
+      ...(term !== undefined && { term }),
+      begin: at,
+      ...((isNew || before?.isStale === true || (hasReturned && this.#wasBlind)) && {
+        beganUnseen: true,
+      }),
+      ...(hasReturned && { hasReturned }),
+    });
+    this.#unresigned.set(uuid, term);
+    if (!hasReturned) this.elected += 1;
+  }
+
+  /** The leader did not lead on after the source lost sight of it. */
+  #confirmEnd(uuid: string): void {
+    const last = this.#ended.at(-1);
+    if (last?.uuid !== uuid) return;
+    const { cutOff: _, ...rest } = last;
+    this.#ended[this.#ended.length - 1] = rest;
+  }
+
+  #end(leadership: Leadership): void {
+    this.#open.delete(leadership.uuid);
+    this.#ended.push(leadership);
+    if (this.#ended.length > LEADERSHIPS_LIMIT) this.#ended.shift();
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * An event log that ends at the playhead. It grows when the playhead moves forwards and is cut when
+ * it moves back, so that readers of a growing event log can read it.
+ */
+import { type Instant, assert, instant, firstIndexWhere } from "../../base/index.ts";
+import type { EventLog } from "../../stream/event-log/index.ts";
+import { PastTraffic } from "./past-traffic.ts";
+
+export interface PastEventLog extends EventLog {
+  /** Ends the event log after the records of that instant. */
+  moveTo(at: Instant): void;
+}
+
+export function createPastEventLog(whole: EventLog): PastEventLog {
+  const traffic = new PastTraffic(whole);
+  let next = whole.next;
+  let cuts = 0;
+
+  const seqAfter = (at: Instant): number => {
+    const isAfter = (seq: number): boolean => (whole.columns.at[whole.indexOf(seq)] ?? 0) > at;
+    return firstIndexWhere(whole.first, whole.next, isAfter);
+  };
+
+  return {
+    get capacity() {
+      return whole.capacity;
+    },
+    setCapacity: whole.setCapacity,
+    get spareBytes() {
+      return whole.spareBytes;
+    },
+    get from() {
+      return whole.from;
+    },
+    forgetBefore: () => readOnly(),
+    uuids: whole.uuids,
+    kinds: whole.kinds,
+    get first() {
+      return Math.min(whole.first, next);
+    },
+    get next() {
+      return next;
+    },
+    get lastAt() {
+      // The last record up to there may be the last one that was forgotten.
+      if (next <= whole.first) return whole.from;
+      return instant(whole.columns.at[whole.indexOf(next - 1)] ?? 0);
+    },
+    get begin() {
+      return whole.begin;
+    },
+    get longestLatency() {
+      return whole.longestLatency;
+    },
+    get columns() {
+      return whole.columns;
+    },
+    get traffic() {
+      traffic.moveTo(next);
+      return traffic;
+    },
+    get cuts() {
+      return cuts + whole.cuts;
+    },
+    indexOf: (seq) => whole.indexOf(seq),
+    eventAt: (seq) => (seq < next ? whole.eventAt(seq) : undefined),
+    voteFactsAt: (seq) => whole.voteFactsAt(seq),
+    noteAt: (seq) => (seq < next ? whole.noteAt(seq) : undefined),
+    seqAt: (at) => Math.min(whole.seqAt(at), next),
+    moveTo(at) {
+      const to = seqAfter(at);
+      if (to < next) cuts += 1;
+      next = to;
+    },
+    appendEvent: () => readOnly(),
+    appendNote: () => readOnly(),
+    cut: () => readOnly(),
+  };
+}
+
+function readOnly(): never {
+  assert(false, "a past timeline is read-only");
+}

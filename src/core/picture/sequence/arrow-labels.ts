@@ -1,0 +1,88 @@
+/** Places the labels of folded arrows: as many as fit without covering one another. */
+import { ARROW_FLAG, type Arrows, type SequenceScene } from "./sequence-scene.ts";
+import { kindCountText } from "./sequence-text.ts";
+import { endsOf } from "./lane-words.ts";
+
+export interface ArrowLabel {
+  /** The left end of the text, at half its height. */
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+}
+
+const MAX_LABELS = 240;
+/** Fewer repeats need no label: it would say little and hide much. */
+const MIN_REPEATS = 3;
+const CHARACTER_PX = 6.4;
+const HEIGHT_PX = 14;
+/** The distance from the target's line: there the arrows of one sender are apart. */
+const FROM_TARGET = 15;
+const BESIDE = 6;
+
+type LabelledArea = Pick<SequenceScene, "size" | "plot" | "orientation" | "kindName" | "remarks">;
+
+export class ArrowLabels {
+  readonly #area: LabelledArea;
+  readonly #columns: number;
+  readonly #rows: number;
+  readonly #taken: Uint8Array;
+  readonly list: ArrowLabel[] = [];
+
+  constructor(ground: LabelledArea) {
+    this.#area = ground;
+    this.#columns = Math.ceil(ground.size.width / CHARACTER_PX) + 1;
+    this.#rows = Math.ceil(ground.size.height / HEIGHT_PX) + 1;
+    this.#taken = new Uint8Array(this.#columns * this.#rows);
+    for (const word of ground.remarks.words) {
+      this.#reserve(endsOf(word)[0], word.y, word.text.length);
+    }
+  }
+
+  /** `dx`, `dy`: the offset of the arrows on the canvas. */
+  add(arrows: Arrows, dx = 0, dy = 0): void {
+    for (let n = 0; n < arrows.count && this.list.length < MAX_LABELS; n++) {
+      const isFold = ((arrows.flags[n] ?? 0) & ARROW_FLAG.fold) !== 0;
+      if (isFold && (arrows.repeats[n] ?? 0) >= MIN_REPEATS) this.#put(arrows, n, dx, dy);
+    }
+  }
+
+  #put(arrows: Arrows, n: number, dx: number, dy: number): void {
+    const { orientation, plot, kindName } = this.#area;
+    const [x1, y1] = [(arrows.x1[n] ?? 0) + dx, (arrows.y1[n] ?? 0) + dy];
+    const [x2, y2] = [(arrows.x2[n] ?? 0) + dx, (arrows.y2[n] ?? 0) + dy];
+    const length = Math.hypot(x2 - x1, y2 - y1) || 1;
+    const back = Math.min(FROM_TARGET, length / 2) / length;
+    const anchor = x2 + (x1 - x2) * back;
+    const y = y2 + (y1 - y2) * back - (orientation === "across" ? 0 : HEIGHT_PX * 0.7);
+    const repeats = arrows.repeats[n] ?? 1;
+    for (const text of [kindCountText(kindName(arrows.kind[n] ?? 0), repeats), `${repeats}`]) {
+      const width = text.length * CHARACTER_PX;
+      // Between upright lanes, a text beyond its arrow would seem to belong to the next pair.
+      const isAlongArrow = orientation !== "across" && x1 !== x2;
+      if (isAlongArrow && width > Math.abs(anchor - x1)) continue;
+      const x = isAlongArrow ? anchor - (x1 < x2 ? width : 0) : anchor + BESIDE;
+      if (x < plot.x || x + width > plot.x + plot.width) continue;
+      if (!this.#reserve(x, y, text.length)) continue;
+      this.list.push({ x, y, text });
+      return;
+    }
+  }
+
+  /** False where another label is in the way. */
+  #reserve(x: number, y: number, characters: number): boolean {
+    // A text covers two rows of the grid unless it fits one exactly.
+    const top = Math.floor((y - HEIGHT_PX / 2) / HEIGHT_PX);
+    const bottom = Math.floor((y + HEIGHT_PX / 2 - 0.01) / HEIGHT_PX);
+    const first = Math.floor(x / CHARACTER_PX) - 1;
+    const last = first + characters + 2;
+    if (top < 0 || bottom >= this.#rows || first < 0 || last >= this.#columns) return false;
+    for (let row = top; row <= bottom; row++) {
+      const begin = row * this.#columns;
+      if (this.#taken.subarray(begin + first, begin + last + 1).includes(1)) return false;
+    }
+    for (let row = top; row <= bottom; row++) {
+      this.#taken.fill(1, row * this.#columns + first, row * this.#columns + last + 1);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,271 @@
+/** Composes the arrows of a time range. Reads the event log twice: to count, then to place. */
+import { type Instant, instant } from "../../base/index.ts";
+import { isReply } from "../../stream/protocol/index.ts";
+import {
+  type EventLog,
+  NO_EDGE,
+  type EventLogColumns,
+  OUTCOME,
+  RECORD,
+  VOTE,
+} from "../../stream/event-log/index.ts";
+import {
+  DEFAULT_FLIGHT_MS,
+  flightProgress,
+  longestFlightMs,
+  replyDelayMs,
+  replyWaitMs,
+} from "../scene/index.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
+import { ArrowFolds, divisionMs } from "./arrow-folds.ts";
+import type { EventMatcher } from "./event-matcher.ts";
+import {
+  type Arrows,
+  type SequenceOrientation,
+  type FlyingMessage,
+  ARROW_FLAG,
+  ensureCapacity,
+} from "./sequence-scene.ts";
+
+/** The most arrows that are drawn at once; the page says how many events are left out. */
+export const MAX_ARROWS = 20_000;
+
+/** Positions of instants (“along” time) and of lanes (“across” it) in the diagram. */
+export interface SequenceAxes {
+  readonly orientation: SequenceOrientation;
+  /** The instant at the position `origin` along time. */
+  readonly from: Instant;
+  readonly origin: number;
+  readonly msPerPx: number;
+  /** The position of the first lane across time, and the distance between lanes. */
+  readonly firstLane: number;
+  readonly spacing: number;
+  /** The visible range across time: arrows outside of it are left out. */
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface ArrowInput {
+  readonly eventLog: EventLog;
+  readonly matcher: EventMatcher;
+  /** The lane of each node, by the number of its uuid; -1 if it has none. */
+  readonly laneOf: Int32Array;
+  readonly axes: SequenceAxes;
+  readonly range: TimeWindow;
+  /** The sequence number of the selected event. */
+  readonly selected: number | undefined;
+}
+
+/** A reply is drawn at least so far after its request, or the two would be one line. */
+const REPLY_GAP_PX = 8;
+const NO_SLOT = 0xffff_ffff;
+const KINDS = 8_192;
+const HASH = 0x9e3779b1;
+
+export class ArrowComposer {
+  readonly #folds = new ArrowFolds();
+  /** The slot of each record; NO_SLOT if it is not drawn. */
+  #slotOf = new Uint32Array(0);
+  #selectedSlot = NO_SLOT;
+  #matchCount = 0;
+
+  compose(arrows: Arrows, input: ArrowInput): void {
+    const { eventLog, range, axes } = input;
+    const division = divisionMs(axes.msPerPx);
+    const reach = eventLog.longestLatency;
+    // Whole divisions: folding must not depend on where the window begins.
+    const since = Math.floor((range.from - reach) / division) * division;
+    const until = Math.ceil(range.to / division) * division;
+    const begin = eventLog.seqAt(instant(since));
+    const end = eventLog.seqAt(instant(until));
+    input.matcher.update();
+    this.#count(input, begin, end, division);
+    this.#place(arrows, input, begin, end);
+  }
+
+  #count(input: ArrowInput, begin: number, end: number, division: number): void {
+    const { eventLog, matcher, laneOf, axes, selected } = input;
+    const { columns } = eventLog;
+    const folds = this.#folds;
+    folds.clear(end - begin);
+    if (this.#slotOf.length < end - begin) this.#slotOf = new Uint32Array((end - begin) * 2);
+    this.#selectedSlot = NO_SLOT;
+    this.#matchCount = 0;
+    for (let seq = begin; seq < end; seq++) {
+      const index = eventLog.indexOf(seq);
+      const i = seq - begin;
+      this.#slotOf[i] = NO_SLOT;
+      if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
+      const source = laneOf[columns.source[index] ?? 0] ?? -1;
+      const target = laneOf[columns.target[index] ?? 0] ?? -1;
+      if (source < 0 || target < 0 || !inSight(axes, source, target)) continue;
+      if (!matcher.matches(index)) continue;
+      const latency = columns.latency[index] ?? 0;
+      const what = drawnOutcome(columns, index) * 2 + (latency > 0 ? 1 : 0);
+      const kind = (columns.kind[index] ?? 0) * 6 + what;
+      const group = (columns.edge[index] ?? 0) * (KINDS * 6) + kind;
+      const at = columns.at[index] ?? 0;
+      const slot = folds.add(group, Math.floor(at / division), at, latency, i);
+      this.#slotOf[i] = slot;
+      this.#matchCount += 1;
+      if (seq === selected) this.#selectedSlot = slot;
+    }
+  }
+
+  #place(arrows: Arrows, input: ArrowInput, begin: number, end: number): void {
+    const { axes } = input;
+    const folds = this.#folds;
+    ensureCapacity(arrows, Math.min(this.#matchCount, MAX_ARROWS));
+    const total = this.#countArrows(axes.msPerPx, end - begin);
+    const share = total > MAX_ARROWS ? (MAX_ARROWS * 0.98 * 2 ** 32) / total : Infinity;
+    arrows.count = arrows.events = arrows.leftOut = 0;
+    for (let i = 0; i < end - begin; i++) {
+      const slot = this.#slotOf[i] ?? NO_SLOT;
+      if (slot === NO_SLOT) continue;
+      const isFolded = folds.isFolded(slot, axes.msPerPx);
+      if (isFolded && folds.begin[slot] !== i) continue;
+      const repeats = isFolded ? (folds.count[slot] ?? 1) : 1;
+      const n = arrows.count;
+      const isSpared =
+        n >= arrows.x1.length || (Math.imul(begin + i, HASH) >>> 0 >= share && share < Infinity);
+      if (isSpared) {
+        arrows.leftOut += repeats;
+        arrows.events += repeats;
+        continue;
+      }
+      this.#write(arrows, input, begin + i, isFolded ? slot : NO_SLOT);
+      const isSelected = isFolded ? slot === this.#selectedSlot : begin + i === input.selected;
+      if (isSelected) arrows.flags[n] = (arrows.flags[n] ?? 0) | ARROW_FLAG.selected;
+      if (isOutside(arrows, n, input.range)) continue;
+      arrows.events += repeats;
+      arrows.count += 1;
+    }
+  }
+
+  #countArrows(msPerPx: number, records: number): number {
+    const folds = this.#folds;
+    if (this.#matchCount <= MAX_ARROWS) return this.#matchCount;
+    let drawn = 0;
+    for (let i = 0; i < records; i++) {
+      const slot = this.#slotOf[i] ?? NO_SLOT;
+      if (slot === NO_SLOT) continue;
+      if (folds.begin[slot] === i || !folds.isFolded(slot, msPerPx)) drawn += 1;
+    }
+    return drawn;
+  }
+
+  /** Writes the arrow of one record, or of the whole slot that begins with it. */
+  #write(arrows: Arrows, { eventLog, axes, laneOf }: ArrowInput, seq: number, slot: number): void {
+    const { columns, kinds } = eventLog;
+    const folds = this.#folds;
+    const index = eventLog.indexOf(seq);
+    const n = arrows.count;
+    const isFold = slot !== NO_SLOT;
+    const at = columns.at[index] ?? 0;
+    const repeats = isFold ? (folds.count[slot] ?? 1) : 1;
+    const first = isFold ? (folds.first[slot] ?? at) : at;
+    const last = isFold ? (folds.last[slot] ?? at) : at;
+    const latency = isFold ? (folds.latency[slot] ?? 0) / repeats : (columns.latency[index] ?? 0);
+    const source = laneOf[columns.source[index] ?? 0] ?? 0;
+    const target = laneOf[columns.target[index] ?? 0] ?? 0;
+    const kind = columns.kind[index] ?? 0;
+    const outcome = drawnOutcome(columns, index);
+    arrows.kind[n] = kind;
+    arrows.repeats[n] = repeats;
+    arrows.seq[n] = seq;
+    arrows.first[n] = first;
+    arrows.last[n] = last;
+    arrows.latency[n] = latency;
+    arrows.source[n] = source;
+    arrows.target[n] = target;
+    arrows.flags[n] =
+      (latency > 0 ? 0 : ARROW_FLAG.noLatency) |
+      (outcome === OUTCOME.dropped ? ARROW_FLAG.dropped : 0) |
+      (outcome === OUTCOME.refused ? ARROW_FLAG.refused : 0) |
+      (isReply(kinds.textOf(kind)) ? ARROW_FLAG.reply : 0) |
+      (source === target ? ARROW_FLAG.self : 0) |
+      (isFold ? ARROW_FLAG.fold : 0);
+    const shiftMs = Math.max(0, REPLY_GAP_PX * axes.msPerPx - replyDelayMs(eventLog, seq));
+    placeEnds(arrows, n, axes, (first + last) / 2 + shiftMs);
+  }
+}
+
+/** A refused vote has the mark of a refused message. */
+function drawnOutcome({ outcome, vote }: EventLogColumns, index: number): number {
+  const isRefusal = outcome[index] === OUTCOME.delivered && vote[index] === VOTE.refused;
+  return isRefusal ? OUTCOME.refused : (outcome[index] ?? 0);
+}
+
+function placeEnds(arrows: Arrows, n: number, axes: SequenceAxes, at: number): void {
+  const flags = arrows.flags[n] ?? 0;
+  // Half of the arrow is drawn if the message was dropped.
+  const share = (flags & ARROW_FLAG.dropped) !== 0 && (flags & ARROW_FLAG.self) === 0 ? 0.5 : 1;
+  const begin = axes.origin + (at - axes.from) / axes.msPerPx;
+  const end = begin + ((arrows.latency[n] ?? 0) / axes.msPerPx) * share;
+  const source = axes.firstLane + (arrows.source[n] ?? 0) * axes.spacing;
+  const target = axes.firstLane + (arrows.target[n] ?? 0) * axes.spacing;
+  const across = source + (target - source) * share;
+  if (axes.orientation === "across") {
+    arrows.x1[n] = begin;
+    arrows.x2[n] = end;
+    arrows.y1[n] = source;
+    arrows.y2[n] = across;
+  } else {
+    arrows.y1[n] = begin;
+    arrows.y2[n] = end;
+    arrows.x1[n] = source;
+    arrows.x2[n] = across;
+  }
+}
+
+/** True if the message landed before the range or started after it. */
+function isOutside(arrows: Arrows, n: number, range: TimeWindow): boolean {
+  const middle = ((arrows.first[n] ?? 0) + (arrows.last[n] ?? 0)) / 2;
+  return middle >= range.to || middle + (arrows.latency[n] ?? 0) < range.from;
+}
+
+function inSight(axes: SequenceAxes, source: number, target: number): boolean {
+  const a = axes.firstLane + source * axes.spacing;
+  const b = axes.firstLane + target * axes.spacing;
+  return Math.max(a, b) >= axes.low && Math.min(a, b) <= axes.high;
+}
+
+const MOST_IN_FLIGHT = 500;
+/** A dropped message has an arrow of half the length. */
+const DROPPED_LENGTH = 0.5;
+
+/** The instants at which messages in flight at `at` can have started. */
+export function flightWindow(eventLog: EventLog, at: Instant): TimeWindow {
+  return {
+    from: instant(at - longestFlightMs(eventLog.longestLatency) - DEFAULT_FLIGHT_MS),
+    to: at,
+  };
+}
+
+/** Places the messages in flight on the arrows of `flightWindow`, as far along as in the graph. */
+export function messagesInFlight(
+  eventLog: EventLog,
+  arrows: Arrows,
+  at: Instant,
+): readonly FlyingMessage[] {
+  const flying: FlyingMessage[] = [];
+  for (let n = 0; n < arrows.count && flying.length < MOST_IN_FLIGHT; n++) {
+    const flags = arrows.flags[n] ?? 0;
+    if ((flags & ARROW_FLAG.self) !== 0) continue;
+    const seq = arrows.seq[n] ?? 0;
+    const progress = flightProgress(
+      eventLog.columns,
+      eventLog.indexOf(seq),
+      at - replyWaitMs(eventLog, seq),
+    );
+    if (progress < 0 || progress >= 1) continue;
+    const share = (flags & ARROW_FLAG.dropped) === 0 ? progress : progress / DROPPED_LENGTH;
+    const [x, y] = [arrows.x1[n] ?? 0, arrows.y1[n] ?? 0];
+    flying.push({
+      x: x + ((arrows.x2[n] ?? 0) - x) * share,
+      y: y + ((arrows.y2[n] ?? 0) - y) * share,
+      kind: arrows.kind[n] ?? 0,
+    });
+  }
+  return flying;
+}

@@ -1,0 +1,207 @@
+/** Composes the diagram from event log, window, nodes and search. It keeps only caches. */
+import { type CutName, nameCutter } from "../../stream/cluster/index.ts";
+import { type DayShift, clockOf, ticksOf } from "../axis/ticks.ts";
+import { type Instant, type Size, instant } from "../../base/index.ts";
+import type { EventLog } from "../../stream/event-log/index.ts";
+import {
+  type SequenceAxes,
+  ArrowComposer,
+  flightWindow,
+  messagesInFlight,
+} from "./compose-arrows.ts";
+import type { EventLogHistory } from "../../history/fold/index.ts";
+import { LastHeartbeats, composeRemarks } from "./lane-words.ts";
+import { type LaneInput, sequenceLaneOf, positionAt, laneSpacing } from "./sequence-lanes.ts";
+import type { EventMatcher } from "./event-matcher.ts";
+import {
+  type Arrows,
+  type SequenceScene,
+  type SequenceOrientation,
+  type Rect,
+  createArrows,
+} from "./sequence-scene.ts";
+import { type TimeWindow, spanOf } from "../axis/time-window.ts";
+
+export interface SequenceInput {
+  readonly eventLog: EventLog;
+  readonly history: EventLogHistory;
+  /** The uuids of the nodes that have a lane, in order. */
+  readonly order: readonly string[];
+  readonly window: TimeWindow;
+  readonly size: Size;
+  readonly orientation: SequenceOrientation;
+  /** How far the lanes are scrolled, in pixels. */
+  readonly scrolled: number;
+  readonly matcher: EventMatcher;
+  readonly selectedNode: string | undefined;
+  /** The sequence number of the selected event. */
+  readonly selectedEvent: number | undefined;
+  readonly liveTime: Instant;
+  readonly playheadTime: Instant;
+  /** Turns instants into times of day; without it times count from the beginning. */
+  readonly dayShift?: DayShift;
+  /** By uuid: names without what all of them have in common. */
+  readonly shortNames?: ReadonlyMap<string, string>;
+  readonly cutName?: CutName;
+}
+
+/** Space for names and time labels beside the plot. */
+const MARGINS = {
+  across: { left: 116, top: 26, right: 12, bottom: 8 },
+  down: { left: 92, top: 48, right: 8, bottom: 8 },
+} as const;
+/** The least distance between time labels. */
+const TICK_PX = { across: 96, down: 48 } as const;
+
+export function plotOf({ width, height }: Size, orientation: SequenceOrientation): Rect {
+  const { left, top, right, bottom } = MARGINS[orientation];
+  return {
+    x: left,
+    y: top,
+    width: Math.max(1, width - left - right),
+    height: Math.max(1, height - top - bottom),
+  };
+}
+
+export function axesOf(
+  input: Pick<SequenceInput, "window" | "size" | "orientation" | "order" | "scrolled">,
+): SequenceAxes {
+  const { orientation, window, order, scrolled } = input;
+  const plot = plotOf(input.size, orientation);
+  const isAcross = orientation === "across";
+  const [along, across] = isAcross ? [plot.width, plot.height] : [plot.height, plot.width];
+  const low = isAcross ? plot.y : plot.x;
+  const spacing = laneSpacing(order.length, across, orientation);
+  return {
+    orientation,
+    from: window.from,
+    origin: isAcross ? plot.x : plot.y,
+    msPerPx: spanOf(window) / along,
+    firstLane: low + spacing / 2 - scrolled,
+    spacing,
+    low,
+    high: low + across,
+  };
+}
+
+export interface SequenceComposer {
+  /** The whole diagram. The scene's arrays are reused. */
+  compose(input: SequenceInput): SequenceScene;
+  /** The diagram without arrows. */
+  composeGround(input: SequenceInput): SequenceScene;
+  /** The arrows of `range`, which may be outside of the window. */
+  composeArrows(arrows: Arrows, input: SequenceInput, axes: SequenceAxes, range: TimeWindow): void;
+}
+
+/** One composer serves one event log. */
+export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
+  const composer = new ArrowComposer();
+  const arrows = createArrows();
+  const none = createArrows();
+  const flying = createArrows();
+  const heartbeats = new LastHeartbeats(eventLog);
+  let lanes = new Int32Array(0);
+  let order: readonly string[] | undefined;
+  let known = 0;
+
+  /** Lanes by the numbers of uuids; computed again only when there are new lanes or uuids. */
+  const lanesOf = (input: SequenceInput): Int32Array => {
+    const { uuids } = eventLog;
+    if (input.order === order && uuids.size === known) return lanes;
+    lanes = new Int32Array(uuids.size).fill(-1);
+    for (const [lane, uuid] of input.order.entries()) {
+      const id = uuids.find(uuid);
+      if (id !== undefined) lanes[id] = lane;
+    }
+    ({ order } = input);
+    known = uuids.size;
+    return lanes;
+  };
+
+  const composeArrows = (
+    into: Arrows,
+    input: SequenceInput,
+    axes: SequenceAxes,
+    range: TimeWindow,
+  ): void => {
+    const { matcher, selectedEvent: selected } = input;
+    composer.compose(into, { eventLog, matcher, laneOf: lanesOf(input), axes, range, selected });
+  };
+
+  const composeScene = (input: SequenceInput, drawn: Arrows): SequenceScene => {
+    const scene = groundOf(input, drawn);
+    const { playheadTime } = input;
+    const remarks = composeRemarks(scene, heartbeats);
+    if (scene.playhead === undefined) return { ...scene, remarks };
+    composeArrows(flying, input, axesOf(input), flightWindow(eventLog, playheadTime));
+    return { ...scene, remarks, inFlight: messagesInFlight(eventLog, flying, playheadTime) };
+  };
+
+  return {
+    composeArrows,
+    composeGround: (input) => composeScene(input, none),
+    compose(input) {
+      composeArrows(arrows, input, axesOf(input), input.window);
+      return composeScene(input, arrows);
+    },
+  };
+}
+
+/** The diagram without words and messages in flight. */
+export function groundOf(input: SequenceInput, arrows: Arrows = createArrows()): SequenceScene {
+  const { window, size, orientation, order, history, eventLog, selectedNode } = input;
+  const { liveTime, playheadTime, dayShift, shortNames } = input;
+  const axes = axesOf(input);
+  const plot = plotOf(size, orientation);
+  const along = orientation === "across" ? plot.width : plot.height;
+  const laneInput: LaneInput = {
+    window,
+    begin: axes.origin,
+    end: axes.origin + along,
+    gaps: history.tracks.gaps,
+    tracksFrom: history.tracksFrom,
+    liveTime,
+    playheadTime,
+  };
+  const { spacing } = axes;
+  const first = Math.max(0, Math.floor((axes.low - axes.firstLane) / spacing));
+  const last = Math.min(order.length, Math.ceil((axes.high - axes.firstLane) / spacing) + 1);
+  const lanes = order.slice(first, last).flatMap((uuid, i) => {
+    const node = history.tracks.nodes.get(uuid);
+    const place = axes.firstLane + (first + i) * spacing;
+    if (node === undefined) return [];
+    return [sequenceLaneOf(node, place, uuid === selectedNode, shortNames?.get(uuid), laneInput)];
+  });
+  const apart = (spanOf(window) / Math.max(1, along)) * TICK_PX[orientation];
+  const ticks = ticksOf(window.from, window.to, apart, dayShift).map((tick) => ({
+    ...tick,
+    position: positionAt(laneInput, tick.at),
+  }));
+  return {
+    size,
+    orientation,
+    plot,
+    window,
+    lanes,
+    spacing,
+    ticks,
+    arrows,
+    remarks: { words: [], silences: [] },
+    playhead:
+      playheadTime < liveTime
+        ? { position: positionAt(laneInput, playheadTime), label: tenthsOf(playheadTime, dayShift) }
+        : undefined,
+    inFlight: [],
+    livePosition: positionAt(laneInput, Math.min(liveTime, window.to)),
+    liveTime: instant(liveTime),
+    dayShift,
+    cutName: input.cutName ?? nameCutter(() => lanes.map((lane) => lane.shortName)),
+    kindName: (kind) => eventLog.kinds.textOf(kind),
+    nameOf: (lane) => history.tracks.nodes.get(order[lane] ?? "")?.name ?? "",
+  };
+}
+
+/** “14:31:49.8”: cut, not rounded, so that it never shows a time that has not come. */
+function tenthsOf(at: Instant, dayShift: DayShift): string {
+  return clockOf(at, dayShift).slice(0, -2);
+}

@@ -1,0 +1,154 @@
+/**
+ * Tests events against a search and the hidden kinds. Each name is tested once and the result kept
+ * in flat arrays, so that a hundred thousand events take a moment.
+ */
+import type { EventLogHistory } from "../../history/fold/index.ts";
+import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
+import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
+
+export interface EventMatcher {
+  /** Tests the kinds and nodes that are new. */
+  update(): void;
+  /** `index`: of an event in the event log's columns. */
+  matches(index: number): boolean;
+  /** The term of some node is known. */
+  readonly hasTerms: boolean;
+}
+
+export interface MatcherInput {
+  readonly eventLog: EventLog;
+  readonly search: SequenceSearch;
+  readonly hiddenKinds: ReadonlySet<string>;
+  /** The displayed name of a node. After a change of names create a new matcher. */
+  readonly nameOf: (uuid: string) => string;
+  /** An event has its sender's term at that instant; without a history none matches a term. */
+  readonly history?: EventLogHistory;
+}
+
+/** A condition with its result for each kind and each node, by their numbers. */
+interface CompiledCondition {
+  readonly condition: SearchCondition;
+  /** The terms that match, if the condition is about terms. */
+  readonly termRange: ReturnType<typeof termRangeOf>;
+  kinds: Uint8Array;
+  nodes: Uint8Array;
+}
+
+export function createEventMatcher(input: MatcherInput): EventMatcher {
+  const { eventLog, search, hiddenKinds } = input;
+  const groups = groupsOf(search.include);
+  const unwanted = search.exclude.map(emptyCondition);
+  const compiled = [...groups.flat(), ...unwanted];
+  let hidden = new Uint8Array(0);
+  let [kinds, nodes] = [0, 0];
+  const isPlain = compiled.length === 0;
+  const test = createTest(input);
+
+  return {
+    get hasTerms() {
+      return input.history?.tracks.hasTerms === true;
+    },
+    update() {
+      const before = { kinds, nodes };
+      kinds = eventLog.kinds.size;
+      nodes = eventLog.uuids.size;
+      hidden = grown(hidden, kinds);
+      for (let id = before.kinds; id < kinds; id++) {
+        hidden[id] = hiddenKinds.has(eventLog.kinds.textOf(id)) ? 1 : 0;
+      }
+      for (const one of compiled) {
+        one.kinds = grown(one.kinds, kinds);
+        one.nodes = grown(one.nodes, nodes);
+        evaluateNames(one, input, before);
+      }
+    },
+    matches(index) {
+      if (hidden[eventLog.columns.kind[index] ?? 0] === 1) return false;
+      if (isPlain) return true;
+      return (
+        groups.every((group) => group.some((one) => test(one, index))) &&
+        !unwanted.some((one) => test(one, index))
+      );
+    },
+  };
+}
+
+/** Conditions with the same key are alternatives; each plain word must match. */
+function groupsOf(
+  conditions: readonly SearchCondition[],
+): readonly (readonly CompiledCondition[])[] {
+  const groups = new Map<string, CompiledCondition[]>();
+  for (const condition of conditions) {
+    const name = condition.key === "word" ? `word ${condition.text}` : condition.key;
+    groups.set(name, [...(groups.get(name) ?? []), emptyCondition(condition)]);
+  }
+  return [...groups.values()];
+}
+
+function emptyCondition(condition: SearchCondition): CompiledCondition {
+  const termRange = condition.key === "term" ? termRangeOf(condition.text) : undefined;
+  return { condition, termRange, kinds: new Uint8Array(0), nodes: new Uint8Array(0) };
+}
+
+function grown(array: Uint8Array, length: number): Uint8Array<ArrayBuffer> {
+  const room = new Uint8Array(array.length >= length ? array.length : length * 2);
+  room.set(array);
+  return room;
+}
+
+function evaluateNames(
+  { condition, kinds, nodes }: CompiledCondition,
+  { eventLog, nameOf }: MatcherInput,
+  before: { readonly kinds: number; readonly nodes: number },
+): void {
+  const { key, text } = condition;
+  const says = (name: string): boolean => {
+    const lower = name.toLowerCase();
+    return key === "word" ? lower.includes(text) : lower === text;
+  };
+  for (let id = before.kinds; id < eventLog.kinds.size; id++) {
+    kinds[id] = says(eventLog.kinds.textOf(id)) ? 1 : 0;
+  }
+  for (let id = before.nodes; id < eventLog.uuids.size; id++) {
+    const uuid = eventLog.uuids.textOf(id);
+    nodes[id] = says(nameOf(uuid)) || says(uuid) ? 1 : 0;
+  }
+}
+
+function createTest({
+  eventLog,
+  history,
+}: MatcherInput): (compiled: CompiledCondition, index: number) => boolean {
+  const isOfTerm = ({ termRange }: CompiledCondition, index: number): boolean => {
+    if (termRange === undefined) return false;
+    const { source, at } = eventLog.columns;
+    const sender = eventLog.uuids.textOf(source[index] ?? 0);
+    const term = history?.tracks.termAt(sender, at[index] ?? 0);
+    return term !== undefined && term >= termRange[0] && term <= termRange[1];
+  };
+  return (compiled, index) => {
+    const { condition, kinds, nodes } = compiled;
+    const { key, text } = condition;
+    const { columns } = eventLog;
+    const isSource = nodes[columns.source[index] ?? 0] === 1;
+    const isTarget = nodes[columns.target[index] ?? 0] === 1;
+    switch (key) {
+      case "kind":
+        return kinds[columns.kind[index] ?? 0] === 1;
+      case "from":
+        return isSource;
+      case "to":
+        return isTarget;
+      case "node":
+        return isSource || isTarget;
+      case "outcome":
+        return columns.outcome[index] === OUTCOME[text as keyof typeof OUTCOME];
+      case "term":
+        return isOfTerm(compiled, index);
+      case "word":
+        return kinds[columns.kind[index] ?? 0] === 1 || isSource || isTarget;
+      default:
+        return false;
+    }
+  };
+}

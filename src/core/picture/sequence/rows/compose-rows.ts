@@ -1,0 +1,168 @@
+/** Composes the rows in view and their lanes, in CSS pixels. Canvas and SVG only read this. */
+import { type Size, clamp, displayText } from "../../../base/index.ts";
+import { formatOffset } from "../../../history/replay/index.ts";
+import { statusOf } from "../../../stream/cluster/index.ts";
+import { clockOf } from "../../axis/ticks.ts";
+import { type SequenceInput, axesOf, groundOf } from "../compose-sequence.ts";
+import { statusAt } from "../sequence-lanes.ts";
+import type { SequenceLane, SequenceScene, LaneSegment } from "../sequence-scene.ts";
+import { messageText } from "../sequence-text.ts";
+import { type MeasureText, type RowMarks, placeMarks } from "./row-marks.ts";
+import { type SequenceRow, pauseText } from "./row.ts";
+import { rowsUntil } from "./stream-rows.ts";
+
+export interface RowsInput {
+  /** The rows in view. */
+  readonly rows: readonly SequenceRow[];
+  /** How much of the first one is scrolled out of view, from 0 to 1. */
+  readonly hidden: number;
+  readonly outlined: SequenceRow | undefined;
+  readonly zoom: number;
+  /** The uuid of the node that reports. */
+  readonly exporter: string | undefined;
+  readonly measure: MeasureText;
+}
+
+export interface PlacedRow extends RowMarks {
+  /** Its middle. */
+  readonly y: number;
+  /** Empty for a band. */
+  readonly time: string;
+  /** The row in a sentence. */
+  readonly text: string;
+  readonly isOutlined: boolean;
+  /** It comes after the playhead, or it is a step that the search doesn't match. */
+  readonly isPale: boolean;
+}
+
+export interface RowsScene extends Pick<
+  SequenceScene,
+  "size" | "orientation" | "plot" | "lanes" | "spacing" | "cutName"
+> {
+  readonly rows: readonly PlacedRow[];
+  readonly fontSize: number;
+  readonly rowHeight: number;
+  readonly exporter: string | undefined;
+  /** Of all lanes, in view or not. */
+  readonly laneCount: number;
+  readonly isReplay: boolean;
+  readonly playheadY: number | undefined;
+}
+
+/** Letters grow with the picture, and rows with their letters. */
+export function rowSizes({ width, height }: Size, zoom: number) {
+  const fontSize = Math.round(clamp(width / 56, 13, clamp(height / 34, 18, 26)) * zoom);
+  return { fontSize, rowHeight: Math.round(Math.max(28 * zoom, fontSize * 1.78)) };
+}
+
+export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
+  const { size, orientation, plot, lanes, spacing, cutName } = groundOf(input);
+  const { rows, measure, exporter, outlined } = view;
+  const { fontSize, rowHeight } = rowSizes(size, view.zoom);
+  const { firstLane } = axesOf(input);
+  const places = new Map(input.order.map((uuid, lane) => [uuid, firstLane + lane * spacing]));
+  const area = { places, spacing, low: plot.x, high: plot.x + plot.width, fontSize, measure };
+  const yOf = (index: number): number => Math.round(plot.y + (index - view.hidden) * rowHeight);
+  const isReplay = rows[0]?.step !== undefined;
+  const isPast = !isReplay && input.playheadTime < input.liveTime;
+  const begun = isPast ? rowsUntil(rows, input.playheadTime) : Infinity;
+  const placed = rows.map((row, index) => {
+    const text = rowText(row, input);
+    const time = row.step ? formatOffset(row.step.offset) : clockOf(row.at, input.dayShift);
+    return {
+      ...placeMarks(row, text, area),
+      y: yOf(index + 0.5),
+      time: row.isPause ? "" : time,
+      text,
+      isOutlined: row === outlined,
+      isPale: index >= begun || isFilteredOut(row, input),
+    };
+  });
+  return {
+    size,
+    orientation,
+    plot,
+    spacing,
+    cutName,
+    fontSize,
+    rowHeight,
+    exporter,
+    isReplay,
+    laneCount: input.order.length,
+    rows: placed,
+    lanes: lanes.map((lane) => laneAlong(lane, rows, input, yOf)),
+    playheadY: begun > 0 && begun < rows.length ? yOf(begun) : undefined,
+  };
+}
+
+export function rowText(row: SequenceRow, { history, dayShift }: SequenceInput): string {
+  if (row.isPause) return pauseText(history, row);
+  if (row.step !== undefined) return row.step.headline;
+  const nameOf = (uuid: string): string =>
+    history.tracks.nodes.get(uuid)?.name ?? displayText(uuid, 8);
+  const { messages, changes = [], at, last } = row;
+  if (messages === undefined)
+    return changes.map(({ node, text }) => `${nameOf(node)}: ${text}`).join(", ");
+  const { event, links, count, latency } = messages;
+  const ends = (end: "source" | "target"): string =>
+    links.every((link) => link[end] === event[end]) ? nameOf(event[end]) : "several nodes";
+  const facts = {
+    kind: event.details,
+    repeats: count,
+    from: ends("source"),
+    to: links.length === 1 && event.source === event.target ? "itself" : ends("target"),
+    first: at,
+    last,
+    latency: latency / count,
+    isLost: event.outcome === "dropped",
+    isRefused: event.outcome === "refused" || event.isGranted === false,
+  };
+  return `${messageText(facts, dayShift)}${event.isGranted === true ? ", granted" : ""}`;
+}
+
+function isFilteredOut(
+  { step, messages }: SequenceRow,
+  { eventLog, matcher }: SequenceInput,
+): boolean {
+  if (step === undefined || messages === undefined) return false;
+  matcher.update();
+  return step.messages.every(
+    ({ record }) => record >= eventLog.first && !matcher.matches(eventLog.indexOf(record)),
+  );
+}
+
+/** A status changes in the middle of a row. The last one lasts to the end of the picture. */
+function laneAlong(
+  lane: SequenceLane,
+  rows: readonly SequenceRow[],
+  { history, playheadTime, liveTime, size }: SequenceInput,
+  yOf: (index: number) => number,
+): SequenceLane {
+  const { uuid } = lane;
+  const segments: LaneSegment[] = [];
+  let current: ReturnType<typeof statusAt> | undefined;
+  const extend = (status: ReturnType<typeof statusAt>, from: number, end: number): void => {
+    const isSame = status === current;
+    current = status;
+    if (status === "absent") return;
+    const begin = (isSame ? segments.pop()?.begin : undefined) ?? yOf(from);
+    segments.push({ begin, end, status, since: 0, isChange: false });
+  };
+  const changes = rows.map((row) => row.changes?.findLast(({ node }) => node === uuid));
+  for (const [index, { at, last, step, isPause }] of rows.entries()) {
+    const node = step?.cluster.nodes.get(uuid);
+    // The history keeps one status for an instant, and several rows may have the same instant.
+    const coming = changes.find((one, i) => one && i >= index && (rows[i]?.at ?? 0) <= at);
+    const known = statusAt(history, uuid, isPause ? (at + last) / 2 : at);
+    const status = node ? statusOf(node) : (coming?.before ?? known);
+    const change = changes[index];
+    const before = change && (change.before ?? current ?? statusAt(history, uuid, at - 0.001));
+    extend(before ?? status, index, yOf(index + 0.5));
+    extend(change?.status ?? status, index + 0.5, yOf(index + 1));
+  }
+  const isNewest = !rows[0]?.step && yOf(rows.length + 1) < size.height;
+  const now = statusAt(history, uuid, rows.length === 0 ? playheadTime : liveTime);
+  extend(isNewest ? now : (current ?? now), rows.length, size.height);
+  const node = rows.at(-1)?.step?.cluster.nodes.get(uuid);
+  return { ...lane, segments, status: node ? statusOf(node) : lane.status };
+}

@@ -1,0 +1,132 @@
+/** Which rows are in view: the newest, those at the playhead or step, or where the viewer went. */
+import { clamp } from "../../../base/index.ts";
+import type { ElectionReplay } from "../../../history/replay/index.ts";
+import { type SequenceInput, plotOf } from "../compose-sequence.ts";
+import { type RowsInput, rowSizes } from "./compose-rows.ts";
+import { replayRows } from "./replay-rows.ts";
+import type { SequenceRow } from "./row.ts";
+import { StreamRows, rowsUntil } from "./stream-rows.ts";
+
+export interface RowsFocus {
+  readonly isFollowing: boolean;
+  readonly isLive: boolean;
+  readonly isPlaying: boolean;
+  readonly slowMotion?: { readonly replay: ElectionReplay; readonly step: number } | undefined;
+}
+
+/** One window serves one event log. */
+export class RowWindow {
+  #stream: StreamRows | undefined;
+  #replay: ElectionReplay | undefined;
+  #rows: readonly SequenceRow[] = [];
+  /** The index of the first row in view, with a fraction, and how many rows fit. */
+  #top = 0;
+  #fit = 1;
+  #rowHeight = 1;
+  #zoom = 1;
+  /** The instant to put at the top in the next frame. */
+  #wanted: number | undefined;
+  /** The step or playhead that was last brought into view. */
+  #shown: SequenceRow | number | undefined;
+
+  update(input: SequenceInput, focus: RowsFocus): Omit<RowsInput, "measure" | "exporter"> {
+    const { slowMotion } = focus;
+    this.#rowHeight = rowSizes(input.size, this.#zoom).rowHeight;
+    const room = input.size.height - plotOf(input.size, "down").y - 1;
+    const fit = Math.max(1, Math.floor(room / this.#rowHeight));
+    const isResized = fit !== this.#fit;
+    this.#fit = fit;
+    const outlined = slowMotion ? this.#showStep(input, slowMotion) : this.#read(input, focus);
+    if (isResized && outlined !== undefined) this.#reveal(this.#rows.indexOf(outlined), 0);
+    if (this.#wanted !== undefined) this.#top = rowsUntil(this.#rows, this.#wanted - 0.001);
+    this.#wanted = undefined;
+    // The stream keeps a row free for the pause that lasts, so that nothing jumps when it shows.
+    const count = this.#rows.length + (slowMotion ? 0 : 1);
+    this.#top = clamp(this.#top, 0, Math.max(0, count - fit));
+    const [first, end] = [Math.floor(this.#top), Math.ceil(this.#top) + fit];
+    const rows = this.#rows.slice(first, end);
+    const pause = slowMotion ? undefined : this.#stream?.pauseUntil(input.liveTime);
+    if (pause !== undefined && end >= count) rows.push(pause);
+    return { rows, hidden: this.#top - first, outlined, zoom: this.#zoom };
+  }
+
+  /** Returns whether the last row is in view now. */
+  scroll(pixels: number): boolean {
+    this.#top = Math.max(0, this.#top + pixels / this.#rowHeight);
+    return this.#top + this.#fit >= this.#rows.length + 1;
+  }
+
+  zoomBy(factor: number): void {
+    this.#zoom = clamp(this.#zoom * Math.sqrt(factor), 0.7, 1.5);
+  }
+
+  showFrom(at: number): void {
+    this.#wanted = at;
+  }
+
+  /** Scrolls to the next row of messages, of `node` if given, and returns its first event. */
+  next(input: SequenceInput, by: 1 | -1, node: string | undefined): number | undefined {
+    const rows = this.#rows;
+    const selected = this.#selectedIn(input);
+    const edge = by > 0 ? this.#top : Math.min(rows.length, this.#top + this.#fit) - 1;
+    for (let i = selected < 0 ? Math.round(edge) : selected + by; i in rows; i += by) {
+      const { links = [], seq } = rows[i]?.messages ?? {};
+      if (!links.some(({ source, target }) => [undefined, source, target].includes(node))) continue;
+      this.#reveal(i, 0);
+      return seq;
+    }
+    return undefined;
+  }
+
+  #showStep(input: SequenceInput, { replay, step }: NonNullable<RowsFocus["slowMotion"]>) {
+    if (replay !== this.#replay) [this.#rows, this.#top] = [replayRows(replay, input.eventLog), 0];
+    this.#replay = replay;
+    const index = this.#rows.findIndex((row) => row.step === replay.steps[step]);
+    const row = this.#rows[index];
+    if (row !== this.#shown) this.#reveal(index, 0.15);
+    this.#shown = row;
+    return row;
+  }
+
+  /** Returns the selected row. */
+  #read(
+    input: SequenceInput,
+    { isFollowing, isLive, isPlaying }: RowsFocus,
+  ): SequenceRow | undefined {
+    const { eventLog, matcher, playheadTime } = input;
+    // A viewer who moves the playhead wants to see it.
+    const isSeeking = !isLive && !isPlaying && playheadTime !== this.#shown;
+    const isLed = isFollowing || isSeeking;
+    const top = this.#rows[Math.min(Math.floor(this.#top), this.#rows.length - 1)];
+    const around = this.#wanted ?? (isLed ? playheadTime : (top?.at ?? playheadTime));
+    if (this.#stream?.serves(matcher, around) !== true)
+      this.#stream = new StreamRows(eventLog, matcher);
+    const { dropped, rows } = this.#stream;
+    this.#stream.read(around);
+    this.#top -= this.#stream.dropped - dropped;
+    if (rows !== this.#rows) this.#top = rowsUntil(rows, around) - 1;
+    [this.#rows, this.#replay, this.#shown] = [rows, undefined, playheadTime];
+    if (isLed && isLive) this.#top = rows.length;
+    else if (isLed) this.#reveal(rowsUntil(rows, playheadTime) - 1, 0.3);
+    return rows[this.#selectedIn(input)];
+  }
+
+  /** The index of the row that the selected event begins, or shares; -1 if there is none. */
+  #selectedIn({ eventLog, selectedEvent: seq }: SequenceInput): number {
+    const event = seq === undefined ? undefined : eventLog.eventAt(seq);
+    if (seq === undefined || event === undefined) return -1;
+    return this.#rows.findLastIndex(
+      ({ messages, last }) =>
+        messages?.event.details === event.details &&
+        messages.seq <= seq &&
+        last >= event.at &&
+        messages.links.some((link) => link.source === event.source && link.target === event.target),
+    );
+  }
+
+  /** Keeps a row this share of the view away from both ends. */
+  #reveal(index: number, margin: number): void {
+    const rows = Math.floor(this.#fit * margin);
+    this.#top = clamp(this.#top, index + 1 + rows - this.#fit, index - rows);
+  }
+}

@@ -1,0 +1,73 @@
+/** A row of the sequence with idle time folded: messages, role changes, or a pause. */
+import { duration, instant } from "../../../base/index.ts";
+import type { EventLogHistory } from "../../../history/fold/index.ts";
+import type { ElectionStep, RoleChange, VoteTally } from "../../../history/replay/index.ts";
+import { formatDuration } from "../../../stream/analysis/index.ts";
+import type { NodeStatus } from "../../../stream/cluster/index.ts";
+import { RECORD, type EventLogEvent } from "../../../stream/event-log/index.ts";
+
+/** A longer pause becomes a band. */
+export const PAUSE_MS = 500;
+
+export interface RowLink {
+  readonly source: string;
+  readonly target: string;
+  readonly isLost: boolean;
+}
+
+/** Messages of one kind. */
+export interface RowMessages {
+  /** The first one, and its sequence number. */
+  readonly event: EventLogEvent;
+  readonly seq: number;
+  readonly isReply: boolean;
+  readonly links: RowLink[];
+  count: number;
+  /** The sum of the reported latencies, in milliseconds. */
+  latency: number;
+}
+
+export interface SequenceRow {
+  /** Its first and last instant. */
+  readonly at: number;
+  last: number;
+  readonly isPause?: true;
+  readonly messages?: RowMessages | undefined;
+  readonly changes?: readonly (RoleChange & { readonly before?: NodeStatus })[];
+  readonly tally?: VoteTally | undefined;
+  /** In slow motion; a pause has the step before it. */
+  readonly step?: ElectionStep;
+}
+
+/** What is true of a time without rows: the stream may hold records that are not shown. */
+export function pauseText(
+  { eventLog, tracks }: EventLogHistory,
+  { at, last }: SequenceRow,
+): string {
+  const length = lengthText(last - at);
+  if (at < eventLog.from) return `${length} later`;
+  let blind = 0;
+  for (const { begin, end = Infinity } of tracks.gaps) {
+    blind += Math.max(0, Math.min(end, last) - Math.max(begin, at));
+  }
+  if (blind > 0) {
+    const part = lengthText(blind);
+    return `no connection for ${part}${part === length ? "" : ` of ${length}`}`;
+  }
+  const { columns, first, next } = eventLog;
+  const timeOf = (seq: number): number => columns.at[eventLog.indexOf(seq)] ?? 0;
+  // A few records often trail the row before, or lead the next one. The silence is between them.
+  const middle = eventLog.seqAt(instant((at + last) / 2));
+  const from = middle > first ? Math.max(at, timeOf(middle - 1)) : at;
+  const to = middle < next ? Math.min(last, timeOf(middle)) : last;
+  if (to - from > 0.9 * (last - at)) return `nothing reported for ${lengthText(to - from)}`;
+  for (let seq = eventLog.seqAt(instant(at)); seq < next && timeOf(seq) < last; seq++) {
+    if (timeOf(seq) > at && columns.record[eventLog.indexOf(seq)] === RECORD.event)
+      return `${length} with messages not shown`;
+  }
+  return `no messages reported for ${length}`;
+}
+
+export function lengthText(ms: number): string {
+  return formatDuration(duration(ms));
+}

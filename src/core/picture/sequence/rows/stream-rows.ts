@@ -1,0 +1,263 @@
+/**
+ * Reads an event log into rows, as it grows. Each message and role change gets its own row, except
+ * routine traffic, which would push all else out of view: its repeats share one.
+ */
+import { firstIndexWhere } from "../../../base/index.ts";
+import { type ClusterChange, statusOf } from "../../../stream/cluster/index.ts";
+import {
+  electionKindOf,
+  isHeartbeat,
+  isReply,
+  requestKindOf,
+} from "../../../stream/protocol/index.ts";
+import { NO_EDGE, RECORD, type EventLog } from "../../../stream/event-log/index.ts";
+import { statusText } from "../../theme/index.ts";
+import type { EventMatcher } from "../event-matcher.ts";
+import { wordOf } from "../lane-words.ts";
+import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages } from "./row.ts";
+
+/** A kind with more messages a second is routine, like heartbeats. */
+const READABLE_RATE = 30;
+/** Shared rows end after this time, so that a node that has stopped answering shows. */
+const SHARED_MS = 10_000;
+/** Beyond so many shared rows, different senders share one too. */
+const MOST_SHARED = 8;
+const MOST_LINKS = 256;
+/** A heartbeat is on time within this multiple of its last interval. */
+const JITTER = 1.5;
+/** A reply may be reported so long before its request, or after it, and so many rows away. */
+const PAIRING = { earlyMs: 100, lateMs: 1_000, rows: 64 };
+/** At most four such pages of rows are in memory. */
+const PAGE = 4_000;
+
+interface KindTraffic {
+  readonly isHeartbeat: boolean;
+  readonly isReply: boolean;
+  /** The second being counted, its messages, and those of the second before. */
+  second: number;
+  count: number;
+  before: number;
+}
+
+interface SharedRow {
+  readonly row: SequenceRow;
+  readonly messages: RowMessages;
+  readonly edges: Set<number>;
+}
+
+export class StreamRows {
+  readonly rows: SequenceRow[] = [];
+  /** How many rows came before the first of `rows`. */
+  dropped = 0;
+  readonly #eventLog: EventLog;
+  readonly #matcher: EventMatcher;
+  readonly #cuts: number;
+  readonly #kinds: KindTraffic[] = [];
+  readonly #shared = new Map<number, SharedRow>();
+  /** By edge: the instant of its last heartbeat, and until when the next one is on time. */
+  readonly #beats: { at: number; due: number }[] = [];
+  #next: number;
+  #lastAt: number | undefined;
+  /** Until then, waiting for the next heartbeat is no pause. */
+  #due = 0;
+  /** The instant before which rows were dropped for room. */
+  #keptFrom = -Infinity;
+  /** When the newest row of replies began. */
+  #replyAt = -Infinity;
+  #isBlind = false;
+
+  constructor(eventLog: EventLog, matcher: EventMatcher) {
+    this.#eventLog = eventLog;
+    this.#matcher = matcher;
+    this.#cuts = eventLog.cuts;
+    this.#next = eventLog.first;
+  }
+
+  /** False if it takes a new reader to show that instant with that matcher. */
+  serves(matcher: EventMatcher, at: number): boolean {
+    return matcher === this.#matcher && this.#cuts === this.#eventLog.cuts && at >= this.#keptFrom;
+  }
+
+  /** Reads what is new, and keeps at least the rows around the instant. */
+  read(around: number): void {
+    const [eventLog, { rows }] = [this.#eventLog, this];
+    const { columns, first, next, from } = eventLog;
+    this.#matcher.update();
+    for (this.#next = Math.max(this.#next, first); this.#next < next; this.#next++) {
+      if (rows.length >= 4 * PAGE) {
+        if ((rows[2 * PAGE]?.at ?? 0) > around) break;
+        this.#drop(PAGE);
+        this.#keptFrom = rows[PAGE / 2]?.at ?? 0;
+      }
+      const index = eventLog.indexOf(this.#next);
+      const at = columns.at[index] ?? 0;
+      if (columns.record[index] !== RECORD.event) this.#readNote(at);
+      else if (columns.edge[index] !== NO_EDGE && this.#matcher.matches(index))
+        this.#readEvent(index, at);
+    }
+    const kept = rows.findIndex(({ last }) => last >= from);
+    this.#drop(kept < 0 ? rows.length : kept);
+  }
+
+  /** The pause that still lasts, in whole seconds. */
+  pauseUntil(now: number): SequenceRow | undefined {
+    const at = this.#lastAt;
+    if (at === undefined || this.#next < this.#eventLog.next || now <= this.#due) return undefined;
+    const last = at + Math.floor((now - at) / 1_000) * 1_000;
+    return last > at ? { at, last, isPause: true } : undefined;
+  }
+
+  #drop(count: number): void {
+    const gone = new Set(this.rows.splice(0, count));
+    this.dropped += count;
+    for (const [key, { row }] of this.#shared) if (gone.has(row)) this.#shared.delete(key);
+  }
+
+  /** Adds a band if more than `shortest` has passed. */
+  #passTo(at: number, shortest = PAUSE_MS): void {
+    if (this.#lastAt !== undefined && at - this.#lastAt > shortest) {
+      this.rows.push({ at: this.#lastAt, last: at, isPause: true });
+      this.#shared.clear();
+    }
+    this.#lastAt = at;
+  }
+
+  #readNote(at: number): void {
+    const note = this.#eventLog.noteAt(this.#next);
+    this.#lastAt ??= at;
+    if (note?.type === "connection") {
+      const isBlind = note.state !== "open";
+      if (isBlind !== this.#isBlind) this.#passTo(at, isBlind ? PAUSE_MS : 0);
+      this.#isBlind = isBlind;
+      return;
+    }
+    const changes = note && roleChanges(note.change);
+    if (changes === undefined) return;
+    this.#passTo(at);
+    this.#shared.clear();
+    this.rows.push({ at, last: at, changes });
+  }
+
+  #readEvent(index: number, at: number): void {
+    const { kind, edge: edges, latency } = this.#eventLog.columns;
+    const edge = edges[index] ?? 0;
+    const traffic = this.#count(kind[index] ?? 0, at);
+    const isOnTime = traffic.isHeartbeat && this.#isOnTime(edge, at);
+    this.#passTo(at, isOnTime && this.#shared.size > 0 ? Infinity : PAUSE_MS);
+    if (!traffic.isHeartbeat && Math.max(traffic.count, traffic.before) <= READABLE_RATE) {
+      if (this.#shared.size > 0) this.#shared.clear();
+      this.#addRow(traffic, edge);
+      return;
+    }
+    const shared = this.#shared.get(this.#keyOf(index, traffic));
+    const isRepeat = shared?.edges.has(edge) === true;
+    // Replies wait for the next round of requests to begin the new rows.
+    const longest = traffic.isReply ? 2 * SHARED_MS : SHARED_MS;
+    if (shared === undefined || (isRepeat && at - shared.row.at >= longest)) {
+      if (shared !== undefined) this.#shared.clear();
+      const added = this.#addRow(traffic, edge);
+      if (added !== undefined) this.#shared.set(this.#keyOf(index, traffic), added);
+      return;
+    }
+    shared.row.last = at;
+    shared.messages.count += 1;
+    shared.messages.latency += latency[index] ?? 0;
+    if (isRepeat || shared.edges.size >= MOST_LINKS) return;
+    shared.edges.add(edge);
+    shared.messages.links.push(this.#link());
+  }
+
+  /** Messages share a row if they are alike, and one node sends them or gets them as replies. */
+  #keyOf(index: number, traffic: KindTraffic): number {
+    const { kind, outcome, vote, latency, source, target } = this.#eventLog.columns;
+    const result = (outcome[index] ?? 0) * 3 + (vote[index] ?? 0);
+    const look = ((kind[index] ?? 0) * 9 + result) * 2 + Math.sign(latency[index] ?? 0);
+    const key = look * 65_536 + ((traffic.isReply ? target : source)[index] ?? 0);
+    return this.#shared.size < MOST_SHARED || this.#shared.has(key) ? key : -1 - look;
+  }
+
+  #count(kind: number, at: number): KindTraffic {
+    const traffic = (this.#kinds[kind] ??= trafficOf(this.#eventLog.kinds.textOf(kind)));
+    const second = Math.floor(at / 1_000);
+    if (second !== traffic.second) {
+      traffic.before = second === traffic.second + 1 ? traffic.count : 0;
+      [traffic.second, traffic.count] = [second, 0];
+    }
+    traffic.count += 1;
+    return traffic;
+  }
+
+  #isOnTime(edge: number, at: number): boolean {
+    const beat = (this.#beats[edge] ??= { at, due: 0 });
+    const isOnTime = at <= beat.due;
+    this.#due = beat.due = at + Math.min((at - beat.at) * JITTER, SHARED_MS);
+    beat.at = at;
+    return isOnTime;
+  }
+
+  #link(): RowLink {
+    const { source = "", target = "", outcome } = this.#eventLog.eventAt(this.#next) ?? {};
+    return { source, target, isLost: outcome === "dropped" };
+  }
+
+  #addRow(traffic: KindTraffic, edge: number): SharedRow | undefined {
+    const seq = this.#next;
+    const event = this.#eventLog.eventAt(seq);
+    if (event === undefined) return undefined;
+    const [links, latency] = [[this.#link()], event.latencyMs ?? 0];
+    const messages = { event, seq, isReply: traffic.isReply, links, count: 1, latency };
+    const row = { at: event.at, last: event.at, messages };
+    if (traffic.isReply) this.#replyAt = event.at;
+    if (event.at - this.#replyAt > PAIRING.earlyMs) this.rows.push(row);
+    else this.rows.splice(placeOf(this.rows, messages), 0, row);
+    return { row, messages, edges: new Set([edge]) };
+  }
+}
+
+/** How many of the rows have begun by that instant. */
+export function rowsUntil(rows: readonly SequenceRow[], at: number): number {
+  return firstIndexWhere(0, rows.length, (index) => {
+    const row = rows[index];
+    return row === undefined || row.at > at || (row.at === at && row.isPause === true);
+  });
+}
+
+function trafficOf(kind: string): KindTraffic {
+  const isAnswer = isReply(kind) || electionKindOf(kind) === "reply";
+  return { isHeartbeat: isHeartbeat(kind), isReply: isAnswer, second: 0, count: 0, before: 0 };
+}
+
+/** At the end; but a request goes before a reply that has just come without one. */
+function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
+  const { at, source, target, details, outcome } = sent.event;
+  if (sent.isReply || outcome === "dropped") return rows.length;
+  const isVote = electionKindOf(details) === "request";
+  let unanswered = 0;
+  for (let index = Math.max(0, rows.length - PAIRING.rows); index < rows.length; index++) {
+    const { messages, last = 0 } = rows[index] ?? {};
+    if (messages === undefined || at - last > PAIRING.lateMs) continue;
+    const [from, to] = messages.isReply ? [target, source] : [source, target];
+    if (!messages.links.some((link) => link.source === from && link.target === to)) continue;
+    const kind = messages.event.details;
+    if (requestKindOf(kind) !== details && !(isVote && electionKindOf(kind) === "reply")) continue;
+    if (!messages.isReply) unanswered += messages.count;
+    else if (unanswered > 0) unanswered -= 1;
+    else if (at - messages.event.at <= PAIRING.earlyMs) return index;
+  }
+  return rows.length;
+}
+
+/** Undefined unless the status changed, or a candidate or leader has a new term. */
+function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
+  // A node's first status is no change: it was so before.
+  if (before?.isDescribed !== true || after?.isDescribed !== true) return undefined;
+  const [was, status] = [statusOf(before), statusOf(after)];
+  const term = status === "candidate" || status === "leader" ? after.raft?.term : undefined;
+  if (was === status && (term === undefined || term === (before.raft?.term ?? term)))
+    return undefined;
+  let text = wordOf(status, was) ?? (status === "follower" ? "follows" : statusText(status));
+  if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
+  // After a lost connection nobody knows when it changed.
+  if (before.isStale) text = `now ${statusText(status)}`;
+  return [{ node: after.uuid, status, before: was, text }];
+}

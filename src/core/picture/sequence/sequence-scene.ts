@@ -1,0 +1,182 @@
+/**
+ * The diagram as data, in CSS pixels: a lane for each node, an arrow for each event. The composer
+ * decides what is drawn; canvas, SVG and hit test only read it.
+ */
+import type { CutName, NodeStatus } from "../../stream/cluster/index.ts";
+import type { Instant, Size } from "../../base/index.ts";
+import type { DayShift, Tick } from "../axis/ticks.ts";
+import type { TimeWindow } from "../axis/time-window.ts";
+
+/** `absent`: not in the cluster. */
+export type LaneStatus = NodeStatus | "absent";
+
+/** `across`: time runs to the right; `down`: downwards. */
+export type SequenceOrientation = "across" | "down";
+
+export interface Rect {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A part of a lane with one status; `begin` and `end` are positions along time. */
+export interface LaneSegment {
+  readonly begin: number;
+  readonly end: number;
+  /** `blind`: there was no connection. */
+  readonly status: Exclude<LaneStatus, "absent"> | "blind";
+  /** The instant at `begin`. */
+  readonly since: number;
+  /** The status changed at `begin`, and we saw it. */
+  readonly isChange: boolean;
+}
+
+export interface SequenceLane {
+  readonly uuid: string;
+  /** Safe to display. */
+  readonly name: string;
+  /** Its name without what all names have in common. */
+  readonly shortName: string;
+  /** Its y where time runs across, its x where time runs down. */
+  readonly position: number;
+  readonly segments: readonly LaneSegment[];
+  /** At the playhead. */
+  readonly status: LaneStatus;
+  readonly selected: boolean;
+}
+
+/** Bits of `Arrows.flags`. */
+export const ARROW_FLAG = {
+  /** The latency is unknown: the arrow is upright, at the instant of the event. */
+  noLatency: 1,
+  dropped: 2,
+  refused: 4,
+  reply: 8,
+  /** From a node to itself. */
+  self: 16,
+  /** It stands for several events. */
+  fold: 32,
+  selected: 64,
+} as const;
+
+/** Parallel arrays; the first `count` entries of each are arrows, ordered by their instants. */
+export interface Arrows {
+  count: number;
+  x1: Float32Array;
+  y1: Float32Array;
+  x2: Float32Array;
+  y2: Float32Array;
+  /** The number of its kind in the timeline's `kinds`. */
+  kind: Uint16Array;
+  flags: Uint8Array;
+  /** The number of events that it stands for. */
+  repeats: Uint32Array;
+  /** The sequence number of its first event. */
+  seq: Float64Array;
+  /** The instants of its first and last event. */
+  first: Float64Array;
+  last: Float64Array;
+  /** Milliseconds in flight, the mean of a fold; 0 if unknown. */
+  latency: Float32Array;
+  /** Indexes of lanes. */
+  source: Uint32Array;
+  target: Uint32Array;
+  /** All matching events, drawn or not. */
+  events: number;
+  /** The events that are not drawn, for lack of space. */
+  leftOut: number;
+}
+
+/** A text beside a lane. */
+export interface LaneWord {
+  readonly text: string;
+  /** The left end of the text at half its height; the right end if `isLeft`. */
+  readonly x: number;
+  readonly y: number;
+  readonly isLeft: boolean;
+  /** Whose colour it has; undefined for a remark. */
+  readonly status: LaneSegment["status"] | undefined;
+}
+
+/** The time in which a node received no heartbeat: a line beside its lane. */
+export interface SilenceLine {
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+}
+
+export interface LaneRemarks {
+  readonly words: readonly LaneWord[];
+  readonly silences: readonly SilenceLine[];
+}
+
+export interface FlyingMessage {
+  readonly x: number;
+  readonly y: number;
+  /** The number of its kind in the timeline's `kinds`. */
+  readonly kind: number;
+}
+
+export interface SequenceScene {
+  readonly size: Size;
+  readonly orientation: SequenceOrientation;
+  /** The area of lanes and arrows, without names and time labels. */
+  readonly plot: Rect;
+  readonly window: TimeWindow;
+  readonly lanes: readonly SequenceLane[];
+  /** For a short name that is too wide. */
+  readonly cutName: CutName;
+  readonly spacing: number;
+  readonly ticks: readonly (Tick & { readonly position: number })[];
+  readonly arrows: Arrows;
+  /** What happens on the lanes, in words. */
+  readonly remarks: LaneRemarks;
+  /** The playhead's position along time, and its time; undefined while live. */
+  readonly playhead: { readonly position: number; readonly label: string } | undefined;
+  /** The messages in flight at the playhead; none while live. */
+  readonly inFlight: readonly FlyingMessage[];
+  /** The position of `liveTime`: nothing is known after it. */
+  readonly livePosition: number;
+  readonly liveTime: Instant;
+  readonly dayShift: DayShift;
+  readonly kindName: (kind: number) => string;
+  readonly nameOf: (lane: number) => string;
+}
+
+export function createArrows(): Arrows {
+  return {
+    count: 0,
+    x1: new Float32Array(0),
+    y1: new Float32Array(0),
+    x2: new Float32Array(0),
+    y2: new Float32Array(0),
+    kind: new Uint16Array(0),
+    flags: new Uint8Array(0),
+    repeats: new Uint32Array(0),
+    seq: new Float64Array(0),
+    first: new Float64Array(0),
+    last: new Float64Array(0),
+    latency: new Float32Array(0),
+    source: new Uint32Array(0),
+    target: new Uint32Array(0),
+    events: 0,
+    leftOut: 0,
+  };
+}
+
+/** Makes room for so many arrows; the arrays' contents are lost. */
+export function ensureCapacity(arrows: Arrows, room: number): void {
+  if (arrows.x1.length >= room) return;
+  const length = Math.max(256, room * 2);
+  for (const name of ["x1", "y1", "x2", "y2", "latency"] as const) {
+    arrows[name] = new Float32Array(length);
+  }
+  for (const name of ["seq", "first", "last"] as const) arrows[name] = new Float64Array(length);
+  for (const name of ["repeats", "source", "target"] as const) {
+    arrows[name] = new Uint32Array(length);
+  }
+  arrows.kind = new Uint16Array(length);
+  arrows.flags = new Uint8Array(length);
+}

@@ -1,0 +1,91 @@
+/** Describes an arrow in a sentence: kind, sender, receiver, time and latency. */
+import { type DayShift, clockOf } from "../axis/ticks.ts";
+import { displayText } from "../../base/index.ts";
+import { statusText } from "../theme/index.ts";
+import { ARROW_FLAG, type Arrows, type SequenceLane } from "./sequence-scene.ts";
+
+/** Kinds with a plural. */
+const NOUNS: ReadonlySet<string> = new Set([
+  "heartbeat",
+  "request-vote",
+  "write-request",
+  "write",
+  "install-snapshot",
+]);
+const KIND_LENGTH = 48;
+
+/** “heartbeat”, “38 heartbeats”, “4 append-entries”, “7 × timeout-now”. */
+export function kindCountText(kind: string, repeats: number): string {
+  const name = displayText(kind, KIND_LENGTH);
+  if (repeats <= 1) return name;
+  if (NOUNS.has(kind)) return `${repeats} ${name}s`;
+  return kind === "append-entries" ? `${repeats} ${name}` : `${repeats} × ${name}`;
+}
+
+export interface ArrowNames {
+  readonly kindName: (kind: number) => string;
+  readonly nameOf: (lane: number) => string;
+  readonly dayShift: DayShift;
+}
+
+/** One message, or several of a kind. */
+interface MessageFacts {
+  readonly kind: string;
+  readonly repeats: number;
+  readonly from: string;
+  readonly to: string;
+  readonly first: number;
+  readonly last: number;
+  /** The mean; 0 if unknown. */
+  readonly latency: number;
+  readonly isLost: boolean;
+  readonly isRefused: boolean;
+}
+
+export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string {
+  const { kindName, nameOf, dayShift } = names;
+  const flags = arrows.flags[n] ?? 0;
+  const facts = {
+    kind: kindName(arrows.kind[n] ?? 0),
+    repeats: arrows.repeats[n] ?? 1,
+    from: nameOf(arrows.source[n] ?? 0),
+    to: (flags & ARROW_FLAG.self) === 0 ? nameOf(arrows.target[n] ?? 0) : "itself",
+    first: arrows.first[n] ?? 0,
+    last: arrows.last[n] ?? 0,
+    latency: arrows.latency[n] ?? 0,
+    isLost: (flags & ARROW_FLAG.dropped) !== 0,
+    isRefused: (flags & ARROW_FLAG.refused) !== 0,
+  };
+  return messageText(facts, dayShift);
+}
+
+/** One sentence without a full stop. */
+export function messageText(facts: MessageFacts, dayShift: DayShift): string {
+  const { kind, repeats, from, to, isLost, isRefused } = facts;
+  const when = `${timeText(facts, dayShift)}, ${latencyText(facts)}`;
+  const outcome = isLost ? ", lost" : isRefused ? ", refused" : "";
+  return `${kindCountText(kind, repeats)} from ${from} to ${to}, ${when}${outcome}`;
+}
+
+function timeText(facts: MessageFacts, dayShift: DayShift): string {
+  const first = clockOf(facts.first, dayShift);
+  if (facts.repeats <= 1) return `at ${first}`;
+  const last = clockOf(facts.last, dayShift);
+  return first === last ? `all at ${first}` : `from ${first} to ${last}`;
+}
+
+/** Says when the latency is unknown, so that the position of the arrow is not taken for one. */
+function latencyText({ latency, repeats }: MessageFacts): string {
+  if (latency === 0) return "latency unknown";
+  return `${repeats > 1 ? "mean " : ""}latency ${shortDuration(latency)} (reported)`;
+}
+
+function shortDuration(ms: number): string {
+  if (ms >= 1_000) return `${(ms / 1_000).toFixed(2)} s`;
+  return ms >= 10 ? `${Math.round(ms)} ms` : `${Number(ms.toPrecision(2))} ms`;
+}
+
+/** “node-3, follower”. */
+export function laneText({ name, status }: Pick<SequenceLane, "name" | "status">): string {
+  return `${name}, ${status === "absent" ? "not in the cluster" : statusText(status)}`;
+}

@@ -1,0 +1,170 @@
+/** Composes the band above the lanes: who led, and what was wrong. */
+import { duration } from "../../base/index.ts";
+import { formatDuration } from "../../stream/analysis/index.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
+import { problemLabel } from "../problems/problem-look.ts";
+import { type ProblemRange, firstRangeAfter } from "./timeline-problems.ts";
+import type { Timeline } from "./read-timeline.ts";
+import { type TimelineColumns, forEachRun, xOf } from "./timeline-columns.ts";
+import {
+  TIMELINE_INCIDENT_TYPES,
+  type TimelineIncidents,
+  firstEndingAfter,
+} from "./timeline-incidents.ts";
+import { LEADERS, type NodeTrack } from "../../history/fold/index.ts";
+import type { BandBar } from "./timeline-scene.ts";
+
+export type NameOfLane = (lane: NodeTrack) => string;
+
+/** The least width, so that no incident is overlooked. */
+const MIN_INCIDENT_PX = 2;
+const MIN_PROBLEM_PX = 4;
+
+export interface BandInput {
+  readonly incidents: TimelineIncidents;
+  /** The problems during which the whole cluster doesn't work. */
+  readonly outages: readonly ProblemRange[];
+  readonly liveTime: number;
+  /** False for a recording: what lasts at its end has a length that no longer grows. */
+  readonly hasNow: boolean;
+}
+
+/** All x are columns, without the timeline's left margin. `known`: those that messages confirm. */
+export function composeBand(
+  timeline: Timeline,
+  { incidents, outages, liveTime, hasNow }: BandInput,
+  { columns, known }: { readonly columns: TimelineColumns; readonly known: TimelineColumns },
+  nameOf: NameOfLane,
+): readonly BandBar[] {
+  const texts = (problem: Problem): readonly string[] => {
+    const { from, until = Infinity } = problem;
+    const length = Math.min(until, liveTime) - from;
+    return textsOf(problemLabel(problem), length, hasNow && until > liveTime).slice(0, 2);
+  };
+  const [blind = [], ...seen] = TIMELINE_INCIDENT_TYPES.map((type) =>
+    incidentBars(incidents, type, columns, liveTime),
+  );
+  // What a test expects must not cover what it doesn't.
+  const layers = [false, true].flatMap((isExpected) =>
+    seen.map((some) => some.filter(({ type }) => (type === "expected") === isExpected)),
+  );
+  const bars: BandBar[] = [];
+  // A problem says why, so it covers the incidents that it causes.
+  for (const some of [blind, problemBars(outages, known, texts), ...layers])
+    bars.push(...withoutOverlap(some, bars));
+  return [...withoutOverlap(leadershipBars(timeline, known, nameOf), bars), ...bars];
+}
+
+function incidentBars(
+  incidents: TimelineIncidents,
+  type: (typeof TIMELINE_INCIDENT_TYPES)[number],
+  columns: TimelineColumns,
+  liveTime: number,
+): readonly BandBar[] {
+  const ranges = incidents[type];
+  const { begins, ends, texts } = ranges;
+  const { begin, step, first, last } = columns;
+  const bars: BandBar[] = [];
+  let index = firstEndingAfter(ranges, begin + first * step);
+  while (index < begins.length && (begins[index] ?? 0) < begin + last * step) {
+    const from = begins[index] ?? 0;
+    const end = ends[index] ?? Infinity;
+    const to = Math.min(liveTime, end);
+    const x0 = Math.max(first, Math.floor(xOf(columns, from)));
+    const x1 = Math.min(last, Math.max(x0 + MIN_INCIDENT_PX, Math.ceil(xOf(columns, to))));
+    const text = texts[index] ?? "";
+    const look = ranges.isExpected[index] === true ? "expected" : type;
+    if (x1 > x0) bars.push({ type: look, x0, x1, texts: textsOf(text, to - from, end > liveTime) });
+    // Incidents that end within the last bar would be hidden by it.
+    index = Math.max(index + 1, firstEndingAfter(ranges, begin + x1 * step));
+  }
+  return bars;
+}
+
+export function problemBars(
+  ranges: readonly ProblemRange[],
+  columns: TimelineColumns,
+  textsFor: (problem: Problem) => readonly string[],
+): readonly BandBar[] {
+  const { begin, step, first, last } = columns;
+  const bars: BandBar[] = [];
+  let index = firstRangeAfter(ranges, begin + first * step);
+  for (let range = ranges[index]; range !== undefined; range = ranges[index]) {
+    if (range.begin > begin + last * step) break;
+    const { problem } = range;
+    // One that begins at the last instant reaches to the left.
+    const wanted = Math.min(last - MIN_PROBLEM_PX, Math.floor(xOf(columns, range.begin)));
+    const x0 = Math.max(bars.at(-1)?.x1 ?? first, wanted);
+    const x1 = Math.min(last, Math.max(x0 + MIN_PROBLEM_PX, Math.ceil(xOf(columns, range.end))));
+    if (x1 > x0) bars.push({ type: "problem", x0, x1, texts: textsFor(problem), problem });
+    index = Math.max(index + 1, firstRangeAfter(ranges, begin + x1 * step));
+  }
+  return bars;
+}
+
+/** The longest that fits is shown. How long it lasts so far, the header counts. */
+function textsOf(text: string, milliseconds: number, isOngoing: boolean): readonly string[] {
+  if (isOngoing) return [text];
+  const length = formatDuration(duration(milliseconds));
+  return [`${text} · ${length}`, text, length];
+}
+
+/** Times with one leader. */
+function leadershipBars(
+  timeline: Timeline,
+  columns: TimelineColumns,
+  nameOf: NameOfLane,
+): readonly BandBar[] {
+  const { leadership } = timeline;
+  const bars: BandBar[] = [];
+  forEachRun(leadership, columns, (x0, x1, code, index) => {
+    if (code !== LEADERS.one) return;
+    const before = bars.at(-1);
+    const isNext = before?.x1 === x0;
+    if (index < 0) {
+      // A column with several changes continues the leadership, or begins one without a name.
+      const from = isNext ? (bars.pop() ?? before) : { x0, texts: [] };
+      bars.push({ type: "leader", x0: from.x0, x1, texts: from.texts });
+      return;
+    }
+    const isBegun = isNext && before.texts.length === 0 && before.x1 - before.x0 === 1;
+    const from = isBegun ? (bars.pop() ?? before).x0 : x0;
+    const uuid = leadership.factOf(index);
+    const lane = uuid === undefined ? undefined : timeline.laneOf(uuid);
+    const texts =
+      lane === undefined ? [] : leadershipTexts(lane, leadership.beginOf(index), nameOf);
+    bars.push({ type: "leader", x0: from, x1, texts });
+  });
+  return bars;
+}
+
+function leadershipTexts(lane: NodeTrack, at: number, nameOf: NameOfLane): readonly string[] {
+  const name = nameOf(lane);
+  const term = lane.track.factOf(lane.track.indexAt(at));
+  return term === undefined ? [name] : [`${name} · term ${term}`, name];
+}
+
+/** Cuts the others out of the bars. These are sorted, and don't overlap among themselves. */
+export function withoutOverlap(
+  bars: readonly BandBar[],
+  others: readonly BandBar[],
+): readonly BandBar[] {
+  const holes = others.toSorted((a, b) => a.x0 - b.x0);
+  const rest: BandBar[] = [];
+  let first = 0;
+  for (const bar of bars) {
+    let from = bar.x0;
+    const add = (x1: number): void => {
+      if (x1 > from) rest.push({ ...bar, x0: from, x1 });
+    };
+    while (first < holes.length && (holes[first]?.x1 ?? 0) <= bar.x0) first += 1;
+    for (let index = first; index < holes.length; index += 1) {
+      const hole = holes[index];
+      if (hole === undefined || hole.x0 >= bar.x1) break;
+      add(hole.x0);
+      from = Math.max(from, hole.x1);
+    }
+    add(bar.x1);
+  }
+  return rest;
+}

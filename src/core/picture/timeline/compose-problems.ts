@@ -1,0 +1,88 @@
+/** Composes the bands of problems: behind their members' lanes, or on the band of the leaders. */
+import { type Point, displayText } from "../../base/index.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
+import { problemLabel } from "../problems/problem-look.ts";
+import { problemBars, withoutOverlap } from "./compose-band.ts";
+import type { TimelineColumns } from "./timeline-columns.ts";
+import type { TimelineProblems } from "./timeline-problems.ts";
+import type { ChosenRow } from "./timeline-rows.ts";
+import type { BandBar, PixelRange, ProblemBand, TimelineScene } from "./timeline-scene.ts";
+
+const BAND_PX = 18;
+/** A narrow band is hit from this far away. */
+const REACH_PX = 3;
+/** After a label, this much of the lane shows what is under it. */
+const SAMPLE_PX = 12;
+
+/** The scene has its rows and bars. `known`: the columns that messages confirm. */
+export function composeProblemBands(
+  scene: TimelineScene,
+  { ofMembers, risks }: TimelineProblems,
+  rows: readonly ChosenRow[],
+  known: TimelineColumns,
+): readonly ProblemBand[] {
+  const blind = scene.bars.filter(({ type }) => type === "gap");
+  const onTimeline = (bars: readonly BandBar[]): readonly BandBar[] =>
+    withoutOverlap(
+      bars.map((bar) => ({ ...bar, x0: scene.left + bar.x0, x1: scene.left + bar.x1 })),
+      blind,
+    );
+  const ofCluster = onTimeline(problemBars(risks, known, textsOf));
+  const bands: ProblemBand[] = ofCluster.map((bar) => ({ ...bar, ...scene.band }));
+  for (const [index, { row, troubled }] of rows.entries()) {
+    const bars: BandBar[] = [];
+    for (const { uuid, name } of troubled) {
+      const who = row.type === "rest" ? `${displayText(name, 24)} ` : "";
+      const texts = (problem: Problem) => textsOf(problem).map((text) => who + text);
+      bars.push(...withoutOverlap(problemBars(ofMembers.get(uuid) ?? [], known, texts), bars));
+    }
+    const height = Math.min(BAND_PX, row.height - 1);
+    const y = row.y + Math.floor((row.height - height) / 2);
+    const sorted = bars.toSorted((a, b) => a.x0 - b.x0);
+    bands.push(...onTimeline(sorted).map((bar) => ({ ...bar, y, height, row: index })));
+  }
+  return bands;
+}
+
+/** The longest first. “unreachable” alone says little, so it gets its links' one telling fault. */
+function textsOf(problem: Problem): readonly string[] {
+  const label = problemLabel(problem);
+  const [fault, ...others] = new Set(problem.links.map((link) => link.fault));
+  const isKnown = fault !== undefined && fault !== "closed" && others.length === 0;
+  return isKnown && problem.kind === "unreachable" ? [`${label}: ${fault}`, label] : [label];
+}
+
+/**
+ * Where a label of that width begins on a lane's band, or undefined if the band is too narrow. It
+ * hides no change of the lane, unless the lane keeps changing and most of it still shows.
+ */
+export function labelStart(
+  { runs }: TimelineScene,
+  { row, x0, x1 }: ProblemBand,
+  width: number,
+): number | undefined {
+  let from = x0;
+  for (let run = 0; run < runs.count; run += 1) {
+    if (runs.row[run] !== row) continue;
+    for (const change of [runs.x0[run] ?? 0, runs.x1[run] ?? 0]) {
+      if (change >= x1 || change >= from + width + SAMPLE_PX) break;
+      // The band's edge shows a change at its very beginning.
+      if (change > x0 + REACH_PX) from = Math.max(from, change);
+    }
+  }
+  if (from + width <= x1) return from;
+  return 3 * width <= x1 - x0 ? x0 : undefined;
+}
+
+/** The problem whose band is at that point. */
+export function problemUnder(
+  { bars, band, problems }: Pick<TimelineScene, "bars" | "band" | "problems">,
+  { x, y }: Point,
+): Problem | undefined {
+  const inRow = [...bars.map((bar) => ({ ...bar, ...band })), ...problems].filter(
+    (each) => each.problem !== undefined && y >= each.y && y < each.y + each.height,
+  );
+  const within = (reach: number) => (each: PixelRange) =>
+    x >= each.x0 - reach && x < each.x1 + reach;
+  return (inRow.find(within(0)) ?? inRow.find(within(REACH_PX)))?.problem;
+}

@@ -1,0 +1,173 @@
+/** Describes the cluster at an instant in one line. All of it is *observed*. */
+import { type DayShift, clockOf } from "../axis/ticks.ts";
+import { compareNames, countOf, duration, groupBy } from "../../base/index.ts";
+import { formatDuration } from "../../stream/analysis/index.ts";
+import { type TimelineIncidents, rangeAt } from "./timeline-incidents.ts";
+import type { Problem } from "../../stream/protocol/index.ts";
+import { problemLabel } from "../problems/problem-look.ts";
+import { NO_PROBLEMS, problemsAt } from "./timeline-problems.ts";
+import type { Timeline } from "./read-timeline.ts";
+import type { TimelineInput } from "./compose-timeline.ts";
+import {
+  CUT_OFF,
+  STATUS_BY_PRIORITY,
+  isMemberCode,
+  withoutCutOff,
+} from "../../history/fold/index.ts";
+
+const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
+const CANDIDATE = STATUS_BY_PRIORITY.indexOf("candidate");
+const INACTIVE = STATUS_BY_PRIORITY.indexOf("inactive");
+const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
+/** More nodes are counted instead of named. */
+const NAMES = 2;
+const MOST_PROBLEMS = 3;
+
+interface InstantInput extends Pick<
+  TimelineInput,
+  "liveTime" | "confirmedTime" | "problems" | "groups" | "hasNow"
+> {
+  /** Its band is under the pointer, and may be wider than the time that it lasted. */
+  readonly pointed?: Problem | undefined;
+}
+
+/** Such as “14:31:49.812 · no leader for 3.0 s · node-4 is down · node-2 is a candidate”. */
+export function instantText(
+  timeline: Timeline,
+  incidents: TimelineIncidents,
+  at: number,
+  input: InstantInput,
+  dayShift?: DayShift,
+): string {
+  const { liveTime, confirmedTime = liveTime, problems = NO_PROBLEMS, pointed, groups } = input;
+  const later = input.hasNow === false ? "after the end" : "not yet";
+  const blind = at > liveTime ? later : blindText(timeline, incidents, at, confirmedTime);
+  const lasting = [...new Set([...(pointed ? [pointed] : []), ...problemsAt(problems, at)])];
+  const facts = blind === undefined ? factsAt(timeline, incidents, at, lasting, groups) : [blind];
+  return [clockOf(at, dayShift), ...facts].join(" · ");
+}
+
+/** Why nothing is known of the instant; undefined if something is. */
+function blindText(
+  timeline: Timeline,
+  { gap }: TimelineIncidents,
+  at: number,
+  confirmedTime: number,
+): string | undefined {
+  if (at < timeline.from)
+    return timeline.isForgotten ? "no longer in the history" : "before the beginning";
+  if (rangeAt(gap, at) !== undefined) return "no connection: what happened is not known";
+  return at > confirmedTime ? "no data: what happened is not known" : undefined;
+}
+
+interface NodeAt {
+  readonly uuid: string;
+  readonly name: string;
+  /** A code without `CUT_OFF`. */
+  readonly status: number;
+  readonly isCutOff: boolean;
+  readonly term: number | undefined;
+}
+
+function factsAt(
+  timeline: Timeline,
+  incidents: TimelineIncidents,
+  at: number,
+  problems: readonly Problem[],
+  groups: TimelineInput["groups"],
+): readonly string[] {
+  const nodes = timeline.lanes.flatMap(({ uuid, name, track }): readonly NodeAt[] => {
+    const index = track.indexAt(at);
+    const code = track.codeOf(index);
+    if (!isMemberCode(code)) return [];
+    return [
+      {
+        uuid,
+        name,
+        status: withoutCutOff(code),
+        isCutOff: code >= CUT_OFF,
+        term: track.factOf(index),
+      },
+    ];
+  });
+  if (nodes.length === 0) return ["no node is known"];
+  const withStatus = (code: number): readonly NodeAt[] =>
+    nodes.filter(({ status }) => status === code);
+  const minority = rangeAt(incidents["quorum-lost"], at)?.text;
+  const since = rangeAt(incidents.leaderless, at)?.begin;
+  const leaderless = since === undefined ? undefined : formatDuration(duration(at - since));
+  const alike = [...groupBy(problems, problemLabel)].slice(0, MOST_PROBLEMS);
+  const told = alike.flatMap(([, some]) => some);
+  // As in the graph, a problem replaces “not known”, and “down” if it says why the member is out.
+  const ownOf = ({ uuid }: NodeAt) => told.filter(({ members }) => members.includes(uuid));
+  const isUnexplained = (node: NodeAt) => !ownOf(node).some(({ effect }) => effect === "no-vote");
+  const unknown = withStatus(UNKNOWN).filter(
+    (node) => !node.isCutOff && ownOf(node).length === 0,
+  ).length;
+  const isMinorityTold = told.some(({ kind }) => kind === "no-majority");
+  const more = problems.length - told.length;
+  const reported = [
+    ...alike.map(([label, some]) => problemText(timeline, label, some)),
+    ...(more > 0 ? [countOf(more, "more problem")] : []),
+  ];
+  if (groups !== undefined) return [groups.leadersAt(at), ...reported];
+  const troubles = [
+    ...reported,
+    ...troubleText(withStatus(INACTIVE).filter(isUnexplained), "down", nodes.length),
+    ...troubleText(
+      nodes.filter(({ isCutOff }) => isCutOff),
+      "cut off",
+      nodes.length,
+    ),
+    ...(unknown > 0 ? [`${unknown} of ${nodes.length} not known`] : []),
+  ];
+  const isLed = timeline.leadership.factOf(timeline.leadership.indexAt(at)) !== undefined;
+  const candidates = withStatus(CANDIDATE).map(({ name }) => `${name} is a candidate`);
+  return [
+    leaderText(withStatus(LEADER), leaderless, minority !== undefined || !isLed),
+    ...(minority === undefined || isMinorityTold ? [] : [minority]),
+    // There may be members that nobody has named.
+    ...(troubles.length > 0 ? troubles : [`${countOf(nodes.length, "node")} up`]),
+    ...(candidates.length > NAMES ? [`${candidates.length} candidates`] : candidates),
+  ];
+}
+
+/** The words of their bands, after whom they are about: “etcd-1 crashed: disk full”. */
+function problemText(timeline: Timeline, label: string, problems: readonly Problem[]): string {
+  const uuids = new Set(problems.flatMap(({ members }) => members));
+  const names = [...uuids].flatMap((uuid) => timeline.laneOf(uuid)?.name ?? []);
+  const who =
+    names.length > NAMES ? `${names.length} nodes` : names.toSorted(compareNames).join(" and ");
+  return `${who} ${label}`.trim();
+}
+
+/** Only the incidents know that nobody led: lanes without a leader don't prove it. */
+function leaderText(
+  claimants: readonly NodeAt[],
+  leaderless: string | undefined,
+  isMinority: boolean,
+): string {
+  if (claimants.length > 1) {
+    const names = claimants
+      .slice(0, NAMES)
+      .map(({ name, term }) => (term === undefined ? name : `${name} (term ${term})`));
+    const more = claimants.length - NAMES;
+    return `${claimants.length} leaders: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  }
+  if (leaderless !== undefined) return `no leader for ${leaderless}`;
+  const [only] = claimants;
+  if (only === undefined) return "leader not known";
+  const verb = only.isCutOff || isMinority ? "claims to lead" : "leads";
+  return `${only.name} ${verb}${only.term === undefined ? "" : `, term ${only.term}`}`;
+}
+
+function troubleText(
+  nodes: readonly NodeAt[],
+  trouble: string,
+  members: number,
+): readonly string[] {
+  if (nodes.length === 0) return [];
+  if (nodes.length > NAMES) return [`${nodes.length} of ${members} ${trouble}`];
+  const names = nodes.map(({ name }) => name).join(" and ");
+  return [`${names} ${nodes.length === 1 ? "is" : "are"} ${trouble}`];
+}

@@ -1,0 +1,96 @@
+/** The incidents that the timeline marks: no leader, two leaders, no majority, no connection. */
+import { type Instant, firstIndexWhere } from "../../base/index.ts";
+import { type BandLook, type Incident, kindOf } from "../../history/incidents/index.ts";
+
+/** Where several overlap, the first is shown. */
+export const TIMELINE_INCIDENT_TYPES = ["gap", "leaderless", "two-leaders", "quorum-lost"] as const;
+
+/** The incidents of one type. They never overlap, so that all arrays are sorted. */
+export interface TimeRanges {
+  readonly begins: readonly number[];
+  /** Infinity while it lasts. */
+  readonly ends: readonly number[];
+  /** Only the observation ended there: at that instant the incident still held. */
+  readonly includesEnd: readonly boolean[];
+  readonly texts: readonly string[];
+  /** A test brought it about: it is shown, but not as an alarm. */
+  readonly isExpected: readonly boolean[];
+}
+
+export type TimelineIncidents = Readonly<Record<BandLook, TimeRanges>>;
+
+const NONE: TimeRanges = { begins: [], ends: [], includesEnd: [], texts: [], isExpected: [] };
+export const NO_INCIDENTS: TimelineIncidents = {
+  gap: NONE,
+  leaderless: NONE,
+  "two-leaders": NONE,
+  "quorum-lost": NONE,
+};
+
+/** The incidents come sorted by their beginning. `until`: where those that last are cut off. */
+export function timelineIncidentsOf(
+  incidents: readonly Incident[],
+  until = Infinity,
+  expects?: (incident: Incident) => boolean,
+): TimelineIncidents {
+  const of = (type: BandLook): TimeRanges => {
+    const [begins, ends]: [number[], number[]] = [[], []];
+    const [includesEnd, isExpected]: [boolean[], boolean[]] = [[], []];
+    const texts: string[] = [];
+    for (const incident of incidents) {
+      const band = kindOf(incident).band?.(incident);
+      if (band?.look !== type) continue;
+      const { begin, end, cutOff } = incident;
+      // The source's clock may run back a little; these arrays must stay sorted.
+      begins.push(Math.max(begin, ends.at(-1) ?? begin));
+      ends.push(Math.max(end ?? (type === "gap" ? Infinity : until), begins.at(-1) ?? 0));
+      includesEnd.push(end === undefined || (cutOff === true && !("endsInDoubt" in incident)));
+      texts.push(band.text);
+      isExpected.push(expects?.(incident) === true);
+    }
+    return { begins, ends, includesEnd, texts, isExpected };
+  };
+  return {
+    gap: of("gap"),
+    leaderless: of("leaderless"),
+    "two-leaders": of("two-leaders"),
+    "quorum-lost": of("quorum-lost"),
+  };
+}
+
+/** The index of the first range that ends after the instant. */
+export function firstEndingAfter({ ends }: TimeRanges, at: number): number {
+  return firstIndexWhere(0, ends.length, (index) => (ends[index] ?? 0) > at);
+}
+
+/** The range around an instant. */
+export function rangeAt(
+  ranges: TimeRanges,
+  at: number,
+): { readonly begin: number; readonly text: string } | undefined {
+  const { begins, ends, includesEnd, texts } = ranges;
+  const next = firstEndingAfter(ranges, at);
+  const index = (begins[next] ?? Infinity) <= at ? next : next - 1;
+  const isIn = index === next || (ends[index] === at && includesEnd[index] === true);
+  return isIn ? { begin: begins[index] ?? at, text: texts[index] ?? "" } : undefined;
+}
+
+/** The next beginning of an incident or problem after the instant, or the last before it. */
+export function adjacentIncident(
+  incidents: TimelineIncidents,
+  at: number,
+  direction: 1 | -1,
+  problems: readonly { readonly from: number }[] = [],
+): Instant | undefined {
+  let best: number | undefined;
+  const ofIncidents = TIMELINE_INCIDENT_TYPES.map((type) => incidents[type].begins);
+  for (const begins of [...ofIncidents, problems.map(({ from }) => from)]) {
+    const after = firstIndexWhere(0, begins.length, (index) =>
+      direction === 1 ? (begins[index] ?? 0) > at : (begins[index] ?? 0) >= at,
+    );
+    const begin = direction === 1 ? begins[after] : begins[after - 1];
+    if (begin === undefined) continue;
+    if (best === undefined || (direction === 1 ? begin < best : begin > best)) best = begin;
+  }
+  return best as Instant | undefined;
+}

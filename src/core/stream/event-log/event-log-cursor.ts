@@ -1,0 +1,132 @@
+/** Reads an event log as it grows, and starts again when what was read no longer holds. */
+import { type Instant, START, instant } from "../../base/index.ts";
+import type { Cluster, ClusterNode } from "../cluster/index.ts";
+import { RECORD } from "./columns.ts";
+import type { Note } from "./notes.ts";
+import type { EventLog } from "./event-log.ts";
+
+export interface EventLogListener {
+  /** Forget everything: reading starts with these members, at the oldest record in memory. */
+  onRestart(members: InitialMembers): void;
+  onNote(note: Note, seq: number): void;
+  /** Nothing is known of this time, though the connection was open. */
+  onSilence?(begin: Instant, end: Instant, seq: number): void;
+  /** `index`: the event's place in the event log's columns. */
+  onEvent?(index: number, seq: number): void;
+}
+
+export class EventLogCursor {
+  /** Nothing is known of the time before. */
+  from: Instant = START;
+  readonly #eventLog: EventLog;
+  readonly #listener: EventLogListener;
+  /** The next record to read. */
+  #seq = -1;
+  #cuts: number;
+  /** The cluster at the last restart after a cut; it may be older than the cut. */
+  #provisional: Cluster | undefined;
+  /** The members at the last restart, as text. */
+  #started = "";
+
+  constructor(eventLog: EventLog, listener: EventLogListener) {
+    this.#eventLog = eventLog;
+    this.#listener = listener;
+    this.#cuts = eventLog.cuts;
+  }
+
+  /** Reads up to the record `end`. False if a note was forgotten before it was read. */
+  catchUp(snapshot: ClusterSnapshot, end = this.#eventLog.next): boolean {
+    const { cuts, first } = this.#eventLog;
+    const { cluster } = snapshot;
+    const isCut = cuts !== this.#cuts;
+    const isNewer = this.#provisional !== undefined && this.#provisional !== cluster;
+    this.#cuts = cuts;
+    if (isCut || this.#seq < first) this.restart(snapshot);
+    else if (isNewer) {
+      // Reading everything again is slow, and changes nothing if it begins with the same members.
+      const members = initialMembers(this.#eventLog, snapshot);
+      if (textOf(members) !== this.#started) this.#restartWith(members);
+    }
+    if (isCut) this.#provisional = cluster;
+    else if (isNewer) this.#provisional = undefined;
+    return this.#readTo(end);
+  }
+
+  restart(snapshot: ClusterSnapshot): void {
+    this.#restartWith(initialMembers(this.#eventLog, snapshot));
+  }
+
+  #restartWith(members: InitialMembers): void {
+    this.#started = textOf(members);
+    this.#seq = members.seq;
+    this.from = members.from;
+    this.#listener.onRestart(members);
+  }
+
+  #readTo(end: number): boolean {
+    const eventLog = this.#eventLog;
+    const { record } = eventLog.columns;
+    let isComplete = true;
+    for (; this.#seq < end; this.#seq += 1) {
+      const seq = this.#seq;
+      const index = eventLog.indexOf(seq);
+      if (record[index] === RECORD.event) {
+        this.#listener.onEvent?.(index, seq);
+        continue;
+      }
+      const note = eventLog.noteAt(seq);
+      if (note === undefined) isComplete = false;
+      else if (note.type === "connection" && note.silentSince !== undefined) {
+        this.#listener.onSilence?.(note.silentSince, note.at, seq);
+      } else this.#listener.onNote(note, seq);
+    }
+    return isComplete;
+  }
+}
+
+/** A cluster, and the number of the first record that is not in it yet. */
+export interface ClusterSnapshot {
+  readonly cluster: Cluster;
+  readonly until: number;
+}
+
+export interface InitialMembers {
+  /** From this record on, no note is missing. */
+  readonly seq: number;
+  /** The instant of that record; the start of the source if nothing was forgotten. */
+  readonly from: Instant;
+  readonly nodes: ReadonlyMap<string, ClusterNode>;
+}
+
+export function initialMembers(
+  eventLog: EventLog,
+  { cluster, until }: ClusterSnapshot,
+): InitialMembers {
+  const nodes = new Map(cluster.nodes);
+  let seq = Math.max(eventLog.first, Math.min(until, eventLog.next));
+  while (seq > eventLog.first) {
+    const isNote = eventLog.columns.record[eventLog.indexOf(seq - 1)] !== RECORD.event;
+    const note = isNote ? eventLog.noteAt(seq - 1) : undefined;
+    // Notes are forgotten before events are.
+    if (isNote && note === undefined) break;
+    seq -= 1;
+    if (note?.type !== "change") continue;
+    const { before, after } = note.change;
+    if (before !== undefined) nodes.set(before.uuid, before);
+    else if (after !== undefined) nodes.delete(after.uuid);
+  }
+  // A stale node was up to date at that earlier instant.
+  for (const [uuid, node] of nodes) nodes.set(uuid, { ...node, isStale: false });
+  return { seq, from: instantOf(eventLog, seq), nodes };
+}
+
+function textOf({ seq, from, nodes }: InitialMembers): string {
+  return JSON.stringify([seq, from, ...nodes.values()]);
+}
+
+/** The instant of a record; of the next one, the instant of the last. */
+export function instantOf(eventLog: EventLog, seq: number): Instant {
+  if (seq <= eventLog.first) return eventLog.from;
+  if (seq >= eventLog.next) return eventLog.lastAt;
+  return instant(eventLog.columns.at[eventLog.indexOf(seq)] ?? 0);
+}

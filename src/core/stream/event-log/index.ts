@@ -1,0 +1,22 @@
+export { type EventLogColumns, OUTCOME, VOTE, RECORD } from "./columns.ts";
+export {
+  type ClusterSnapshot,
+  type InitialMembers,
+  EventLogCursor,
+  type EventLogListener,
+  initialMembers,
+  instantOf,
+} from "./event-log-cursor.ts";
+export type { Interner } from "./interner.ts";
+export type { Note } from "./notes.ts";
+export {
+  DEFAULT_CAPACITY,
+  MEMORY_PER_RECORD,
+  OTHER_WORDS,
+  RESERVED_KINDS,
+  type EventLogEvent,
+  type EventLog,
+  createEventLog,
+} from "./event-log.ts";
+export type { VoteFacts } from "./vote-facts.ts";
+export { EDGE_LIMIT, type Edges, NO_EDGE, type TrafficCounts } from "./traffic.ts";

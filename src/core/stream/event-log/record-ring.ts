@@ -1,0 +1,86 @@
+/** Allocates records in a ring that doubles up to its capacity, then overwrites the oldest. */
+import { type Instant, instant, ringLength } from "../../base/index.ts";
+import { type EventLogColumns, RECORD, createColumns, resizeColumns } from "./columns.ts";
+
+export class RecordRing {
+  capacity: number;
+  columns: EventLogColumns = createColumns(ringLength(0));
+  /** The sequence number of the next record. */
+  next = 0;
+  lastAt = instant(0);
+  /** The instant of the last record that was forgotten. */
+  forgottenAt: Instant | undefined;
+  cuts = 0;
+  /** The oldest readable record: neither a cut nor a larger ring brings older ones back. */
+  #oldest = 0;
+  readonly #onForget: (record: number, seq: number) => void;
+
+  /** Calls `onForget` with the type and number of each record that is overwritten. */
+  constructor(capacity: number, onForget: (record: number, seq: number) => void) {
+    this.capacity = ringLength(capacity);
+    this.#onForget = onForget;
+  }
+
+  /** The sequence number of the oldest record. */
+  get first(): number {
+    return Math.max(this.#oldest, this.next - this.columns.at.length);
+  }
+
+  indexOf(seq: number): number {
+    return seq & (this.columns.at.length - 1);
+  }
+
+  setCapacity(capacity: number): void {
+    this.capacity = ringLength(capacity);
+    if (this.columns.at.length > this.capacity) this.#resize(this.capacity);
+  }
+
+  /** Takes the next place and returns its index. */
+  append(at: Instant, record: number): number {
+    const { length } = this.columns.at;
+    if (this.next >= length && length < this.capacity) this.#resize(length * 2);
+    const { columns, next } = this;
+    const index = this.indexOf(next);
+    const overwritten = next - columns.at.length;
+    if (overwritten >= this.#oldest) {
+      this.#onForget(columns.record[index] ?? 0, overwritten);
+      this.forgottenAt = instant(columns.at[index] ?? 0);
+    }
+    // Instants never run backwards: records stay in order of arrival.
+    if (at > this.lastAt) this.lastAt = at;
+    columns.at[index] = this.lastAt;
+    columns.record[index] = record;
+    this.next = next + 1;
+    return index;
+  }
+
+  /** Forgets the records before this sequence number, up to that instant. */
+  forgetBefore(seq: number, at: Instant): void {
+    this.#oldest = Math.max(seq, this.first);
+    this.forgottenAt = at;
+  }
+
+  /** Drops the records from this sequence number on, which are later than `at`. */
+  cut(seq: number, at: Instant): void {
+    this.cuts += 1;
+    if (this.forgottenAt !== undefined && this.forgottenAt > at) this.forgottenAt = at;
+    this.#oldest = this.first;
+    while (this.next > Math.max(seq, this.#oldest)) {
+      this.next -= 1;
+      this.#onForget(this.columns.record[this.indexOf(this.next)] ?? 0, this.next);
+    }
+    const last = this.columns.at[this.indexOf(this.next - 1)] ?? 0;
+    this.lastAt = instant(this.next === this.#oldest ? 0 : last);
+  }
+
+  #resize(length: number): void {
+    const { columns, next, first } = this;
+    const remaining = Math.max(first, next - length);
+    if (remaining > first) {
+      this.forgottenAt = instant(columns.at[this.indexOf(remaining - 1)] ?? 0);
+    }
+    this.columns = resizeColumns(columns, length, first, next);
+    this.#oldest = first;
+    for (let seq = first; seq < remaining; seq += 1) this.#onForget(RECORD.note, seq);
+  }
+}
