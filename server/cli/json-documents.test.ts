@@ -1,4 +1,4 @@
-/** What commands print with --json, beside what docs/commands.md says that they print. */
+/** What commands print with --json, beside what docs/reference/commands.md says that they print. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
@@ -9,7 +9,7 @@ import { createProgram } from "./program.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 
-const DOCUMENT = readFileSync(new URL("../../docs/commands.md", import.meta.url), "utf8");
+const DOCUMENT = readFileSync(new URL("../../docs/reference/commands.md", import.meta.url), "utf8");
 
 /** The example of that name in the document. */
 function documented(name: string): unknown {

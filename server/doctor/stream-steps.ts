@@ -21,7 +21,7 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
   if (decoded === undefined) return bad("Received an empty batch.", "Send a state first.");
   if (!decoded.ok) {
     const { sentence } = decoded.error;
-    return bad(sentence, "docs/wire-format.md describes the messages.");
+    return bad(sentence, "docs/reference/export-api.md describes the messages.");
   }
   const { value } = decoded;
   if (isEmptyState(value)) {

@@ -1,4 +1,4 @@
-/** The members, leaders and elections that `history --json` prints. Documented in docs/logs.md. */
+/** The members, leaders and elections that `history --json` prints. Documented in docs/reference/log-formats.md. */
 import {
   type Report,
   type RecordingHistory,

@@ -1,4 +1,4 @@
-/** Parses and checks requests of the embedding page; docs/embedding.md describes them. */
+/** Parses and checks requests of the embedding page; docs/reference/embedding.md describes them. */
 import * as v from "valibot";
 import { type JsonObject, type Result, displayText, fail, ok } from "../../core/base/index.ts";
 

@@ -1,4 +1,4 @@
-/** Runs the page inside another one, controlled by the messages in docs/embedding.md. */
+/** Runs the page inside another one, controlled by the messages in docs/reference/embedding.md. */
 import { readAddress } from "../browser/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import { type RequestId, PROTOCOL, readRequest } from "./embed-request.ts";

@@ -45,7 +45,7 @@ async function open(
     const parsed = parseExporters(load.value);
     if (!parsed.ok) return parsed.error;
     if (isSameOrigin) return actions.connect(load.value);
-    // The viewer is asked, in the frame: docs/security.md says why.
+    // The viewer is asked, in the frame: docs/reference/security.md says why.
     view.setState({ urlToConfirm: parsed.value });
     return undefined;
   }

@@ -35,8 +35,8 @@ test("each key of the whole page has a component that acts", () => {
   expect(actions.filter((action) => !components.includes(`usePageKey("${action}"`))).toEqual([]);
 });
 
-test("docs/keys.md has each letter", () => {
-  const page = readFileSync(new URL("../../../docs/keys.md", import.meta.url), "utf8");
+test("docs/reference/keys.md has each letter", () => {
+  const page = readFileSync(new URL("../../../docs/reference/keys.md", import.meta.url), "utf8");
   const tables = [PAGE_KEYS, GRAPH_KEYS, ...Object.values(lazyKeys)];
   const letters = tables.flat().flatMap(([labels]) => labels.filter((key) => /^[A-Z]$/.test(key)));
   expect(letters.filter((key) => !page.includes(`\`${key}\``))).toEqual([]);

@@ -1,5 +1,5 @@
 /**
- * Masks passwords, tokens and keys in any text: docs/security.md has the rules. It takes linear
+ * Masks passwords, tokens and keys in any text: docs/reference/security.md has the rules. It takes linear
  * time, because each search is either bounded or consumes what it has read.
  */
 

@@ -19,7 +19,7 @@ interface Believed {
   raft: unknown;
 }
 
-/** docs/wire-format.md, followed as a person would with pencil and paper. */
+/** docs/reference/export-api.md, followed as a person would with pencil and paper. */
 export class NaiveReader {
   nodes: Believed[] = [];
   origin: unknown = undefined;

@@ -1,4 +1,4 @@
-/** Writes incidents and figures as CSV and JSON. Fields: docs/export.md. */
+/** Writes incidents and figures as CSV and JSON. Fields: docs/guides/sharing.md. */
 import { type Instant, displayText } from "../../base/index.ts";
 import {
   type GroupContext,

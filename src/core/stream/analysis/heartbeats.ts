@@ -10,7 +10,7 @@ import { type MessagePace, createMessagePace, promisesMessages } from "./freshne
 const REGULAR = { ms: 10_000, pauses: 3, unevenness: 5 };
 /** Heartbeats closer than this count as one. */
 const ROUND_MS = 500;
-/** As docs/wire-format.md asks of exporters. */
+/** As docs/reference/export-api.md asks of exporters. */
 const KEEP_ALIVE_MS = duration(1_000);
 
 /** A pace that has no usual pause until heartbeats have been regular. */

@@ -1,6 +1,6 @@
 /**
  * Any sequence of messages, cut and reconnected anywhere, gives what a naive reader of
- * docs/wire-format.md believes, who uses no code under test: folded in bursts, and one by one.
+ * docs/reference/export-api.md believes, who uses no code under test: folded in bursts, and one by one.
  */
 import fc from "fast-check";
 import { expect, it } from "vitest";

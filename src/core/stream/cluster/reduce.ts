@@ -1,5 +1,5 @@
 /**
- * Applies messages to the cluster's current state. Source: docs/wire-format.md.
+ * Applies messages to the cluster's current state. Source: docs/reference/export-api.md.
  * `reduce` is the pure form. A `ClusterDraft` is the same for a burst: it copies the map of nodes
  * once, not for each message, so that 20,000 changes a second stay cheap.
  */

@@ -1,4 +1,4 @@
-/** What docs/wire-format.md says about reading, as far as one frame can show them. */
+/** What docs/reference/export-api.md says about reading, as far as one frame can show them. */
 import { describe, expect, it, test } from "vitest";
 import { decode } from "./decode.ts";
 import type { Message, DecodeError } from "./message.ts";

@@ -1,6 +1,6 @@
 /**
  * Decodes frames from an exporter, in both dialects: the specification's flat events, and the Go
- * exporter's nested ones with empty siblings. Source: docs/wire-format.md.
+ * exporter's nested ones with empty siblings. Source: docs/reference/export-api.md.
  * Nothing here throws: each message becomes a `Message` or a `Refusal`.
  */
 import { type JsonObject, type Result, displayText, isObject, ok } from "../../base/index.ts";

@@ -1,6 +1,6 @@
 /**
  * The kinds of event that the protocol knows: the words in `details`. Other words are legal, and
- * shown as they are written. Source: docs/wire-format.md, "details".
+ * shown as they are written. Source: docs/reference/export-api.md, "details".
  */
 export const KNOWN_KINDS = [
   "heartbeat",

@@ -1,5 +1,5 @@
 /**
- * The messages of the Export API, version 0.1, decoded. Source: docs/wire-format.md. An exporter
+ * The messages of the Export API, version 0.1, decoded. Source: docs/reference/export-api.md. An exporter
  * may leave out the fields marked *optional*; Raftglass never fills them in.
  */
 import type { JsonObject } from "../../base/index.ts";

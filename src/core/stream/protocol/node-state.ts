@@ -1,6 +1,6 @@
 /**
  * Reads the `state` text of a node: roles and flags joined by `|`, in any case and order.
- * Source: docs/wire-format.md, "How a node's state is read".
+ * Source: docs/reference/export-api.md, "How a node's state is read".
  */
 
 /** The roles of the protocol; where a text names several, the highest number wins. */

@@ -1,6 +1,6 @@
 /**
  * What a source says is wrong with a cluster. Problems travel with their words, so a page shows
- * kinds that it has never heard of. `core/diagnosis` writes them; docs/wire-format.md has the form.
+ * kinds that it has never heard of. `core/diagnosis` writes them; docs/reference/export-api.md has the form.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
 import { type ExplainedPlace, listIn, readPlace, textsIn } from "./explanation.ts";

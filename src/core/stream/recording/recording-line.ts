@@ -1,6 +1,6 @@
 /**
  * Writes the lines of a recording. Each line is JSON by itself, so that `jq` reads it, and a file
- * that was cut off plays up to the cut. Format: docs/recording.md.
+ * that was cut off plays up to the cut. Format: docs/reference/recordings.md.
  */
 import type { Instant } from "../../base/index.ts";
 import { type Cluster, snapshotFrame } from "../cluster/index.ts";

@@ -1,4 +1,4 @@
-/** Reads recordings (docs/recording.md). Unreadable lines are reported and skipped. */
+/** Reads recordings (docs/reference/recordings.md). Unreadable lines are reported and skipped. */
 import { type Instant, type Result, fail, instant, ok, displayText } from "../../base/index.ts";
 import { type Frame, RecentTexts } from "../protocol/index.ts";
 import {
