@@ -17,3 +17,4 @@ export { WallClock } from "./wall-clock.ts";
 export { countOf, listOf, plural } from "./words.ts";
 export { ADDRESSES_LIMIT, joinAddresses, parseAddresses, splitAddresses } from "./address-list.ts";
 export { maskField, maskSecrets, mayHoldSecret } from "./secrets.ts";
+export { memoizeWeak } from "./memoize-weak.ts";
