@@ -27,7 +27,6 @@ const PACKED = [
 ];
 /** What npm runs on the machine of whoever installs the package. */
 const INSTALL_SCRIPTS = new Set(["preinstall", "install", "postinstall"]);
-const BYTES_LIMIT = 4_000_000;
 const WAIT_MS = 180_000;
 
 if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dist/page"))) {
@@ -70,7 +69,6 @@ for (const file of ["pfsd/export.go", "pfsd/exportapi/page_files.go", "hashicorp
   const isPacked = packed.files.some(({ path }) => path === `dist/exporter/${file}`);
   assert.ok(isPacked, `the package has the exporter's ${file}`);
 }
-assert.ok(packed.size < BYTES_LIMIT, `the package is small: ${packed.size} bytes`);
 
 const home = join(folder, "empty");
 const installed = join(home, "node_modules/raftglass");

@@ -9,7 +9,7 @@ const CODE = new Set(["src", "server", "e2e", "bench", "tools", "clients", "test
  * Paths from the root, with `/`, and the texts of code and styles. Results of runs are not ours.
  */
 export function sourceTree(): ReadonlyMap<string, string> {
-  const tree = new Map([["package.json", readFileSync(new URL("package.json", ROOT), "utf8")]]);
+  const tree = new Map<string, string>();
   for (const folder of readdirSync(ROOT, { withFileTypes: true })) {
     if (folder.isDirectory() && CODE.has(folder.name)) readInto(tree, folder.name);
   }

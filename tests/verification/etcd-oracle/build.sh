@@ -15,7 +15,7 @@ tree=${GOCODE:-/usr/share/gocode}
 
 mkdir -p dist/oracle/gopath
 export GO111MODULE=off GOFLAGS= GOPATH="$PWD/dist/oracle/gopath:$tree"
-go vet ./verification/etcd-oracle
-go build -o dist/oracle/etcd-raft ./verification/etcd-oracle
+go vet ./tests/verification/etcd-oracle
+go build -o dist/oracle/etcd-raft ./tests/verification/etcd-oracle
 # Where the package's own test data is; it is read there.
 go list -f '{{.Dir}}' go.etcd.io/etcd/raft > dist/oracle/etcd-raft-folder
