@@ -80,7 +80,7 @@ export default defineConfig({
           treeshake: {
             moduleSideEffects: [
               {
-                test: /src[\\/](core|app[\\/](store|parts[\\/](page|controls)))[\\/]/,
+                test: /src[\\/](core|app[\\/](store|ui[\\/](page|controls)))[\\/]/,
                 sideEffects: false,
               },
             ],
@@ -95,7 +95,7 @@ export default defineConfig({
                 // simulations need hashes.
                 {
                   name: "page",
-                  test: /node_modules[\\/](?!@noble)|src[\\/]app[\\/]parts[\\/]/,
+                  test: /node_modules[\\/](?!@noble)|src[\\/]app[\\/]ui[\\/]/,
                   minShareCount: 3,
                 },
               ],

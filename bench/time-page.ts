@@ -14,7 +14,7 @@ import { MESSAGES, recordingOf } from "./million.ts";
 import { servePages } from "./pages-server.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 // Names `window.raftglass` to the compiler.
-import type { PageProbe } from "../src/app/probe.ts";
+import type { PageProbe } from "../src/app/shell/probe.ts";
 import { sized } from "./form.ts";
 
 export type { PageProbe };

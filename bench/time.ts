@@ -13,7 +13,7 @@ import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/i
 import { createEventLog } from "../src/core/stream/event-log/index.ts";
 import { EntryReader, blobBytes, recordingSource } from "../src/app/files/open/index.ts";
 import { type Session, Inbox, createAppStore } from "../src/app/store/index.ts";
-import { openPlayhead } from "../src/app/timeline/playback/index.ts";
+import { openPlayhead } from "../src/app/playback/index.ts";
 import { HOUR_MS, MESSAGES, recordingOf } from "./million.ts";
 import { median, percentile, table, verdict, whole } from "./table.ts";
 import { sized } from "./form.ts";

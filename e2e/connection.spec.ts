@@ -4,9 +4,9 @@ import { expect, test } from "./fixtures.ts";
 import { Exporter } from "./exporter.ts";
 import { FIVE, KEEP_ALIVE, UUIDS, event, nodechange, state, node } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
-import { headerText } from "../src/app/header/header.text.ts";
 import { pageText } from "../src/app/ui/page.text.ts";
 import { startText } from "../src/app/start/start.text.ts";
+import { statusLineText } from "../src/app/store/status-line.text.ts";
 
 const [LEADER = "", FOLLOWER = ""] = UUIDS;
 
@@ -74,7 +74,7 @@ test(
     await raftglass.open(exporter.address);
     await expect(raftglass.badge).toHaveText("waiting");
     await expect(raftglass.summary).toContainText("waiting for the first message");
-    await expect(raftglass.pill).toContainText(headerText.pill.waiting);
+    await expect(raftglass.pill).toContainText(statusLineText.pill.waiting);
     await clock.pass(7_000);
     await expect(raftglass.summary).toContainText(/but nothing has come for \d+ s/);
     await clock.pass(25_000);
@@ -118,7 +118,7 @@ test(
     await expect(raftglass.summary).toContainText("ended the stream: “maintenance”");
     await expect(raftglass.health).toContainText(/Last known: node-1 led/);
     await clock.pass(60_000);
-    await expect(raftglass.pill).toContainText(headerText.pill.ended);
+    await expect(raftglass.pill).toContainText(statusLineText.pill.ended);
     await expect(raftglass.badge).toHaveText("ended");
     expect(exporter.attempts).toBe(1);
     await raftglass.reconnect.click();

@@ -1,8 +1,9 @@
 /** Finds elements as users do, by role and name: in the whole page, or in one part of it. */
 import { type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { headerText } from "../src/app/header/header.text.ts";
-import { lessonText } from "../src/app/teach/lessons.text.ts";
+import { lessonText } from "../src/app/teach/lessons/lessons.text.ts";
 import { timeText } from "../src/app/timeline/time.text.ts";
+import { statusLineText } from "../src/app/store/status-line.text.ts";
 
 type Scope = Page | Locator | FrameLocator;
 
@@ -16,7 +17,7 @@ export const sourceMenu = (scope: Scope): Locator =>
 
 /** Who leads, and how many more nodes may fail. */
 export const health = (scope: Scope): Locator =>
-  scope.getByRole("group", { name: headerText.health.name, exact: true });
+  scope.getByRole("group", { name: statusLineText.health.name, exact: true });
 
 /** The sentence above the picture, with its buttons. */
 export const summary = (scope: Scope): Locator =>

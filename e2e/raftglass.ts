@@ -2,7 +2,7 @@
  * The page as tests use it: locators for what a user sees, and the probe for positions of nodes.
  */
 import { type Locator, type Page, expect } from "@playwright/test";
-import { alarmsText } from "../src/app/incidents/alarms.text.ts";
+import { alarmsText } from "../src/app/incidents/alarms/alarms.text.ts";
 import { pageText } from "../src/app/ui/page.text.ts";
 import { pictureText } from "../src/app/graph/picture.text.ts";
 import { timelineText } from "../src/app/timeline/time.text.ts";

@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { UUIDS, event, node, nodechange, state, KEEP_ALIVE } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
 import { chooseInHeader } from "../find.ts";
-import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
+import { alarmsText } from "../../src/app/incidents/alarms/alarms.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";

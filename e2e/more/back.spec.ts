@@ -2,8 +2,8 @@
 import type { Locator, Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { startText } from "../../src/app/start/start.text.ts";
-import { exerciseText } from "../../src/app/teach/exercises.text.ts";
-import { lessonListText, lessonText } from "../../src/app/teach/lessons.text.ts";
+import { exerciseText } from "../../src/app/teach/exercises/exercises.text.ts";
+import { lessonListText, lessonText } from "../../src/app/teach/lessons/lessons.text.ts";
 import { playgroundText } from "../../src/app/teach/playground/playground.text.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 

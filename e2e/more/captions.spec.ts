@@ -5,7 +5,7 @@ import { toOperatorView } from "../classroom.ts";
 import { playhead } from "../find.ts";
 import { expect, test } from "../fixtures.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
-import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { lessonText } from "../../src/app/teach/lessons/lessons.text.ts";
 import { captionText } from "../../src/app/teach/playground/captions/captions.text.ts";
 import { moreText } from "../../src/app/teach/simulation.text.ts";
 

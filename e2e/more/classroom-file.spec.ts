@@ -8,7 +8,7 @@ import { replayed } from "../saving.ts";
 import { PAGE, SUB_FOLDER, staticServer } from "../servers.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { classroomShareText as text, shareText } from "../../src/app/share/export.text.ts";
-import { lessonListText } from "../../src/app/teach/lessons.text.ts";
+import { lessonListText } from "../../src/app/teach/lessons/lessons.text.ts";
 import { captionText } from "../../src/app/teach/playground/captions/captions.text.ts";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"], expected: /blocked by CORS/ });

@@ -4,7 +4,7 @@ import { axeFinds } from "../axe.ts";
 import { Exporter } from "../exporter.ts";
 import { expect, test } from "../fixtures.ts";
 import { FIVE, UUIDS, cluster, node, nodechange, state } from "../wire.ts";
-import { exportersText } from "../../src/app/compare/exporters.text.ts";
+import { exportersText } from "../../src/app/compare/exporters/exporters.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 

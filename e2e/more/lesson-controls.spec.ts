@@ -1,6 +1,6 @@
 /** Pausing a lesson, and its questions and key on a phone with the browser's bars. */
 import { readFileSync, readdirSync } from "node:fs";
-import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { lessonText } from "../../src/app/teach/lessons/lessons.text.ts";
 import { axeFinds } from "../axe.ts";
 import { expect, test } from "../fixtures.ts";
 

@@ -4,8 +4,8 @@ import { axeFinds } from "../axe.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
 import { lessonButton } from "../find.ts";
-import { exerciseText } from "../../src/app/teach/exercises.text.ts";
-import { lessonListText, lessonText } from "../../src/app/teach/lessons.text.ts";
+import { exerciseText } from "../../src/app/teach/exercises/exercises.text.ts";
+import { lessonListText, lessonText } from "../../src/app/teach/lessons/lessons.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { brokenRulesText } from "../../src/app/teach/broken-rules.text.ts";
 

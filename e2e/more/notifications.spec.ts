@@ -3,7 +3,7 @@ import { UUIDS, event, node, nodechange, KEEP_ALIVE } from "../wire.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../find.ts";
-import { alarmsText } from "../../src/app/incidents/alarms.text.ts";
+import { alarmsText } from "../../src/app/incidents/alarms/alarms.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { later } from "../page-clock.ts";
 

@@ -10,7 +10,7 @@ import { PAGE, SUB_FOLDER, staticServer } from "../servers.ts";
 import { source } from "../find.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
-import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { lessonText } from "../../src/app/teach/lessons/lessons.text.ts";
 import { speedUp, toOperatorView } from "../classroom.ts";
 
 test.use({ serviceWorkers: "allow", hasTimeline: true });

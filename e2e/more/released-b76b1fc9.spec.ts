@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import { toOperatorView } from "../classroom.ts";
 import { expect, test } from "../fixtures.ts";
 import type { Raftglass } from "../raftglass.ts";
-import { exerciseText } from "../../src/app/teach/exercises.text.ts";
-import { lessonText } from "../../src/app/teach/lessons.text.ts";
+import { exerciseText } from "../../src/app/teach/exercises/exercises.text.ts";
+import { lessonText } from "../../src/app/teach/lessons/lessons.text.ts";
 
 const sample = (name: string): Promise<string> =>
   readFile(

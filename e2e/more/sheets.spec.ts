@@ -1,6 +1,10 @@
 /** The sheets of the lessons, printed by Chromium into PDF files. */
 import { type Page } from "@playwright/test";
-import { lessonListText, lessonSheetText, lessonText } from "../../src/app/teach/lessons.text.ts";
+import {
+  lessonListText,
+  lessonSheetText,
+  lessonText,
+} from "../../src/app/teach/lessons/lessons.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { expect, test } from "../fixtures.ts";
 

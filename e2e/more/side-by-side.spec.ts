@@ -17,7 +17,7 @@ import {
   end,
 } from "../side-by-side.ts";
 import { changeSource, playhead, source } from "../find.ts";
-import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
+import { sideBySideText } from "../../src/app/compare/side-by-side/side-by-side.text.ts";
 import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 test.use({ sinceStart: true });

@@ -19,7 +19,7 @@ import {
 } from "../side-by-side.ts";
 import { speedValue } from "../find.ts";
 import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
-import { sideBySideText } from "../../src/app/compare/side-by-side.text.ts";
+import { sideBySideText } from "../../src/app/compare/side-by-side/side-by-side.text.ts";
 import { helpText } from "../../src/app/help/help.text.ts";
 
 test("each key of time goes where help says, with the focus beside the pictures or on one", async ({

@@ -1,5 +1,5 @@
 /** The page starts here: it opens the source and draws the picture; React brings the rest. */
-import { createApp } from "./create-app.ts";
+import { createApp } from "./shell/create-app.ts";
 import { browserEnvironment } from "./sources/index.ts";
 import {
   SAMPLE_ELECTION,
@@ -14,10 +14,10 @@ import {
   withSource,
   writeStored,
 } from "./browser/index.ts";
-import { drawFirstPicture, firstNodesDrawn } from "./first-picture.ts";
+import { drawFirstPicture, firstNodesDrawn } from "./shell/first-picture.ts";
 import { pageText } from "./ui/page.text.ts";
-import { publishProbe } from "./probe.ts";
-import { ScreenNavigator } from "./screens.ts";
+import { publishProbe } from "./shell/probe.ts";
+import { ScreenNavigator } from "./shell/screens.ts";
 
 function metaOf(name: string): string | undefined {
   return document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
@@ -82,7 +82,7 @@ const mayLoad = hasFirstPicture ? firstNodesDrawn(app) : Promise.resolve();
 async function draw(): Promise<void> {
   try {
     await mayLoad;
-    (await import("./render-page.tsx")).renderPage(root, app, mountStage);
+    (await import("./shell/render-page.tsx")).renderPage(root, app, mountStage);
   } catch {
     const missing = document.createElement("p");
     missing.setAttribute("role", "alert");
@@ -92,7 +92,7 @@ async function draw(): Promise<void> {
 }
 
 const settled = mayLoad
-  .then(() => import("./after-first-paint.ts"))
+  .then(() => import("./shell/after-first-paint.ts"))
   .then(({ setUpPage }) => setUpPage({ app, metaOf }));
 if (address.isEmbedded) settled.then(draw, draw);
 else void draw();

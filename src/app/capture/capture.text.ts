@@ -1,7 +1,7 @@
 /** Texts of what is saved of a live stream: a recording, and the last session. */
 import type { Duration } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
-import { formatBytes, formatCount } from "../ui/format.text.ts";
+import { formatBytes, formatCount } from "../store/format.text.ts";
 
 export const captureText = {
   record: "Record",

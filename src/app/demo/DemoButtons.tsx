@@ -1,6 +1,6 @@
 /** The buttons that lead from a simulated exporter to another cluster. */
 import { leadersOf } from "../../core/stream/cluster/index.ts";
-import { isDemo, sourceTitle } from "../header/source-items.ts";
+import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { Button, StatusGlyph } from "../ui/controls/index.ts";
 import { useActions, usePage, useAppStore } from "../ui/page/index.ts";
 import type { AppState } from "../store/index.ts";

@@ -1,5 +1,5 @@
 /** Texts shown while a recording is dropped, pasted or loaded. */
-import { formatBytes } from "../ui/format.text.ts";
+import { formatBytes } from "../store/format.text.ts";
 
 export const openFileText = {
   drop: "Drop recordings, logs, or a folder of them. They stay on this computer.",

@@ -5,18 +5,19 @@ import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
 import type { MountedStage, AppState, StageControls } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
-import { setPointed } from "../ui/reading/reading-line.ts";
+import { setPointed } from "../ui/reading-line.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
-import { useFailure } from "../ui/status/index.ts";
+import { useFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
-import { ConnectionAdvice } from "../incidents/alarms/index.ts";
 import { LegendRow } from "./legend/LegendRow.tsx";
 
 export function StageView<Mounted extends MountedStage>(props: {
   mountStage: (host: HTMLElement) => Mounted;
   stage: Mounted | undefined;
   onStage: (stage: Mounted | undefined) => void;
-  /** Lies on the picture. */
+  /** Shown instead of an empty graph when the connection has failed. */
+  connectionAdvice: ReactNode;
+  /** Overlays on the graph. */
   children?: ReactNode;
 }) {
   const { mountStage, onStage, stage } = props;
@@ -35,7 +36,7 @@ export function StageView<Mounted extends MountedStage>(props: {
       </Canvas>
       <SelectionAnnouncement />
       {stage !== undefined && <PointedNode stage={stage} />}
-      <EmptyNote />
+      <EmptyNote connectionAdvice={props.connectionAdvice} />
       {props.children}
       {!stageOnly && stage !== undefined && <LegendRow stage={stage} />}
     </div>
@@ -84,7 +85,7 @@ function selectionText({ cluster, isLastKnown }: AppState, uuid: string | undefi
 }
 
 /** A note in place of the picture while there is no node to draw. */
-function EmptyNote() {
+function EmptyNote({ connectionAdvice }: { connectionAdvice: ReactNode }) {
   const isEmpty = useAppStore((view) => view.cluster.nodes.size === 0);
   const isDescribed = useAppStore((view) => view.cluster.isDescribed);
   const { state, sentence, advice } = useConnection();
@@ -93,7 +94,7 @@ function EmptyNote() {
   if (!isRetrying && (state === "connecting" || state === "playing")) {
     return <Note title={sentence} text={advice} />;
   }
-  if (state !== "live" && state !== "quiet") return <ConnectionAdvice className="empty-note" />;
+  if (state !== "live" && state !== "quiet") return connectionAdvice;
   return <Note {...(isDescribed ? pictureText.noNodes : pictureText.notDescribed)} />;
 }
 

@@ -1,5 +1,5 @@
 /** Texts of the graph, its legend and its notes. */
-import { formatNumber } from "../ui/format.text.ts";
+import { formatNumber } from "../store/format.text.ts";
 
 const nodesAppear = "Nodes appear here when the exporter reports them.";
 

@@ -1,5 +1,5 @@
 /** The header of the page: what is going on now, the source, and buttons for the whole page. */
-import { useState } from "react";
+import { useState, type ReactNode } from "react";
 import { headerText } from "./header.text.ts";
 import { pageText } from "../ui/page.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
@@ -8,26 +8,23 @@ import { MoreMenu } from "./MoreMenu.tsx";
 import { Status } from "./Status.tsx";
 import type { StageControls, StatusLine } from "../store/index.ts";
 import { HostField } from "./HostField.tsx";
-import { isDemo, originKind, sourceTitle } from "./source-items.ts";
-import { AlarmSettingsDialog } from "../incidents/AlarmSettingsDialog.tsx";
+import { isDemo, sourceTitle } from "../store/session-title.ts";
+import { originKind } from "./source-items.ts";
+import { AlarmSettingsDialog } from "../incidents/alarms/AlarmSettingsDialog.tsx";
 import { OwnRaftButton } from "./OwnRaftButton.tsx";
 import { ExporterOffer } from "../demo/DemoButtons.tsx";
-import { lazyPart } from "../ui/lazy/lazy-part.tsx";
-
-const OperatorTools = lazyPart(
-  async () => (await import("../teach/playground/more/OperatorTools.tsx")).OperatorTools,
-);
 
 export function Header(props: {
   line: StatusLine;
   stage: StageControls | undefined;
+  /** Extra controls, shown after the status. */
+  tools: ReactNode;
   onSource: () => void;
   onHelp: () => void;
 }) {
   const actions = useActions();
   const stageOnly = useAppStore((view) => view.stageOnly);
   const isSharing = useAppStore((view) => view.isSharing);
-  const isSimulation = useAppStore((view) => view.simulation !== undefined);
   const isPrinted = useAppStore((view) => view.session?.name.isPrinted);
   const isSimulated = useAppStore(isDemo);
   const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
@@ -40,7 +37,7 @@ export function Header(props: {
       </h1>
       {!stageOnly && <HostField line={props.line} onSource={props.onSource} />}
       <Status line={props.line} isAlone={stageOnly} />
-      {isSimulation && <OperatorTools />}
+      {props.tools}
       {isPrinted && !stageOnly && <OwnRaftButton />}
       {stageOnly ? (
         <div className="header-end line">

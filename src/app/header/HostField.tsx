@@ -1,12 +1,13 @@
 /** The header's address bar: the connection, the hosts to watch, and a menu of other sources. */
 import { useId, useState } from "react";
 import { Icon } from "../ui/controls/index.ts";
-import { MenuButton } from "../ui/menu/MenuButton.tsx";
+import { MenuButton } from "../ui/MenuButton.tsx";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import type { StatusLine } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { listHosts, restoreTokens } from "./host-list.ts";
-import { originKind, originTitle, sourceGroups, sourceTitle } from "./source-items.ts";
+import { originKind, originTitle, sourceGroups } from "./source-items.ts";
+import { sourceTitle } from "../store/session-title.ts";
 import { Pill } from "./Status.tsx";
 
 const text = headerText.source;

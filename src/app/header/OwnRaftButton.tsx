@@ -1,7 +1,7 @@
 /** In the operator's view of printed lines: the way back to the picture of the test. */
 import { forgetOperatorView } from "../browser/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { takeFocus } from "../ui/lazy/take-focus.ts";
+import { takeFocus } from "../ui/take-focus.ts";
 import { useActions } from "../ui/page/index.ts";
 
 export function OwnRaftButton() {

@@ -10,9 +10,10 @@ import type { Instant } from "../../core/base/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { StatusSentence } from "../ui/status/index.ts";
-import { sourceTitle } from "./source-items.ts";
+import { StatusSentence } from "../ui/StatusSentence.tsx";
+import { sourceTitle } from "../store/session-title.ts";
 import { Announcements } from "../incidents/alarms/index.ts";
+import { statusLineText } from "../store/status-line.text.ts";
 
 /** A narrow header sets longer ones smaller. */
 const LONG_HEADLINE = 40;
@@ -27,11 +28,11 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
   return (
     <div className={`status line${line.isAlarm ? " status-alarm" : ""}`}>
       {isAlone && <Pill line={line} />}
-      <div className="status-text" role="group" aria-label={headerText.health.name}>
+      <div className="status-text" role="group" aria-label={statusLineText.health.name}>
         <bdi
           dir="ltr"
           className={`status-headline${line.isBad ? " status-bad" : ""}${size}`}
-          title={`${whole}\n${headerText.health.observed}`}
+          title={`${whole}\n${statusLineText.health.observed}`}
         >
           {!line.isUnconfirmed && moment}
           {headline}
@@ -52,7 +53,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
 function nameMoment(view: AppState, now: Instant): string {
   if (view.slowMotion === undefined) return "";
   const isPresent = view.time === undefined && view.session?.name.type !== "recording";
-  return isPresent ? headerText.health.now : headerText.health.at(instantFormat(view)(now));
+  return isPresent ? statusLineText.health.now : statusLineText.health.at(instantFormat(view)(now));
 }
 
 const DOT = " · ";

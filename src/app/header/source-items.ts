@@ -3,30 +3,19 @@ import { displayText, splitAddresses } from "../../core/base/index.ts";
 import { hostOf } from "../sources/index.ts";
 import type { Actions, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
-import type { MenuGroup } from "../ui/menu/MenuList.tsx";
+import type { MenuGroup } from "../ui/MenuList.tsx";
+import { sourceTitle } from "../store/session-title.ts";
 
 const text = headerText.source;
 const TITLE_LENGTH = 80;
 const ORIGIN_LENGTH = 40;
 const RECENT = 5;
 
-/** “pfsd-1:10100”, “Three crashes”. */
-export function sourceTitle({ session }: AppState): string {
-  const name = session?.name;
-  if (name === undefined) return "";
-  return displayText(name.type === "live" ? hostOf(name.url) : name.title, TITLE_LENGTH);
-}
-
 /** What the stream says of its own origin: a live one may be a simulation. */
 export function originKind({ session, cluster }: AppState): string {
   const kind = session?.name.type === "simulation" ? undefined : cluster.origin?.kind;
   if (kind === "recording" && session?.name.type === "live") return text.replayed;
   return kind === undefined ? "" : displayText(kind, ORIGIN_LENGTH);
-}
-
-/** The exporter calls itself a simulation, as the one of `npm start` does. */
-export function isDemo({ session, cluster }: AppState): boolean {
-  return session?.name.type === "live" && cluster.origin?.kind === "simulation";
 }
 
 export function originTitle(view: AppState): string {

@@ -1,7 +1,7 @@
 /** Texts of the list of incidents and their figures. */
 import type { Duration, Instant } from "../../core/base/index.ts";
 import { formatDuration } from "../../core/stream/analysis/index.ts";
-import { formatCount } from "../ui/format.text.ts";
+import { formatCount } from "../store/format.text.ts";
 
 export const incidentsText = {
   title: "Incidents",

@@ -1,5 +1,5 @@
 /** The cards of diagnosed problems, loaded with the first one: their advice is much text. */
-import { lazyParts } from "../ui/lazy/lazy-part.tsx";
+import { lazyParts } from "../ui/lazy-part.tsx";
 
 const part = lazyParts(() => import("./problems/index.ts"));
 

@@ -1,5 +1,5 @@
 /** What the side panel shows of logs. It needs their parsers, so it is loaded with them. */
-import { lazyParts } from "../ui/lazy/lazy-part.tsx";
+import { lazyParts } from "../ui/lazy-part.tsx";
 
 const part = lazyParts(() => import("./panel/index.ts"));
 

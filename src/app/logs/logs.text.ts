@@ -1,7 +1,7 @@
 /** Texts of the panel of log lines. */
 import { listOf } from "../../core/base/index.ts";
 import type { AllGroups } from "../../core/logs/index.ts";
-import { formatCount, formatNumber } from "../ui/format.text.ts";
+import { formatCount, formatNumber } from "../store/format.text.ts";
 
 interface Gap {
   readonly member: string;

@@ -9,7 +9,7 @@ import {
   openingOf,
 } from "../../core/own-raft/index.ts";
 import { Button, Icon } from "../ui/controls/index.ts";
-import { addStyles } from "../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import type { SourceName } from "../store/index.ts";
 import { playgroundText } from "../teach/playground/playground.text.ts";
@@ -18,7 +18,7 @@ import { RunScene } from "./RunScene.tsx";
 import { EarlierNews, RunSentence } from "./RunSentence.tsx";
 import { RunStrip } from "./RunStrip.tsx";
 import { type CheckedRules, RunVerdict } from "./RunVerdict.tsx";
-import { runsOf } from "./own-raft-runs.ts";
+import { runsOf } from "../files/open/own-raft-runs.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
 import { useRunControls } from "./use-run-controls.ts";
 import css from "./own-raft.css?inline";

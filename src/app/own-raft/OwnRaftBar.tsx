@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { type TestRun, failureOf, openingOf, passOf } from "../../core/own-raft/index.ts";
 import { headerText } from "../header/header.text.ts";
-import { sourceTitle } from "../header/source-items.ts";
+import { sourceTitle } from "../store/session-title.ts";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { passKeyOn } from "../keys/pass-key-on.ts";

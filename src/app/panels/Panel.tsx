@@ -1,8 +1,8 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
 import { flushSync } from "react-dom";
-import { ErrorBoundary } from "../ui/lazy/lazy-part.tsx";
-import { openedLogsOf } from "../logs/opened/opened-logs.ts";
+import { ErrorBoundary } from "../ui/lazy-part.tsx";
+import { openedLogsOf } from "../store/opened-logs.ts";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";

@@ -1,9 +1,9 @@
 /** What the operator's panel and the classroom's dialog both need to save a file. */
-import { download } from "../capture/recorder/index.ts";
+import { download } from "../capture/file-output.ts";
 import type { PlaybackControls, RunRecording } from "../store/index.ts";
 import { shareText } from "./export.text.ts";
 import { type LoadPageFile, readPageFile } from "./page-file.ts";
-import type { JobControl } from "./panel/use-job.ts";
+import type { JobControl } from "./use-job.ts";
 
 export function saveFile(name: string, content: string | Blob, type: string): string {
   const file = typeof content === "string" ? new Blob([content], { type }) : content;

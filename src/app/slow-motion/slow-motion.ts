@@ -5,7 +5,7 @@ import {
   findElections,
   replayElection,
 } from "../../core/history/replay/index.ts";
-import { memberNames, sessionHistory } from "../incidents/session-history.ts";
+import { memberNames, sessionHistory } from "../ui/session-history.ts";
 import type { Session, AppStore } from "../store/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 

@@ -1,13 +1,13 @@
 /** Everything that can be opened: a cluster, a recording, a simulation, a lesson. */
 import { type ReactNode, useRef, useState } from "react";
-import { openedFiles } from "../files/drop/index.ts";
+import { openedFiles } from "../files/DropTarget.tsx";
 import { openFileText } from "../files/open-file.text.ts";
 import { Button, Icon, MarkedText } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";
 import type { OpenedFile } from "../store/index.ts";
 import { ConnectForm } from "./ConnectForm.tsx";
 import { startText } from "./start.text.ts";
-import { LastSession } from "../capture/buttons/index.ts";
+import { LastSession } from "../capture/LastSession.tsx";
 
 const { recording, simulation, lesson } = startText;
 /** A page that was saved as one file may connect to nothing, and has no sample. */

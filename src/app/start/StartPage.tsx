@@ -4,15 +4,15 @@ import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { pageText } from "../ui/page.text.ts";
 import { startText } from "./start.text.ts";
-import { ThemeButton } from "../header/ThemeButton.tsx";
+import { ThemeButton } from "./ThemeButton.tsx";
 import { ErrorMessage } from "../ui/ErrorMessage.tsx";
-import { usePassFocusOn } from "../ui/lazy/pass-focus-on.ts";
+import { usePassFocusOn } from "../ui/pass-focus-on.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import { Button, Logo } from "../ui/controls/index.ts";
 import { RealElectionButton } from "../slow-motion/index.ts";
 import { LinkQuestion } from "./LinkQuestion.tsx";
 import { SourceForm } from "./SourceForm.tsx";
-import { ClusterPreview } from "../graph/ClusterPreview.tsx";
+import { ClusterPreview } from "./ClusterPreview.tsx";
 
 /** The workbench replaces this page by itself once a source is open. */
 const doNothing = (): void => {};

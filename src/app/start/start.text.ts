@@ -1,5 +1,9 @@
 /** Texts of the start page and of the dialog that changes the source. */
+const themes = { system: "as the system", light: "light", dark: "dark" };
+
 export const startText = {
+  changeTheme: (theme: keyof typeof themes, next: keyof typeof themes) =>
+    `Theme: ${themes[theme]}. Change to ${themes[next]}`,
   headline: "See your Raft cluster at work",
   introduction: "Who leads, what the nodes tell each other, and why the leader changed.",
   /** The picture beside the choices. */

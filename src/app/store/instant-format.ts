@@ -1,6 +1,6 @@
 /** Writes instants as the viewer wants them: as time of day, or since the source began. */
 import type { Instant } from "../../core/base/index.ts";
-import { formatElapsed, formatTimeOfDay, zoneName } from "../ui/format.text.ts";
+import { formatElapsed, formatTimeOfDay, zoneName } from "./format.text.ts";
 import type { TimeFormat } from "./view-choices.ts";
 import type { AppState } from "./app-state.ts";
 

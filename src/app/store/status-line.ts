@@ -10,14 +10,14 @@ import {
   isOutageState,
 } from "../../core/stream/analysis/index.ts";
 import { connectionText } from "./connection.text.ts";
-import { formatColumnAge } from "../ui/format.text.ts";
-import { headerText } from "../header/header.text.ts";
+import { formatColumnAge } from "./format.text.ts";
 import { idleSince, lastConfirmation } from "./confirmation.ts";
 import type { Connection, ConnectionState } from "./connection-state.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type ViewHealth, viewHealth } from "./view-health.ts";
 import { lastingProblems } from "./view-problems.ts";
 import { type AppState, testFaultAt } from "./app-state.ts";
+import { statusLineText } from "./status-line.text.ts";
 
 export interface StatusLine {
   readonly state: ClusterState;
@@ -58,7 +58,7 @@ export interface StatusLine {
   readonly retry: string;
 }
 
-const { health: text, pill } = headerText;
+const { health: text, pill } = statusLineText;
 
 /** `connection`: as the page shows it; the last failure, while it tries again. */
 export function statusLineOf(view: AppState, now: Instant, connection: Connection): StatusLine {

@@ -7,11 +7,11 @@ import {
   silenceLimits,
 } from "../../core/stream/analysis/index.ts";
 import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
-import { headerText } from "../header/header.text.ts";
 import { lastConfirmation } from "./confirmation.ts";
 import { connectionOf } from "./connection.ts";
 import { lastingProblems } from "./view-problems.ts";
 import type { AppState } from "./app-state.ts";
+import { statusLineText } from "./status-line.text.ts";
 
 export interface ViewHealth extends Health {
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
@@ -21,8 +21,8 @@ export interface ViewHealth extends Health {
 /** “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
 export function leadershipSentence({ age, headline, lastKnown, viewer }: ViewHealth): string {
   const state =
-    age === "" || lastKnown === "" ? headline : headerText.health.lastKnownAgo(age, lastKnown);
-  return viewer === undefined ? state : `${state}, ${headerText.health.asSeenBy(viewer)}`;
+    age === "" || lastKnown === "" ? headline : statusLineText.health.lastKnownAgo(age, lastKnown);
+  return viewer === undefined ? state : `${state}, ${statusLineText.health.asSeenBy(viewer)}`;
 }
 
 /** When nothing came for longer than usual, only the last known leader is still said. */

@@ -3,10 +3,10 @@ import { type CSSProperties, useCallback, useEffect } from "react";
 import { flushSync } from "react-dom";
 import { shallow } from "zustand/shallow";
 import type { Instant } from "../../core/base/index.ts";
-import { ExporterOffer } from "../header/ExporterOffers.tsx";
-import { offerExporters } from "../header/other-exporters.ts";
+import { ExporterOffer } from "../incidents/alarms/ExporterOffers.tsx";
+import { offerExporters } from "../incidents/alarms/other-exporters.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import { sessionHistory } from "../incidents/session-history.ts";
+import { sessionHistory } from "../ui/session-history.ts";
 import { Button, Icon } from "../ui/controls/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import {
@@ -16,7 +16,7 @@ import {
   useSampled,
   useAppStore,
 } from "../ui/page/index.ts";
-import { useFailure } from "../ui/status/index.ts";
+import { useFailure } from "../ui/use-status-line.ts";
 import { SlowMotionBadge, StepSentence, WatchButton } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";

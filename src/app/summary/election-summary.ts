@@ -2,8 +2,8 @@
 import type { Instant } from "../../core/base/index.ts";
 import { type Incident, LOSS_TEXTS, kindOf } from "../../core/history/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
-import { memberNames, sessionHistory } from "../incidents/session-history.ts";
-import { formatColumnAge } from "../ui/format.text.ts";
+import { memberNames, sessionHistory } from "../ui/session-history.ts";
+import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 

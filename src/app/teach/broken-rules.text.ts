@@ -1,7 +1,7 @@
 /** Texts of “Break a rule”, with the properties of Raft (Figure 3 of the paper, and more). */
 import type { Instant } from "../../core/base/index.ts";
 import { FAULTS, type FaultId, type RaftProperty } from "../../core/teach/raft/index.ts";
-import { formatInstant } from "../ui/format.text.ts";
+import { formatInstant } from "../store/format.text.ts";
 import type { Invariant, Violation } from "../../core/teach/invariants/index.ts";
 
 export const PROPERTY_TEXT: Readonly<Record<RaftProperty | Invariant, string>> = {

@@ -16,12 +16,12 @@ import {
   setupOf,
 } from "../../core/teach/simulation/index.ts";
 import { Timeline } from "../../core/picture/timeline/index.ts";
-import { SessionController } from "../session-controller.ts";
+import { SessionController } from "../store/session-controller.ts";
 import { fakePort } from "../../../tests/support/app/fake-port.ts";
 import { type SimulationStart, openSimulation } from "./simulation/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { createAppStore } from "../store/index.ts";
-import { openPlayhead } from "../timeline/playback/index.ts";
+import { openPlayhead } from "../playback/index.ts";
 import { createPictureSummary, summarizeFigures } from "../../../tests/support/app/fake-viewer.ts";
 import { initialMembers } from "../../core/stream/event-log/index.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";

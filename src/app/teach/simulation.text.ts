@@ -1,7 +1,7 @@
 /** Texts of the playground's More: server, cluster, network and run. */
 import type { Instant } from "../../core/base/index.ts";
 import type { PaceName } from "../../core/teach/simulation/index.ts";
-import { formatCount, formatInstant } from "../ui/format.text.ts";
+import { formatCount, formatInstant } from "../store/format.text.ts";
 import type {
   FollowerProgress,
   SimulatedEntry,

@@ -6,7 +6,7 @@ import {
   formatInstant,
   formatNumber,
   formatRoughDuration,
-} from "../ui/format.text.ts";
+} from "../store/format.text.ts";
 
 interface ReplacedRun {
   /** How much of it was dropped; all of it, where it was not forked. */

@@ -4,7 +4,7 @@ import type {
   Job,
   JobEventOf,
   OpenJob,
-} from "../../../src/app/teach/simulation/protocol/engine-protocol.ts";
+} from "../../../src/app/teach/simulation/engine-protocol.ts";
 import { runJob } from "../../../src/app/teach/simulation/engine/jobs.ts";
 
 export function fakeJob(timer: BrowserEnvironment["timer"]): OpenJob {

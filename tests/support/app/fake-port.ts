@@ -4,7 +4,7 @@ import { Engine } from "../../../src/app/teach/simulation/engine/engine.ts";
 import type {
   NumberedRequest,
   OpenPort,
-} from "../../../src/app/teach/simulation/protocol/engine-protocol.ts";
+} from "../../../src/app/teach/simulation/engine-protocol.ts";
 
 export function fakePort(timer: BrowserEnvironment["timer"]): OpenPort {
   return ({ onResponse }) => {

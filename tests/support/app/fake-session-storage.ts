@@ -3,7 +3,7 @@ import type {
   SessionChunk,
   SavedSession,
   SessionStorage,
-} from "../../../src/app/capture/recorder/session-storage.ts";
+} from "../../../src/app/capture/session-storage.ts";
 
 export class FakeSessionStorage implements SessionStorage {
   readonly #sessions = new Map<string, SavedSession>();

@@ -1,8 +1,8 @@
 /** Opened logs, for tests. */
 import { reportOfLogs, answerOf } from "../../../src/core/answer/index.ts";
 import { LogReader, historyOf } from "../../../src/core/logs/index.ts";
-import type { HistoryChoice, OpenedLogs } from "../../../src/app/logs/opened/opened-logs.ts";
-import { readerOf } from "../../../src/app/logs/lines/line-file.ts";
+import type { HistoryChoice, OpenedLogs } from "../../../src/app/store/opened-logs.ts";
+import { readerOf } from "../../../src/app/logs/line-file.ts";
 
 /** `files`: their texts, by their names. */
 export function openTexts(

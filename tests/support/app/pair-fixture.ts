@@ -17,7 +17,7 @@ import {
   Inbox,
   createAppStore,
 } from "../../../src/app/store/index.ts";
-import { RecordingPair } from "../../../src/app/compare/pair/pair.ts";
+import { RecordingPair } from "../../../src/app/compare/side-by-side/pair.ts";
 
 export const NOON = 1_764_072_000_000;
 

@@ -8,7 +8,7 @@ import { fakePort } from "./fake-port.ts";
 import {
   createSimulation,
   newCluster,
-} from "../../../src/app/teach/simulation/page/simulation-source.ts";
+} from "../../../src/app/teach/simulation/simulation-source.ts";
 
 export const SETUP = setupOf({ pace: "classroom", seed: 7 });
 

@@ -2,9 +2,9 @@
 import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { useAppStore } from "../../ui/page/index.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { hostOf, withoutToken } from "../../sources/index.ts";
-import { exportersText } from "../exporters.text.ts";
+import { exportersText } from "./exporters.text.ts";
 import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";
 import css from "./compare.css?inline";

@@ -7,7 +7,7 @@ import type {
   ReportedStatus,
 } from "../../../core/history/compare/index.ts";
 import { hostOf } from "../../sources/index.ts";
-import { exportersText } from "../exporters.text.ts";
+import { exportersText } from "./exporters.text.ts";
 import { Icon, IconButton, Observed, StatusGlyph } from "../../ui/controls/index.ts";
 import { removeExporter } from "./chosen-exporters.ts";
 import { type ExporterColumn, type ExporterComparison, useComparison } from "./use-comparison.ts";

@@ -2,8 +2,8 @@
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import type { PaneApp } from "../../store/index.ts";
-import { sideBySideText } from "../side-by-side.text.ts";
-import { Opening } from "../../files/drop/index.ts";
+import { sideBySideText } from "./side-by-side.text.ts";
+import { Opening } from "../../files/LoadingBar.tsx";
 import { PageProvider, usePage } from "../../ui/page/index.ts";
 import { ChoiceButton } from "../../ui/controls/index.ts";
 import { LinkQuestion, RecordingPicker } from "../../start/index.ts";

@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { useShallow } from "zustand/react/shallow";
 import { displayText, compareNames } from "../../../core/base/index.ts";
 import type { Health } from "../../../core/stream/analysis/index.ts";
-import type { RecordingPair } from "../pair/pair.ts";
+import type { RecordingPair } from "./pair.ts";
 import {
   type PaneApp,
   type AppState,
@@ -12,8 +12,8 @@ import {
   leadershipSentence,
   viewHealth,
 } from "../../store/index.ts";
-import { outOfRangeText, sideBySideText } from "../side-by-side.text.ts";
-import { LoadingBar } from "../../files/drop/index.ts";
+import { outOfRangeText, sideBySideText } from "./side-by-side.text.ts";
+import { LoadingBar } from "../../files/LoadingBar.tsx";
 import { formatInstant, useAppStore } from "../../ui/page/index.ts";
 import { Canvas, Icon, IconButton, MarkedText } from "../../ui/controls/index.ts";
 import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";

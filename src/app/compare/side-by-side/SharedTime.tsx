@@ -7,16 +7,16 @@ import { COMPARISON_KEYS, TIME_KEYS } from "../../keys/lazy-keys.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { type PaneApp, type TimeMarker, instantFormat } from "../../store/index.ts";
-import { MarkerName, TimeRangeButtons } from "../../timeline/panel/TimeRangeTools.tsx";
-import { timelineSourceOf } from "../../timeline/panel/timeline-source.ts";
-import { useTimelineStage } from "../../timeline/panel/use-timeline-stage.ts";
+import { MarkerName, TimeRangeButtons } from "../../timeline/TimeRangeTools.tsx";
+import { timelineSourceOf } from "../../timeline/timeline-source.ts";
+import { useTimelineStage } from "../../timeline/use-timeline-stage.ts";
 import type { Enqueue } from "../../timeline/transport/command-queue.ts";
 import { Clock, Distance } from "../../timeline/transport/Clock.tsx";
 import { type TimeControls, useTimeControls } from "../../timeline/transport/time-controls.ts";
 import { useTimeKeys } from "../../timeline/transport/time-keys.ts";
 import { Transport, useRoom } from "../../timeline/transport/Transport.tsx";
-import type { RecordingPair } from "../pair/pair.ts";
-import { sideBySideText } from "../side-by-side.text.ts";
+import type { RecordingPair } from "./pair.ts";
+import { sideBySideText } from "./side-by-side.text.ts";
 
 const NAME_LENGTH = 80;
 

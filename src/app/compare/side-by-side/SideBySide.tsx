@@ -11,17 +11,17 @@ import {
 import { requireValue } from "../../../core/base/index.ts";
 import { actionOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
-import { RecordingPair } from "../pair/pair.ts";
+import { RecordingPair } from "./pair.ts";
 import type { Actions, PaneApp } from "../../store/index.ts";
 import {
   sideBySideText,
   differencesText,
   divergenceText,
   searchProgressText,
-} from "../side-by-side.text.ts";
+} from "./side-by-side.text.ts";
 import { Dialog } from "../../ui/Dialog.tsx";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
-import { passFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
+import { passFocusOn } from "../../ui/pass-focus-on.ts";
 import { type PageContextValue, usePage, PageProvider, useAppStore } from "../../ui/page/index.ts";
 import css from "./side.css?inline";
 import { SharedTime, StepButton } from "./SharedTime.tsx";

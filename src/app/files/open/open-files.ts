@@ -3,17 +3,17 @@ import { displayText, instant } from "../../../core/base/index.ts";
 import { startLoading } from "./loading-progress.ts";
 import { type RecordingInput, type RecordingPlayerDeps, inputFromText } from "./player.ts";
 import type { OpenedFile } from "../../store/index.ts";
-import { type OpenLogs, readFiles } from "./reading/read-files.ts";
+import { type OpenLogs, readFiles } from "../reading/read-files.ts";
 import { historyEnd } from "../../../core/logs/index.ts";
-import { readerOf } from "../../logs/lines/index.ts";
-import { instantIn } from "../../logs/opened/log-times.ts";
+import { readerOf } from "../../logs/line-file.ts";
+import { instantIn } from "../../logs/log-times.ts";
 import {
   type HistoryChoice,
   type OpenedLogs,
   type ReadHistory,
   openedLogsOf,
-} from "../../logs/opened/opened-logs.ts";
-import { openPlayhead } from "../../timeline/playback/index.ts";
+} from "../../store/opened-logs.ts";
+import { openPlayhead } from "../../playback/index.ts";
 
 export interface FileOpenerDeps extends Pick<RecordingPlayerDeps, "view" | "environment"> {
   readonly play: (title: string, input: RecordingInput) => Promise<void>;

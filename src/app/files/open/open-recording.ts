@@ -13,7 +13,7 @@ import {
 } from "./player.ts";
 import { type FileOpenerDeps, openFiles } from "./open-files.ts";
 import { startLoading } from "./loading-progress.ts";
-import { EntryReader } from "./reading/entry-reader.ts";
+import { EntryReader } from "../reading/entry-reader.ts";
 import { StoredRecording } from "./stored-recordings.ts";
 
 /** Starts after the first election, so that new viewers see a cluster at work. */

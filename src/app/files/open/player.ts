@@ -1,11 +1,11 @@
 /** Plays a recording as the page's source, as soon as its first frame has been read. */
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
-import { type OpenedLogs, setOpenedLogs } from "../../logs/opened/opened-logs.ts";
+import { type OpenedLogs, setOpenedLogs } from "../../store/opened-logs.ts";
 import type { BrowserEnvironment, Source } from "../../sources/index.ts";
 import type { SourceName, AppStore } from "../../store/index.ts";
-import { openPlayhead } from "../../timeline/playback/index.ts";
+import { openPlayhead } from "../../playback/index.ts";
 import type { LoadingTask } from "./loading-progress.ts";
-import { EntryReader, type EntrySource } from "./reading/entry-reader.ts";
+import { EntryReader, type EntrySource } from "../reading/entry-reader.ts";
 import { recordingSource } from "./recording-source.ts";
 import { StoredRecording, setStoredRecording } from "./stored-recordings.ts";
 
@@ -46,7 +46,7 @@ export type PlayRecording = (
 
 /** A saved replay lacks the picture of a test, and shows the operator's view. */
 function runsReader() {
-  return import("../../own-raft/own-raft-runs.ts").then(
+  return import("./own-raft-runs.ts").then(
     ({ createRunsReader }) => createRunsReader(),
     () => undefined,
   );

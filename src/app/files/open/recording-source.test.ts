@@ -5,7 +5,7 @@ import { instant } from "../../../core/base/index.ts";
 import { CONTRACT, type SourceFixture } from "../../../../tests/support/app/source-contract.ts";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
 import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
-import { EntryReader } from "./reading/entry-reader.ts";
+import { EntryReader } from "../reading/entry-reader.ts";
 import { SLICE_MS, recordingSource } from "./recording-source.ts";
 
 /** As `jq` would write one: `[at, kind, text]`. */

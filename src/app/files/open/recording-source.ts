@@ -3,7 +3,7 @@ import { type Instant, instant } from "../../../core/base/index.ts";
 import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
 import type { Close, BrowserEnvironment, OpenSource, Sink, Source } from "../../sources/index.ts";
 import type { TimeMarker } from "../../store/index.ts";
-import type { EntrySource } from "./reading/entry-reader.ts";
+import type { EntrySource } from "../reading/entry-reader.ts";
 
 /** Reading pauses after this time, so that the page can handle input. */
 export const SLICE_MS = 40;

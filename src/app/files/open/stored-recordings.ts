@@ -7,7 +7,7 @@ import {
   RecordingReader,
 } from "../../../core/stream/recording/index.ts";
 import type { SourceName } from "../../store/index.ts";
-import { blobBytes } from "./reading/blob-bytes.ts";
+import { blobBytes } from "../reading/blob-bytes.ts";
 
 /** The longest text that the page holds in one piece. */
 const TEXT_LIMIT = 256_000_000;

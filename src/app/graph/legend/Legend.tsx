@@ -1,10 +1,10 @@
 /** The legend: kinds of message, which can be hidden, and statuses of nodes. */
-import { PanelCover } from "../../panels/PanelCover.tsx";
+import { PanelCover } from "../../ui/PanelCover.tsx";
 import { NODE_STATUSES, graphKind, statusText } from "../../../core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useActions, useAppStore, formatNumber } from "../../ui/page/index.ts";
-import { KindName, kindLabel } from "../../ui/kinds/KindName.tsx";
-import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { KindName, kindLabel } from "../../ui/KindName.tsx";
+import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { Button, DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
 import { VOTE_ENTRIES, signEntry } from "./legend-entries.ts";
 import { LegendSigns } from "./LegendSigns.tsx";

@@ -1,7 +1,7 @@
 /** Entries of the legend, each with its sign: in the row below the graph, and in the full one. */
 import { DataSourceMark, VoteMark } from "../../ui/controls/index.ts";
-import { KindName } from "../../ui/kinds/KindName.tsx";
-import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { KindName } from "../../ui/KindName.tsx";
+import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { useAppStore } from "../../ui/page/index.ts";
 import { type LegendEntry, SIGNS } from "./legend-entries.ts";
 

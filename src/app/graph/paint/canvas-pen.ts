@@ -134,3 +134,10 @@ function parsedPath(d: string): Path2D {
   paths.set(d, path);
   return path;
 }
+
+/** Rejects if the picture is too large for the browser. */
+export async function canvasAsPng(canvas: HTMLCanvasElement): Promise<Blob> {
+  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/png"));
+  if (blob === null) throw new Error("Not enough memory for this image.");
+  return blob;
+}

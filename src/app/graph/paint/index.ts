@@ -1,4 +1,4 @@
-export { canvasPen, measuredWidth } from "./canvas-pen.ts";
+export { canvasAsPng, canvasPen, measuredWidth } from "./canvas-pen.ts";
 export { paintWires } from "./draw-backdrop.ts";
 export { paintEye, paintGlyph } from "./node-glyph.ts";
 export { nodeLabelOf, paintLabel } from "./node-label.ts";

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { type Alarm, isUrgent } from "../../../core/history/alarms/index.ts";
 import { type StatusLine, allProblems } from "../../store/index.ts";
-import { alarmsText } from "../alarms.text.ts";
+import { alarmsText } from "./alarms.text.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { type AlarmState, alarmKey, useAlarmText, useAlarms } from "./alarm-monitor.ts";
 import { isWarning, useAttention } from "./use-explained-line.ts";

@@ -1,10 +1,10 @@
 /** The connection's problem, its cause, and what to do: on top of the incidents. */
 import { type Connection, type ConnectionState, connectionOf } from "../../store/index.ts";
-import { ExporterOffers } from "../../header/ExporterOffers.tsx";
-import { alarmsText } from "../alarms.text.ts";
+import { ExporterOffers } from "./ExporterOffers.tsx";
+import { alarmsText } from "./alarms.text.ts";
 import { useActions, useConnection, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
-import { useFailure } from "../../ui/status/index.ts";
+import { useFailure } from "../../ui/use-status-line.ts";
 
 const text = alarmsText.connection;
 /** The header says enough of these. */

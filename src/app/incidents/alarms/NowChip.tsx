@@ -1,7 +1,7 @@
 /** A trouble of now, while the past is in view: “Now: two leaders ›”. Choosing it goes there. */
 import { useRef } from "react";
-import { alarmsText } from "../alarms.text.ts";
-import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { alarmsText } from "./alarms.text.ts";
+import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { type LiveTrouble, useAlarms } from "./alarm-monitor.ts";

@@ -25,8 +25,8 @@ import {
   describeConnection,
   testFaultAt,
 } from "../../store/index.ts";
-import { alarmsText } from "../alarms.text.ts";
-import { incidentAt, mayBeByTest, sessionHistory } from "../session-history.ts";
+import { alarmsText } from "./alarms.text.ts";
+import { incidentAt, mayBeByTest, sessionHistory } from "../../ui/session-history.ts";
 import { nodeLabel, shortLabel } from "../../ui/controls/index.ts";
 import { notify, playAlarmSound } from "./notifications.ts";
 import { type AlarmSettings, loadSettings, saveSettings } from "./alarm-settings.ts";

@@ -1,6 +1,6 @@
 /** Announces an alarm to somebody who does not look at the page: a notification, and a sound. */
 import type { AlarmText } from "../../../core/history/incidents/index.ts";
-import { alarmsText } from "../alarms.text.ts";
+import { alarmsText } from "./alarms.text.ts";
 
 export type Permission = "granted" | "denied" | "default" | "missing" | "insecure";
 

@@ -4,10 +4,10 @@ import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alar
 import { LOSS_TEXTS, kindOf } from "../../../core/history/incidents/index.ts";
 import { nodeLabel, withShortNames } from "../../ui/controls/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-import { useStatusLine } from "../../ui/status/index.ts";
+import { useStatusLine } from "../../ui/use-status-line.ts";
 import type { Session, StatusLine, AppState } from "../../store/index.ts";
-import { alarmsText } from "../alarms.text.ts";
-import { incidentAt } from "../session-history.ts";
+import { alarmsText } from "./alarms.text.ts";
+import { incidentAt } from "../../ui/session-history.ts";
 import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
 
 export interface ExplainedLine extends StatusLine {

@@ -1,12 +1,12 @@
 /** The cards of all incidents up to now, also while the past is shown: to go there. */
 import { type IncidentGroup, isOutage } from "../../../core/history/incidents/index.ts";
 import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
-import { needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
+import { needsAnswer, openedLogsOf } from "../../store/opened-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { jumpToStart, memberNames, sessionHistory } from "../session-history.ts";
+import { jumpToStart, memberNames, sessionHistory } from "../../ui/session-history.ts";
 import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
-import { useStatusLine } from "../../ui/status/index.ts";
+import { useStatusLine } from "../../ui/use-status-line.ts";
 import { electionsIn } from "../../../core/history/replay/index.ts";
 import { sessionElections } from "../../slow-motion/index.ts";
 import { CardView } from "./CardView.tsx";

@@ -1,6 +1,6 @@
 /** A sentence of a card. Sources write its times in UTC, which the page around it may not. */
 import { WholeNames } from "../../ui/controls/index.ts";
-import { keepUnits } from "../../ui/format.text.ts";
+import { keepUnits } from "../../store/format.text.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
 

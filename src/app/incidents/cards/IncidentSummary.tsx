@@ -5,7 +5,7 @@ import { formatDuration } from "../../../core/stream/analysis/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { Observed, Tile } from "../../ui/controls/index.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { TrafficShares } from "./TrafficShares.tsx";
 import css from "./figures.css?inline";

@@ -1,5 +1,5 @@
 /** The first panel: what happened and why, newest first, and how often. */
-import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
+import { openedLogsOf } from "../../store/opened-logs.ts";
 import type { Session } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { ConnectionCard } from "../alarms/index.ts";

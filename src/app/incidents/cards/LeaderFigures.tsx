@@ -8,7 +8,7 @@ import { type Session, type AppState, lastConfirmation } from "../../store/index
 import { incidentsText } from "../incidents.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
-import { sessionHistory } from "../session-history.ts";
+import { sessionHistory } from "../../ui/session-history.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
 
 const { figures: text } = incidentsText;

@@ -4,8 +4,8 @@ import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import { type Shares, edgeShares, kindShares } from "../../../core/history/figures/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { KindName } from "../../ui/kinds/KindName.tsx";
-import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
+import { KindName } from "../../ui/KindName.tsx";
+import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { formatShortNumber } from "../../ui/page/index.ts";
 import { NodeName, Observed } from "../../ui/controls/index.ts";
 

@@ -4,7 +4,7 @@ import type { EventLogHistory } from "../../../core/history/fold/index.ts";
 import { isHandover, kindOf } from "../../../core/history/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";
 import type { Session } from "../../store/index.ts";
-import { sessionHistory } from "../session-history.ts";
+import { sessionHistory } from "../../ui/session-history.ts";
 
 /** Since the last problem ended and the leader is known; undefined if there is a problem now. */
 export function calmSince(session: Session): Instant | undefined {

@@ -16,7 +16,7 @@ import {
 } from "../../../core/history/incidents/index.ts";
 import { QUIET_LOGS_MS, isFromLogs, silenceLimits } from "../../../core/stream/analysis/index.ts";
 import { type Session, confirmedTime, testFaultAt } from "../../store/index.ts";
-import { mayBeByTest, sessionHistory } from "../session-history.ts";
+import { mayBeByTest, sessionHistory } from "../../ui/session-history.ts";
 
 export interface IncidentCard extends IncidentGroup {
   readonly key: string;

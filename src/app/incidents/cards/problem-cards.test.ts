@@ -5,7 +5,7 @@ import { NOON, problem, stateWith } from "../../../../tests/support/core/problem
 import { duration, instant } from "../../../core/base/index.ts";
 import { AlarmFold, alarmText, isUrgent } from "../../../core/history/alarms/index.ts";
 import { incidentRow } from "../../../core/history/incidents/index.ts";
-import { sessionHistory } from "../session-history.ts";
+import { sessionHistory } from "../../ui/session-history.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
 

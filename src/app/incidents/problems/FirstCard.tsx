@@ -17,13 +17,13 @@ import {
 import type { Problem, SourceStatus } from "../../../core/stream/protocol/index.ts";
 import { type Session, confirmedTime, instantFormat } from "../../store/index.ts";
 import { CardText } from "../cards/CardText.tsx";
-import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../logs/opened/opened-logs.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { type OpenedLogs, needsAnswer, openedLogsOf } from "../../store/opened-logs.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button, shortLabel } from "../../ui/controls/index.ts";
 import { cardAt, cardSentence, incidentCards, isFirstCard } from "../cards/incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { jumpToStart, sessionHistory } from "../session-history.ts";
+import { jumpToStart, sessionHistory } from "../../ui/session-history.ts";
 import { LogAnswer, Sentence, Warnings } from "./LogAnswer.tsx";
 import { MemberList } from "./MemberList.tsx";
 import { ProblemDetails } from "./ProblemDetails.tsx";

@@ -2,8 +2,8 @@
 import { useId } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import { isOutageState } from "../../../core/stream/analysis/index.ts";
-import { instantIn } from "../../logs/opened/log-times.ts";
-import type { OpenedLogs } from "../../logs/opened/opened-logs.ts";
+import { instantIn } from "../../logs/log-times.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import type { Session } from "../../store/index.ts";
 import { CardText } from "../cards/CardText.tsx";
 import { MemberList } from "./MemberList.tsx";

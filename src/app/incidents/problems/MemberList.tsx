@@ -4,7 +4,7 @@ import { historyEnd, isUndated } from "../../../core/logs/index.ts";
 import { isFromLogs } from "../../../core/stream/analysis/index.ts";
 import { showsMetadata } from "../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
-import { openedLogsOf } from "../../logs/opened/opened-logs.ts";
+import { openedLogsOf } from "../../store/opened-logs.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { dayOf, useAppStore } from "../../ui/page/index.ts";
 import { StatusGlyph, shortLabel } from "../../ui/controls/index.ts";

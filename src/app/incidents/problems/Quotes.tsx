@@ -2,7 +2,7 @@
 import { displayText, instant } from "../../../core/base/index.ts";
 import type { Evidence, Problem } from "../../../core/stream/protocol/index.ts";
 import { addressOfLogLine } from "../../browser/index.ts";
-import { type OpenedLogs, openedLogsOf } from "../../logs/opened/opened-logs.ts";
+import { type OpenedLogs, openedLogsOf } from "../../store/opened-logs.ts";
 import type { Actions } from "../../store/index.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";

@@ -1,5 +1,5 @@
 /** Texts around what a source says of its problems. */
-import { formatCount } from "../../ui/format.text.ts";
+import { formatCount } from "../../store/format.text.ts";
 
 export const problemsText = {
   name: "What is wrong",

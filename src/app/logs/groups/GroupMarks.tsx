@@ -3,7 +3,7 @@ import type { CSSProperties } from "react";
 import { displayText, groupBy } from "../../../core/base/index.ts";
 import type { GroupChange } from "../../../core/logs/index.ts";
 import { formatNumber } from "../../ui/page/index.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import css from "./group-marks.css?inline";
 import { groupsText as text } from "./groups.text.ts";
 

@@ -12,12 +12,12 @@ import {
 import { causesFirst } from "../../../core/stream/analysis/index.ts";
 import { isTakingPart, statusOf } from "../../../core/stream/cluster/index.ts";
 import { StatusGlyph, shortLabel } from "../../ui/controls/index.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
-import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
+import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { dayOf, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { instantFormat, lastingProblems } from "../../store/index.ts";
-import { instantIn, timeIn } from "../opened/log-times.ts";
-import type { OpenedLogs } from "../opened/opened-logs.ts";
+import { instantIn, timeIn } from "../log-times.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import { GroupMarks } from "./GroupMarks.tsx";
 import { LeaderlessGroups } from "./LeaderlessGroups.tsx";
 import css from "./groups.css?inline";

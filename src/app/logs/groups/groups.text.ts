@@ -1,6 +1,6 @@
 /** Texts of the view of all Raft groups. */
 import type { AllGroups } from "../../../core/logs/index.ts";
-import { formatNumber } from "../../ui/format.text.ts";
+import { formatNumber } from "../../store/format.text.ts";
 
 type Noun = AllGroups["noun"];
 

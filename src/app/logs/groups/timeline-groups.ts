@@ -2,7 +2,7 @@
 import { firstIndexWhere } from "../../../core/base/index.ts";
 import type { AllGroups, GroupChange, LogHistory } from "../../../core/logs/index.ts";
 import type { BandBar, TimelineGroups } from "../../../core/picture/timeline/index.ts";
-import { instantIn } from "../opened/log-times.ts";
+import { instantIn } from "../log-times.ts";
 import { groupsText } from "./groups.text.ts";
 
 const text = groupsText.timeline;

@@ -1,8 +1,8 @@
 /** Says where a member's log has gaps, whose logs fill them, and what was assumed. */
 import { displayText, listOf } from "../../../core/base/index.ts";
 import { possibleWriters } from "../../../core/logs/index.ts";
-import { logGapsOf } from "../opened/log-times.ts";
-import type { OpenedLogs } from "../opened/opened-logs.ts";
+import { logGapsOf } from "../log-times.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import { instantFormat } from "../../store/index.ts";
 import { logsText } from "../logs.text.ts";
 import { useAppStore } from "../../ui/page/index.ts";

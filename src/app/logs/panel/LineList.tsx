@@ -2,8 +2,8 @@
 import { useLayoutEffect, useRef } from "react";
 import { displayText, firstIndexWhere } from "../../../core/base/index.ts";
 import type { LinePlace } from "../../../core/logs/index.ts";
-import type { OpenedLogs } from "../opened/opened-logs.ts";
-import type { TimedLine } from "../lines/index.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
+import type { TimedLine } from "../raft-lines.ts";
 import { type AppState, instantFormat } from "../../store/index.ts";
 import { logsText } from "../logs.text.ts";
 import { dayOf, useActions, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";

@@ -2,10 +2,10 @@
 import { useEffect, useMemo, useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
 import type { LinePlace } from "../../../core/logs/index.ts";
-import type { LogLine, OpenedLogs } from "../opened/opened-logs.ts";
-import { LineTimes } from "../lines/index.ts";
+import type { LogLine, OpenedLogs } from "../../store/opened-logs.ts";
+import { LineTimes } from "../raft-lines.ts";
 import { logsText } from "../logs.text.ts";
-import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { CopyButton } from "../../ui/CopyButton.tsx";
 import { useActions } from "../../ui/page/index.ts";
 import { Button, IconButton } from "../../ui/controls/index.ts";
 import { chooseLine, lineChoice } from "./line-choice.ts";

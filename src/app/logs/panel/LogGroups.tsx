@@ -1,9 +1,9 @@
 /** The list of Raft groups: all of them are shown, or one. */
 import { useState } from "react";
 import { displayText } from "../../../core/base/index.ts";
-import type { OpenedLogs } from "../opened/opened-logs.ts";
+import type { OpenedLogs } from "../../store/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
 import css from "./log-groups.css?inline";
 

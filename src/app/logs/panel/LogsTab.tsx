@@ -2,10 +2,11 @@
 import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { readAddress } from "../../browser/index.ts";
-import { type SearchProgress, type TimedLine, raftLinesOf, searchLines } from "../lines/index.ts";
-import { type OpenedLogs, openedLogsOf } from "../opened/opened-logs.ts";
+import { type SearchProgress, searchLines } from "../search-lines.ts";
+import { type TimedLine, raftLinesOf } from "../raft-lines.ts";
+import { type OpenedLogs, openedLogsOf } from "../../store/opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { SearchField, Select } from "../../ui/controls/index.ts";
 import { LineList } from "./LineList.tsx";

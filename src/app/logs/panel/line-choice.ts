@@ -2,7 +2,7 @@
 import { createStore } from "zustand";
 import type { LinePlace, LogHistory } from "../../../core/logs/index.ts";
 import { START, instant } from "../../../core/base/index.ts";
-import { type ShownFact, type TimedLine, lineOf } from "../lines/index.ts";
+import { type ShownFact, type TimedLine, lineOf } from "../raft-lines.ts";
 import type { Actions } from "../../store/index.ts";
 
 export const lineChoice = createStore<{ readonly line?: LinePlace | undefined }>()(() => ({}));

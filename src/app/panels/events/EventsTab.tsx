@@ -4,7 +4,7 @@ import { compareNames } from "../../../core/base/index.ts";
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { Button, Icon, Select, nodeLabel } from "../../ui/controls/index.ts";
-import { kindLabel } from "../../ui/kinds/KindName.tsx";
+import { kindLabel } from "../../ui/KindName.tsx";
 import { useAppStore } from "../../ui/page/index.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { FeedList } from "./FeedList.tsx";

@@ -1,5 +1,5 @@
 /** Texts of the panel of messages: filters and list. */
-import { formatCount, formatNumber } from "../../ui/format.text.ts";
+import { formatCount, formatNumber } from "../../store/format.text.ts";
 
 export const eventsText = {
   pause: "Pause the list",

@@ -8,7 +8,7 @@ import { NodeHead } from "./NodeHead.tsx";
 import { Peers } from "./Peers.tsx";
 import { RoleHistory } from "./RoleHistory.tsx";
 import { inspectorText } from "./inspector.text.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import css from "./inspector.css?inline";
 
 addStyles(css);

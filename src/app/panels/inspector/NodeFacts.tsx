@@ -4,7 +4,7 @@ import type { Cluster, ClusterNode } from "../../../core/stream/cluster/index.ts
 import { RAFT_NUMBERS, type RaftFacts } from "../../../core/stream/protocol/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { DataSourceMark, Fact, NodeName } from "../../ui/controls/index.ts";
-import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { CopyButton } from "../../ui/CopyButton.tsx";
 import { formatAge, formatNumber, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";

@@ -1,6 +1,6 @@
 /** Texts of the inspector, which describes the selected node. */
 import type { RaftFacts } from "../../../core/stream/protocol/index.ts";
-import { formatNumber } from "../../ui/format.text.ts";
+import { formatNumber } from "../../store/format.text.ts";
 
 export const inspectorText = {
   /** Followed by the name of the selected node. */

@@ -2,7 +2,7 @@
 import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
-import { MenuButton } from "../../ui/menu/MenuButton.tsx";
+import { MenuButton } from "../../ui/MenuButton.tsx";
 import { formatColumnAge, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";

@@ -1,5 +1,5 @@
 /** Texts of the node table. The titles of its columns are in `node-columns.tsx`. */
-import { formatCount, formatNumber } from "../../ui/format.text.ts";
+import { formatCount, formatNumber } from "../../store/format.text.ts";
 
 export const nodesText = {
   none: "No node is known yet.",

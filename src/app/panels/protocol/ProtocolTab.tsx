@@ -1,6 +1,6 @@
 /** Counts of what the exporter sent, for people who write one. */
+import type { ReactNode } from "react";
 import { protocolText } from "./protocol.text.ts";
-import { CompareExporters } from "../../compare/exporters/CompareExporters.tsx";
 import {
   formatBytes,
   formatRate,
@@ -8,17 +8,17 @@ import {
   useAppStore,
   formatNumber,
 } from "../../ui/page/index.ts";
-import { CopyButton } from "../../ui/copy/CopyButton.tsx";
+import { CopyButton } from "../../ui/CopyButton.tsx";
 import { Tile, Icon } from "../../ui/controls/index.ts";
 import { protocolReport } from "./protocol-report.ts";
 import { displayText } from "../../../core/base/index.ts";
 import { type NumberedRefusal, type ProtocolCounts, instantFormat } from "../../store/index.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import css from "./protocol.css?inline";
 
 addStyles(css);
 
-export function ProtocolTab() {
+export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
   const counts = useAppStore((view) => view.counts);
   const { view, now } = usePage();
   return (
@@ -49,7 +49,7 @@ export function ProtocolTab() {
           />
         </dl>
       </section>
-      <CompareExporters />
+      {comparison}
       <EventLogMeter />
       <Refusals counts={counts} />
     </div>

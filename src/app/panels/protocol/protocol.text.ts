@@ -1,5 +1,5 @@
 /** Texts of the protocol panel. */
-import { formatCount, formatNumber } from "../../ui/format.text.ts";
+import { formatCount, formatNumber } from "../../store/format.text.ts";
 
 export const protocolText = {
   received: "Received",

@@ -10,8 +10,8 @@ import {
 } from "../../browser/index.ts";
 import { Dialog } from "../../ui/Dialog.tsx";
 import { Button, Icon } from "../../ui/controls/index.ts";
-import { CopyButton } from "../../ui/copy/CopyButton.tsx";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { CopyButton } from "../../ui/CopyButton.tsx";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { PlaybackControls, AppState } from "../../store/index.ts";
 import {
@@ -20,10 +20,10 @@ import {
   shareText,
 } from "../../share/export.text.ts";
 import { CLASSROOM_FILE, createClassroomPage, escapeHtml } from "../../share/page-file.ts";
-import { Progress } from "../../share/panel/Progress.tsx";
-import { type JobControl, useJobs } from "../../share/panel/use-job.ts";
+import { Progress } from "../../share/Progress.tsx";
+import { type JobControl, useJobs } from "../../share/use-job.ts";
 import { pageFileLoader, recordedRun, saveFile } from "../../share/saving.ts";
-import shareCss from "../../share/panel/share.css?inline";
+import shareCss from "../../share/share.css?inline";
 import css from "./classroom-share.css?inline";
 
 addStyles(shareCss);

@@ -11,10 +11,10 @@ import {
 import { type Microseconds, decodeRun } from "../../../core/teach/simulation/index.ts";
 import { setHash, withRun } from "../../browser/index.ts";
 import { Button, IconButton } from "../../ui/controls/index.ts";
-import { CopyButton } from "../../ui/copy/CopyButton.tsx";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { CopyButton } from "../../ui/CopyButton.tsx";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
-import { exerciseText } from "../exercises.text.ts";
+import { exerciseText } from "./exercises.text.ts";
 import { markSolved } from "./solved-exercises.ts";
 import css from "./exercises.css?inline";
 

@@ -1,8 +1,8 @@
 /** All exercises, from easy to hard, with those that the viewer has solved. */
 import { EXERCISES } from "../../../core/teach/exercises/index.ts";
 import { forgetOperatorView } from "../../browser/index.ts";
-import { exerciseText } from "../exercises.text.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { exerciseText } from "./exercises.text.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { useActions } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
 import css from "./exercises.css?inline";

@@ -9,7 +9,7 @@ import {
 import { decodeRun, inMilliseconds } from "../../../core/teach/simulation/index.ts";
 import { LECTURE_RUN, readAddress } from "../../browser/index.ts";
 import type { LessonPlace } from "../../store/index.ts";
-import { lessonText } from "../lessons.text.ts";
+import { lessonText } from "./lessons.text.ts";
 
 /** What Raft is for, before the first lesson. */
 export const INTRODUCTION: LessonPlace = { id: "introduction", step: "" };

@@ -12,7 +12,7 @@ import {
 import { LECTURE_RUN, readAddress } from "../../browser/index.ts";
 import { type PageContextValue, usePage, useAppStore } from "../../ui/page/index.ts";
 import type { LessonPlace, Session, AppState } from "../../store/index.ts";
-import { lessonText } from "../lessons.text.ts";
+import { lessonText } from "./lessons.text.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../simulation-view.ts";
 import { findStep, instantOfPlace, isStill, missingStepText } from "./lesson-plans.ts";
 

@@ -1,13 +1,13 @@
 /** The page of every simulation but a lesson step: a sentence, ring and logs, the actions. */
 import { addressOfRun, readAddress } from "../../browser/index.ts";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { pageText } from "../../ui/page.text.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { useMatches } from "../../ui/use-matches.ts";
-import { exerciseText } from "../exercises.text.ts";
+import { exerciseText } from "../exercises/exercises.text.ts";
 import { ExerciseTitle, ExerciseBox } from "../exercises/index.ts";
-import { lessonText } from "../lessons.text.ts";
+import { lessonText } from "../lessons/lessons.text.ts";
 import { ClassroomBar, LectureRun, useProjector } from "../lessons/index.ts";
 import { Dock, SideButton, keepFocus } from "./Dock.tsx";
 import { TimeStrip } from "./TimeStrip.tsx";

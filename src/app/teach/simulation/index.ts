@@ -7,5 +7,5 @@ export {
   openSimulation,
   restartSimulation,
   showSimulation,
-} from "./page/open-simulation.ts";
-export { instantOf, timeOf } from "./protocol/simulation-time.ts";
+} from "./open-simulation.ts";
+export { instantOf, timeOf } from "./simulation-time.ts";

@@ -2,10 +2,10 @@
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from "react";
 import type { PlotData } from "../../../core/history/figures/index.ts";
 import { type PlotsInput, type PlotsStage, mountPlots } from "./plots-stage.ts";
-import { plotsText } from "../plots.text.ts";
-import { KindName } from "../../ui/kinds/KindName.tsx";
-import { KindSwatch } from "../../ui/kinds/KindSwatch.tsx";
-import { addStyles } from "../../ui/lazy/lazy-styles.ts";
+import { plotsText } from "./plots.text.ts";
+import { KindName } from "../../ui/KindName.tsx";
+import { KindSwatch } from "../../ui/KindSwatch.tsx";
+import { addStyles } from "../../ui/lazy-styles.ts";
 import { Observed } from "../../ui/controls/index.ts";
 import css from "./plots.css?inline";
 

@@ -1,7 +1,7 @@
 /** The time shown, and how far behind it is. A click switches to the time since the start. */
 import { useRef } from "react";
 import { type Instant, instant } from "../../../core/base/index.ts";
-import { formatColumnAge } from "../../ui/format.text.ts";
+import { formatColumnAge } from "../../store/format.text.ts";
 import { timeText } from "../time.text.ts";
 import {
   type FormatInstant,
@@ -9,7 +9,7 @@ import {
   type AppState,
   instantFormat,
 } from "../../store/index.ts";
-import { MenuButton } from "../../ui/menu/MenuButton.tsx";
+import { MenuButton } from "../../ui/MenuButton.tsx";
 import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 
 /** Live, whole seconds are enough: decimals would cost frames all day long. */

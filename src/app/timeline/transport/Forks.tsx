@@ -2,10 +2,10 @@
 import { duration, since } from "../../../core/base/index.ts";
 import type { SavedRun, AppState } from "../../store/index.ts";
 import { timeText } from "../time.text.ts";
-import type { MenuItem } from "../../ui/menu/MenuList.tsx";
+import type { MenuItem } from "../../ui/MenuList.tsx";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { useRef } from "react";
-import { usePassFocusOn } from "../../ui/lazy/pass-focus-on.ts";
+import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { Button } from "../../ui/controls/index.ts";
 
 export function ForkButtons() {

@@ -1,16 +1,16 @@
 /** The transport of the page's source: with its clock, the way back to live, and its menu items. */
 import { useRef } from "react";
-import { RecordButton } from "../../capture/buttons/index.ts";
+import { RecordButton } from "../../capture/RecordButton.tsx";
 import { captureText } from "../../capture/capture.text.ts";
-import { captureOf } from "../../capture/recorder/index.ts";
+import { captureOf } from "../../capture/capture.ts";
 import { NowChip } from "../../incidents/alarms/index.ts";
 import { shortcutOf } from "../../keys/key-table.ts";
 import { TIMELINE_KEYS } from "../../keys/lazy-keys.ts";
-import type { MenuItem } from "../../ui/menu/MenuList.tsx";
+import type { MenuItem } from "../../ui/MenuList.tsx";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import type { Actions, AppStore, Session } from "../../store/index.ts";
 import type { TimelineStage } from "../canvas/index.ts";
-import { togglePlots, usePlots } from "../panel/use-plots.ts";
+import { togglePlots, usePlots } from "../use-plots.ts";
 import { timelineText, timeText } from "../time.text.ts";
 import { Clock, Distance } from "./Clock.tsx";
 import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";

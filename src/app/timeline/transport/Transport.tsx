@@ -6,8 +6,8 @@ import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react
 import { shortcutOf } from "../../keys/key-table.ts";
 import { TIME_KEYS } from "../../keys/lazy-keys.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
-import { MenuButton } from "../../ui/menu/MenuButton.tsx";
-import type { MenuGroup, MenuItem } from "../../ui/menu/MenuList.tsx";
+import { MenuButton } from "../../ui/MenuButton.tsx";
+import type { MenuGroup, MenuItem } from "../../ui/MenuList.tsx";
 import { useAppStore } from "../../ui/page/index.ts";
 import { timeText } from "../time.text.ts";
 import type { TimeControls } from "./time-controls.ts";

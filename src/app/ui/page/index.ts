@@ -7,7 +7,7 @@ export {
   formatRate,
   formatShortNumber,
   formatNumber,
-} from "../format.text.ts";
+} from "../../store/format.text.ts";
 export {
   type PageContextValue,
   PageProvider,

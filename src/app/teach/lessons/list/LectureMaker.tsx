@@ -5,10 +5,10 @@ import { LESSONS } from "../../../../core/teach/lessons/index.ts";
 import { decodeRun, inMilliseconds } from "../../../../core/teach/simulation/index.ts";
 import { type LectureItem, addressOfLecture, runInLink } from "../../../browser/index.ts";
 import { Button } from "../../../ui/controls/index.ts";
-import { CopyButton } from "../../../ui/copy/CopyButton.tsx";
+import { CopyButton } from "../../../ui/CopyButton.tsx";
 import { usePage } from "../../../ui/page/index.ts";
 import { LocalLinkWarning, SaveClassroom, studentsLink } from "../../classroom/index.ts";
-import { lessonListText } from "../../lessons.text.ts";
+import { lessonListText } from "../lessons.text.ts";
 import { lessonNumber, titleOfRun } from "../lesson-plans.ts";
 
 const { lecture: text } = lessonListText;

@@ -3,13 +3,13 @@ import { useState } from "react";
 import { LESSONS, type Lesson } from "../../../../core/teach/lessons/index.ts";
 import { Dialog } from "../../../ui/Dialog.tsx";
 import { Button, ChoiceButton, Logo } from "../../../ui/controls/index.ts";
-import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../../ui/lazy-styles.ts";
 import { pageText } from "../../../ui/page.text.ts";
 import { useActions } from "../../../ui/page/index.ts";
 import { RealElectionButton } from "../../../slow-motion/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { ExerciseList } from "../../exercises/index.ts";
-import { lessonListText, lessonSheetText } from "../../lessons.text.ts";
+import { lessonListText, lessonSheetText } from "../lessons.text.ts";
 import { INTRODUCTION, lessonNumber, sheetPlaceOf } from "../lesson-plans.ts";
 import {
   countFinished,

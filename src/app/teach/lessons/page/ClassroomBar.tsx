@@ -8,7 +8,7 @@ import { Button, IconButton, Logo, Select, StepDots } from "../../../ui/controls
 import { pageText } from "../../../ui/page.text.ts";
 import { useActions, useAppStore } from "../../../ui/page/index.ts";
 import type { LessonPlace } from "../../../store/index.ts";
-import { lessonListText, lessonSheetText, lessonText } from "../../lessons.text.ts";
+import { lessonListText, lessonSheetText, lessonText } from "../lessons.text.ts";
 import {
   type StepInLesson,
   lessonNumber,

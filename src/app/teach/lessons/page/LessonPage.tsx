@@ -2,13 +2,13 @@
 import { type TouchEvent, useRef, useState } from "react";
 import { LESSON_KEYS } from "../../../keys/lazy-keys.ts";
 import { Button } from "../../../ui/controls/index.ts";
-import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../../ui/lazy-styles.ts";
 import { useAppStore, useStepKeys } from "../../../ui/page/index.ts";
 import { useMatches } from "../../../ui/use-matches.ts";
 import type { LessonPlace } from "../../../store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
-import { lessonText } from "../../lessons.text.ts";
-import { Introduction } from "../introduction/Introduction.tsx";
+import { lessonText } from "../lessons.text.ts";
+import { Introduction } from "../Introduction.tsx";
 import { INTRODUCTION, type StepInLesson, findStep, isStill } from "../lesson-plans.ts";
 import { savePrediction } from "../lesson-progress.ts";
 import { LessonBar } from "./ClassroomBar.tsx";
@@ -17,7 +17,7 @@ import { StepWords } from "./StepWords.tsx";
 import { type ProjectorView, useProjector } from "./use-projector.ts";
 import { useStep } from "./use-step.ts";
 import css from "../lessons.css?inline";
-import { LessonSheet } from "../sheet/LessonSheet.tsx";
+import { LessonSheet } from "../LessonSheet.tsx";
 
 addStyles(css);
 

@@ -2,7 +2,7 @@
 import { setHash } from "../../../browser/index.ts";
 import { Button, Icon } from "../../../ui/controls/index.ts";
 import { usePage } from "../../../ui/page/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
 import type { OpenStep } from "./use-step.ts";
 

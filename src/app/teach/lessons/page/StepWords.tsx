@@ -3,7 +3,7 @@ import { useId } from "react";
 import type { Question } from "../../../../core/teach/simulation/index.ts";
 import { readAddress } from "../../../browser/index.ts";
 import { Button } from "../../../ui/controls/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { type StepInLesson, partOf, wayFrom } from "../lesson-plans.ts";
 import { savePrediction, useLessonProgress } from "../lesson-progress.ts";
 import { PlayButton, TryButton } from "./StepButtons.tsx";

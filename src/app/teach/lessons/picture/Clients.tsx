@@ -2,7 +2,7 @@
 import type { Instant, Point } from "../../../../core/base/index.ts";
 import type { ClientRequest, PlannedStep } from "../../../../core/teach/lessons/index.ts";
 import { inMilliseconds } from "../../../../core/teach/simulation/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import type { RingLayout } from "./ring-layout.ts";
 

@@ -2,7 +2,7 @@
 import type { LessonPlan } from "../../../../core/teach/lessons/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { useActions } from "../../../ui/page/index.ts";
 import { Button } from "../../../ui/controls/index.ts";
 import { partOf } from "../lesson-plans.ts";

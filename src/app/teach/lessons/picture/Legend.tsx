@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { PlannedStep } from "../../../../core/teach/lessons/index.ts";
 import { VOTE_MARKS } from "../../../../core/picture/theme/index.ts";
 import { VoteMark } from "../../../ui/controls/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { MessageSign } from "./MovingParts.tsx";
 
 const { signs } = lessonText;

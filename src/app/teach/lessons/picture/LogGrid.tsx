@@ -2,7 +2,7 @@
 import type { CSSProperties } from "react";
 import type { EntryId, PlannedStep } from "../../../../core/teach/lessons/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { LogRows, ProgressMarks } from "./LogRows.tsx";
 import { type AskedFrame, askedFrames, logRows } from "./log-cells.ts";
 import { roleText, shownState, statusOfServer, termClass } from "./server-status.ts";

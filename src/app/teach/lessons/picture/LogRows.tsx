@@ -1,7 +1,7 @@
 /** The logs of the servers: a row for each, and a column for each index. */
 import type { ReactNode } from "react";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { type LogCell, type LogRow, progressMarks } from "./log-cells.ts";
 import { ServerIcon } from "./ServerShape.tsx";
 import {

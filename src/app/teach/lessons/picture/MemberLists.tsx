@@ -1,7 +1,7 @@
 /** How many members agree with each leader or candidate, in each list that counts for it. */
 import type { NodeId } from "../../../../core/teach/raft/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { statusOfServer } from "./server-status.ts";
 
 const { members: text } = lessonText;

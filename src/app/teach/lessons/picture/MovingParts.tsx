@@ -141,7 +141,7 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
     if (animation === undefined) return undefined;
     const passed = Math.max(0, (view.getState().session?.playheadTime() ?? 0) - sentAt);
     animation.playbackRate = speed;
-    animation.startTime = Number(document.eventLog.currentTime) - passed / speed;
+    animation.startTime = Number(document.timeline.currentTime) - passed / speed;
     return () => animation.cancel();
   }, [at, speed, sentAt, duration, first, last, view]);
   const transform =

@@ -2,7 +2,7 @@
 import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react";
 import type { Size } from "../../../../core/base/index.ts";
 import { networkCut } from "../../../../core/picture/scene/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import { type SimulationState, reaches } from "../../simulation-view.ts";
 import { ServerShape } from "./ServerShape.tsx";
 import { type CutLine, type RingLayout, clearOfTopLabel, em } from "./ring-layout.ts";

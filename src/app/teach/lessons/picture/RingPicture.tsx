@@ -2,7 +2,7 @@
 import { useRef } from "react";
 import type { Instant } from "../../../../core/base/index.ts";
 import type { ClientRequest } from "../../../../core/teach/lessons/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { Client } from "./Clients.tsx";
 import { MessagePaths, MovingParts } from "./MovingParts.tsx";

@@ -1,7 +1,7 @@
 /** A server's status in the pictures of a lesson. */
 import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
 import type { Connections, SimulatedNode, SimulationState } from "../../simulation-view.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../lessons.text.ts";
 
 /** What ring and logs need of a server, simulated or recorded. */
 export interface DrawnServer extends Pick<

@@ -2,10 +2,10 @@
 import { shortcutOf } from "../../../keys/key-table.ts";
 import { TIME_KEYS } from "../../../keys/lazy-keys.ts";
 import { Button } from "../../../ui/controls/index.ts";
-import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
-import { passFocusOn } from "../../../ui/lazy/pass-focus-on.ts";
+import { addStyles } from "../../../ui/lazy-styles.ts";
+import { passFocusOn } from "../../../ui/pass-focus-on.ts";
 import { usePage, useReturnFocus, useAppStore } from "../../../ui/page/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../../lessons/lessons.text.ts";
 import { StepQuestion, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { timeOf } from "../../simulation/index.ts";

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { setLectureRun } from "../../../browser/index.ts";
 import { IconButton } from "../../../ui/controls/index.ts";
-import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../../ui/lazy-styles.ts";
 import { usePage, useAppStore } from "../../../ui/page/index.ts";
 import type { AppState, AppStore } from "../../../store/index.ts";
 import { OneTimeButton } from "../../../timeline/transport/Forks.tsx";

@@ -2,7 +2,7 @@
 import { simulationOf } from "../../simulation-view.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { useAppStore } from "../../../ui/page/index.ts";
-import { addStyles } from "../../../ui/lazy/lazy-styles.ts";
+import { addStyles } from "../../../ui/lazy-styles.ts";
 import css from "./more.css?inline";
 
 // Also for More: wherever that is, this mark is too.

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { type Run, decodeRun, encodeRun } from "../../../../core/teach/simulation/index.ts";
 import { Button } from "../../../ui/controls/index.ts";
-import { CopyButton } from "../../../ui/copy/CopyButton.tsx";
+import { CopyButton } from "../../../ui/CopyButton.tsx";
 import { useActions, useAppStore } from "../../../ui/page/index.ts";
 import type { JobEvent } from "../../../store/index.ts";
 import type { RunHash, SimulationControls } from "../../simulation-view.ts";

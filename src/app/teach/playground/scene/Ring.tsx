@@ -2,7 +2,7 @@
 import { type MouseEvent, useRef } from "react";
 import { Button } from "../../../ui/controls/index.ts";
 import { useActions, usePage, useAppStore } from "../../../ui/page/index.ts";
-import { lessonText } from "../../lessons.text.ts";
+import { lessonText } from "../../lessons/lessons.text.ts";
 import * as picture from "../../lessons/index.ts";
 import {
   type SimulatedNode,

@@ -11,7 +11,7 @@ import {
   violationIn,
 } from "../../../../core/teach/simulation/index.ts";
 import { Engine } from "./engine.ts";
-import type { EngineResponse, EngineRequest } from "../protocol/engine-protocol.ts";
+import type { EngineResponse, EngineRequest } from "../engine-protocol.ts";
 import { simulationState } from "./simulation-state.ts";
 
 const SETUP = setupOf({ seed: 7 });

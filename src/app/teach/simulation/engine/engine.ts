@@ -20,7 +20,7 @@ import type {
   NumberedRequest,
   EngineRequest,
   TimedFrame,
-} from "../protocol/engine-protocol.ts";
+} from "../engine-protocol.ts";
 import { RunHistory } from "./run-history.ts";
 import { simulationState } from "./simulation-state.ts";
 import { narrate } from "./narrate.ts";

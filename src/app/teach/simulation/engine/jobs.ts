@@ -10,8 +10,8 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import type { JobEvent } from "../../../store/index.ts";
 import type { HuntProgress, HuntResult, RunHash } from "../../simulation-view.ts";
-import type { Job } from "../protocol/engine-protocol.ts";
-import { instantOf } from "../protocol/simulation-time.ts";
+import type { Job } from "../engine-protocol.ts";
+import { instantOf } from "../simulation-time.ts";
 import { recordRun } from "./recorded-run.ts";
 
 export function runJob(job: Job, onEvent: (event: JobEvent<unknown, unknown>) => void): void {

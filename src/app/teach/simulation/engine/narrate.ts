@@ -16,7 +16,7 @@ import {
   nameOf,
 } from "../../../../core/teach/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
-import { instantOf } from "../protocol/simulation-time.ts";
+import { instantOf } from "../simulation-time.ts";
 import { type NameOf, messageTitle } from "./message-words.ts";
 import { uuidOf } from "./simulation-state.ts";
 

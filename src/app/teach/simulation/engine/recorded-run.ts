@@ -17,7 +17,7 @@ import {
 } from "../../../../core/teach/simulation/index.ts";
 import type { RunRecording } from "../../../store/index.ts";
 import { RunHistory } from "./run-history.ts";
-import { instantOf } from "../protocol/simulation-time.ts";
+import { instantOf } from "../simulation-time.ts";
 
 /** The size limits of a file. Opening it blocks the page, so that must not take long. */
 export const FILE_LIMITS = {

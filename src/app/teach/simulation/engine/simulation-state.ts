@@ -25,7 +25,7 @@ import type {
   SimulationState,
   VoteCount,
 } from "../../simulation-view.ts";
-import { instantOf } from "../protocol/simulation-time.ts";
+import { instantOf } from "../simulation-time.ts";
 import { entryText } from "./message-words.ts";
 
 const MAX_MESSAGES = 500;

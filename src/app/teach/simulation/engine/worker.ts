@@ -1,6 +1,6 @@
 /** The worker's script: runs the engine, or a single job. */
 import { Engine } from "./engine.ts";
-import type { Job, NumberedRequest } from "../protocol/engine-protocol.ts";
+import type { Job, NumberedRequest } from "../engine-protocol.ts";
 import { runJob } from "./jobs.ts";
 
 const engine = new Engine();

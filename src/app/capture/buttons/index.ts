@@ -1,2 +1,0 @@
-export { LastSession, LastSessionOffer, useCapture } from "./LastSession.tsx";
-export { RecordButton } from "./RecordButton.tsx";

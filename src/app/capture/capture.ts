@@ -1,0 +1,188 @@
+/** Captures the texts of a live source for files, excerpts and the next visit. */
+import { type StoreApi, createStore } from "zustand/vanilla";
+import { LINE, type RecordingHeader } from "../../core/stream/recording/index.ts";
+import type { StoredRecording } from "../files/open/index.ts";
+import { browserEnvironment, hostOf } from "../sources/index.ts";
+import type { TimeMarker, Session, AppStore } from "../store/index.ts";
+import {
+  RecentFrames,
+  type RecordedLine,
+  createTap,
+  liveKeyframe,
+  openingLines,
+} from "./recorded-line.ts";
+import { type RecordingOutput, chooseOutput } from "./file-output.ts";
+import {
+  type SavedSession,
+  type SessionStorage,
+  createIndexedDbStorage,
+} from "./session-storage.ts";
+import { type CaptureClock, SavedSessions } from "./saved-sessions.ts";
+import { type FinishedRecording, LiveRecorder } from "./recorder.ts";
+import { type Excerpt, type ExcerptOptions, excerptOf } from "./excerpt.ts";
+
+export interface CaptureState {
+  /** Present while a recording is being written. */
+  readonly recorder: LiveRecorder | undefined;
+  /** How the last recording ended, until another begins. */
+  readonly lastRecording: FinishedRecording | undefined;
+  /** The session of an earlier visit, until it is opened or deleted. */
+  readonly lastSession: SavedSession | undefined;
+  readonly savesSessions: boolean;
+}
+
+export class Capture {
+  readonly state: StoreApi<CaptureState> = createStore<CaptureState>()(() => ({
+    recorder: undefined,
+    lastRecording: undefined,
+    lastSession: undefined,
+    savesSessions: false,
+  }));
+  readonly #savedSessions: SavedSessions | undefined;
+  readonly #view: AppStore;
+  readonly #clock: CaptureClock;
+  #session: Session | undefined;
+  #markers: readonly TimeMarker[] = [];
+  #recent = new RecentFrames(false);
+  #hasWarned = false;
+
+  /** `storage`: for sessions between visits; without it none is saved. */
+  constructor(view: AppStore, clock: CaptureClock, storage?: SessionStorage) {
+    this.#view = view;
+    this.#clock = clock;
+    this.#savedSessions = storage && new SavedSessions(storage, clock, () => this.#warnNotSaved());
+    this.state.setState({ savesSessions: this.#savedSessions?.isOn ?? false });
+    void this.#savedSessions?.last().then((lastSession) => this.state.setState({ lastSession }));
+    this.#listenTo(view.getState().session);
+    view.subscribe(({ session, markers }) => {
+      if (session?.name !== this.#session?.name) this.#listenTo(session);
+      if (markers !== this.#markers) this.#addMarkers(markers);
+    });
+  }
+
+  /** Starts writing a file, unless no live source is open or a recording is running. */
+  async record(
+    choose: (name: string) => Promise<RecordingOutput | undefined> = chooseOutput,
+  ): Promise<void> {
+    const session = this.#session;
+    if (session === undefined || this.state.getState().recorder !== undefined) return;
+    const output = await choose(fileName(session, this.#clock.wall()));
+    // The source may have changed while the viewer chose a file.
+    if (output === undefined) return;
+    if (this.#session !== session) return output.close();
+    const recorder = new LiveRecorder({
+      output,
+      header: this.#header(session),
+      at: session.liveTime(),
+      opening: openingLines(liveKeyframe(session), session.journal.observer.status),
+      clock: this.#clock,
+      onEnd: (recorded) => this.#ended(recorded),
+    });
+    this.state.setState({ recorder, lastRecording: undefined });
+  }
+
+  async stop(): Promise<void> {
+    await this.state.getState().recorder?.stop();
+  }
+
+  /** A time range of the open source as a recording. `run`: that of a simulation. */
+  excerpt(options: ExcerptOptions, run?: StoredRecording): Promise<Excerpt | undefined> {
+    return excerptOf(this.#view.getState(), this.#recent, options, run);
+  }
+
+  /** The last session as a recording; it is no longer offered. */
+  async openLastSession(): Promise<{ title: string; text: string } | undefined> {
+    const { lastSession } = this.state.getState();
+    this.state.setState({ lastSession: undefined });
+    return lastSession && this.#savedSessions?.read(lastSession);
+  }
+
+  async forgetLastSession(): Promise<void> {
+    const { lastSession } = this.state.getState();
+    this.state.setState({ lastSession: undefined });
+    if (lastSession !== undefined) await this.#savedSessions?.forget(lastSession.id);
+  }
+
+  /** `false` also deletes what has been saved. */
+  async setSavesSessions(savesSessions: boolean): Promise<void> {
+    this.state.setState({ savesSessions, ...(!savesSessions && { lastSession: undefined }) });
+    await this.#savedSessions?.choose(savesSessions, this.#session);
+  }
+
+  #listenTo(session: Session | undefined): void {
+    void this.stop();
+    // Recordings exist already, and simulations can be repeated.
+    this.#session = session?.name.type === "live" ? session : undefined;
+    this.#markers = this.#view.getState().markers;
+    this.#savedSessions?.begin(this.#session);
+    this.#recent = new RecentFrames((this.#session?.fullEventLog.next ?? 0) > 0);
+    this.#session?.setTap({
+      // What is already in a file stays there; the frames that follow correct it.
+      onCut: (at) => this.#recent.cut(at),
+      ...createTap(
+        (line) => this.#add(line),
+        () => void this.stop(),
+        this.#session.journal.observer.status,
+      ),
+    });
+  }
+
+  #add(line: RecordedLine): void {
+    this.#recent.push(line);
+    this.#savedSessions?.add(line);
+    this.state.getState().recorder?.add(line);
+  }
+
+  /** Written at the instant at which it is set: earlier lines are in the file already. */
+  #addMarkers(markers: readonly TimeMarker[]): void {
+    const session = this.#session;
+    // A renamed marker is not a new one.
+    const before = new Set(this.#markers.map(({ at }) => at));
+    this.#markers = markers;
+    if (session === undefined) return;
+    for (const { at, name } of markers) {
+      if (!before.has(at)) this.#add({ at: session.liveTime(), kind: LINE.marker, text: name });
+    }
+  }
+
+  #header(session: Session): RecordingHeader {
+    const source = session.name.type === "live" ? session.name.url : session.name.title;
+    return { source, start: Math.round(this.#clock.wall()) };
+  }
+
+  /** Once a visit: the next session would fail, too. */
+  #warnNotSaved(): void {
+    if (!this.#hasWarned) this.#view.setState({ errorMessage: NOT_SAVED });
+    this.#hasWarned = true;
+  }
+
+  #ended(lastRecording: FinishedRecording): void {
+    this.state.setState({ recorder: undefined, lastRecording });
+    if (lastRecording.failure !== undefined)
+      this.#view.setState({ errorMessage: lastRecording.failure });
+  }
+}
+
+const NOT_SAVED =
+  "The browser's storage is full, or refuses: what comes from now on is not there any more after " +
+  "a reload. “Record” writes it into a file.";
+
+/** `raftglass-host-10100-2026-11-30-140203.ndjson`: a valid name on every system. */
+function fileName({ name }: Session, wall: number): string {
+  const host = name.type === "live" ? hostOf(name.url).replaceAll(/[^\w.]+/g, "-") : name.type;
+  const [day = "", time = ""] = new Date(wall).toISOString().split("T");
+  return `raftglass-${host}-${day}-${time.slice(0, 8).replaceAll(":", "")}.ndjson`;
+}
+
+const captures = new WeakMap<AppStore, Capture>();
+
+/** The capture of this page, which starts with the first call. */
+export function captureOf(view: AppStore): Capture {
+  let capture = captures.get(view);
+  if (capture === undefined) {
+    const clock = { ...browserEnvironment(), wall: () => Date.now() };
+    capture = new Capture(view, clock, createIndexedDbStorage());
+    captures.set(view, capture);
+  }
+  return capture;
+}

@@ -1,0 +1,124 @@
+/** Cuts an excerpt out of the open source, as a recording of its own. */
+import { type Instant, instant } from "../../core/base/index.ts";
+import { carriedProblems } from "../../core/stream/observer/index.ts";
+import { PastObserver } from "../../core/history/playhead/index.ts";
+import {
+  LINE,
+  type RecordingHeader,
+  createLineWriter,
+  headerLine,
+  keyframeOf,
+} from "../../core/stream/recording/index.ts";
+import { withRecording } from "../browser/index.ts";
+import {
+  LINK_BYTES,
+  type StoredEntry,
+  type StoredRecording,
+  deflateText,
+  storedRecordingOf,
+  toBase64Url,
+} from "../files/open/index.ts";
+import { type SourceStatus, hostOf } from "../sources/index.ts";
+import type { AppState } from "../store/index.ts";
+import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
+
+export interface ExcerptOptions {
+  readonly from: Instant;
+  readonly to: Instant;
+  /** The title that viewers see. */
+  readonly title?: string;
+  /** It plays in a loop. */
+  readonly loops?: boolean;
+}
+
+export interface Excerpt {
+  readonly text: string;
+  readonly title: string;
+  /** Later than requested if the texts before it are gone. */
+  readonly from: Instant;
+  readonly to: Instant;
+  readonly frames: number;
+}
+
+/** `run`: the recording of a simulation, which is not stored anywhere. */
+export async function excerptOf(
+  view: AppState,
+  recent: RecentFrames,
+  options: ExcerptOptions,
+  run?: StoredRecording,
+): Promise<Excerpt | undefined> {
+  const { session } = view;
+  if (session === undefined) return undefined;
+  const { name } = session;
+  const liveTime = session.liveTime();
+  const to = instant(Math.min(options.to, liveTime));
+  const wanted = instant(Math.max(0, options.from));
+  const recentLines = name.type === "live" ? recent.all() : undefined;
+  const oldest =
+    recentLines !== undefined && recent.isTruncated ? (recentLines[0]?.at ?? liveTime) : 0;
+  const pastObserver = new PastObserver<SourceStatus>(session.journal);
+  const from = instant(Math.min(to, Math.max(wanted, oldest, pastObserver.from)));
+  const past = pastObserver.at(from);
+  const stored = run ?? storedRecordingOf(name);
+  const all = recentLines ?? (await stored?.between(from, to))?.map(recordedLineOf) ?? [];
+  // The page's own markers, which include those of a recording.
+  const markers = view.markers.map(({ at, name: text }): RecordedLine => ({
+    at,
+    kind: LINE.marker,
+    text,
+  }));
+  const within = [...all.filter(({ kind }) => kind !== LINE.marker), ...markers]
+    .filter(({ at }) => at > from && at <= to)
+    .toSorted((a, b) => a.at - b.at);
+  const sourceTitle = name.type === "live" ? hostOf(name.url) : name.title;
+  const title = options.title || `${((to - from) / 1_000).toFixed(1)} s of ${sourceTitle}`;
+  const start = session.unixTimeAt?.(from);
+  const header: RecordingHeader = {
+    source: name.type === "live" ? name.url : name.title,
+    ...(start !== undefined && { start: Math.round(start) }),
+    title,
+    ...(options.loops === true && { loop: true }),
+  };
+  // A problem may have been reported before the time range, or after it.
+  const keyframe = keyframeOf(past.cluster, carriedProblems(session.problems, from, { to }));
+  return {
+    text: excerptText(header, from, openingLines(keyframe, past.status), within),
+    title,
+    from,
+    to,
+    frames: within.filter(({ kind }) => kind === LINE.frame).length,
+  };
+}
+
+function excerptText(
+  header: RecordingHeader,
+  from: Instant,
+  first: readonly RecordedLine[],
+  within: readonly RecordedLine[],
+): string {
+  const write = createLineWriter();
+  return [
+    headerLine(header),
+    ...first.map(({ kind, text }) => write(instant(0), kind, text)),
+    ...within.map(({ at, kind, text }) => write(instant(at - from), kind, text)),
+  ].join("");
+}
+
+function recordedLineOf({ at, type, text }: StoredEntry): RecordedLine {
+  return { at, kind: KINDS[type], text };
+}
+
+const KINDS = { frame: LINE.frame, gap: LINE.gap, marker: LINE.marker } as const;
+
+export type ExcerptLink =
+  | { readonly fits: true; readonly href: string; readonly bytes: number }
+  /** `limit`: the most bytes that fit. */
+  | { readonly fits: false; readonly bytes: number; readonly limit: number };
+
+/** `page`: the page's address, of which only the location is used. */
+export async function createExcerptLink({ text }: Excerpt, page: string): Promise<ExcerptLink> {
+  const packed = await deflateText(text);
+  const bytes = packed.length;
+  if (bytes > LINK_BYTES) return { fits: false, bytes, limit: LINK_BYTES };
+  return { fits: true, href: withRecording(page, toBase64Url(packed)), bytes };
+}

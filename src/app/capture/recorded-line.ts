@@ -1,0 +1,114 @@
+/** Turns what a live source sends into the lines of a recording, and keeps the last ones. */
+import { type Instant, START } from "../../core/base/index.ts";
+import type { DecodeError } from "../../core/stream/protocol/index.ts";
+import { carriedProblems } from "../../core/stream/observer/index.ts";
+import { LINE, type LineKind, keyframeOf } from "../../core/stream/recording/index.ts";
+import type { SourceStatus, Tap } from "../sources/index.ts";
+import type { Session } from "../store/index.ts";
+
+export interface RecordedLine {
+  readonly at: Instant;
+  readonly kind: LineKind;
+  readonly text: string;
+}
+
+/** A longer binary frame becomes a marker without its content. */
+const BINARY_LIMIT = 1_000_000;
+
+export function isLost(status: SourceStatus | undefined): boolean {
+  return status !== undefined && status.type !== "open" && status.type !== "ended";
+}
+
+/** `status`: that of the connection at the start. */
+export function createTap(
+  onLine: (line: RecordedLine) => void,
+  onEnd: () => void,
+  status: SourceStatus | undefined,
+): Tap {
+  let lost = isLost(status);
+  return {
+    onFrame: ({ at, wire }) => onLine({ at, kind: LINE.frame, text: wire }),
+    onRefusal(at: Instant, { sentence }: DecodeError, _bytes: number, data?: ArrayBuffer) {
+      if (data === undefined || data.byteLength > BINARY_LIMIT) {
+        onLine({ at, kind: LINE.marker, text: sentence });
+      } else onLine({ at, kind: LINE.binary, text: base64(data) });
+    },
+    onStatus(next) {
+      if (next.type === "ended") onEnd();
+      // Failed attempts belong to the same gap.
+      if (isLost(next) === lost) return;
+      lost = !lost;
+      onLine({ at: next.at, kind: LINE.gap, text: lost ? "lost" : "open" });
+    },
+  };
+}
+
+/** The newest state of the cluster, with the problems that last. */
+export function liveKeyframe(session: Session): string | undefined {
+  const carried = carriedProblems(session.problems, session.liveTime());
+  return keyframeOf(session.journal.observer.cluster, carried);
+}
+
+/** The first lines of a recording: the cluster's state, and whether the connection was lost. */
+export function openingLines(
+  keyframe: string | undefined,
+  status: SourceStatus | undefined,
+): RecordedLine[] {
+  if (keyframe === undefined) return [];
+  const at = START;
+  const lost: RecordedLine[] = isLost(status) ? [{ at, kind: LINE.gap, text: "lost" }] : [];
+  return [{ at, kind: LINE.keyframe, text: keyframe }, ...lost];
+}
+
+function base64(data: ArrayBuffer): string {
+  let binary = "";
+  for (const byte of new Uint8Array(data)) binary += String.fromCharCode(byte);
+  return btoa(binary);
+}
+
+const LETTERS = 4_000_000;
+const OVERHEAD = 40;
+const SHRINK_AFTER = 4_096;
+const FORGOTTEN: RecordedLine = { at: START, kind: LINE.frame, text: "" };
+
+/** Keeps the last lines of a live source, up to a limit, for excerpts. */
+export class RecentFrames {
+  readonly #limit: number;
+  #lines: RecordedLine[] = [];
+  #first = 0;
+  #size = 0;
+  /** True when lines before the oldest one are missing. */
+  isTruncated: boolean;
+
+  constructor(isTruncated: boolean, limit = LETTERS) {
+    this.isTruncated = isTruncated;
+    this.#limit = limit;
+  }
+
+  push(line: RecordedLine): void {
+    this.#lines.push(line);
+    this.#size += line.text.length + OVERHEAD;
+    while (this.#size > this.#limit) {
+      const oldest = this.#lines[this.#first];
+      if (oldest === undefined) break;
+      this.#size -= oldest.text.length + OVERHEAD;
+      // The list shrinks later; the text must not wait for that.
+      this.#lines[this.#first] = FORGOTTEN;
+      this.#first += 1;
+      this.isTruncated = true;
+    }
+    if (this.#first < SHRINK_AFTER || this.#first * 2 < this.#lines.length) return;
+    this.#lines = this.#lines.slice(this.#first);
+    this.#first = 0;
+  }
+
+  /** Drops the lines after that instant. */
+  cut(at: Instant): void {
+    while (this.#lines.length > this.#first && (this.#lines.at(-1)?.at ?? at) > at)
+      this.#size -= (this.#lines.pop()?.text.length ?? 0) + OVERHEAD;
+  }
+
+  all(): readonly RecordedLine[] {
+    return this.#lines.slice(this.#first);
+  }
+}

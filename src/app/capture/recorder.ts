@@ -1,0 +1,149 @@
+/** Writes the lines of a live source into a file until it is stopped. */
+import { type Instant, instant } from "../../core/base/index.ts";
+import {
+  LINE,
+  type RecordingHeader,
+  createLineWriter,
+  headerLine,
+} from "../../core/stream/recording/index.ts";
+import type { BrowserEnvironment } from "../sources/index.ts";
+import type { RecordedLine } from "./recorded-line.ts";
+import type { RecordingOutput } from "./file-output.ts";
+
+/** Lines are written every `WRITE_MS`, and as soon as `WRITE_SIZE` characters are waiting. */
+const WRITE_MS = 1_000;
+const WRITE_SIZE = 1_000_000;
+/** With this many characters waiting, the disk is too slow, and recording stops. */
+const BACKLOG_LIMIT = 64_000_000;
+/** The interval between commits, which may take at most 1 / `COMMIT_SHARE` of the time. */
+const COMMIT_MS = 5_000;
+const COMMIT_SHARE = 20;
+
+export interface FinishedRecording {
+  readonly name: string;
+  readonly bytes: number;
+  readonly frames: number;
+  /** A sentence, unless the viewer stopped the recording. */
+  readonly failure: string | undefined;
+}
+
+export interface LiveRecorderDeps {
+  readonly output: RecordingOutput;
+  readonly header: RecordingHeader;
+  /** The source's instant at which the recording begins, and its first lines. */
+  readonly at: Instant;
+  readonly opening: readonly RecordedLine[];
+  readonly clock: Pick<BrowserEnvironment, "now" | "timer">;
+  readonly onEnd: (recorded: FinishedRecording) => void;
+}
+
+export class LiveRecorder {
+  bytes = 0;
+  readonly where;
+  readonly startedAt;
+  readonly #deps: LiveRecorderDeps;
+  readonly #line = createLineWriter();
+  readonly #encoder = new TextEncoder();
+  #frames = 0;
+  #waiting: string[] = [];
+  #waitingLength = 0;
+  #writing: Promise<void> | undefined;
+  #committedAt;
+  #commitEvery = COMMIT_MS;
+  #isOver = false;
+  #failure: string | undefined;
+  #dropTimer = (): void => {};
+
+  constructor(deps: LiveRecorderDeps) {
+    this.#deps = deps;
+    this.where = deps.output.where;
+    this.startedAt = deps.clock.now();
+    this.#committedAt = this.startedAt;
+    this.#add(headerLine(deps.header));
+    for (const { kind, text } of deps.opening) this.#add(this.#line(instant(0), kind, text));
+    this.#watch();
+  }
+
+  add({ at, kind, text }: RecordedLine): void {
+    if (this.#isOver) return;
+    if (kind === LINE.frame) this.#frames += 1;
+    this.#add(this.#line(instant(at - this.#deps.at), kind, text));
+    if (this.#waitingLength > BACKLOG_LIMIT) void this.stop(TOO_SLOW);
+    else if (this.#waitingLength > WRITE_SIZE) void this.#write();
+  }
+
+  async stop(failure?: string): Promise<void> {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#failure = failure;
+    this.#dropTimer();
+    const { output, onEnd } = this.#deps;
+    await this.#writing;
+    await this.#write();
+    try {
+      await output.close();
+    } catch (error) {
+      this.#fail(error);
+    }
+    const { name } = output;
+    onEnd({ name, bytes: this.bytes, frames: this.#frames, failure: this.#failure });
+  }
+
+  #add(line: string): void {
+    this.#waiting.push(line);
+    this.#waitingLength += line.length;
+    this.bytes += line.length;
+  }
+
+  #watch(): void {
+    this.#dropTimer = this.#deps.clock.timer(WRITE_MS, () => {
+      void this.#write();
+      this.#watch();
+    });
+  }
+
+  /** One write at a time; it also writes the lines that arrive meanwhile. */
+  #write(): Promise<void> {
+    this.#writing ??= this.#writeAll().finally(() => (this.#writing = undefined));
+    return this.#writing;
+  }
+
+  async #writeAll(): Promise<void> {
+    const { output, clock } = this.#deps;
+    try {
+      while (this.#waiting.length > 0) {
+        const bytes = this.#encoder.encode(this.#waiting.join(""));
+        // Until now `bytes` counted characters.
+        this.bytes += bytes.length - this.#waitingLength;
+        this.#waiting = [];
+        this.#waitingLength = 0;
+        await output.write(bytes);
+      }
+      if (this.bytes > output.limit) void this.stop(fullOf(output));
+      if (this.#isOver || clock.now() - this.#committedAt < this.#commitEvery) return;
+      const before = clock.now();
+      await output.commit();
+      this.#committedAt = clock.now();
+      this.#commitEvery = Math.max(COMMIT_MS, (this.#committedAt - before) * COMMIT_SHARE);
+    } catch (error) {
+      this.#waiting = [];
+      this.#fail(error);
+      void this.stop(this.#failure);
+    }
+  }
+
+  #fail(error: unknown): void {
+    const why = error instanceof Error ? error.message.replace(/\.$/, "") : "the reason is unknown";
+    this.#failure = `The recording could not be written any further: ${why}.`;
+  }
+}
+
+const TOO_SLOW =
+  "The disk is slower than the stream, so the recording was stopped; it holds what came before.";
+
+function fullOf({ limit, where }: RecordingOutput): string {
+  const size = `${Math.round(limit / 1e6)} MB`;
+  return where === "disk"
+    ? `The recording has ${size}, more than which can't be played; it was stopped.`
+    : `The recording has ${size}, as much as this page keeps; it was stopped and downloaded.`;
+}

@@ -1,0 +1,176 @@
+/** Saves the current session for the next visit, and offers the last one. */
+import { headerLine } from "../../core/stream/recording/index.ts";
+import { deflateText, inflateText } from "../files/open/index.ts";
+import { readStored, writeStored } from "../browser/index.ts";
+import { type BrowserEnvironment, hostOf } from "../sources/index.ts";
+import type { Session } from "../store/index.ts";
+import { type RecordedLine, liveKeyframe } from "./recorded-line.ts";
+import { SessionWriter } from "./session-writer.ts";
+import type { SavedSession, SessionChunk, SessionStorage } from "./session-storage.ts";
+
+/** The interval between writes, which is the most that a crash can lose. */
+const WRITE_MS = 2_000;
+/**
+ * Between these numbers of waiting characters, they are written early so that compressing them
+ * delays no frame. Above the second number they arrive too fast for that.
+ */
+const EARLY_LETTERS = [50_000, 400_000] as const;
+const EARLY_MS = 250;
+const CHUNK_BYTES = 64_000_000;
+
+export type CaptureClock = Pick<BrowserEnvironment, "now" | "timer"> & {
+  wall(): number;
+};
+
+export class SavedSessions {
+  readonly #storage: SessionStorage;
+  readonly #clock: CaptureClock;
+  readonly #onFailure: () => void;
+  #writer: SessionWriter | undefined;
+  /** The ids of this page's sessions, the newest last; only two are kept. */
+  readonly #own: string[] = [];
+  #dropTimer = (): void => {};
+  #writtenAt = -Infinity;
+
+  /** `onFailure`: the browser's storage refuses, and saving has ended. */
+  constructor(storage: SessionStorage, clock: CaptureClock, onFailure: () => void) {
+    this.#storage = storage;
+    this.#clock = clock;
+    this.#onFailure = onFailure;
+  }
+
+  get isOn(): boolean {
+    const choice = readStored("keep");
+    // A browser that refuses this storage refuses the other one, too.
+    return choice !== "off" && choice !== undefined;
+  }
+
+  add(line: RecordedLine): void {
+    this.#writer?.add(line);
+    const waiting = this.#writer?.waiting ?? 0;
+    if (waiting < EARLY_LETTERS[0] || waiting > EARLY_LETTERS[1]) return;
+    if (this.#clock.now() - this.#writtenAt >= EARLY_MS) this.#write();
+  }
+
+  begin(session: Session | undefined): void {
+    this.#dropTimer();
+    void this.#writer?.write();
+    this.#writer = undefined;
+    if (session?.name.type !== "live" || !this.isOn) return;
+    const id = `${Math.round(this.#clock.wall())}-${Math.random().toString(36).slice(2)}`;
+    lockSession(id);
+    this.#own.push(id);
+    for (const old of this.#own.splice(0, this.#own.length - 2)) void this.forget(old);
+    this.#writer = new SessionWriter({
+      storage: this.#storage,
+      id,
+      source: session.name.url,
+      keyframe: () => liveKeyframe(session),
+      now: () => session.liveTime(),
+      wall: () => this.#clock.wall(),
+      pack: (text) => deflateText(text, "gzip"),
+      onFailure: () => this.#onFailure(),
+    });
+    this.#watch();
+  }
+
+  async last(): Promise<SavedSession | undefined> {
+    try {
+      return await findLastSession(this.#storage, await activeSessionIds());
+    } catch {
+      // The storage is missing or forbidden.
+      return undefined;
+    }
+  }
+
+  /** As a recording; undefined if it is gone. */
+  async read(session: SavedSession): Promise<{ title: string; text: string } | undefined> {
+    try {
+      const text = await readSession(this.#storage, session, unpack);
+      return { title: `last session of ${hostOf(session.source)}`, text };
+    } catch {
+      return undefined;
+    }
+  }
+
+  async forget(id: string): Promise<void> {
+    try {
+      await this.#storage.remove(id);
+    } catch {
+      // It is gone, or the storage is.
+    }
+  }
+
+  /** Switches saving on or off; off deletes everything saved. */
+  async choose(on: boolean, session: Session | undefined): Promise<void> {
+    writeStored("keep", on ? "on" : "off");
+    this.begin(session);
+    if (on) return;
+    try {
+      for (const { id } of await this.#storage.sessions()) await this.#storage.remove(id);
+    } catch {
+      // The storage is missing or forbidden.
+    }
+  }
+
+  #write(): void {
+    this.#writtenAt = this.#clock.now();
+    void this.#writer?.write();
+  }
+
+  #watch(): void {
+    this.#dropTimer = this.#clock.timer(WRITE_MS, () => {
+      this.#write();
+      this.#watch();
+    });
+  }
+}
+
+async function unpack(packed: SessionChunk["packed"]): Promise<string | undefined> {
+  const read = await inflateText(packed, "gzip", CHUNK_BYTES);
+  return read.ok ? read.value : undefined;
+}
+
+const LOCK = "raftglass.session.";
+
+/** Marks the session as open for other tabs, until this tab is closed. */
+function lockSession(id: string): void {
+  void navigator.locks?.request(LOCK + id, () => new Promise<void>(() => undefined));
+}
+
+/** The ids of sessions that are open in some tab; empty in browsers without locks. */
+async function activeSessionIds(): Promise<ReadonlySet<string>> {
+  const held = (await navigator.locks?.query())?.held ?? [];
+  return new Set(
+    held.flatMap(({ name }) => (name?.startsWith(LOCK) ? [name.slice(LOCK.length)] : [])),
+  );
+}
+
+export async function findLastSession(
+  storage: SessionStorage,
+  active: ReadonlySet<string>,
+): Promise<SavedSession | undefined> {
+  const over = (await storage.sessions()).filter(({ id }) => !active.has(id));
+  const [last, ...older] = over.toSorted((a, b) => b.until - a.until);
+  for (const { id } of older) await storage.remove(id);
+  return last;
+}
+
+/** The text of a recording, up to the first chunk that can't be unpacked. */
+export async function readSession(
+  storage: SessionStorage,
+  { id, source, from }: SavedSession,
+  unpack: (packed: SessionChunk["packed"]) => Promise<string | undefined>,
+): Promise<string> {
+  let text = headerLine({
+    source,
+    start: Math.round(from),
+    title: `last session of ${hostOf(source)}`,
+  });
+  for (const { packed } of await storage.chunks(id)) {
+    const part = await unpack(packed);
+    if (part === undefined) break;
+    text += part;
+  }
+  return text;
+}

@@ -1,0 +1,178 @@
+/**
+ * Saves the end of a session in chunks, so that it survives a crash. The chunks from any one that
+ * begins with a keyframe up to the last are a recording.
+ */
+import { type Instant, instant } from "../../core/base/index.ts";
+import { LINE, createLineWriter } from "../../core/stream/recording/index.ts";
+import type { RecordedLine } from "./recorded-line.ts";
+import type { SessionStorage } from "./session-storage.ts";
+
+export const SESSION_LIMITS = {
+  bytes: 16_000_000,
+  letters: 100_000_000,
+  /** With more characters between two chunks, saving starts over. */
+  waiting: 8_000_000,
+} as const;
+
+/** Characters between keyframes: a minimum, and a multiple of a keyframe's own size. */
+const KEYFRAME_EVERY = 64_000;
+const KEYFRAME_SHARE = 8;
+
+export interface SessionWriterDeps {
+  readonly storage: SessionStorage;
+  readonly id: string;
+  readonly source: string;
+  /** The cluster's current state; undefined where nothing is known. */
+  readonly keyframe: () => string | undefined;
+  readonly now: () => Instant;
+  readonly wall: () => number;
+  readonly pack: (text: string) => Promise<Uint8Array<ArrayBuffer>>;
+  /** Called once, when the storage has failed `FAILURES` times in a row and saving ends. */
+  readonly onFailure: () => void;
+  readonly limits?: { readonly [key in keyof typeof SESSION_LIMITS]: number };
+}
+
+const FAILURES = 3;
+
+interface WrittenChunk {
+  readonly number: number;
+  readonly bytes: number;
+  readonly letters: number;
+  readonly hasKeyframe: boolean;
+  readonly wall: number;
+}
+
+export class SessionWriter {
+  readonly #deps: SessionWriterDeps;
+  readonly #line = createLineWriter();
+  #chunks: WrittenChunk[] = [];
+  #next = 0;
+  #lines: (string | RecordedLine)[] = [];
+  #letters = 0;
+  #hasKeyframe = false;
+  #wall = 0;
+  #sinceKeyframe = 0;
+  #keyframeLength = 0;
+  /** Lines are missing: the next chunk does not continue the saved ones. */
+  #hasGap = false;
+  /** A flood may overrun the next chunk too, so lines become text only when they are saved. */
+  #wasOverrun = false;
+  #writing = false;
+  #failures = 0;
+  #hadGap = false;
+  /** Lines in the next chunk besides its keyframe. */
+  #sinceLines = 0;
+
+  constructor(deps: SessionWriterDeps) {
+    this.#deps = deps;
+    this.#startOver();
+  }
+
+  /** Characters that wait for the next chunk. */
+  get waiting(): number {
+    return this.#letters;
+  }
+
+  add(line: RecordedLine): void {
+    if (this.#hasGap) return;
+    this.#add(this.#wasOverrun ? line : this.#textOf(line));
+    if (this.#letters <= (this.#deps.limits ?? SESSION_LIMITS).waiting) return;
+    this.#hasGap = this.#wasOverrun = true;
+    this.#lines = [];
+  }
+
+  /** Saves the next chunk, unless the previous one is still being saved. */
+  async write(): Promise<void> {
+    if (this.#writing || this.#failures >= FAILURES) return;
+    if (this.#hasGap) {
+      this.#startOver();
+      return;
+    }
+    if (this.#sinceLines === 0) return;
+    this.#writing = true;
+    const { storage, id, source, wall, pack } = this.#deps;
+    const text = this.#lines.map((line) => this.#textOf(line)).join("");
+    const [letters, hasKeyframe, began] = [text.length, this.#hasKeyframe, this.#wall];
+    const startsOver = this.#chunks.length > 0 && this.#hadGap;
+    this.#hadGap = false;
+    this.#startChunk();
+    try {
+      const packed = await pack(text);
+      const number = this.#next;
+      this.#next += 1;
+      const old = startsOver ? this.#chunks : [];
+      const chunks = startsOver ? [] : [...this.#chunks];
+      chunks.push({ number, bytes: packed.length, letters, hasKeyframe, wall: began });
+      const dropped = [...old, ...this.#dropOldest(chunks)];
+      const from = chunks[0]?.wall ?? began;
+      const session = { id, source, from, until: wall() };
+      await storage.add(
+        session,
+        { number, packed },
+        dropped.map((chunk) => chunk.number),
+      );
+      this.#chunks = chunks;
+      this.#failures = 0;
+    } catch {
+      // Full or forbidden: the next chunk can't continue the saved ones.
+      this.#hasGap = true;
+      this.#lines = [];
+      this.#failures += 1;
+      if (this.#failures === FAILURES) this.#deps.onFailure();
+    } finally {
+      this.#writing = false;
+    }
+  }
+
+  #textOf(line: string | RecordedLine): string {
+    return typeof line === "string" ? line : this.#line(line.at, line.kind, line.text);
+  }
+
+  #add(line: string | RecordedLine): void {
+    const { length } = typeof line === "string" ? line : line.text;
+    this.#lines.push(line);
+    this.#letters += length;
+    this.#sinceKeyframe += length;
+    this.#sinceLines += 1;
+  }
+
+  /** Starts a chunk with a keyframe, which needs none of the saved ones. */
+  #startOver(): void {
+    this.#hadGap = this.#hasGap;
+    this.#hasGap = false;
+    this.#sinceKeyframe = Infinity;
+    this.#startChunk();
+  }
+
+  #startChunk(): void {
+    this.#lines = [];
+    this.#letters = 0;
+    this.#hasKeyframe = false;
+    this.#wall = this.#deps.wall();
+    const due = Math.max(KEYFRAME_EVERY, this.#keyframeLength * KEYFRAME_SHARE);
+    if (this.#sinceKeyframe >= due) {
+      const keyframe = this.#deps.keyframe();
+      this.#hasKeyframe = true;
+      this.#sinceKeyframe = 0;
+      this.#keyframeLength = keyframe?.length ?? 0;
+      const at = this.#deps.now();
+      if (keyframe !== undefined) this.#add(this.#line(instant(at), LINE.keyframe, keyframe));
+      this.#sinceKeyframe = 0;
+    }
+    this.#sinceLines = 0;
+  }
+
+  /** Drops the oldest beyond the limits, so that the rest begins with a keyframe. */
+  #dropOldest(chunks: WrittenChunk[]): WrittenChunk[] {
+    const limits = this.#deps.limits ?? SESSION_LIMITS;
+    const dropped: WrittenChunk[] = [];
+    const sum = (of: (chunk: WrittenChunk) => number): number =>
+      chunks.reduce((total, chunk) => total + of(chunk), 0);
+    while (sum(({ bytes }) => bytes) > limits.bytes || sum((c) => c.letters) > limits.letters) {
+      const next = chunks.findIndex(({ hasKeyframe }, index) => index > 0 && hasKeyframe);
+      if (next === -1) break;
+      dropped.push(...chunks.splice(0, next));
+    }
+    return dropped;
+  }
+}

@@ -1,0 +1,266 @@
+/**
+ * Plays two recordings, A and B, on the clock of A. B is shown at the same instant plus its offset,
+ * and in the same animation frame, so the two can't drift apart.
+ */
+import { createStore } from "zustand/vanilla";
+import { type Instant, clamp, instant } from "../../../core/base/index.ts";
+import { type Alignment, alignmentOf } from "../../../core/history/compare/index.ts";
+import type { SeekableRange, StepUnit } from "../../../core/history/playhead/index.ts";
+import { type Ticker, createTicker } from "../../graph/stage/index.ts";
+import { type PaneApp, type Session, type AppStore, createAppStore } from "../../store/index.ts";
+import { ClockPlayhead, hasDifference } from "../../playback/index.ts";
+import {
+  type SliceScheduler,
+  pageScheduler,
+  type DivergenceDeps,
+  DivergenceNavigator,
+} from "./divergence-navigator.ts";
+import { summarizeDifferences, INITIAL_PAIR_VIEW, NOWHERE, type PairView } from "./pair-view.ts";
+import { Pane, sharedRange } from "./pane.ts";
+
+/** While playing, the summary of the differences changes at most this often. */
+const SUMMARY_MS = 200;
+/** While a recording is being read, the pair is updated this often. */
+const READING_MS = 250;
+const SHIFT_LIMIT_MS = 604_800_000;
+/** For each recording. */
+const MARKERS_LIMIT = 1_000;
+
+type PairTicker = Omit<Ticker, "runNow">;
+
+interface PairTimers {
+  readonly now: () => number;
+  readonly makeTicker: (frame: () => boolean) => PairTicker;
+  readonly slices: SliceScheduler;
+}
+
+const PAGE_TIMERS: PairTimers = {
+  now: () => performance.now(),
+  makeTicker: createTicker,
+  slices: pageScheduler,
+};
+
+export class RecordingPair extends ClockPlayhead {
+  readonly state;
+  /** What the page's transport needs: a session that spans both recordings, and their markers. */
+  readonly view: AppStore;
+  readonly #panes: readonly [PaneApp, PaneApp];
+  readonly #makeTicker: PairTimers["makeTicker"];
+  readonly #divergences: DivergenceNavigator;
+  readonly #a: Pane;
+  #b: Pane | undefined;
+  /** The shift that the viewer has set; undefined for the computed one. */
+  #chosenShift: number | undefined;
+  /** Undefined while the pair is closed. */
+  #ticker: PairTicker | undefined;
+  #closers: readonly (() => void)[] = [];
+  #summaryAt = -Infinity;
+  /** What the markers were last gathered from. */
+  #markerSources: readonly unknown[] | undefined;
+
+  /** `session`: recording A. B is used as soon as it is open in its pane. */
+  constructor(
+    panes: readonly [PaneApp, PaneApp],
+    session: Session,
+    { now, makeTicker, slices }: PairTimers = PAGE_TIMERS,
+  ) {
+    super(session.playheadTime(), now);
+    this.#panes = panes;
+    this.#makeTicker = makeTicker;
+    this.#a = new Pane(panes[0].view, session);
+    this.#divergences = new DivergenceNavigator(this.#divergenceDeps(), slices);
+    const { from, to } = this.#a;
+    this.state = createStore<PairView>()(() => ({
+      ...INITIAL_PAIR_VIEW,
+      at: this.clock.at,
+      from,
+      to,
+    }));
+    const times = { playheadTime: () => this.clock.at, liveTime: () => this.range.to };
+    this.view = createAppStore({ session: { ...session, ...times, playhead: this } });
+  }
+
+  open(): void {
+    const { view } = this.#panes[1];
+    this.#ticker = this.#makeTicker(() => this.#frame());
+    // The code that opens B starts to play it: the pair takes over after that.
+    const listen = view.subscribe(({ session }, before) => {
+      if (session?.name !== before.session?.name) queueMicrotask(() => this.#attachSecond());
+    });
+    this.#closers = [listen, ...this.#shareSelection()];
+    this.#a.enter(this);
+    this.show();
+    this.#attachSecond();
+  }
+
+  close(): void {
+    this.clock.pause();
+    this.#divergences.reset();
+    this.#ticker?.close();
+    this.#ticker = undefined;
+    for (const close of this.#closers) close();
+    this.#closers = [];
+  }
+
+  goToDivergence(by: 1 | -1): void {
+    this.pause();
+    this.#divergences.step(by);
+  }
+
+  publish(): number {
+    // A pane must not move the clock between its frame and the other's: `#frame` updates both.
+    return Infinity;
+  }
+
+  /** Makes B begin this long after A; `undefined` goes back to the computed shift. */
+  shiftBy(milliseconds: number | undefined): void {
+    this.#chosenShift =
+      milliseconds === undefined ? undefined : clamp(milliseconds, -SHIFT_LIMIT_MS, SHIFT_LIMIT_MS);
+    this.#divergences.reset();
+    this.show();
+  }
+
+  #divergenceDeps(): DivergenceDeps {
+    return {
+      recordings: () => {
+        const shift = this.#shift;
+        if (this.#b === undefined || shift === undefined || !this.#isRead) return undefined;
+        return [this.#a.received, this.#b.received, shift];
+      },
+      at: () => this.clock.at,
+      seek: (at) => this.seek(at),
+      clusters: () => [this.#a.clusterInView, this.#b?.clusterInView],
+      onChange: () => this.show(),
+    };
+  }
+
+  #shareSelection(): readonly (() => void)[] {
+    const [{ view: a }, { view: b }] = this.#panes;
+    const follow = (from: typeof a, to: typeof a) =>
+      from.subscribe(({ selected }, before) => {
+        if (selected !== before.selected && selected !== to.getState().selected) {
+          to.setState({ selected });
+        }
+      });
+    return [follow(a, b), follow(b, a)];
+  }
+
+  #attachSecond(): void {
+    const { view } = this.#panes[1];
+    const { session } = view.getState();
+    if (this.#ticker === undefined || session?.name === this.#b?.name) return;
+    this.#chosenShift = undefined;
+    this.#divergences.reset();
+    this.#b = session === undefined ? undefined : new Pane(view, session);
+    this.#b?.enter(this);
+    this.pause();
+  }
+
+  get #alignment(): Alignment {
+    if (this.#chosenShift !== undefined) return { by: "hand", shiftMs: this.#chosenShift };
+    return alignmentOf(this.#a.span, (this.#b ?? this.#a).span);
+  }
+
+  /** Undefined while the alignment is not settled, so that B does not jump later. */
+  get #shift(): number | undefined {
+    const { by, shiftMs } = this.#alignment;
+    return this.#b === undefined || by === "unsettled" ? undefined : shiftMs;
+  }
+
+  get #isRead(): boolean {
+    return this.#a.isRead && this.#b?.isRead !== false;
+  }
+
+  protected get range(): SeekableRange {
+    return sharedRange(this.clock.at, this.#a, this.#b, this.#shift);
+  }
+
+  /** The nearer step of the two recordings. */
+  protected nextStep(by: 1 | -1, to: StepUnit): Instant | undefined {
+    const { at } = this.clock;
+    const shift = this.#shift;
+    const inB = shift === undefined ? undefined : this.#b?.step(at - shift, by, to);
+    const [nearest] = [this.#a.step(at, by, to), inB === undefined ? undefined : inB + (shift ?? 0)]
+      .filter((next) => next !== undefined)
+      .toSorted((one, other) => (one - other) * by);
+    return nearest === undefined ? undefined : instant(nearest);
+  }
+
+  protected advance(): void {
+    const end = this.clock.advance(this.wall(), this.range);
+    // The end still moves while a recording is being read; the beginning does not.
+    if (end === "from" || (end === "to" && this.#isRead)) this.clock.pause();
+  }
+
+  protected show(): void {
+    if (this.#ticker === undefined) return;
+    // Before the panes request their frames, so that the clock comes first in each one.
+    if (this.clock.isPlaying || !this.#isRead) this.#ticker.request();
+    this.#summaryAt = -Infinity;
+    this.#update();
+  }
+
+  /** Returns whether another frame is needed at once. */
+  #frame(): boolean {
+    this.#update();
+    this.#divergences.retryStep();
+    if (this.clock.isPlaying) return true;
+    if (!this.#isRead) this.#ticker?.requestIn(READING_MS);
+    return false;
+  }
+
+  #update(): void {
+    this.advance();
+    const { at, isPlaying, speed } = this.clock;
+    const shift = this.#shift;
+    const spotA = this.#a.show(at, isPlaying, speed);
+    const spotB = this.#b?.show(shift === undefined ? undefined : at - shift, isPlaying, speed);
+    const isDue = !isPlaying || this.wall() - this.#summaryAt >= SUMMARY_MS;
+    if (isDue) this.#summaryAt = this.wall();
+    if (at !== this.state.getState().at) this.#divergences.cancelStep();
+    this.#updateTransport();
+    this.#gatherMarkers(shift);
+    this.state.setState({
+      at,
+      ...this.range,
+      divergence: this.#divergences.view,
+      alignment: this.#alignment,
+      spots: [spotA, spotB ?? NOWHERE],
+      hasBoth: this.#b !== undefined,
+      ...(isDue && {
+        differences: summarizeDifferences(this.#a.clusterInView, this.#b?.clusterInView),
+      }),
+    });
+  }
+
+  #updateTransport(): void {
+    const { at, isPlaying: playing, speed, loop } = this.clock;
+    const controlled = { playing, speed, loop, from: this.range.from };
+    const ofA = this.#panes[0].view.getState().time;
+    // While playing, the transport's clock ticks by itself; while paused, it has to be woken.
+    const shown = this.state.getState();
+    const hasMoved = !playing && (at !== shown.at || this.range.to !== shown.to);
+    if (ofA !== undefined && (hasMoved || hasDifference(controlled, this.view.getState().time))) {
+      this.view.setState({ time: { ...ofA, ...controlled } });
+    }
+  }
+
+  /** Merges the markers of both recordings with the viewer's own, on the clock of A. */
+  #gatherMarkers(shift: number | undefined): void {
+    const sources = [this.#a.markers, this.#b?.markers, shift];
+    if (!hasDifference(sources, this.#markerSources)) return;
+    this.#markerSources = sources;
+    const markers = [
+      ...shiftedMarkers(this.#a, "A", 0),
+      ...this.view.getState().markers.filter(({ recording }) => recording === undefined),
+      ...(this.#b === undefined || shift === undefined ? [] : shiftedMarkers(this.#b, "B", shift)),
+    ];
+    this.view.setState({ markers: markers.toSorted((one, other) => one.at - other.at) });
+  }
+}
+
+function shiftedMarkers({ markers }: Pane, recording: "A" | "B", shift: number) {
+  return markers
+    .slice(0, MARKERS_LIMIT)
+    .map(({ at, name }) => ({ at: instant(at + shift), name, recording }));
+}

@@ -1,0 +1,158 @@
+/** Shows one of two recordings at the instant of their common clock; greyed outside its range. */
+import { type Instant, instant } from "../../../core/base/index.ts";
+import type { Cluster } from "../../../core/stream/cluster/index.ts";
+import {
+  type RecordingSpan,
+  type LocatedInstant,
+  type ComparedRecording,
+  locateInstant,
+} from "../../../core/history/compare/index.ts";
+import {
+  type StepUnit,
+  type SeekableRange,
+  stepFrom,
+} from "../../../core/history/playhead/index.ts";
+import { storedRecordingOf } from "../../files/open/index.ts";
+import type { SourceStatus } from "../../sources/index.ts";
+import {
+  type Playhead,
+  type Session,
+  type AppState,
+  type AppStore,
+  outdatedAt,
+} from "../../store/index.ts";
+import { PlayheadState } from "../../playback/index.ts";
+
+/** Half of a recording's resolution: compensates for rounding when an instant is shifted. */
+const GRAIN_MS = 0.000_5;
+
+export class Pane {
+  readonly #view: AppStore;
+  readonly #live: Session;
+  readonly #past: PlayheadState;
+  #spot: LocatedInstant = locateInstant(0, 0, 0);
+  #isMoving = false;
+
+  constructor(view: AppStore, session: Session) {
+    const { playhead: _, ...live } = session;
+    this.#view = view;
+    this.#live = { ...live, eventLog: live.fullEventLog, playheadTime: () => live.liveTime() };
+    this.#past = new PlayheadState(this.#live);
+  }
+
+  /** Puts the session into the pane's store. `both`: the playhead that moves both panes. */
+  enter(both: Playhead): void {
+    this.#view.setState({
+      session: {
+        ...this.#live,
+        eventLog: this.#past.eventLog,
+        playheadTime: () => this.#spot.at,
+        isPaused: () => !this.#isMoving,
+        playhead: both,
+      },
+    });
+  }
+
+  get name(): Session["name"] {
+    return this.#live.name;
+  }
+
+  get from(): Instant {
+    return this.#past.from;
+  }
+
+  get to(): Instant {
+    return this.#live.liveTime();
+  }
+
+  get isRead(): boolean {
+    return this.#live.journal.observer.status?.type === "ended";
+  }
+
+  get span(): RecordingSpan {
+    return {
+      start: storedRecordingOf(this.name)?.startedAt,
+      lengthMs: this.to,
+      isRead: this.isRead,
+    };
+  }
+
+  /** Its journal, for comparing the recordings as a whole. */
+  get received(): ComparedRecording<SourceStatus> {
+    return { journal: this.#live.journal, from: this.from, to: this.to };
+  }
+
+  get markers(): AppState["markers"] {
+    return this.#view.getState().markers;
+  }
+
+  /** The cluster at the playhead; undefined where the recording has none. */
+  get clusterInView(): Cluster | undefined {
+    const { cluster, greyed } = this.#view.getState();
+    return greyed ? undefined : cluster;
+  }
+
+  /** `at`: on the recording's own clock; undefined while it is not aligned. */
+  show(at: number | undefined, isPlaying: boolean, speed: number): LocatedInstant {
+    const spot: LocatedInstant =
+      at === undefined
+        ? { where: "unsettled", at: this.from, awayMs: 0 }
+        : locateInstant(at + GRAIN_MS, this.from, this.to + 2 * GRAIN_MS, this.isRead);
+    this.#spot = spot;
+    this.#isMoving = isPlaying && spot.where === "within";
+    this.#past.moveTo(spot.at);
+    const then = this.#past.connection(this.#view.getState());
+    const isStale = then.isStale || spot.where !== "within";
+    const update = {
+      ...this.#past.observed,
+      time: {
+        playing: isPlaying,
+        speed,
+        loop: undefined,
+        newMessages: 0,
+        from: this.from,
+        connection: { ...then, isStale },
+      },
+    };
+    const outdated = outdatedAt({ ...this.#view.getState(), ...update }, instant(spot.at));
+    this.#view.setState({ ...update, ...outdated });
+    return spot;
+  }
+
+  step(from: number, by: 1 | -1, to: StepUnit): number | undefined {
+    let at = instant(from + GRAIN_MS);
+    for (;;) {
+      const next = stepFrom(this.#live.fullEventLog, at, by, to);
+      if (next === undefined || Math.abs(next - from) > GRAIN_MS) return next;
+      at = next;
+    }
+  }
+}
+
+interface RecordingRange {
+  readonly from: Instant;
+  readonly to: Instant;
+  readonly isRead: boolean;
+}
+
+/**
+ * The range of the common clock. Its end waits for a recording that is still being read.
+ * `shift` is undefined until B is aligned.
+ */
+export function sharedRange(
+  at: Instant,
+  { from, to, isRead }: RecordingRange,
+  other: RecordingRange | undefined,
+  shift: number | undefined,
+): SeekableRange {
+  const a = { from, to, isRead };
+  const b =
+    shift === undefined || other === undefined
+      ? undefined
+      : { from: other.from + shift, to: other.to + shift, isRead: other.isRead };
+  const both = b === undefined ? [a] : [a, b];
+  const unread = both.filter((one) => !one.isRead).map((one) => one.to);
+  const end =
+    unread.length > 0 ? Math.max(at, Math.min(...unread)) : Math.max(...both.map((one) => one.to));
+  return { from: instant(Math.min(...both.map((one) => one.from))), to: instant(end) };
+}

@@ -1,0 +1,119 @@
+/** Opens files that are dropped on the page, and what is pasted while no field has the focus. */
+import { useEffect, useRef, useState } from "react";
+import type { OpenedFile } from "../store/index.ts";
+import { openFileText } from "./open-file.text.ts";
+import { Icon } from "../ui/controls/index.ts";
+import { type PageContextValue, usePage } from "../ui/page/index.ts";
+
+/** In a comparison it becomes the second recording, if that is still missing. */
+function open(
+  { view, actions }: PageContextValue,
+  title: string,
+  data: string | readonly OpenedFile[],
+): void {
+  const [, second] = view.getState().sideBySide?.panes ?? [];
+  if (second === undefined) void actions.openRecording(title, data);
+  else if (second.view.getState().session === undefined) {
+    void second.actions.openRecording(title, data);
+  } else second.view.setState({ errorMessage: openFileText.noThird });
+}
+
+export function DropTarget() {
+  const [isOver, setOver] = useState(false);
+  // A drag enters a child before it leaves the parent: at depth 0 it has left the page.
+  const depth = useRef(0);
+  const page = usePage();
+  useEffect(() => {
+    const move = (by: number) => (event: DragEvent) => {
+      if (event.dataTransfer?.types.includes("Files") !== true) return;
+      depth.current = Math.max(0, depth.current + by);
+      setOver(depth.current > 0);
+    };
+    // The browser must not open a dropped file itself; text may be dragged into a field.
+    const allowDrop = (event: DragEvent): void => {
+      const hasFiles = event.dataTransfer?.types.includes("Files") === true;
+      if (hasFiles || !isField(event.target)) event.preventDefault();
+    };
+    const openFiles = (files: readonly OpenedFile[]): void => {
+      const [first] = files;
+      if (first !== undefined) open(page, openFileText.titleOf(first.name, files.length), files);
+      else page.view.setState({ errorMessage: openFileText.emptyFolder });
+    };
+    const drop = (event: DragEvent): void => {
+      allowDrop(event);
+      depth.current = 0;
+      setOver(false);
+      const { dataTransfer } = event;
+      if (dataTransfer?.types.includes("Files") !== true) return;
+      droppedFiles(dataTransfer).then(openFiles, () =>
+        page.view.setState({ errorMessage: openFileText.unreadableFolder }),
+      );
+    };
+    const paste = ({ target, clipboardData }: ClipboardEvent): void => {
+      if (isField(target)) return;
+      const text = clipboardData?.getData("text/plain") ?? "";
+      const files = openedFiles(clipboardData?.files ?? []);
+      if (files.length > 0) openFiles(files);
+      else if (text.trim() !== "") open(page, openFileText.pastedTitle, text);
+    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    document.addEventListener("dragenter", move(1), { signal });
+    document.addEventListener("dragleave", move(-1), { signal });
+    document.addEventListener("dragover", allowDrop, { signal });
+    document.addEventListener("drop", drop, { signal });
+    document.addEventListener("paste", paste, { signal });
+    return () => listening.abort();
+  }, [page]);
+  if (!isOver) return null;
+  return (
+    <div className="drop" aria-hidden="true">
+      <p>
+        <Icon name="file" />
+        {openFileText.drop}
+      </p>
+    </div>
+  );
+}
+
+function isField(target: EventTarget | null): boolean {
+  return (
+    target instanceof Element &&
+    target.closest("input, textarea, select, dialog:not(.side-dialog)") !== null
+  );
+}
+
+/** Must be called while the event is handled: afterwards the browser withholds the files. */
+function droppedFiles({ items, files }: DataTransfer): Promise<readonly OpenedFile[]> {
+  const entries = Array.from(items, (item) =>
+    item.kind === "file" ? item.webkitGetAsEntry() : null,
+  ).filter((entry) => entry !== null);
+  // Files that a page made, or that were copied, have no entry.
+  if (entries.length === 0) return Promise.resolve(openedFiles(files));
+  return Promise.all(entries.map(filesIn)).then((found) => found.flat());
+}
+
+export function openedFiles(files: Iterable<File>): readonly OpenedFile[] {
+  return Array.from(files, (file) => ({ name: file.webkitRelativePath || file.name, data: file }));
+}
+
+async function filesIn(entry: FileSystemEntry): Promise<readonly OpenedFile[]> {
+  if (isFile(entry)) {
+    const data = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
+    return [{ name: entry.fullPath.replace(/^\//, ""), data }];
+  }
+  const reader = (entry as FileSystemDirectoryEntry).createReader();
+  const found: OpenedFile[] = [];
+  for (;;) {
+    // Browsers give at most a hundred at a time.
+    const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+      reader.readEntries(resolve, reject),
+    );
+    if (some.length === 0) return found;
+    for (const each of some) found.push(...(await filesIn(each)));
+  }
+}
+
+function isFile(entry: FileSystemEntry): entry is FileSystemFileEntry {
+  return entry.isFile;
+}

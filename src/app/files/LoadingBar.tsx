@@ -1,0 +1,41 @@
+/** Shows how much of a recording is loaded, and stops loading. */
+import { displayText } from "../../core/base/index.ts";
+import type { LoadingState } from "../store/index.ts";
+import { openFileText } from "./open-file.text.ts";
+import { useAppStore } from "../ui/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+
+const TITLE_LENGTH = 80;
+
+/** Until the first messages of the recording are shown. */
+export function OpeningNotice() {
+  const loading = useAppStore((view) => view.loading);
+  if (loading === undefined || loading.hasFirstPart) return null;
+  return <Opening className="complaint loading-bar" loading={loading} />;
+}
+
+/** Names the recording that is being opened, above its progress. */
+export function Opening({ className, loading }: { className?: string; loading: LoadingState }) {
+  return (
+    <div className={className}>
+      <p role="status">
+        {openFileText.opening}{" "}
+        <bdi className="mono">{displayText(loading.title, TITLE_LENGTH)}</bdi>
+      </p>
+      <LoadingBar loading={loading} />
+    </div>
+  );
+}
+
+export function LoadingBar({ loading }: { loading: LoadingState }) {
+  const { loadedBytes, totalBytes } = loading;
+  // The total may be that of the compressed file: then it says nothing.
+  const total = totalBytes !== undefined && loadedBytes <= totalBytes ? totalBytes : undefined;
+  return (
+    <div className="read-so-far row muted small">
+      <progress aria-label={openFileText.progress} value={total && loadedBytes} max={total} />
+      <span>{openFileText.loaded(loadedBytes, total)}</span>
+      <Button onClick={() => loading.stop()}>{openFileText.stop}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+/** When the watched exporter is gone: why no other took over, and buttons to try more. */
+import { Button } from "../../ui/controls/index.ts";
+import { useSampled, useAppStore } from "../../ui/page/index.ts";
+import { hostOf } from "../../sources/index.ts";
+import { describeOtherExporters, findMemberAt, offerExporters } from "./other-exporters.ts";
+import { otherExportersText } from "./alarms.text.ts";
+
+const SENTENCES_LIMIT = 4;
+
+export function ExporterOffers() {
+  const exporters = useAppStore((view) => (view.time ? undefined : view.session?.exporters));
+  // As texts, so that nothing is rendered again while they stay the same.
+  const others = useSampled((view) =>
+    describeOtherExporters(view).slice(-SENTENCES_LIMIT).join(" "),
+  );
+  const offers = useSampled((view) => offerExporters(view).join(" "));
+  if (exporters === undefined) return null;
+  return (
+    <>
+      {others !== "" && <p className="wrap">{others}</p>}
+      {offers !== "" && (
+        <div className="buttons">
+          {offers.split(" ").map((url) => (
+            <ExporterOffer key={url} url={url} className="button exporter-offer" />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+export function ExporterOffer({ url, className }: { url: string; className: string }) {
+  const exporters = useAppStore((view) => view.session?.exporters);
+  const member = useAppStore((view) => findMemberAt(view.cluster, url));
+  const label = otherExportersText.offer(hostOf(url), member);
+  return (
+    <Button className={className} title={label} onClick={() => exporters?.moveTo(url)}>
+      <span>{label}</span>
+    </Button>
+  );
+}

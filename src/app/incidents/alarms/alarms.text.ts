@@ -1,0 +1,44 @@
+/** Texts of alarms, of their settings, and of a broken connection. */
+export const alarmsText = {
+  /** Before the title of an alarm, while nothing is received. */
+  lastKnown: "Last known: ",
+  announcement: (text: string) => `Alarm. ${text}`,
+  healthy: "No problems.",
+  handsOver: (from: string, to: string) => `${from} is handing the lead to ${to}.`,
+  now: {
+    chip: (trouble: string) => `Now: ${trouble}`,
+    states: { split: "two leaders", "no-leader": "no leader", "no-writes": "writes fail" },
+    hint: "Shows what happens now",
+  },
+  connection: {
+    name: "Connection",
+    isRetrying: "Trying again…",
+    countdown: (seconds: number) => `Next try in ${seconds} s`,
+  },
+  settings: {
+    name: "Alarm settings",
+    title: "Alarm settings",
+    threshold: "Alert me when there is no leader for",
+    seconds: "s",
+    save: "Save",
+    resetToLearned: "Use the suggestion",
+    isLearned: (ms: number) => `Suggested for this cluster: ${ms / 1_000} s.`,
+    isChosen: (learnedMs: number) =>
+      `You chose this. Suggested for this cluster: ${learnedMs / 1_000} s.`,
+    notification: "Desktop notification",
+    sound: "Sound",
+    notificationsBlocked: "Notifications are blocked in your browser's settings for this site.",
+    notificationsNeedHttps:
+      "Browsers show notifications only for pages from https:// or from this machine " +
+      "(http://localhost). The sound works here, too.",
+  },
+  notification: (title: string) => `Raftglass: ${title}`,
+};
+
+/** The cluster's other exporters, when the watched one is gone. */
+export const otherExportersText = {
+  offer: (host: string, member?: string) => `Try ${member ? `${member} at ` : ""}${host}`,
+  connecting: (host: string) => `Waiting for ${host}.`,
+  unreachable: (host: string) => `${host} doesn’t answer either.`,
+  "other-cluster": (host: string) => `${host} lists no member of this cluster.`,
+};

@@ -1,0 +1,43 @@
+/** The time of something shown. In a history of logs, it opens the line that says so. */
+import type { ReactNode } from "react";
+import { pageText } from "../ui/page.text.ts";
+import { Button } from "../ui/controls/index.ts";
+import type { Instant } from "../../core/base/index.ts";
+import { openedLogsOf } from "../store/opened-logs.ts";
+import { useActions, useAppStore } from "../ui/page/index.ts";
+
+export interface LogTimeProps extends LoggedFact {
+  readonly className?: string;
+  readonly children: ReactNode;
+}
+
+export function LogTime({ className, children, ...fact }: LogTimeProps) {
+  const showLine = useLogLine();
+  const time = <time className={className}>{children}</time>;
+  if (showLine === undefined) return time;
+  return (
+    <Button className="log-time" title={pageText.showLogLine} onClick={() => showLine(fact)}>
+      {time}
+    </Button>
+  );
+}
+
+/** A message or a change that is shown. */
+interface LoggedFact {
+  readonly at: Instant;
+  /** The node that sent the message, or changed. */
+  readonly node?: string | undefined;
+  readonly target?: string | undefined;
+}
+
+/** Opens the log line behind a fact. Undefined if the source was not made of logs. */
+export function useLogLine(): ((fact: LoggedFact) => void) | undefined {
+  const actions = useActions();
+  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
+  if (logs === undefined) return undefined;
+  const show = async (fact: LoggedFact): Promise<void> => {
+    const { showLineOf } = await import("./panel/index.ts");
+    showLineOf(actions, logs.history, fact);
+  };
+  return (fact) => void show(fact);
+}

@@ -1,0 +1,267 @@
+/** Shows the open source as of an earlier instant, until the viewer goes live again. */
+import type { Instant } from "../../core/base/index.ts";
+import { isLeading } from "../../core/stream/cluster/index.ts";
+import { type SeekableRange, type StepUnit, stepFrom } from "../../core/history/playhead/index.ts";
+import type { BrowserEnvironment } from "../sources/index.ts";
+import {
+  type Playhead,
+  type Session,
+  type TimeView,
+  type AppState,
+  type AppStore,
+  type Connection,
+  createAnnouncer,
+  outdatedAt,
+} from "../store/index.ts";
+import { ClockPlayhead } from "./clock-playhead.ts";
+import { PlayheadState } from "./playhead-state.ts";
+import { PausedSimulation } from "./paused-simulation.ts";
+
+/** Tables are updated this often, because people can't read faster. */
+const TABLE_UPDATE_MS = 200;
+/** While playing, the store is updated at least this often, so that displayed ages keep up. */
+const AGE_MS = 50;
+/** After a jump, only changes of leader within this many records are announced. */
+const ANNOUNCED_RECORDS = 1_000;
+
+/** The playhead of the open session; undefined where nothing is open. */
+export function openPlayhead(
+  view: AppStore,
+  clock: Pick<BrowserEnvironment, "now">,
+): Playhead | undefined {
+  const { session } = view.getState();
+  if (session === undefined) return undefined;
+  return session.playhead ?? new PastPlayhead(view, session, () => clock.now());
+}
+
+class PastPlayhead extends ClockPlayhead {
+  readonly #view: AppStore;
+  readonly #live: Session;
+  readonly #past: PlayheadState;
+  readonly #announcer = createAnnouncer();
+  /** The first record whose change of leader has not been announced. */
+  #announcedUntil = 0;
+  #at: Instant | undefined;
+  #tablesUpdatedAt = -Infinity;
+  #isDirty = false;
+  readonly #simulation: PausedSimulation;
+
+  /** `live`: the live session, which a session of the past replaces in the store. */
+  constructor(view: AppStore, live: Session, wall: () => number) {
+    super(live.liveTime(), wall);
+    this.#view = view;
+    this.#live = live;
+    this.#past = new PlayheadState(live);
+    this.#simulation = new PausedSimulation(live);
+    view.setState({
+      session: {
+        ...live,
+        eventLog: this.#past.eventLog,
+        playheadTime: () => this.clock.at,
+        isPaused: () => !this.clock.isPlaying,
+        retry: () => this.#replay(),
+        playhead: this,
+      },
+    });
+    this.show();
+  }
+
+  override play(): void {
+    if (this.#hasLive && this.isAtEnd) this.#playOn();
+    else super.play();
+  }
+
+  override seek(at: Instant): void {
+    // A simulation has to simulate its future first.
+    const { controls } = this.#live;
+    if (controls !== undefined && at > this.#live.liveTime()) controls.seek(at);
+    else super.seek(at);
+  }
+
+  override step(by: 1 | -1, to: StepUnit): boolean {
+    const isSimulated = by > 0 && to === "message" && this.#live.controls !== undefined;
+    if (!isSimulated || this.nextStep(by, to) !== undefined) return super.step(by, to);
+    // After the last message, a simulation can step on to its next event.
+    this.pauseLive();
+    return false;
+  }
+
+  override goLive(): void {
+    if (this.#hasLive) this.#return(true);
+    else super.goLive();
+  }
+
+  override pauseLive(): void {
+    this.#return(false);
+  }
+
+  override fork(playsOn = this.clock.isPlaying && this.clock.speed > 0): void {
+    this.pause();
+    if (!this.#isOpen) return;
+    this.#simulation.fork(playsOn, this.#past.observer, () => this.pauseLive());
+  }
+
+  publish(wall: number): number {
+    this.advance();
+    if (!this.#isOpen) return 0;
+    this.#update(wall, wall - this.#tablesUpdatedAt >= TABLE_UPDATE_MS);
+    const announced = this.#announcer.due(wall);
+    if (announced.text !== undefined) this.#view.setState({ announcement: announced.text });
+    const isCountOld = this.#past.newMessages !== this.#view.getState().time?.newMessages;
+    const list =
+      this.#isDirty || isCountOld ? TABLE_UPDATE_MS - (wall - this.#tablesUpdatedAt) : Infinity;
+    const age = this.clock.isPlaying ? AGE_MS : Infinity;
+    return Math.max(0, Math.min(list, age, announced.nextMs));
+  }
+
+  /** Goes live, and plays a simulation even if it was paused there. */
+  #playOn(): void {
+    this.goLive();
+    this.#live.controls?.play();
+  }
+
+  #return(goesOn: boolean): void {
+    this.clock.pause();
+    if (!this.#isOpen) return;
+    this.#view.setState({ session: this.#live, time: undefined });
+    this.#live.controls?.viewPast(undefined, goesOn);
+    this.#live.showLive();
+  }
+
+  get #isOpen(): boolean {
+    return this.#view.getState().session?.playhead === this;
+  }
+
+  /** False for a recording, which has an end instead. */
+  get #hasLive(): boolean {
+    return this.#live.name.type !== "recording";
+  }
+
+  protected get range(): SeekableRange {
+    const { from } = this.#past;
+    if (this.#hasLive) return { from, to: this.#live.liveTime() };
+    return { from, to: this.#isRead ? this.#live.liveTime() : (Infinity as Instant) };
+  }
+
+  /** False while a recording is still being read. */
+  get #isRead(): boolean {
+    return this.#hasLive || this.#live.journal.observer.status?.type === "ended";
+  }
+
+  /** Keeps the playhead from running ahead of what has been read. */
+  #waitForReading(before: Instant): void {
+    const end = this.#live.liveTime();
+    if (this.clock.at > end && this.clock.at > before) {
+      this.clock.seek(end > before ? end : before);
+    }
+  }
+
+  protected advance(): void {
+    const before = this.clock.at;
+    const end = this.clock.advance(this.wall(), this.range);
+    if (!this.#isRead) this.#waitForReading(before);
+    if (end === "to" && this.#hasLive) this.goLive();
+    else if (end !== undefined) this.clock.pause();
+  }
+
+  protected nextStep(by: 1 | -1, to: StepUnit): Instant | undefined {
+    return stepFrom(this.#live.fullEventLog, this.clock.at, by, to);
+  }
+
+  #replay(): void {
+    this.clock.speed = 1;
+    this.play();
+  }
+
+  protected show(): void {
+    this.advance();
+    if (this.#isOpen) this.#update(this.wall(), true);
+  }
+
+  #update(wall: number, isDue: boolean): void {
+    const { at } = this.clock;
+    const past = this.#past;
+    past.moveTo(at);
+    const view = this.#view.getState();
+    const { observed } = past;
+    const hasChanged = hasDifference(observed, view);
+    // While a recording is being read, the instant in view may get more messages.
+    if (at !== this.#at || hasChanged || past.eventLog.next !== view.version) this.#isDirty = true;
+    if (at !== this.#at) this.#announceLeaders();
+    this.#at = at;
+    const time = this.#timeNow(view, isDue);
+    const outdated = outdatedAt({ ...view, ...observed, time }, at);
+    const update: Partial<AppState> = {
+      ...(hasChanged && observed),
+      ...(isDue && this.#isDirty && past.tables),
+      ...(hasDifference(time, view.time) && { time }),
+      ...(hasDifference(outdated, view) && outdated),
+    };
+    if (isDue) {
+      this.#tablesUpdatedAt = wall;
+      this.#isDirty = false;
+    }
+    if (Object.keys(update).length > 0) this.#view.setState(update);
+    this.#simulation.showPast(at, time.playing);
+  }
+
+  #timeNow(view: AppState, isDue: boolean): TimeView {
+    const { isPlaying, speed, loop, at } = this.clock;
+    const { from, to } = this.range;
+    const then = this.#past.connection(view);
+    const isPlain = !this.#hasLive && ((isPlaying && speed === 1) || at >= to);
+    const next = isPlain ? then : pastConnection(then, isPlaying, speed);
+    const last = view.time?.connection;
+    return {
+      playing: isPlaying,
+      speed,
+      loop,
+      newMessages:
+        isDue || view.time === undefined ? this.#past.newMessages : view.time.newMessages,
+      from,
+      connection: hasDifference(next, last) ? next : (last ?? next),
+    };
+  }
+
+  /** Announces changes of leader to screen readers while playing forwards. */
+  #announceLeaders(): void {
+    const { eventLog } = this.#past;
+    const { next } = eventLog;
+    for (let seq = Math.max(this.#announcedUntil, next - ANNOUNCED_RECORDS); seq < next; seq += 1) {
+      const note = eventLog.noteAt(seq);
+      if (note?.type !== "change" || note.sentence === "") continue;
+      const { before, after } = note.change;
+      const wasLeading = before !== undefined && isLeading(before);
+      if (wasLeading !== (after !== undefined && isLeading(after)))
+        this.#announcer.say(note.sentence);
+    }
+    this.#announcedUntil = next;
+  }
+}
+
+/** Whether any field of `next` has another value. */
+export function hasDifference<T extends object>(next: T, last: T | undefined): boolean {
+  if (last === undefined) return true;
+  return Object.keys(next).some(
+    (key) => !Object.is(Reflect.get(next, key), Reflect.get(last, key)),
+  );
+}
+
+/** Describes the connection while the past is in view. `then`: as it was at that instant. */
+function pastConnection(then: Connection, playing: boolean, speed: number): Connection {
+  const badge = badgeOf(playing, speed);
+  return {
+    state: "past",
+    badge: then.badge === "simulation" ? `simulation ${badge}` : badge,
+    sentence: "The picture is of the past.",
+    advice: "",
+    canRetry: false,
+    retryLabel: then.retryLabel,
+    isStale: then.isStale,
+  };
+}
+
+function badgeOf(playing: boolean, speed: number): string {
+  if (!playing) return "paused";
+  return speed < 0 ? "rewinding" : "replay";
+}

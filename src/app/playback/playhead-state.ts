@@ -1,0 +1,98 @@
+/** Rebuilds the state that the store had at an earlier instant. */
+import { type Instant, instant } from "../../core/base/index.ts";
+import { PastObserver, createPastEventLog } from "../../core/history/playhead/index.ts";
+import type { SourceStatus } from "../sources/index.ts";
+import {
+  type Session,
+  type AppState,
+  describeConnection,
+  lastConfirmation,
+} from "../store/index.ts";
+
+/** The message rate is averaged over this time. */
+const RATE_MS = 2_000;
+/** Over less time a rate would mean nothing. */
+const MIN_RATE_MS = 1_000;
+
+export type ObservedFields = Pick<
+  AppState,
+  "cluster" | "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause"
+>;
+
+export class PlayheadState {
+  readonly eventLog;
+  readonly #live: Session;
+  readonly #past: PastObserver<SourceStatus>;
+  /** `RATE_MS` earlier: the messages in between give the rate. */
+  readonly #before: PastObserver<SourceStatus>;
+  #at = instant(0);
+
+  constructor(live: Session) {
+    this.#live = live;
+    this.eventLog = createPastEventLog(live.fullEventLog);
+    this.#past = new PastObserver(live.journal);
+    this.#before = new PastObserver(live.journal);
+  }
+
+  /** The oldest instant that both the event log and the journal still have. */
+  get from(): Instant {
+    return instant(Math.max(this.#live.fullEventLog.from, this.#past.from));
+  }
+
+  moveTo(at: Instant): void {
+    this.#at = at;
+    this.eventLog.moveTo(at);
+  }
+
+  get observed(): ObservedFields {
+    const { cluster, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.observer;
+    return { cluster, status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
+  }
+
+  /** The fields that tables show, updated a few times a second. */
+  get tables(): Pick<AppState, "tableCluster" | "version" | "counts"> {
+    const { cluster, tally } = this.observer;
+    const since = instant(Math.max(this.from, this.#at - RATE_MS));
+    const received = tally.total - this.#before.at(since).tally.total;
+    const rate = (received * 1_000) / Math.max(MIN_RATE_MS, this.#at - since);
+    return {
+      tableCluster: cluster,
+      version: this.eventLog.next,
+      counts: { ...tally.counts(this.#at, cluster.nodes.values()), rate },
+    };
+  }
+
+  /** Messages after this instant. */
+  get newMessages(): number {
+    return this.#live.journal.observer.tally.total - this.observer.tally.total;
+  }
+
+  /** Described as if this instant were live. */
+  connection(view: AppState): ReturnType<typeof describeConnection> {
+    return describeConnection({ ...view, ...this.observed }, this.#at);
+  }
+
+  /** Valid until the next move: copy it to keep it. */
+  get observer() {
+    return this.#past.at(this.#at);
+  }
+}
+
+/** The view as it was at an instant, without moving the playhead there. */
+export function viewAt(view: AppState, at: Instant): AppState {
+  const { session } = view;
+  if (session === undefined) return view;
+  const past = new PlayheadState(session);
+  past.moveTo(at);
+  const then: AppState = {
+    ...view,
+    ...past.observed,
+    ...past.tables,
+    greyed: past.connection(view).isStale,
+    time: undefined,
+    session: { ...session, eventLog: past.eventLog, playheadTime: () => at },
+  };
+  const { greyed } = then;
+  const time = view.time && { ...view.time, connection: past.connection(view) };
+  return { ...then, isLastKnown: greyed || lastConfirmation({ ...then, time }, at) !== undefined };
+}

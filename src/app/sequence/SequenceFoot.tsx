@@ -1,0 +1,91 @@
+/** Beside the tools: the selected message, or else what is in view and any error in the search. */
+import { useStore } from "zustand";
+import { quoted } from "../../core/picture/sequence/index.ts";
+import { sequenceText } from "./sequence.text.ts";
+import { pageText } from "../ui/page.text.ts";
+import { KindSwatch } from "../ui/KindSwatch.tsx";
+import { useLogLine } from "../logs/LogTime.tsx";
+import { usePage, useAppStore } from "../ui/page/index.ts";
+import { Button, IconButton } from "../ui/controls/index.ts";
+import type { MountedSequence } from "./sequence-controller.ts";
+import { setSearchText } from "./sequence-settings.ts";
+
+interface SequenceFootProps {
+  readonly diagram: MountedSequence;
+  readonly problem: { readonly id: string; readonly text: string } | undefined;
+  /** Only the picture and the selected message are shown. */
+  readonly isBare: boolean;
+}
+
+export function SequenceFoot(props: SequenceFootProps) {
+  const { diagram, isBare } = props;
+  const isSelected = useStore(diagram.viewState, ({ selected }) => selected !== undefined);
+  if (isBare && !isSelected) return null;
+  return (
+    <div className="sequence-foot line muted small">
+      {isSelected ? <SelectedMessage diagram={diagram} /> : <Caption {...props} />}
+    </div>
+  );
+}
+
+function Caption({ diagram, problem }: SequenceFootProps) {
+  const { events, leftOut, span, laneCount, lanesInView } = useStore(diagram.viewState);
+  const hidden = useAppStore((view) => view.hiddenKinds.size);
+  const isPast = useAppStore((view) => view.time !== undefined);
+  const isReplay = useAppStore((view) => view.slowMotion !== undefined);
+  const caption = <p className="ellipsis">{sequenceText.caption(events, span, leftOut, hidden)}</p>;
+  if (problem !== undefined) {
+    return (
+      <>
+        {caption}
+        <p id={problem.id} className="problem ellipsis" title={problem.text} role="status">
+          {problem.text}
+        </p>
+      </>
+    );
+  }
+  return (
+    <>
+      {!isReplay && caption}
+      {lanesInView < laneCount && (
+        <p className="ellipsis">{sequenceText.lanesInView(lanesInView, laneCount)}</p>
+      )}
+      {isPast && !isReplay && <p className="ellipsis">{sequenceText.afterThisMoment}</p>}
+    </>
+  );
+}
+
+function SelectedMessage({ diagram }: { diagram: MountedSequence }) {
+  const { actions } = usePage();
+  const selected = useStore(diagram.viewState, (state) => state.selected);
+  const showLine = useLogLine();
+  if (selected === undefined) return null;
+  const { at, source, target, kind, from, repeats, text } = selected;
+  return (
+    <section className="sequence-selected line" aria-label={sequenceText.selected}>
+      <KindSwatch kind={kind} />
+      <p className="ellipsis" title={text}>
+        <bdi>{text}</bdi>
+      </p>
+      {showLine !== undefined && (
+        <Button onClick={() => showLine({ at, node: source, target })}>
+          {pageText.showLogLine}
+        </Button>
+      )}
+      <Button onClick={() => void actions.seek(at)}>{sequenceText.seek}</Button>
+      {repeats > 1 && (
+        <Button onClick={() => diagram.zoomTo(selected)}>
+          {sequenceText.showRepeats(repeats)}
+        </Button>
+      )}
+      <Button onClick={() => setSearchText(`kind:${quoted(kind)} from:${quoted(from)}`)}>
+        {sequenceText.findSimilar}
+      </Button>
+      <IconButton
+        icon="close"
+        label={sequenceText.deselect}
+        onClick={() => diagram.select(undefined)}
+      />
+    </section>
+  );
+}

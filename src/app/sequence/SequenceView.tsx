@@ -1,0 +1,137 @@
+/** The sequence diagram: a line for each node, an arrow for each message, and the search. */
+import { useCallback, useEffect, useId, useState } from "react";
+import { useStore } from "zustand";
+import { EMPTY_SEARCH, parseSearch } from "../../core/picture/sequence/index.ts";
+import { sequenceText } from "./sequence.text.ts";
+import { usePage, useReturnFocus, useAppStore } from "../ui/page/index.ts";
+import { Canvas } from "../ui/controls/index.ts";
+import { setPointed } from "../ui/reading-line.ts";
+import { useSequenceSettings } from "./sequence-settings.ts";
+import { SequenceFoot } from "./SequenceFoot.tsx";
+import { passFocusOn } from "../ui/pass-focus-on.ts";
+import { SequenceKey } from "./SequenceKey.tsx";
+import { SequenceTools } from "./SequenceTools.tsx";
+import { MountedSequence } from "./sequence-controller.ts";
+import {
+  type SequenceSaver,
+  type SequenceFile,
+  type SequenceFormat,
+  sequenceSaver,
+} from "./sequence-saver.ts";
+import { SequencePainter, sequenceSvg, rowsSvg } from "./canvas/index.ts";
+import { canvasAsPng } from "../graph/paint/index.ts";
+import { sessionTitle } from "../store/session-title.ts";
+import type { Session } from "../store/index.ts";
+import { addStyles } from "../ui/lazy-styles.ts";
+import css from "./sequence-view.css?inline";
+
+addStyles(css);
+
+const ASKS_FOR_TERM = /(?:^|\s)-?term:/iu;
+
+export function SequenceView() {
+  const { view, actions } = usePage();
+  const [diagram, setSequence] = useState<MountedSequence | undefined>(undefined);
+  const stageOnly = useAppStore((state) => state.stageOnly);
+  const mount = useCallback(
+    (host: HTMLElement) => new MountedSequence(host, view, actions),
+    [view, actions],
+  );
+  useEffect(() => {
+    if (diagram === undefined) return undefined;
+    const save: SequenceSaver = (format) => sequenceFile(diagram, view.getState().session, format);
+    sequenceSaver.setState({ save });
+    return () => sequenceSaver.setState({ save: undefined });
+  }, [diagram, view]);
+  return (
+    <section className="diagram" aria-label={sequenceText.label}>
+      <div className="sequence-place">
+        <Canvas
+          id="diagram"
+          className="sequence-host"
+          aria-roledescription={sequenceText.canvasRole}
+          aria-label={sequenceText.canvas}
+          mount={mount}
+          onMounted={setSequence}
+          onFocus={({ target }) => {
+            if (target.matches(":focus-visible")) setPointed(view, "diagram", sequenceText.keys);
+          }}
+          onBlur={() => setPointed(view, "diagram", undefined)}
+        >
+          {sequenceText.keys}
+        </Canvas>
+      </div>
+      {diagram !== undefined && <Surroundings diagram={diagram} isBare={stageOnly} />}
+    </section>
+  );
+}
+
+/** `isBare`: only the picture is shown. */
+function Surroundings({ diagram, isBare }: { diagram: MountedSequence; isBare: boolean }) {
+  const [isLegendOpen, setLegendOpen] = useState(false);
+  useReturnFocus(isLegendOpen, passFocusOn);
+  const legend = { id: useId(), isOpen: isLegendOpen, toggle: () => setLegendOpen(!isLegendOpen) };
+  const problemId = useId();
+  const text = useProblem(diagram);
+  const problem = text === undefined ? undefined : { id: problemId, text };
+  return (
+    <>
+      {!isBare && <SequenceTools diagram={diagram} problemId={problem?.id} legend={legend} />}
+      {!isBare && isLegendOpen && <SequenceKey id={legend.id} onClose={legend.toggle} />}
+      <SequenceFoot diagram={diagram} problem={problem} isBare={isBare} />
+      <SelectedMessageAnnouncement diagram={diagram} />
+    </>
+  );
+}
+
+/** Passes a valid search on to the diagram, and returns the error of an invalid one. */
+function useProblem(diagram: MountedSequence): string | undefined {
+  const text = useSequenceSettings((settings) => settings.searchText);
+  const hasTerms = useStore(diagram.viewState, (state) => state.hasTerms);
+  const parsed = text.trim() === "" ? undefined : parseSearch(text);
+  useEffect(() => {
+    const search = parseSearch(text);
+    if (text.trim() === "") diagram.setSearch(EMPTY_SEARCH);
+    else if (search.ok) diagram.setSearch(search.value);
+  }, [diagram, text]);
+  if (parsed?.ok === false) return parsed.error;
+  return ASKS_FOR_TERM.test(text) && !hasTerms ? sequenceText.noTerms : undefined;
+}
+
+/** Reads the selected message aloud, which a canvas can't. */
+function SelectedMessageAnnouncement({ diagram }: { diagram: MountedSequence }) {
+  const text = useStore(diagram.viewState, ({ selected }) => selected?.text ?? "");
+  return (
+    <p className="hidden" role="status">
+      {text}
+    </p>
+  );
+}
+
+/** Pixels of the PNG per CSS pixel. */
+const PIXEL_RATIO = 2;
+
+/** Draws the diagram as a file. Undefined while no source is open; rejects if memory runs out. */
+async function sequenceFile(
+  diagram: MountedSequence,
+  session: Session | undefined,
+  format: SequenceFormat,
+): Promise<SequenceFile | undefined> {
+  const picture = diagram.picture();
+  if (session === undefined || picture === undefined) return undefined;
+  const { composer, input, rows, style } = picture;
+  if (format === "svg") {
+    const title = sequenceText.fileTitle(sessionTitle(session));
+    const svg = rows
+      ? rowsSvg(rows.scene, style, title)
+      : sequenceSvg(composer.compose(input), style, title);
+    return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
+  }
+  const canvas = document.createElement("canvas");
+  // The first frame of a new painter is complete: it has no older one to time range.
+  const painter = new SequencePainter(canvas, composer);
+  painter.resize(input.size.width, input.size.height, PIXEL_RATIO);
+  if (rows) painter.paintRows(rows.scene, style);
+  else painter.paint(input, style);
+  return { name: "raftglass-diagram.png", file: await canvasAsPng(canvas) };
+}

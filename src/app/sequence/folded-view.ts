@@ -1,0 +1,58 @@
+/** The sequence with idle time folded: its scene, what it holds, and what is under the pointer. */
+import type { Point } from "../../core/base/index.ts";
+import {
+  type SequenceInput,
+  type SequenceRow,
+  RowWindow,
+  type RowsScene,
+  composeRows,
+  rowText,
+} from "../../core/picture/sequence/index.ts";
+import { measuredWidth } from "../graph/paint/index.ts";
+import type { AppState } from "../store/index.ts";
+import { type SequenceTarget, nodeUnder } from "./canvas/index.ts";
+import type { ShownMessages } from "./view-state.ts";
+
+/** One view serves one timeline. */
+export class FoldedView {
+  readonly window = new RowWindow();
+  /** The rows in view. */
+  rows: readonly SequenceRow[] = [];
+  #scene: RowsScene | undefined;
+
+  compose(input: SequenceInput, { time, slowMotion, cluster }: AppState, isFollowing: boolean) {
+    const playback = { isLive: time === undefined, isPlaying: time?.playing === true };
+    const view = this.window.update(input, { ...playback, isFollowing, slowMotion });
+    const { nodes } = view.outlined?.step?.cluster ?? cluster;
+    const exporter = input.order.find((uuid) => nodes.get(uuid)?.isExporter);
+    const scene = composeRows(input, { ...view, exporter, measure: measuredWidth });
+    [this.rows, this.#scene] = [view.rows, scene];
+    return { scene, shown: shownIn(view.rows, slowMotion ? undefined : view.outlined, input) };
+  }
+
+  under(at: Point): SequenceTarget | undefined {
+    if (this.#scene === undefined) return undefined;
+    const { rows, rowHeight, plot } = this.#scene;
+    const index = rows.findIndex(({ y }) => at.y >= plot.y && Math.abs(y - at.y) <= rowHeight / 2);
+    const { step, messages, isPause } = this.rows[index] ?? {};
+    const text = rows[index]?.text ?? "";
+    if (step !== undefined && !isPause) return { type: "step", step, text };
+    return messages ? { type: "arrow", seq: messages.seq, text } : nodeUnder(this.#scene, at);
+  }
+}
+
+function shownIn(
+  rows: readonly SequenceRow[],
+  row: SequenceRow | undefined,
+  input: SequenceInput,
+): ShownMessages {
+  const events = rows.reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
+  const span = Math.max(0, ...rows.map(({ last }) => last - (rows[0]?.at ?? 0)));
+  const selected = row?.messages && {
+    text: rowText(row, input),
+    repeats: row.messages.count,
+    first: row.at,
+    last: row.last,
+  };
+  return { events, leftOut: 0, span, selected };
+}

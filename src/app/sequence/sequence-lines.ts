@@ -1,0 +1,93 @@
+/**
+ * The diagram's lines, in order, and its search. Both keep their identity until they change,
+ * because a new one draws everything again.
+ */
+import { type Instant, displayText, instant } from "../../core/base/index.ts";
+import {
+  type EventMatcher,
+  type SequenceSearch,
+  createEventMatcher,
+} from "../../core/picture/sequence/index.ts";
+import {
+  type NodeTracks,
+  type EventLogHistory,
+  eventLogHistory,
+} from "../../core/history/fold/index.ts";
+import type { ElectionReplay } from "../../core/history/replay/index.ts";
+import { shortNames } from "../../core/stream/cluster/index.ts";
+import type { EventLog } from "../../core/stream/event-log/index.ts";
+import type { Session } from "../store/index.ts";
+import { laneOrder, replayOrder } from "./lane-order.ts";
+import type { ViewWindow } from "./view-window.ts";
+
+const UUID_LENGTH = 8;
+
+export class SequenceLines {
+  readonly eventLog: EventLog;
+  readonly history: EventLogHistory;
+  order: readonly string[] = [];
+  /** By uuid: names without what all of them have in common. */
+  shortNames = shortNames([]);
+  readonly #journal: Session["journal"];
+  #byName: readonly string[] = [];
+  #names = "";
+  #tracks: NodeTracks["byName"] = [];
+  #matcher: EventMatcher | undefined;
+  #search: SequenceSearch | undefined;
+  #hiddenKinds: ReadonlySet<string> | undefined;
+
+  constructor({ fullEventLog, journal }: Pick<Session, "fullEventLog" | "journal">) {
+    const eventLog = fullEventLog;
+    this.eventLog = eventLog;
+    this.#journal = journal;
+    this.history = eventLogHistory(eventLog);
+  }
+
+  readonly nameOf = (uuid: string): string =>
+    this.history.tracks.nodes.get(uuid)?.name ?? displayText(uuid, UUID_LENGTH);
+
+  /** The instant of the oldest record. */
+  get beginning(): Instant {
+    const { eventLog } = this;
+    const first = eventLog.columns.at[eventLog.indexOf(eventLog.first)] ?? 0;
+    return instant(eventLog.first === eventLog.next ? 0 : first);
+  }
+
+  update(view: ViewWindow, replay?: ElectionReplay): void {
+    const { tracks } = this.history.read({
+      cluster: this.#journal.observer.cluster,
+      until: this.eventLog.next,
+    });
+    if (tracks.byName !== this.#tracks) this.#readNames(tracks);
+    const fit = view.lanesThatFit(this.#byName.length);
+    const order = replay
+      ? replayOrder(this.#byName, replay, fit)
+      : laneOrder(this.#byName, tracks, view.window, fit);
+    const isSame =
+      order.length === this.order.length && order.every((uuid, i) => uuid === this.order[i]);
+    if (!isSame) this.order = order;
+  }
+
+  #readNames(tracks: NodeTracks): void {
+    this.#tracks = tracks.byName;
+    const byName = tracks.byName.map(({ uuid }) => uuid);
+    const nodes = byName.map((uuid) => ({ uuid, commonName: this.nameOf(uuid) }));
+    const names = JSON.stringify(nodes);
+    if (names === this.#names) return;
+    this.#names = names;
+    this.#byName = byName;
+    this.shortNames = shortNames(nodes);
+    this.#matcher = undefined;
+  }
+
+  matcher(search: SequenceSearch, hiddenKinds: ReadonlySet<string>): EventMatcher {
+    const { eventLog, nameOf, history } = this;
+    const isSame = search === this.#search && hiddenKinds === this.#hiddenKinds;
+    if (this.#matcher === undefined || !isSame) {
+      this.#matcher = createEventMatcher({ eventLog, search, hiddenKinds, nameOf, history });
+      this.#search = search;
+      this.#hiddenKinds = hiddenKinds;
+    }
+    return this.#matcher;
+  }
+}

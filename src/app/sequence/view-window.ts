@@ -1,0 +1,151 @@
+/** The part of the diagram in view: its time, its orientation, and how far it is scrolled. */
+import { type Instant, type Point, type Size, clamp } from "../../core/base/index.ts";
+import {
+  type TimeBounds,
+  type TimeWindow,
+  WINDOW_MARGIN,
+  isInWindow,
+  keepInBounds,
+  panWindow,
+  spanOf,
+  windowHolding,
+  windowWith,
+  zoomWindow,
+} from "../../core/picture/axis/time-window.ts";
+import {
+  type SequenceOrientation,
+  furthestScroll,
+  laneSpacing,
+  lanesThatFit,
+  plotOf,
+} from "../../core/picture/sequence/index.ts";
+
+/** Short enough to tell the messages of an election apart, long enough to show its cause. */
+const FIRST_SPAN_MS = 6_000;
+/** With reduced motion the window moves in steps of this length. */
+const REDUCED_MOTION_STEP_MS = 500;
+/** A live window leaves a little room for the messages to come. */
+const LIVE_SHARE = 1 - WINDOW_MARGIN;
+/** While playing, the playhead stays this share of the window away from both ends. */
+const PLAYING_MARGIN = 0.3;
+/** At least a tenth of the window shows history. */
+const OVERHANG = 0.9;
+
+/** Centres the window on an instant unless it is visible already, as it is when a viewer pauses. */
+export function windowShowing(window: TimeWindow, at: Instant): TimeWindow {
+  return isInWindow(window, at, WINDOW_MARGIN / 2) ? window : windowWith(at, 0.5, spanOf(window));
+}
+
+export class ViewWindow {
+  window: TimeWindow = windowWith(0, LIVE_SHARE, FIRST_SPAN_MS);
+  isFollowing = true;
+  /** Rows are shown instead of the proportional axis. */
+  isFolded = false;
+  scrolled = 0;
+  orientation: SequenceOrientation = "down";
+  readonly #size: () => Size;
+  #playheadTime: Instant | undefined;
+  #selected: string | undefined;
+
+  constructor(size: () => Size) {
+    this.#size = size;
+  }
+
+  get isAcross(): boolean {
+    return this.orientation === "across";
+  }
+
+  /** The length of the plot along time, and the room across it. */
+  get room(): { readonly along: number; readonly across: number } {
+    const { width, height } = plotOf(this.#size(), this.orientation);
+    return this.isAcross ? { along: width, across: height } : { along: height, across: width };
+  }
+
+  spacing(lines: number): number {
+    return laneSpacing(lines, this.room.across, this.orientation);
+  }
+
+  /** How many of so many lines are in view at once. */
+  lanesThatFit(count: number): number {
+    return lanesThatFit(count, this.room.across, this.orientation);
+  }
+
+  /** The time until a moving window has moved by a pixel of the screen, in milliseconds. */
+  stepMs(pixelRatio: number, inSteps: boolean): number {
+    const pixelMs = spanOf(this.window) / this.room.along / pixelRatio;
+    return inSteps ? REDUCED_MOTION_STEP_MS : clamp(pixelMs, 1, 1_000);
+  }
+
+  /** Scrolls to a node once it is selected. */
+  showNode(selected: string | undefined, order: readonly string[]): void {
+    if (selected === this.#selected) return;
+    this.#selected = selected;
+    const line = selected === undefined ? -1 : order.indexOf(selected);
+    if (line >= 0) this.scrollToLine(line, order.length);
+  }
+
+  /** Keeps the last line in view. */
+  clampScroll(lines: number): void {
+    const most = furthestScroll(lines, this.room.across, this.spacing(lines));
+    this.scrolled = clamp(this.scrolled, 0, most);
+  }
+
+  scrollToLine(line: number, lines: number): void {
+    const spacing = this.spacing(lines);
+    const least = (line + 1) * spacing - this.room.across;
+    this.scrolled = clamp(this.scrolled, least, line * spacing);
+  }
+
+  /** Moves the window along with the playhead at `now`; `isRunning`: time goes by. */
+  follow(now: Instant, isLive: boolean, isRunning: boolean, inSteps: boolean): void {
+    if (this.isFollowing && isLive) {
+      const at = inSteps ? Math.ceil(now / REDUCED_MOTION_STEP_MS) * REDUCED_MOTION_STEP_MS : now;
+      this.window = windowWith(at, LIVE_SHARE, spanOf(this.window));
+    } else if (!isLive && this.#playheadTime !== now) {
+      // A viewer who moves the playhead wants to see it.
+      if (this.isFollowing || !isRunning) this.window = windowShowing(this.window, now);
+      if (this.isFollowing && isRunning)
+        this.window = windowHolding(this.window, now, PLAYING_MARGIN);
+    }
+    this.#playheadTime = now;
+  }
+
+  /** Ends following. */
+  move(window: TimeWindow, bounds: TimeBounds): void {
+    this.isFollowing = false;
+    this.window = keepInBounds(window, bounds, OVERHANG);
+  }
+
+  zoom(factor: number, share: number, bounds: TimeBounds): void {
+    const next = zoomWindow(this.window, factor, share);
+    if (this.isFollowing) this.window = next;
+    else this.move(next, bounds);
+  }
+
+  /** By pixels. Rows scroll by themselves, so only their lanes move here. */
+  pan(byX: number, byY: number, bounds: TimeBounds): void {
+    const [along, across] = this.isAcross ? [byX, byY] : [byY, byX];
+    this.scrolled -= across;
+    if (along !== 0 && !this.isFolded) this.panTime(-along / this.room.along, bounds);
+  }
+
+  /** By a share of the window. */
+  panTime(share: number, bounds: TimeBounds): void {
+    this.move(panWindow(this.window, share), bounds);
+  }
+
+  showAll(bounds: TimeBounds): void {
+    const span = Math.max(1_000, bounds.to - bounds.from);
+    this.move(windowWith(bounds.from + span / 2, 0.5, span * (1 + WINDOW_MARGIN)), bounds);
+  }
+
+  showBeginning(bounds: TimeBounds): void {
+    this.move(windowWith(bounds.from, 0, spanOf(this.window)), bounds);
+  }
+
+  /** Where a point is along the window, from 0 to 1. */
+  shareOf({ x, y }: Point): number {
+    const plot = plotOf(this.#size(), this.orientation);
+    return clamp(this.isAcross ? (x - plot.x) / plot.width : (y - plot.y) / plot.height, 0, 1);
+  }
+}

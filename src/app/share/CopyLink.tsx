@@ -1,0 +1,159 @@
+/** The main button: copies the link, or saves the replay file where a link has no room. */
+import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
+import { isLoopback } from "../sources/index.ts";
+import { shareText } from "./export.text.ts";
+import { copyText } from "../ui/copy-text.ts";
+import { usePage, useAppStore } from "../ui/page/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { showNotice } from "../ui/reading-line.ts";
+import { withEachRun, withParameters, withRun } from "../browser/index.ts";
+import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
+import { captureOf } from "../capture/capture.ts";
+import { type Shared, asChosen } from "./save-files.ts";
+import { electionParameters } from "../slow-motion/index.ts";
+import { ShareIcon } from "./ShareIcon.tsx";
+
+const text = shareText.link;
+
+export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: () => void }) {
+  const { link, isRun } = props;
+  const { view } = usePage();
+  const [refused, setRefused] = useState<string | undefined>(undefined);
+  /** Pressed before the link was ready. */
+  const isWaiting = useRef(false);
+  const href = link.type === "ready" ? link.href : undefined;
+  const copy = useCallback(
+    async (ready: string): Promise<void> => {
+      const isCopied = await copyText(ready);
+      if (isCopied) showNotice(view, text.copied);
+      setRefused(isCopied ? undefined : ready);
+    },
+    [view],
+  );
+  useEffect(() => {
+    if (!isWaiting.current || href === undefined) return;
+    isWaiting.current = false;
+    void copy(href);
+  }, [copy, href]);
+  if (link.type === "impossible") return <p className="small">{text.impossible}</p>;
+  if (link.type === "too-long") {
+    const { bytes, limit = 0 } = link;
+    return (
+      <div className="share-part">
+        <p className="small" role="status">
+          {isRun ? text.runTooLong : text.tooLong(bytes, limit)}
+        </p>
+        <Button className="button primary" onClick={props.onReplay}>
+          <ShareIcon name="file" />
+          {shareText.replay.save}
+        </Button>
+      </div>
+    );
+  }
+  return (
+    <div className="share-part">
+      <Button
+        className="button primary"
+        onClick={() => {
+          if (href === undefined) isWaiting.current = true;
+          else void copy(href);
+        }}
+      >
+        <ShareIcon name="link" />
+        {text.copy}
+      </Button>
+      <p className="small muted">
+        {isLoopback(window.location.href) ? text.isLocal : text.needsPage(window.location.host)}
+      </p>
+      {refused !== undefined && (
+        <label className="share-refused small" role="alert">
+          {text.refused}
+          <input
+            className="field"
+            aria-label={text.field}
+            readOnly
+            value={refused}
+            onFocus={({ currentTarget }) => currentTarget.select()}
+          />
+        </label>
+      )}
+    </div>
+  );
+}
+
+type SharedLink =
+  /** The page itself is a file, to which nobody else has a link. */
+  | { readonly type: "impossible" }
+  | { readonly type: "pending" }
+  | { readonly type: "ready"; readonly href: string; readonly from?: number }
+  /** `bytes` is missing if the time range is obviously too long, and was not compressed. */
+  | { readonly type: "too-long"; readonly bytes?: number; readonly limit?: number };
+
+/** A delay, so that typing a title or dragging an end of the time range stays smooth. */
+const REST_MS = 200;
+/** While the time range goes on with the live view, so does the link. */
+const EVERY_MS = 1_000;
+/** More messages than this never fit into a link. */
+const MESSAGES_LIMIT = 20_000;
+const PENDING: SharedLink = { type: "pending" };
+
+/**
+ * Keeps a link to the time range ready, and knows in advance if the time range is too long for one.
+ * `goesOn`: the time range follows the live view, and changes every second.
+ */
+export function useLink(
+  shared: Pick<Shared, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
+): SharedLink {
+  const { session, timeRange, title, goesOn, hasLines } = shared;
+  const { view } = usePage();
+  const runText = useAppStore(({ simulation }) => simulation?.runText);
+  // The link opens at the step in view.
+  useAppStore(({ slowMotion }) => slowMotion);
+  const isRun = session.controls !== undefined;
+  const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
+  const key = JSON.stringify([goesOn ? "" : timeRange, title, hasLines]);
+  const { fullEventLog } = session;
+  const build = useEffectEvent(async (): Promise<SharedLink> => {
+    const { from, to } = timeRange;
+    if (fullEventLog.seqAt(to) - fullEventLog.seqAt(from) > MESSAGES_LIMIT) {
+      return { type: "too-long" };
+    }
+    const excerpt = await captureOf(view).excerpt({ from, to, title, loops: true });
+    if (excerpt === undefined) return PENDING;
+    const link = await createExcerptLink(asChosen(excerpt, hasLines), window.location.href);
+    return sharedLink(link, excerpt.from);
+  });
+  useEffect(() => {
+    if (isRun) return undefined;
+    let isWanted = true;
+    let timer = window.setTimeout(run, REST_MS);
+    function run(): void {
+      void build().then((link) => {
+        if (!isWanted) return;
+        setBuilt({ key, link });
+        if (goesOn) timer = window.setTimeout(run, EVERY_MS);
+      });
+    }
+    return () => {
+      isWanted = false;
+      window.clearTimeout(timer);
+    };
+  }, [isRun, goesOn, key]);
+  if (window.location.protocol === "file:") return { type: "impossible" };
+  if (session.controls !== undefined) {
+    if (runText === undefined) return { type: "too-long" };
+    const own = withRun(window.location.href, runText);
+    return { type: "ready", href: withEachRun(own, session.controls.runTextForStudents) };
+  }
+  const link = built?.key === key ? built.link : PENDING;
+  if (link.type !== "ready") return link;
+  return {
+    ...link,
+    href: withParameters(link.href, electionParameters(view.getState(), link.from)),
+  };
+}
+
+function sharedLink(link: ExcerptLink, from: number): SharedLink {
+  if (link.fits) return { type: "ready", href: link.href, from };
+  return { type: "too-long", bytes: link.bytes, limit: link.limit };
+}

@@ -1,0 +1,130 @@
+/** Saves the time range as image, video, replay file or data, and copies the report. */
+import type { ReactNode } from "react";
+import { useStore } from "zustand";
+import { since } from "../../core/base/index.ts";
+import { filmType, filmedTimeRange } from "./film.ts";
+import { shareText } from "./export.text.ts";
+import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
+import { MenuButton } from "../ui/MenuButton.tsx";
+import { ShareIcon } from "./ShareIcon.tsx";
+import { type Shared, copyReport, saveRecording, saveReport, saveVideo } from "./save-files.ts";
+import { type ImageKind, saveImage } from "./save-images.ts";
+import type { Jobs } from "./use-job.ts";
+
+const { image, video, replay, data } = shareText;
+const IMAGES = [
+  { id: "diagramPng", kind: "diagram", format: "png" },
+  { id: "diagramSvg", kind: "diagram", format: "svg" },
+  { id: "graphPng", kind: "graph", format: "png" },
+  { id: "graphSvg", kind: "graph", format: "svg" },
+] as const satisfies readonly { id: string; kind: ImageKind; format: SequenceFormat }[];
+
+interface FileButtonsProps {
+  readonly shared: Shared;
+  readonly jobs: Jobs;
+  /** A video is about to be recorded: the page plays its time range. */
+  readonly onVideo: () => void;
+  readonly onReplay: () => void;
+}
+
+export function FileButtons(props: FileButtonsProps) {
+  return (
+    <div className="share-files">
+      <ImageButton {...props} />
+      <VideoButton {...props} />
+      <button type="button" className="share-file" onClick={props.onReplay}>
+        <FileText icon="file" {...replay} />
+      </button>
+      <DataButton {...props} />
+      <ReportButton {...props} />
+    </div>
+  );
+}
+
+function ImageButton({ shared, jobs }: FileButtonsProps) {
+  const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
+  // What is in view comes first.
+  const images = hasSequence ? IMAGES : IMAGES.filter(({ kind }) => kind === "graph");
+  const items = images.map(({ id, kind, format }) => ({
+    id,
+    label: image[id],
+    onChoose: () => jobs.run(() => saveImage(shared, kind, format)),
+  }));
+  return (
+    <MenuButton name={`${image.title} ${image.text}`} className="share-file" groups={[{ items }]}>
+      <FileText icon="image" {...image} />
+    </MenuButton>
+  );
+}
+
+function VideoButton({ shared, jobs, onVideo }: FileButtonsProps) {
+  const { from, to } = filmedTimeRange(shared.timeRange);
+  const canFilm = filmType() !== undefined;
+  const texts = { title: video.running, stopLabel: video.stop };
+  return (
+    <button
+      type="button"
+      className="share-file"
+      disabled={!canFilm}
+      onClick={() => {
+        onVideo();
+        jobs.run((control) => saveVideo(shared, control), texts);
+      }}
+    >
+      <FileText
+        icon="video"
+        title={video.title}
+        text={canFilm ? video.text(since(from, to)) : video.unsupported}
+      />
+    </button>
+  );
+}
+
+function DataButton({ shared, jobs }: FileButtonsProps) {
+  const report = (format: "csv" | "json") => ({
+    id: format,
+    label: data[format],
+    onChoose: () => jobs.run(() => Promise.resolve(saveReport(shared, format))),
+  });
+  const recording = {
+    id: "recording",
+    label: data.recording,
+    onChoose: () => jobs.run((control) => saveRecording(shared, control), { title: data.running }),
+  };
+  const items = [report("csv"), report("json"), recording];
+  return (
+    <MenuButton name={`${data.title} ${data.text}`} className="share-file" groups={[{ items }]}>
+      <FileText icon="table" {...data} />
+    </MenuButton>
+  );
+}
+
+function ReportButton({ shared, jobs }: FileButtonsProps) {
+  const { report } = shareText;
+  const copy = (): void =>
+    jobs.run((control) => copyReport(shared, control), { title: report.running });
+  return (
+    <button type="button" className="share-file share-report" onClick={copy}>
+      <FileText
+        icon="report"
+        title={report.title}
+        text={shared.hasLines ? report.text : report.withoutLines}
+      />
+    </button>
+  );
+}
+
+function FileText(props: {
+  icon: Parameters<typeof ShareIcon>[0]["name"];
+  title: string;
+  text: string;
+}): ReactNode {
+  return (
+    <>
+      <ShareIcon name={props.icon} />
+      <span>
+        <strong>{props.title}</strong> <small>{props.text}</small>
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+/** Says that log lines are shared, shows them, and lets the viewer leave them out. */
+import { useMemo, useState } from "react";
+import { displayText } from "../../core/base/index.ts";
+import { Button } from "../ui/controls/index.ts";
+import { useAppStore } from "../ui/page/index.ts";
+import type { Session } from "../store/index.ts";
+import { shareText } from "./export.text.ts";
+import { quotedLines } from "./log-lines.ts";
+
+const text = shareText.lines;
+const AT_ONCE = 50;
+const LINE_LENGTH = 4_000;
+
+interface LogLinesProps {
+  readonly session: Session;
+  readonly areIncluded: boolean;
+  readonly onChange: (areIncluded: boolean) => void;
+}
+
+export function LogLines({ session: { name }, areIncluded, onChange }: LogLinesProps) {
+  const problems = useAppStore((view) => view.session?.problems?.list);
+  const explanations = useAppStore((view) => view.session?.explanations?.list);
+  const lines = useMemo(
+    () => quotedLines(name, problems, explanations),
+    [name, problems, explanations],
+  );
+  const [shown, setShown] = useState(AT_ONCE);
+  if (lines.length === 0) return null;
+  return (
+    <div className="share-lines">
+      <label>
+        <input
+          type="checkbox"
+          checked={areIncluded}
+          onChange={({ target }) => onChange(target.checked)}
+        />
+        {text.include(lines.length)}
+      </label>
+      <details
+        className="small"
+        onToggle={({ currentTarget }) =>
+          currentTarget.parentElement?.scrollIntoView({ block: "nearest" })
+        }
+      >
+        <summary>{text.show}</summary>
+        <p className="muted">{text.masked}</p>
+        <ul>
+          {lines.slice(0, shown).map((line) => (
+            <li key={line}>
+              <samp dir="ltr">{displayText(line.replaceAll("\t", " "), LINE_LENGTH)}</samp>
+            </li>
+          ))}
+        </ul>
+        {lines.length > shown && (
+          <Button className="link" onClick={() => setShown(2 * shown)}>
+            {text.more}
+          </Button>
+        )}
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+/** The image as it will be saved, with its caption. */
+import { useEffect, useMemo, useRef } from "react";
+import { useStore } from "zustand";
+import { shareText } from "./export.text.ts";
+import { sequenceSaver } from "../sequence/index.ts";
+import type { Instant } from "../../core/base/index.ts";
+import { type TimeRange, type TimeRangeName, instantInIncident } from "./time-range.ts";
+import type { AppState, AppStore } from "../store/index.ts";
+import { viewAt } from "../playback/index.ts";
+import { usePage } from "../ui/page/index.ts";
+import { drawImage, viewOfImage } from "./save-images.ts";
+import type { Shared } from "./save-files.ts";
+import { type SharedTimeRange, openCard } from "./use-time-range.ts";
+
+/** A delay before drawing, so that typing a title stays fast. */
+const FIRST_MS = 100;
+const EVERY_MS = 1_000;
+/** Sharp at the panel's width, also on a screen with small pixels. */
+const RATIO = 0.5;
+
+export function Preview({ shared }: { shared: Shared }) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { view, pictured, composer, title, theme } = shared;
+  const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
+  useEffect(() => {
+    let drawnAt: unknown;
+    const draw = (): void => {
+      const kind = hasSequence ? "diagram" : "graph";
+      const image = { view, pictured, composer, title, theme };
+      const { session, slowMotion } = viewOfImage(image, kind);
+      const at = slowMotion ?? session?.playheadTime();
+      if (canvas.current === null || at === drawnAt) return;
+      drawnAt = at;
+      void drawImage(canvas.current, kind, image, RATIO).catch(() => (drawnAt = undefined));
+    };
+    const first = window.setTimeout(draw, FIRST_MS);
+    const next = window.setInterval(draw, EVERY_MS);
+    return () => {
+      window.clearTimeout(first);
+      window.clearInterval(next);
+    };
+  }, [view, pictured, composer, title, theme, hasSequence]);
+  return (
+    <div className="share-preview" role="img" aria-label={shareText.preview}>
+      <canvas ref={canvas} />
+    </div>
+  );
+}
+
+/**
+ * The instant that an image shows: the one in view, if it is in the time range, else its end. The
+ * image of an incident is of the incident itself, not of the seconds around it.
+ */
+export function usePictured({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
+  const { view } = usePage();
+  const { from, to } = timeRange;
+  return useMemo(
+    () => createPictured(view, name, { from, to }, goesOn),
+    [view, name, from, to, goesOn],
+  );
+}
+
+function createPictured(
+  view: AppStore,
+  name: TimeRangeName,
+  { from, to }: TimeRange,
+  goesOn: boolean,
+): () => AppState {
+  let past: { readonly at: Instant; readonly view: AppState } | undefined;
+  return () => {
+    const state = view.getState();
+    const { session } = state;
+    if (session === undefined || state.slowMotion !== undefined) return state;
+    const inView = session.playheadTime();
+    const card = name === "incident" ? openCard(state, session) : undefined;
+    const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
+    const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
+    if (at === inView) return state;
+    if (past?.at !== at) past = { at, view: viewAt(state, at) };
+    return past.view;
+  };
+}

@@ -1,0 +1,159 @@
+/** Shares what is open: as a link, image, video, replay file, or data. In place of the panel. */
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import type { Stage } from "../graph/stage/index.ts";
+import { createImageComposer } from "./image-scene.ts";
+import { type Session, instantFormat } from "../store/index.ts";
+import { shareText } from "./export.text.ts";
+import { pageText } from "../ui/page.text.ts";
+import { addStyles } from "../ui/lazy-styles.ts";
+import { usePage, useAppStore } from "../ui/page/index.ts";
+import { Button, IconButton } from "../ui/controls/index.ts";
+import { useMatches } from "../ui/use-matches.ts";
+import type { ThemeName } from "../../core/picture/theme/index.ts";
+import { instant, since } from "../../core/base/index.ts";
+import { CopyLink, useLink } from "./CopyLink.tsx";
+import { FileButtons } from "./FileButtons.tsx";
+import { LogLines } from "./LogLines.tsx";
+import { Preview, usePictured } from "./Preview.tsx";
+import { Progress } from "./Progress.tsx";
+import { proposedTitle } from "./proposed-title.ts";
+import { type Shared, saveReplay } from "./save-files.ts";
+import css from "./share.css?inline";
+import { useJobs } from "./use-job.ts";
+import { type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
+
+addStyles(css);
+
+const TITLE_LENGTH = 200;
+
+export function SharePanel({ stage }: { stage: Stage | undefined }) {
+  const { actions } = usePage();
+  const session = useAppStore((view) => view.session);
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const element = panel.current;
+    // For the keyboard: Esc closes the panel, Tab goes to what is in it.
+    element?.focus();
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isInMenu = event.target instanceof Element && event.target.closest("[role=menu]");
+      if (event.key !== "Escape" || isInMenu) return;
+      event.preventDefault();
+      event.stopPropagation();
+      actions.setSharing(false);
+    };
+    element?.addEventListener("keydown", onKeyDown);
+    return () => element?.removeEventListener("keydown", onKeyDown);
+  }, [actions]);
+  return (
+    <aside ref={panel} className="panel share" aria-label={shareText.title} tabIndex={-1}>
+      <div className="share-head">
+        <h2>{shareText.title}</h2>
+        <IconButton icon="close" label={pageText.close} onClick={() => actions.setSharing(false)} />
+      </div>
+      {session !== undefined && <ShareForm session={session} stage={stage} />}
+    </aside>
+  );
+}
+
+function ShareForm({ session, stage }: { session: Session; stage: Stage | undefined }) {
+  const { view, actions } = usePage();
+  const timeRange = useTimeRange(session);
+  const { name } = timeRange;
+  const range = timeRange.timeRange;
+  const pictured = usePictured(timeRange);
+  // Fixed while the time range is: nobody can edit a title that keeps changing.
+  const proposed = useMemo(
+    () => proposedTitle(pictured(), session, name, range),
+    [pictured, session, name, range],
+  );
+  const [typed, setTyped] = useState<string | undefined>(undefined);
+  const theme = useTheme();
+  const jobs = useJobs();
+  const title = typed ?? proposed;
+  const [hasLines, setHasLines] = useState(true);
+  const link = useLink({ session, timeRange: range, title, goesOn: timeRange.goesOn, hasLines });
+  // Keep the composer, because it remembers what it has read of the event log.
+  const pageLayout = useCallback(() => stage?.layout, [stage]);
+  const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
+  const shared = {
+    view,
+    actions,
+    pictured,
+    pageLayout,
+    composer,
+    session,
+    title,
+    theme,
+    name,
+    timeRange: range,
+    goesOn: timeRange.goesOn,
+    hasLines,
+  };
+  const saveReplayFile = (): void =>
+    jobs.run((control) => saveReplay(shared satisfies Shared, control), {
+      title: shareText.replay.running,
+    });
+  const isRun = session.controls !== undefined;
+  return (
+    <div className="share-body">
+      <Preview shared={shared} />
+      <input
+        className="field"
+        aria-label={shareText.name}
+        value={title}
+        maxLength={TITLE_LENGTH}
+        onChange={({ currentTarget }) => {
+          setTyped(currentTarget.value);
+          // Hold the time range that is being named, however long the viewer types.
+          timeRange.hold();
+        }}
+      />
+      <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />
+      <LogLines session={session} areIncluded={hasLines} onChange={setHasLines} />
+      {/* The key discards a link that was shown for the other choice. */}
+      <CopyLink key={`${hasLines}`} link={link} isRun={isRun} onReplay={saveReplayFile} />
+      <FileButtons shared={shared} jobs={jobs} onVideo={timeRange.hold} onReplay={saveReplayFile} />
+      <Progress jobs={jobs} />
+      <p className="small muted">{isRun ? shareText.link.holdsRun : shareText.link.holds}</p>
+    </div>
+  );
+}
+
+const DARK = "(prefers-color-scheme: dark)";
+
+/** The theme that the page shows: that of the system, unless the viewer has chosen one. */
+function useTheme(): ThemeName {
+  const chosen = useAppStore((view) => view.theme);
+  const isDark = useMatches(DARK);
+  if (chosen !== "system") return chosen;
+  return isDark ? "dark" : "light";
+}
+
+/** Smaller differences may be due to rounding. */
+const LATER_MS = 100;
+
+/** Shows and changes the shared time range. `begins`: where links begin, if older data is gone. */
+function TimeRangeSwitch(props: { shared: SharedTimeRange; begins: number | undefined }) {
+  const { shared, begins = 0 } = props;
+  const text = shareText.timeRange;
+  const { names, name: chosen, timeRange } = shared;
+  const format = useAppStore(instantFormat);
+  const { from, to } = timeRange;
+  const hasEventLog = useAppStore((view) => view.slowMotion === undefined);
+  const isTruncated = begins > from + LATER_MS;
+  return (
+    <div className="share-part">
+      <div className="share-switch" role="group" aria-label={text.name}>
+        {names.map((name) => (
+          <Button key={name} aria-pressed={name === chosen} onClick={() => shared.choose(name)}>
+            {text.titles[name]}
+          </Button>
+        ))}
+      </div>
+      <p className="small muted">
+        {text.range(format(from), format(to), since(from, to))} {hasEventLog && text.drag}
+      </p>
+      {isTruncated && <p className="small">{text.truncated(format(instant(begins)))}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,83 @@
+/** Writes the graph as an SVG file, with the painters of the canvas. */
+import { displayText } from "../../core/base/index.ts";
+import { type Pen, type Strokes, traceLine } from "../../core/picture/pen/pen.ts";
+import { svgFile } from "../../core/picture/pen/svg-pen.ts";
+import { NODE_FLAG, type Scene, packetSize } from "../../core/picture/scene/index.ts";
+import { NODE_STATUSES, PALETTES, circlePath, statusText } from "../../core/picture/theme/index.ts";
+import {
+  nodeLabelOf,
+  paintCross,
+  paintGlyph,
+  paintLabel,
+  paintPacket,
+  paintWires,
+} from "../graph/paint/index.ts";
+
+/** Screen readers read `title` and `description` out. Any text is safe. */
+export function pictureSvg(scene: Scene, title: string, description: string): string {
+  const image = {
+    size: scene.size,
+    background: PALETTES[scene.theme].background,
+    title: displayText(title, 200),
+    description: displayText(description, 400),
+  };
+  return svgFile(image, (pen) => {
+    paintWires(strokesOf(pen), scene);
+    paintPackets(pen, scene);
+    paintNodes(pen, scene);
+  });
+}
+
+function strokesOf(pen: Pen): Strokes {
+  return {
+    line: (ends, look) => pen.path((path) => traceLine(path, ...ends), look),
+    polygons: (shapes, look) =>
+      pen.path((path) => {
+        for (const corners of shapes) {
+          for (const [i, { x, y }] of corners.entries()) path[i === 0 ? "moveTo" : "lineTo"](x, y);
+          path.close();
+        }
+      }, look),
+    ellipse: ({ x, y, radiusX, radiusY }, look) =>
+      pen.group({ x, y }, () => pen.path(circlePath(radiusX, radiusY), look)),
+  };
+}
+
+function paintPackets(pen: Pen, { packets, crosses, nodes, kindName, theme }: Scene): void {
+  const size = packetSize(nodes);
+  const paint = (x: number, y: number, kind: string, direction = 0): void => {
+    const group = { x, y, name: "packet", title: displayText(kind) };
+    pen.group(group, () => paintPacket(pen, { kind, direction, theme, size }, true));
+  };
+  for (let i = 0; i < packets.count; i++) {
+    paint(
+      packets.x[i] ?? 0,
+      packets.y[i] ?? 0,
+      kindName(packets.kind[i] ?? 0),
+      packets.direction[i],
+    );
+  }
+  for (const { x, y, kind, direction } of crosses) {
+    paint(x, y, kindName(kind), direction);
+    pen.group({ x, y }, () => paintCross(pen, theme, size));
+  }
+}
+
+function paintNodes(pen: Pen, scene: Scene): void {
+  const { nodes, greyed } = scene;
+  const palette = PALETTES[scene.theme];
+  for (let i = 0; i < nodes.count; i++) {
+    const status = NODE_STATUSES[nodes.status[i] ?? 0] ?? "unknown";
+    const flags = nodes.flags[i] ?? 0;
+    const isOld = greyed || (flags & NODE_FLAG.stale) !== 0;
+    const title = `${nodes.name[i] ?? ""}, ${statusText(status, isOld)}`;
+    pen.group({ x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, name: "node", title }, () =>
+      paintGlyph(pen, { status, flags, radius: nodes.radii[i] ?? 0, palette, greyed }),
+    );
+  }
+  for (const { x, y, paint } of scene.failing?.stamps ?? []) pen.group({ x, y }, () => paint(pen));
+  for (const { x, y, paint } of scene.plates) pen.group({ x, y }, () => paint(pen));
+  for (const label of scene.labels) {
+    pen.group({ x: label.x, y: label.y }, () => paintLabel(pen, nodeLabelOf(scene, label)));
+  }
+}

@@ -1,0 +1,59 @@
+/** Images with a caption: the graph, or the diagram of messages, as canvas, PNG and SVG. */
+import { extendedSvg, sizeOfSvg } from "../../core/picture/pen/svg-pen.ts";
+import type { Scene } from "../../core/picture/scene/index.ts";
+import type { ThemeName } from "../../core/picture/theme/index.ts";
+import { ScenePainter, canvasPen } from "../graph/paint/index.ts";
+import { type AppState, leadershipSentence, viewHealth } from "../store/index.ts";
+import { captionOf } from "./caption.ts";
+import { pictureSvg } from "./graph-svg.ts";
+import { type Caption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
+import { sessionTitle } from "../store/session-title.ts";
+
+/** Pixels of the PNG per unit of the scene: sharp on a large screen. */
+export const PNG_RATIO = 2;
+
+/** Draws graph and caption; the canvas gets the size that they need. */
+export function drawGraphImage(
+  canvas: HTMLCanvasElement,
+  scene: Scene,
+  caption: Caption,
+  ratio: number,
+): void {
+  const graph = document.createElement("canvas");
+  const painter = new ScenePainter(graph);
+  painter.resize(scene.size.width, scene.size.height, ratio);
+  painter.paint(scene, true);
+  drawCaptioned(canvas, graph, caption, scene.theme);
+}
+
+export function drawCaptioned(
+  canvas: HTMLCanvasElement,
+  image: HTMLCanvasElement | ImageBitmap,
+  caption: Caption,
+  theme: ThemeName,
+): void {
+  const layout = captionLayout(caption);
+  canvas.width = image.width;
+  canvas.height = image.height + Math.ceil(captionHeight(layout, image.width));
+  const context = canvas.getContext("2d");
+  if (context === null) return;
+  context.drawImage(image, 0, 0);
+  paintCaption(canvasPen(context), layout, image, theme);
+}
+
+/** Puts a caption below an SVG image of the graph or the diagram. */
+export function withCaption(svg: string, caption: Caption, theme: ThemeName): string {
+  const image = sizeOfSvg(svg);
+  const layout = captionLayout(caption);
+  const size = { ...image, height: image.height + captionHeight(layout, image.width) };
+  return extendedSvg(svg, size, (pen) => paintCaption(pen, layout, image, theme));
+}
+
+export function graphSvg(scene: Scene, view: AppState, title: string): string {
+  const { session } = view;
+  const status = session && viewHealth(view, session.playheadTime());
+  const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
+  const name = session === undefined ? "Raftglass" : sessionTitle(session);
+  const svg = pictureSvg(scene, name, description);
+  return withCaption(svg, captionOf(view, title, scene), scene.theme);
+}

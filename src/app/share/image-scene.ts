@@ -1,0 +1,72 @@
+/**
+ * Composes the graph for an image of its own size. The cluster is arranged as on the page and fills
+ * the image, whatever part of it the page shows.
+ */
+import type { Size } from "../../core/base/index.ts";
+import { type Layout, createLayout } from "../../core/picture/layout/index.ts";
+import {
+  type ComposedScene,
+  INITIAL_CAMERA,
+  createSceneComposer,
+  fitCamera,
+} from "../../core/picture/scene/index.ts";
+import { picturedProblems } from "../../core/picture/problems/pictured-problems.ts";
+import type { ThemeName } from "../../core/picture/theme/index.ts";
+import { layOutMoment } from "../graph/stage/index.ts";
+import { type Session, type AppState, lastingProblems } from "../store/index.ts";
+
+/** The stage in a window of 1280x720. */
+const SIZE: Size = { width: 1_280, height: 500 };
+/** The same beside the list of steps. */
+const STEP_SIZE: Size = { width: 920, height: 516 };
+
+export interface ImageComposer {
+  /** Composes the moment in view. With `elapsedMs` since the last frame, nodes glide. */
+  compose(view: AppState, theme: ThemeName, elapsedMs?: number): ComposedScene | undefined;
+}
+
+/** `pageLayout` returns the layout of the picture on the page; undefined before its first frame. */
+export function createImageComposer(pageLayout: () => Layout | undefined): ImageComposer {
+  const fallback = createLayout();
+  let copied: { page: Layout; version: number; layout: Layout } | undefined;
+  let camera = INITIAL_CAMERA;
+  let cameraVersion: number | undefined;
+  let composer: { session: Session; compose: ReturnType<typeof createSceneComposer> } | undefined;
+  return {
+    compose(view, theme, elapsedMs = Infinity) {
+      const { session } = view;
+      if (session === undefined) return undefined;
+      if (composer?.session !== session) {
+        composer = { session, compose: createSceneComposer(session.eventLog) };
+      }
+      const page = pageLayout() ?? fallback;
+      const size = view.slowMotion === undefined ? SIZE : STEP_SIZE;
+      if (copied?.layout.room.width !== size.width) copied = undefined;
+      // A video keeps its copy. While nothing moves, only the messages are drawn again.
+      if (copied?.page !== page || (copied.version !== page.version && elapsedMs === Infinity)) {
+        copied = { page, version: page.version, layout: page.copyTo(size) };
+        cameraVersion = undefined;
+      }
+      const { layout } = copied;
+      const moment = layOutMoment(layout, view);
+      if (layout.count === 0) return undefined;
+      layout.tick(elapsedMs);
+      if (layout.version !== cameraVersion)
+        camera = fitCamera(layout.x, layout.y, size, layout.radius);
+      cameraVersion = layout.version;
+      return composer.compose({
+        ...moment,
+        layout,
+        size,
+        camera,
+        problems: moment.step ? undefined : picturedProblems(lastingProblems(view)),
+        theme,
+        selected: undefined,
+        hovered: undefined,
+        hiddenKinds: view.hiddenKinds,
+        reducedMotion: false,
+        isPaused: true,
+      });
+    },
+  };
+}

@@ -1,0 +1,39 @@
+/** Which log lines would be shared, and how to leave them out. */
+import type { Explanation, Problem, Redaction } from "../../core/stream/protocol/index.ts";
+import { openedLogsOf } from "../store/opened-logs.ts";
+import type { SourceName } from "../store/index.ts";
+
+const LEFT_OUT = "(log line left out)";
+
+/** Each different line that the source quotes: the report covers it all, whatever the time range. */
+export function quotedLines(
+  name: SourceName,
+  problems: readonly Problem[] = [],
+  explanations: readonly Explanation[] = [],
+): readonly string[] {
+  const logs = openedLogsOf(name);
+  const evidence = problems.flatMap((problem) => problem.evidence);
+  const all = [
+    ...evidence.filter(({ file }) => file !== undefined),
+    ...explanations.flatMap(({ warnings = [] }) => warnings),
+    ...(logs?.answer.unexplained?.warnings ?? []),
+    ...(logs?.unread.slice(0, 1) ?? []),
+  ];
+  return [...new Set(all.map(({ text }) => text))].filter((text) => text !== LEFT_OUT);
+}
+
+/** File names and line numbers stay. */
+export const LOG_LINES: Redaction = {
+  mayApply: (json) => /evidence|warnings|: \\*"/.test(json),
+  text: (_key, text) => withoutQuotation(text),
+  object: (_key, object) =>
+    "text" in object && ("file" in object || "place" in object)
+      ? { ...object, text: LEFT_OUT, quote: undefined }
+      : object,
+};
+
+/** A sentence may quote a line too, such as a member's last words. */
+function withoutQuotation(sentence: string): string {
+  const [from, to] = [sentence.indexOf(': "'), sentence.lastIndexOf('".')];
+  return from < 0 || to < from ? sentence : sentence.slice(0, from) + sentence.slice(to + 1);
+}

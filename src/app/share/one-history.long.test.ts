@@ -1,0 +1,152 @@
+/** Logs and their recording, the page and the command line, cards and report: all tell the same. */
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { fakePage } from "../../../tests/support/app/fake-session.ts";
+import { etcdLine } from "../../../tests/support/app/logs-fixture.ts";
+import { type LogLines, readLines, sampleLogs } from "../../../tests/support/server/log-samples.ts";
+import { byFile, trueOutages } from "../../../tests/support/server/true-outages.ts";
+import { instant } from "../../core/base/index.ts";
+import { MessageHistory } from "../../core/history/fold/index.ts";
+import { groupExplanations } from "../../core/history/incidents/index.ts";
+import { reportCsv } from "../../core/history/report/report.ts";
+import { explanationsOf, historyOf, recordingText } from "../../core/logs/index.ts";
+import { decode } from "../../core/stream/protocol/index.ts";
+import { parseRecording } from "../../core/stream/recording/index.ts";
+import { reportOf } from "./session-report.ts";
+import { cardSentence, incidentCards } from "../incidents/cards/incident-cards.ts";
+import { sessionHistory } from "../ui/session-history.ts";
+import { shortOrLong } from "../../../tests/support/core/long.ts";
+
+function opened(lines: LogLines) {
+  const logs = readLines(lines);
+  const history = historyOf(logs);
+  const recording = parseRecording(recordingText(history, logs));
+  const { live, advance } = fakePage({ type: "recording", title: "logs" }, 16_384);
+  const commandLine = new MessageHistory();
+  for (const { at, wire } of recording.ok ? recording.value.frames : []) {
+    advance(at, wire);
+    for (const message of decode(wire)) if (message.ok) commandLine.add(message.value, at);
+  }
+  const cards = incidentCards(live, String);
+  const said = cards.map((card) => `${card.title}: ${cardSentence(live, card, String)}`);
+  return { history, live, cards, said, commandLine: commandLine.read() };
+}
+
+describe.each(trueOutages())("$name", ({ lines }) => {
+  it("has the same leaders, terms and incidents in its logs and in their recording", () => {
+    const cuts = fc.noBias(fc.integer({ min: lines.length >> 1, max: lines.length }));
+    const property = fc.property(cuts, (cut) => {
+      const { history, live, cards, commandLine } = opened(byFile(lines.slice(0, cut)));
+      const page = sessionHistory(live);
+      const start = history.facts[0]?.at ?? 0;
+      const told = history.leaders
+        .filter(({ isAlone, isResumed, from, until }) => !isAlone && !isResumed && from !== until)
+        .map(({ leader, term, from }) => [leader.name, term, Math.round(from - start)]);
+      const shown = page.leaderships
+        .toSorted((a, b) => a.begin - b.begin)
+        .map(({ uuid, term, begin }) => [uuid, term, Math.round(begin)]);
+      expect(shown).toEqual(expect.arrayContaining(told));
+      // A leader that has lost its majority, and got it back, has a second leadership.
+      const leaders = history.leaders.map(({ leader, term }) => [leader.name, term]);
+      for (const [uuid, term] of shown) expect(leaders).toContainEqual([uuid, term]);
+      // A leadership ends with its leadership, or where the majority is lost.
+      const ends = [
+        ...history.leaders.map(({ until = Infinity }) => until - start),
+        ...page.incidents.flatMap(({ type, begin }) => (type === "quorum-lost" ? begin : [])),
+      ];
+      for (const { end = Infinity } of page.leaderships)
+        expect(
+          ends.some((at) => at === end || Math.abs(at - end) < 0.01),
+          `${end}`,
+        ).toBe(true);
+      const explained = new Set(cards.flatMap(groupExplanations).map(({ id }) => id));
+      expect(explained).toEqual(new Set(explanationsOf(history).map(({ id }) => id)));
+      expect(commandLine.leaderships.list).toEqual(page.leaderships);
+      const outages = (incidents: typeof page.incidents) =>
+        incidents.flatMap(({ type, begin, end }) =>
+          /^(leaderless|two|quorum)/.test(type) ? [[type, begin, end]] : [],
+        );
+      expect(outages(commandLine.incidents)).toEqual(outages(page.incidents));
+    });
+    fc.assert(property, {
+      examples: [[lines.length]],
+      numRuns: shortOrLong(3, 100),
+    });
+  });
+});
+
+it.each(["etcd-3.5-json", "consul", "nats"])(
+  "the report of %s has a row for each card, with its reason",
+  (name) => {
+    const { live, cards } = opened(sampleLogs(name));
+    const rows = reportCsv(reportOf(live, { from: instant(0), to: live.liveTime() })).split("\r\n");
+    const reasons = cards.map((card) => cardSentence(live, card, String));
+    expect(reasons.join()).toContain("started an election");
+    for (const reason of reasons)
+      expect(
+        rows.filter((row) => row.endsWith(`,"${reason}"`)),
+        reason,
+      ).not.toEqual([]);
+  },
+);
+
+it("the report of logs has the columns and rows of 63861981", () => {
+  const released = (name: string): string[] =>
+    readFileSync(`tests/fixtures/released/63861981/${name}`, "utf8").trim().split(/\r?\n/);
+  const { live } = opened({ "export.csv": released("export.csv") });
+  const rows = reportCsv(reportOf(live, { from: instant(0), to: live.liveTime() })).split("\r\n");
+  const begins = (lines: string[]) => lines.map((line) => line.split(",", 2).join());
+  expect(rows[0]).toContain(released("report.csv")[0]);
+  expect(begins(rows)).toEqual(expect.arrayContaining(begins(released("report.csv"))));
+});
+
+describe("the card of logs", () => {
+  const [A, B] = ["a1000000000000a1", "b2000000000000b2"];
+  const log = (...lines: [number, string][]) => lines.map((line) => etcdLine(...line).trim());
+
+  it("has an election's reason first, then who won, and the lines that prove it", () => {
+    const { cards, said } = opened({
+      "a.log": log(
+        [0, `${A} became leader at term 2`],
+        [60, `${A} [term 2] starts to transfer leadership to ${B}`],
+        [61, `${A} became follower at term 3`],
+      ),
+      "b.log": log(
+        [1, `${B} became follower at term 2`],
+        [60.5, `${B} became candidate at term 3`],
+        [60.7, `${B} became leader at term 3`],
+      ),
+    });
+    expect(said.at(-1)).toBe(
+      "No leader for 200 ms: a handed the lead to b. b was elected in term 3.",
+    );
+    expect(cards.at(-1)).toMatchObject({ begin: 60_500, end: 60_700 });
+    expect(groupExplanations(cards.at(-1)!)[0]?.evidence).toEqual([{ file: "a.log", line: 2 }]);
+  });
+
+  it("begins with who won if the reason is not known", () => {
+    const { said } = opened({
+      "a.log": log(
+        [0, `${A} became leader at term 2`],
+        [100, `${A} became candidate at term 3`],
+        [101, `${A} became leader at term 3`],
+      ),
+    });
+    expect(said.at(-1)).toMatch(
+      /: a was elected in term 3. Raftglass doesn't recognise the cause.$/,
+    );
+  });
+
+  it("is there for a restart that led to no election, too", () => {
+    const { said } = opened({
+      "a.log": log([0, `${A} became leader at term 2`], [900, "compacted"]),
+      "b.log": log(
+        [0, `${B} became follower at term 2`],
+        [500, `newRaft ${B} [peers: [${A},${B}], term: 2]`],
+        [500.1, `${B} became follower at term 2`],
+      ),
+    });
+    expect(said).toContain("b restarted: b was started again.");
+  });
+});

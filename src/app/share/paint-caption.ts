@@ -1,0 +1,138 @@
+/**
+ * Lays out and paints the caption below a shared image: title, time of day, cluster, and the
+ * legend. In its units, every image is `CAPTION_WIDTH` wide.
+ */
+import { type Point, type Size, displayText } from "../../core/base/index.ts";
+import type { Pen } from "../../core/picture/pen/pen.ts";
+import { paintKindSymbol, paintStatusIcon, paintVoteMark } from "../../core/picture/pen/symbols.ts";
+import { PALETTES, type ThemeName } from "../../core/picture/theme/index.ts";
+import type { NodeStatus } from "../../core/stream/cluster/index.ts";
+import { textWidth } from "../../core/picture/scene/index.ts";
+import { type LegendEntry, SIGNS } from "../graph/legend/legend-entries.ts";
+import { paintEye } from "../graph/paint/index.ts";
+
+type Entry =
+  | LegendEntry
+  | { readonly type: "role"; readonly role: NodeStatus; readonly text: string };
+
+export interface Caption {
+  readonly title: string;
+  /** “14:31:49 UTC · pfsd-1” */
+  readonly details: string;
+  /** “node-4 leads”, and in a video what happens. */
+  readonly state?: string;
+  readonly legend: readonly Entry[];
+  /** State and legend have a fixed number of lines, so that all frames have the same height. */
+  readonly isFilm?: true;
+}
+
+interface CaptionText extends Point {
+  readonly text: string;
+  readonly style: keyof typeof STYLES;
+}
+
+/** At the middle of its left edge. */
+type CaptionSymbol = Point & Entry;
+
+export interface CaptionLayout {
+  readonly height: number;
+  readonly texts: readonly CaptionText[];
+  readonly symbols: readonly CaptionSymbol[];
+}
+
+export const CAPTION_WIDTH = 1_120;
+const STYLES = {
+  title: { size: 20, line: 27, weight: 600, color: "ink" },
+  state: { size: 18, line: 25, weight: 400, color: "ink" },
+  note: { size: 14, line: 25, weight: 400, color: "muted" },
+} as const;
+const MARGIN = 24;
+const ROOM = CAPTION_WIDTH - 2 * MARGIN;
+const SYMBOL = 18;
+const GAP = { symbol: 7, entry: 16 };
+const TEXT_LENGTH = 600;
+
+export function captionLayout({
+  title,
+  details,
+  state = "",
+  legend,
+  isFilm,
+}: Caption): CaptionLayout {
+  const texts: CaptionText[] = [];
+  const symbols: CaptionSymbol[] = [];
+  let [x, y] = [MARGIN, 4];
+  const write = (whole: string, style: CaptionText["style"], mostLines: number): number => {
+    const lines = wrapped(displayText(whole, TEXT_LENGTH), style, mostLines);
+    for (const text of lines) texts.push({ x, y: (y += STYLES[style].line), text, style });
+    return mostLines - lines.length;
+  };
+  write(title, "title", 3);
+  const spareLines = write(state, "state", isFilm ? 2 : 5);
+  if (isFilm) y += spareLines * STYLES.state.line;
+  write(details, "note", isFilm ? 1 : 2);
+  const { size, line } = STYLES.note;
+  if (isFilm || legend.length > 0) y += line;
+  for (const entry of legend) {
+    const indent = (entry.type === "sign" ? SIGNS[entry.sign].width : SYMBOL) + GAP.symbol;
+    const width = indent + textWidth(entry.text, size);
+    if (x + width > MARGIN + ROOM) {
+      if (isFilm) break;
+      [x, y] = [MARGIN, y + line];
+    }
+    symbols.push({ ...entry, x, y: y - size / 3 });
+    texts.push({ x: x + indent, y, text: entry.text, style: "note" });
+    x += width + GAP.entry;
+  }
+  return { height: y + 16, texts, symbols };
+}
+
+/** The caption's height below an image of that width, in the image's units. */
+export function captionHeight({ height }: CaptionLayout, imageWidth: number): number {
+  return (height * imageWidth) / CAPTION_WIDTH;
+}
+
+export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme: ThemeName): void {
+  const palette = PALETTES[theme];
+  const area = { x: 0, y: 0, width: CAPTION_WIDTH };
+  pen.group({ name: "caption", y: image.height, scale: image.width / CAPTION_WIDTH }, () => {
+    // A little higher than the caption, because a canvas is rounded up to whole pixels.
+    pen.rect({ ...area, height: layout.height + 4 }, palette.background);
+    pen.rect({ ...area, height: 1 }, palette.edge, 0.3);
+    for (const { x, y, text, style } of layout.texts) {
+      const { size, weight, color } = STYLES[style];
+      pen.text(text, x, y, { size, weight, color: palette[color], maxWidth: CAPTION_WIDTH - x });
+    }
+    for (const symbol of layout.symbols) paintSymbol(pen, symbol, theme);
+  });
+}
+
+function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeName): void {
+  const { alarm, muted, status } = PALETTES[theme];
+  const at = { x: x + SYMBOL / 2, y, scale: 0.8 };
+  if (entry.type === "role") paintStatusIcon(pen, entry.role, at, theme);
+  else if (entry.type === "vote") paintVoteMark(pen, entry.vote, at, theme);
+  else if (entry.type === "current") pen.group(at, () => paintEye(pen, 32, status.follower, 0));
+  else if (entry.type === "kind") {
+    paintKindSymbol(pen, entry.kind, { ...at, size: 5, width: 1.5 }, theme);
+  } else {
+    const stroke = entry.sign === "lost" || entry.sign === "failing" ? alarm : muted;
+    const look = entry.sign === "traffic" ? { fill: muted } : { stroke, width: 2 };
+    pen.group({ x, y: y - 7 }, () => pen.path(SIGNS[entry.sign].d, { ...look, cap: "round" }));
+  }
+}
+
+/** Breaks between words where that is possible, and cuts the last line. */
+function wrapped(text: string, style: CaptionText["style"], mostLines: number): readonly string[] {
+  let [end, width] = [0, 0];
+  for (const letter of text) {
+    width += textWidth(letter, STYLES[style].size, style === "title");
+    if (width > ROOM) break;
+    end += letter.length;
+  }
+  if (end === text.length) return text === "" ? [] : [text];
+  if (mostLines === 1) return [`${text.slice(0, end)}…`];
+  const space = text.lastIndexOf(" ", end);
+  if (space > end / 2) end = space;
+  return [text.slice(0, end), ...wrapped(text.slice(end).trimStart(), style, mostLines - 1)];
+}

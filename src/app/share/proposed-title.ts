@@ -1,0 +1,42 @@
+/** The title that is proposed for a time range: an incident in it, else who leads. */
+import { LOSS_TEXTS, type NameOfUuid, isOutage } from "../../core/history/incidents/index.ts";
+import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
+import { nodeLabel } from "../ui/controls/index.ts";
+import { type Session, type AppState, leadershipSentence, viewHealth } from "../store/index.ts";
+import type { TimeRange, TimeRangeName } from "./time-range.ts";
+import { sessionTitle } from "../store/session-title.ts";
+
+/** `state`: the view as an image of the time range shows it. */
+export function proposedTitle(
+  state: AppState,
+  session: Session,
+  name: TimeRangeName,
+  timeRange: TimeRange,
+): string {
+  if (name === "all") return sessionTitle(session);
+  const nameOf = (uuid: string): string => nodeLabel(state.tableCluster, uuid);
+  return (
+    incidentTitle(timeRange, incidentCards(session, nameOf), nameOf) ??
+    leadershipSentence(viewHealth(state, state.session?.playheadTime() ?? timeRange.to))
+  );
+}
+
+/** “node-4 went down: no leader for 3.7 s”; undefined where nothing happened. */
+export function incidentTitle(
+  { from, to }: TimeRange,
+  cards: readonly IncidentCard[],
+  nameOf: NameOfUuid,
+): string | undefined {
+  const within = cards.filter(({ begin, end = Infinity }) => begin <= to && end >= from);
+  // A node that is down alone matters less than what it caused.
+  const card = within.findLast(isOutage) ?? within.at(-1);
+  const [lost] =
+    card?.incidents.flatMap((each) => (each.type === "leaderless" && each.lost) || []) ?? [];
+  if (card === undefined || lost === undefined) return card?.title;
+  const { uuid, how, transferredTo } = lost;
+  if (transferredTo !== undefined)
+    return `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}`;
+  // The title of an outage begins with a word of ours, not with a name.
+  const title = card.title.charAt(0).toLowerCase() + card.title.slice(1);
+  return `${nameOf(uuid)} ${LOSS_TEXTS[how]}: ${title}`;
+}

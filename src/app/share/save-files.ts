@@ -1,0 +1,134 @@
+/** Creates and downloads each kind of file. Each function returns a sentence about the result. */
+import { SECRETS } from "../../core/stream/protocol/index.ts";
+import { redactRecording } from "../../core/stream/recording/index.ts";
+import { START, instant, rewriteJson } from "../../core/base/index.ts";
+import { reportCsv, reportJson } from "../../core/history/report/report.ts";
+import type { Layout } from "../../core/picture/layout/index.ts";
+import type { ThemeName } from "../../core/picture/theme/index.ts";
+import { captureOf } from "../capture/capture.ts";
+import { type ImageComposer, createImageComposer } from "./image-scene.ts";
+import type { TimeRange, TimeRangeName } from "./time-range.ts";
+import { reportOf } from "./session-report.ts";
+import { startFilm } from "./film.ts";
+import { LOG_LINES } from "./log-lines.ts";
+import { StoredRecording, storedRecordingOf } from "../files/open/index.ts";
+import type { Actions, Session, PlaybackControls, AppState, AppStore } from "../store/index.ts";
+import { openedLogsOf } from "../store/opened-logs.ts";
+import { copyText } from "../ui/copy-text.ts";
+import { shareText } from "./export.text.ts";
+import { type ReplayRecording, createReplayPage } from "./page-file.ts";
+import { pageFileLoader, recordedRun, saveFile } from "./saving.ts";
+import type { JobControl } from "./use-job.ts";
+
+/** Everything that a file is made of. */
+export interface Shared {
+  readonly view: AppStore;
+  readonly actions: Actions;
+  /** The view that an image shows. */
+  readonly pictured: () => AppState;
+  /** The layout of the graph on the page. */
+  readonly pageLayout: () => Layout | undefined;
+  readonly composer: ImageComposer;
+  readonly session: Session;
+  readonly title: string;
+  readonly theme: ThemeName;
+  readonly name: TimeRangeName;
+  readonly timeRange: TimeRange;
+  /** It reaches up to now. */
+  readonly goesOn: boolean;
+  /** Quoted log lines are included. */
+  readonly hasLines: boolean;
+}
+
+/** The recording with or without its log lines. */
+export function asChosen<Recording extends ReplayRecording>(
+  recording: Recording,
+  hasLines: boolean,
+): Recording {
+  return hasLines ? recording : { ...recording, text: redactRecording(recording.text, LOG_LINES) };
+}
+
+/** The page draws a time range that goes on once a second; a file has all up to the click. */
+function timeRangeOf({ session, timeRange, goesOn }: Shared): TimeRange {
+  return goesOn ? { ...timeRange, to: session.liveTime() } : timeRange;
+}
+
+export function saveReport(shared: Shared, format: "csv" | "json"): string {
+  const whole = rewriteJson(reportOf(shared.session, timeRangeOf(shared)), SECRETS);
+  const report = shared.hasLines ? whole : rewriteJson(whole, LOG_LINES);
+  if (format === "csv") return saveFile("raftglass-episodes.csv", reportCsv(report), "text/csv");
+  return saveFile("raftglass-episodes.json", reportJson(report), "application/json");
+}
+
+export async function saveVideo(shared: Shared, control: JobControl): Promise<string> {
+  const { view, actions, title, theme, timeRange } = shared;
+  const { onProgress, signal } = control;
+  // The film needs its own composer, to see every change while the preview runs too.
+  const composer = createImageComposer(shared.pageLayout);
+  const film = startFilm(timeRange, { view, actions, title, theme, composer, onProgress });
+  signal.addEventListener("abort", () => film.stop());
+  return saveFile("raftglass.webm", await film.done, "video/webm");
+}
+
+export async function saveReplay(shared: Shared, control: JobControl): Promise<string | undefined> {
+  const recording = await recordingOf(shared, control, true);
+  if (recording === undefined || control.signal.aborted) return undefined;
+  const page = await createReplayPage(recording, pageFileLoader(control.signal));
+  return control.signal.aborted ? undefined : saveFile("raftglass-replay.html", page, "text/html");
+}
+
+export async function saveRecording(
+  shared: Shared,
+  control: JobControl,
+): Promise<string | undefined> {
+  const recording = await recordingOf(shared, control, false);
+  if (recording === undefined || control.signal.aborted) return undefined;
+  return saveFile("raftglass-stretch.ndjson", recording.text, "application/x-ndjson");
+}
+
+/** The report covers all that is open, whatever time range is chosen. */
+export async function copyReport(shared: Shared, control: JobControl): Promise<string | undefined> {
+  const { markdownOfLogs, markdownOfRecording } = await import("./markdown-report.ts");
+  const logs = openedLogsOf(shared.session.name);
+  const timeRange = { from: START, to: shared.session.liveTime() };
+  const recording = logs
+    ? undefined
+    : await recordingOf({ ...shared, name: "all", timeRange }, control, false);
+  if (control.signal.aborted) return undefined;
+  const report = logs
+    ? markdownOfLogs(logs, shared.hasLines)
+    : markdownOfRecording(recording?.text ?? "");
+  // Some browsers allow copying only right after a click.
+  if (await copyText(report)) return shareText.report.copied;
+  return saveFile("raftglass-report.md", report, "text/markdown");
+}
+
+/** All of a recording or a run is saved line for line; of a live cluster, what is in memory. */
+async function recordingOf(
+  shared: Shared,
+  control: JobControl,
+  loops: boolean,
+): Promise<ReplayRecording | undefined> {
+  const { view, session, title, name, hasLines } = shared;
+  const timeRange = timeRangeOf(shared);
+  const run = session.controls && (await storedRun(session.controls, control));
+  if (control.signal.aborted) return undefined;
+  const stored = run ?? storedRecordingOf(session.name);
+  if (name === "all" && stored !== undefined)
+    return asChosen({ title, text: redactRecording(await stored.text()) }, hasLines);
+  const excerpt = await captureOf(view).excerpt({ ...timeRange, title, loops }, run);
+  if (excerpt === undefined) throw new Error(shareText.nothing);
+  return asChosen(excerpt, hasLines);
+}
+
+async function storedRun(
+  controls: PlaybackControls,
+  control: JobControl,
+): Promise<StoredRecording | undefined> {
+  const run = await recordedRun(controls, control);
+  if (run === undefined) return undefined;
+  const stored = new StoredRecording(() => run.file);
+  // A long run begins later in its file than on the page.
+  stored.first = instant(0 - run.from);
+  return stored;
+}

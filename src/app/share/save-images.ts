@@ -1,0 +1,66 @@
+/** Draws and saves images of the graph and of the sequence diagram, each with its caption. */
+import { PNG_RATIO, drawCaptioned, drawGraphImage, graphSvg, withCaption } from "./image-file.ts";
+import { canvasAsPng } from "../graph/paint/index.ts";
+import { captionOf } from "./caption.ts";
+import type { AppState } from "../store/index.ts";
+import { shareText } from "./export.text.ts";
+import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
+import { saveFile } from "./saving.ts";
+import type { Shared } from "./save-files.ts";
+
+export type ImageKind = "graph" | "diagram";
+type ImageDeps = Pick<Shared, "view" | "pictured" | "composer" | "title" | "theme">;
+
+export async function saveImage(
+  shared: ImageDeps,
+  kind: ImageKind,
+  format: SequenceFormat,
+): Promise<string> {
+  const name = `raftglass${kind === "diagram" ? "-diagram" : ""}.${format}`;
+  if (format === "svg") return saveFile(name, await imageSvg(shared, kind), "image/svg+xml");
+  const canvas = document.createElement("canvas");
+  await drawImage(canvas, kind, shared, PNG_RATIO);
+  return saveFile(name, await canvasAsPng(canvas), "image/png");
+}
+
+/** The diagram is saved as the page shows it, so its caption is of the instant in view. */
+export function viewOfImage({ view, pictured }: ImageDeps, kind: ImageKind): AppState {
+  return kind === "diagram" ? view.getState() : pictured();
+}
+
+/** Rejects with a sentence where there is nothing to draw. */
+export async function drawImage(
+  canvas: HTMLCanvasElement,
+  kind: ImageKind,
+  shared: ImageDeps,
+  ratio: number,
+): Promise<void> {
+  const { composer, title, theme } = shared;
+  const state = viewOfImage(shared, kind);
+  if (kind === "diagram") {
+    const image = await createImageBitmap(await sequenceFile("png"));
+    drawCaptioned(canvas, image, captionOf(state, title), theme);
+    return;
+  }
+  const scene = composer.compose(state, theme)?.scene;
+  if (scene === undefined) throw new Error(shareText.nothing);
+  drawGraphImage(canvas, scene, captionOf(state, title, scene), ratio);
+}
+
+async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
+  const { composer, title, theme } = shared;
+  const state = viewOfImage(shared, kind);
+  if (kind === "graph") {
+    const scene = composer.compose(state, theme)?.scene;
+    if (scene === undefined) throw new Error(shareText.nothing);
+    return graphSvg(scene, state, title);
+  }
+  const svg = await (await sequenceFile("svg")).text();
+  return withCaption(svg, captionOf(state, title), theme);
+}
+
+async function sequenceFile(format: SequenceFormat): Promise<Blob> {
+  const diagram = await sequenceSaver.getState().save?.(format);
+  if (diagram === undefined) throw new Error(shareText.nothing);
+  return diagram.file;
+}

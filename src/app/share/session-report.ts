@@ -1,0 +1,58 @@
+/** Collects the incidents and leaders of a session for CSV and JSON. */
+import { type Instant, instant, displayText } from "../../core/base/index.ts";
+import { nameOf } from "../../core/stream/cluster/index.ts";
+import { countLosses } from "../../core/history/fold/index.ts";
+import { wasSplitOff } from "../../core/stream/splits/index.ts";
+import type { Report } from "../../core/history/report/report.ts";
+import { sessionHistory } from "../ui/session-history.ts";
+import type { Session } from "../store/index.ts";
+import { sessionTitle } from "../store/session-title.ts";
+import type { TimeRange } from "./time-range.ts";
+
+/** Reports on a time range, extended to cover all its incidents from beginning to end. */
+export function reportOf(session: Session, timeRange: TimeRange): Report {
+  const { fullEventLog, journal } = session;
+  const { cluster } = journal.observer;
+  // The history takes an instant only once it is over.
+  const until = instant(Math.max(session.liveTime(), fullEventLog.lastAt + 0.001));
+  const { incidents, leaderships, from } = sessionHistory(session);
+  const covered = coveredBy(incidents, timeRange, until);
+  return {
+    source: sessionTitle(session),
+    from: instant(Math.max(from, covered.from)),
+    until: covered.to,
+    incidents: incidents.filter((incident) => isWithin(incident, covered, until)),
+    leaderships: leaderships.filter((leadership) => isWithin(leadership, covered, until)),
+    nameOf: (uuid) => {
+      const node = cluster.nodes.get(uuid);
+      return node === undefined ? displayText(uuid) : nameOf(node);
+    },
+    wasSplitOff: (uuid, at) =>
+      wasSplitOff(fullEventLog, session.journal.observer.cluster, uuid, at),
+    lossesOf: (uuid, since, end) => countLosses(fullEventLog, uuid, since, end),
+    dateAt(at) {
+      const unixTime = session.unixTimeAt?.(at);
+      return unixTime === undefined ? undefined : new Date(unixTime).toISOString();
+    },
+  };
+}
+
+interface Span {
+  readonly begin: Instant;
+  readonly end?: Instant;
+}
+
+/** Whole incidents are reported, so that no figure says less of them than was seen. */
+function coveredBy(incidents: readonly Span[], timeRange: TimeRange, until: Instant): TimeRange {
+  let { from, to } = timeRange;
+  for (const incident of incidents) {
+    if (!isWithin(incident, timeRange, until)) continue;
+    from = instant(Math.min(from, incident.begin));
+    to = instant(Math.max(to, incident.end ?? until));
+  }
+  return { from, to };
+}
+
+function isWithin({ begin, end }: Span, { from, to }: TimeRange, until: Instant): boolean {
+  return begin <= to && (end ?? until) >= from;
+}

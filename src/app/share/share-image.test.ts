@@ -1,0 +1,127 @@
+import { expect, it } from "vitest";
+import { distance } from "../../core/base/index.ts";
+import { encode } from "../../core/stream/protocol/index.ts";
+import { createLayout } from "../../core/picture/layout/index.ts";
+import { startLiveApp } from "../../../tests/support/app/app-fixture.ts";
+import { simulatedPage } from "../../../tests/support/app/split-fixture.ts";
+import { pointOn } from "../../core/picture/arrows/index.ts";
+import { replayOf, sessionElections } from "../slow-motion/index.ts";
+import type { AppState } from "../store/index.ts";
+import { captionOf } from "./caption.ts";
+import { createImageComposer } from "./image-scene.ts";
+import { graphSvg } from "./image-file.ts";
+
+const NODES = ["a", "b", "c", "d", "e"].map((uuid) => ({ uuid, commonName: `node-${uuid}` }));
+
+function liveView() {
+  const page = startLiveApp();
+  page.environment.socket.send(encode({ type: "state", nodes: NODES }));
+  page.environment.pass(300);
+  const request = { type: "event", source: "a", target: "b", details: "request-vote" } as const;
+  page.environment.socket.send(encode(request));
+  page.environment.pass(50);
+  page.app.actions.setTimeFormat("utc");
+  return page.view();
+}
+
+it("an image is filled by the cluster, and names all nodes", () => {
+  const view = liveView();
+  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
+  if (scene === undefined) throw new Error("nothing is composed");
+  const { nodes } = scene;
+  const ys = nodes.y.subarray(0, nodes.count);
+  const { height } = scene.size;
+  expect(Math.min(...ys)).toBeGreaterThan(0);
+  expect(Math.max(...ys)).toBeLessThan(height);
+  expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(height * 0.45);
+  const svg = graphSvg(scene, view, "A title");
+  for (const { commonName } of NODES) expect(svg).toContain(`>${commonName}</text>`);
+});
+
+it("shows nodes where the viewer has put them on the page", () => {
+  const view = liveView();
+  const layout = createLayout();
+  layout.sync(view.cluster);
+  const composer = createImageComposer(() => layout);
+  const placeOf = (uuid: string) => {
+    const nodes = composer.compose(view, "light")?.scene.nodes;
+    const index = nodes?.name.indexOf(`node-${uuid}`) ?? -1;
+    return { x: nodes?.x[index] ?? Number.NaN, y: nodes?.y[index] ?? Number.NaN };
+  };
+  layout.resize({ width: 390, height: 400 });
+  const before = placeOf("c");
+  layout.pin("a", layout.positionOf("c") ?? before);
+  expect(distance(placeOf("a"), before)).toBeLessThan(25);
+  expect(distance(placeOf("a"), placeOf("c"))).toBeGreaterThan(100);
+});
+
+it("its caption says when and where it was, what it shows, and the kinds in view", () => {
+  const view = liveView();
+  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
+  expect(captionOf(view, "A title", scene)).toEqual({
+    title: "A title",
+    state: "node-a leads",
+    details: expect.stringMatching(/^\d\d:\d\d:\d\d UTC · 127\.0\.0\.1:10100$/) as string,
+    legend: [
+      { type: "kind", kind: "request-vote", text: "request-vote" },
+      { type: "sign", sign: "traffic", text: "more traffic" },
+    ],
+  });
+  const unlabelled = captionOf(view, "", scene && { ...scene, labels: [] });
+  expect(unlabelled.legend.slice(2)).toMatchObject([{ role: "leader" }, { role: "unknown" }]);
+  // Not twice.
+  expect(captionOf(view, "At last node-a leads", scene).state).toBeUndefined();
+});
+
+function splitPage() {
+  const page = simulatedPage();
+  page.act({
+    type: "partition",
+    groups: [
+      [1, 5],
+      [2, 3, 4],
+    ],
+  });
+  page.pass(14_000);
+  return page;
+}
+
+function sceneOf(view: AppState) {
+  const scene = createImageComposer(() => undefined).compose(view, "light")?.scene;
+  if (scene === undefined) throw new Error("nothing is composed");
+  return scene;
+}
+
+it("shows a split with its captions, and messages that are lost at the line", () => {
+  const view = splitPage().view.getState();
+  const scene = sceneOf(view);
+  const captions = scene.divide?.captions.map(({ text }) => text);
+  expect(captions).toEqual(["2 of 5 minority", "3 of 5 majority", "cut for 14 s"]);
+  const crossing = scene.arrows.flatMap(({ from, to, state, curve }) => {
+    const line = scene.divide?.lineBetween(from, to);
+    return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, 0.5).x - line)}`;
+  });
+  expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));
+  expect(captionOf(view, "", scene).legend[0]?.text).toBe("lost");
+  expect(graphSvg(scene, view, "")).toMatch(/class="cut".*>minority<.*>cut for 14 s</s);
+});
+
+it("shows the step in slow motion, in colour, with the sides of that time", () => {
+  const page = splitPage();
+  page.act({ type: "heal" });
+  page.pass(5_000);
+  expect(sceneOf(page.view.getState()).divide).toBeUndefined();
+  const present = page.view.getState();
+  const election = sessionElections(page.live).at(-1);
+  const replay = election && replayOf(page.live, election);
+  if (replay === undefined) throw new Error("there was no election");
+  const places = replay.steps.map(({ headline }, step) => {
+    const view = { ...present, slowMotion: { replay, step, isPlaying: false }, greyed: true };
+    const scene = sceneOf(view);
+    expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
+    expect(captionOf(view, "", scene).state).toContain(headline);
+    expect(graphSvg(scene, view, "")).toMatch(/class="caption".*>granted<.*>refused</s);
+    return scene.nodes.x.join();
+  });
+  expect(new Set(places).size).toBe(1);
+});

@@ -1,0 +1,66 @@
+/** Which time is shared: the marked time range, else the open incident, else the last seconds. */
+import { type Instant, clamp, instant } from "../../core/base/index.ts";
+import { type IncidentGroup, mainIncident } from "../../core/history/incidents/index.ts";
+
+export interface TimeRange {
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+/** The first that exists is proposed. */
+export const TIME_RANGE_NAMES = ["marked", "incident", "recent", "all"] as const;
+export type TimeRangeName = (typeof TIME_RANGE_NAMES)[number];
+
+export type TimeRanges = { readonly recent: TimeRange; readonly all: TimeRange } & {
+  readonly [name in TimeRangeName]?: TimeRange;
+};
+
+export interface TimeRangeInput {
+  /** What can be shown at all. */
+  readonly first: Instant;
+  readonly last: Instant;
+  /** The instant in view. */
+  readonly at: Instant;
+  readonly loop: TimeRange | undefined;
+  readonly incident: { readonly begin: Instant; readonly end: Instant | undefined } | undefined;
+}
+
+const RECENT_MS = 10_000;
+const AROUND_INCIDENT_MS = 2_000;
+
+export function timeRangesOf({ first, last, at, loop, incident }: TimeRangeInput): TimeRanges {
+  const within = (from: number, to: number): TimeRange => ({
+    from: instant(clamp(from, first, Math.max(first, last))),
+    to: instant(clamp(to, first, Math.max(first, last))),
+  });
+  // Near the beginning, too little precedes the instant in view, so take what follows it.
+  const until = Math.max(at, first + RECENT_MS);
+  return {
+    // A loop without an end only repeats the recording: nobody has marked it.
+    ...(loop !== undefined && loop.to !== Infinity && { marked: within(loop.from, loop.to) }),
+    ...(incident !== undefined && {
+      incident: within(
+        incident.begin - AROUND_INCIDENT_MS,
+        (incident.end ?? last) + AROUND_INCIDENT_MS,
+      ),
+    }),
+    recent: within(until - RECENT_MS, until),
+    all: within(first, last),
+  };
+}
+
+export function proposedTimeRange(timeRanges: TimeRanges): TimeRangeName {
+  return TIME_RANGE_NAMES.find((name) => timeRanges[name] !== undefined) ?? "recent";
+}
+
+/** The instant for an image of an incident: `at` if it is within the incident, else one that is. */
+export function instantInIncident(group: IncidentGroup, at: Instant, last: Instant): Instant {
+  if (group.begin <= at && at < (group.end ?? Infinity)) return at;
+  // The title names the main incident, which may begin later than the group.
+  const { begin, end } = mainIncident(group, last) ?? group;
+  return end === undefined ? last : instant((begin + end) / 2);
+}
+
+export function isSameTimeRange(a: TimeRange | undefined, b: TimeRange | undefined): boolean {
+  return a?.from === b?.from && a?.to === b?.to;
+}

@@ -1,0 +1,66 @@
+/** Runs what takes a while: one thing at a time, with progress, and a way to stop it. */
+import { useEffect, useState } from "react";
+import { shareText } from "./export.text.ts";
+import { usePage } from "../ui/page/index.ts";
+import { showNotice } from "../ui/reading-line.ts";
+
+export interface JobControl {
+  /** Aborted when the viewer stops it, or closes the panel. */
+  readonly signal: AbortSignal;
+  /** 0 to 1. */
+  readonly onProgress: (part: number) => void;
+}
+
+export interface RunningJob {
+  readonly title: string;
+  readonly stopLabel: string;
+  readonly part: number | undefined;
+  readonly stop: () => void;
+}
+
+export interface Jobs {
+  readonly running: RunningJob | undefined;
+  /** Why the last one failed. */
+  readonly failure: string | undefined;
+  /** `work` returns a sentence about its success; undefined if it was stopped. */
+  run(
+    work: (control: JobControl) => Promise<string | undefined>,
+    texts?: { readonly title: string; readonly stopLabel?: string },
+  ): void;
+}
+
+/** `onDone` gets the sentence about a success; without it, the line above the timeline does. */
+export function useJobs(onDone?: (sentence: string) => void): Jobs {
+  const { view } = usePage();
+  const [running, setRunning] = useState<RunningJob | undefined>(undefined);
+  const [failure, setFailure] = useState<string | undefined>(undefined);
+  const report = onDone ?? ((sentence: string): void => showNotice(view, sentence));
+  const stop = running?.stop;
+  useEffect(() => stop, [stop]);
+  return {
+    running,
+    failure,
+    run(work, texts) {
+      if (running !== undefined) return;
+      setFailure(undefined);
+      const controller = new AbortController();
+      const job: RunningJob = {
+        title: texts?.title ?? "",
+        stopLabel: texts?.stopLabel ?? shareText.stop,
+        part: undefined,
+        stop: () => controller.abort(),
+      };
+      if (texts !== undefined) setRunning(job);
+      const onProgress = (part: number): void => setRunning({ ...job, part });
+      void work({ signal: controller.signal, onProgress })
+        .then(
+          (sentence) => sentence !== undefined && report(sentence),
+          (error: unknown) => {
+            if (controller.signal.aborted) return;
+            setFailure(error instanceof Error ? error.message : shareText.failed);
+          },
+        )
+        .then(() => setRunning(undefined));
+    },
+  };
+}

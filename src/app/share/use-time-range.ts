@@ -1,0 +1,129 @@
+/**
+ * The time range of time that is shared. While the panel is open it is marked on the timeline, where its
+ * ends can be dragged. What has no end yet, such as the last seconds, goes on with the live view.
+ */
+import { useCallback, useLayoutEffect, useState } from "react";
+import { instant } from "../../core/base/index.ts";
+import {
+  TIME_RANGE_NAMES,
+  type TimeRange,
+  type TimeRangeName,
+  type TimeRanges,
+  isSameTimeRange,
+  proposedTimeRange,
+  timeRangesOf,
+} from "./time-range.ts";
+import type { Session, AppState } from "../store/index.ts";
+import { type IncidentCard, cardAt, incidentCards } from "../incidents/cards/incident-cards.ts";
+import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
+import { nodeLabel } from "../ui/controls/index.ts";
+
+export interface SharedTimeRange {
+  /** The time ranges that the viewer can choose from now. */
+  readonly names: readonly TimeRangeName[];
+  readonly name: TimeRangeName;
+  readonly timeRange: TimeRange;
+  /** It reaches up to now, and is another one each second. */
+  readonly goesOn: boolean;
+  readonly choose: (name: TimeRangeName) => void;
+  /** Marks the time range as it is now if it would go on. */
+  readonly hold: () => void;
+}
+
+type ChosenTimeRange = Pick<SharedTimeRange, "names" | "name" | "timeRange" | "goesOn">;
+
+export function useTimeRange(session: Session): SharedTimeRange {
+  const { view } = usePage();
+  const [before] = useState(() => view.getState().timeRange);
+  const [choice, setChoice] = useState(() => firstChoice(view.getState(), session));
+  const incidentAt = useAppStore((state) => state.incidentAt);
+  const read = useCallback(
+    (state: AppState) => chosenTimeRange({ ...state, incidentAt }, session, choice),
+    [session, choice, incidentAt],
+  );
+  // Once a second: between two messages the last seconds are others already.
+  const chosen = useSampled(read, isSameChoice, undefined, nothing);
+  const { name, timeRange, goesOn } = chosen;
+  const mark = useCallback((marked: TimeRange) => setChoice({ name: "marked", marked }), []);
+  useLayoutEffect(() => {
+    view.setState({ timeRange });
+    const unsubscribe = view.subscribe(({ timeRange: onStrip }) => {
+      if (onStrip !== undefined && !isSameTimeRange(onStrip, timeRange)) mark(onStrip);
+    });
+    return () => {
+      unsubscribe();
+      // What the viewer has marked stays marked when the panel closes.
+      if (name !== "marked") view.setState({ timeRange: before });
+    };
+  }, [view, timeRange, name, before, mark]);
+  return {
+    ...chosen,
+    choose: (next) => setChoice({ ...choice, name: next }),
+    hold: () => goesOn && mark(timeRange),
+  };
+}
+
+interface Choice {
+  readonly name: TimeRangeName;
+  readonly marked: TimeRange | undefined;
+}
+
+function firstChoice(state: AppState, session: Session): Choice {
+  const marked = state.slowMotion ? undefined : (state.timeRange ?? state.time?.loop);
+  const proposed = proposedTimeRange(currentTimeRanges(state, session, marked));
+  // In the last seconds of logs mostly nothing happened.
+  const isLogged = session.name.type === "recording" && session.name.isLogged === true;
+  return { name: isLogged && proposed === "recent" ? "all" : proposed, marked };
+}
+
+function chosenTimeRange(state: AppState, session: Session, choice: Choice): ChosenTimeRange {
+  const timeRanges = currentTimeRanges(state, session, choice.marked);
+  const { [choice.name]: timeRange } = timeRanges;
+  const name = timeRange === undefined ? "recent" : choice.name;
+  const isLive = state.time === undefined && session.name.type === "live";
+  return {
+    names: TIME_RANGE_NAMES.filter((one) => timeRanges[one] !== undefined),
+    name,
+    timeRange: timeRange ?? timeRanges.recent,
+    goesOn: isLive && name !== "marked" && timeRange?.to === timeRanges.all.to,
+  };
+}
+
+/** The card of the incident that is open, if any. */
+export function openCard(
+  { incidentAt, tableCluster }: AppState,
+  session: Session,
+): IncidentCard | undefined {
+  if (incidentAt === undefined) return undefined;
+  return cardAt(
+    incidentCards(session, (uuid) => nodeLabel(tableCluster, uuid)),
+    incidentAt,
+  );
+}
+
+function currentTimeRanges(
+  state: AppState,
+  session: Session,
+  marked: TimeRange | undefined,
+): TimeRanges {
+  const times = state.slowMotion?.replay.steps.map(({ at }) => at);
+  const election = times && {
+    begin: instant(Math.min(...times)),
+    end: instant(Math.max(...times)),
+  };
+  return timeRangesOf({
+    first: state.time?.from ?? session.fullEventLog.from,
+    last: session.liveTime(),
+    at: session.playheadTime(),
+    loop: marked,
+    incident: election ?? openCard(state, session),
+  });
+}
+
+const nothing = (): undefined => undefined;
+
+function isSameChoice(a: ChosenTimeRange, b: ChosenTimeRange): boolean {
+  const isSame =
+    a.name === b.name && a.goesOn === b.goesOn && isSameTimeRange(a.timeRange, b.timeRange);
+  return isSame && a.names.join(" ") === b.names.join(" ");
+}

@@ -1,0 +1,150 @@
+/** The page with a source: header, summary, picture, panel, and the time bar below both. */
+import { Activity, useLayoutEffect, useState } from "react";
+import type { Stage } from "../graph/stage/index.ts";
+import { needsAnswer, openedLogsOf } from "../store/opened-logs.ts";
+import { pageText } from "../ui/page.text.ts";
+import { StepSummary, Summary } from "../summary/Summary.tsx";
+import { useExplainedLine, ConnectionAdvice } from "../incidents/alarms/index.ts";
+import { Header } from "../header/Header.tsx";
+import { passFocusOn } from "../ui/pass-focus-on.ts";
+import { useConnection, useReturnFocus, useAppStore } from "../ui/page/index.ts";
+import { allProblems } from "../store/index.ts";
+import { StageView } from "../graph/StageView.tsx";
+import { EventsTab } from "../panels/events/index.ts";
+import { IncidentsTab } from "../incidents/cards/IncidentsTab.tsx";
+import { InspectorSwitch, InspectorTab } from "../panels/inspector/InspectorTab.tsx";
+import { LogsTab } from "../logs/lazy-panel.ts";
+import { NodesTab } from "../panels/nodes/NodesTab.tsx";
+import { Panel } from "../panels/Panel.tsx";
+import { ProtocolTab } from "../panels/protocol/ProtocolTab.tsx";
+import { LinkQuestionDialog } from "../start/index.ts";
+import { SourceDialog } from "../header/SourceDialog.tsx";
+import { TimeBar } from "../timeline/TimeBar.tsx";
+import { ViewSwitch, useSequenceSettings } from "../sequence/index.ts";
+import { StepDock, StepList } from "../slow-motion/index.ts";
+import { FirstCard } from "../incidents/lazy-problems.ts";
+import { ErrorBoundary, lazyPart } from "../ui/lazy-part.tsx";
+import { CompareExporters } from "../compare/exporters/CompareExporters.tsx";
+
+const GroupsStage = lazyPart(async () => (await import("../logs/groups/index.ts")).GroupsStage);
+const NodeMenu = lazyPart(
+  async () => (await import("../teach/playground/more/OperatorTools.tsx")).NodeMenu,
+);
+const OperatorTools = lazyPart(
+  async () => (await import("../teach/playground/more/OperatorTools.tsx")).OperatorTools,
+);
+const SharePanel = lazyPart(async () => (await import("../share/SharePanel.tsx")).SharePanel);
+const ExerciseBox = lazyPart(async () => (await import("../teach/exercises/index.ts")).ExerciseBox);
+
+export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onHelp: () => void }) {
+  const isPanelOpen = useAppStore((view) => view.panelOpen);
+  const stageOnly = useAppStore((view) => view.stageOnly);
+  const logs = useAppStore((view) => openedLogsOf(view.session?.name));
+  const urlToConfirm = useAppStore((view) => view.urlToConfirm);
+  const hasProblem = useAppStore((view) =>
+    allProblems(view).some(({ until }) => until === undefined),
+  );
+  const isSimulation = useAppStore((view) => view.simulation !== undefined);
+  const { isStale } = useConnection();
+  const [stage, setStage] = useState<Stage | undefined>(undefined);
+  const [isChoosing, setChoosing] = useState(false);
+  const isSharing = useAppStore((view) => view.isSharing) && !stageOnly;
+  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
+  // The sequence has a row for each step, so it needs no list of them.
+  const hasSequence = useSequenceSettings(({ viewMode }) => viewMode !== "graph");
+  useReturnFocus(isSharing, passFocusOn);
+  useReturnFocus(isSlow, passFocusOn);
+  // On a phone, the button that opened this was further down.
+  useLayoutEffect(() => {
+    window.scrollTo(0, 0);
+  }, []);
+  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
+  return (
+    <div className={`workbench${shape}${isStale ? " is-stale" : ""}`}>
+      <a className="skip" href="#graph" onClick={focusPicture}>
+        {pageText.skipToPicture}
+      </a>
+      <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
+      {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
+        <FirstCard isAbovePicture />
+      )}
+      <main className="main">
+        <StageView
+          mountStage={props.mountStage}
+          stage={stage}
+          onStage={setStage}
+          connectionAdvice={<ConnectionAdvice className="empty-note" />}
+        >
+          {isSimulation && stage !== undefined && <NodeMenu stage={stage} />}
+        </StageView>
+        {logs?.history.allGroups && <GroupsStage logs={logs} groups={logs.history.allGroups} />}
+        <ViewSwitch />
+      </main>
+      {!stageOnly && isPanelOpen && (
+        // Hidden, so that it is the same afterwards: the button that opened the other one, too.
+        <Activity mode={isSharing || isSlow ? "hidden" : "visible"}>
+          <Tabs stage={stage} />
+        </Activity>
+      )}
+      {isSlow && !hasSequence && !stageOnly && !isSharing && <StepList />}
+      {isSharing && <SharePanel stage={stage} />}
+      <div className="time-bar">
+        <ErrorBoundary>
+          {isSlow && <StepDock />}
+          {/* It stays mounted, with its zoom and a recording that runs. */}
+          <div hidden={isSlow}>
+            <TimeBar />
+          </div>
+        </ErrorBoundary>
+      </div>
+      {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
+      {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}
+    </div>
+  );
+}
+
+/** Header and summary read one status, so that both count the same seconds. */
+function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: () => void }) {
+  const line = useExplainedLine();
+  const isSimulation = useAppStore((view) => view.simulation !== undefined);
+  const isSlow = useAppStore((view) => view.slowMotion !== undefined);
+  const stageOnly = useAppStore((view) => view.stageOnly);
+  return (
+    <>
+      <Header line={line} tools={isSimulation && <OperatorTools />} {...props} />
+      {isSlow && <StepSummary />}
+      {!stageOnly && !isSlow && (
+        <ErrorBoundary>
+          <Summary line={line} />
+        </ErrorBoundary>
+      )}
+    </>
+  );
+}
+
+function Tabs({ stage }: { stage: Stage | undefined }) {
+  const tab = useAppStore((view) => {
+    const isMissing = view.tab === "logs" && openedLogsOf(view.session?.name) === undefined;
+    return isMissing ? "incidents" : view.tab;
+  });
+  const isExercise = useAppStore((view) => view.exercise !== undefined);
+  return (
+    <Panel tab={tab}>
+      {isExercise && <ExerciseBox isBrief />}
+      {tab === "incidents" && <IncidentsTab />}
+      {tab === "nodes" && <NodesTab />}
+      {tab === "events" && <EventsTab />}
+      {tab === "inspector" && <InspectorTab stage={stage} />}
+      {tab === "protocol" && <ProtocolTab comparison={<CompareExporters />} />}
+      {tab === "logs" && <LogsTab />}
+      {(tab === "nodes" || tab === "inspector") && <InspectorSwitch isOpen={tab === "inspector"} />}
+    </Panel>
+  );
+}
+
+/** Follows the link without a change of the page's address, which holds the page's options. */
+function focusPicture(event: { preventDefault(): void }): void {
+  event.preventDefault();
+  // The diagram may take the graph's place: a hidden element ignores the focus.
+  for (const id of ["diagram", "groups", "graph"]) document.getElementById(id)?.focus();
+}

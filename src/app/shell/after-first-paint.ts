@@ -1,0 +1,80 @@
+/** Sets up everything that the first picture does not need; loaded after it. */
+import type { RunningApp } from "./create-app.ts";
+import { LECTURE_RUN, asksForOperatorView, readAddress } from "../browser/index.ts";
+import { followSideBySide } from "./side-by-side-apps.ts";
+import { followElectionLinks } from "../slow-motion/index.ts";
+import { hostOf } from "../sources/index.ts";
+import type { SourceName } from "../store/index.ts";
+
+export interface PageSetupDeps {
+  readonly app: RunningApp;
+  /** What the server wrote into the head of the page. */
+  readonly metaOf: (name: string) => string | undefined;
+}
+
+/** Resolves when the page looks as its address wants it. */
+export async function setUpPage({ app, metaOf }: PageSetupDeps): Promise<void> {
+  const { view, actions } = app;
+  const { isEmbedded, compare, line } = readAddress();
+  const updateTitle = (): void => {
+    const title = pageTitle(view.getState().session?.name);
+    // The browser does work for every assignment, even of the same text.
+    if (document.title !== title) document.title = title;
+  };
+  updateTitle();
+  view.subscribe(updateTitle);
+  if (!isEmbedded) followSideBySide(app);
+  // The comparison that the address asks for is in that tab.
+  if (compare !== undefined) actions.setTab("protocol");
+  followOperatorView(app);
+  followElectionLinks(app);
+  if (line !== undefined) actions.setTab("logs");
+  // A page that was saved with a recording in it.
+  const saved = document.querySelector<HTMLScriptElement>('script[type="application/x-ndjson"]');
+  if (saved !== null) {
+    void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
+  }
+  if (isEmbedded) {
+    const { embed } = await import("../embed/embed.ts");
+    embed({ view, actions, allowedOrigins: metaOf("raftglass-embed-from") });
+  }
+  // Not awaited: it takes much longer than the rest.
+  void setUpOffline(app);
+}
+
+/** Simulations and tests open in the view that the address asks for; a lesson only in a frame. */
+function followOperatorView({ view, actions }: RunningApp): void {
+  const follow = (): void => {
+    const { session, lesson } = view.getState();
+    const address = readAddress();
+    const isStep = lesson !== undefined && lesson.id !== LECTURE_RUN && !address.isEmbedded;
+    if (session?.name.type === "simulation" && !isStep && asksForOperatorView(address))
+      actions.setOperatorView(true);
+    // A frame and a comparison have always shown a test in the graph.
+    const needsGraph = address.isEmbedded || address.hasTime || address.compare !== undefined;
+    if (session?.name.isPrinted && (needsGraph || asksForOperatorView(address)))
+      actions.setOperatorView(true);
+  };
+  follow();
+  view.subscribe(({ session }, before) => session?.name !== before.session?.name && follow());
+}
+
+/** Caches the page for use without a network, and opens files that the installed app is given. */
+async function setUpOffline({ view, actions }: RunningApp): Promise<void> {
+  try {
+    const { cacheForOffline, openLaunchedFiles } = await import("../offline/offline.ts");
+    openLaunchedFiles(
+      (file) => actions.openRecording(file.name, file),
+      (errorMessage) => view.setState({ errorMessage }),
+    );
+    await cacheForOffline(() => view.getState().loading?.hasFirstPart === false);
+  } catch {
+    // The page works without.
+  }
+}
+
+/** Computes the page's title, which names the open source. */
+export function pageTitle(name: SourceName | undefined): string {
+  if (name === undefined) return "Raftglass";
+  return `${name.type === "live" ? hostOf(name.url) : name.title} · Raftglass`;
+}

@@ -1,0 +1,280 @@
+/** Puts the app together without React, so that tests can run all of it; main.ts adds React. */
+import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
+import { viewActionsOf } from "./view-actions.ts";
+import type { RecordingOpener } from "../files/open/index.ts";
+import { type Preferences, RECENT_LIMIT } from "../browser/index.ts";
+import { SessionController } from "../store/session-controller.ts";
+import type * as simulation from "../teach/simulation/index.ts";
+import {
+  type BrowserEnvironment,
+  ClusterConnection,
+  hasPast,
+  liveSource,
+  parseExporters,
+  sourceWithPast,
+  withoutToken,
+} from "../sources/index.ts";
+import { type Stage, mountStage } from "../graph/stage/index.ts";
+import {
+  type Actions,
+  type PageVisit,
+  type LessonPlace,
+  type Playhead,
+  type AppStore,
+  createAppStore,
+  decideVisit,
+  trustedExporters,
+} from "../store/index.ts";
+
+export interface AppDeps {
+  readonly environment: BrowserEnvironment;
+  readonly preferences: Preferences;
+  readonly visit: Omit<PageVisit, "recent">;
+  /** Loads the sample recording; tests have their own. */
+  readonly fetchSample?: (() => Promise<string>) | undefined;
+  /** Sets or removes the exporter in the page's address. */
+  showInAddress(url: string | undefined): void;
+  /** Remembers, as long as the tab is open, that the viewer has approved this URL. */
+  rememberApproved(url: string): void;
+  /** The page's address, if it names a recording. */
+  readonly recording?: string | undefined;
+  readonly run?: string | undefined;
+  readonly lesson?: LessonPlace | undefined;
+  /** With the run that was handed in, if there is one. */
+  readonly exercise?: { readonly id: string; readonly run: string | undefined } | undefined;
+  /** Puts the open run into the address; not called for one that is too long. */
+  readonly setRunInAddress?: (text: string) => void;
+  /** Returns to the screen before the lessons and the playground; false if there was none. */
+  readonly goHome?: () => boolean;
+  /** The address names the sample election, which opens once the page has loaded. */
+  readonly opensLater?: boolean;
+  readonly capacity?: number | undefined;
+}
+
+export interface RunningApp {
+  readonly view: AppStore;
+  readonly actions: Actions;
+  readonly mountStage: (host: HTMLElement) => Stage;
+  readonly stage: () => Stage | undefined;
+  close(): void;
+}
+
+interface AppContext extends AppDeps {
+  readonly view: AppStore;
+  readonly controller: SessionController;
+}
+
+export function createApp(deps: AppDeps): RunningApp {
+  const { environment, preferences, capacity } = deps;
+  const view = createAppStore({
+    theme: preferences.loadTheme(),
+    timeFormat: preferences.loadTimeFormat(),
+    recent: preferences.loadRecent(),
+  });
+  const controller = new SessionController(view, environment, capacity);
+  const app: AppContext = { ...deps, view, controller };
+  const actions: Actions = {
+    ...viewActionsOf(view, preferences),
+    ...sourceActionsOf(app),
+    ...simulationActionsOf(app),
+    ...playheadActionsOf(app),
+  };
+  let stage: Stage | undefined;
+  if (deps.opensLater !== true) openFirstSource(app, actions);
+  return {
+    view,
+    actions,
+    mountStage(host) {
+      stage = mountStage(host, {
+        view,
+        actions,
+        publishArrivals: () => controller.publish(),
+        onArrival: (listener) => controller.onArrival(listener),
+        loadPositions: (name) => preferences.loadPositions(name),
+        savePositions: (name, positions) => preferences.savePositions(name, positions),
+      });
+      return stage;
+    },
+    stage: () => stage,
+    close: () => controller.close(),
+  };
+}
+
+function openFirstSource(app: AppContext, actions: Actions): void {
+  const { recording, run, lesson, exercise } = app;
+  if (recording !== undefined) return void actions.openAddress(recording);
+  if (run !== undefined) return void actions.openRun(run);
+  if (lesson !== undefined) return actions.setLesson(lesson);
+  if (exercise !== undefined) return void actions.openExercise(exercise.id, exercise.run);
+  followVisit(app);
+}
+
+/** Watches the exporter that the address or the page's server has named, or asks first. */
+function followVisit(app: AppContext): void {
+  const { view } = app;
+  const decision = decideVisit({ ...app.visit, recent: view.getState().recent });
+  if (decision.type === "connect") openLive(decision.url, app);
+  else if (decision.type === "ask") view.setState({ urlToConfirm: decision.url });
+  else if (decision.errorMessage !== undefined) {
+    view.setState({ errorMessage: `The address asks for an exporter. ${decision.errorMessage}` });
+  }
+}
+
+/** `list`: the URLs of one or more exporters of one cluster. */
+function openLive(list: string, app: AppContext): void {
+  const { controller, environment, visit } = app;
+  rememberExporters(list, app);
+  const urls = splitAddresses(list);
+  const [first = list] = urls;
+  const url = withoutToken(first);
+  const keep = (named: string): void => app.view.setState({ reopen: () => openLive(named, app) });
+  if (hasPast(first)) {
+    const open = (): void => controller.open({ type: "live", url }, source);
+    const source = sourceWithPast(
+      liveSource(first, environment),
+      () => environment.unixTime(),
+      open,
+    );
+    open();
+    return keep(list);
+  }
+  const name = { type: "live" as const, url };
+  const options = {
+    urls,
+    served: trustedExporters(visit),
+    // The session is recognised by this object, so it must stay the same.
+    onWatch: (next: string) => void Object.assign(name, { url: withoutToken(next), firstUrl: url }),
+    onNamed: (named: readonly string[]) => {
+      rememberExporters(joinAddresses(named), app);
+      keep(joinAddresses(named));
+    },
+  };
+  controller.open(name, { open: (sink) => new ClusterConnection(options, environment, sink) });
+  keep(list);
+}
+
+function rememberExporters(list: string, app: AppContext): void {
+  const { view, preferences } = app;
+  const safeList = withoutToken(list);
+  const others = view.getState().recent.filter((item) => item !== safeList);
+  const recent = [safeList, ...others].slice(0, RECENT_LIMIT);
+  view.setState({ recent });
+  preferences.saveRecent(recent);
+  app.showInAddress(list);
+  app.rememberApproved(safeList);
+}
+
+function sourceActionsOf(app: AppContext) {
+  const { view, controller } = app;
+  const load = (open: (opener: RecordingOpener) => Promise<void>): Promise<void> =>
+    whenLoaded(
+      view,
+      import("../files/open/index.ts"),
+      async ({ createRecordingOpener }) => {
+        await open(createRecordingOpener(app));
+        const { session, reopen } = view.getState();
+        if (session?.name.type === "recording" && reopen === undefined)
+          view.setState({ reopen: () => load(open) });
+      },
+      "The recording can't be loaded",
+    );
+  return {
+    openRecording: (title, data) => load((opener) => opener.openFile(title, data)),
+    openSample: () => load((opener) => opener.openSample()),
+    openAddress: (href) => load((opener) => opener.openAddress(href)),
+    connect(text) {
+      const parsed = parseExporters(text);
+      if (!parsed.ok) return parsed.error;
+      openLive(parsed.value, app);
+      return undefined;
+    },
+    closeSource() {
+      app.showInAddress(undefined);
+      controller.closeSource();
+    },
+    leaveClassroom() {
+      if (app.goHome?.() === true) return;
+      view.setState({ lesson: undefined });
+      app.showInAddress(undefined);
+      controller.closeSource();
+      followVisit(app);
+    },
+    retry: () => view.getState().session?.retry(),
+    confirmUrl(connect) {
+      const { urlToConfirm: url } = view.getState();
+      view.setState({ urlToConfirm: undefined });
+      if (url === undefined || !connect) app.showInAddress(undefined);
+      else if (url.startsWith("http")) void load((opener) => opener.openApproved(url));
+      else openLive(url, app);
+    },
+  } satisfies Partial<Actions>;
+}
+
+/** Each of these loads its code from `teach` on first use. */
+function simulationActionsOf(app: AppContext) {
+  const { view } = app;
+  const load = (open: (teach: typeof simulation) => void): Promise<void> =>
+    whenLoaded(
+      view,
+      import("../teach/simulation/index.ts"),
+      open,
+      "The simulation can't be loaded",
+    );
+  return {
+    openSimulation: (setup) => load((teach) => teach.showSimulation(app, { setup })),
+    openRun: (run) => load((teach) => teach.showSimulation(app, { run })),
+    restartSimulation: () => load((teach) => teach.restartSimulation(app)),
+    continueInPlayground() {
+      const { cluster } = view.getState();
+      return load((teach) => teach.showSimulation(app, { cluster }));
+    },
+    openPlayground: (start = {}) =>
+      whenLoaded(
+        view,
+        import("../teach/playground/open-playground.ts"),
+        ({ openPlayground }) => openPlayground(app, start),
+        "The playground can't be loaded",
+      ),
+    openExercise: (id, run) =>
+      whenLoaded(
+        view,
+        import("../teach/open-exercise.ts"),
+        ({ openExercise }) => openExercise(app, id, run),
+        "The exercise can't be loaded",
+      ),
+  } satisfies Partial<Actions>;
+}
+
+/** The code that moves the playhead is loaded on first use. */
+function playheadActionsOf({ view, environment }: AppContext) {
+  const openPlayhead = async (): Promise<Playhead | undefined> =>
+    (await import("../playback/index.ts")).openPlayhead(view, environment);
+  return {
+    openPlayhead,
+    seek: async (at) => (await openPlayhead())?.seek(at),
+    goLive: () => view.getState().session?.playhead?.goLive(),
+  } satisfies Partial<Actions>;
+}
+
+/** Opens something when its code has been loaded, unless the viewer has opened something else. */
+async function whenLoaded<T>(
+  view: AppStore,
+  load: Promise<T>,
+  open: (loaded: T) => void | Promise<void>,
+  errorMessage: string,
+): Promise<void> {
+  const name = view.getState().session?.name;
+  const hadLesson = view.getState().lesson !== undefined;
+  const isWanted = (): boolean => {
+    const { session, lesson } = view.getState();
+    return session?.name === name && (!hadLesson || lesson !== undefined);
+  };
+  try {
+    const loaded = await load;
+    if (isWanted()) await open(loaded);
+  } catch {
+    if (isWanted()) {
+      view.setState({ errorMessage: `${errorMessage}: the page's server gives no answer.` });
+    }
+  }
+}

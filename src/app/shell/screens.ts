@@ -1,0 +1,176 @@
+/** Says what counts as a screen for the browser's Back and Forward, and brings one back. */
+import type { RunningApp } from "./create-app.ts";
+import { keepHistory, readAddress, setHash, showAddress, updateAddress } from "../browser/index.ts";
+import { openedLogsOf } from "../store/opened-logs.ts";
+import type { SourceName, AppState } from "../store/index.ts";
+
+/** So many sources can be reopened from memory, with their files or tokens. */
+const REMEMBERED_SOURCES = 12;
+
+/** What makes different screens of one source. */
+const layersOf = (view: AppState) => ({
+  exercise: view.exercise,
+  isListingLessons: view.isListingLessons,
+  isOperatorView: view.isOperatorView,
+  isSideBySide: view.sideBySide !== undefined,
+  isSlowMotion: view.slowMotion !== undefined,
+});
+
+interface ScreenPlace {
+  /** Undefined on the start page. */
+  readonly source: { readonly type: SourceName["type"]; readonly id: string } | undefined;
+  /** A step of a lesson, which opens its own simulation. */
+  readonly step: string | undefined;
+  readonly layers: ReturnType<typeof layersOf>;
+}
+
+interface Screen extends ScreenPlace {
+  /** The last screen outside lessons and playground: closing them leads there. */
+  readonly home?: { readonly place: ScreenPlace; readonly href: string } | undefined;
+}
+
+const keyOf = ({ source, step, layers }: ScreenPlace): string =>
+  JSON.stringify(step === undefined ? [source?.id, layers] : [step, layers.isListingLessons]);
+
+export class ScreenNavigator {
+  readonly #app: RunningApp;
+  readonly #ids = new WeakMap<object, string>();
+  readonly #openers = new Map<string, () => unknown>();
+  /** The source that is being reopened: it keeps its id, which other entries have too. */
+  #expected: ScreenPlace["source"];
+  #home: Screen["home"];
+
+  constructor(app: RunningApp) {
+    this.#app = app;
+    const reloaded = window.history.state as Screen | null;
+    this.#expected = reloaded?.source;
+    this.#home = reloaded?.home;
+    const onChange = keepHistory<Screen>(
+      {
+        current: () => this.#current(),
+        isSame: (one, other) => keyOf(one) === keyOf(other),
+        show: (screen) => void (screen === undefined ? this.#followLink() : this.#show(screen)),
+      },
+      // A frame shares its history with the page around it.
+      !readAddress().isEmbedded && window.top === window,
+    );
+    app.view.subscribe(({ lesson }, before) => {
+      if (lesson !== before.lesson) setHash({ lesson });
+      onChange();
+    });
+  }
+
+  /** Closes a lesson or the playground. False if the visit began there. */
+  goHome(): boolean {
+    const home = this.#home;
+    if (home === undefined) {
+      updateAddress({ lecture: undefined, run: undefined });
+      return false;
+    }
+    const { place, href } = home;
+    showAddress(href);
+    void this.#show({ ...place, layers: { ...place.layers, isListingLessons: false }, home });
+    return true;
+  }
+
+  #current(): Screen {
+    const view = this.#app.view.getState();
+    const { session, lesson, reopen } = view;
+    const source = session && { type: session.name.type, id: this.#idOf(session.name) };
+    const place = { source, step: lesson && `${lesson.id}/${lesson.step}`, layers: layersOf(view) };
+    if (source !== undefined && reopen !== undefined) this.#remember(source.id, reopen);
+    const { href, hash } = window.location;
+    // While the simulation in a link is loading, nothing is open yet.
+    const isLoading = source === undefined && hash !== "";
+    if (lesson === undefined && source?.type !== "simulation" && !isLoading)
+      this.#home = { place, href };
+    return { ...place, home: this.#home };
+  }
+
+  #idOf(name: SourceName): string {
+    if (name.type === "live") return name.firstUrl ?? name.url;
+    // The same logs are opened again for another group or clock.
+    const opened = openedLogsOf(name)?.lines ?? name;
+    const known = this.#ids.get(opened);
+    if (known !== undefined) return known;
+    const id = this.#expected?.type === name.type ? this.#expected.id : `${Math.random()}`;
+    this.#expected = undefined;
+    this.#ids.set(opened, id);
+    return id;
+  }
+
+  #remember(id: string, reopen: () => unknown): void {
+    if (this.#openers.get(id) === reopen) return;
+    this.#openers.delete(id);
+    this.#openers.set(id, reopen);
+    for (const old of [...this.#openers.keys()].slice(0, -REMEMBERED_SOURCES))
+      this.#openers.delete(old);
+  }
+
+  /** The address is already that of the screen. */
+  async #show({ source, step, layers, home }: Screen): Promise<void> {
+    const { view, actions } = this.#app;
+    const { exercise, isListingLessons, isOperatorView, isSideBySide, isSlowMotion } = layers;
+    const { href } = window.location;
+    const openId = (): string | undefined => {
+      const name = view.getState().session?.name;
+      return name && this.#idOf(name);
+    };
+    this.#home = home;
+    view.setState({ isListingLessons });
+    if (step !== undefined) return this.#openLink();
+    actions.setLesson(undefined);
+    showAddress(href);
+    if (source?.id !== openId()) await this.#open(source, exercise);
+    if (source?.id !== openId()) return;
+    view.setState(({ sideBySide, slowMotion }) => ({
+      exercise,
+      isOperatorView,
+      sideBySide: isSideBySide ? (sideBySide ?? {}) : undefined,
+      slowMotion: isSlowMotion ? slowMotion : undefined,
+    }));
+  }
+
+  async #open(source: ScreenPlace["source"], exercise: string | undefined): Promise<unknown> {
+    const { actions } = this.#app;
+    const { href } = window.location;
+    this.#expected = source;
+    if (source?.type === "simulation") {
+      // Otherwise a run that plays writes itself into the address of the next one.
+      this.#app.close();
+      // A run that was left at once is not in its address yet.
+      return (
+        this.#openLink() ?? (exercise ? actions.openExercise(exercise) : actions.openPlayground())
+      );
+    }
+    actions.closeSource();
+    if (source === undefined) return undefined;
+    showAddress(href);
+    const reopen = this.#openers.get(source.id);
+    // After a reload only the address is left, and a new visit decides what it may open.
+    return reopen === undefined ? window.setTimeout(() => window.location.reload()) : reopen();
+  }
+
+  /** A link within the page, or an edit of what follows `#`. */
+  #followLink(): void {
+    const { view } = this.#app;
+    this.#expected = undefined;
+    view.setState({ isListingLessons: false });
+    const { lesson, simulation } = view.getState();
+    if (this.#openLink() !== undefined || window.location.hash !== "") return;
+    if ((lesson ?? simulation) !== undefined) this.#app.actions.leaveClassroom();
+  }
+
+  /** Opens the lesson, run or recording that the address holds; undefined if it has none. */
+  #openLink(): Promise<void> | undefined {
+    const { actions } = this.#app;
+    const { run, lesson, lecture, exercise, packedRecording } = readAddress();
+    if (exercise !== undefined) return actions.openExercise(exercise.id, exercise.run);
+    if (run !== undefined) return actions.openRun(run);
+    if (packedRecording !== undefined) return actions.openAddress(window.location.href);
+    const place = window.location.hash === "" ? lecture[0] : lesson;
+    if (place === undefined) return undefined;
+    actions.setLesson(place);
+    return Promise.resolve();
+  }
+}

@@ -1,0 +1,59 @@
+import { expect, it, vi } from "vitest";
+import { instant } from "../../core/base/index.ts";
+import { decode } from "../../core/stream/protocol/index.ts";
+import { RuleWatch } from "./rule-watch.ts";
+
+const event = (source: string, target: string, details: string, payload: object): object => ({
+  type: "event",
+  data: { source, target, details, payload: { term: 4, ...payload } },
+});
+const ask = (candidate: string): object =>
+  event(candidate, "n3", "request-vote", { lastLogIndex: 0, lastLogTerm: 0 });
+const vote = (candidate: string): object =>
+  event("n3", candidate, "request-vote-reply", { granted: true });
+const nodes = ["S1", "S2", "S3"].map((commonName, index) => ({
+  uuid: `n${index + 1}`,
+  commonName,
+}));
+const state = { type: "state", data: { nodes } };
+
+function watchOf(...messages: readonly object[]): RuleWatch {
+  const watch = new RuleWatch();
+  for (const [index, message] of messages.entries()) {
+    for (const decoded of decode(JSON.stringify(message))) {
+      if (!decoded.ok) throw new Error(decoded.error.sentence);
+      watch.onMessage(decoded.value, instant(10 * index));
+    }
+  }
+  return watch;
+}
+
+it("finds a broken rule, and calls the nodes by their names", async () => {
+  const watch = watchOf(state, ask("n1"), ask("n2"), vote("n1"), vote("n2"));
+  await expect.poll(() => watch.found).toHaveLength(1);
+  expect(watch.found[0]).toMatchObject({ kind: "two-votes", at: 40, section: "§5.2" });
+  expect(watch.found[0]?.sentence).toContain("S3");
+  watch.onCut(instant(35));
+  expect(watch.found).toEqual([]);
+});
+
+it("claims nothing across a gap", async () => {
+  const watch = watchOf(state, ask("n1"), ask("n2"), vote("n1"));
+  await vi.dynamicImportSettled();
+  watch.onGap();
+  const [second] = decode(JSON.stringify(vote("n2")));
+  if (second?.ok === true) watch.onMessage(second.value, instant(50));
+  await vi.dynamicImportSettled();
+  expect(watch.found).toEqual([]);
+});
+
+it.each([
+  [undefined, ["old-term-reply", "two-votes"]],
+  [{ kind: "pfsd" }, ["two-votes"]],
+])("with the origin %j, the page shows %j", async (origin, kinds) => {
+  const refusal = event("n3", "n1", "request-vote-reply", { term: 3, granted: false });
+  const refusals = [1, 2, 3].flatMap(() => [ask("n1"), refusal]);
+  const first = { type: "state", data: { nodes, origin } };
+  const watch = watchOf(first, ...refusals, ask("n1"), ask("n2"), vote("n1"), vote("n2"));
+  await expect.poll(() => watch.found.map(({ kind }) => kind)).toEqual(kinds);
+});

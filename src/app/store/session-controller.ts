@@ -1,0 +1,171 @@
+/** Opens and closes the page's one source, and brings what it sends into the store. */
+import { type Instant, WallClock } from "../../core/base/index.ts";
+import { DEFAULT_CAPACITY, createEventLog } from "../../core/stream/event-log/index.ts";
+import {
+  type Close,
+  type BrowserEnvironment,
+  type Source,
+  type Tap,
+  hasPast,
+} from "../sources/index.ts";
+import { RuleWatch } from "./rule-watch.ts";
+import type { Session, SourceName, AppStore } from "./app-state.ts";
+import type { PlaybackControls } from "./simulation-view.ts";
+import { outdatedAt } from "./confirmation.ts";
+import { Inbox } from "./inbox.ts";
+import { SourceClock } from "./source-clock.ts";
+
+const FRESHNESS_MS = 1_000;
+/** Without animation frames (paused, hidden page, no stage) the store is updated after so long. */
+const PUBLISH_WITHOUT_FRAME_MS = 250;
+
+/** The most that a viewer can choose: 256 MB. A recording may need more, and is kept whole. */
+const MAX_CAPACITY = 4_194_304;
+const RECORDING_CAPACITY = 16_777_216;
+
+export class SessionController {
+  readonly #view: AppStore;
+  readonly #timer: BrowserEnvironment["timer"];
+  readonly #now: BrowserEnvironment["now"];
+  readonly #unixTime: BrowserEnvironment["unixTime"];
+  readonly #capacity: number;
+  readonly #arrivalListeners = new Set<() => void>();
+  #inbox: Inbox | undefined;
+  /** The time of day of a live source. */
+  #clock = new WallClock();
+  #closeSource: Close | undefined;
+  #cancelPublish: Close | undefined;
+  #hasArrival = false;
+  #cancelFreshnessCheck: Close | undefined;
+
+  constructor(view: AppStore, environment: BrowserEnvironment, capacity: number | undefined) {
+    this.#view = view;
+    this.#now = () => environment.now();
+    this.#unixTime = () => environment.unixTime();
+    this.#timer = (milliseconds, fire) => environment.timer(milliseconds, fire);
+    this.#capacity = Math.min(MAX_CAPACITY, capacity || DEFAULT_CAPACITY);
+    // Without a stage, no animation frame moves the playhead.
+    view.subscribe(({ time }, before) => {
+      if (time?.playing === true && before.time?.playing !== true) this.#publishIn(0);
+    });
+  }
+
+  /** Replaces the open source. */
+  open(name: SourceName, source: Source, controls?: PlaybackControls): void {
+    this.closeSource();
+    const isRecording = name.type === "recording";
+    const eventLog = createEventLog(isRecording ? RECORDING_CAPACITY : this.#capacity);
+    // A simulation knows more than its messages say, and checks its own rules.
+    const rules = name.type === "simulation" ? undefined : new RuleWatch(name.isPrinted);
+    const inbox = new Inbox({
+      eventLog,
+      view: this.#view,
+      onArrival: () => this.#handleArrival(),
+      isLive: name.type === "live",
+      clock: name.type === "live" && !hasPast(name.url) ? new SourceClock(Date.now) : undefined,
+      ...(rules && { listener: rules }),
+    });
+    this.#inbox = inbox;
+    const opened = source.open(inbox);
+    this.#closeSource = opened.close;
+    const clock = new WallClock();
+    this.#clock = clock;
+    const unixTimeAt = (at: Instant): number | undefined => {
+      if (opened.startedAt === undefined) return clock.unixTimeAt(at);
+      const start = opened.startedAt();
+      return start === undefined ? undefined : start + at;
+    };
+    const session: Session = {
+      name,
+      eventLog,
+      fullEventLog: eventLog,
+      journal: inbox.journal,
+      explanations: inbox.explanations,
+      problems: inbox.problems,
+      ...(rules && { brokenRules: rules.found, testFaults: rules.testFaults }),
+      playheadTime: () => opened.now(),
+      liveTime: () => opened.now(),
+      showLive: () => {
+        inbox.forceFullUpdate();
+        this.publish();
+      },
+      setTap: (tap: Tap) => void (inbox.tap = tap),
+      // The time of a simulated cluster is its own.
+      ...(name.type !== "simulation" && { unixTimeAt }),
+      isPaused: () => opened.isPaused?.() ?? false,
+      retry: () => opened.retry(),
+      ...(opened.exporters && { exporters: opened.exporters }),
+      ...(controls && { controls }),
+    };
+    this.#view.setState({ session });
+    this.publish();
+    this.#checkFreshness();
+  }
+
+  /** Closes the source, and resets the store except for choices that hold for every source. */
+  closeSource(): void {
+    this.close();
+    // The lesson stays, because it opens its own simulation; it notices any other source.
+    const { theme, timeFormat, recent, tab, panelOpen, stageOnly, lesson } = this.#view.getState();
+    const chosen = { theme, timeFormat, recent, tab, panelOpen, stageOnly, lesson };
+    const { isListingLessons } = this.#view.getState();
+    this.#view.setState({ ...this.#view.getInitialState(), ...chosen, isListingLessons });
+  }
+
+  close(): void {
+    this.#closeSource?.();
+    this.#closeSource = undefined;
+    this.#inbox = undefined;
+    this.#cancelPublish?.();
+    this.#cancelPublish = undefined;
+    this.#cancelFreshnessCheck?.();
+    this.#cancelFreshnessCheck = undefined;
+  }
+
+  /** Updates the store, and again by itself when that is needed. */
+  publish(): void {
+    this.#cancelPublish?.();
+    this.#cancelPublish = undefined;
+    this.#hasArrival = false;
+    const { session } = this.#view.getState();
+    if (session === undefined || this.#inbox === undefined) return;
+    const wall = this.#now();
+    const again =
+      session.playhead?.publish(wall) ??
+      this.#inbox.publish(session.playheadTime(), wall, session.isPaused?.());
+    this.#updateGreyed();
+    if (Number.isFinite(again)) this.#publishIn(again);
+  }
+
+  onArrival(listener: () => void): Close {
+    this.#arrivalListeners.add(listener);
+    return () => void this.#arrivalListeners.delete(listener);
+  }
+
+  #handleArrival(): void {
+    for (const listener of this.#arrivalListeners) listener();
+    if (this.#hasArrival) return;
+    this.#hasArrival = true;
+    this.#publishIn(PUBLISH_WITHOUT_FRAME_MS);
+  }
+
+  #publishIn(milliseconds: number): void {
+    this.#cancelPublish?.();
+    this.#cancelPublish = this.#timer(milliseconds, () => this.publish());
+  }
+
+  #updateGreyed(): void {
+    const view = this.#view.getState();
+    if (view.session === undefined) return;
+    const outdated = outdatedAt(view, view.session.playheadTime());
+    if (outdated.greyed !== view.greyed || outdated.isLastKnown !== view.isLastKnown)
+      this.#view.setState(outdated);
+  }
+
+  #checkFreshness(): void {
+    const { session } = this.#view.getState();
+    if (session?.name.type === "live") this.#clock.set(session.liveTime(), this.#unixTime());
+    this.#updateGreyed();
+    this.#cancelFreshnessCheck = this.#timer(FRESHNESS_MS, () => this.#checkFreshness());
+  }
+}

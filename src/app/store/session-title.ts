@@ -1,0 +1,18 @@
+/** What the open source is called, in a form that is safe to display. */
+import { displayText } from "../../core/base/index.ts";
+import { hostOf } from "../sources/index.ts";
+import type { Session, AppState } from "./app-state.ts";
+
+/** “pfsd-1:10100”, “Three crashes”. */
+export function sessionTitle({ name }: Session): string {
+  return displayText(name.type === "live" ? hostOf(name.url) : name.title, 80);
+}
+
+export function sourceTitle({ session }: AppState): string {
+  return session === undefined ? "" : sessionTitle(session);
+}
+
+/** The exporter calls itself a simulation, as the one of `npm start` does. */
+export function isDemo({ session, cluster }: AppState): boolean {
+  return session?.name.type === "live" && cluster.origin?.kind === "simulation";
+}

@@ -1,0 +1,34 @@
+/** Texts of the status line: the health of the cluster, and the state of the connection. */
+export const statusLineText = {
+  health: {
+    name: "Cluster health",
+    now: "Now: ",
+    at: (time: string) => `At ${time}: `,
+    since: (time: string) => `since ${time}`,
+    /** For a state that no message confirms any more. */
+    lastKnown: (state: string) => `Last known: ${state}`,
+    asOf: (age: string) => `as of ${age} ago`,
+    lastKnownAgo: (age: string, state: string) => `Last known, ${age} ago: ${state}`,
+    asSeenBy: (node: string) => `as ${node} sees it`,
+    quiet: "Longer than usual. An election may be under way.",
+    /** Too little has come to know what is usual. */
+    quietSince: "Nothing since. An election may be under way.",
+    mayElect: "An election may be under way.",
+    notConnected: "Not connected",
+    notConnectedThen: "There was no connection at this moment.",
+    observed: "Inferred by Raftglass from what the exporter reports.",
+  },
+  pill: {
+    live: "Live",
+    connecting: "Connecting",
+    waiting: "Waiting",
+    noData: "No data",
+    quiet: (age: string) => `Quiet ${age}`,
+    notConnected: "Offline",
+    blocked: "Blocked",
+    ended: "Ended",
+    ago: (age: string) => (age === "" ? "Paused" : `${age} ago`),
+    recording: "Recording",
+    simulation: "Simulation",
+  },
+};

@@ -1,0 +1,122 @@
+/** Mounts the timeline in its element, and keeps it up to date with the page's view. */
+import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from "react";
+import { type Instant, instant } from "../../core/base/index.ts";
+import type { NodeGap } from "../../core/picture/timeline/index.ts";
+import {
+  type TimeRangeInView,
+  type TimelineSource,
+  type TimelineStage,
+  mountTimeline,
+} from "./canvas/index.ts";
+import { logGapsOf } from "../logs/log-times.ts";
+import { type OpenedLogs, openedLogsOf } from "../store/opened-logs.ts";
+import type { Session } from "../store/index.ts";
+import { useActions, usePage, useSampled, useAppStore } from "../ui/page/index.ts";
+import { setPointed } from "../ui/reading-line.ts";
+import type { DrawPlots } from "./plots/Plots.tsx";
+import type { Enqueue } from "./transport/command-queue.ts";
+import { drawPlots } from "./timeline-plots.ts";
+import { incidentRange, setLoop } from "./timeline-source.ts";
+
+/** Live, the timeline moves by itself. */
+const [LIVE_MS, PAST_MS] = [1_000, 100];
+
+export interface MountedTimelineProps {
+  readonly session: Session;
+  readonly source: TimelineSource;
+  readonly enqueue: Enqueue;
+  readonly onStage?: (stage: TimelineStage | undefined) => void;
+}
+
+export function useTimelineStage({ session, source, enqueue, onStage }: MountedTimelineProps) {
+  const { view } = usePage();
+  const actions = useActions();
+  const host = useRef<HTMLDivElement>(null);
+  const plots = useRef<DrawPlots>(null);
+  const [stage, setStage] = useState<TimelineStage | undefined>(undefined);
+  /** Describes the instant in view; undefined while live. */
+  const [description, setDescription] = useState<string | undefined>(undefined);
+  const [grips, setGrips] = useState<TimeRangeInView | undefined>(undefined);
+  const [, render] = useReducer((count: number) => count + 1, 0);
+  const props = useTimelineProps(session, source);
+  const latest = useRef(props);
+  useLayoutEffect(() => {
+    latest.current = props;
+  });
+  useEffect(() => {
+    if (host.current === null) return undefined;
+    const mounted = mountTimeline(host.current, latest.current, {
+      seek: (at) => enqueue(() => actions.seek(at)),
+      goLive: () => enqueue(() => actions.goLive()),
+      setLoop: (range) => enqueue(() => setLoop(actions, range)),
+      openProblem: ({ from }) => actions.openIncident(instant(from)),
+      onChange: render,
+      onHint: (text) => setPointed(view, "timeline", text),
+      onDescribe: setDescription,
+      onDraw: (drawn) => {
+        drawPlots(plots.current, drawn);
+        setGrips((last) => (isSame(drawn.timeRange, last) ? last : drawn.timeRange));
+      },
+    });
+    setStage(mounted);
+    onStage?.(mounted);
+    return () => {
+      setStage(undefined);
+      onStage?.(undefined);
+      setPointed(view, "timeline", undefined);
+      mounted.close();
+    };
+  }, [view, actions, enqueue, onStage]);
+  useEffect(() => stage?.update(props), [stage, props]);
+  useFollow(stage);
+  return { host, plots, stage, description, grips };
+}
+
+function isSame(a: TimeRangeInView | undefined, b: TimeRangeInView | undefined): boolean {
+  return a?.x0 === b?.x0 && a?.x1 === b?.x1 && a?.begin === b?.begin && a?.end === b?.end;
+}
+
+/** Returns a new object whenever the timeline must be redrawn. */
+function useTimelineProps(session: Session, source: TimelineSource) {
+  const theme = useAppStore((state) => state.theme);
+  const loop = useAppStore((state) => state.time?.loop);
+  const incidentAt = useAppStore((state) => state.incidentAt);
+  const markers = useAppStore((state) => state.markers);
+  const timeRange = useAppStore((state) => state.timeRange);
+  const logs = openedLogsOf(session.name);
+  const gaps = useMemo(() => logs && laneGapsOf(logs), [logs]);
+  const incident = useMemo(() => incidentRange(session, incidentAt), [session, incidentAt]);
+  return useMemo(
+    () => ({
+      source,
+      theme,
+      loop: loop && { begin: loop.from, end: loop.to },
+      incident,
+      gaps,
+      // The timeline reads these from the store, but must be told when others change them.
+      markers,
+      timeRange,
+    }),
+    [source, theme, loop, incident, gaps, markers, timeRange],
+  );
+}
+
+/** The periods for which a member's own log has no lines. */
+function laneGapsOf(logs: OpenedLogs): readonly NodeGap[] {
+  return logGapsOf(logs).flatMap(({ member: uuid, parts }) =>
+    parts.map((part) => ({ ...part, uuid })),
+  );
+}
+
+/** Tells the timeline what time it is, and that messages arrived. */
+function useFollow(stage: TimelineStage | undefined): void {
+  const version = useAppStore((state) => state.version);
+  const isPast = useAppStore((state) => state.time !== undefined);
+  const playheadTime = useSampled<Instant | undefined>(
+    ({ session }, now) => (session?.playhead === undefined ? undefined : now),
+    Object.is,
+    isPast ? PAST_MS : LIVE_MS,
+  );
+  useEffect(() => stage?.setPlayhead(playheadTime), [stage, playheadTime]);
+  useEffect(() => stage?.setVersion(version), [stage, version]);
+}

@@ -1,0 +1,13 @@
+/** A kind of message, as the exporter names it, made safe to display. */
+import { displayText } from "../../core/base/index.ts";
+import { pageText } from "./page.text.ts";
+
+const KIND_LENGTH = 40;
+
+export function kindLabel(details: string): string {
+  return details.trim() === "" ? pageText.noKind : displayText(details, KIND_LENGTH);
+}
+
+export function KindName({ kind }: { kind: string }) {
+  return <bdi className="kind">{kindLabel(kind)}</bdi>;
+}

@@ -1,0 +1,25 @@
+/** The symbol of a kind of message, as in the picture. */
+import type { CSSProperties } from "react";
+import { kindStyle, packetPath, voteOfKind } from "../../core/picture/theme/index.ts";
+import { VoteMark } from "./controls/index.ts";
+
+/** Fills the icon's 14 pixels. */
+const PACKET_SIZE = 4;
+
+export function KindSwatch({ kind }: { kind: string }) {
+  const vote = voteOfKind(kind);
+  if (vote !== undefined) return <VoteMark vote={vote} />;
+  const { shape, hollow, color } = kindStyle(kind);
+  const colors = { "--kind-light": color.light, "--kind-dark": color.dark } as CSSProperties;
+  return (
+    <svg
+      className={hollow ? "swatch hollow" : "swatch"}
+      viewBox="-7 -7 14 14"
+      aria-hidden="true"
+      focusable="false"
+      style={colors}
+    >
+      <path d={packetPath(shape, PACKET_SIZE)} />
+    </svg>
+  );
+}

@@ -1,0 +1,73 @@
+/** The line above the timeline. Whatever the page has to say is there, and covers nothing. */
+import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { Dialog } from "./Dialog.tsx";
+import { Button, IconButton } from "./controls/index.ts";
+import { usePassFocusOn } from "./pass-focus-on.ts";
+import { pageText } from "./page.text.ts";
+import { useActions, usePage, useAppStore } from "./page/index.ts";
+import { readingLineOf } from "./reading-line.ts";
+
+export function ReadingLine(props: {
+  /** What it says while there is nothing else. */
+  text: string;
+  /** What can be done with what it says. */
+  children?: ReactNode;
+  /** At its right end. */
+  tools?: ReactNode;
+}) {
+  const { view } = usePage();
+  const { pointed, notice } = useStore(readingLineOf(view));
+  const errorMessage = useAppStore((state) => state.errorMessage);
+  return (
+    <div className="reading-line small">
+      <p className="notice ellipsis" role="status">
+        {notice}
+      </p>
+      {errorMessage !== undefined && <ComplaintText key={errorMessage} text={errorMessage} />}
+      {notice === undefined && errorMessage === undefined && (
+        <p className="reading-text ellipsis" aria-hidden={pointed !== undefined}>
+          {pointed ?? props.text}
+        </p>
+      )}
+      {props.children}
+      <div className="reading-tools line">{props.tools}</div>
+    </div>
+  );
+}
+
+/** Why something could not be done, in one line; what does not fit there opens in a dialog. */
+function ComplaintText({ text }: { text: string }) {
+  const actions = useActions();
+  const all = useRef<HTMLDivElement>(null);
+  const line = useRef<HTMLParagraphElement>(null);
+  const [isCut, setCut] = useState(false);
+  const [isOpen, setOpen] = useState(false);
+  usePassFocusOn(all);
+  useLayoutEffect(() => {
+    const element = line.current;
+    if (element === null) return undefined;
+    // An observer calls back once at the start, too.
+    const observer = new ResizeObserver(() => setCut(element.scrollWidth > element.clientWidth));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <div ref={all} className="complaint-line line">
+      <p ref={line} className="ellipsis" role="alert">
+        {text}
+      </p>
+      {isCut && <Button onClick={() => setOpen(true)}>{pageText.more}</Button>}
+      <IconButton
+        icon="close"
+        label={pageText.dismiss}
+        onClick={() => actions.dismissComplaint()}
+      />
+      {isOpen && (
+        <Dialog title={pageText.errorMessage} onClose={() => setOpen(false)}>
+          <p className="wrap">{text}</p>
+        </Dialog>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+/** The history of the open source, and the ways from it to an instant. */
+import { type Instant, START, instant } from "../../core/base/index.ts";
+import { type EventLogHistory, eventLogHistory } from "../../core/history/fold/index.ts";
+import {
+  type Incident,
+  type IncidentGroup,
+  type NameOfUuid,
+  kindOf,
+  worstProblem,
+} from "../../core/history/incidents/index.ts";
+import { instantOf } from "../../core/stream/event-log/index.ts";
+import type { Cluster } from "../../core/stream/cluster/index.ts";
+import { shortLabel } from "./controls/index.ts";
+import type { Actions, Session } from "../store/index.ts";
+
+/** An incident is shown from so long before its beginning to so long after its end. */
+const AROUND_MS = 2_000;
+
+/** All that happened up to now, wherever the playhead is. */
+export function sessionHistory(session: Session): EventLogHistory {
+  const { fullEventLog, journal } = session;
+  const history = eventLogHistory(fullEventLog);
+  history.reported = session;
+  return history.read(
+    { cluster: journal.observer.cluster, until: fullEventLog.next },
+    session.liveTime(),
+  );
+}
+
+/** Short names. Only the history still has the name of a member that was removed. */
+export function memberNames(session: Session, cluster: Cluster): NameOfUuid {
+  const { tracks } = sessionHistory(session);
+  return (uuid) =>
+    (!cluster.nodes.get(uuid)?.isDescribed && tracks.nodes.get(uuid)?.name) ||
+    shortLabel(cluster, uuid);
+}
+
+/** The newest incident of that type that lasts at that instant; of problems, the worst. */
+export function incidentAt(
+  session: Session,
+  wanted: Incident["type"],
+  at: Instant,
+): Incident | undefined {
+  const lasting = sessionHistory(session).incidents.filter(
+    ({ type, begin, end }) => type === wanted && begin <= at && (end === undefined || at <= end),
+  );
+  return worstProblem(lasting) ?? lasting.at(-1);
+}
+
+/** A cut or a crash explains it. Nothing excuses two leaders in one term. */
+export function mayBeByTest(incident: Incident): boolean {
+  if (incident.type === "two-leaders") return incident.inDifferentTerms === true;
+  return incident.type === "flapping" || ["outage", "risk"].includes(kindOf(incident).severity);
+}
+
+/** From a little before the incident to a little after it, as far as there is anything. */
+export function timeRangeAround(
+  session: Session,
+  { begin, end, incidents: [first] = [] }: Pick<IncidentGroup, "begin"> & Partial<IncidentGroup>,
+): { readonly from: Instant; readonly to: Instant } {
+  const newest = session.liveTime();
+  // A change of leader is dated to the end of its election.
+  const stoodAt = first?.type === "leader-change" ? first.candidacies[0]?.at : undefined;
+  const from = instant(Math.max(firstMessageAt(session), (stoodAt ?? begin) - AROUND_MS));
+  return { from, to: instant(Math.min(newest, (end ?? newest) + AROUND_MS)) };
+}
+
+/** Shows how an incident began: a little before its cause, paused, with its card open. */
+export function jumpToStart(actions: Actions, begin: Instant, session?: Session): void {
+  actions.openIncident(begin);
+  const from = session === undefined ? begin - AROUND_MS : timeRangeAround(session, { begin }).from;
+  void actions.seek(instant(Math.max(START, from)));
+}
+
+/** The instant of the oldest record that says something of the cluster. */
+function firstMessageAt({ fullEventLog }: Session): Instant {
+  let { first } = fullEventLog;
+  while (fullEventLog.noteAt(first)?.type === "connection") first += 1;
+  return instantOf(fullEventLog, first);
+}

@@ -1,2 +1,0 @@
-export { StatusSentence } from "./StatusSentence.tsx";
-export { useFailure, useStatusLine } from "./use-status-line.ts";

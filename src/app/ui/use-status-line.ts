@@ -1,0 +1,55 @@
+/** The cluster's status and the connection's last failure, as hooks. */
+import { useCallback, useState } from "react";
+import type { Instant } from "../../core/base/index.ts";
+import {
+  type Connection,
+  type Session,
+  type StatusLine,
+  type AppState,
+  connectionOf,
+  statusLineOf,
+} from "../store/index.ts";
+import { openedLogsOf } from "../store/opened-logs.ts";
+import { withShortNames } from "./controls/index.ts";
+import { useConnection, useSampled, useAppStore } from "./page/index.ts";
+
+/** The header's sentence about the instant in view. Renders only when that changes. */
+export function useStatusLine(): StatusLine {
+  const failure = useFailure();
+  const read = useCallback(
+    (view: AppState, now: Instant) => {
+      const line = statusLineOf(
+        { ...view, cluster: withShortNames(view.cluster) },
+        now,
+        failure ?? connectionOf(view, now),
+      );
+      return openedLogsOf(view.session?.name)?.overview?.statusLine(line, view, now) ?? line;
+    },
+    [failure],
+  );
+  return useSampled(read, isSameLine);
+}
+
+function isSameLine(a: StatusLine, b: StatusLine): boolean {
+  const keys = Object.keys(a) as readonly (keyof StatusLine)[];
+  return keys.every((key) => a[key] === b[key]);
+}
+
+/**
+ * Why the last attempt to connect failed; undefined unless the page is retrying. The reason stays
+ * in view because an attempt can take ten seconds, and the pause between two less than one.
+ */
+export function useFailure(): Connection | undefined {
+  const connection = useConnection();
+  const source = useAppStore(({ session }) => session);
+  const isOpen = useAppStore(({ status }) => status?.type === "open");
+  const [failure, setFailure] = useState<{ source: Session | undefined; connection: Connection }>();
+  const isClosed = connection.countdownMs !== undefined;
+  const isSame = failure?.source === source && failure?.connection.sentence === connection.sentence;
+  if (isClosed && !isSame) setFailure({ source, connection });
+  // Once it is connected it waits for the first message, and tries no more.
+  const isOver = isOpen || (connection.state !== "connecting" && !isClosed);
+  if (isOver && failure !== undefined) setFailure(undefined);
+  const isOld = isOver || connection.state !== "connecting" || failure?.source !== source;
+  return isOld ? undefined : failure?.connection;
+}
